@@ -28,7 +28,8 @@ export function oneVotePerTerm(ledger: Ledger): Observer {
     },
     durable(member) {
       const waiting = pending.get(member.id);
-      if (waiting === undefined || member.pending.some(({ batch }) => batch === waiting.write)) return;
+      // The replica may copy a batch to add its own notes; the hard state stays the same object.
+      if (waiting === undefined || member.pending.some(({ batch }) => batch.hardState === waiting.write.hardState)) return;
       votes.set(member.id, waiting.vote);
     },
     recovered(member) {

@@ -54,9 +54,13 @@ export function epochsOnDisk(ledger: Ledger): Observer {
           'promises-kept',
           `member ${member.id} acknowledges a txn of epoch ${detail.lastZxid.epoch} in epoch ${now.current}`,
         );
-      if (effects.write === undefined) return;
+    },
+    // The journal's batch, because the replica may copy that of the core to add its own notes.
+    appended(member, batch) {
+      const now = epochs.get(member.id);
+      if (now === undefined || member.damaged || member.wiped) return;
       const list = pending.get(member.id) ?? [];
-      list.push({ batch: effects.write, epochs: now });
+      list.push({ batch, epochs: now });
       pending.set(member.id, list);
     },
     durable(member) {
