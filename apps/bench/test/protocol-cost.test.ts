@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { measureCommitCost } from '../src/simulated/commit-cost.ts';
-import { failoverTimes, measureFailover } from '../src/simulated/failover-delay.ts';
+import { measureFailover } from '../src/simulated/failover-delay.ts';
 import { piggybackVariants, plainVariants } from '../src/simulated/variants.ts';
 import type { Variant } from '../src/simulated/variants.ts';
 
@@ -37,8 +37,8 @@ describe.each([3, 5])('after the loss of a leader, %i voters', (voters) => {
       ready: 4,
       settled: 6,
       firstCommit: 6,
-      // A new leader sends a follower one append at a time until the first is answered: the command goes behind the no-op.
-      firstCommand: 8,
+      // The votes told that the logs match, so the command travels with the no-op.
+      firstCommand: 6,
     });
   });
 
@@ -52,12 +52,11 @@ describe.each([3, 5])('after the loss of a leader, %i voters', (voters) => {
     });
   });
 
-  test('zab: notifications and the wait for better ones, then discovery and synchronisation', () => {
+  test('zab: notifications, then discovery and synchronisation', () => {
     const { elected, ready, settled, firstCommit, firstCommand } = measureFailover(variantOf('zab'), voters);
-    const wait = failoverTimes.finalizeWaitMs / failoverTimes.delayMs;
-    const votes = elected - wait - 3;
+    const votes = elected - 3;
     expect([1, 2]).toContain(votes);
-    expect({ ready, settled }).toEqual({ ready: votes + wait + 5, settled: votes + wait + 5 });
+    expect({ ready, settled }).toEqual({ ready: votes + 5, settled: votes + 5 });
     expect({ firstCommit, firstCommand }).toEqual({ firstCommit: ready + 2, firstCommand: ready + 2 });
   });
 });

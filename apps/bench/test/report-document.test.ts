@@ -52,7 +52,7 @@ describe('the answer', () => {
       'On this machine ZAB completes 14\u00A0% fewer puts per second than Raft.',
       'When the leader’s process dies, writes go on after 0.2 s with ZAB, 1.1 s with Raft and Multi-Paxos; when its whole machine falls silent, after 1.1 to 1.2 s with all three.',
       'Over five regions the place of the leader matters more than the protocol: a write takes 174\u00A0ms with a leader in Virginia, and 286\u00A0ms with one in Tokyo.',
-      'Begin with Raft; choose ZAB where processes crash more often than machines, and Multi-Paxos where members are far apart.',
+      'Begin with Raft; choose Multi-Paxos where members are far apart, and ZAB for the shortest pause when a machine falls silent.',
     ]);
   });
 

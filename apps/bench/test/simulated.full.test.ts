@@ -37,7 +37,7 @@ describe('a comparison in virtual time', () => {
       'followers behind': 'confirmed',
       'detection of a lost leader': 'confirmed',
       'failover order': 'confirmed',
-      'failover of Raft': 'deviates',
+      'failover of Raft': 'confirmed',
       'failover of Multi-Paxos': 'confirmed',
       'failover of ZAB': 'deviates',
       'uncommitted tail': 'confirmed',

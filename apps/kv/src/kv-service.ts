@@ -23,7 +23,7 @@ export function kvService(): ServiceDefinition {
     defaults: {
       listenClientUrls: 'http://127.0.0.1:2379',
       listenPeerUrls: 'tcp://127.0.0.1:2380',
-      clientSchemes: ['http'],
+      clientSchemes: ['http', 'https'],
       // As in etcd: these pages contain nothing secret, and browsers cannot make gRPC calls.
       cors: '*',
     },
@@ -45,6 +45,7 @@ async function openDoors(context: ServiceContext): Promise<readonly Door[]> {
     version: etcdVersion,
     observe: callMetrics(metrics),
     listenUrls: flags.listenClientUrls,
+    tls: flags.clientTls,
     hosts: flags.hostWhitelist,
     origins: flags.cors,
     maxConcurrentCalls,

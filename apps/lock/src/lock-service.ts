@@ -46,6 +46,7 @@ async function openDoor(context: ServiceContext): Promise<LockDoor & Door> {
     requestTimeoutMs: baseTimeoutMs + 2 * flags.electionTimeoutMs,
     version: packageVersion(),
     listenUrls: flags.listenApiUrls,
+    tls: flags.clientTls,
     hosts: flags.hostWhitelist,
     origins: flags.cors,
     observe: requestMetrics(metrics),

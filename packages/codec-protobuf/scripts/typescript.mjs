@@ -239,7 +239,8 @@ function describe(field, strict) {
     repeated: field.repeated,
     nullable,
     required,
-    optional: strict && single && explicit,
+    // An optional number is always a property, so that the frequent messages that have one keep a single shape.
+    optional: strict && explicit && (single || field.type === 'bool'),
     typeText: field.repeated ? `readonly ${list}` : required ? elementType : mutableText,
     mutableText,
     initial: field.repeated ? '[]' : nullable ? 'undefined' : scalar.initial,

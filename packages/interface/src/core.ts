@@ -19,6 +19,8 @@ export interface CoreKind<M> {
     readonly fifoLinks: boolean;
   };
   readonly abilities: CoreAbilities;
+  /** How long a leader may be silent. Somewhat later the replica reports the leader as lost (`suspect`). Absent: silence is not reported. */
+  readonly electionTimeoutMs?: number | undefined;
   create(setup: CoreSetup): Core<M>;
   /** Describes a message in the terms of the protocol, for golden traces. Never called on the hot path. */
   describe(message: M): string;
@@ -128,8 +130,11 @@ export type CoreInput<M> =
    * `snapshotTaken`, `snapshotReceived`: the snapshot is durable in the SnapshotStore. `snapshotFailed`: the replica gave up fetching it.
    */
   | { readonly type: 'snapshotTaken' | 'snapshotReceived' | 'snapshotFailed'; readonly meta: SnapshotMeta }
-  /** A hint of a failure detector. Safety never depends on it. */
-  | { readonly type: 'suspect'; readonly peer: MemberId }
+  /**
+   * A hint of a failure detector. Safety never depends on it. `lost`: waiting longer for the peer is useless, because a dial failed, a
+   * later process answered, or the election timeout has passed in silence. Other members may still reach the peer.
+   */
+  | { readonly type: 'suspect'; readonly peer: MemberId; readonly lost?: boolean }
   /** A deadline passed. */
   | { readonly type: 'wake' };
 

@@ -67,6 +67,7 @@ export type { SnapshotMeta, SnapshotStore, SnapshotWriter } from './snapshot.ts'
 export { decodeText, encodeText } from './text.ts';
 export type {
   Admission,
+  CertificateCredentials,
   LinkKind,
   MessageCodec,
   Transport,

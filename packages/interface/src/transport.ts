@@ -42,6 +42,14 @@ export type Admission =
   | { readonly peer: MemberId; readonly kind: LinkKind; readonly incarnation: number }
   | { readonly refuse: string };
 
+/** The credentials of an end of TLS. Without a certificate of a trusted authority it has no name and covers no URL. */
+export interface CertificateCredentials {
+  /** Empty where the subject has none. */
+  readonly commonName: string;
+  /** True where the certificate is valid for the host of this URL. */
+  covers(url: string): boolean;
+}
+
 /** The owner's side of a transport. */
 export interface TransportHandlers {
   /** The first frame of every link, opaque here. */
@@ -56,6 +64,11 @@ export interface TransportHandlers {
    */
   linkUp(peer: MemberId, link: LinkId, kind: LinkKind): void;
   linkDown(peer: MemberId, link: LinkId, reason: string): void;
+  /**
+   * A dial of a peer without a link has failed. Optional for a transport: with this call a dead leader is replaced at once, without it
+   * after an election timeout.
+   */
+  unreachable?(peer: MemberId): void;
   /** The receiver owns the frame. */
   frame(link: LinkId, frame: Uint8Array): void;
   /** The queue of a link that had grown above half its cap is below it again. */

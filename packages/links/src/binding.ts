@@ -42,6 +42,8 @@ export interface Door {
 export interface Wire {
   /** The address of the other end, or the port at which it connected; for the log. */
   readonly remote: string;
+  /** The identity that the other end has proven, for `TransportHandlers.admit`. */
+  readonly credentials?: object | undefined;
   /** Queued bytes that the network has not taken yet. */
   readonly queuedBytes: number;
   /** The time of the last sent frame. */

@@ -181,7 +181,11 @@ export class Connection {
       this.end(`E_UNREACHABLE: no connection (${error}). Start the member there, or correct the address.`, { report: true });
     else if (this.state === 'up') this.end(error === '' ? 'closed by the other end' : `E_CONNECTION: ${error}`);
     // An accepted connection that closes before it is admitted is a probe or a scanner.
-    else this.end(`E_CONNECTION: closed before the link was up (${error || 'in order'})`, { report: this.dialled });
+    else
+      this.end(
+        `E_CONNECTION: closed before the link was up (${error || 'in order'}). If the port has TLS, give this end a certificate that the port trusts`,
+        { report: this.dialled },
+      );
   }
 
   /** All events of one input of the network are reported. */

@@ -44,10 +44,11 @@ export class DialSlot {
    */
   ended(connection: Connection, upMs: number | undefined): void {
     if (this.connection === connection) this.connection = undefined;
-    // A link that lasted shows that the peer is healthy, so the next pause is short. After a link that ended at once the pause must grow,
-    // or this end would dial again and again.
-    if (upMs !== undefined && upMs >= this.owner.options.reconnectMaxMs) this.attempts = 0;
-    this.pause();
+    // After a link that ended at once the pause must grow, or this end would dial again and again.
+    if (upMs === undefined || upMs < this.owner.options.reconnectMaxMs) return this.pause();
+    // Only a new dial tells a broken connection from a dead process, and an election may be waiting for the answer.
+    this.attempts = 0;
+    return this.startIn(0);
   }
 
   /** Called when a link to this peer is up, so that another attempt of this end is no longer needed. */
@@ -71,7 +72,13 @@ export class DialSlot {
     const full = Math.min(reconnectMaxMs, reconnectMinMs * 2 ** Math.min(this.attempts, 30));
     this.attempts++;
     // Half of the pause is random, so that members that lost each other at the same time do not dial at the same time.
-    this.timer = this.owner.host.after(full * (0.5 + this.owner.host.random() / 2), () => {
+    this.startIn(full * (0.5 + this.owner.host.random() / 2));
+  }
+
+  private startIn(delayMs: number): void {
+    if (this.closed) return;
+    this.timer?.cancel();
+    this.timer = this.owner.host.after(delayMs, () => {
       this.timer = undefined;
       this.start();
     });

@@ -29,3 +29,5 @@ export { resolveWith } from './resolve-with.ts';
 export type { Lookup } from './resolve-with.ts';
 export { formatTcpUrl, parseTcpUrl } from './tcp-address.ts';
 export type { TcpAddress } from './tcp-address.ts';
+export { createTroubleLog } from './trouble-log.ts';
+export type { TroubleLog } from './trouble-log.ts';

@@ -23,7 +23,7 @@ export interface LinkOptions {
    * all frames of one direction is noticed.
    */
   readonly idleMs: number;
-  /** The pause before the first new attempt to dial, in milliseconds; it doubles up to `reconnectMaxMs`, with jitter. Default 50. */
+  /** The pause after the first failed attempt to dial, in milliseconds; it doubles up to `reconnectMaxMs`, with jitter. Default 50. */
   readonly reconnectMinMs: number;
   /** The longest pause between two attempts to dial, in milliseconds. Default 1 000. */
   readonly reconnectMaxMs: number;

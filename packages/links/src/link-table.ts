@@ -126,7 +126,7 @@ export class LinkTable implements ConnectionOwner, SlotOwner, Door {
   }
 
   judge(connection: Connection, hello: Uint8Array): Admission {
-    const admission = this.handlers.admit(hello, undefined);
+    const admission = this.handlers.admit(hello, connection.wire.credentials);
     if ('refuse' in admission || connection.expected === undefined || this.handlers.self === 0) return admission;
     if (admission.peer === connection.expected) return admission;
     return {
@@ -181,6 +181,7 @@ export class LinkTable implements ConnectionOwner, SlotOwner, Door {
     const slot = this.slots.get(about);
     if (slot !== undefined && (slot.connection === connection || (link !== 0 && connection.kind === 'member'))) {
       slot.ended(connection, link === 0 ? undefined : this.host.monotonicMs() - connection.startedMs);
+      if (link === 0 && reason !== superseded && !this.isLinked(slot)) this.later(() => this.handlers.unreachable?.(about));
     }
   }
 

@@ -6,6 +6,7 @@ import { higherBallot, nextBallot } from './ballot.ts';
 import type { Ballot } from './ballot.ts';
 import { noteKnown } from './catch-up.ts';
 import { collectVotes } from './log.ts';
+import { takeLossBack } from './lost-leader.ts';
 import type { Nack, Prepare, Promised } from './messages.ts';
 import { resetPeer } from './progress.ts';
 import type { Peer } from './progress.ts';
@@ -96,6 +97,7 @@ export function followLeader(state: MultiPaxosState, from: MemberId, ballot: Bal
   if (!sameEpoch(ballot, state.seen) || state.phase !== 'idle') return;
   setLeader(state, from);
   if (!inContact && state.options.damping) return;
+  takeLossBack(state);
   if (state.followedSince === 0) state.followedSince = state.now;
   else if (state.now - state.followedSince > 4 * state.options.electionTimeoutMs) state.attempts = 0;
   state.suspectedAt = 0;

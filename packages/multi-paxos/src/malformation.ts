@@ -43,6 +43,8 @@ function malformedBallot(from: MemberId, message: OtherMessage): string | undefi
     case 'promise':
     case 'heartbeat-response':
       return isBallot(message.ballot) ? undefined : notBallot;
+    case 'learned':
+      return message.lost === undefined || isBallot(message.lost) ? undefined : notBallot;
     case 'nack':
       if (!isBallot(message.ballot) || !isBallot(message.promised)) return notBallot;
       return compareEpochs(message.ballot, message.promised) < 0 ? undefined : 'a refusal for a promise that is not higher';

@@ -120,10 +120,14 @@ export interface HaveSnapshot {
   readonly meta: SnapshotMeta;
 }
 
-/** A learner knows everything up to `chosenUpTo`: room for more. */
+/**
+ * The sender knows everything up to `chosenUpTo`. From a learner: room for more. From a voter: it has `lost` the leader of that ballot, or,
+ * without the field, hears that leader again. A field and no kind of its own, because older members skip a field and refuse a kind.
+ */
 export interface Learned {
   readonly kind: 'learned';
   readonly chosenUpTo: Index;
+  readonly lost?: Ballot;
 }
 
 /** A follower asks the leader for a read point. (`incarnation`, `context`) is never used twice by one member. */
@@ -192,7 +196,7 @@ export function describeMessage(message: MultiPaxosMessage): string {
     case 'have-snapshot':
       return `have-snapshot at ${message.meta.index}`;
     case 'learned':
-      return `learned up to ${message.chosenUpTo}`;
+      return `learned up to ${message.chosenUpTo}${message.lost === undefined ? '' : ` lost ${describeBallot(message.lost)}`}`;
     case 'take-over':
       return `take-over ${describeBallot(message.ballot)}`;
     default:

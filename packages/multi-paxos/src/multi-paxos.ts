@@ -22,10 +22,11 @@ import {
 } from './election.ts';
 import { onHeartbeat, sendHeartbeats } from './heartbeats.ts';
 import { ballotAt, cachedRun, evictPayloads } from './log.ts';
+import { noteLoss, onLeaderLost, onSuspect, tellLossAgain } from './lost-leader.ts';
 import { malformation } from './malformation.ts';
 import { maybeRecordGenesis } from './membership.ts';
 import { describeMessage } from './messages.ts';
-import type { Chosen, MultiPaxosMessage } from './messages.ts';
+import type { Chosen, Learned, MultiPaxosMessage } from './messages.ts';
 import { resolveMultiPaxosOptions } from './options.ts';
 import type { MultiPaxosOptions } from './options.ts';
 import { becomeStream } from './progress.ts';
@@ -54,6 +55,7 @@ export function multiPaxos(options: Partial<MultiPaxosOptions> = {}): CoreKind<M
     formatVersion: 1,
     needs: { fifoLinks: false },
     abilities: { outOfOrderChoice: true, quorumReads: true, reconfigure: false, electsThroughPartialLinks: true },
+    electionTimeoutMs: resolved.electionTimeoutMs,
     create: (setup) => createMultiPaxos(setup, resolved),
     describe: describeMessage,
   };
@@ -101,7 +103,7 @@ function step(state: MultiPaxosState, input: CoreInput<MultiPaxosMessage>, now: 
     case 'campaign':
       return campaign(state, true);
     case 'suspect':
-      return onSuspect(state, input.peer);
+      return input.lost === true ? onLeaderLost(state, input.peer) : onSuspect(state, input.peer);
     case 'reconfigure':
       // Not an ability yet. Calls are counted, so that the program that made them can find out.
       state.counters.refusedReconfigurations++;
@@ -179,6 +181,7 @@ function onLinkUp(state: MultiPaxosState, peer: MemberId, link: LinkId): void {
   const reached = reachesQuorum(state);
   state.links.set(peer, link);
   notePeerLink(state, peer, link);
+  tellLossAgain(state);
   if (state.phase === 'preparing') askForPromise(state, peer);
   else if (!reached && reachesQuorum(state)) listenFirst(state);
 }
@@ -186,6 +189,7 @@ function onLinkUp(state: MultiPaxosState, peer: MemberId, link: LinkId): void {
 function onLinkDown(state: MultiPaxosState, peer: MemberId, link: LinkId): void {
   if (state.links.get(peer) !== link) return; // The loser of two connections that met.
   state.links.delete(peer);
+  state.losses.delete(peer);
   notePeerLink(state, peer, 0);
   if (peer === state.leader) failForwards(state);
 }
@@ -198,13 +202,6 @@ function notePeerLink(state: MultiPaxosState, member: MemberId, link: LinkId): v
   peer.fetch = 0;
   peer.learnedUpTo = -1;
   becomeStream(peer, Math.max(state.commitIndex + 1, state.firstSlot));
-}
-
-// A failure detector thinks that our leader is gone: we prepare early. Ballots keep this safe.
-function onSuspect(state: MultiPaxosState, peer: MemberId): void {
-  if (state.phase !== 'idle' || peer !== state.leader) return;
-  const early = state.now + state.random() * state.options.electionTimeoutMs;
-  if (state.isVoter) state.electionDeadline = Math.min(state.electionDeadline, early);
 }
 
 function onMessage(state: MultiPaxosState, input: Received): void {
@@ -250,7 +247,7 @@ function dispatch(
     case 'have-snapshot':
       return onHaveSnapshot(state, from, message);
     case 'learned':
-      return peer === undefined ? undefined : noteLearned(peer, message.chosenUpTo);
+      return peer === undefined ? undefined : onLearned(state, peer, message);
     case 'read-request':
       return onReadRequest(state, from, message);
     case 'read-reply':
@@ -262,6 +259,11 @@ function dispatch(
     case 'take-over':
       return onTakeOver(state, message);
   }
+}
+
+function onLearned(state: MultiPaxosState, peer: Peer, message: Learned): void {
+  if (peer.isVoter) noteLoss(state, peer.id, message);
+  else noteLearned(peer, message.chosenUpTo);
 }
 
 function onChosen(state: MultiPaxosState, from: MemberId, { runs }: Chosen, entries: readonly EntryBatch[]): void {

@@ -17,6 +17,7 @@ import type { Ballot } from './ballot.ts';
 import type { CatchUp } from './catch-up.ts';
 import type { Phase1 } from './election.ts';
 import type { SlotLog } from './log.ts';
+import type { Loss } from './lost-leader.ts';
 import type { ChosenRun, MultiPaxosMessage } from './messages.ts';
 import type { MultiPaxosOptions } from './options.ts';
 import type { Peer } from './progress.ts';
@@ -85,6 +86,8 @@ export interface MultiPaxosState extends TurnState<MultiPaxosMessage> {
   seen: Ballot;
   /** The leader, as far as heartbeats and accepts tell; 0: unknown. A hint: safety does not depend on it. */
   leader: MemberId;
+  /** The voters that said that they have lost a leader, this member included. */
+  readonly losses: Map<MemberId, Loss>;
   phase1: Phase1 | undefined;
   /** The first slot proposed under `ballot`; every slot from here to `nextSlot` carries it. */
   firstSlot: Index;

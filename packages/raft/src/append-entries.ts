@@ -16,6 +16,7 @@ export function followLeader(state: RaftState, from: MemberId): boolean {
   }
   if (state.role !== 'follower' || state.leader !== from) becomeFollower(state, state.currentTerm, from);
   state.leaderContactAt = state.now;
+  state.leaderLost = false;
   resetElectionTimer(state);
   return true;
 }

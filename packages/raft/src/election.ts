@@ -2,6 +2,7 @@ import { invariant, noops } from '@quorate/interface';
 import type { MemberId } from '@quorate/interface';
 import { createTally, isQuorum, isVoter } from '@quorate/quorum';
 import { appendEntries, diskHangs, failForwards, isHardStateDurable, send } from '@quorate/replicated-log';
+import { maybeRetrySplitVote, maybeStandBack } from './lost-leader.ts';
 import type { PreVote, PreVoteResponse, RequestVote, RequestVoteResponse, TimeoutNow } from './messages.ts';
 import { resetPeer } from './progress.ts';
 import { failReads } from './reads.ts';
@@ -73,7 +74,10 @@ function becomeCandidate(state: RaftState): void {
 
 function startTally(state: RaftState): void {
   state.tally = createTally(state.quorum);
-  for (const peer of state.peers) peer.voteOwed = isVoter(state.quorum, peer.id);
+  for (const peer of state.peers) {
+    peer.voteOwed = isVoter(state.quorum, peer.id);
+    peer.hasSameLog = false;
+  }
   resetElectionTimer(state);
 }
 
@@ -118,7 +122,7 @@ export function hearsLeader(state: RaftState): boolean {
   return state.leader !== 0 && state.now - state.leaderContactAt < state.options.electionTimeoutMs;
 }
 
-/** Granting a pre-vote changes nothing here: no vote, no term, no timer (thesis §9.6). */
+/** Granting a pre-vote changes neither vote nor term (thesis §9.6). */
 export function onPreVote(state: RaftState, from: MemberId, message: PreVote): void {
   const { log } = state;
   const granted =
@@ -126,6 +130,7 @@ export function onPreVote(state: RaftState, from: MemberId, message: PreVote): v
   // A refusal must be said, and with our own term, or a member with an older term would never learn it: pre-votes spread no terms.
   const term = granted ? message.term : state.currentTerm;
   send(state, from, 'control', { kind: 'pre-vote-response', term, granted }, false);
+  if (granted) maybeStandBack(state, message);
 }
 
 /** Refusals of an earlier round may be counted here; that costs a timeout, never safety. */
@@ -152,18 +157,24 @@ export function onRequestVote(state: RaftState, from: MemberId, message: Request
     if (state.role !== 'leader') resetElectionTimer(state);
     if (state.tracing) state.out.trace.push({ event: 'voted', term: state.currentTerm, candidate: from });
   }
+  const answer = { kind: 'request-vote-response', term: state.currentTerm, granted } as const;
+  const sameLog = granted && message.lastLogIndex === log.lastIndex && message.lastLogTerm === log.lastEpoch;
   // Raft §5.2 and Figure 2: the vote is durable before another member hears of it. A refusal may rest on unsynced state, so it waits too.
-  send(state, from, 'control', { kind: 'request-vote-response', term: state.currentTerm, granted }, true);
+  send(state, from, 'control', sameLog ? { ...answer, sameLog } : answer, true);
 }
 
 /** An answer in our own term. */
 export function onRequestVoteResponse(state: RaftState, from: MemberId, message: RequestVoteResponse): void {
-  if (state.role === 'candidate') countVote(state, from, message.granted);
+  if (state.role !== 'candidate') return;
+  const peer = state.peerById.get(from);
+  if (peer !== undefined) peer.hasSameLog = message.sameLog === true;
+  countVote(state, from, message.granted);
 }
 
 function countVote(state: RaftState, from: MemberId, granted: boolean): void {
   invariant(state.tally !== undefined, 'a candidate counts votes');
   const result = state.tally.record(from, granted);
+  maybeRetrySplitVote(state);
   if (result === 'won') becomeLeader(state);
   else if (result === 'lost') becomeFollower(state, state.currentTerm, 0);
 }
@@ -173,6 +184,7 @@ function becomeLeader(state: RaftState): void {
   invariant(state.role === 'candidate' && state.votedFor === state.self, 'only a candidate of this term is elected');
   state.role = 'leader';
   state.leader = state.self;
+  state.leaderLost = false;
   state.tally = undefined;
   state.electedAt = state.now;
   state.electionDeadline = Number.POSITIVE_INFINITY;
@@ -181,6 +193,8 @@ function becomeLeader(state: RaftState): void {
   state.commitChecked = false;
   for (const peer of state.peers) {
     resetPeer(peer, state.log.lastIndex);
+    // Logs with the same last entry are equal (Raft §5.3), so a probe would find nothing new. `match` still waits for an acknowledgement.
+    if (peer.hasSameLog) peer.mode = 'replicate';
     peer.heardAt = state.now;
   }
   state.termStart = state.log.lastIndex + 1;

@@ -50,6 +50,8 @@ export interface RequestVoteResponse {
   readonly kind: 'request-vote-response';
   readonly term: number;
   readonly granted: boolean;
+  /** The voter's last entry is the candidate's. Absent: it is not, or the voter runs a version that does not say. */
+  readonly sameLog?: boolean;
 }
 
 /** Raft §5.3. The entries beside it begin at `prevLogIndex + 1`. `notice`: empty, sent only to spread `leaderCommit`; a success is not answered. */

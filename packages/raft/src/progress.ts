@@ -2,6 +2,7 @@ import { invariant } from '@quorate/interface';
 import type { EntryBatch, Index, LinkId, MemberId, SnapshotMeta } from '@quorate/interface';
 import { createInflight, forgetInflight, roomOf } from '@quorate/replicated-log';
 import type { Inflight } from '@quorate/replicated-log';
+import type { PreVote } from './messages.ts';
 
 /** The leader's view of one other member (Raft's Figure 2: nextIndex, matchIndex), with the messages under way to it. */
 export interface Peer {
@@ -45,6 +46,10 @@ export interface Peer {
   damagedSince: number;
   /** A candidate's request is yet to be sent to it. */
   voteOwed: boolean;
+  /** Its vote in this candidacy said that its log ends where ours does. */
+  hasSameLog: boolean;
+  /** Its latest pre-vote that got no answer because we heard our leader, and when that pre-vote came. */
+  earlyPreVote: { readonly message: PreVote; readonly at: number } | undefined;
 }
 
 /** See {@link Peer.mode}. */
@@ -75,6 +80,8 @@ export function createPeer(id: MemberId, link: LinkId, windowMessages: number): 
     damagedAt: 0,
     damagedSince: 0,
     voteOwed: false,
+    hasSameLog: false,
+    earlyPreVote: undefined,
   };
 }
 

@@ -29,6 +29,7 @@ import {
 } from './election.ts';
 import { endTurn } from './effects.ts';
 import { termAt } from './log.ts';
+import { keepPreVote, onLeaderLost, onSuspect } from './lost-leader.ts';
 import { maybeRecordGenesis, tellCommittedConfigs } from './membership.ts';
 import { malformation } from './malformation.ts';
 import { describeMessage } from './messages.ts';
@@ -66,6 +67,7 @@ export function raft(options: Partial<RaftOptions> = {}): CoreKind<RaftMessage> 
     formatVersion: 1,
     needs: { fifoLinks: false },
     abilities: { outOfOrderChoice: false, quorumReads: false, reconfigure: false, electsThroughPartialLinks: true },
+    electionTimeoutMs: resolved.electionTimeoutMs,
     create: (setup) => createRaft(setup, resolved),
     describe: describeMessage,
   };
@@ -113,7 +115,7 @@ function step(state: RaftState, input: CoreInput<RaftMessage>, now: number): voi
     case 'campaign':
       return campaign(state, false);
     case 'suspect':
-      return onSuspect(state, input.peer);
+      return input.lost === true ? onLeaderLost(state, input.peer) : onSuspect(state, input.peer);
     case 'reconfigure':
       // Not an ability yet. Calls are counted, so that the program that made them can find out.
       state.counters.refusedReconfigurations++;
@@ -195,14 +197,6 @@ function onLinkDown(state: RaftState, peer: MemberId, link: LinkId): void {
   if (peer === state.leader) failForwards(state);
 }
 
-// A failure detector thinks that our leader is gone: we stop protecting it, and campaign early. Terms and votes keep this safe.
-function onSuspect(state: RaftState, peer: MemberId): void {
-  if (state.role !== 'follower' || peer !== state.leader) return;
-  state.leaderContactAt = Number.NEGATIVE_INFINITY;
-  const early = state.now + state.random() * state.options.electionTimeoutMs;
-  if (state.isVoter) state.electionDeadline = Math.min(state.electionDeadline, early);
-}
-
 function onMessage(state: RaftState, input: Extract<CoreInput<RaftMessage>, { type: 'message' }>): void {
   const { from, link, message, entries } = input;
   const problem = from === state.self ? 'a message from this member itself' : malformation(from, message, entries);
@@ -274,7 +268,9 @@ function admitTerm(state: RaftState, from: MemberId, message: RaftMessage): bool
   }
   switch (message.kind) {
     case 'pre-vote':
-      return !hearsLeader(state); // No member adopts the term of a pre-vote (thesis §9.6).
+      if (!hearsLeader(state)) return true; // No member adopts the term of a pre-vote (thesis §9.6).
+      keepPreVote(state, message);
+      return false;
     case 'pre-vote-response':
       if (!message.granted) becomeFollower(state, message.term, 0);
       return true;

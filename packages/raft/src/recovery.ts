@@ -106,6 +106,7 @@ function createState(setup: CoreSetup, options: RaftOptions, { hardState, log, c
     now,
     electionDeadline: never,
     leaderContactAt: Number.NEGATIVE_INFINITY,
+    leaderLost: false,
     announcedDeadline: never,
     lateForgiven: false,
     receiving: undefined,

@@ -50,6 +50,8 @@ export interface RaftState extends WrittenLog<RaftMessage> {
   electionDeadline: number;
   /** When the leader of `currentTerm` was last heard. */
   leaderContactAt: number;
+  /** The replica reported the leader as lost, and no leader was heard since. */
+  leaderLost: boolean;
   /** The snapshot that the replica is pulling for us. */
   receiving: { readonly peer: MemberId; readonly meta: SnapshotMeta } | undefined;
   /** Logs and configurations that received snapshots replaced, oldest first. Kept until this member has applied the newest snapshot. */

@@ -70,7 +70,12 @@ describe('§5.2 leader election', () => {
   test('votes once per term, for the first that asks', () => {
     const one = new Lone();
     one.hear(2, requestVote(3, 2, [0, 0]));
-    expect(one.sent('request-vote-response')[0]?.message).toEqual({ kind: 'request-vote-response', term: 3, granted: true });
+    expect(one.sent('request-vote-response')[0]?.message).toEqual({
+      kind: 'request-vote-response',
+      term: 3,
+      granted: true,
+      sameLog: true,
+    });
     one.hear(3, requestVote(3, 3, [0, 0]));
     expect(one.sent('request-vote-response')[0]?.message.granted).toBe(false);
   });

@@ -1,5 +1,15 @@
 import { describeMachine, failure, isSameMachine, noDataAdvice } from '@quorate/interface';
-import type { Admission, Config, Hello, LinkKind, MachineInfo, MachineName, MemberId, MemberInfo } from '@quorate/interface';
+import type {
+  Admission,
+  CertificateCredentials,
+  Config,
+  Hello,
+  LinkKind,
+  MachineInfo,
+  MachineName,
+  MemberId,
+  MemberInfo,
+} from '@quorate/interface';
 import { MemberStop } from './member-stop.ts';
 import type { Member } from './member.ts';
 import { memberName } from './member-name.ts';
@@ -78,11 +88,11 @@ export class AdmissionDesk<M> {
   }
 
   /** Judges a hello. `door`: whether the transport is for members or for clients. */
-  admit(bytes: Uint8Array, door: LinkKind): Admission {
+  admit(bytes: Uint8Array, door: LinkKind, credentials?: object): Admission {
     const hello = this.member.options.runtimeCodec.decode(bytes);
     const problem =
       hello?.kind === 'hello'
-        ? this.problem(hello, door)
+        ? (this.problem(hello, door) ?? this.certificateProblem(hello, credentials))
         : 'E_PROTOCOL: the connection does not begin with the hello of a member or client. Check the address.';
     if (problem !== undefined || hello?.kind !== 'hello') {
       this.member.counters.linksRefused += 1;
@@ -150,6 +160,17 @@ export class AdmissionDesk<M> {
     return undefined;
   }
 
+  /** A trusted certificate shows that its owner is some member. Its host, and its name among members of one host, show which one. */
+  private certificateProblem(hello: Hello, credentials: object | undefined): string | undefined {
+    const info = this.info(hello.member);
+    if (info === undefined || !isCertificate(credentials)) return undefined;
+    const { commonName } = credentials;
+    const isAnothers = commonName !== info.name && this.config.members.some(({ name }) => name === commonName);
+    if (!isAnothers && info.peerUrls.some((url) => credentials.covers(url))) return undefined;
+    const why = isAnothers ? 'belongs to another member' : `is not valid for the host of ${info.peerUrls.join(' or ')}`;
+    return `E_TLS_IDENTITY: ${info.name} showed the certificate ${JSON.stringify(commonName)}, which ${why}. Give ${info.name} a certificate for its own name and host, and every member the trusted CA file.`;
+  }
+
   /** True where a peer's refusal names the disk of this member. `text` was written by that peer's `AdmissionDesk`. */
   namesOwnDisk(text: string): boolean {
     const { identity } = this.member;
@@ -199,6 +220,10 @@ export class AdmissionDesk<M> {
     );
     return false;
   }
+}
+
+function isCertificate(credentials: object | undefined): credentials is CertificateCredentials {
+  return credentials !== undefined && 'commonName' in credentials && 'covers' in credentials;
 }
 
 /** A directory keeps the cluster for which it was made, so correcting the flags alone changes nothing. */

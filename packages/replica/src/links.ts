@@ -4,6 +4,7 @@ import type { AdmissionDesk } from './admission.ts';
 import { decodeEntries, encodeEntries } from './entry-section.ts';
 import { heldMark, heldMarkBytes, readHeldMark } from './held-mark.ts';
 import { Introductions } from './introductions.ts';
+import { LeaderWatch } from './leader-watch.ts';
 import type { LifeBook } from './life-book.ts';
 import { LivesGossip } from './lives-gossip.ts';
 import type { Member } from './member.ts';
@@ -46,6 +47,7 @@ export class Links<M> {
   private readonly book: LifeBook<M>;
   private readonly introductions: Introductions<M>;
   private readonly gossip: LivesGossip<M>;
+  private readonly watch: LeaderWatch<M>;
   private mark: Uint8Array = new Uint8Array(0);
   private marked = 0;
   private readonly byLink = new Map<LinkId, MemberLink>();
@@ -61,6 +63,7 @@ export class Links<M> {
     this.member = member;
     this.desk = desk;
     this.book = book;
+    this.watch = new LeaderWatch(member);
     this.introductions = new Introductions(parts, {
       say: (link, message) => this.sendRuntime(link, 'control', message, []),
       end: (link, reason) => this.end(link, reason),
@@ -90,7 +93,15 @@ export class Links<M> {
     return {
       hello: this.desk.hello(this.book.keeps),
       self: member.options.self,
-      admit: (hello) => this.desk.admit(hello, 'member'),
+      admit: (hello, credentials) => {
+        const admission = this.desk.admit(hello, 'member', credentials);
+        if ('peer' in admission) member.post(() => this.watch.met(admission.peer, admission.incarnation));
+        return admission;
+      },
+      unreachable: (peer) =>
+        member.post(() => {
+          if (!this.byPeer.has(peer)) this.watch.lose(peer);
+        }),
       linkUp: (peer, link) => member.post(() => this.linkUp(peer, link)),
       linkDown: (_peer, link, reason) => member.post(() => this.linkDown(link, reason)),
       frame: receive,
@@ -238,6 +249,7 @@ export class Links<M> {
       return;
     }
     this.member.counters.framesIn += 1;
+    this.watch.heard(state.peer);
     if (this.take(state, bytes)) return;
     this.member.counters.malformed += 1;
     this.end(link, 'E_DECODE: a malformed frame. Upgrade the older member; the link starts anew.');
@@ -321,10 +333,11 @@ export class Links<M> {
   proceed(now: number): void {
     this.introductions.proceed(now);
     this.gossip.proceed(now);
+    this.watch.proceed(now);
   }
 
   nextDeadlineMs(): number {
-    return Math.min(this.introductions.nextDeadlineMs(), this.gossip.nextDeadlineMs());
+    return Math.min(this.introductions.nextDeadlineMs(), this.gossip.nextDeadlineMs(), this.watch.deadlineMs);
   }
 
   /** Hands queued frames to the network. */

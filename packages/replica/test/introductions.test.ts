@@ -16,8 +16,7 @@ const livesOf = (member: MemberId, ...ids: readonly number[]): MemberLives => ({
   lives: ids.map((id, place) => ({ incarnation: place + 1, id, held: 5, worked: id >= 100 })),
 });
 
-/** Creates member 1 of three, with its real links; the tests send messages in the names of the others. */
-function setUp(): {
+interface Scene {
   book: LifeBook<never>;
   handlers: TransportHandlers;
   pass: (ms: number) => void;
@@ -27,7 +26,10 @@ function setUp(): {
   closed: LinkId[];
   logged: string[];
   up: () => readonly MemberId[];
-} {
+}
+
+/** Creates member 1 of three, with its real links; the tests send messages in the names of the others. */
+function setUp(): Scene {
   let nowMs = 0;
   const closed: LinkId[] = [];
   const logged: string[] = [];
@@ -39,6 +41,7 @@ function setUp(): {
   };
   const member = {
     options: {
+      core: {},
       self: 1,
       storage,
       transport,

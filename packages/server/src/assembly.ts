@@ -2,6 +2,7 @@ import { protobufCodec } from '@quorate/codec-protobuf';
 import { failure } from '@quorate/interface';
 import type { CoreKind, Failure, Host, MessageCodec, Storage, Transport } from '@quorate/interface';
 import type { LinkBounds } from '@quorate/replica';
+import type { TlsOptions } from '@quorate/transport-tcp';
 import type { MemberFlags } from './member-flags.ts';
 
 type Timing = Pick<MemberFlags, 'heartbeatMs' | 'electionTimeoutMs'>;
@@ -29,6 +30,8 @@ export const protocolNames: readonly string[] = Object.keys(protocols);
 export interface TransportOptions extends Partial<LinkBounds> {
   readonly listen: readonly string[];
   readonly maxFrameBytes: number;
+  /** For TCP only. */
+  readonly tls?: TlsOptions | undefined;
 }
 
 /** A core with its codec. `never`: only the two know the types of their messages, and no other code may use them. */
@@ -66,6 +69,8 @@ export async function loadTransport(name: string, options: TransportOptions): Pr
   } catch (error) {
     // Options out of range are a bug of the caller.
     if (error instanceof Error && 'outcome' in error) throw error;
+    if (error instanceof Error && 'code' in error && error.code === 'E_TLS')
+      return failure('E_TLS', error.message.replace('E_TLS: ', ''), 78);
     return unloadable(name, error);
   }
 }

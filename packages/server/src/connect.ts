@@ -3,6 +3,7 @@ import type { CallOptions, Client, ClientOptions, ReadOptions } from '@quorate/c
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { checkCallback, ConsensusError, decodeText } from '@quorate/interface';
 import { tcpTransport } from '@quorate/transport-tcp';
+import type { TlsOptions } from '@quorate/transport-tcp';
 import { parseMemberUrl } from './member-url.ts';
 import { nodeHost } from './node-host.ts';
 import { decodeReply, encodeCommand, wholeState } from './plain-machine.ts';
@@ -22,6 +23,8 @@ export interface StateClient<State, Command, Reply> extends Pick<Client, 'status
 export interface ConnectOptions extends Partial<Omit<ClientOptions, 'endpoints' | 'codec'>> {
   /** True: commands, requests and answers are bytes, for members that run a state machine instead of a plain state. */
   readonly bytes?: boolean;
+  /** For members with TLS: the authority that signed their certificates, and this client's own certificate where they ask for one. */
+  readonly tls?: TlsOptions;
 }
 
 /** Larger than the largest answer of a member. */
@@ -38,10 +41,12 @@ export function connect<State = unknown, Command = unknown, Reply = unknown>(
 ): StateClient<State, Command, Reply>;
 export function connect<State, Command, Reply>(
   urls: string | readonly string[],
-  { bytes = false, ...options }: ConnectOptions = {},
+  { bytes = false, tls, ...options }: ConnectOptions = {},
 ): Client | StateClient<State, Command, Reply> {
+  if (tls !== undefined && options.transport !== undefined)
+    throw new ConsensusError('E_USAGE', 'connect: tls and transport are both given. Give TLS to the transport.', 'not-applied');
   const client = createClient({
-    transport: options.transport ?? tcpTransport({ listen: [], maxFrameBytes, queueBytes: maxFrameBytes }),
+    transport: options.transport ?? tcpTransport({ listen: [], maxFrameBytes, queueBytes: maxFrameBytes, tls }),
     host: nodeHost(),
     ...options,
     endpoints: endpointsOf(urls, options.transport !== undefined),

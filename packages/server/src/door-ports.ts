@@ -1,7 +1,10 @@
 import { lookup } from 'node:dns';
 import type { Server } from 'node:net';
-import { listenFailure, openPorts, resolveWith } from '@quorate/links';
+import { ConsensusError } from '@quorate/interface';
+import { createTroubleLog, listenFailure, openPorts, resolveWith } from '@quorate/links';
 import type { PortOpener, TcpAddress } from '@quorate/links';
+import { acceptTls, Certificates } from '@quorate/transport-tcp';
+import type { TlsOptions } from '@quorate/transport-tcp';
 
 /** The open ports of a service's listener. */
 export interface DoorPorts<S extends Server = Server> {
@@ -15,18 +18,67 @@ export interface DoorPorts<S extends Server = Server> {
 export interface DoorPortOptions<S extends Server = Server> {
   /** Called for each address. */
   readonly createServer: () => S;
-  /** Receives a warning, as `E_NAME: text`, where the host name also has an address that this machine lacks. */
+  /** The files for URLs with the scheme `https`. */
+  readonly tls?: TlsOptions | undefined;
+  /** The protocols that TLS offers by ALPN, the preferred one first. Default `http/1.1`. */
+  readonly protocols?: readonly string[];
+  /** Receives warnings, as `E_NAME: text`: an address of a host name that this machine lacks, a failed handshake. */
   readonly trouble?: (text: string) => void;
 }
 
 // A client that crashed, or lost its network, is detected after this time and ten probes.
 const keepAliveMs = 30_000;
+const handshakeLimits = { handshakeMs: 10_000, maxHandshakes: 1024 };
 
 /**
  * Listens at each URL, such as `http://localhost:2379`, on all addresses of its host name. Port 0: any free port. Where one of them cannot
  * be opened, it closes the others and rejects with the system's error.
  */
-export function openDoorPorts<S extends Server>(urls: readonly string[], options: DoorPortOptions<S>): Promise<DoorPorts<S>> {
+export async function openDoorPorts<S extends Server>(
+  urls: readonly string[],
+  options: DoorPortOptions<S>,
+): Promise<DoorPorts<S>> {
+  if (!urls.some(isHttps)) return openAll(urls, options);
+  const secure = await openAll(urls.filter(isHttps), withTls(options));
+  if (urls.every(isHttps)) return secure;
+  const plain = await openAll(
+    urls.filter((url) => !isHttps(url)),
+    options,
+  ).catch((error: unknown) => {
+    for (const server of secure.servers) server.close();
+    throw error;
+  });
+  const bound = { secure: [...secure.urls], plain: [...plain.urls] };
+  return {
+    urls: urls.map((url) => (isHttps(url) ? bound.secure : bound.plain).shift() ?? url),
+    servers: [...secure.servers, ...plain.servers],
+  };
+}
+
+function isHttps(url: string): boolean {
+  return new URL(url).protocol === 'https:';
+}
+
+function withTls<S extends Server>(options: DoorPortOptions<S>): DoorPortOptions<S> {
+  const { tls, protocols = ['http/1.1'] } = options;
+  if (tls?.certFile === undefined)
+    throw new ConsensusError('E_USAGE', 'an https URL has no certificate. Give tls.', 'not-applied');
+  const log = createTroubleLog(
+    () => performance.now(),
+    (_peer, text) => options.trouble?.(text),
+  );
+  const trouble = (text: string): void => log.report(undefined, 'a port for clients', text);
+  const certificates = new Certificates(tls);
+  certificates.trouble = trouble;
+  const createServer = (): S => {
+    const server = options.createServer();
+    acceptTls(server, { certificates, protocols, trouble, ...handshakeLimits });
+    return server;
+  };
+  return { ...options, createServer };
+}
+
+function openAll<S extends Server>(urls: readonly string[], options: DoorPortOptions<S>): Promise<DoorPorts<S>> {
   const servers: S[] = [];
   let cause: Error | undefined;
   const opener: PortOpener = {
@@ -69,8 +121,9 @@ export function openDoorPorts<S extends Server>(urls: readonly string[], options
 }
 
 function addressOf(url: string): TcpAddress {
-  const { hostname, port } = new URL(url);
-  return { host: hostname.replace(/^\[|\]$/gu, ''), port: Number(port === '' ? 80 : port) };
+  const { protocol, hostname, port } = new URL(url);
+  const usualPort = protocol === 'https:' ? 443 : 80;
+  return { host: hostname.replace(/^\[|\]$/gu, ''), port: Number(port === '' ? usualPort : port) };
 }
 
 function withPort(url: string, port: number): string {

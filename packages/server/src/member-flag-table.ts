@@ -59,19 +59,22 @@ export function memberFlagTable(defaults: ServiceDefaults, names: AvailableNames
   ];
 }
 
-/** Flags that are recognised only to be refused: ignoring them in silence would leave connections without TLS. */
-export const tlsFlags: readonly FlagDefinition[] = [
-  text('cert-file', '', 'TLS for clients (not yet)'),
-  text('key-file', '', 'TLS for clients (not yet)'),
-  text('trusted-ca-file', '', 'TLS for clients (not yet)'),
-  flagSwitch('client-cert-auth', 'TLS for clients (not yet)'),
-  flagSwitch('auto-tls', 'TLS for clients (not yet)'),
-  text('peer-cert-file', '', 'TLS between members (not yet)'),
-  text('peer-key-file', '', 'TLS between members (not yet)'),
-  text('peer-trusted-ca-file', '', 'TLS between members (not yet)'),
-  flagSwitch('peer-client-cert-auth', 'TLS between members (not yet)'),
-  flagSwitch('peer-auto-tls', 'TLS between members (not yet)'),
+const tlsFlags: readonly FlagDefinition[] = [
+  file('cert-file', 'certificate for https URLs and for native clients; read again when it changes'),
+  file('key-file', 'private key of --cert-file'),
+  file('trusted-ca-file', 'clients need a certificate of one of these authorities'),
+  flagSwitch('client-cert-auth', 'refuse to start without --trusted-ca-file'),
+  flagSwitch('auto-tls', 'refused: a certificate that nobody can check protects from no stranger'),
+  file('peer-cert-file', 'certificate for connections between members, valid for the host of the peer URL'),
+  file('peer-key-file', 'private key of --peer-cert-file'),
+  file('peer-trusted-ca-file', 'members need a certificate of one of these authorities'),
+  flagSwitch('peer-client-cert-auth', 'refuse to start without --peer-trusted-ca-file'),
+  flagSwitch('peer-auto-tls', 'refused, as --auto-tls'),
 ];
+
+function file(name: string, help: string): FlagDefinition {
+  return { ...text(name, '', help), placeholder: 'FILE' };
+}
 
 function text(name: string, value: string, help: string): FlagDefinition {
   return { name, kind: 'text', default: value, help };

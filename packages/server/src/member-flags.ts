@@ -1,3 +1,4 @@
+import type { TlsOptions } from '@quorate/transport-tcp';
 import type { FlagValue } from './flag-table.ts';
 
 /** The flags of a member, checked and with their defaults filled in. URLs are in normal form, without a path. */
@@ -28,6 +29,10 @@ export interface MemberFlags {
   /** Further host names that HTTP requests on loopback may use: those of the flag, and the advertised ones. */
   readonly hostWhitelist: readonly string[];
   readonly insecure: boolean;
+  /** For `https` URLs and native clients. Absent: no TLS. */
+  readonly clientTls?: TlsOptions | undefined;
+  /** Between members. Absent: no TLS. */
+  readonly peerTls?: TlsOptions | undefined;
   /** The service's own flags, by name without dashes. */
   readonly extra: ReadonlyMap<string, FlagValue>;
 }

@@ -3,6 +3,7 @@ import type {
   CoreKind,
   Failure,
   MessageCodec,
+  OptionRule,
   OptionRules,
   OptionTable,
   StateMachine,
@@ -10,6 +11,7 @@ import type {
   Transport,
 } from '@quorate/interface';
 import type { ReplicaEvent, ReplicaLimits } from '@quorate/replica';
+import type { TlsOptions } from '@quorate/transport-tcp';
 import { plainProblem } from './plain-data.ts';
 import type { StateDefinition } from './plain-machine.ts';
 
@@ -44,7 +46,11 @@ export interface MemberOptions<M> {
    */
   readonly compareStatesEvery?: number;
   readonly limits?: Partial<ReplicaLimits>;
-  /** Must be true to listen beyond loopback: without TLS anyone who can connect can read and write. */
+  /** TLS between members, with all three files. The certificate must be valid for the host of this member's URL. Default: none. */
+  readonly peerTls?: TlsOptions;
+  /** TLS at `clientUrl`. With `trustedCaFile`, clients need a certificate too. Default: none. */
+  readonly clientTls?: TlsOptions;
+  /** Must be true to listen beyond loopback without TLS: then anyone who can connect can read and write. */
   readonly insecure?: boolean;
   /** Receives changes of role, snapshots, and lines for a log. */
   readonly onEvent?: (event: ReplicaEvent) => void;
@@ -102,6 +108,13 @@ const isAbsent = { words: 'nothing, because state is given', accepts: () => fals
 
 const isObject = (value: unknown): boolean => typeof value === 'object' && !Array.isArray(value);
 
+function filesRule(...names: readonly (keyof TlsOptions)[]): OptionRule {
+  return {
+    words: `an object with the paths ${names.join(', ')}`,
+    accepts: (value) => names.every((name) => typeof (value as TlsOptions)[name] === 'string'),
+  };
+}
+
 const optional = {
   ...defaults,
   core: undefined,
@@ -112,6 +125,8 @@ const optional = {
   clientUrl: undefined,
   clientTransport: undefined,
   limits: undefined,
+  peerTls: undefined,
+  clientTls: undefined,
   onEvent: undefined,
   onFailure: undefined,
 };
@@ -131,6 +146,8 @@ const rules = {
   compareStatesEvery: { wholeFrom: 0 },
   // The fields of `limits` are checked where they are used.
   limits: { words: 'an object', accepts: isObject },
+  peerTls: filesRule('certFile', 'keyFile', 'trustedCaFile'),
+  clientTls: filesRule('certFile', 'keyFile'),
   insecure: { oneOf: [true, false] },
   onEvent: { type: 'function' },
   onFailure: { type: 'function' },

@@ -188,10 +188,10 @@ class MemberProcess {
       waitMs: Math.max(defaultReplicaLimits.waitMs, Math.round(flags.electionTimeoutMs / 2)),
     };
     const bounds = linkBounds(limits);
-    const transport = await loadTransport(flags.transport, { listen: flags.listenPeerUrls, ...bounds });
+    const transport = await loadTransport(flags.transport, { listen: flags.listenPeerUrls, tls: flags.peerTls, ...bounds });
     if (isFailure(transport)) return transport;
     const native = flags.listenNativeUrls;
-    const forClients = { listen: native, ...clientLinkBounds(limits) };
+    const forClients = { listen: native, tls: flags.clientTls, ...clientLinkBounds(limits) };
     const clientTransport = native.length === 0 ? undefined : await loadTransport('tcp', forClients);
     if (isFailure(clientTransport)) return clientTransport;
     const report = (text: string): void => this.#output.logger.warn(text);

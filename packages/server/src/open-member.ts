@@ -95,7 +95,9 @@ async function open<M>(options: ResolvedMemberOptions<M>): Promise<Member> {
   const own = members.find((member) => member.name === name);
   if (own === undefined) throw usage(`members has no member called ${name}. Add it, or correct name`);
   const parts = await protocolOf(options);
-  const transport = options.transport ?? orThrow(await loadTransport('tcp', { listen: own.peerUrls, ...linkBounds(limits) }));
+  const transport =
+    options.transport ??
+    orThrow(await loadTransport('tcp', { listen: own.peerUrls, tls: options.peerTls, ...linkBounds(limits) }));
   const clientTransport = await clientTransportOf(options);
   const report = (text: string): void => options.onEvent?.({ type: 'log', level: 'warn', text, peer: undefined });
   const directory = options.directory ?? `./${name}.quorate`;
@@ -152,13 +154,15 @@ function memberOf(replica: Replica, deadlineMs: () => number): Member {
   };
 }
 
-function membersOf<M>({ members, transport, insecure }: ResolvedMemberOptions<M>): readonly ClusterMember[] {
+function membersOf<M>({ members, transport, insecure, peerTls }: ResolvedMemberOptions<M>): readonly ClusterMember[] {
   const problems: string[] = [];
+  const advice = transport === undefined ? 'peerTls' : 'peerTls in place of transport';
+  if (transport !== undefined && peerTls !== undefined) problems.push('peerTls and transport are both given: leave one out');
   const result = Object.entries(members).map(([name, url]): ClusterMember => {
     // A custom transport may have its own form of addresses, and its own rules about access.
     if (transport !== undefined && isForeign(url)) return { name, peerUrls: [url] };
     const parsed = parseMemberUrl(url, peerSchemes);
-    problems.push(...urlProblems(url, name, insecure));
+    problems.push(...urlProblems(url, name, insecure || peerTls !== undefined ? undefined : advice));
     return { name, peerUrls: ['bad' in parsed ? url : parsed.href] };
   });
   if (new Set(result.map(({ peerUrls }) => peerUrls[0])).size < result.length) problems.push('two members have one URL');
@@ -167,18 +171,24 @@ function membersOf<M>({ members, transport, insecure }: ResolvedMemberOptions<M>
 }
 
 async function clientTransportOf<M>(options: ResolvedMemberOptions<M>): Promise<Transport | undefined> {
-  const { clientUrl, clientTransport, insecure, limits } = options;
+  const { clientUrl, clientTransport, clientTls, insecure, limits } = options;
+  if (clientUrl === undefined && clientTls !== undefined)
+    throw usage('clientTls is for the listener at clientUrl: give clientUrl');
   if (clientUrl === undefined) return clientTransport;
-  const problems = urlProblems(clientUrl, 'clientUrl', insecure);
+  const isGuarded = insecure || typeof clientTls?.trustedCaFile === 'string';
+  const problems = urlProblems(clientUrl, 'clientUrl', isGuarded ? undefined : 'clientTls with trustedCaFile');
   if (clientTransport !== undefined) problems.push('clientUrl and clientTransport are both given: leave one out');
   if (problems.length > 0) throw usage(problems.join('; '));
-  return orThrow(await loadTransport('tcp', { listen: [clientUrl], ...clientLinkBounds(limits) }));
+  return orThrow(await loadTransport('tcp', { listen: [clientUrl], tls: clientTls, ...clientLinkBounds(limits) }));
 }
 
-function urlProblems(url: string, of: string, insecure: boolean): string[] {
+/** `missing`: the option without which the URL has to stay on loopback; undefined: it may be anywhere. */
+function urlProblems(url: string, of: string, missing: string | undefined): string[] {
   const parsed = parseMemberUrl(url, peerSchemes);
   if ('bad' in parsed) return [`the URL of ${of}, ${JSON.stringify(url)}, ${parsed.bad}`];
-  return insecure || isLoopback(parsed) ? [] : [`${url} of ${of} is beyond loopback and there is no TLS: set insecure`];
+  return missing === undefined || isLoopback(parsed)
+    ? []
+    : [`${url} of ${of} is beyond loopback and there is no TLS: set insecure, or give ${missing}`];
 }
 
 /** True for a URL whose scheme none of our transports uses. */

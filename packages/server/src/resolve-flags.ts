@@ -2,13 +2,13 @@ import type { FlagDefinition, FlagValue } from './flag-table.ts';
 import { flagValues } from './flag-values.ts';
 import { memberId } from './identity.ts';
 import { checkSelf, readInitialCluster } from './initial-cluster.ts';
-import { tlsFlags } from './member-flag-table.ts';
 import type { ClusterMember, MemberFlags } from './member-flags.ts';
 import type { MemberUrl } from './member-url.ts';
 import type { GivenFlags } from './parse-flags.ts';
 import { configProblem } from './problem.ts';
 import type { Problem } from './problem.ts';
-import { openToOthers, readDoorUrls } from './url-flags.ts';
+import { readSecurity } from './security-flags.ts';
+import { readDoorUrls } from './url-flags.ts';
 import type { DoorUrls } from './url-flags.ts';
 
 /** The flags of a member, usable where `problems` is empty. */
@@ -64,14 +64,14 @@ export function resolveFlags(given: GivenFlags, { table, extra, clientSchemes }:
   };
   checkName(name, problems);
   checkTiming(flags, problems);
-  checkSecurity(values, doors, problems);
+  const { warnings: exposed, ...tls } = readSecurity(values, doors, problems);
   checkIds(flags, problems);
-  if (flags.insecure) warnings.push(...insecureWarnings(doors));
+  warnings.push(...exposed);
   if (initialCluster.length % 2 === 0) {
     warnings.push(`${initialCluster.length} members tolerate no more failures than ${initialCluster.length - 1} do`);
   }
   if (flags.storage === 'memory') warnings.push('--storage memory forgets everything, also its votes, when the process ends');
-  return { flags, problems, warnings };
+  return { flags: { ...flags, ...tls }, problems, warnings };
 }
 
 const hrefOf = ({ href }: MemberUrl): string => href;
@@ -110,24 +110,6 @@ function checkTiming({ heartbeatMs, electionTimeoutMs }: MemberFlags, problems: 
   const got = `--heartbeat-interval is ${heartbeatMs}, allowed: less than half of --election-timeout, ${electionTimeoutMs}`;
   const text = `${got}. Lower --heartbeat-interval, or raise --election-timeout.`;
   problems.push(configProblem('E_TIMING', text));
-}
-
-function checkSecurity(values: ReadonlyMap<string, FlagValue>, doors: DoorUrls, problems: Problem[]): void {
-  for (const { name } of tlsFlags) {
-    const value = values.get(name);
-    if (value === '' || value === false) continue;
-    const text = `--${name} asks for TLS, which this version does not have yet. Leave it out and stay on loopback, or use a TLS tunnel.`;
-    problems.push(configProblem('E_TLS', text));
-  }
-  if (values.get('insecure') === true) return;
-  for (const { href } of openToOthers(doors)) {
-    const text = `${href} can be reached from other machines, and there is no TLS. Listen on loopback, or give --insecure.`;
-    problems.push(configProblem('E_INSECURE', text));
-  }
-}
-
-function insecureWarnings(doors: DoorUrls): readonly string[] {
-  return openToOthers(doors).map(({ href }) => `${href} is open to everyone who can reach it: no TLS (--insecure)`);
 }
 
 // Ids are hashes of 48 bits: two members with one id are all but impossible, and would be fatal.

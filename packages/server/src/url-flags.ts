@@ -1,4 +1,4 @@
-import { isLoopback, isWildcard, parseMemberUrl } from './member-url.ts';
+import { isWildcard, parseMemberUrl } from './member-url.ts';
 import type { MemberUrl } from './member-url.ts';
 import { configProblem } from './problem.ts';
 import type { Problem } from './problem.ts';
@@ -21,7 +21,7 @@ export function readDoorUrls(lists: UrlLists, clientSchemes: readonly string[], 
   const read = (flag: string, schemes: readonly string[]): readonly MemberUrl[] =>
     readUrls(flag, { texts: lists(flag), schemes }, problems);
   const listenClient = read('listen-client-urls', clientSchemes);
-  const listenApi = read('listen-api-urls', ['http']);
+  const listenApi = read('listen-api-urls', ['http', 'https']);
   const listenPeer = read('listen-peer-urls', peerSchemes);
   const listenNative = read('listen-native-urls', peerSchemes);
   const advertised = (flag: string, listen: readonly MemberUrl[], schemes: readonly string[]): readonly MemberUrl[] => {
@@ -92,11 +92,4 @@ function checkListening({ listenClient, listenApi, listenPeer, listenNative }: D
 /** The host, and the addresses that surely mean the same. */
 function meanings(host: string): readonly string[] {
   return host === 'localhost' ? [host, '127.0.0.1', '::1'] : [host];
-}
-
-/** The listeners that other machines can reach. */
-export function openToOthers(doors: DoorUrls): readonly MemberUrl[] {
-  return [...doors.listenClient, ...doors.listenApi, ...doors.listenPeer, ...doors.listenNative].filter(
-    (url) => !isLoopback(url),
-  );
 }

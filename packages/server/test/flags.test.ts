@@ -252,7 +252,7 @@ describe('bad input', () => {
       78,
       /^E_URL: --initial-advertise-peer-urls is tcp:\/\/0\.0\.0\.0:1/,
     ],
-    ['TLS', ['--cert-file=x.pem'], 78, /^E_TLS: --cert-file asks for TLS, which this version does not have yet/],
+    ['TLS', ['--cert-file=x.pem'], 78, /^E_TLS: --cert-file is not enough for TLS. Add --key-file/],
     ['TLS as a switch', ['--peer-client-cert-auth'], 78, /^E_TLS: --peer-client-cert-auth/],
   ])('%s', async (_what, argv, exit, line) => {
     const { code, lines } = await refused(argv);

@@ -138,6 +138,11 @@ test.each<[string, Partial<MemberOptions<never>>, RegExp]>([
   ['a protocol that was not called', { core: raft as never }, /core is a function \(allowed: an object with create\)/],
   ['no state machine', { stateMachine: null as never }, /stateMachine is missing \(allowed: an object with apply, /],
   ['a list of members', { members: ['tcp://127.0.0.1:1'] as never }, /members is \["tcp.*\(allowed: an object of names and URLs/],
+  [
+    'anonymous clients beyond loopback',
+    { clientUrl: 'tcp://10.0.0.1:1', clientTls: { certFile: 'a', keyFile: 'b' } },
+    /clientTls with trustedCaFile/,
+  ],
   ['an address beyond loopback', { members: { n1: 'tcp://10.0.0.1:1' } }, /beyond loopback and there is no TLS: set insecure/],
 ])('%s is refused', async (_what, change, text) => {
   const options = {

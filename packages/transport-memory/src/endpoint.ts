@@ -90,6 +90,7 @@ export class Endpoint implements Transport {
     if (this.closed) return;
     for (const { id, urls } of this.peers) {
       if (id === this.handlers?.self) continue;
+      if (urls.every((url) => this.network.reach(this, url) === undefined)) this.handlers?.unreachable?.(id);
       for (const url of urls) {
         const other = this.network.reach(this, url);
         if (other !== undefined && other !== this && this.linkTo(other) === undefined) this.meet(other, { id, url });

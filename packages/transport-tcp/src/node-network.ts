@@ -1,23 +1,35 @@
 import { lookup } from 'node:dns';
 import { createConnection, createServer, type Server, type Socket as NodeSocket } from 'node:net';
+import { TLSSocket } from 'node:tls';
 import { crc32 } from 'node:zlib';
 import type { TransportFailure } from '@quorate/interface';
 import { formatTcpUrl, listenFailure, resolveWith, type Listener, type TcpAddress } from '@quorate/links';
 import type { Network, Socket, SocketHandlers } from './network.ts';
+import { acceptTls, type AcceptTlsOptions } from './tls/accept-tls.ts';
+import { credentialsOf, dialTls, tlsProblemOf } from './tls/secure-socket.ts';
 
 // The time that an orderly end may take before the connection is cut.
 const lingerMs = 1_000;
 
-/** Node's sockets, timers, random numbers and checksums. Only this file of the package uses them. */
-export function nodeNetwork(): Network {
+/** Node's sockets, timers, random numbers and checksums. With `tls`, all connections are encrypted. */
+export function nodeNetwork(tls?: Omit<AcceptTlsOptions, 'trouble'>): Network {
   return {
     dial(address, handlers) {
-      const socket = createConnection({ host: address.host, port: address.port, noDelay: true });
-      socket.once('connect', () => handlers.opened());
+      const socket = tls === undefined ? createConnection({ ...address, noDelay: true }) : dialTls(address, tls.certificates);
+      socket.once(tls === undefined ? 'connect' : 'secureConnect', () => handlers.opened());
       return wrap(socket, formatTcpUrl(address), () => handlers);
     },
     resolve: resolveWith(lookup),
-    listen,
+    listen(address, accept, done, trouble) {
+      const server = createServer({ noDelay: true }, (socket) => {
+        wrap(socket, `${socket.remoteAddress ?? 'unknown'}:${socket.remotePort ?? 0}`, accept);
+      });
+      if (tls !== undefined) {
+        tls.certificates.trouble = trouble;
+        acceptTls(server, { ...tls, trouble });
+      }
+      listen(server, address, done);
+    },
     host: {
       soon: (run) => void setImmediate(run),
       after(delayMs, run) {
@@ -32,15 +44,7 @@ export function nodeNetwork(): Network {
   };
 }
 
-function listen(
-  address: TcpAddress,
-  accept: (socket: Socket) => SocketHandlers,
-  done: (result: Listener | TransportFailure) => void,
-): void {
-  const server = createServer({ noDelay: true }, (socket) => {
-    const remote = `${socket.remoteAddress ?? 'unknown'}:${socket.remotePort ?? 0}`;
-    wrap(socket, remote, accept);
-  });
+function listen(server: Server, address: TcpAddress, done: (result: Listener | TransportFailure) => void): void {
   server.once('error', (error: NodeJS.ErrnoException) => done(listenFailure(address, error)));
   server.listen({ host: address.host, port: address.port }, () => {
     server.removeAllListeners('error');
@@ -57,12 +61,14 @@ function portOf(server: Server): number {
 
 function wrap(socket: NodeSocket, remote: string, handlersOf: (wrapped: Socket) => SocketHandlers): Socket {
   let failure = '';
+  let tlsProblem: string | undefined;
   // Called once per write; at the end of the turn where the kernel took the bytes at once.
   const written = (): void => {
     if (socket.writableLength === 0) handlers.written();
   };
   const wrapped: Socket = {
     remote,
+    credentials: () => (socket instanceof TLSSocket ? credentialsOf(socket) : undefined),
     get pendingBytes() {
       return socket.writableLength;
     },
@@ -84,7 +90,10 @@ function wrap(socket: NodeSocket, remote: string, handlersOf: (wrapped: Socket) 
   socket.on('data', (chunk: Buffer) => handlers.data(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length)));
   socket.on('error', (error: NodeJS.ErrnoException) => {
     failure = error.code ?? error.message;
+    if (socket instanceof TLSSocket) tlsProblem ??= tlsProblemOf(error);
+    // Node leaves a socket open after an alert of TLS.
+    socket.destroy();
   });
-  socket.once('close', () => handlers.closed(failure));
+  socket.once('close', () => handlers.closed(failure, tlsProblem));
   return wrapped;
 }

@@ -39,6 +39,10 @@ export class StreamWire implements Wire, SocketHandlers {
     return this.socket.remote;
   }
 
+  get credentials(): object | undefined {
+    return this.socket.credentials?.();
+  }
+
   get queuedBytes(): number {
     return this.queue.bytes + this.socket.pendingBytes;
   }
@@ -95,10 +99,11 @@ export class StreamWire implements Wire, SocketHandlers {
     this.connection.checkDrained();
   }
 
-  closed(error: string): void {
-    const within = error === '' ? this.decoder.end() : undefined;
-    if (within === undefined) this.connection.closed(error);
-    else this.connection.end(within, { report: true });
+  closed(error: string, tlsProblem?: string): void {
+    const inHandshake = this.connection.isUp ? undefined : tlsProblem;
+    const problem = error === '' ? this.decoder.end() : inHandshake;
+    if (problem === undefined) this.connection.closed(error);
+    else this.connection.end(problem, { report: true });
     this.connection.settle();
   }
 

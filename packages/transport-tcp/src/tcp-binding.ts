@@ -31,6 +31,7 @@ export function tcpBinding(network: Network, options: LinkOptions): Binding {
           });
         },
         done,
+        (text) => door.trouble(text, 'a listening port'),
       );
     },
     // The kernel sends the last frames by itself.

@@ -1,10 +1,15 @@
+import { ConsensusError } from '@quorate/interface';
 import { defaultLinkOptions, linkTransport, resolveLinkOptions, type LinkOptions, type LinkTransport } from '@quorate/links';
 import type { Network } from './network.ts';
 import { nodeNetwork } from './node-network.ts';
 import { tcpBinding } from './tcp-binding.ts';
+import { Certificates, type TlsOptions } from './tls/certificates.ts';
 
 /** The options of a TCP transport. */
-export type TcpOptions = LinkOptions;
+export interface TcpOptions extends LinkOptions {
+  /** Encrypts all connections. Between members give all three files, so that each end checks the other. Default: no TLS. */
+  readonly tls?: TlsOptions | undefined;
+}
 
 /** The defaults of {@link TcpOptions}. */
 export const defaultTcpOptions: TcpOptions = defaultLinkOptions;
@@ -14,14 +19,28 @@ export type TcpTransport = LinkTransport;
 
 /**
  * A transport over TCP, for members (`listen` is their peer URL) and native clients (without `listen`). It does nothing before `start`.
- * Throws `E_USAGE`, outcome `not-applied`, where options are out of range; a port that cannot be opened is a failure of `start`.
+ * Throws `E_USAGE`, outcome `not-applied`, where options are out of range, and `E_TLS` where a file of `tls` cannot be used; a port
+ * that cannot be opened is a failure of `start`.
  */
 export function tcpTransport(options: Partial<TcpOptions> = {}): TcpTransport {
-  return tcpTransportOn(nodeNetwork(), options);
+  const tls = options?.tls ?? undefined;
+  const resolved = resolveLinkOptions(typeof options === 'object' ? withoutTls({ ...options }) : options, binding);
+  if (tls === undefined) return tcpTransportOn(nodeNetwork(), resolved);
+  const certificates = new Certificates(tls);
+  const { listen, connectTimeoutMs: handshakeMs, maxInbound: maxHandshakes } = resolved;
+  if (listen.length > 0 && certificates.files.certFile === undefined)
+    throw new ConsensusError('E_USAGE', 'a listener with TLS has no certificate. Give certFile and keyFile.', 'not-applied');
+  return tcpTransportOn(nodeNetwork({ certificates, handshakeMs, maxHandshakes }), resolved);
+}
+
+const binding = { name: 'tcpTransport', maxFrameBytes: 1_073_741_824 };
+
+function withoutTls({ tls: _tls, ...options }: Partial<TcpOptions>): Partial<LinkOptions> {
+  return options;
 }
 
 /** Creates the transport over any {@link Network}. */
-export function tcpTransportOn(network: Network, given: Partial<TcpOptions>): TcpTransport {
-  const options = resolveLinkOptions(given, { name: 'tcpTransport', maxFrameBytes: 1_073_741_824 });
+export function tcpTransportOn(network: Network, given: Partial<LinkOptions>): TcpTransport {
+  const options = resolveLinkOptions(given, binding);
   return linkTransport(tcpBinding(network, options), options);
 }

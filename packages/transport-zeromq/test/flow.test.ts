@@ -212,7 +212,7 @@ test('tells a peer that does not read why its link ended, whatever the window sa
   network.host.pass(1_500);
   network.deaf = undefined;
   network.host.pass(10);
-  expect(two.seen.calls.at(-1)).toMatch(/^down 1 closed by the other end: E_OVERFLOW/);
+  expect(two.seen.calls.slice(-2)).toEqual([expect.stringMatching(/^down 1 closed by the other end: E_OVERFLOW/), 'up 1']);
 });
 
 test('sends a heartbeat ahead of the snapshot chunk of the same turn, in a message of its own', () => {

@@ -162,12 +162,14 @@ function onLookingVote(state: ZabState, peer: Peer, vote: Vote, round: number): 
     startRound(state);
     changeVote(state, isBetter(vote, election.ownVote) ? vote : election.ownVote);
   } else if (isBetter(vote, election.vote)) changeVote(state, vote);
+  // The sender may have got our vote while it still followed the lost leader, and then did not count it.
+  else if (state.isVoter && isBetter(election.vote, vote)) peer.voteOwed = true;
   election.received.set(peer.id, vote);
   countVotes(state);
 }
 
-// A quorum for one candidate decides, after a wait for a better vote. Where no other member votes, there is no wait.
-function countVotes(state: ZabState): void {
+/** A quorum for one candidate decides, after a wait for a better vote. Once all linked voters agree, no better vote can come. */
+export function countVotes(state: ZabState): void {
   const { election, quorum, options } = state;
   const { received, vote } = election;
   const agrees = (voter: MemberId): boolean => {
@@ -175,9 +177,10 @@ function countVotes(state: ZabState): void {
     return given !== undefined && isSame(given, vote);
   };
   if (vote.leader === 0 || !isQuorum(quorum, agrees)) election.finalizeDeadline = Number.POSITIVE_INFINITY;
-  else if (election.finalizeDeadline === Number.POSITIVE_INFINITY) {
-    const isAlone = quorum.halves.every(({ voters }) => voters.length === 1);
-    election.finalizeDeadline = state.now + (isAlone ? 0 : options.finalizeWaitMs);
+  else {
+    const isLinked = vote.leader === state.self || state.links.has(vote.leader);
+    const isUnanimous = isLinked && state.peers.every((peer) => !peer.isVoter || peer.link === 0 || agrees(peer.id));
+    election.finalizeDeadline = Math.min(election.finalizeDeadline, state.now + (isUnanimous ? 0 : options.finalizeWaitMs));
   }
 }
 

@@ -5,6 +5,7 @@ import type { ZabMessage } from './messages.ts';
 import { maybeProposeEpoch } from './discovery.ts';
 import { becomeLooking } from './relations.ts';
 import type { ZabState } from './state.ts';
+import { endTransfer } from './transfer.ts';
 
 /** The election chose this member. It has no epoch yet, and says nothing before a quorum has told it their epochs. */
 export function becomeLeading(state: ZabState): void {
@@ -31,8 +32,8 @@ export function runLeaderTimers(state: ZabState): void {
     return becomeLooking(state);
   }
   if (state.phase === 'discovery' && state.now >= state.discoveryDeadline) return becomeLooking(state);
-  maybeGiveUpTransfer(state);
-  if (state.now < state.quorumDeadline) return;
+  if (state.transferTarget !== 0 && state.now >= state.transferDeadline) endTransfer(state);
+  if (state.role !== 'leading' || state.now < state.quorumDeadline) return;
   state.quorumDeadline = state.now + state.options.electionTimeoutMs / 2;
   if (state.phase !== 'discovery') checkQuorum(state);
   if (state.phase === 'broadcast') maybeBeginNewEpoch(state);
@@ -56,7 +57,7 @@ const strandedTimeouts = 3;
  * A leader without a quorum of synchronised followers stops. So does one whose disk hangs: it commits nothing, while its pings
  * would keep it in office for ever.
  */
-export function checkQuorum(state: ZabState): void {
+function checkQuorum(state: ZabState): void {
   const { self, peerById, peers, options, now, phase } = state;
   const reached = isQuorum(state.quorum, (id) => {
     if (id === self) return true;
@@ -68,13 +69,6 @@ export function checkQuorum(state: ZabState): void {
   if (reached && !hangs) return;
   if (state.tracing) state.out.trace.push({ event: reached ? 'disk-hangs' : 'quorum-lost', epoch: state.currentEpoch });
   becomeLooking(state);
-}
-
-function maybeGiveUpTransfer(state: ZabState): void {
-  if (state.transferTarget === 0 || state.now < state.transferDeadline) return;
-  state.transferTarget = 0;
-  state.designated = false;
-  if (state.tracing) state.out.trace.push({ event: 'transfer-given-up' });
 }
 
 /** Pings to everybody in a relation: at their deadline, and at once where a round of reads begins. They share one message. */

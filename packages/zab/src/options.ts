@@ -12,7 +12,8 @@ export interface ZabOptions {
   /** How often a leader speaks when it has nothing to say. Default 100; below half of `electionTimeoutMs`, best a tenth of it. */
   readonly heartbeatMs: number;
   /**
-   * How long a member that sees a quorum of equal votes waits for a better one. Default a fifth of `electionTimeoutMs` (ZooKeeper: 200 ms);
+   * How long a member that sees a quorum of equal votes waits for a better one, while some linked voter has not agreed.
+   * Default a fifth of `electionTimeoutMs` (ZooKeeper: 200 ms);
    * at least a round trip. Too low and members decide on leaders that find no quorum, too high and every election is slow.
    */
   readonly finalizeWaitMs: number;

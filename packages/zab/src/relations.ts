@@ -2,11 +2,11 @@ import type { LinkId, MemberId } from '@quorate/interface';
 import { failForwards } from '@quorate/replicated-log';
 import { startElection } from './election.ts';
 import { connect, forgetLeader } from './follower.ts';
-import { checkQuorum } from './leader.ts';
 import { endRelation } from './progress.ts';
 import { failReads } from './reads.ts';
 import { cancelReceive } from './snapshot.ts';
 import type { ZabState } from './state.ts';
+import { onFollowerLeft } from './transfer.ts';
 
 /** A link is up: to tell our vote over it, or to follow its other end. */
 export function onLinkUp(state: ZabState, member: MemberId, link: LinkId): void {
@@ -32,8 +32,7 @@ export function onLinkLost(state: ZabState, member: MemberId): void {
   }
   const { follower } = state;
   if (state.role === 'following' && follower.leader === member && follower.stage !== 'connect') becomeLooking(state);
-  // The followers leave for the successor: so does this leader, once it has no quorum any more.
-  else if (state.role === 'leading' && state.designated) checkQuorum(state);
+  else if (state.role === 'leading' && state.designated) onFollowerLeft(state, member);
 }
 
 /** Ends a link for a reason: a gap, a refusal, a relation that is over. */

@@ -12,28 +12,53 @@ import type { ZabState } from './state.ts';
  */
 export function onTransfer(state: ZabState, to: MemberId): void {
   if (state.role !== 'leading' || state.phase !== 'broadcast' || to === state.self || !isVoter(state.quorum, to)) return;
+  // A successor that has heard its name cannot be called back.
+  if (state.designated) return;
   state.transferTarget = to;
   state.transferDeadline = state.now + state.options.electionTimeoutMs;
-  state.designated = false;
   if (state.tracing) state.out.trace.push({ event: 'transfer', to });
 }
 
-/** Once the successor has our whole history, nobody's is better. The followers end their links to us when they hear its name. */
+/** Once the successor has our whole history, nobody's is better. It hears its name first: while it follows, it turns followers away. */
 export function maybeDesignate(state: ZabState): void {
-  const { transferTarget, currentEpoch: epoch, log, peers } = state;
+  const { transferTarget, currentEpoch: epoch, log } = state;
   if (transferTarget === 0 || state.designated) return;
   const peer = state.peerById.get(transferTarget);
   if (peer === undefined || !peer.upToDateSent || peer.acked < log.lastIndex || peer.commitSent < log.lastIndex) return;
-  for (const { id, upToDateSent, isVoter: votes } of peers)
-    if (upToDateSent && votes) send(state, id, 'log', { kind: 'designate', epoch, leader: transferTarget }, false);
+  send(state, transferTarget, 'log', { kind: 'designate', epoch, leader: transferTarget }, false);
   state.designated = true;
+}
+
+/** A link ended after the successor was named. Once the successor has left, the others hear its name, and this leader follows it last. */
+export function onFollowerLeft(state: ZabState, member: MemberId): void {
+  const { transferTarget: leader, currentEpoch: epoch, peers } = state;
+  const staying = peers.filter((peer) => peer.upToDateSent && peer.isVoter);
+  if (member === leader) {
+    for (const { id } of staying) send(state, id, 'log', { kind: 'designate', epoch, leader }, false);
+    // The successor may need this member for its quorum, so a follower that hangs is not waited for.
+    state.transferDeadline = state.now + state.options.heartbeatMs;
+  }
+  if (staying.length === 0) skipElection(state, leader);
+}
+
+/** At the deadline this leader follows a successor that has left, and otherwise goes on. */
+export function endTransfer(state: ZabState): void {
+  const { transferTarget, designated, peerById } = state;
+  if (designated && peerById.get(transferTarget)?.upToDateSent === false) return skipElection(state, transferTarget);
+  state.transferTarget = 0;
+  state.designated = false;
+  if (state.tracing) state.out.trace.push({ event: 'transfer-given-up' });
+}
+
+function skipElection(state: ZabState, leader: MemberId): void {
+  becomeLooking(state);
+  decide(state, leader);
 }
 
 /** The leader leaves, and names the next one: as if an election had chosen it. Discovery and synchronisation follow as after any other. */
 export function onDesignate(state: ZabState, { epoch, leader }: Designate): string | undefined {
   if (state.follower.stage !== 'active' || epoch !== state.currentEpoch) return 'a successor named outside of broadcast';
   if (!state.isVoter || !isVoter(state.quorum, leader)) return 'a successor that does not vote';
-  becomeLooking(state);
-  decide(state, leader);
+  skipElection(state, leader);
   return undefined;
 }

@@ -13,7 +13,7 @@ import {
 import { maybeCommit, onAck, onFetched, onPropose, retryDamaged, sendStreams } from './broadcast.ts';
 import { onAckEpoch, onFollowerInfo, onNewEpoch, onOwnWriteDurable } from './discovery.ts';
 import { endTurn } from './effects.ts';
-import { onNotification, runElectionTimers, sendNotifications } from './election.ts';
+import { countVotes, onNotification, runElectionTimers, sendNotifications } from './election.ts';
 import type { HeldMessage } from './follower.ts';
 import { runLeaderTimers, sendPings } from './leader.ts';
 import {
@@ -196,7 +196,9 @@ function onApplied(state: ZabState, index: number): void {
 }
 
 function onLinkDown(state: ZabState, peer: MemberId, link: LinkId): void {
-  if (state.links.get(peer) === link) onLinkLost(state, peer); // Else one that we ended, or the loser of two that met.
+  if (state.links.get(peer) !== link) return; // One that we ended, or the loser of two that met.
+  onLinkLost(state, peer);
+  if (state.role === 'looking') countVotes(state);
 }
 
 // A failure detector thinks that our leader is gone: we give it less time to show that it is not.

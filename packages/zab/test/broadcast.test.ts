@@ -324,14 +324,13 @@ test('a leader names its successor once that has everything, and the others skip
   expect(leader.kinds).not.toContain('designate');
   leader.sync();
   leader.hear(1, { kind: 'ack', epoch: 1, from: 2, to: 2 });
-  expect(leader.sent('designate').map(({ to, message }) => [...to, message.leader])).toEqual([
-    [1, 1],
-    [2, 1],
-  ]);
+  expect(leader.sent('designate')).toMatchObject([{ to: [1], message: { leader: 1 } }]);
+  // Only a successor that has left its leader takes followers.
   leader.linkDown(1);
+  expect(leader.sent('designate')).toMatchObject([{ to: [2], message: { leader: 1 } }]);
   expect(leader.role).toBe('leader');
   leader.linkDown(2);
-  expect(leader.detail.phase).toBe('LOOKING');
+  expect(leader.detail).toMatchObject({ phase: 'DISCOVERY', following: 1 });
 
   const successor = followerOf();
   successor.hear(3, { kind: 'designate', epoch: 2, leader: 1 });
@@ -341,6 +340,17 @@ test('a leader names its successor once that has everything, and the others skip
   other.hear(3, { kind: 'designate', epoch: 2, leader: 2 });
   expect(other.detail).toMatchObject({ phase: 'DISCOVERY', following: 2 });
   expect(other.sent('cepoch')).toMatchObject([{ to: [2] }]);
+});
+
+test('neither a second order nor a follower that hangs keeps a leader from following its named successor', () => {
+  const leader = leaderOf();
+  leader.step({ type: 'transfer', to: 1 });
+  leader.drain();
+  leader.step({ type: 'transfer', to: 2 });
+  leader.linkDown(1);
+  expect(leader.sent('designate')).toMatchObject([{ to: [2], message: { leader: 1 } }]);
+  leader.pass(100);
+  expect(leader.detail).toMatchObject({ phase: 'DISCOVERY', following: 1 });
 });
 
 test('a hand-over that does not happen is given up', () => {

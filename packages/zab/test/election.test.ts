@@ -61,6 +61,23 @@ test('waits for something better before it decides', () => {
   expect(lone.detail).toMatchObject({ phase: 'DISCOVERY', following: 3 });
 });
 
+test('does not wait where every linked voter agrees, or the link to the last other one ends', () => {
+  const unanimous = new Lone();
+  unanimous.linkDown(3);
+  unanimous.hear(2, vote(2, 1));
+  expect(unanimous.detail).toMatchObject({ phase: 'DISCOVERY', following: 2 });
+  const waiting = new Lone();
+  waiting.hear(2, vote(2, 1));
+  waiting.linkDown(3);
+  expect(waiting.detail).toMatchObject({ phase: 'DISCOVERY', following: 2 });
+});
+
+test('answers a worse vote, whose sender may have been following when the better one came', () => {
+  const lone = new Lone({ self: 2 });
+  lone.hear(1, vote(1, 1));
+  expect(lone.sent('notification')).toMatchObject([{ to: [1], message: { leader: 2 } }]);
+});
+
 test('decides nothing while a quorum disagrees', () => {
   const lone = new Lone({ voters: 5 });
   lone.hear(5, vote(5, 1));

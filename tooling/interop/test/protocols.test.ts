@@ -73,6 +73,33 @@ describe.skipIf(!installed)(`a session of etcdctl${installed ? '' : ` — skippe
       return states.findIndex(({ Status }) => Status.leader === Status.header.member_id);
     };
 
+    test('moves the leader while a client writes, and keeps every answered write', async () => {
+      const answered: string[] = [];
+      const moves = { left: 3 };
+      const write = async (): Promise<void> => {
+        for (let i = 0; moves.left > 0; i++) {
+          const { code } = await etcdctl(['put', `move/${i}`, 'x'], { endpoints: cluster.endpoints });
+          if (code === 0) answered.push(`move/${i}`);
+        }
+      };
+      const writing = write();
+      try {
+        for (; moves.left > 0; moves.left--) {
+          const heir = ((await cluster.leaderPlace()) + 1) % 3;
+          const id = (await cluster.connections[heir]?.status(5000))?.memberId.toString(16) ?? '';
+          expect(await told(['move-leader', id])).toContain('Leadership transferred');
+          expect(await cluster.leaderPlace()).toBe(heir);
+          await told(['endpoint', 'health']);
+        }
+      } finally {
+        moves.left = 0;
+        await writing;
+      }
+      expect(answered).not.toEqual([]);
+      expect((await told(['get', 'move/', '--prefix', '--keys-only'])).split('\n')).toEqual(expect.arrayContaining(answered));
+      expect((await etcdctl(['move-leader', 'abc'], { endpoints: cluster.endpoints })).stderr).toContain('bad leader transferee');
+    });
+
     test('hands leadership over on SIGTERM and ends with code 0', async () => {
       const leader = await cluster.leaderPlace();
       expect(await cluster.end(leader, 'SIGTERM')).toBe('exit code 0');

@@ -88,6 +88,22 @@ function testDialling<N extends FakeLinks>(ends: FakeEnds<N>): void {
     expect(two.seen.troubles[1]).toMatch(/^E_UNREACHABLE: .*\(\d+ more like this/);
   });
 
+  test('dials at once after a link that lasted, and calls the peer unreachable only where that fails', () => {
+    const network = ends.network();
+    const unreachable: number[] = [];
+    const one = ends.start(network, recorder(1));
+    const two = ends.start(network, Object.assign(recorder(2), { unreachable: (peer: number) => void unreachable.push(peer) }));
+    dial(two, 1);
+    network.host.pass(2_000);
+    one.transport.closeLink(one.seen.links.get(2) ?? 0, 'a proxy restarts');
+    network.host.pass(5);
+    expect([two.seen.calls, unreachable]).toEqual([['up 1', expect.stringMatching(/^down 1/u), 'up 1'], []]);
+    network.host.pass(2_000);
+    one.transport.close(() => {});
+    network.host.pass(5);
+    expect(unreachable).toEqual([1]);
+  });
+
   test('tries the other URLs of a peer in turn', () => {
     const network = ends.network();
     const one = ends.start(network, recorder(1));

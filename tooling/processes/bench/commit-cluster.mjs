@@ -6,20 +6,21 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createClient } from '@quorate/client';
 import { runtimeCodec } from '@quorate/codec-protobuf';
-import { freePorts } from '@quorate/processes';
+import { createAuthority, freePorts } from '@quorate/processes';
 import { nodeHost } from '@quorate/server';
 import { tcpTransport } from '@quorate/transport-tcp';
 
 export const host = nodeHost();
 
-/** Starts the cluster and waits for a leader. `transport`: the transport between members, tcp or zeromq; the client always uses TCP. */
+/** Starts the cluster and waits for a leader. `transport`: tcp, zeromq (between members only) or tls (also for the client). */
 export async function startCommitCluster({ transport }) {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-commit-bench-'));
   const ports = await freePorts(6);
   const names = ['n1', 'n2', 'n3'];
   const urls = Object.fromEntries(names.map((name, i) => [name, `tcp://127.0.0.1:${ports[i]}`]));
   const natives = names.map((_, i) => `tcp://127.0.0.1:${ports[3 + i]}`);
-  const members = names.map((name, i) => startProcess({ name, members: urls, native: natives[i], directory, transport }));
+  const tls = transport === 'tls' ? createAuthority(directory, 'bench')('all') : undefined;
+  const members = names.map((name, i) => startProcess({ name, members: urls, native: natives[i], directory, transport, tls }));
   const end = () => {
     for (const { child } of members) child.kill('SIGKILL');
     rmSync(directory, { recursive: true, force: true });
@@ -27,7 +28,7 @@ export async function startCommitCluster({ transport }) {
   try {
     await all(members, 'open');
     const leader = await settledLeader(members);
-    const client = createClient({ endpoints: natives, transport: tcpTransport({ listen: [] }), host, codec: runtimeCodec });
+    const client = createClient({ endpoints: natives, transport: tcpTransport({ listen: [], tls }), host, codec: runtimeCodec });
     const close = async () => {
       await client.close();
       await all(members, 'close');

@@ -6,7 +6,7 @@ import { roundTripTimesMs, startEcho, syncTimesMs } from './calibration.mjs';
 import { register } from './register.mjs';
 
 const plan = JSON.parse(process.argv[2]);
-const transports = { tcp: tcpTransport, zeromq: zeromqTransport };
+const transports = { tcp: tcpTransport, tls: tcpTransport, zeromq: zeromqTransport };
 const host = nodeHost();
 let member;
 
@@ -41,8 +41,8 @@ const requests = {
       name: plan.name,
       members: plan.members,
       directory: `${plan.directory}/${plan.name}.quorate`,
-      transport: transports[plan.transport]({ listen: [plan.members[plan.name]] }),
-      clientTransport: tcpTransport({ listen: [plan.native] }),
+      transport: transports[plan.transport]({ listen: [plan.members[plan.name]], tls: plan.tls }),
+      clientTransport: tcpTransport({ listen: [plan.native], tls: plan.tls }),
       stateMachine: register(),
       onFailure: (failure) => {
         process.stderr.write(`${failure.code}: ${failure.text}\n`);

@@ -1,17 +1,21 @@
-// Compares the commits per second of three real processes over ZeroMQ with those over TCP. The two are measured alternately for one second
-// each, and start in turn, so that other load on the machine affects both; only the ratio is meaningful. Usage: node
-// tooling/processes/bench/transports.bench.mjs [--pairs 20] [--bytes 256] [--in-flight 64]
+// Compares the commits per second of three real processes over ZeroMQ or TLS with those over TCP. The two are measured alternately for one
+// second each, and start in turn, so that other load on the machine affects both; only the ratio is meaningful. Usage: node
+// tooling/processes/bench/transports.bench.mjs [--against zeromq|tls] [--pairs 20] [--bytes 256] [--in-flight 64]
 import { parseArgs } from 'node:util';
 import { median } from './calibration.mjs';
 import { all, drive, startCommitCluster } from './commit-cluster.mjs';
 
 const { values } = parseArgs({
   options: {
+    against: { type: 'string', default: 'zeromq' },
     pairs: { type: 'string', default: '20' },
     bytes: { type: 'string', default: '256' },
     'in-flight': { type: 'string', default: '64' },
   },
 });
+const other = values.against;
+const target = { zeromq: 0.7, tls: 0.85 }[other];
+if (target === undefined) throw new Error(`--against is ${other}, allowed: zeromq, tls`);
 const bytes = Number(values.bytes);
 const depth = Number(values['in-flight']);
 
@@ -29,26 +33,26 @@ async function measure({ members, client }, durationMs) {
 
 const clusters = new Map();
 try {
-  for (const transport of ['tcp', 'zeromq']) clusters.set(transport, await startCommitCluster({ transport }));
+  for (const transport of ['tcp', other]) clusters.set(transport, await startCommitCluster({ transport }));
   for (const cluster of clusters.values()) await measure(cluster, 4_000);
   const pairs = [];
   for (let i = 0; i < Number(values.pairs); i++) {
-    const order = i % 2 === 0 ? ['tcp', 'zeromq'] : ['zeromq', 'tcp'];
+    const order = i % 2 === 0 ? ['tcp', other] : [other, 'tcp'];
     const pair = {};
     for (const transport of order) pair[transport] = await measure(clusters.get(transport), 1_000);
     pairs.push(pair);
   }
   const of = (transport, field) => median(pairs.map((pair) => pair[transport][field]));
-  for (const transport of ['tcp', 'zeromq']) {
+  for (const transport of ['tcp', other]) {
     console.log(
       `${transport.padEnd(7)} ${of(transport, 'rate').toFixed(0)} commits/s, p50 ${of(transport, 'p50').toFixed(2)} ms, ` +
         `${of(transport, 'cpuUs').toFixed(0)} µs CPU of three members per commit`,
     );
   }
-  const ratios = (field) => pairs.map((pair) => pair.zeromq[field] / pair.tcp[field]);
+  const ratios = (field) => pairs.map((pair) => pair[other][field] / pair.tcp[field]);
   const spread = ratios('rate').sort((a, b) => a - b);
   console.log(
-    `ZeroMQ ÷ TCP, ${depth} in flight, ${bytes} B, ${pairs.length} pairs: commits/s ${median(spread).toFixed(2)} × (target 0.7; ` +
+    `${other} ÷ tcp, ${depth} in flight, ${bytes} B, ${pairs.length} pairs: commits/s ${median(spread).toFixed(2)} × (target ${target}; ` +
       `${spread[0].toFixed(2)} … ${spread.at(-1).toFixed(2)}), p50 ${median(ratios('p50')).toFixed(2)} ×, CPU ${median(ratios('cpuUs')).toFixed(2)} ×`,
   );
   for (const cluster of clusters.values()) await cluster.close();

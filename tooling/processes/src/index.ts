@@ -30,3 +30,5 @@ export type {
   ReadOptions,
   UnaryCaller,
 } from '@quorate/bench/processes';
+export { createAuthority } from './authority.ts';
+export type { Authority, IssuedFiles } from './authority.ts';

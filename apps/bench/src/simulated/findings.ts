@@ -70,8 +70,8 @@ function staleness({ staleness: rows }: Measured): Finding {
 }
 
 function detection({ failovers }: Measured): Finding {
-  const wrong = failovers.filter(({ protocol, loss, detectMs }) => {
-    const { least, most } = detectionOf(protocol, loss);
+  const wrong = failovers.filter(({ loss, detectMs, ...variant }) => {
+    const { least, most } = detectionOf(variant, loss);
     return detectMs.least < least - 1e-6 || detectMs.most > most + 1e-6;
   });
   const told = wrong.map(
@@ -80,10 +80,10 @@ function detection({ failovers }: Measured): Finding {
   );
   return finding(
     'detection of a lost leader',
-    'one to two election timeouts behind the last heartbeat; ZAB after one, and at once where the link to the leader ends',
+    'within four message delays where its process is killed; where it falls silent, 1 to 1.25 election timeouts behind the last heartbeat',
     wrong.length === 0,
     wrong.length === 0
-      ? 'So in every trial. Where a process is killed and its machine lives, ZAB is back first although its election is the longest: its followers act on the end of the link.'
+      ? 'So in every trial. ZAB acts on the end of the link; Raft and Multi-Paxos first dial again. Raft without pre-vote waits for its timers.'
       : `Not so: ${told.join('; ')}.`,
   );
 }
@@ -107,7 +107,7 @@ function failoverOrder({ failovers }: Measured): Finding {
     'failover order',
     'from the suspicion until a leader may propose: Multi-Paxos, then Raft, then ZAB; Raft without pre-vote as Multi-Paxos',
     holds,
-    `In message delays, ${text.join('; ')}. ZAB waits 200 of its own for better votes.`,
+    `In message delays, ${text.join('; ')}.`,
   );
 }
 
@@ -115,8 +115,6 @@ const steps = ['elected', 'ready', 'settled', 'firstCommit', 'firstCommand'] as 
 
 /** Explanations of the known deviations from theory, by protocol and step. */
 const reasons: Readonly<Record<string, string>> = {
-  'raft firstCommand':
-    'A new leader sends a follower one append at a time until the first is answered, so that a command that comes at once waits behind the no-op of the term.',
   'zab elected':
     'The leader calls itself elected once a quorum has acknowledged its epoch: CEPOCH, NEWEPOCH and ACK-E, three delays, are in it. Ready is where theory has it.',
 };

@@ -1,6 +1,6 @@
 import type { LeaderLoss } from './failover-delay.ts';
 import { failoverTimes } from './failover-delay.ts';
-import type { Compared } from './simulated-result.ts';
+import type { Compared, MeasuredVariant } from './simulated-result.ts';
 import { stalenessTimes } from './staleness.ts';
 import type { Variant } from './variants.ts';
 
@@ -25,24 +25,25 @@ export interface FailoverPrediction {
 
 /**
  * Raft: a round trip of pre-votes, one of votes (thesis §9.6), and a no-op of its own term (§5.4.2). Multi-Paxos: prepare and promise; nothing to
- * settle where no slot is open. ZAB: one or two rounds of notifications and the wait for better votes (fast leader election), then
+ * settle where no slot is open. ZAB: one or two rounds of notifications (fast leader election), then
  * CEPOCH, NEWEPOCH, ACK-E, NEWLEADER and ACK-LD (Zab, DSN 2011, §IV).
  */
 export function failoverOf({ protocol, option }: Variant): FailoverPrediction {
   if (protocol === 'multi-paxos') return allExactly(2, 2, 2, 4);
   if (protocol === 'raft') return option === 'no pre-vote' ? allExactly(2, 2, 4, 4) : allExactly(4, 4, 6, 6);
-  const wait = failoverTimes.finalizeWaitMs / failoverTimes.delayMs;
-  const votes = (more: number): Range => ({ least: wait + 1 + more, most: wait + 2 + more });
+  const votes = (more: number): Range => ({ least: 1 + more, most: 2 + more });
   return { elected: votes(0), ready: votes(5), settled: votes(5), firstCommit: votes(7), firstCommand: votes(7) };
 }
 
 /** Milliseconds from the loss of a leader until somebody suspects it. */
-export function detectionOf(protocol: Variant['protocol'], loss: LeaderLoss): Range {
+export function detectionOf({ protocol, option }: MeasuredVariant, loss: LeaderLoss): Range {
   const { electionTimeoutMs, heartbeatMs, delayMs } = failoverTimes;
-  // ZAB's followers take the end of the link to their leader for its loss, as ZooKeeper's do; the others wait for a timer.
-  if (protocol === 'zab' && loss === 'killed') return exactly(delayMs);
-  const most = protocol === 'zab' ? electionTimeoutMs : 2 * electionTimeoutMs;
-  return { least: electionTimeoutMs - heartbeatMs, most: most + delayMs };
+  const least = electionTimeoutMs - heartbeatMs;
+  // Without pre-votes Raft cannot ask whether others have lost the leader too, and waits for its timers.
+  if (option === 'no pre-vote') return { least, most: 2 * electionTimeoutMs + delayMs };
+  // The end of the link is enough for ZAB. The others add the round trip of a dial, and Multi-Paxos the word of a quorum.
+  if (loss === 'killed') return exactly({ zab: 1, raft: 3, 'multi-paxos': 4 }[protocol] * delayMs);
+  return { least, most: protocol === 'zab' ? electionTimeoutMs + delayMs : 1.25 * electionTimeoutMs + 2 * delayMs };
 }
 
 /** Milliseconds from a commit until followers know of it: half a round trip, or until the next heartbeat. */

@@ -20,7 +20,7 @@ export interface Variant {
   readonly core: (times: Times, voters: number) => CoreKind<never>;
 }
 
-/** The three as they come. ZAB waits a fifth of an election timeout for better votes, which is its default. */
+/** The three as they come. */
 export const plainVariants: readonly Variant[] = [
   { protocol: 'raft', option: '', core: (times) => raft(times) as unknown as CoreKind<never> },
   { protocol: 'multi-paxos', option: '', core: (times) => multiPaxos(times) as unknown as CoreKind<never> },

@@ -2,7 +2,7 @@ import { createServer, type Server, type Socket } from 'node:net';
 import type { Server as HttpServer } from 'node:http';
 import type { Consistency, Host } from '@quorate/interface';
 import { defaultReplicaLimits } from '@quorate/replica';
-import { httpFront, openDoorPorts, type HttpFrontOptions } from '@quorate/server';
+import { httpFront, openDoorPorts, type HttpFrontOptions, type TlsOptions } from '@quorate/server';
 import { Method } from '../store/method.ts';
 import { EtcdService, type EtcdServiceOptions } from './etcd-service.ts';
 import { httpDoor } from './http-door.ts';
@@ -11,6 +11,8 @@ import { nodeRpcServer, type NodeRpcServer } from './node-rpc-server.ts';
 import { sniff } from './port-sniffer.ts';
 
 const sniffMs = 10_000;
+// HTTP/2 serves gRPC only, whose clients offer nothing else. Probes, curl and browsers offer both, and need HTTP/1.1.
+const protocols = ['http/1.1', 'h2'];
 // Twice the member's own limits, because calls may arrive or leave all at once.
 const maxIncompleteBytes = 2 * defaultReplicaLimits.inFlightBytes;
 const maxUnreadBytes = 2 * defaultReplicaLimits.clientQueueBytes;
@@ -22,13 +24,15 @@ export interface EtcdDoorOptions extends Omit<EtcdServiceOptions, 'host'>, Pick<
   readonly host: Pick<Host, 'monotonicMs' | 'endOfTurn' | 'at'>;
   /** The URLs at which to listen, such as `http://127.0.0.1:2379`. Port 0: any free port. */
   readonly listenUrls: readonly string[];
+  /** The files for those of `listenUrls` that begin with `https`. */
+  readonly tls?: TlsOptions | undefined;
   /** The largest number of simultaneous calls on one connection. */
   readonly maxConcurrentCalls: number;
   /** The health of this member, without asking others. */
   readonly health: () => { readonly healthy: boolean; readonly reason: string };
   /** The text of `/metrics`. */
   readonly metrics: () => string;
-  /** Writes a warning to the log, as `E_NAME: text`, where a host name has an address at which the port cannot be opened. */
+  /** Writes a warning to the log, as `E_NAME: text`, about an address that cannot be opened or a failed handshake. */
   readonly trouble?: (text: string) => void;
 }
 
@@ -72,7 +76,12 @@ export async function openEtcdDoor(options: EtcdDoorOptions): Promise<EtcdDoor> 
       patienceMs: sniffMs,
     });
   };
-  const ports = openDoorPorts(listenUrls, { createServer: () => createServer({ noDelay: true }, onConnection), trouble });
+  const ports = openDoorPorts(listenUrls, {
+    createServer: () => createServer({ noDelay: true }, onConnection),
+    tls: options.tls,
+    protocols,
+    trouble,
+  });
   const { urls, servers: listeners } = await ports.catch((error: unknown) => {
     http.close();
     throw error;

@@ -8,6 +8,8 @@ const etcd = (code: number, text: string): RpcStatus => rpcStatus(code, `etcdser
 type DoorError =
   | 'requestTooLarge'
   | 'noLeader'
+  | 'notLeader'
+  | 'badTransferee'
   | 'timedOut'
   | 'leaderLost'
   | 'linkLost'
@@ -22,6 +24,8 @@ type DoorError =
 export const etcdErrors: Readonly<Record<DoorError, RpcStatus>> = {
   requestTooLarge: etcd(Code.invalidArgument, 'request is too large'),
   noLeader: etcd(Code.unavailable, 'no leader'),
+  notLeader: etcd(Code.failedPrecondition, 'not leader'),
+  badTransferee: etcd(Code.failedPrecondition, 'bad leader transferee'),
   timedOut: etcd(Code.unavailable, 'request timed out'),
   leaderLost: etcd(Code.unavailable, 'request timed out, possibly due to previous leader failure'),
   linkLost: etcd(Code.unavailable, 'request timed out, possibly due to connection lost'),

@@ -31,7 +31,7 @@ export interface EtcdServiceOptions {
 
 /** Receives calls from a server, turns them into commands and queries of the replica, and answers them in batches. */
 export class EtcdService {
-  readonly options: EtcdServiceOptions;
+  readonly options: EtcdServiceOptions & { readonly host: Pick<Host, 'at'> };
   readonly header: HeaderWriter;
   /** True while the member stops: health checks report it. */
   stopping = false;
@@ -39,7 +39,7 @@ export class EtcdService {
   private completed: RpcCall[] = [];
   private termReadMs = -Infinity;
 
-  constructor(options: EtcdServiceOptions, server: RpcServer) {
+  constructor(options: EtcdService['options'], server: RpcServer) {
     this.options = options;
     this.header = new HeaderWriter(options.clusterId, options.self);
     this.server = server;
@@ -160,7 +160,8 @@ export class EtcdService {
     return this.succeed(call, replyRevision(reply), reply, replyHeadBytes);
   }
 
-  private deadlineOf(call: RpcCall): number {
+  /** The client's deadline or the member's own, whichever is first. */
+  deadlineOf(call: RpcCall): number {
     return Math.min(call.deadlineMs, this.options.host.monotonicMs() + this.options.requestTimeoutMs);
   }
 

@@ -33,7 +33,7 @@ export interface NodeRpcServerOptions {
   readonly limits: RpcLimits;
 }
 
-/** A gRPC server over the stream API of `node:http2`, without TLS and with prior knowledge. The listener passes its sockets to it. */
+/** A gRPC server over the stream API of `node:http2`. The listener passes its sockets to it, after their TLS handshake if there is one. */
 export interface NodeRpcServer extends RpcServer {
   /** Takes over a connection whose first bytes are HTTP/2's preface. */
   adopt(socket: Duplex): void;

@@ -22,6 +22,7 @@ import { checkTxn, isReadOnly, isSerializable } from '../store/txn-check.ts';
 import { etcdErrors, storeFailure } from './etcd-errors.ts';
 import type { EtcdService } from './etcd-service.ts';
 import { plainFrame } from './grpc-frame.ts';
+import { moveLeader } from './move-leader.ts';
 import type { RpcCall } from './rpc-server.ts';
 import { Code, rpcStatus } from './rpc-status.ts';
 
@@ -42,6 +43,7 @@ export const routes: ReadonlyMap<string, Route> = new Map<string, Route>([
   ['/etcdserverpb.KV/Compact', compact],
   ['/etcdserverpb.Maintenance/Status', status],
   ['/etcdserverpb.Maintenance/Alarm', alarm],
+  ['/etcdserverpb.Maintenance/MoveLeader', moveLeader],
   ['/etcdserverpb.Cluster/MemberList', memberList],
   ['/grpc.health.v1.Health/Check', health],
 ]);

@@ -1,6 +1,6 @@
 import type { Server } from 'node:http';
 import type { Host } from '@quorate/interface';
-import { httpFront, openDoorPorts, type HttpFrontOptions } from '@quorate/server';
+import { httpFront, openDoorPorts, type HttpFrontOptions, type TlsOptions } from '@quorate/server';
 import { LockApi, type LockApiOptions } from './lock-api.ts';
 import { lockServer } from './lock-server.ts';
 import { lockApiRoutes, openApiText } from './open-api.ts';
@@ -10,6 +10,8 @@ export interface LockDoorOptions extends Omit<LockApiOptions, 'openApi'>, Pick<H
   readonly host: Pick<Host, 'monotonicMs' | 'endOfTurn' | 'at'>;
   /** The URLs at which to listen, such as `http://127.0.0.1:2281`. Port 0: any free port. */
   readonly listenUrls: readonly string[];
+  /** The files for those of `listenUrls` that begin with `https`. */
+  readonly tls?: TlsOptions | undefined;
   /** The largest size of a request's body. */
   readonly maxBodyBytes: number;
   /** The time within which a whole request must arrive, in milliseconds. */
@@ -38,6 +40,7 @@ export async function openLockDoor(options: LockDoorOptions): Promise<LockDoor> 
   const front = httpFront(options);
   const ports = openDoorPorts(options.listenUrls, {
     createServer: () => lockServer({ ...options, api, routes: lockApiRoutes, front }),
+    tls: options.tls,
     trouble: (text) => options.logger.warn(text),
   });
   const { urls, servers } = await ports.catch((error: unknown) => {

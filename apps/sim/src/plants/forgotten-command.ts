@@ -31,7 +31,7 @@ export const forgottenCommand: Plant = {
       };
     },
   }),
-  seeds: [1, 2, 3],
+  seeds: [2, 3, 4],
   seconds: 10,
   change: (plan) => steady(plan),
 };

@@ -12,9 +12,9 @@ const restarts = [2000, 4000].flatMap((atMs, place) => [
 // In ZAB, the new leader sends its own transactions right after the truncation. So all members restart before it has any, and again after
 // the truncation.
 const doubleRestarts = Array.from({ length: 7 }, (_, place) => 5000 + 1000 * place).flatMap((atMs, place) => [
-  { atMs, kind: 'one-way', member: 0, peer: 1, forMs: 260, amount: 0.5 } as const,
+  { atMs, kind: 'one-way', member: 0, peer: 1, forMs: 180, amount: 0.5 } as const,
   { atMs: atMs + 190, kind: 'kill-all', member: 1, peer: 1, forMs: 50, amount: 0.5 } as const,
-  { atMs: atMs + 330 + 5 * place, kind: 'kill-all', member: 1, peer: 1, forMs: 50, amount: 0.5 } as const,
+  { atMs: atMs + 260 + 10 * place, kind: 'kill-all', member: 1, peer: 1, forMs: 50, amount: 0.5 } as const,
 ]);
 
 /** The journal keeps entries that a new leader truncated: after a restart the member has entries that were never committed. */

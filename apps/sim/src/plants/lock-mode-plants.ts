@@ -15,7 +15,7 @@ const readersBesideWriter: Plant = {
           : command,
       ]),
   }),
-  seeds: [1, 2, 3],
+  seeds: [2, 3, 4],
   seconds: 6,
   change: busyLocks,
 };

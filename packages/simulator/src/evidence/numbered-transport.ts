@@ -52,6 +52,7 @@ export function numberedTransport(transport: Transport, ledger: Ledger, record: 
       arrived(link, frame);
       handlers.frame(link, frame.subarray(headBytes));
     },
+    unreachable: (peer) => handlers.unreachable?.(peer),
     drained: (link) => handlers.drained(link),
     trouble: (peer, text) => handlers.trouble(peer, text),
   });

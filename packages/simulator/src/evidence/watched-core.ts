@@ -8,6 +8,7 @@ export function watchedCore<M>(kind: CoreKind<M>, ledger: Ledger, record: Member
     formatVersion: kind.formatVersion,
     needs: kind.needs,
     abilities: kind.abilities,
+    electionTimeoutMs: kind.electionTimeoutMs,
     describe: (message) => kind.describe(message),
     create: (setup) => watch(kind, setup, { ledger, record }),
   };

@@ -294,6 +294,7 @@ export class Connection {
       if (side.state === 'over') return;
       const wasUp = side.state === 'up';
       side.state = 'over';
+      if (!wasUp) side.endpoint.failed(this);
       side.endpoint.forget(this);
       if (wasUp) side.endpoint.process.input(() => side.endpoint.handlers.linkDown(side.peer, side.link, reason));
       side.endpoint.redial();

@@ -19,6 +19,8 @@ interface Dial {
   attempts: number;
   connection: Connection | undefined;
   waiting: boolean;
+  /** When the latest link to this member came up; Infinity: there was none. */
+  linkedMs: number;
 }
 
 const reconnectMinMs = 50;
@@ -79,7 +81,14 @@ export class Endpoint implements Transport {
     const old = this.dials;
     this.dials = [...urls].map(
       ([url, id]) =>
-        old.find((dial) => dial.url === url && dial.id === id) ?? { id, url, attempts: 0, connection: undefined, waiting: false },
+        old.find((dial) => dial.url === url && dial.id === id) ?? {
+          id,
+          url,
+          attempts: 0,
+          connection: undefined,
+          waiting: false,
+          linkedMs: Infinity,
+        },
     );
     for (const dial of old) {
       if (!this.dials.includes(dial) && this.self === 0) dial.connection?.closedBy(this, 'E_NOT_MEMBER: no longer a peer');
@@ -140,9 +149,22 @@ export class Endpoint implements Transport {
     if (!this.isOpen || !this.dials.includes(dial) || this.isLinked(dial)) return;
     dial.attempts += 1;
     const acceptor = this.network.listener(dial.url);
-    if (acceptor === undefined) return this.redial();
+    if (acceptor === undefined) {
+      this.later(this.network.refusalMs(this.machine, dial.url, this.draws), () => this.tellUnreachable(dial));
+      return this.redial();
+    }
     dial.connection = this.network.connect(this, acceptor);
     dial.connection.open();
+  }
+
+  /** Called when a connection ends before its link was up. */
+  failed(connection: Connection): void {
+    const dial = this.dials.find((one) => one.connection === connection);
+    if (dial !== undefined) this.tellUnreachable(dial);
+  }
+
+  private tellUnreachable(dial: Dial): void {
+    if (this.self !== 0 && this.isOpen && !this.isLinked(dial)) this.process.input(() => this.handlers.unreachable?.(dial.id));
   }
 
   /** True where the member that answered is the dialled one; a client accepts any member. */
@@ -182,13 +204,19 @@ export class Endpoint implements Transport {
     if (side.kind === 'member' && this.self !== 0) this.byPeer.set(side.peer, connection);
     const dial = this.dials.find((one) => one.connection === connection);
     if (dial !== undefined) dial.attempts = 1;
+    for (const one of this.dials) if (one.id === side.peer) one.linkedMs = this.network.nowMs;
     return link;
   }
 
   forget(connection: Connection): void {
     const side = connection.sideOf(this);
     if (side.link !== 0) this.links.delete(side.link);
-    if (this.byPeer.get(side.peer) === connection) this.byPeer.delete(side.peer);
+    if (this.byPeer.get(side.peer) === connection) {
+      this.byPeer.delete(side.peer);
+      // As over TCP, the end of a link that lasted is followed by a dial without a pause.
+      const lastedSinceMs = this.network.nowMs - reconnectMaxMs;
+      for (const dial of this.dials) if (dial.id === side.peer && dial.linkedMs <= lastedSinceMs) dial.attempts = 0;
+    }
     for (const dial of this.dials) if (dial.connection === connection) dial.connection = undefined;
   }
 

@@ -49,6 +49,8 @@ export class SimNetwork {
   readonly setup: NetworkSetup;
   readonly counters: NetworkCounters = newNetworkCounters();
   private readonly listeners = new Map<string, Endpoint>();
+  /** The machine of each URL at which a process ever listened. */
+  private readonly hosts = new Map<string, Machine>();
   private readonly connections = new Set<Connection>();
   /** Blocked directions, by the name of the block. */
   private readonly blocks = new Map<string, (from: Machine, to: Machine) => boolean>();
@@ -119,6 +121,7 @@ export class SimNetwork {
     const other = this.listeners.get(url);
     if (other !== undefined && other.isOpen) return false;
     this.listeners.set(url, endpoint);
+    this.hosts.set(url, endpoint.machine);
     return true;
   }
 
@@ -128,6 +131,12 @@ export class SimNetwork {
 
   listener(url: string): Endpoint | undefined {
     return this.listeners.get(url);
+  }
+
+  /** The round trip after which a dial of a closed port has failed. */
+  refusalMs(from: Machine, url: string, ordinal: number): number {
+    const to = this.hosts.get(url) ?? from;
+    return this.delay(from, to, ordinal, chanceKinds.dial) + this.delay(to, from, ordinal, chanceKinds.dial);
   }
 
   /** Begins a new connection. Its random numbers depend on its own number. */

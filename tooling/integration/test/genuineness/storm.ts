@@ -31,7 +31,8 @@ function storm(subject: Subject, seed: number): Storm {
     if (round % 50 === 0) group.tell('heal');
   }
   const committed = Math.max(...group.ids.map((id) => commandsOf(group, id, mark).length));
-  group.tell('heal', 'stabilize', 'advance 5000 stabilize');
+  // An election of ZAB can end a link by itself, which a transport would dial again.
+  for (let ms = 0; ms < 5000; ms += 500) group.tell('heal', 'stabilize', 'advance 500 stabilize');
   const [leader] = group.leaders;
   if (leader !== undefined) group.propose(leader, 'calm');
   group.tell('stabilize', 'advance 2000 stabilize');

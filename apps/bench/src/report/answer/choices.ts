@@ -11,7 +11,7 @@ export function choicesOf({ exact }: AnswerSource): Choices | undefined {
   if (exact === undefined) return undefined;
   const { failovers, regions } = exact;
   const pauseMs = (protocol: string): string => {
-    const row = usualRows(failovers).find((one) => one.protocol === protocol && one.loss === 'killed');
+    const row = usualRows(failovers).find((one) => one.protocol === protocol && one.loss === 'power lost');
     return exactMs(median(row?.gapsMs ?? []), 0);
   };
   const usual = meansOf(regions, ({ option }) => option === '');
@@ -20,9 +20,9 @@ export function choicesOf({ exact }: AnswerSource): Choices | undefined {
   const items = [
     choice('No special need', ['raft'], 'A new leader is ready after a few messages, whatever the old one left behind.'),
     choice(
-      'Processes crash more often than machines',
+      'The shortest pause when a machine falls silent',
       ['zab'],
-      `Its members see the connection end, and write again after ${pauseMs('zab')} instead of ${pauseMs('raft')}.`,
+      `Its timeout has no random part: writes go on after ${pauseMs('zab')} instead of ${pauseMs('raft')}.`,
     ),
     choice(
       'Members in distant regions',
@@ -47,5 +47,5 @@ function choice(need: string, protocols: readonly string[], reason: string): Cho
 export function choiceSentence({ exact }: AnswerSource): string | undefined {
   return exact === undefined
     ? undefined
-    : 'Begin with Raft; choose ZAB where processes crash more often than machines, and Multi-Paxos where members are far apart.';
+    : 'Begin with Raft; choose Multi-Paxos where members are far apart, and ZAB for the shortest pause when a machine falls silent.';
 }

@@ -54,8 +54,9 @@ export function pauseSentence({ exact }: AnswerSource): string | undefined {
   return `When the leader’s process dies, writes go on after ${told('killed')}; when its whole machine falls silent, after ${told('power lost')}.`;
 }
 
-/** Pauses that differ by less than this share are told together. */
+/** Pauses that differ by less than this share, or than a few messages take, are told together. */
 const sameShare = 0.1;
+const sameMs = 5;
 
 function pausesText(rows: readonly FailoverRow[]): string {
   const pauses = rows
@@ -64,14 +65,15 @@ function pausesText(rows: readonly FailoverRow[]): string {
   const together: (typeof pauses)[] = [];
   for (const pause of pauses) {
     const last = together.at(-1);
-    if (last?.[0] !== undefined && pause.ms <= last[0].ms * (1 + sameShare)) last.push(pause);
+    if (last?.[0] !== undefined && pause.ms <= Math.max(last[0].ms * (1 + sameShare), last[0].ms + sameMs)) last.push(pause);
     else together.push([pause]);
   }
-  const seconds = (ms: number | undefined): string => plain((ms ?? Number.NaN) / 1000, 1);
   const told = together.map((some) => {
     const names = some.length === 3 ? 'all three' : listed(some.map(({ name }) => name));
-    const [least, most] = [seconds(some[0]?.ms), seconds(some.at(-1)?.ms)];
-    return `${least === most ? least : `${least} to ${most}`} s with ${names}`;
+    const isShort = some.some(({ ms }) => ms < 100);
+    const figures = some.map(({ ms }) => (isShort ? plain(ms, 0) : plain(ms / 1000, 1)));
+    const [least, most] = [figures[0], figures.at(-1)];
+    return `${least === most ? least : `${least} to ${most}`} ${isShort ? 'ms' : 's'} with ${names}`;
   });
   return told.join(', ');
 }

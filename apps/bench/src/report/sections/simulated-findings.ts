@@ -32,15 +32,14 @@ function checkOf({ name, prediction, outcome, text }: Finding): Check {
     : { state: 'doubt', name: capital(name), text: `Theory: ${prediction}. ${text}` };
 }
 
-function readiness({ failovers, settings }: SimulatedResult): Statement {
+function readiness({ failovers }: SimulatedResult): Statement {
   const rows = usualRows(failovers.filter(({ loss }) => loss === 'killed')).toSorted(
     (a, b) => a.ready.measured - b.ready.measured,
   );
   const told = rows.map((row) => `${plain(row.ready.measured)} (${protocolName(row.protocol)})`);
-  const wait = settings.finalizeWaitMs / settings.delayMs;
   return {
     text: `A new leader may propose ${listed(told)} message delays after it suspected the old one.`,
-    confidence: `${rows[0]?.voters ?? 0} members, a leader that was killed. ${plain(wait)} of ZAB’s are its wait for better votes, a matter of its options.`,
+    confidence: `${rows[0]?.voters ?? 0} members, a leader that was killed.`,
   };
 }
 

@@ -98,7 +98,7 @@ export function simulatedFailovers({ failovers, settings }: SimulatedResult): Se
     brief: true,
     blocks: [
       prose(
-        `Medians of ${settings.failoverTrials} failovers each. From “elected” on in message delays of ${exactMs(settings.delayMs)}, counted from the suspicion; detection and gap in virtual milliseconds. Election timeout ${exactMs(settings.electionTimeoutMs)}, heartbeat ${exactMs(settings.heartbeatMs)}; ZAB waits ${exactMs(settings.finalizeWaitMs)} for better votes. “Killed”: the process ends and its links with it; “power lost”: nothing is heard any more.`,
+        `Medians of ${settings.failoverTrials} failovers each. From “elected” on in message delays of ${exactMs(settings.delayMs)}, counted from the suspicion; detection and gap in virtual milliseconds. Election timeout ${exactMs(settings.electionTimeoutMs)}, heartbeat ${exactMs(settings.heartbeatMs)}; ZAB waits at most ${exactMs(settings.finalizeWaitMs)} for better votes. “Killed”: the process ends and its links with it; “power lost”: nothing is heard any more.`,
       ),
       { kind: 'figures', charts: gapCharts(failovers) },
       ...(['killed', 'power lost'] as const).map((loss) => stepTable(failovers, loss)),

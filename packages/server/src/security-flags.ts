@@ -1,0 +1,74 @@
+import { Certificates } from '@quorate/transport-tcp';
+import type { TlsOptions } from '@quorate/transport-tcp';
+import type { FlagValue } from './flag-table.ts';
+import { isLoopback } from './member-url.ts';
+import type { MemberUrl } from './member-url.ts';
+import { configProblem } from './problem.ts';
+import type { Problem } from './problem.ts';
+import type { DoorUrls } from './url-flags.ts';
+
+type Values = ReadonlyMap<string, FlagValue>;
+
+/** The TLS of a member's listeners; undefined: none. */
+export interface Security {
+  readonly clientTls: TlsOptions | undefined;
+  readonly peerTls: TlsOptions | undefined;
+  readonly warnings: readonly string[];
+}
+
+/** Reads the flags for TLS and holds them against the listeners, so that no flag is without effect and no port is open by mistake. */
+export function readSecurity(values: Values, doors: DoorUrls, problems: Problem[]): Security {
+  const refuse = (text: string): void => void problems.push(configProblem('E_TLS', text));
+  const clientTls = readTls(values, '', refuse);
+  const peerTls = readTls(values, 'peer-', refuse);
+  const forClients = [...doors.listenClient, ...doors.listenApi];
+  const https = forClients.filter(({ scheme }) => scheme === 'https');
+  const secureForClients = clientTls === undefined ? https : [...https, ...doors.listenNative];
+  if (clientTls === undefined)
+    for (const { href } of https) refuse(`${href} has no certificate. Give --cert-file and --key-file.`);
+  else if (secureForClients.length === 0 && problems.length === 0)
+    refuse('no listener uses --cert-file. Let clients connect at an https URL.');
+  if (peerTls !== undefined && values.get('transport') !== 'tcp') refuse('members have TLS only over TCP. Give --transport tcp.');
+
+  const secure = peerTls === undefined ? secureForClients : [...secureForClients, ...doors.listenPeer];
+  const open = beyondLoopback([...forClients, ...doors.listenPeer, ...doors.listenNative].filter((url) => !secure.includes(url)));
+  const anonymous = clientTls?.trustedCaFile === undefined ? beyondLoopback(secureForClients) : [];
+  const warnings = anonymous.map((href) => `${href} is encrypted, but open to everyone who can reach it: no --trusted-ca-file`);
+  for (const href of open) {
+    const text = `${href} can be reached from other machines, and there is no TLS. Listen on loopback, or give --insecure. The flags for TLS are in --help.`;
+    if (values.get('insecure') === true) warnings.push(`${href} is open to everyone who can reach it: no TLS (--insecure)`);
+    else problems.push(configProblem('E_INSECURE', text));
+  }
+  return { clientTls, peerTls, warnings };
+}
+
+function beyondLoopback(urls: readonly MemberUrl[]): readonly string[] {
+  return urls.filter((url) => !isLoopback(url)).map(({ href }) => href);
+}
+
+function readTls(values: Values, prefix: '' | 'peer-', refuse: (text: string) => void): TlsOptions | undefined {
+  const flag = (name: string): string => `--${prefix}${name}`;
+  const has = (name: string): boolean => Boolean(values.get(prefix + name));
+  const file = (name: string): string | undefined => (has(name) ? String(values.get(prefix + name)) : undefined);
+  // Members always check each other: a stranger among them could write anything.
+  const needed = ['cert-file', 'key-file', ...(prefix === 'peer-' || has('client-cert-auth') ? ['trusted-ca-file'] : [])];
+  if (has('auto-tls')) refuse(`${flag('auto-tls')} is not supported. Give ${needed.map(flag).join(' and ')} instead.`);
+  const given = ['cert-file', 'key-file', 'trusted-ca-file', 'client-cert-auth'].find(has);
+  if (given === undefined) return undefined;
+  const tls = { certFile: file('cert-file'), keyFile: file('key-file'), trustedCaFile: file('trusted-ca-file') };
+  const missing = needed.filter((name) => !has(name));
+  const problem =
+    missing.length > 0 ? `${flag(given)} is not enough for TLS. Add ${missing.map(flag).join(' and ')}.` : fileProblem(tls);
+  if (problem !== undefined) refuse(problem);
+  return tls;
+}
+
+/** Tries the files now, so that a member that cannot serve creates no data directory and joins nobody. */
+function fileProblem(tls: TlsOptions): string | undefined {
+  try {
+    void new Certificates(tls);
+    return undefined;
+  } catch (error) {
+    return (error as Error).message.replace(/^E_[A-Z]+: /u, '');
+  }
+}

@@ -1,0 +1,18 @@
+/** Explains a failed handshake, as `E_NAME: text`. `code` is Node's or OpenSSL's name of the reason. */
+export function handshakeProblem(code: string): string {
+  const advice =
+    advices.find(([codes]) => codes.test(code))?.[1] ?? 'Check that both ends use TLS, and look into the log of the other end';
+  return `E_TLS_HANDSHAKE: no secure connection (${code}). ${advice}.`;
+}
+
+const advices: readonly (readonly [codes: RegExp, advice: string])[] = [
+  [/WRONG_VERSION_NUMBER|HTTP_REQUEST|PACKET_LENGTH/u, 'The other end speaks without TLS: turn TLS on there'],
+  [/CERTIFICATE_REQUIRED|DID_NOT_RETURN_A_CERTIFICATE/u, 'The end that dials has no certificate: give it one, with its key'],
+  [/EXPIRED|NOT_YET_VALID/u, 'A certificate is not valid at this time: renew it, or correct the clock'],
+  [/ALTNAME/u, 'The certificate of the other end is for another host: add the dialled host to its subjectAltName'],
+  [/PURPOSE/u, 'A certificate is not meant for this use: a client needs clientAuth, a listener serverAuth, a member both'],
+  [
+    /ISSUER|SIGNATURE|SELF_SIGNED|UNKNOWN_CA/u,
+    'A certificate is signed by an unknown authority: use one of an authority in the trusted CA file',
+  ],
+];

@@ -1,0 +1,157 @@
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { connect as connectPlain, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { connect as connectTls } from 'node:tls';
+import { createAuthority, freePorts } from '@quorate/processes';
+import { raft } from '@quorate/raft';
+import { connect, openMember, type TlsOptions } from '@quorate/server';
+import { acceptTls, Certificates, tcpTransport } from '@quorate/transport-tcp';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
+
+const folder = mkdtempSync(join(tmpdir(), 'quorate-tls-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+const peers = createAuthority(folder, 'peers');
+const clients = createAuthority(folder, 'clients');
+const n1 = peers('n1');
+const clientTls = clients('server');
+const patient = { timeout: 15_000 };
+
+/** Two members: nothing commits unless they accept each other. `log` is that of n1, whose files are always right. */
+async function pair(n2: TlsOptions | undefined) {
+  const [one = '', two = '', clientUrl = ''] = (await freePorts(3)).map((port) => `tcp://127.0.0.1:${port}`);
+  const log: string[] = [];
+  const shared = () => ({
+    members: { n1: one, n2: two },
+    core: raft({ electionTimeoutMs: 200, heartbeatMs: 40 }),
+    directory: mkdtempSync(join(folder, 'data-')),
+    state: { name: 'counter', initial: { total: 0 }, apply: (state: { total: number }) => (state.total += 1) },
+  });
+  const second = await openMember({ ...shared(), name: 'n2', ...(n2 === undefined ? {} : { peerTls: n2 }) });
+  const first = await openMember({
+    ...shared(),
+    name: 'n1',
+    peerTls: n1,
+    clientUrl,
+    clientTls,
+    onEvent: (event) => void log.push(event.type === 'log' ? event.text : `${event.type} event`),
+  });
+  onTestFinished(async () => void (await Promise.all([first.close(), second.close()])));
+  const logs = (text: RegExp) => vi.waitFor(() => expect(log.join('\n')).toMatch(text), patient);
+  return { first, clientUrl, log, logs };
+}
+
+test('members commit over TLS, for native clients with a trusted certificate only', async () => {
+  const { clientUrl } = await pair(peers('n2'));
+  const add = (tls: TlsOptions | undefined, timeoutMs: number) => {
+    const client = connect(clientUrl, tls === undefined ? {} : { tls });
+    return client.execute('add', { timeoutMs }).finally(() => client.close());
+  };
+  const app = clients('app');
+  expect(await add(app, patient.timeout)).toBe(1);
+  const { trustedCaFile } = app;
+  const strangers = [undefined, { trustedCaFile }, { ...n1, trustedCaFile }, { ...app, trustedCaFile: n1.trustedCaFile }];
+  await Promise.all(strangers.map((tls) => expect(add(tls, 500)).rejects.toMatchObject({ outcome: 'not-applied' })));
+  expect(await add(app, patient.timeout)).toBe(2);
+});
+
+test.each<[string, () => TlsOptions | undefined, RegExp]>([
+  ['no TLS', () => undefined, /E_TLS_HANDSHAKE: .*speaks without TLS.*a listening port/u],
+  [
+    'a certificate for clients',
+    () => ({ ...clients('n2'), trustedCaFile: n1.trustedCaFile }),
+    /unknown authority.*a listening port/u,
+  ],
+  ['the certificate of another member', () => n1, /E_TLS_IDENTITY: n2 showed the certificate "n1", which belongs to another/u],
+])('a member with %s gets no link', async (_what, files, text) => {
+  const { log, logs } = await pair(files());
+  await logs(text);
+  expect(log).not.toContain('link event');
+});
+
+test('a certificate for another host is refused; the advised one works without a restart', async () => {
+  const { first, log, logs } = await pair(peers('n2', 'DNS:elsewhere.example'));
+  await logs(/E_TLS_IDENTITY: .*not valid for the host/u);
+  await logs(/E_TLS_HANDSHAKE: .*add the dialled host/u);
+  expect(log).not.toContain('link event');
+  peers('n2');
+  expect(await first.execute('add', { timeoutMs: patient.timeout })).toBe(1);
+});
+
+test('a transport that asks for no certificate admits no member', async () => {
+  const [one = '', two = ''] = (await freePorts(2)).map((port) => `tcp://127.0.0.1:${port}`);
+  const state = { name: 'nothing', initial: {}, apply: () => 0 };
+  const open = async (name: string, listen: string[], tls: TlsOptions) => {
+    const directory = mkdtempSync(join(folder, 'data-'));
+    const member = await openMember({
+      name,
+      members: { n1: one, n2: two },
+      state,
+      directory,
+      transport: tcpTransport({ listen, tls }),
+    });
+    onTestFinished(() => member.close());
+    return member;
+  };
+  const first = await open('n1', [one], { ...n1, trustedCaFile: undefined });
+  await open('n2', [], { trustedCaFile: n1.trustedCaFile });
+  await vi.waitFor(() => expect(first.status().counters.linksRefused).toBeGreaterThan(0), patient);
+  expect(first.status().links).toEqual([]);
+});
+
+test.each(['certFile', 'keyFile', 'trustedCaFile'] as const)('an empty or missing %s is refused by its path', (name) => {
+  const files = peers('spoiled');
+  const path = join(folder, `empty-${name}`);
+  const open = () => tcpTransport({ tls: { ...files, [name]: path } });
+  expect(open).toThrow(`E_TLS: ${path} cannot be used (ENOENT`);
+  writeFileSync(path, '');
+  expect(open).toThrow(`E_TLS: ${path} cannot be used`);
+});
+
+async function listener(files: TlsOptions, limits: { handshakeMs?: number; maxHandshakes?: number } = {}) {
+  const troubles: string[] = [];
+  const certificates = new Certificates({ ...files, trustedCaFile: undefined });
+  certificates.trouble = (text) => troubles.push(text);
+  const server = createServer((socket) => socket.resume().end());
+  acceptTls(server, { certificates, handshakeMs: 60_000, maxHandshakes: 10, trouble: certificates.trouble, ...limits });
+  const [port = 0] = await freePorts(1);
+  await once(server.listen(port, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close());
+  const serial = async () => {
+    const secureContext = new Certificates({ trustedCaFile: files.trustedCaFile }).current().context;
+    const socket = connectTls({ port, host: '127.0.0.1', secureContext }).resume();
+    await once(socket, 'secureConnect');
+    return socket.getPeerCertificate().serialNumber;
+  };
+  const stranger = async () => {
+    const socket = connectPlain(port, '127.0.0.1').resume();
+    await once(server, 'connection');
+    return socket;
+  };
+  return { server, troubles, serial, stranger };
+}
+
+test('a listener keeps its certificate while the files are half written, and then shows the new one', async () => {
+  const files = peers('renewed');
+  const { serial, troubles } = await listener(files);
+  const before = await serial();
+  writeFileSync(files.keyFile, 'half');
+  expect([await serial(), await serial()]).toEqual([before, before]);
+  expect(troubles).toEqual([expect.stringContaining(`E_TLS: ${files.keyFile} cannot be used`)]);
+  peers('renewed');
+  expect(await serial()).not.toBe(before);
+});
+
+test('a silent stranger gives way to newer connections, and holds up no stop', async () => {
+  const { server, serial, stranger } = await listener(n1, { maxHandshakes: 2 });
+  const [oldest, newer] = [await stranger(), await stranger()];
+  await Promise.all([serial(), once(oldest, 'close')]);
+  expect(newer.closed).toBe(false);
+  await once(server.close(), 'close');
+});
+
+test('a handshake has a deadline', async () => {
+  const { stranger } = await listener(n1, { handshakeMs: 50 });
+  expect(await once(await stranger(), 'close')).toEqual([false]);
+});
