@@ -2,9 +2,9 @@ import type { KnownLives, Life, MemberId, MemberLives } from '@quorate/interface
 
 /**
  * The relation of one list of a member's lives to another list of the same member's lives. `parted`: two copies of its data directory each
- * took part in decisions that the other one lacks.
+ * took part in decisions that the other one lacks. `forked`: each has starts that the other one lacks, and nothing shows which is the older.
  */
-export type Relation = 'same' | 'ahead' | 'behind' | 'parted';
+export type Relation = 'same' | 'ahead' | 'behind' | 'parted' | 'forked';
 
 /** How much a data directory misses that lacks a life. Of two copies that both continued, the one that misses more is the older one. */
 const losses = {
@@ -29,7 +29,8 @@ export function compareLives(mine: MemberLives, theirs: MemberLives, present?: L
   if (more.some(hasWorked)) return 'parted';
   // Both copies continued without any decision. A copy that knows a life but not its end was made during that life.
   if (more.some(({ id }) => knows(theirs, id))) return 'ahead';
-  return less.some(({ id }) => knows(mine, id)) ? 'behind' : 'same';
+  if (less.some(({ id }) => knows(mine, id))) return 'behind';
+  return more.length === 0 ? 'same' : 'forked';
 }
 
 function lossOf(lives: readonly Life[], present: Life['id'] | undefined): number {
@@ -92,8 +93,10 @@ export function judge(meeting: Meeting): Verdict {
     const { member } = account;
     const other = theirs.known.find((found) => found.member === member);
     const relation = other === undefined ? 'same' : compareLives(account, other, presentOf(meeting, member));
-    if (member === self && relation === 'behind') return { action: 'old', member, isParted: false };
-    if (member === peer && relation === 'ahead') verdict = { action: 'wait', member, isParted: false };
+    // Either side of a fork lacks starts in which the member may have voted, so each is refused by those that met the other.
+    const isForked = relation === 'forked';
+    if (member === self && (relation === 'behind' || isForked)) return { action: 'old', member, isParted: false };
+    if (member === peer && (relation === 'ahead' || isForked)) verdict = { action: 'wait', member, isParted: false };
     if (relation !== 'parted') continue;
     const action = judgeSplit(meeting, member);
     if (action === 'split') return { action, member, isParted: true };

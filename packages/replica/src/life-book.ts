@@ -170,7 +170,7 @@ export class LifeBook<M> {
     const present = account.lives.at(-1)?.id;
     if (mine === undefined || mine.newest.id === present) return false;
     const relation = compareLives(accountOf(account.member, mine), account, present);
-    return relation === 'ahead' || relation === 'parted';
+    return relation !== 'same' && relation !== 'behind';
   }
 
   /**

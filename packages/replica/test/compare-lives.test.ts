@@ -37,13 +37,19 @@ describe('two accounts of the lives of one member', () => {
     ['the copy was started, and took part', lives('a3* c4*'), lives('a3* b5*'), 'parted'],
     ['a copy of the running member was started, and took part', lives('a2* c4*'), lives('a3*'), 'parted'],
     ['only the copy took part, since the newer life wrote nothing', lives('a3* c4*'), lives('a3* b3'), 'ahead'],
-    ['nothing was written in either', lives('a3* c3'), lives('a3* b3'), 'same'],
-    ['each has a vote that the other lacks', lives('a3* c4'), lives('a3* b4'), 'same'],
+    ['nothing was written in either', lives('a3* c3'), lives('a3* b3'), 'forked'],
+    ['each has a vote that the other lacks', lives('a3* c4'), lives('a3* b4'), 'forked'],
     ['each has a vote, and one was copied while the member ran', lives('a2 c3'), lives('a3 b4'), 'behind'],
     ['the later life is older than the list of the other side', lives('d9*', 4), lives('a3* b5*'), 'ahead'],
     ['the list begins with the first start of a program that keeps lives', lives('', 6), lives('a3*', 6), 'behind'],
   ];
-  const mirror: Readonly<Record<Relation, Relation>> = { same: 'same', ahead: 'behind', behind: 'ahead', parted: 'parted' };
+  const mirror: Readonly<Record<Relation, Relation>> = {
+    same: 'same',
+    ahead: 'behind',
+    behind: 'ahead',
+    parted: 'parted',
+    forked: 'forked',
+  };
 
   test.each(cases)('%s', (_name, mine, theirs, relation) => {
     expect(compareLives(mine, theirs)).toBe(relation);
@@ -82,6 +88,13 @@ describe('a meeting of members 1 and 2', () => {
       'a copy stops that lacks a vote, and has voted since',
       [lives('a3* z5', 1, 1)],
       [present(2, true), lives('a3* b4', 1, 1)],
+      'old',
+      'wait',
+    ],
+    [
+      'a copy stops that lacks a start, however often it has started',
+      [lives('a3* c3 d3 z3', 1, 1)],
+      [present(2, true), lives('a3* b3', 1, 1)],
       'old',
       'wait',
     ],
