@@ -3,7 +3,7 @@ import { failure } from '@quorate/interface';
 import type { CoreKind, Failure, Host, MessageCodec, Storage, Transport } from '@quorate/interface';
 import type { LinkBounds } from '@quorate/replica';
 import type { TlsOptions } from '@quorate/transport-tcp';
-import type { MemberFlags } from './member-flags.ts';
+import type { CurveOptions, MemberFlags } from './member-flags.ts';
 
 type Timing = Pick<MemberFlags, 'heartbeatMs' | 'electionTimeoutMs'>;
 
@@ -32,6 +32,8 @@ export interface TransportOptions extends Partial<LinkBounds> {
   readonly maxFrameBytes: number;
   /** For TCP only. */
   readonly tls?: TlsOptions | undefined;
+  /** For ZeroMQ only. */
+  readonly curve?: CurveOptions | undefined;
 }
 
 /** A core with its codec. `never`: only the two know the types of their messages, and no other code may use them. */
@@ -69,8 +71,8 @@ export async function loadTransport(name: string, options: TransportOptions): Pr
   } catch (error) {
     // Options out of range are a bug of the caller.
     if (error instanceof Error && 'outcome' in error) throw error;
-    if (error instanceof Error && 'code' in error && error.code === 'E_TLS')
-      return failure('E_TLS', error.message.replace('E_TLS: ', ''), 78);
+    if (error instanceof Error && 'code' in error && (error.code === 'E_TLS' || error.code === 'E_CURVE'))
+      return failure(error.code, error.message.replace(`${error.code}: `, ''), 78);
     return unloadable(name, error);
   }
 }

@@ -5,6 +5,7 @@
  */
 
 // For users: running a service, or embedding a member or a client in one's own program.
+export type { CurveOptions } from './member-flags.ts';
 export type { TlsOptions } from '@quorate/transport-tcp';
 export { connect } from './connect.ts';
 export type { ConnectOptions, StateClient } from './connect.ts';

@@ -54,8 +54,10 @@ export function memberFlagTable(defaults: ServiceDefaults, names: AvailableNames
       ),
       placeholder: 'NAME,NAME',
     },
-    flagSwitch('insecure', 'allow addresses beyond loopback without TLS: everyone who can connect can read and write'),
+    flagSwitch('insecure', 'allow addresses beyond loopback without TLS or CURVE: everyone who can connect can read and write'),
     ...tlsFlags,
+    file('peer-curve-key-file', 'private key for CURVE between members over ZeroMQ: openssl genpkey -algorithm x25519'),
+    file('peer-curve-trusted-keys-file', 'a line NAME PUBLIC-KEY URL for each member; read again when it changes'),
   ];
 }
 

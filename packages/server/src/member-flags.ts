@@ -33,6 +33,8 @@ export interface MemberFlags {
   readonly clientTls?: TlsOptions | undefined;
   /** Between members. Absent: no TLS. */
   readonly peerTls?: TlsOptions | undefined;
+  /** Between members over ZeroMQ. Absent: no CURVE. */
+  readonly peerCurve?: CurveOptions | undefined;
   /** The service's own flags, by name without dashes. */
   readonly extra: ReadonlyMap<string, FlagValue>;
 }
@@ -41,4 +43,12 @@ export interface MemberFlags {
 export interface ClusterMember {
   readonly name: string;
   readonly peerUrls: readonly string[];
+}
+
+/** The files for CURVE. The ZeroMQ transport has the same type, but may not be installed. */
+export interface CurveOptions {
+  /** This member's private X25519 key in PEM format. */
+  readonly keyFile: string;
+  /** A line `NAME PUBLIC-KEY URL` for each member. */
+  readonly trustedKeysFile: string;
 }

@@ -12,6 +12,7 @@ import type {
 } from '@quorate/interface';
 import type { ReplicaEvent, ReplicaLimits } from '@quorate/replica';
 import type { TlsOptions } from '@quorate/transport-tcp';
+import type { CurveOptions } from './member-flags.ts';
 import { plainProblem } from './plain-data.ts';
 import type { StateDefinition } from './plain-machine.ts';
 
@@ -48,6 +49,8 @@ export interface MemberOptions<M> {
   readonly limits?: Partial<ReplicaLimits>;
   /** TLS between members, with all three files. The certificate must be valid for the host of this member's URL. Default: none. */
   readonly peerTls?: TlsOptions;
+  /** Members speak ZeroMQ with CURVE in place of TCP. Default: none. */
+  readonly peerCurve?: CurveOptions;
   /** TLS at `clientUrl`. With `trustedCaFile`, clients need a certificate too. Default: none. */
   readonly clientTls?: TlsOptions;
   /** Must be true to listen beyond loopback without TLS: then anyone who can connect can read and write. */
@@ -108,10 +111,10 @@ const isAbsent = { words: 'nothing, because state is given', accepts: () => fals
 
 const isObject = (value: unknown): boolean => typeof value === 'object' && !Array.isArray(value);
 
-function filesRule(...names: readonly (keyof TlsOptions)[]): OptionRule {
+function filesRule(...names: readonly (keyof TlsOptions | keyof CurveOptions)[]): OptionRule {
   return {
     words: `an object with the paths ${names.join(', ')}`,
-    accepts: (value) => names.every((name) => typeof (value as TlsOptions)[name] === 'string'),
+    accepts: (value) => names.every((name) => typeof (value as TlsOptions & CurveOptions)[name] === 'string'),
   };
 }
 
@@ -126,6 +129,7 @@ const optional = {
   clientTransport: undefined,
   limits: undefined,
   peerTls: undefined,
+  peerCurve: undefined,
   clientTls: undefined,
   onEvent: undefined,
   onFailure: undefined,
@@ -147,6 +151,7 @@ const rules = {
   // The fields of `limits` are checked where they are used.
   limits: { words: 'an object', accepts: isObject },
   peerTls: filesRule('certFile', 'keyFile', 'trustedCaFile'),
+  peerCurve: filesRule('keyFile', 'trustedKeysFile'),
   clientTls: filesRule('certFile', 'keyFile'),
   insecure: { oneOf: [true, false] },
   onEvent: { type: 'function' },

@@ -188,7 +188,8 @@ class MemberProcess {
       waitMs: Math.max(defaultReplicaLimits.waitMs, Math.round(flags.electionTimeoutMs / 2)),
     };
     const bounds = linkBounds(limits);
-    const transport = await loadTransport(flags.transport, { listen: flags.listenPeerUrls, tls: flags.peerTls, ...bounds });
+    const forPeers = { listen: flags.listenPeerUrls, tls: flags.peerTls, curve: flags.peerCurve, ...bounds };
+    const transport = await loadTransport(flags.transport, forPeers);
     if (isFailure(transport)) return transport;
     const native = flags.listenNativeUrls;
     const forClients = { listen: native, tls: flags.clientTls, ...clientLinkBounds(limits) };

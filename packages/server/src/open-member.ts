@@ -95,9 +95,8 @@ async function open<M>(options: ResolvedMemberOptions<M>): Promise<Member> {
   const own = members.find((member) => member.name === name);
   if (own === undefined) throw usage(`members has no member called ${name}. Add it, or correct name`);
   const parts = await protocolOf(options);
-  const transport =
-    options.transport ??
-    orThrow(await loadTransport('tcp', { listen: own.peerUrls, tls: options.peerTls, ...linkBounds(limits) }));
+  const forPeers = { listen: own.peerUrls, tls: options.peerTls, curve: options.peerCurve, ...linkBounds(limits) };
+  const transport = options.transport ?? orThrow(await loadTransport(forPeers.curve === undefined ? 'tcp' : 'zeromq', forPeers));
   const clientTransport = await clientTransportOf(options);
   const report = (text: string): void => options.onEvent?.({ type: 'log', level: 'warn', text, peer: undefined });
   const directory = options.directory ?? `./${name}.quorate`;
@@ -154,15 +153,17 @@ function memberOf(replica: Replica, deadlineMs: () => number): Member {
   };
 }
 
-function membersOf<M>({ members, transport, insecure, peerTls }: ResolvedMemberOptions<M>): readonly ClusterMember[] {
+function membersOf<M>({ members, transport, insecure, peerTls, peerCurve }: ResolvedMemberOptions<M>): readonly ClusterMember[] {
   const problems: string[] = [];
-  const advice = transport === undefined ? 'peerTls' : 'peerTls in place of transport';
+  const advice = transport === undefined ? 'peerTls' : 'peerCurve or peerTls in place of transport';
   if (transport !== undefined && peerTls !== undefined) problems.push('peerTls and transport are both given: leave one out');
+  if (peerCurve !== undefined && (transport ?? peerTls) !== undefined)
+    problems.push('peerCurve chooses the transport: leave out transport and peerTls');
   const result = Object.entries(members).map(([name, url]): ClusterMember => {
     // A custom transport may have its own form of addresses, and its own rules about access.
     if (transport !== undefined && isForeign(url)) return { name, peerUrls: [url] };
     const parsed = parseMemberUrl(url, peerSchemes);
-    problems.push(...urlProblems(url, name, insecure || peerTls !== undefined ? undefined : advice));
+    problems.push(...urlProblems(url, name, insecure || (peerTls ?? peerCurve) !== undefined ? undefined : advice));
     return { name, peerUrls: ['bad' in parsed ? url : parsed.href] };
   });
   if (new Set(result.map(({ peerUrls }) => peerUrls[0])).size < result.length) problems.push('two members have one URL');

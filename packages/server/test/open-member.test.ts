@@ -143,6 +143,16 @@ test.each<[string, Partial<MemberOptions<never>>, RegExp]>([
     { clientUrl: 'tcp://10.0.0.1:1', clientTls: { certFile: 'a', keyFile: 'b' } },
     /clientTls with trustedCaFile/,
   ],
+  [
+    'CURVE without a key file, which is all that an address beyond loopback lacks',
+    { members: { n1: 'tcp://0.0.0.0:2380' }, peerCurve: { keyFile: 'no.key', trustedKeysFile: 'b' } },
+    /no.key cannot be used/,
+  ],
+  [
+    'CURVE beside TLS',
+    { peerCurve: { keyFile: 'a', trustedKeysFile: 'b' }, peerTls: { certFile: 'a', keyFile: 'b', trustedCaFile: 'c' } },
+    /peerCurve chooses the transport/,
+  ],
   ['an address beyond loopback', { members: { n1: 'tcp://10.0.0.1:1' } }, /beyond loopback and there is no TLS: set insecure/],
 ])('%s is refused', async (_what, change, text) => {
   const options = {

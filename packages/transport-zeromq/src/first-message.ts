@@ -6,8 +6,8 @@ import { layOut, readHead, startProblem, type MessageTools } from './message.ts'
 const maxBytes = headBytes + frameHeadBytes + maxHelloBytes;
 
 /**
- * The error for a message on a connection whose link is over at this end: the message was on its way when the link ended, or the other end
- * was paused. It is not worth a line in this end's log.
+ * The error for a first message from the middle of a link, as a socket sends it that has reconnected by itself. It is not worth a line in
+ * this end's log.
  */
 export const linkIsOver = 'E_LINK_OVER: the link of this connection has ended at the other end. The link starts anew.';
 
@@ -30,8 +30,8 @@ export function firstProblem(message: Uint8Array, crc32: Crc32): string | undefi
 }
 
 /**
- * The answer to a peer of our own protocol whose first message was refused. This end cannot cut its connection, so the peer does that
- * itself and logs the reason. Undefined for other protocols.
+ * The answer to a peer of our own protocol whose first message was refused. The peer logs the reason and cuts the
+ * connection. Undefined for other protocols.
  */
 export function refusalTo(problem: string, tools: MessageTools): Uint8Array | undefined {
   if (problem.startsWith('E_PROTO_MAGIC')) return undefined;

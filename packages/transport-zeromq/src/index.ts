@@ -5,5 +5,6 @@
  */
 
 // For users.
+export type { CurveOptions } from './sockets/curve-keys.ts';
 export { defaultZeromqOptions, zeromqTransport } from './zeromq-transport.ts';
 export type { ZeromqOptions, ZeromqTransport } from './zeromq-transport.ts';

@@ -16,9 +16,8 @@ export interface WireOwner {
 const lingerMs = 1_000;
 
 /**
- * One ZeroMQ connection as a stream of messages. Only the dialling end can cut it. So the accepting end closes a link with a last frame,
- * after which the other end cuts the connection. The dialling end waits for an answer to its own last frame, because ZeroMQ loses unsent
- * messages when a socket closes.
+ * One ZeroMQ connection as a stream of messages. ZeroMQ loses unsent messages when a socket closes. So the accepting end closes a link with
+ * a last frame, after which the other end cuts the connection, and the dialling end waits for an answer to its own last frame.
  */
 export class MessageWire implements Wire, SocketHandlers {
   private readonly connection: Connection;
@@ -43,6 +42,10 @@ export class MessageWire implements Wire, SocketHandlers {
     return this.stream.socket.remote;
   }
 
+  get credentials(): object | undefined {
+    return this.stream.socket.credentials;
+  }
+
   get queuedBytes(): number {
     return this.stream.queuedBytes;
   }
@@ -64,13 +67,13 @@ export class MessageWire implements Wire, SocketHandlers {
     this.stream.flush();
   }
 
-  /** Sends a ping, which also shows whether the connection still exists. */
   ping(): void {
     this.stream.probe();
   }
 
-  /** Nothing to do: the first message of the peer was checked before this object existed. */
-  linked(): void {}
+  linked(): void {
+    this.stream.socket.linked?.();
+  }
 
   end(reason: string, say: FrameKind | undefined, flush: boolean): void {
     if (!flush) this.stream.clear();
@@ -114,8 +117,7 @@ export class MessageWire implements Wire, SocketHandlers {
 
   sent(result: SendResult): void {
     if (this.state === 'over') return;
-    if (result === 'gone') this.closed('');
-    else this.stream.sent(result === 'taken');
+    this.stream.sent(result === 'taken');
     this.connection.checkDrained();
     this.connection.settle();
   }
@@ -123,6 +125,7 @@ export class MessageWire implements Wire, SocketHandlers {
   closed(error: string): void {
     this.isCut = true;
     if (this.state === 'leaving') this.finish();
+    else if (error.startsWith('E_')) this.connection.end(error, { report: true });
     else this.connection.closed(error);
     this.connection.settle();
   }

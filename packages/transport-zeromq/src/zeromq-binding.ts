@@ -3,18 +3,12 @@ import type { Binding, Connection, Door, LinkHost, LinkOptions, Listener, TcpAdd
 import { firstProblem, linkIsOver, refusalTo } from './first-message.ts';
 import { MessageWire, type WireOwner } from './message-wire.ts';
 import type { Network, Socket } from './network.ts';
-import { Prober } from './prober.ts';
 
-/**
- * Creates links over the sockets of one transport: it accepts connections, keeps those that still have to receive a last frame, and finds
- * those that are gone.
- */
+/** Creates links over the sockets of one transport: it accepts connections, and keeps those that still have to receive a last frame. */
 export class ZeromqBinding implements Binding, WireOwner {
   readonly host: LinkHost;
   private readonly network: Network;
   private readonly options: LinkOptions;
-  private readonly prober: Prober;
-  private readonly accepted = new Set<MessageWire>();
   private readonly leaving = new Set<MessageWire>();
   private whenEmpty: (() => void)[] = [];
 
@@ -22,9 +16,6 @@ export class ZeromqBinding implements Binding, WireOwner {
     this.host = network.host;
     this.network = network;
     this.options = options;
-    this.prober = new Prober(network.host, () => {
-      for (const wire of this.accepted) wire.ping();
-    });
   }
 
   dial(address: TcpAddress, connection: Connection): MessageWire {
@@ -41,10 +32,6 @@ export class ZeromqBinding implements Binding, WireOwner {
   listen(address: TcpAddress, door: Door, done: (result: Listener | TransportFailure) => void): void {
     const port = {
       accept: (socket: Socket, message: Uint8Array) => this.accept(door, socket, message),
-      // A closing ROUTER without connections reports only its own end.
-      disconnected: () => {
-        if (!door.isClosing || this.leaving.size > 0) this.prober.start();
-      },
       trouble: (text: string) => door.trouble(text, 'a listening port'),
     };
     this.network.listen(address, port, done);
@@ -64,12 +51,11 @@ export class ZeromqBinding implements Binding, WireOwner {
   }
 
   gone(wire: MessageWire): void {
-    this.accepted.delete(wire);
     this.leaving.delete(wire);
     this.checkEmpty();
   }
 
-  /** Accepts a connection by its first message, which must be a hello: senders of anything else cost no memory. */
+  /** Accepts a connection by its first message, which must be a hello. */
   private accept(door: Door, socket: Socket, message: Uint8Array): MessageWire | undefined {
     if (door.isClosing) return undefined;
     const problem = firstProblem(message, this.host.crc32);
@@ -82,14 +68,12 @@ export class ZeromqBinding implements Binding, WireOwner {
     return door.accept((connection) => {
       const wire = new MessageWire(connection, this, this.options.maxFrameBytes);
       wire.socket = socket;
-      this.accepted.add(wire);
       return wire;
     });
   }
 
   private checkEmpty(): void {
     if (this.whenEmpty.length === 0 || this.leaving.size > 0) return;
-    this.prober.stop();
     for (const done of this.whenEmpty.splice(0)) this.host.soon(done);
   }
 }

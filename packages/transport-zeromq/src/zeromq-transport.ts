@@ -1,8 +1,9 @@
 import { defaultLinkOptions, linkTransport, resolveLinkOptions, type LinkOptions, type LinkTransport } from '@quorate/links';
 import { maxMessageBytes } from './message-filler.ts';
 import type { Network } from './network.ts';
+import { CurveKeys, type CurveOptions } from './sockets/curve-keys.ts';
+import { zmqSockets } from './sockets/zmq-sockets.ts';
 import { ZeromqBinding } from './zeromq-binding.ts';
-import { zmqSockets } from './zmq-sockets.ts';
 
 /** The options of a ZeroMQ transport. */
 export interface ZeromqOptions extends LinkOptions {
@@ -13,6 +14,8 @@ export interface ZeromqOptions extends LinkOptions {
    * direction is noticed.
    */
   readonly idleMs: number;
+  /** Encrypts all connections, and keeps out every end whose key is not listed. Default: no CURVE. */
+  readonly curve?: CurveOptions | undefined;
 }
 
 /** The defaults of {@link ZeromqOptions}. */
@@ -23,21 +26,25 @@ export type ZeromqTransport = LinkTransport;
 
 /**
  * A transport over ZeroMQ, for members (`listen` is their peer URL) and native clients (without `listen`). It does nothing before `start`.
- * Throws `E_USAGE`, outcome `not-applied`, where options are out of range; a port that cannot be opened is a failure of `start`.
+ * Throws `E_USAGE`, outcome `not-applied`, where options are out of range, and `E_CURVE` where a file of `curve` cannot be used; a port
+ * that cannot be opened is a failure of `start`.
  */
 export function zeromqTransport(options: Partial<ZeromqOptions> = {}): ZeromqTransport {
+  const curve = options?.curve ?? undefined;
+  const keys = curve === undefined ? undefined : new CurveKeys(curve);
   return zeromqTransportOn(
     ({ maxFrameBytes, connectTimeoutMs }) =>
-      zmqSockets({ messageBytes: maxMessageBytes(maxFrameBytes), handshakeMs: connectTimeoutMs }),
-    options,
+      zmqSockets({ messageBytes: maxMessageBytes(maxFrameBytes), handshakeMs: connectTimeoutMs, keys }),
+    typeof options === 'object' ? withoutCurve({ ...options }) : options,
   );
 }
 
+function withoutCurve({ curve: _curve, ...options }: Partial<ZeromqOptions>): Partial<LinkOptions> {
+  return options;
+}
+
 /** Creates the transport over any {@link Network}, which may depend on the options. */
-export function zeromqTransportOn(
-  networkFor: (options: ZeromqOptions) => Network,
-  given: Partial<ZeromqOptions>,
-): ZeromqTransport {
+export function zeromqTransportOn(networkFor: (options: ZeromqOptions) => Network, given: Partial<LinkOptions>): ZeromqTransport {
   // Positions are compared modulo 2^32: three such frames in one message stay below half of that.
   const options = resolveLinkOptions(given, { name: 'zeromqTransport', maxFrameBytes: 268_435_456 });
   return linkTransport(new ZeromqBinding(networkFor(options), options), options);

@@ -8,7 +8,7 @@ type Direction = 'dialled' | 'accepted';
 /** Fake ZeroMQ sockets: messages move only when the test calls for it. */
 export class FakeNetwork implements Network, FakeLinks {
   readonly host: FakeHost = new FakeHost(() => this.dealers.map((dealer) => dealer.deliver()).includes(true));
-  /** Replaces a message of a DEALER (`dialled`) or a ROUTER on its way, to lose, change or duplicate it. */
+  /** Replaces a message on its way, to lose, change or duplicate it. */
   tamper: ((message: Uint8Array, from: Direction) => readonly Uint8Array[]) | undefined;
   /** The number of messages that a connection holds in one direction before it is full. */
   capacity: number = Number.POSITIVE_INFINITY;
@@ -18,16 +18,10 @@ export class FakeNetwork implements Network, FakeLinks {
   readonly writes: number[] = [];
   readonly dials: string[] = [];
   readonly dealers: FakeDealer[] = [];
-  private readonly routers = new Map<string, FakeRouter>();
-  private readonly bound: FakeRouter[] = [];
+  private readonly listeners = new Map<string, FakePort>();
 
   silence(side: Direction): void {
     this.tamper = (message, from) => (from === side ? [] : [message]);
-  }
-
-  /** Tells all ROUTERs that were ever bound here that a connection ended, as happens while a ROUTER closes. */
-  disconnectAll(): void {
-    for (const { port } of this.bound) port.disconnected();
   }
 
   openDials(): readonly string[] {
@@ -39,21 +33,20 @@ export class FakeNetwork implements Network, FakeLinks {
     this.dials.push(url);
     const dealer = new FakeDealer(this, url, handlers);
     this.dealers.push(dealer);
-    this.host.soon(() => dealer.connect(this.routers.get(url)));
+    this.host.soon(() => dealer.connect(this.listeners.get(url)));
     return dealer;
   }
 
   listen(address: TcpAddress, port: PortHandlers, done: (result: Listener | TransportFailure) => void): void {
     const url = formatTcpUrl(address);
-    if (this.routers.has(url)) {
+    if (this.listeners.has(url)) {
       this.host.soon(() => done({ code: 'E_ADDRESS_IN_USE', text: `another one listens at ${url}.` }));
       return;
     }
-    const router = new FakeRouter(this, url, port);
-    this.routers.set(url, router);
-    this.bound.push(router);
+    const listener = new FakePort(this, url, port);
+    this.listeners.set(url, listener);
     const close = (closed: () => void): void => {
-      this.routers.delete(url);
+      this.listeners.delete(url);
       for (const dealer of this.dealers) if (dealer.remote === url) dealer.lose();
       this.host.soon(closed);
     };
@@ -72,9 +65,9 @@ export class FakeDealer implements Socket {
   readonly remote: string;
   readonly handlers: SocketHandlers;
   over = false;
-  toRouter: Uint8Array[] = [];
+  toPort: Uint8Array[] = [];
   toDealer: Uint8Array[] = [];
-  router: FakeRouter | undefined;
+  listener: FakePort | undefined;
   private readonly network: FakeNetwork;
 
   constructor(network: FakeNetwork, remote: string, handlers: SocketHandlers) {
@@ -83,18 +76,18 @@ export class FakeDealer implements Socket {
     this.handlers = handlers;
   }
 
-  connect(router: FakeRouter | undefined): void {
+  connect(listener: FakePort | undefined): void {
     if (this.over) return;
-    this.router = router;
-    if (router === undefined) this.lose('refused');
+    this.listener = listener;
+    if (listener === undefined) this.lose('refused');
     else this.handlers.opened();
   }
 
   send(message: Uint8Array): void {
     this.network.host.soon(() => {
       if (this.over) return;
-      const isFull = this.toRouter.length >= this.network.capacity;
-      if (!isFull) this.toRouter.push(...this.network.passOn(message, 'dialled'));
+      const isFull = this.toPort.length >= this.network.capacity;
+      if (!isFull) this.toPort.push(...this.network.passOn(message, 'dialled'));
       this.handlers.sent(isFull ? 'full' : 'taken');
     });
   }
@@ -107,7 +100,7 @@ export class FakeDealer implements Socket {
   kill(): void {
     if (this.over) return;
     this.over = true;
-    this.network.host.soon(() => this.router?.port.disconnected());
+    this.network.host.soon(() => this.listener?.ended(this));
   }
 
   /** Breaks the connection. */
@@ -117,19 +110,19 @@ export class FakeDealer implements Socket {
     this.network.host.soon(() => this.handlers.closed(error));
   }
 
-  /** Delivers the messages that have arrived, at both ends. A ROUTER still receives those that arrived before its connection ended. */
+  /** Delivers the messages that have arrived, at both ends. */
   deliver(): boolean {
     const { deaf } = this.network;
-    const toRouter = deaf === 'accepted' || deaf === 'both' ? [] : this.toRouter.splice(0);
+    const toPort = deaf === 'accepted' || deaf === 'both' ? [] : this.toPort.splice(0);
     const toDealer = deaf === 'dialled' || deaf === 'both' ? [] : this.toDealer.splice(0);
-    for (const message of toRouter) this.router?.receive(this, message);
+    for (const message of toPort) if (!this.over) this.listener?.receive(this, message);
     for (const message of toDealer) if (!this.over) this.handlers.message(message);
-    return toRouter.length + toDealer.length > 0;
+    return toPort.length + toDealer.length > 0;
   }
 }
 
-class FakeRouter {
-  readonly port: PortHandlers;
+class FakePort {
+  private readonly handlers: PortHandlers;
   private readonly url: string;
   private readonly network: FakeNetwork;
   private readonly routes = new Map<FakeDealer, SocketHandlers>();
@@ -137,7 +130,11 @@ class FakeRouter {
   constructor(network: FakeNetwork, url: string, port: PortHandlers) {
     this.network = network;
     this.url = url;
-    this.port = port;
+    this.handlers = port;
+  }
+
+  ended(dealer: FakeDealer): void {
+    this.routes.get(dealer)?.closed('');
   }
 
   receive(dealer: FakeDealer, message: Uint8Array): void {
@@ -151,13 +148,13 @@ class FakeRouter {
     const answerOnce = (reply: Uint8Array): void =>
       this.routes.has(dealer) ? send(reply) : this.network.host.soon(() => void this.send(dealer, reply));
     const destroy = (): void => void this.routes.delete(dealer);
-    const handlers = this.port.accept({ remote: this.url, send: answerOnce, destroy }, message);
+    const handlers = this.handlers.accept({ remote: this.url, send: answerOnce, destroy }, message);
     if (handlers !== undefined) this.routes.set(dealer, handlers);
     return handlers;
   }
 
   private send(dealer: FakeDealer, reply: Uint8Array): SendResult {
-    if (dealer.over) return 'gone';
+    if (dealer.over) return 'full';
     if (dealer.toDealer.length >= this.network.capacity) return 'full';
     dealer.toDealer.push(...this.network.passOn(reply, 'accepted'));
     return 'taken';

@@ -20,8 +20,8 @@ test('hears of a peer that was killed without waiting for the idle deadline, and
 
 test('lets the newer life of a killed peer take the place of the older one, whose end comes first', () => {
   const { network, one } = linked();
-  // The dialling process is killed, and restarted before the other end can notice.
-  network.dealers[0]?.kill();
+  // The dialling machine loses power, and is back before the other end can notice.
+  for (const dealer of network.dealers) dealer.over = true;
   const again = open(network, {});
   again.start(recorder(2, { incarnation: 6 }), () => {});
   again.setPeers([{ id: 1, urls: [urlOf(1)] }]);
@@ -109,7 +109,5 @@ test('sets no timer once it is closed, though its connections end then', () => {
   for (const { transport } of [one, two]) transport.close(() => closed++);
   network.host.pass(50);
   expect(closed).toBe(2);
-  const before = network.host.pendingTimers;
-  network.disconnectAll();
-  expect(network.host.pendingTimers).toBe(before);
+  expect(network.host.pendingTimers).toBe(0);
 });

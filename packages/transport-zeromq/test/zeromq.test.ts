@@ -10,7 +10,7 @@ import { zeromqTransport } from '../src/index.ts';
 import { maxMessageBytes } from '../src/message-filler.ts';
 import { layOut } from '../src/message.ts';
 import { zeromqTransportOn } from '../src/zeromq-transport.ts';
-import { zmqSockets } from '../src/zmq-sockets.ts';
+import { zmqSockets } from '../src/sockets/zmq-sockets.ts';
 
 const tools = { crc32, allocate: (bytes: number): Uint8Array => new Uint8Array(bytes) };
 const ends = liveEnds(zeromqTransport);
@@ -92,7 +92,7 @@ test('names a peer whose name is unknown, and one that does not speak ZeroMQ', a
   await until(() => two.seen.troubles.length >= 2);
   expect(two.seen.troubles.toSorted()).toEqual([
     expect.stringMatching(/^E_UNREACHABLE: no connection \((ENOTFOUND|EAI_AGAIN)\)/) as string,
-    expect.stringMatching(/^E_UNREACHABLE: no connection \(what is there does not speak ZeroMQ\)/) as string,
+    expect.stringMatching(/^E_UNREACHABLE: no connection \(what is there does not speak ZeroMQ, or only with CURVE\)/) as string,
   ]);
   server.close();
 });
@@ -147,6 +147,49 @@ test('reports a ZeroMQ peer that is a stranger', async () => {
   await until(() => one.seen.troubles.length > 0);
   expect(one.seen.troubles[0]).toMatch(/^E_PROTO_MAGIC/);
   await stillWorks(one, two);
+});
+
+function dealerSaying(url: string, hello: string, routingId: string): Dealer {
+  const dealer = new Dealer({ linger: 0, reconnectInterval: -1, routingId });
+  dealers.push(dealer);
+  dealer.connect(url);
+  const frame = { kind: frameKinds.hello, chunks: [encodeText(hello)], length: hello.length };
+  void dealer.send(layOut([frame], { position: 0, acknowledged: 0 }, tools));
+  return dealer;
+}
+
+test('answers each connection, whichever routing id it claims', async () => {
+  const one = await start(recorder(1));
+  for (const hello of ['7 1', '8 1']) expect(String(await dealerSaying(one.url, hello, 'same').receive())).toMatch(/1 1$/);
+});
+
+test('cuts a connection that stays after its refusal', async () => {
+  const one = await start(recorder(1), { connectTimeoutMs: 300 });
+  const dealer = dealerSaying(one.url, 'nobody', 'any');
+  await new Promise((resolve) => void dealer.events.on('disconnect', resolve));
+  expect(one.seen.troubles).toHaveLength(1);
+});
+
+test('ends the oldest of too many connections without a link, and lets a member in', async () => {
+  const [one, two] = await pair({ connectTimeoutMs: 60_000 });
+  const strangers = Array.from({ length: 140 }, () => plainStranger(one.url, Uint8Array.of(0xff)).gone);
+  await Promise.all(strangers.slice(0, 12));
+  expect(one.seen.troubles[0]).toMatch(/^E_TOO_MANY_CONNECTIONS: more than 128/);
+  (await start(recorder(3))).transport.setPeers([{ id: 1, urls: [one.url] }]);
+  await until(() => one.seen.links.has(3));
+  await stillWorks(one, two);
+  expect(one.seen.calls).toEqual(['up 2', 'up 3', 'frame still here']);
+});
+
+test('stops reading a message of many parts from a stranger', async () => {
+  const one = await start(recorder(1), { connectTimeoutMs: 500 });
+  const dealer = new Dealer({ linger: 0, reconnectInterval: -1 });
+  dealers.push(dealer);
+  dealer.connect(one.url);
+  await dealer.send(Array.from({ length: 200 }, () => Buffer.alloc(1_024)));
+  await until(() => one.seen.troubles.length > 0);
+  // Had it arrived, it would be reported as none of ours.
+  expect(one.seen.troubles[0]).toMatch(/^E_HANDSHAKE_TIMEOUT/);
 });
 
 // A member in another process, reduced to the messages that a link needs.

@@ -70,7 +70,7 @@ export const bindingFiles: Readonly<Record<string, 'node' | 'promises'>> = {
   'packages/storage-file/src/node/': 'node',
   'packages/transport-tcp/src/node-network.ts': 'node',
   'packages/transport-tcp/src/tls/': 'node',
-  'packages/transport-zeromq/src/zmq-sockets.ts': 'node',
+  'packages/transport-zeromq/src/sockets/': 'node',
   'packages/replica/src/replica-facade.ts': 'promises',
   'packages/client/src/client.ts': 'promises',
 };

@@ -1,0 +1,185 @@
+import { createServer, type AddressInfo, type Server, type Socket as TcpSocket } from 'node:net';
+import type { CertificateCredentials } from '@quorate/interface';
+import { maxHelloBytes } from '@quorate/links';
+import type { Dealer } from 'zeromq';
+import type { PortHandlers, Socket, SocketHandlers } from '../network.ts';
+import { listedForm, type CurveKeys } from './curve-keys.ts';
+import { codeOf, keyDesk, openDealer, post, receiveAll, type DealerOptions, type SocketOptions } from './dealer.ts';
+
+/** What the connections of one port share. */
+export interface Port {
+  readonly options: SocketOptions;
+  readonly handlers: PortHandlers;
+  readonly sockets: Set<AcceptedSocket>;
+  /** The sockets without a link, the oldest first. */
+  readonly strangers: Set<AcceptedSocket>;
+}
+
+// Enough for ZeroMQ's handshake, the largest hello and a welcome. ZeroMQ itself would collect the parts of a message without limit.
+const strangerBytes = maxHelloBytes + 4_096;
+
+/**
+ * One accepted connection, with a DEALER of its own. ZeroMQ cannot take over a connection, so the DEALER dials a port on loopback that is
+ * open for that moment, and the bytes are relayed unchanged, with CURVE still encrypted.
+ */
+export class AcceptedSocket implements Socket {
+  /** Without the port, so that the log folds the attempts of one host. */
+  readonly remote: string;
+  credentials: CertificateCredentials | undefined;
+  private readonly outer: TcpSocket;
+  private readonly port: Port;
+  private relay: Server | undefined;
+  private inner: TcpSocket | undefined;
+  private dealer: Dealer | undefined;
+  private handlers: SocketHandlers | undefined;
+  private deadline: NodeJS.Timeout | undefined;
+  private zapDomain: string | undefined;
+  private allowedBytes = strangerBytes;
+  /** True where the connection only stays so that the other end can read why it has no link. */
+  private isRefused = false;
+  private over = false;
+
+  constructor(outer: TcpSocket, port: Port) {
+    this.remote = outer.remoteAddress ?? 'an unknown address';
+    this.outer = outer;
+    this.port = port;
+  }
+
+  start(): void {
+    const { outer, port } = this;
+    port.sockets.add(this);
+    port.strangers.add(this);
+    const late = "E_HANDSHAKE_TIMEOUT: a connection did not begin as a member's does. Check that a member is at the other end.";
+    this.deadline = setTimeout(() => this.refuse(late), port.options.handshakeMs);
+    for (const event of ['end', 'error']) outer.on(event, () => this.cut());
+    // A probe that sends nothing needs no DEALER.
+    outer.once('data', (first: Buffer) => {
+      outer.pause().unshift(first);
+      this.openRelay();
+    });
+  }
+
+  send(message: Uint8Array): void {
+    if (this.dealer !== undefined && !this.over) post(this.dealer, message, this.handlers);
+  }
+
+  linked(): void {
+    this.port.strangers.delete(this);
+    this.allowedBytes = Number.POSITIVE_INFINITY;
+    this.outer.resume();
+  }
+
+  /** Ends the connection, with a line in the log unless it has one already. */
+  refuse(text: string): void {
+    this.report(text);
+    this.cut();
+  }
+
+  /** The connection stays for one more deadline, as a stranger's: an end that was paused can still read why its link ended. */
+  destroy(): void {
+    if (this.over) return;
+    this.isRefused = true;
+    this.allowedBytes = Math.min(this.allowedBytes, strangerBytes);
+    this.port.strangers.add(this);
+    this.deadline = setTimeout(() => this.cut(), this.port.options.handshakeMs);
+  }
+
+  cut(): void {
+    if (this.over) return;
+    this.over = true;
+    clearTimeout(this.deadline);
+    this.port.sockets.delete(this);
+    this.port.strangers.delete(this);
+    if (this.zapDomain !== undefined) keyDesk().forget(this.zapDomain);
+    this.outer.destroy();
+    // After an orderly end the system would reserve the port for a minute, and strangers could use up all ports.
+    this.inner?.resetAndDestroy();
+    this.dealer?.close();
+    this.relay?.close();
+    setImmediate(() => this.handlers?.closed(''));
+  }
+
+  private report(text: string): void {
+    if (!this.over && !this.isRefused) this.port.handlers.trouble(`${text} (from ${this.remote})`);
+    this.isRefused = true;
+  }
+
+  private openRelay(): void {
+    const fail = (error: unknown): void =>
+      this.refuse(
+        `E_CONNECTION: a connection cannot be passed to ZeroMQ (${codeOf(error)}). Check the limit of open files, and that 127.0.0.1 is up.`,
+      );
+    const relay = createServer({ noDelay: true, allowHalfOpen: true }, (inner) => {
+      relay.close();
+      this.join(inner);
+    });
+    this.relay = relay;
+    relay.on('error', fail).listen({ host: '127.0.0.1', port: 0, exclusive: true }, () => {
+      try {
+        if (this.over) relay.close();
+        else this.connect((relay.address() as AddressInfo).port);
+      } catch (error) {
+        fail(error);
+      }
+    });
+  }
+
+  private connect(relayPort: number): void {
+    const { options } = this.port;
+    // The deadline of this class covers ZeroMQ's handshake.
+    this.dealer = openDealer(options, { handshakeInterval: 0, ...(options.keys && this.curveServer(options.keys)) });
+    this.dealer.connect(`tcp://127.0.0.1:${relayPort}`);
+    void receiveAll(this.dealer, (message) => this.message(message));
+  }
+
+  private curveServer(keys: CurveKeys): DealerOptions {
+    this.zapDomain = keyDesk().expect((key) => {
+      this.credentials = keys.ownerOf(key);
+      if (this.credentials !== undefined) return true;
+      this.report(
+        `E_CURVE_HANDSHAKE: the key ${listedForm(key)} is not in ${keys.files.trustedKeysFile}. Add it if it is a member's.`,
+      );
+      return false;
+    });
+    return { curveSecretKey: keys.own().curveSecretKey, curveServer: true, zapDomain: this.zapDomain, zapEnforceDomain: true };
+  }
+
+  private join(inner: TcpSocket): void {
+    const { outer } = this;
+    this.inner = inner;
+    for (const event of ['end', 'error']) inner.on(event, () => this.cutByZeromq());
+    inner.pipe(outer, { end: false });
+    // Too many bytes wait instead of ending the connection: a member sends its first frames right behind its welcome.
+    outer.on('data', (bytes: Buffer) => {
+      this.allowedBytes -= bytes.length;
+      if (!inner.write(bytes) || this.allowedBytes <= 0) outer.pause();
+    });
+    inner.on('drain', () => {
+      if (this.allowedBytes > 0) outer.resume();
+    });
+    outer.resume();
+  }
+
+  private cutByZeromq(): void {
+    if (this.handlers !== undefined) this.cut();
+    else if (this.port.options.keys === undefined)
+      this.refuse(
+        'E_PROTO_MAGIC: a connection did not speak as ZeroMQ does without CURVE. Check the address, and give keys to all members or to none.',
+      );
+    else
+      this.refuse(
+        "E_CURVE_HANDSHAKE: a connection has no CURVE, or expects another key here. List this member's key at all members.",
+      );
+  }
+
+  private message(message: Uint8Array): void {
+    if (this.isRefused) return;
+    if (this.handlers === undefined) {
+      this.handlers = this.port.handlers.accept(this, message);
+      // From a hello on, the link has its own deadline.
+      if (this.handlers === undefined) this.isRefused = true;
+      else clearTimeout(this.deadline);
+    }
+    this.handlers?.message(message);
+  }
+}

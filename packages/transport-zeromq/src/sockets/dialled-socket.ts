@@ -1,0 +1,113 @@
+import { lookup } from 'node:dns';
+import type { CertificateCredentials } from '@quorate/interface';
+import { formatTcpUrl, type TcpAddress } from '@quorate/links';
+import type { Dealer, Observer } from 'zeromq';
+import type { Socket, SocketHandlers } from '../network.ts';
+import { z85 } from './curve-keys.ts';
+import { codeOf, openDealer, post, receiveAll, type DealerOptions, type SocketOptions } from './dealer.ts';
+
+/** The limits of an attempt to connect to one address of a host name. */
+interface DialLimits extends SocketOptions {
+  readonly connectMs: number;
+}
+
+/** One connection that was dialled. */
+export class DialledSocket implements Socket {
+  readonly remote: string;
+  /** Those of the key that was dialled: the handshake succeeds only with its holder. */
+  readonly credentials: CertificateCredentials | undefined;
+  private readonly curve: DealerOptions | undefined;
+  private dealer: Dealer | undefined;
+  private readonly handlers: SocketHandlers;
+  private over = false;
+
+  constructor(address: TcpAddress, limits: SocketOptions, handlers: SocketHandlers) {
+    this.remote = formatTcpUrl(address);
+    this.handlers = handlers;
+    const { keys } = limits;
+    if (keys !== undefined) {
+      const expected = keys.nextAt(this.remote);
+      if (expected === undefined) {
+        this.finish(
+          `E_CURVE_HANDSHAKE: ${keys.files.trustedKeysFile} has no key for ${this.remote}. Add the line of that member.`,
+        );
+        return;
+      }
+      this.credentials = expected.credentials;
+      this.curve = { ...keys.own(), curveServerKey: z85(expected.publicKey) };
+    }
+    // ZeroMQ would resolve names on the thread that transports all messages, and try only one address.
+    lookup(address.host, { all: true }, (error, found) => {
+      const hosts = (found ?? []).map((one) => one.address);
+      const share = { ...limits, connectMs: Math.ceil(limits.handshakeMs / Math.max(hosts.length, 1)) };
+      if (error === null) this.tryNext(hosts, address.port, share);
+      else this.finish(codeOf(error));
+    });
+  }
+
+  send(message: Uint8Array): void {
+    if (this.dealer !== undefined && !this.over) post(this.dealer, message, this.handlers);
+  }
+
+  destroy(): void {
+    this.finish('');
+  }
+
+  /** Connects to the first of `hosts`, and after a failure to the next one. */
+  private tryNext([host, ...others]: readonly string[], port: number, limits: DialLimits): void {
+    if (this.over) return;
+    if (host === undefined) {
+      this.finish('refused, or no way there');
+      return;
+    }
+    try {
+      this.connect({ host, port }, limits, () => this.tryNext(others, port, limits));
+    } catch (error) {
+      // Port 0, or no file descriptor left.
+      this.finish(codeOf(error));
+    }
+  }
+
+  private connect(address: TcpAddress, limits: DialLimits, next: () => void): void {
+    const dealer = openDealer(limits, {
+      ipv6: address.host.includes(':'),
+      connectTimeout: limits.connectMs,
+      handshakeInterval: limits.handshakeMs,
+      ...this.curve,
+    });
+    this.dealer = dealer;
+    let isOpen = false;
+    void observe(dealer.events, (type) => {
+      if (this.over || this.dealer !== dealer) return;
+      if (type === 'handshake') {
+        isOpen = true;
+        this.handlers.opened();
+      } else if (type === 'handshake:error:auth')
+        this.finish("E_CURVE_HANDSHAKE: the other end does not trust this end's key. Add it to the trusted keys there.");
+      else if (type === 'disconnect') this.finish(isOpen ? '' : this.handshakeProblem());
+      else if (type === 'close') {
+        dealer.close();
+        next();
+      }
+    });
+    dealer.connect(formatTcpUrl(address));
+    void receiveAll(dealer, (message) => this.handlers.message(message));
+  }
+
+  private handshakeProblem(): string {
+    if (this.credentials === undefined) return 'what is there does not speak ZeroMQ, or only with CURVE';
+    return `E_CURVE_HANDSHAKE: the other end has no CURVE, or not the key that is listed for ${this.credentials.commonName}. Compare its key file with the trusted keys.`;
+  }
+
+  private finish(error: string): void {
+    if (this.over) return;
+    this.over = true;
+    this.dealer?.close();
+    setImmediate(() => this.handlers.closed(error));
+  }
+}
+
+/** Reports the events of the monitor, until the socket is closed. */
+async function observe(observer: Observer, tell: (type: string) => void): Promise<void> {
+  for await (const { type } of observer) tell(type);
+}

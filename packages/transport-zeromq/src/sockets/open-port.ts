@@ -1,0 +1,45 @@
+import { createServer, type AddressInfo } from 'node:net';
+import type { TransportFailure } from '@quorate/interface';
+import { listenFailure, type Listener, type TcpAddress } from '@quorate/links';
+import type { PortHandlers } from '../network.ts';
+import { AcceptedSocket, type Port } from './accepted-socket.ts';
+import { codeOf, type SocketOptions } from './dealer.ts';
+
+// Connections without a link, each with up to four file descriptors. The oldest gives way, so that idle ones cannot keep members out.
+const maxStrangers = 128;
+
+/**
+ * Listens in place of a ROUTER, which accepts any number of connections, cannot end one, and aborts the process where a connection has
+ * claimed the routing id that it wants to give to the next one (libzmq 4.3.5).
+ */
+export function openPort(
+  address: TcpAddress,
+  { options, handlers }: { readonly options: SocketOptions; readonly handlers: PortHandlers },
+  done: (result: Listener | TransportFailure) => void,
+): void {
+  const port: Port = { options, handlers, sockets: new Set(), strangers: new Set() };
+  if (options.keys !== undefined) options.keys.trouble = (text) => void setImmediate(() => handlers.trouble(text));
+  const server = createServer({ noDelay: true }, (connection) => {
+    new AcceptedSocket(connection, port).start();
+    if (port.strangers.size <= maxStrangers) return;
+    const [oldest] = port.strangers;
+    oldest?.refuse(
+      `E_TOO_MANY_CONNECTIONS: more than ${maxStrangers} connections have no link yet. Find the program that opens them.`,
+    );
+  });
+  server.on('error', (error) => {
+    if (server.listening)
+      handlers.trouble(`E_CONNECTION: a connection cannot be accepted (${codeOf(error)}). Raise the limit of open files.`);
+    else done(listenFailure(address, error));
+  });
+  server.listen({ ...address, exclusive: true }, () => {
+    const actual = server.address() as AddressInfo;
+    done({
+      address: { host: actual.address, port: actual.port },
+      close(closed) {
+        server.close(() => closed());
+        for (const socket of port.sockets) socket.cut();
+      },
+    });
+  });
+}

@@ -1,0 +1,27 @@
+import { lookup } from 'node:dns';
+import { crc32 } from 'node:zlib';
+import { resolveWith } from '@quorate/links';
+import type { Network } from '../network.ts';
+import type { SocketOptions } from './dealer.ts';
+import { DialledSocket } from './dialled-socket.ts';
+import { openPort } from './open-port.ts';
+
+/** ZeroMQ's sockets, timers, random numbers and checksums. Only this folder of the package uses them. */
+export function zmqSockets(options: SocketOptions): Network {
+  return {
+    dial: (address, handlers) => new DialledSocket(address, options, handlers),
+    resolve: resolveWith(lookup),
+    listen: (address, handlers, done) => openPort(address, { options, handlers }, done),
+    host: {
+      soon: (run) => void setImmediate(run),
+      after(delayMs, run) {
+        const timer = setTimeout(run, Math.ceil(delayMs));
+        return { cancel: () => clearTimeout(timer) };
+      },
+      monotonicMs: () => performance.now(),
+      random: () => Math.random(),
+      crc32: (bytes, seed) => crc32(bytes, seed),
+      allocate: (bytes) => Buffer.allocUnsafe(bytes),
+    },
+  };
+}

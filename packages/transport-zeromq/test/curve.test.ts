@@ -1,0 +1,144 @@
+import { generateKeyPairSync } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { connect, createServer, type AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { CertificateCredentials } from '@quorate/interface';
+import { liveEnds, recorder, stillWorks, until } from '@quorate/link-testing';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { zeromqTransport } from '../src/index.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'quorate-curve-'));
+afterAll(() => rmSync(root, { recursive: true }));
+const { start } = liveEnds(zeromqTransport);
+
+function newKey() {
+  const { publicKey, privateKey } = generateKeyPairSync('x25519', {
+    publicKeyEncoding: { type: 'spki', format: 'der' },
+    privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
+  });
+  return { listed: publicKey.toString('base64'), pem: privateKey };
+}
+const [a, b, c] = [newKey(), newKey(), newKey()];
+
+function files(pem: string, trusted: string) {
+  const folder = mkdtempSync(join(root, 'end-'));
+  const curve = { keyFile: join(folder, 'own.key'), trustedKeysFile: join(folder, 'members.keys') };
+  writeFileSync(curve.keyFile, pem);
+  writeFileSync(curve.trustedKeysFile, trusted);
+  return curve;
+}
+
+/** Starts an end, which dials member 1 at `url`. `shown` has the credentials that came with each hello. */
+async function member(id: number, curve?: ReturnType<typeof files>, url?: string) {
+  const seen = recorder(id);
+  const shown = new Map<string, CertificateCredentials>();
+  const admit = (hello: Uint8Array, credentials?: object) => {
+    shown.set(Buffer.from(hello).toString(), credentials as CertificateCredentials);
+    return seen.admit(hello, credentials);
+  };
+  const end = await start({ ...seen, admit }, { reconnectMaxMs: 50 }, (options) => zeromqTransport({ ...options, curve }));
+  if (url !== undefined) end.transport.setPeers([{ id: 1, urls: [url] }]);
+  return { ...end, shown, logs: (text: string) => until(() => seen.troubles.some((line) => line.includes(text))) };
+}
+
+test('tells both ends whose key each connection has', async () => {
+  const one = await member(
+    1,
+    files(a.pem, `\uFEFF# members\r\nn2 ${b.listed} tcp://Two:1/,tcp://[0::1]:2\r\n\r\nn3\t${c.listed}`),
+  );
+  const list = `n1 ${a.listed} ${one.url}`;
+  const [two] = await Promise.all([member(2, files(b.pem, list), one.url), member(3, files(c.pem, list), one.url)]);
+  await until(() => one.seen.links.size === 2);
+  const urls = ['tcp://two:1', 'tcp://two:2', 'tcp://[::1]:2', 'no URL', one.url];
+  const shown = [two.shown.get('1 1'), one.shown.get('2 1'), one.shown.get('3 1')];
+  expect(shown.map((key) => [key?.commonName, urls.filter((url) => key?.covers(url))])).toEqual([
+    ['n1', [one.url]],
+    ['n2', ['tcp://two:1', 'tcp://[::1]:2']],
+    ['n3', []],
+  ]);
+});
+
+test.each([true, false])('hides frames from the network with keys only (%s)', async (hasKeys) => {
+  const one = await member(1, hasKeys ? files(a.pem, `n2 ${b.listed}`) : undefined);
+  const passed: Buffer[] = [];
+  const proxy = createServer((near) => {
+    const far = connect(Number(new URL(one.url).port), '127.0.0.1').on('error', () => near.destroy());
+    near.on('data', (bytes: Buffer) => passed.push(bytes)).on('error', () => far.destroy());
+    near.pipe(far).pipe(near);
+  }).listen(0, '127.0.0.1');
+  onTestFinished(() => void proxy.close());
+  await once(proxy, 'listening');
+  const url = `tcp://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+  const two = await member(2, hasKeys ? files(b.pem, `n1 ${a.listed} ${url}`) : undefined, url);
+  await until(() => one.seen.links.has(2));
+  two.transport.send(two.seen.links.get(1) ?? 0, 'bulk', [Buffer.alloc(4_194_304, 'a secret')]);
+  two.transport.flush();
+  await until(() => one.seen.frames[0]?.length === 4_194_304);
+  expect(Buffer.concat(passed).includes('a secret')).toBe(!hasKeys);
+});
+
+test('lets a key in only while it is listed', async () => {
+  const curve = files(a.pem, `n3 ${c.listed}`);
+  const one = await member(1, curve);
+  const other = files(b.pem, `n1 ${a.listed} ${one.url}`);
+  const two = await member(2, other, one.url);
+  await one.logs(`E_CURVE_HANDSHAKE: the key ${b.listed} is not in`);
+  await two.logs('does not trust');
+  expect(one.shown.size).toBe(0);
+  writeFileSync(curve.trustedKeysFile, `n2 ${b.listed}`);
+  await until(() => one.seen.links.has(2));
+  writeFileSync(curve.trustedKeysFile, `n3 ${c.listed}`);
+  await (await member(4, other, one.url)).logs('does not trust');
+  await stillWorks(one, two);
+});
+
+test('uses a renewed key, and finds it beside the old one', async () => {
+  const curve = files(a.pem, `n2 ${b.listed}`);
+  const one = await member(1, curve);
+  writeFileSync(curve.keyFile, c.pem);
+  const two = await member(2, files(b.pem, `old ${a.listed} ${one.url}\nnew ${c.listed} ${one.url}`), one.url);
+  await until(() => one.seen.links.has(2));
+  expect(two.shown.get('1 1')?.commonName).toBe('new');
+  await two.logs('not the key that is listed for old');
+});
+
+test('keeps the earlier content of files that cannot be used', async () => {
+  const curve = files(a.pem, `n2 ${b.listed}`);
+  const one = await member(1, curve);
+  rmSync(curve.keyFile);
+  writeFileSync(curve.trustedKeysFile, 'n2 MCow');
+  await member(2, files(b.pem, `n1 ${a.listed} ${one.url}`), one.url);
+  await until(() => one.seen.links.has(2));
+  expect(one.seen.troubles[0]).toMatch(/^E_CURVE: .*own.key cannot be used.*earlier content/u);
+});
+
+test('never falls back to a connection without CURVE', async () => {
+  const [secure, plain] = [await member(1, files(a.pem, `n2 ${b.listed}`)), await member(1)];
+  await (await member(2, undefined, secure.url)).logs('only with CURVE');
+  await (await member(2, files(b.pem, `n1 ${a.listed} ${plain.url}`), plain.url)).logs('has no CURVE');
+  await (await member(2, files(b.pem, `n1 ${a.listed}`), plain.url)).logs(`has no key for ${plain.url}`);
+  expect([secure.shown.size, plain.shown.size]).toEqual([0, 0]);
+});
+
+test.each([
+  ['ZMTP 1', [1, 0, 2, 0, 65]],
+  ['ZMTP 2', [0xff, 0, 0, 0, 0, 0, 0, 0, 1, 0x7f, 1, 5, 0, 0, 0, 1, 65]],
+])('takes no message in %s, which knows no keys', async (_name, bytes) => {
+  const one = await member(1, files(a.pem, `n2 ${b.listed}`));
+  const socket = connect(Number(new URL(one.url).port), '127.0.0.1').resume();
+  socket.write(Uint8Array.from(bytes));
+  await once(socket, 'close');
+  expect(one.seen.troubles).toEqual([expect.stringMatching(/^E_CURVE_HANDSHAKE/u)]);
+});
+
+test.each([
+  ['no private X25519 key', generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), ''],
+  ['lists no key', a.pem, '# nobody'],
+  ['line 1 has no public X25519 key', a.pem, `n1 ${a.pem.split('\n')[1]}`],
+  ['line 2 repeats a key', a.pem, `n1 ${a.listed}\nn2 ${a.listed}`],
+  ['line 1 has a URL that is not', a.pem, `n1 ${a.listed} host:1`],
+])('refuses files with the words "%s"', (words, pem, trusted) => {
+  expect(() => zeromqTransport({ curve: files(pem, trusted) })).toThrow(words);
+});
