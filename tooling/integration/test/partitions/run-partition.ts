@@ -1,0 +1,105 @@
+import { protobufCodec, runtimeCodec } from '@quorate/codec-protobuf';
+import { PutRequest } from '@quorate/codec-protobuf/etcd';
+import { at, type CoreKind, crc32, encodeText, invariant } from '@quorate/interface';
+import { kvStateMachine, Method } from '@quorate/kv/state-machine';
+import { type Assembly, referencePlan, type Scene, simulate } from '@quorate/simulator';
+import { fileStorage } from '@quorate/storage-file';
+import type { Cut, Partition } from './partitions.ts';
+
+/** Something that a member did. Members are letters, as in the partition. */
+export interface Moment {
+  readonly member: string;
+  readonly atMs: number;
+}
+
+/** What clients and operators saw from the beginning of the partition on. */
+export interface Course {
+  /** Writes that were confirmed. */
+  readonly writes: Moment[];
+  /** Leaders that announced themselves as ready. */
+  readonly leaders: Moment[];
+}
+
+export const cutMs = 4100;
+export const healMs = cutMs + 15_000;
+const endMs = healMs + 3000;
+const writeEveryMs = 500;
+
+/** Runs whole members in virtual time through a partition and its end, with a writer at each. Throws where an invariant is broken. */
+export function runPartition(core: CoreKind<unknown>, partition: Partition, seed: number): Course {
+  const course: Course = { writes: [], leaders: [] };
+  const { violations } = simulate({
+    // Silent links end as late as those over TCP do.
+    plan: { ...referencePlan(seed, endMs), voters: partition.voters, electionTimeoutMs: 1000, heartbeatMs: 100, idleMs: 5000 },
+    crc32,
+    assembly: assemblyOf(core),
+    isUnique: () => false,
+    electsThroughPartialLinks: core.abilities.electsThroughPartialLinks,
+    needsFifo: true,
+    observers: () => [],
+    workload: (scene) => ({
+      clients: [],
+      pending: 0,
+      begin: () => scene.world.time.at(cutMs - 400, () => play(scene, { partition, seed }, course)),
+      rest: () => undefined,
+      // The caller judges progress, by the course.
+      succeededSince: () => Number.POSITIVE_INFINITY,
+      check: () => undefined,
+    }),
+  });
+  if (violations.length > 0) throw new Error(`seed ${seed}: ${JSON.stringify(violations)}`);
+  return course;
+}
+
+function play({ world, cluster }: Scene, { partition, seed }: { partition: Partition; seed: number }, course: Course): void {
+  const { time, network, ledger } = world;
+  const { leader, members } = cluster;
+  invariant(leader !== undefined, 'there is a leader before the partition');
+  // Ids break ties in elections, so that each follower has to play each part.
+  const followers = members.filter((member) => member !== leader);
+  const order = [leader.id, ...followers.map((_, place) => at(followers, (place + seed) % followers.length).id)];
+  const letterOf = (id: number): string => 'ABCDE'.charAt(order.indexOf(id));
+  const block = (cut: Cut): void => network.block('partition', (from, to) => cut(letterOf(from), letterOf(to)));
+  const note = (moments: Moment[], id: number): void => {
+    if (time.nowMs > cutMs && time.nowMs <= endMs) moments.push({ member: letterOf(id), atMs: time.nowMs });
+  };
+  block((from, to) => from === 'A' && to === partition.behind);
+  time.at(cutMs, () => block(partition.cut));
+  time.at(healMs, () => network.heal());
+  ledger.add({
+    drained: ({ id }, { role }) => {
+      if (role?.role === 'leader' && role.ready) note(course.leaders, id);
+    },
+  });
+  const write = (): void => {
+    for (const { id, process, replica } of members) {
+      const put = PutRequest.encode(PutRequest.create({ key: encodeText(`${id}`), value: encodeText(`${time.nowMs}`) }));
+      process?.input(() =>
+        replica?.submit(new Uint8Array([Method.put, ...put]), process.host.monotonicMs() + 1000, (error) => {
+          if (error === undefined) note(course.writes, id);
+        }),
+      );
+    }
+  };
+  for (let atMs = time.nowMs; atMs < endMs; atMs += writeEveryMs) time.at(atMs, write);
+}
+
+function assemblyOf(core: CoreKind<unknown>): Assembly {
+  const codec = protobufCodec(core.protocol);
+  invariant(codec !== undefined, 'the protocol has a codec');
+  return ({ host, disk }) => {
+    const stateMachine = kvStateMachine();
+    const storage = fileStorage({ directory: 'data', disk, host, segmentBytes: 65_536 });
+    const stateHash = (): number => stateMachine.stateHash();
+    return {
+      core: core as CoreKind<never>,
+      codec,
+      runtimeCodec,
+      storage,
+      stateMachine,
+      stateHash,
+      limits: {},
+      snapshotCount: 10_000,
+    };
+  };
+}
