@@ -14,12 +14,16 @@ minimumReleaseAge: 4320
 catalog:
   '@arethetypeswrong/core': 0.18.5
   '@changesets/cli': 2.31.1
+  '@grafana/schema': 13.2.3
   '@seriousme/openapi-schema-validator': 2.11.0
   '@types/node': 20.19.43
   ajv: 8.20.0
+  dclint: 3.1.0
+  dockerfile-utils: 0.16.3
   fast-check: 4.10.2
   hdr-histogram-js: 3.0.1
   knip: 6.44.2
+  kubernetes-models: 4.5.1
   oxfmt: 0.79.0
   oxlint: 1.94.0
   oxlint-tsgolint: 7.0.2007
@@ -32,6 +36,7 @@ catalog:
   typescript: 7.0.2
   vite: 8.3.8
   vitest: 4.1.12
+  yaml: 2.9.1
   zeromq: 6.8.0
 
 # The root is the package that npm installs, and lists what only npm understands. These tools of tooling/toolbox, and the commands, are run from here.

@@ -1,0 +1,20 @@
+# From the root of the repository: docker build -f deploy/Dockerfile -t quorate:local .
+FROM node:24-bookworm-slim AS build
+WORKDIR /source
+COPY . .
+RUN mkdir /packed \
+  && npm pack --pack-destination /packed \
+  && npm install --global --ignore-scripts --prefix /opt/quorate /packed/quorate-*.tgz
+
+FROM node:24-bookworm-slim
+COPY --from=build /opt/quorate /opt/quorate
+COPY --chmod=755 deploy/entrypoint.sh /opt/quorate/entrypoint.sh
+RUN install -d -o 1000 -g 1000 /var/lib/quorate
+# The data lie below the root of the volume, which may belong to another user and hold lost+found.
+ENV PATH=/opt/quorate/bin:$PATH QUORATE_DATA_DIR=/var/lib/quorate/data
+# By number: Kubernetes cannot tell from a name that the user is not root.
+USER 1000:1000
+VOLUME /var/lib/quorate
+EXPOSE 2379 2380 2281 2888
+ENTRYPOINT ["/opt/quorate/entrypoint.sh"]
+CMD ["kv"]

@@ -1,0 +1,69 @@
+#!/bin/sh
+# Usage: entrypoint.sh [kv|lock] [flags]
+# Fills in what differs between members, so that all containers of a cluster can have the same settings. Given flags and variables win.
+set -euf
+
+service=kv
+case ${1-} in
+  kv | lock) service=$1 && shift ;;
+  '' | -*) ;;
+  *)
+    echo "E_ARGUMENT: there is no service \"$1\". Write kv or lock, then the flags." >&2
+    exit 64
+    ;;
+esac
+
+# As the member does: files of variables leave quotes and spaces around a value.
+bare() { printf '%s\n' "$1" | sed "s/^[[:space:]\"']*//; s/[[:space:]\"']*\$//"; }
+
+name=$(bare "${QUORATE_NAME-}")
+cluster=$(bare "${QUORATE_INITIAL_CLUSTER-}")
+peer_urls=$(bare "${QUORATE_INITIAL_ADVERTISE_PEER_URLS-}")
+certificate=$(bare "${QUORATE_CERT_FILE-}")
+previous=
+for word; do
+  for pair in "$previous=$word" "$word"; do
+    case $pair in
+      --name=*) name=${pair#*=} ;;
+      --initial-cluster=*) cluster=${pair#*=} ;;
+      --initial-advertise-peer-urls=*) peer_urls=${pair#*=} ;;
+      --cert-file=*) certificate=${pair#*=} ;;
+    esac
+  done
+  case $word in *=*) previous= ;; *) previous=$word ;; esac
+done
+
+case $service in
+  kv) client_port=${CLIENT_PORT:-2379} ;;
+  lock) client_port=${CLIENT_PORT:-2281} ;;
+esac
+listen_host=${LISTEN_HOST:-0.0.0.0}
+scheme=http${certificate:+s}
+host=${HOSTNAME:-$(uname -n)}
+
+# A member alone keeps the default name: its container may have another host name at each start.
+[ -z "$cluster" ] || export QUORATE_NAME="${name:=${host%%.*}}"
+
+if [ -z "$peer_urls" ]; then
+  IFS=', '
+  for member in $cluster; do
+    [ "${member%%=*}" != "$name" ] || peer_urls=${peer_urls:+$peer_urls,}${member#*=}
+  done
+fi
+if [ -n "$peer_urls" ]; then
+  address=${peer_urls%%,*}
+  address=${address#*://}
+  host=${address%:*}
+  export QUORATE_INITIAL_ADVERTISE_PEER_URLS="$peer_urls"
+  export QUORATE_LISTEN_PEER_URLS="${QUORATE_LISTEN_PEER_URLS:-tcp://$listen_host:${address##*:}}"
+fi
+
+if [ "$service" = kv ]; then
+  export QUORATE_LISTEN_CLIENT_URLS="${QUORATE_LISTEN_CLIENT_URLS:-$scheme://$listen_host:$client_port}"
+  export QUORATE_ADVERTISE_CLIENT_URLS="${QUORATE_ADVERTISE_CLIENT_URLS:-$scheme://$host:$client_port}"
+else
+  export QUORATE_LISTEN_API_URLS="${QUORATE_LISTEN_API_URLS:-$scheme://$listen_host:$client_port}"
+fi
+
+# With exec the member gets SIGTERM itself, and hands leadership over.
+exec "quorate-$service" "$@"

@@ -1,0 +1,99 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: quorate
+data:
+  QUORATE_INITIAL_CLUSTER: quorate-0=tcp://quorate-0.quorate-peers:2380,quorate-1=tcp://quorate-1.quorate-peers:2380,quorate-2=tcp://quorate-2.quorate-peers:2380
+  # Write "existing" once the cluster runs: then pods with empty volumes never found a new one.
+  QUORATE_INITIAL_CLUSTER_STATE: new
+  QUORATE_PROTOCOL: raft
+  QUORATE_LOG_FORMAT: json
+  # No TLS: only the policy in network.yaml keeps strangers out.
+  QUORATE_INSECURE: 'true'
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: quorate
+spec:
+  serviceName: quorate-peers
+  replicas: 3
+  # No member is ready before a majority runs: started in order, the first would wait for ever.
+  podManagementPolicy: Parallel
+  # Updates still replace one pod at a time, and wait until it is ready.
+  updateStrategy:
+    type: RollingUpdate
+  minReadySeconds: 10
+  selector:
+    matchLabels: { app.kubernetes.io/name: quorate }
+  template:
+    metadata:
+      labels: { app.kubernetes.io/name: quorate }
+    spec:
+      # A service called quorate would add variables that look like flags.
+      enableServiceLinks: false
+      automountServiceAccountToken: false
+      terminationGracePeriodSeconds: 15
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: { type: RuntimeDefault }
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: { app.kubernetes.io/name: quorate }
+      containers:
+        - name: member
+          image: quorate:local
+          args: [kv]
+          envFrom:
+            - configMapRef: { name: quorate }
+          ports:
+            - { name: client, containerPort: 2379 }
+            - { name: peer, containerPort: 2380 }
+          # The port opens when the journal is read, for which this allows ten minutes.
+          startupProbe:
+            httpGet: { path: /livez, port: client }
+            periodSeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: 300
+          livenessProbe:
+            httpGet: { path: /livez, port: client }
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: { path: /readyz, port: client }
+            periodSeconds: 3
+            timeoutSeconds: 3
+          # No limit on the processor: a throttled leader misses its heartbeats.
+          resources:
+            requests: { cpu: 500m, memory: 2Gi }
+            limits: { memory: 2Gi }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/quorate }
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: { storage: 10Gi }
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: quorate
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: { app.kubernetes.io/name: quorate }

@@ -1,0 +1,118 @@
+import { spawn } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { createAuthority, freePorts } from '@quorate/processes';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { compose, configMap, pathOf, run, scratch, statefulSet, textOf, type Variables } from './deploy-files.ts';
+
+const patience = { timeout: 15_000, interval: 25 };
+
+interface Container {
+  readonly url: string;
+  readonly ended: Promise<number | null>;
+  readonly output: () => string;
+  readonly stop: () => Promise<number | null>;
+}
+
+/** Runs the entry script as the image does, but on loopback. */
+async function enter(variables: Variables, ...words: string[]): Promise<Container> {
+  const folder = scratch();
+  for (const service of ['kv', 'lock']) {
+    const program = pathOf(`apps/${service}/bin/quorate-${service}.mjs`);
+    writeFileSync(join(folder, `quorate-${service}`), `#!/bin/sh\nexec "${process.execPath}" "${program}" "$@"\n`, {
+      mode: 0o755,
+    });
+  }
+  const [port] = await freePorts(1);
+  const env = {
+    PATH: `${folder}${delimiter}${process.env['PATH']}`,
+    LISTEN_HOST: '127.0.0.1',
+    CLIENT_PORT: `${port}`,
+    QUORATE_DATA_DIR: join(folder, 'data'),
+    ...variables,
+  };
+  const child = spawn(pathOf('deploy/entrypoint.sh'), words, { env });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (data) => (output += String(data)));
+  const ended = new Promise<number | null>((resolve) => child.once('close', resolve));
+  const end = (signal: NodeJS.Signals): Promise<number | null> => {
+    child.kill(signal);
+    return ended;
+  };
+  onTestFinished(async () => void (await end('SIGKILL')));
+  return { url: `http://127.0.0.1:${port}`, ended, output: () => output, stop: () => end('SIGTERM') };
+}
+
+/** The settings of a file, with the defaults of its substitutions, and loopback in place of its hosts. */
+function onLoopback(variables: Variables, peerPorts: readonly number[]): Variables {
+  const ports = [...peerPorts];
+  const text = JSON.stringify(variables)
+    .replaceAll(/\$\{\w+:-(\w+)\}/gu, '$1')
+    .replaceAll(/tcp:\/\/[^,"]+/gu, () => `tcp://127.0.0.1:${ports.shift()}`);
+  return { ...(JSON.parse(text) as Variables), QUORATE_ELECTION_TIMEOUT: '300' };
+}
+
+function answers({ url, output }: Container, path: string | undefined): Promise<void> {
+  return expect.poll(() => fetch(`${url}${path}`).then(({ status }) => status, output), patience).toBe(200);
+}
+
+async function expectMonitoredMetrics({ url }: Container): Promise<void> {
+  const page = await (await fetch(`${url}/metrics`)).text();
+  const text = textOf('deploy/prometheus/alerts.yaml') + textOf('deploy/grafana/dashboard.json');
+  expect(text.match(/\b(?:quorate|process|nodejs)_\w+/gu)?.filter((name) => !page.includes(`# TYPE ${name} `))).toEqual([]);
+}
+
+describe.skipIf(process.platform === 'win32' /* needs sh */)('the entry script', () => {
+  test('makes a cluster of the pods, which pass their probes and come back as existing members', async () => {
+    const settings = onLoopback(configMap.data ?? {}, await freePorts(3));
+    const { args = [], startupProbe, livenessProbe, readinessProbe } = statefulSet.spec?.template.spec?.containers[0] ?? {};
+    const volumes = scratch();
+    const pod = (place: number, more: Variables = {}): Promise<Container> =>
+      enter({ ...settings, HOSTNAME: `quorate-${place}`, QUORATE_DATA_DIR: join(volumes, `${place}`), ...more }, ...args);
+    const first = await pod(0);
+    // Without a majority a pod must be neither restarted nor ready.
+    await answers(first, startupProbe?.httpGet?.path);
+    await answers(first, livenessProbe?.httpGet?.path);
+    expect(readinessProbe?.httpGet?.path).toBe('/readyz');
+    for (const one of [first, await pod(1), await pod(2)]) await answers(one, '/readyz');
+    await expectMonitoredMetrics(first);
+    expect(await first.stop()).toBe(0);
+    await answers(await pod(0, { QUORATE_INITIAL_CLUSTER_STATE: 'existing' }), '/readyz');
+  });
+
+  test('makes a cluster of the services of the compose file, which pass their health check', async () => {
+    const ports = await freePorts(3);
+    const started = Object.values(compose.services).map(async ({ hostname, environment, healthcheck }) => {
+      const one = await enter({ ...onLoopback(environment, ports), HOSTNAME: hostname });
+      await answers(one, '/readyz');
+      const words = healthcheck.test.slice(2).map((word) => word.replace(/http:\/\/[^/]+/u, one.url));
+      return run(process.execPath, ...words).status;
+    });
+    expect(await Promise.all(started)).toEqual([0, 0, 0]);
+  });
+
+  test('starts the lock service from flags, which win, and from variables in quotes', async () => {
+    const [a, b] = await freePorts(2);
+    const cluster = `a=tcp://127.0.0.1:${a},b=tcp://127.0.0.1:${b}`;
+    const words = ['lock', '--election-timeout=300'];
+    const first = await enter({ QUORATE_NAME: 'b' }, ...words, '--name=a', '--initial-cluster', cluster);
+    await enter({ QUORATE_NAME: '"b"\r', QUORATE_INITIAL_CLUSTER: `'${cluster}'` }, ...words);
+    await answers(first, '/readyz');
+    await expectMonitoredMetrics(first);
+  });
+
+  test('serves https with a certificate, and names a member alone after no host', async () => {
+    const { certFile, keyFile } = createAuthority(scratch(), 'clients')('alone');
+    const [port] = await freePorts(1);
+    const variables = { QUORATE_CERT_FILE: certFile, QUORATE_KEY_FILE: keyFile, HOSTNAME: 'localhost' };
+    const { output } = await enter(variables, '--listen-peer-urls', `tcp://127.0.0.1:${port}`);
+    await expect.poll(output, patience).toContain('default is ready: raft, clients https://');
+  });
+
+  test('refuses an unknown service, and a host that is no member', async () => {
+    const unknown = await enter({}, 'store');
+    expect([await unknown.ended, unknown.output()]).toEqual([64, expect.stringContaining('Write kv or lock')]);
+    const stranger = await enter({ ...onLoopback(configMap.data ?? {}, await freePorts(3)), HOSTNAME: 'quorate-3' });
+    expect([await stranger.ended, stranger.output()]).toEqual([78, expect.stringContaining('no member called quorate-3')]);
+  });
+});

@@ -1,0 +1,80 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { alerts, dashboard, lacks, pathOf, run, scratch, textOf, type Variables } from './deploy-files.ts';
+
+const members = ['n1', 'n2', 'n3'];
+/** Twelve minutes of a sound member, in the notation of promtool. */
+const sound: Variables = {
+  up: '1x12',
+  quorate_has_leader: '1x12',
+  quorate_peer_up: '1x12',
+  quorate_epoch: '1x5 2x6',
+  quorate_overloaded_total: '7x12',
+  quorate_journal_last_sync_ms: '2x5 900 2x5',
+  quorate_journal_syncs: '0+50x12',
+  quorate_queue_unapplied: '3x12',
+  nodejs_eventloop_lag_seconds: '0.01x12',
+};
+const down = { ...Object.fromEntries(Object.keys(sound).map((name) => [name, '_x12'])), up: '0x12' };
+
+/** How members differ from a sound one, and all alerts that fire. */
+const stories: readonly (readonly [Readonly<Record<string, Variables>>, ...string[]])[] = [
+  [{}],
+  [{ n1: down }, 'QuorateMemberDown'],
+  [{ n1: down, n2: down }, 'QuorateMemberDown', 'QuorateNoMajority'],
+  [{ n1: { quorate_has_leader: '0x12' } }, 'QuorateNoLeader'],
+  [{ n1: { quorate_peer_up: '_x12' } }, 'QuorateLinkMissing'],
+  [{ n1: { quorate_epoch: '1+1x12' } }, 'QuorateLeaderChanges'],
+  [{ n1: { quorate_overloaded_total: '0+9x12' } }, 'QuorateOverloaded'],
+  [{ n1: { quorate_journal_last_sync_ms: '300x12' } }, 'QuorateSlowDisk'],
+  [{ n1: { quorate_journal_last_sync_ms: '300x12', quorate_journal_syncs: '5x12' } }],
+  [{ n1: { quorate_queue_unapplied: '0+900x12' } }, 'QuorateApplyBacklog'],
+  [{ n1: { nodejs_eventloop_lag_seconds: '2x12' } }, 'QuorateEventLoopLate'],
+];
+
+function seriesOf(member: string, values: Variables): { series: string; values: string }[] {
+  const peers = members.filter((peer) => peer !== member).map((peer) => `,peer="${peer}"`);
+  return Object.entries(values).flatMap(([name, text]) =>
+    (name === 'quorate_peer_up' ? peers : ['']).map((peer) => ({
+      series: `${name}{job="quorate",instance="${member}"${peer}}`,
+      values: text,
+    })),
+  );
+}
+
+function promtool(verb: 'test' | 'check', content: unknown): void {
+  const file = join(scratch(), 'rules.yaml');
+  writeFileSync(file, JSON.stringify(content));
+  const { status, output } = run('promtool', verb, 'rules', file);
+  expect(output).toContain('SUCCESS');
+  expect(status).toBe(0);
+}
+
+test.skipIf(lacks('promtool') /* comes with Prometheus */)('each trouble fires its alerts, and no other', () => {
+  const tests = stories.map(([changes, ...fired]) => ({
+    interval: '1m',
+    input_series: members.flatMap((member) => seriesOf(member, { ...sound, ...changes[member] })),
+    promql_expr_test: [
+      {
+        expr: 'group by (alertname) (ALERTS{alertstate="firing"})',
+        eval_time: '12m',
+        exp_samples: fired.map((name) => ({ labels: `{alertname="${name}"}`, value: 1 })),
+      },
+    ],
+  }));
+  promtool('test', { rule_files: [pathOf('deploy/prometheus/alerts.yaml')], tests });
+});
+
+test.skipIf(lacks('promtool') /* comes with Prometheus */)('Prometheus understands the queries of the dashboard', () => {
+  const rules = dashboard.panels
+    .flatMap(({ targets }) => targets)
+    .map(({ expr }, place) => ({ record: `query${place}`, expr: expr.replaceAll('$__rate_interval', '1m') }));
+  promtool('check', { groups: [{ name: 'dashboard', rules }] });
+});
+
+test('each alert has a story, and a row in the page on deploying', () => {
+  const names = new Set(alerts.map(({ alert }) => alert));
+  expect(new Set(stories.flatMap(([, ...fired]) => fired))).toEqual(names);
+  expect(new Set(textOf('docs/deploying.md').match(/Quorate[A-Z]\w+/gu))).toEqual(names);
+});
