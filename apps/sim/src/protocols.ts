@@ -37,7 +37,7 @@ const protocols: readonly ProtocolUnderTest[] = [
     core: (plan) => multiPaxos(multiPaxosOptions(plan)) as unknown as CoreKind<never>,
     invariants: (scene) => {
       const { q2Size } = multiPaxosOptions(scene.plan);
-      return multiPaxosInvariants(scene, q2Size === 0 ? Math.floor(scene.plan.voters / 2) + 1 : q2Size);
+      return multiPaxosInvariants(scene, q2Size);
     },
   },
   {
@@ -58,9 +58,9 @@ const protocols: readonly ProtocolUnderTest[] = [
  * Derives the options from three digits of the variant. With an even number of voters, half of them choose a value in every other run.
  * Other quorum sizes would need more than a majority in one of the phases, and the plan keeps only a majority available.
  */
-function multiPaxosOptions({ electionTimeoutMs, heartbeatMs, variant, voters }: Plan): MultiPaxosOptions {
+function multiPaxosOptions({ electionTimeoutMs, heartbeatMs, variant, voters, spares = 0 }: Plan): MultiPaxosOptions {
   const digit = (place: number): number => Math.floor(variant * 10 ** place) % 10;
-  const chooseByHalf = voters % 2 === 0 && digit(3) < 5;
+  const chooseByHalf = spares === 0 && voters % 2 === 0 && digit(3) < 5;
   return {
     electionTimeoutMs,
     heartbeatMs,

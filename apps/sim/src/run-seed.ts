@@ -53,6 +53,7 @@ export function runSeed(run: SeedRun): SeedReport {
     isUnique: (command) => service.isUnique(command),
     electsThroughPartialLinks: core.abilities.electsThroughPartialLinks,
     needsFifo: core.needs.fifoLinks,
+    changesAtOnce: core.protocol !== 'raft',
     loadCommand: (ordinal, bytes) => service.loadCommand(ordinal, bytes),
     ...(service.wholeRead && { wholeRead: service.wholeRead }),
     workload: (scene) => {

@@ -29,6 +29,7 @@ function headOf(message: RuntimeMessage): RuntimeHead {
       return { ...message, role: message.role === 'member' ? 1 : 2, keepsLives: message.keepsLives === true };
     case 'forward':
       return { ...message, hearsUnprepared: message.hearsUnprepared === true };
+    case 'change-refused':
     case 'forward-refused':
     case 'session-opened':
       return { ...message, code: numberOf(message.code) };
@@ -56,6 +57,7 @@ function messageOf(head: RuntimeHead): RuntimeMessage | undefined {
       const { hearsUnprepared, ...forward } = head;
       return hearsUnprepared ? head : forward;
     }
+    case 'change-refused':
     case 'forward-refused': {
       const code = nameOf(head.code);
       return code === undefined ? undefined : { ...head, code };

@@ -7,6 +7,14 @@ export interface MemberInfo {
   readonly name: string;
   readonly peerUrls: readonly string[];
   readonly diskId: string;
+  /** The part that an unfinished change gives this member. It stands in the log, so that any leader can finish the change. */
+  readonly becomes?: Destination;
+}
+
+/** Where a change takes a member: it votes, it only learns, or it leaves the cluster. */
+export interface Destination {
+  readonly votes: boolean;
+  readonly leaves: boolean;
 }
 
 /**
@@ -43,7 +51,7 @@ function checkedConfig(value: unknown, nextAllowed: boolean): Config | undefined
   const { id, voters, learners, members, next } = value as Record<'id' | 'voters' | 'learners' | 'members' | 'next', unknown>;
   if (!isCount(id) || !isIds(voters) || !isIds(learners) || !Array.isArray(members) || !members.every(isMemberInfo))
     return undefined;
-  const infos = members.map(({ id: member, name, peerUrls, diskId }) => ({ id: member, name, peerUrls, diskId }));
+  const infos = members.map(knownFields);
   if (next === undefined) return { id, voters, learners, members: infos };
   const half = nextAllowed ? checkedConfig(next, false) : undefined;
   return half === undefined ? undefined : { id, voters, learners, members: infos, next: half };
@@ -65,7 +73,22 @@ function isIds(value: unknown): value is MemberId[] {
 
 function isMemberInfo(value: unknown): value is MemberInfo {
   if (typeof value !== 'object' || value === null) return false;
-  const { id, name, peerUrls, diskId } = value as Record<'id' | 'name' | 'peerUrls' | 'diskId', unknown>;
+  const { id, name, peerUrls, diskId, becomes } = value as Record<keyof MemberInfo, unknown>;
+  if (becomes !== undefined && !isDestination(becomes)) return false;
   const urls = Array.isArray(peerUrls) && peerUrls.every((url) => typeof url === 'string');
   return isMemberId(id) && typeof name === 'string' && urls && typeof diskId === 'string';
+}
+
+function isDestination(value: unknown): value is Destination {
+  const { votes, leaves } = (value ?? {}) as Record<keyof Destination, unknown>;
+  return typeof votes === 'boolean' && typeof leaves === 'boolean';
+}
+
+function knownFields({ id, name, peerUrls, diskId, becomes }: MemberInfo): MemberInfo {
+  return { id, name, peerUrls, diskId, ...(becomes && { becomes: { votes: becomes.votes, leaves: becomes.leaves } }) };
+}
+
+/** True for the result of a change. Configuration 1 only records the genesis, and is the last one that every released version can read. */
+export function isChanged({ id }: Config): boolean {
+  return id > 1;
 }

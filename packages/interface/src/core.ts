@@ -21,6 +21,8 @@ export interface CoreKind<M> {
   readonly abilities: CoreAbilities;
   /** How long a leader may be silent. Somewhat later the replica reports the leader as lost (`suspect`). Absent: silence is not reported. */
   readonly electionTimeoutMs?: number | undefined;
+  /** Says why the protocol's options do not fit so many voters; undefined where they do. Absent: any number fits. */
+  readonly votersProblem?: ((voters: number) => string | undefined) | undefined;
   create(setup: CoreSetup): Core<M>;
   /** Describes a message in the terms of the protocol, for golden traces. Never called on the hot path. */
   describe(message: M): string;
@@ -123,6 +125,10 @@ export type CoreInput<M> =
    * gone. On a follower it forwards `leader` reads.
    */
   | { readonly type: 'read'; readonly context: number; readonly from: 'leader' | 'quorum' }
+  /**
+   * Changes the members; the core gives `change` its id. Ignored unless this member is a settled leader, and `expectedId` is the id of the
+   * newest configuration, which is committed. The caller sees to it that new voters have caught up.
+   */
   | { readonly type: 'reconfigure'; readonly change: Config; readonly expectedId: number }
   | { readonly type: 'transfer'; readonly to: MemberId }
   | { readonly type: 'campaign' }

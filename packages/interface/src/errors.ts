@@ -29,6 +29,12 @@ export const consensusErrorCodes = [
   'E_VERSION',
   'E_SERVICE',
   'E_STATE_MACHINE',
+  'E_CHANGE_IN_PROGRESS',
+  'E_NOT_CAUGHT_UP',
+  'E_NO_QUORUM',
+  'E_CONFIG_ID',
+  'E_MEMBER_EXISTS',
+  'E_NOT_LEARNER',
 ] as const;
 
 /** One of {@link consensusErrorCodes}. */
@@ -71,7 +77,7 @@ export interface Failure {
 
 /** The advice where a member has no sound data. */
 export const noDataAdvice =
-  'If there is none, leave the member stopped: members cannot be replaced yet, and the cluster works while a majority of them runs.';
+  'If there is none, replace the member: etcdctl member remove, etcdctl member add (lock service: DELETE and POST at /v1/members), then start it with an empty directory and --initial-cluster-state existing.';
 
 /**
  * The end of every text about data that a member has lost. An older copy would break the promises that the member made since; a copy

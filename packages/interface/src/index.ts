@@ -5,7 +5,7 @@
  */
 
 // For users: the types in options, results and errors.
-export type { Config, MemberInfo } from './config.ts';
+export type { Config, Destination, MemberInfo } from './config.ts';
 export { ConsensusError } from './errors.ts';
 export type { ConsensusErrorCode, ExitCode, Failure, Outcome } from './errors.ts';
 export type { Consistency } from './runtime-messages.ts';
@@ -23,7 +23,7 @@ export {
   describeValue,
   isBytes,
 } from './arguments.ts';
-export { decodeConfig, encodeConfig } from './config.ts';
+export { decodeConfig, encodeConfig, isChanged } from './config.ts';
 export type { Core, CoreAbilities, CoreInput, CoreKind, CoreLimits, CoreSetup, CoreStatus, ProposalRun } from './core.ts';
 export { coreTime, heartbeatProblems } from './core-times.ts';
 export { crc32, crc32Polynomial, joinCrc32 } from './crc32.ts';
@@ -42,6 +42,15 @@ export { emptyRecovered } from './journal.ts';
 export type { Journal, JournalBatch, Recovered } from './journal.ts';
 export { describeMachine, isSameMachine, otherMachine } from './machine-name.ts';
 export type { MachineName } from './machine-name.ts';
+export type {
+  ChangeAsked,
+  ChangeRefused,
+  Members,
+  MembershipMessage,
+  Presence,
+  Progress,
+  ProgressAsked,
+} from './membership-messages.ts';
 export { optionsError, resolveOptions } from './options.ts';
 export type { OptionRule, OptionRules, OptionTable, OptionTest } from './options.ts';
 export type { Life, MemberLives, MetLife } from './lives.ts';

@@ -1,6 +1,7 @@
 import type { ConsensusErrorCode } from './errors.ts';
 import type { MemberLives } from './lives.ts';
 import type { MachineName } from './machine-name.ts';
+import type { MembershipMessage, Presence } from './membership-messages.ts';
 import type { MemberId } from './vocabulary.ts';
 
 /**
@@ -21,7 +22,8 @@ export type RuntimeMessage =
   | ClientResults
   | KnownLives
   | LivesAgreed
-  | StateHash;
+  | StateHash
+  | MembershipMessage;
 
 /** The first frame of a link, in both directions. Clients leave `diskId` and `protocol` empty, and `member` 0. */
 export interface Hello {
@@ -38,6 +40,8 @@ export interface Hello {
   readonly keepsLives?: boolean;
   /** Absent: the sender is an older program, or a client that accepts any state machine. */
   readonly machine?: MachineInfo;
+  /** Absent: the sender's version cannot change members. A client with it, at the members' address, asks who the members are. */
+  readonly presence?: Presence;
 }
 
 /** The state machine that a member replicates, or that a client expects. Empty texts and version 0: not specified. */

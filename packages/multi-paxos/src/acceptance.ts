@@ -145,7 +145,7 @@ const mostFilled = 65_536;
  */
 function closeGap(state: MultiPaxosState, lastSlot: Index): void {
   const { nextSlot, commitIndex, ballot } = state;
-  if (commitIndex < nextSlot - 1) return;
+  if (commitIndex < nextSlot - 1 || state.instance.isStopping) return;
   const count = Math.min(lastSlot - nextSlot + 1, mostFilled);
   state.counters.holesFilled += count;
   if (state.tracing) state.out.trace.push({ event: 'holeFilled', slot: nextSlot, count });

@@ -48,3 +48,16 @@ function writeU64(view: DataView, offset: number, value: number): void {
 function readU64(view: DataView, offset: number): number {
   return view.getUint32(offset, true) + view.getUint32(offset + 4, true) * 0x1_0000_0000;
 }
+
+/** Each configuration has its own range of rounds, so that a ballot tells which acceptors it counts on. Decimal, to be read in a log. */
+const roundsPerInstance = 1_000_000_000;
+
+/** The instance of Paxos that a ballot belongs to: the number of stop-signs before its slots. */
+export function instanceOf({ round }: Ballot): number {
+  return Math.floor(round / roundsPerInstance);
+}
+
+/** A ballot above all of earlier instances, and below all that are prepared in this one. */
+export function openingBallot(instance: number, owner: MemberId): Ballot {
+  return { round: instance * roundsPerInstance, owner };
+}

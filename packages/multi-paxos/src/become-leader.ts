@@ -9,6 +9,7 @@ import { resetPeer } from './progress.ts';
 import { proposeOwn } from './proposing.ts';
 import { clearRanges } from './slot-ranges.ts';
 import type { MultiPaxosState } from './state.ts';
+import { isVoid } from './stop-sign.ts';
 
 /**
  * A phase-1 quorum has promised. Up to `u`, the highest of its contiguous chosen slots, nothing is proposed: missing slots are
@@ -27,6 +28,7 @@ export function becomeLeader(state: MultiPaxosState, answers: readonly Answer[])
   state.settledSlot = Math.max(u, votes.last);
   state.openBytes = 0;
   state.genesisSlot = 0;
+  state.instance.isStopping = false;
   state.choiceChecked = false;
   state.transfer.target = 0;
   state.notices = [];
@@ -56,9 +58,13 @@ function gatherVotes(state: MultiPaxosState, answers: readonly Answer[], u: Inde
 }
 
 function proposeAgain(state: MultiPaxosState, { batches, head }: SlotLog): void {
-  for (let place = head; place < batches.length; place++) {
+  for (let place = head; place < batches.length && !state.instance.isStopping; place++) {
     const batch = at(batches, place);
     if (batch.first > state.nextSlot) fillHole(state, batch.first - state.nextSlot);
+    if (isVoid(state, batch, batches)) {
+      fillHole(state, batch.count);
+      continue;
+    }
     state.counters.reproposed += batch.count;
     if (state.tracing) traceReproposed(state, batch);
     proposeOwn(state, placeEntries(batch, batch.first, state.ballot, batch.kind));

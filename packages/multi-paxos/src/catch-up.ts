@@ -2,11 +2,11 @@ import { at, compareEpochs, lastOf, sliceEntries } from '@quorate/interface';
 import type { EntryBatch, Index, MemberId } from '@quorate/interface';
 import { send } from '@quorate/replicated-log';
 import { nextRunFrom, runAt } from './ballot-runs.ts';
+import { instanceOf } from './ballot.ts';
 import { agrees, markChosen } from './choice.ts';
 import { storeVotes } from './durability.ts';
 import { noteBallot } from './election.ts';
 import type { LearnReply } from './messages.ts';
-import type { Peer } from './progress.ts';
 import { endOfRange, endOfSegment } from './slot-ranges.ts';
 import { isPulling } from './snapshot.ts';
 import { raisePromise } from './state.ts';
@@ -68,7 +68,7 @@ export function maybeLearn(state: MultiPaxosState): void {
 /** When {@link maybeLearn} has something to do; Infinity: not before something happens. */
 export function learnDeadline(state: MultiPaxosState): number {
   const { catchUp } = state;
-  if (state.commitIndex >= catchUp.known || !state.peers.some(isThere) || isPulling(state)) return never;
+  if (state.commitIndex >= catchUp.known || state.links.size === 0 || isPulling(state)) return never;
   return catchUp.askedAt === never ? catchUp.gapSince + gapMs(state) : catchUp.askedAt + 2 * gapMs(state);
 }
 
@@ -78,17 +78,15 @@ function gapMs(state: MultiPaxosState): number {
 
 // Any member may know the chosen values. The one that said so is asked every other time. The leader is busy, and is asked when others could not help.
 function nextTeacher(state: MultiPaxosState): MemberId {
-  const { catchUp, peers, links } = state;
+  const { catchUp, links } = state;
   // A member that offered a snapshot, and has been silent since.
   const silent = state.receiving?.peer;
   if (catchUp.tries % 2 === 1 && links.has(catchUp.source) && catchUp.source !== silent) return catchUp.source;
-  const others = peers.filter((peer) => isThere(peer) && peer.id !== silent && (peer.id !== state.leader || catchUp.tries > 2));
-  const there = others.length > 0 ? others : peers.filter(isThere);
-  return at(there, Math.floor(state.random() * there.length)).id;
-}
-
-function isThere({ link }: Peer): boolean {
-  return link !== 0;
+  // Not only the peers of this configuration: all of them may have been replaced since.
+  const linked = [...links.keys()].sort((a, b) => a - b);
+  const others = linked.filter((id) => id !== silent && (id !== state.leader || catchUp.tries > 2));
+  const there = others.length > 0 ? others : linked;
+  return at(there, Math.floor(state.random() * there.length));
 }
 
 /** Chosen values, asked for or not. */
@@ -116,6 +114,8 @@ export function learnValues(state: MultiPaxosState, from: MemberId, entries: rea
 }
 
 function learnBatch(state: MultiPaxosState, batch: EntryBatch): boolean {
+  // Its ballot would raise the promise into an instance that this member cannot teach the way to.
+  if (instanceOf(batch.epoch) > state.instance.number) return false;
   let slot = Math.max(batch.first, state.log.base + 1);
   while (slot <= lastOf(batch)) {
     const known = slot <= state.commitIndex ? state.commitIndex : endOfRange(state.chosen, slot);

@@ -2,7 +2,7 @@ import { at, compareEpochs, invariant, lastOf, noEpoch, sameEpoch } from '@quora
 import type { EntryBatch, Index, MemberId } from '@quorate/interface';
 import { isQuorum } from '@quorate/quorum';
 import { failForwards, noEntries, send } from '@quorate/replicated-log';
-import { higherBallot, nextBallot } from './ballot.ts';
+import { higherBallot, nextBallot, openingBallot } from './ballot.ts';
 import type { Ballot } from './ballot.ts';
 import { noteKnown } from './catch-up.ts';
 import { collectVotes } from './log.ts';
@@ -133,7 +133,8 @@ export function listenFirst(state: MultiPaxosState): void {
 
 function becomePreparing(state: MultiPaxosState): void {
   state.phase = 'preparing';
-  state.ballot = nextBallot(higherBallot(state.seen, state.promised), state.self);
+  const opening = openingBallot(state.instance.number, state.self);
+  state.ballot = nextBallot(higherBallot(opening, higherBallot(state.seen, state.promised)), state.self);
   state.seen = state.ballot;
   // The own promise is durable before the prepare leaves, so that no later life uses this ballot again with other values.
   raisePromise(state, state.ballot);

@@ -1,8 +1,9 @@
 import { at, lastOf } from '@quorate/interface';
 import type { Config, EntryBatch, Index } from '@quorate/interface';
 import { isVoter, quorumsOfSize } from '@quorate/quorum';
-import { adoptPeers, configsOf, firstConfig, rebaseConfigs } from '@quorate/replicated-log';
+import { adoptPeers, configEntry, configsOf, rebaseConfigs } from '@quorate/replicated-log';
 import { resetElectionTimer } from './election.ts';
+import { leaveInstance } from './instances.ts';
 import { cachedBatch } from './log.ts';
 import { quorumSizes } from './options.ts';
 import { createPeer, resetPeer } from './progress.ts';
@@ -44,7 +45,9 @@ export function adoptBase(state: MultiPaxosState, index: Index, config: Config):
 function adoptConfig(state: MultiPaxosState): void {
   const newest = at(state.configs, state.configs.length - 1);
   const voted = state.isVoter;
+  const { number } = state.instance;
   deriveMembership(state, newest.config);
+  if (state.instance.number !== number) leaveInstance(state);
   if (state.isVoter !== voted && state.phase !== 'steady') resetElectionTimer(state);
   state.out.configs.push({ stage: 'active', config: newest.config, index: newest.index });
   state.choiceChecked = false;
@@ -53,7 +56,8 @@ function adoptConfig(state: MultiPaxosState): void {
 /** Phase-1 and phase-2 quorums, the peers, and whether this member votes. */
 export function deriveMembership(state: MultiPaxosState, config: Config): void {
   const { voters } = config;
-  state.isGenesis = config.id === 0;
+  state.instance.isGenesis = config.id === 0;
+  state.instance.number = Math.max(0, config.id - 1);
   const { q1, q2 } = quorumSizes(state.options, voters.length);
   state.q1 = quorumsOfSize(voters, q1);
   state.q2 = quorumsOfSize(voters, q2);
@@ -70,9 +74,14 @@ function newPeer(state: MultiPaxosState, id: number): ReturnType<typeof createPe
 
 /** The log shall be the truth about who votes: while the genesis governs, a settled leader writes the same members down as configuration 1. */
 export function maybeRecordGenesis(state: MultiPaxosState): void {
-  if (!state.isGenesis || state.genesisSlot !== 0 || state.transfer.target !== 0 || !isSettled(state)) return;
-  const { batch, config } = firstConfig(governing(state), state.nextSlot, state.ballot);
+  if (!state.instance.isGenesis || state.genesisSlot !== 0 || state.transfer.target !== 0 || !isSettled(state)) return;
   state.genesisSlot = state.nextSlot;
+  proposeConfig(state, { ...governing(state), id: 1 });
+}
+
+/** Proposes a configuration in the next free slot. */
+export function proposeConfig(state: MultiPaxosState, config: Config): void {
+  const batch = configEntry(config, state.nextSlot, state.ballot);
   state.out.configs.push({ stage: 'proposed', config, index: state.nextSlot });
   proposeOwn(state, batch);
 }

@@ -21,13 +21,14 @@ import {
   sendPrepares,
 } from './election.ts';
 import { onHeartbeat, sendHeartbeats } from './heartbeats.ts';
+import { admitInstance, answerEarlyRequest } from './instances.ts';
 import { ballotAt, cachedRun, evictPayloads } from './log.ts';
 import { noteLoss, onLeaderLost, onSuspect, tellLossAgain } from './lost-leader.ts';
 import { malformation } from './malformation.ts';
 import { maybeRecordGenesis } from './membership.ts';
 import { describeMessage } from './messages.ts';
 import type { Chosen, Learned, MultiPaxosMessage } from './messages.ts';
-import { resolveMultiPaxosOptions } from './options.ts';
+import { quorumProblem, resolveMultiPaxosOptions } from './options.ts';
 import type { MultiPaxosOptions } from './options.ts';
 import { becomeStream } from './progress.ts';
 import type { Peer } from './progress.ts';
@@ -40,6 +41,7 @@ import { takeWrite } from './state.ts';
 import type { MultiPaxosState } from './state.ts';
 import { readStatus } from './status.ts';
 import { sendAccepts } from './accepts.ts';
+import { onReconfigure, openNextInstance } from './stop-sign.ts';
 import { onFetched, onLearnRequest } from './teaching.ts';
 import { maybeGiveUpTransfer, maybeSendTakeOver, onTakeOver, onTransfer } from './transfer.ts';
 import { beginAgain } from './untaught.ts';
@@ -54,8 +56,9 @@ export function multiPaxos(options: Partial<MultiPaxosOptions> = {}): CoreKind<M
     protocol: 'multi-paxos',
     formatVersion: 1,
     needs: { fifoLinks: false },
-    abilities: { outOfOrderChoice: true, quorumReads: true, reconfigure: false, electsThroughPartialLinks: true },
+    abilities: { outOfOrderChoice: true, quorumReads: true, reconfigure: true, electsThroughPartialLinks: true },
     electionTimeoutMs: resolved.electionTimeoutMs,
+    votersProblem: (voters) => quorumProblem(resolved, voters),
     create: (setup) => createMultiPaxos(setup, resolved),
     describe: describeMessage,
   };
@@ -105,9 +108,7 @@ function step(state: MultiPaxosState, input: CoreInput<MultiPaxosMessage>, now: 
     case 'suspect':
       return input.lost === true ? onLeaderLost(state, input.peer) : onSuspect(state, input.peer);
     case 'reconfigure':
-      // Not an ability yet. Calls are counted, so that the program that made them can find out.
-      state.counters.refusedReconfigurations++;
-      return;
+      return onReconfigure(state, input.change, input.expectedId);
     case 'wake':
       return; // Deadlines are looked at in drain, when the inbox has been emptied.
   }
@@ -117,11 +118,13 @@ function step(state: MultiPaxosState, input: CoreInput<MultiPaxosMessage>, now: 
 function drain(state: MultiPaxosState, now: number): Effects<MultiPaxosMessage> {
   if (state.halted !== undefined) return endTurn(state, undefined);
   noteTime(state, now);
+  answerEarlyRequest(state);
   runTimers(state);
   const before = state.commitIndex;
   if (state.phase === 'steady') {
     maybeChoose(state);
-    maybeRecordGenesis(state);
+    if (state.phase === 'steady') maybeRecordGenesis(state);
+    else openNextInstance(state);
   }
   maybeCancelReceive(state);
   if (state.phase === 'steady') {
@@ -211,6 +214,7 @@ function onMessage(state: MultiPaxosState, input: Received): void {
   state.lateForgiven = false;
   const peer = state.peerById.get(from);
   if (peer !== undefined) peer.heardAt = state.now;
+  if (!admitInstance(state, from, message)) return;
   const wrong = dispatch(state, input, peer);
   if (wrong !== undefined) refuse(state, link, wrong);
 }

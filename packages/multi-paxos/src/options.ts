@@ -46,14 +46,21 @@ export function resolveMultiPaxosOptions(given: Partial<MultiPaxosOptions>): Mul
 }
 
 /** The sizes in force for so many voters; throws a `RangeError` (`E_USAGE`) where a phase-1 and a phase-2 quorum could miss each other. */
-export function quorumSizes({ q1Size, q2Size }: MultiPaxosOptions, voters: number): { readonly q1: number; readonly q2: number } {
-  const q1 = q1Size === 0 ? majorityOf(voters) : q1Size;
-  const q2 = q2Size === 0 ? majorityOf(voters) : q2Size;
-  if (voters > 0 && !alwaysIntersect(voters, q1, q2))
-    throw optionsError(table, [
-      `q1Size ${q1} and q2Size ${q2} do not fit ${voters} voters (allowed: each 1 to ${voters}, together above ${voters})`,
-    ]);
-  return { q1, q2 };
+export function quorumSizes(options: MultiPaxosOptions, voters: number): { readonly q1: number; readonly q2: number } {
+  const problem = quorumProblem(options, voters);
+  if (problem !== undefined) throw optionsError(table, [problem]);
+  return { q1: sizeOf(options.q1Size, voters), q2: sizeOf(options.q2Size, voters) };
+}
+
+/** Says why the sizes do not fit so many voters; undefined where they do. */
+export function quorumProblem({ q1Size, q2Size }: MultiPaxosOptions, voters: number): string | undefined {
+  const [q1, q2] = [sizeOf(q1Size, voters), sizeOf(q2Size, voters)];
+  if (voters === 0 || alwaysIntersect(voters, q1, q2)) return undefined;
+  return `q1Size ${q1} and q2Size ${q2} do not fit ${voters} voters (allowed: each 1 to ${voters}, together above ${voters})`;
+}
+
+function sizeOf(option: number, voters: number): number {
+  return option === 0 ? majorityOf(voters) : option;
 }
 
 const table: OptionTable<MultiPaxosOptions> = {

@@ -99,6 +99,11 @@ function isOver(state: MultiPaxosState, round: QuorumRound): boolean {
   return (round.found && state.commitIndex >= round.point) || state.now >= round.begunAt + patienceMs(state);
 }
 
+/** The acceptors have changed: the answers of the old ones say nothing about the slots of the new ones. */
+export function failQuorumReads(state: MultiPaxosState): void {
+  for (const round of state.quorumReads.rounds.splice(0)) tell(state, { ...round, found: false });
+}
+
 function tell(state: MultiPaxosState, round: QuorumRound): void {
   const index = round.found && state.commitIndex >= round.point ? round.point : undefined;
   for (const context of round.reads)

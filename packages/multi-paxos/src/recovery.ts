@@ -137,7 +137,7 @@ function createState(setup: CoreSetup, options: MultiPaxosOptions, { promised, l
     catchUp: createCatchUp(believed.commitIndex),
     configs: believed.configs,
     configSlots: believed.configSlots,
-    isGenesis: true,
+    instance: { number: 0, isGenesis: true, isStopping: false, early: undefined },
     q1: nobody,
     q2: nobody,
     isVoter: false,

@@ -16,6 +16,7 @@ import type { LoggedConfig, NextBatch, ReadState, TurnState } from '@quorate/rep
 import type { Ballot } from './ballot.ts';
 import type { CatchUp } from './catch-up.ts';
 import type { Phase1 } from './election.ts';
+import type { Instance } from './instances.ts';
 import type { SlotLog } from './log.ts';
 import type { Loss } from './lost-leader.ts';
 import type { ChosenRun, MultiPaxosMessage } from './messages.ts';
@@ -69,8 +70,7 @@ export interface MultiPaxosState extends TurnState<MultiPaxosMessage> {
   readonly configs: LoggedConfig[];
   /** Slots above the commit index that may hold a configuration. */
   configSlots: Index[];
-  /** The configuration in force is the one that the cluster was started with: no log holds it. */
-  isGenesis: boolean;
+  readonly instance: Instance;
   q1: QuorumSystem;
   q2: QuorumSystem;
   isVoter: boolean;

@@ -2,6 +2,7 @@ import { sameEpoch } from '@quorate/interface';
 import type { MemberId } from '@quorate/interface';
 import { isVoter } from '@quorate/quorum';
 import { send } from '@quorate/replicated-log';
+import { instanceOf } from './ballot.ts';
 import { campaign } from './election.ts';
 import type { TakeOver } from './messages.ts';
 import type { MultiPaxosState } from './state.ts';
@@ -34,5 +35,6 @@ export function maybeGiveUpTransfer(state: MultiPaxosState): void {
 
 /** The leader wants us to take over. An order of a leader that was replaced is void. */
 export function onTakeOver(state: MultiPaxosState, { ballot }: TakeOver): void {
-  if (state.phase === 'idle' && state.isVoter && sameEpoch(ballot, state.seen)) campaign(state, true);
+  const isInForce = sameEpoch(ballot, state.seen) || instanceOf(ballot) > instanceOf(state.seen);
+  if (state.phase === 'idle' && state.isVoter && isInForce) campaign(state, true);
 }

@@ -4,9 +4,9 @@ import { isVoter, majorities } from '@quorate/quorum';
 import {
   adoptPeers,
   appendEntries,
+  configEntry,
   configsOf,
   cutConfigs,
-  firstConfig,
   rebaseConfigs,
   takeCommittedConfigs,
 } from '@quorate/replicated-log';
@@ -49,8 +49,14 @@ export function adoptConfig(state: RaftState): void {
 /** Quorums with both halves of a joint configuration, the peers, and whether this member votes. */
 export function deriveMembership(state: RaftState, config: Config): void {
   state.quorum = majorities(config.voters, config.next?.voters);
-  state.isVoter = isVoter(state.quorum, state.self);
+  state.isVoter = mayLead(state);
   adoptPeers(state, config, (id) => newPeer(state, id));
+}
+
+// Until its removal is committed, a member may have the only log that can win an election (thesis §4.2.2). Its own vote does not count.
+function mayLead({ quorum, self, configs, commitIndex }: RaftState): boolean {
+  if (isVoter(quorum, self)) return true;
+  return at(configs, configs.length - 1).index > commitIndex && configs.at(-2)?.config.voters.includes(self) === true;
 }
 
 function newPeer(state: RaftState, id: MemberId): ReturnType<typeof createPeer> {
@@ -68,14 +74,21 @@ function newPeer(state: RaftState, id: MemberId): ReturnType<typeof createPeer> 
 export function maybeRecordGenesis(state: RaftState): void {
   const config = governing(state);
   if (config.id !== 0 || state.commitIndex < state.termStart || state.transferTarget !== 0) return;
-  const first = firstConfig(config, state.log.lastIndex + 1, { round: state.currentTerm, owner: 0 });
-  const { batch } = first;
+  proposeConfig(state, { ...config, id: 1 });
+}
+
+/** Appends a configuration to the leader's log. */
+export function proposeConfig(state: RaftState, config: Config): void {
+  const batch = configEntry(config, state.log.lastIndex + 1, { round: state.currentTerm, owner: 0 });
   appendEntries(state, batch);
-  state.out.configs.push({ stage: 'proposed', config: first.config, index: batch.first });
+  state.out.configs.push({ stage: 'proposed', config, index: batch.first });
   noteConfigs(state, batch);
 }
 
 /** Tells which configurations became committed since the last turn. */
 export function tellCommittedConfigs(state: RaftState): void {
-  for (const { index, config } of takeCommittedConfigs(state)) state.out.configs.push({ stage: 'committed', config, index });
+  for (const { index, config } of takeCommittedConfigs(state)) {
+    state.out.configs.push({ stage: 'committed', config, index });
+    state.isVoter = mayLead(state);
+  }
 }

@@ -38,6 +38,7 @@ import { resolveRaftOptions } from './options.ts';
 import type { RaftOptions } from './options.ts';
 import type { Peer } from './progress.ts';
 import { confirmReads, forwardReads, onRead, onReadIndex, startReadRound } from './reads.ts';
+import { continueReconfiguration, onReconfigure } from './reconfiguration.ts';
 import { recoverState } from './recovery.ts';
 import {
   maybeCommit,
@@ -66,7 +67,7 @@ export function raft(options: Partial<RaftOptions> = {}): CoreKind<RaftMessage> 
     protocol: 'raft',
     formatVersion: 1,
     needs: { fifoLinks: false },
-    abilities: { outOfOrderChoice: false, quorumReads: false, reconfigure: false, electsThroughPartialLinks: true },
+    abilities: { outOfOrderChoice: false, quorumReads: false, reconfigure: true, electsThroughPartialLinks: true },
     electionTimeoutMs: resolved.electionTimeoutMs,
     create: (setup) => createRaft(setup, resolved),
     describe: describeMessage,
@@ -117,9 +118,7 @@ function step(state: RaftState, input: CoreInput<RaftMessage>, now: number): voi
     case 'suspect':
       return input.lost === true ? onLeaderLost(state, input.peer) : onSuspect(state, input.peer);
     case 'reconfigure':
-      // Not an ability yet. Calls are counted, so that the program that made them can find out.
-      state.counters.refusedReconfigurations++;
-      return;
+      return onReconfigure(state, input.change, input.expectedId);
     case 'wake':
       return; // Deadlines are looked at in drain, when the inbox has been emptied.
   }
@@ -135,6 +134,7 @@ function drain(state: RaftState, now: number): Effects<RaftMessage> {
     maybeRecordGenesis(state);
   }
   tellCommittedConfigs(state);
+  if (state.role === 'leader') continueReconfiguration(state);
   maybeCancelReceive(state);
   const write = takeWrite(state, state.hardStateChanged ? encodeHardState(state) : undefined);
   if (state.role === 'leader') {
@@ -158,7 +158,7 @@ function runTimers(state: RaftState): void {
     return;
   }
   maybeGiveUpTransfer(state);
-  if (state.options.checkQuorum && state.now >= state.checkQuorumDeadline) checkQuorum(state);
+  if (state.role === 'leader' && state.options.checkQuorum && state.now >= state.checkQuorumDeadline) checkQuorum(state);
 }
 
 // This process stood still: timers move, so that peers get the time that they had no chance to use.

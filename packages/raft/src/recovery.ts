@@ -39,7 +39,8 @@ export function recoverState(setup: CoreSetup, options: RaftOptions): RaftState 
   deriveMembership(state, at(believed.configs, believed.configs.length - 1).config);
   resetElectionTimer(state);
   // The only voter campaigns at once: no other member can be the leader.
-  if (state.isVoter && state.quorum.halves.every(({ voters }) => voters.length === 1)) state.electionDeadline = setup.now;
+  if (state.isVoter && state.quorum.halves.every(({ voters }) => voters.length === 1 && voters[0] === state.self))
+    state.electionDeadline = setup.now;
   const newest = at(believed.configs, believed.configs.length - 1);
   if (newest.config.id !== 0) state.out.configs.push({ stage: 'active', config: newest.config, index: newest.index });
   return state;

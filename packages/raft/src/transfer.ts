@@ -1,6 +1,7 @@
 import type { MemberId } from '@quorate/interface';
 import { isVoter } from '@quorate/quorum';
 import { send } from '@quorate/replicated-log';
+import { becomeFollower } from './election.ts';
 import type { RaftState } from './state.ts';
 
 /** Thesis §3.10: hands leadership to a voter. Only a leader can; proposals are refused until it happened or an election timeout passed. */
@@ -21,9 +22,10 @@ export function maybeSendTimeoutNow(state: RaftState): void {
   state.timeoutNowSent = true;
 }
 
-/** Given up: this leader goes on (thesis §3.10). */
+/** Given up: this leader goes on, if it has a vote (thesis §3.10). */
 export function maybeGiveUpTransfer(state: RaftState): void {
   if (state.transferTarget === 0 || state.now < state.transferDeadline) return;
   state.transferTarget = 0;
   if (state.tracing) state.out.trace.push({ event: 'transfer-given-up' });
+  if (!state.isVoter) becomeFollower(state, state.currentTerm, 0);
 }

@@ -1,4 +1,4 @@
-import { describeMachine, failure, isSameMachine, noDataAdvice } from '@quorate/interface';
+import { describeMachine, failure, isChanged, isSameMachine, noDataAdvice } from '@quorate/interface';
 import type {
   Admission,
   CertificateCredentials,
@@ -13,6 +13,8 @@ import type {
 import { MemberStop } from './member-stop.ts';
 import type { Member } from './member.ts';
 import { memberName } from './member-name.ts';
+import { mostMembers } from './membership/plan-change.ts';
+import { joinAdvice, removedRefusal } from './membership/texts.ts';
 
 /** The version of the protocol between replicas. */
 export const wireVersion = 1;
@@ -28,13 +30,13 @@ interface FirstContact {
  * the promises that it made, and must not continue under its old identity.
  */
 export class AdmissionDesk<M> {
-  /** The configuration in force; the assembly keeps it current. */
-  config: Config;
   /**
    * True once a peer reported that this member's disk is not the one it knew, while this member had no committed entries: it then takes
    * part in nothing.
    */
   outcast = false;
+  /** True while a majority tells this member of changes, so that it need not take a stranger's word for one. */
+  isInTouch: () => boolean = () => false;
   private readonly member: Member<M>;
   private readonly disks = new Map<MemberId, string>();
   private readonly firstContacts = new Map<MemberId, FirstContact>();
@@ -47,7 +49,11 @@ export class AdmissionDesk<M> {
 
   constructor(member: Member<M>) {
     this.member = member;
-    this.config = member.options.genesis;
+  }
+
+  /** The newest committed configuration. */
+  get config(): Config {
+    return this.member.roster.config;
   }
 
   /** Takes over the disk ids that this data directory remembers. */
@@ -82,6 +88,7 @@ export class AdmissionDesk<M> {
       minVersion: wireVersion,
       maxVersion: wireVersion,
       keepsLives,
+      presence: this.member.roster.own,
       machine: { ...this.own, version: options.stateMachine.version, versionInForce: this.member.versionInForce },
     };
     return options.runtimeCodec.encode(hello);
@@ -98,11 +105,12 @@ export class AdmissionDesk<M> {
       this.member.counters.linksRefused += 1;
       return { refuse: problem ?? '' };
     }
-    if (door === 'client') return { peer: 0, kind: 'client', incarnation: hello.incarnation };
+    if (hello.role === 'client') return { peer: 0, kind: 'client', incarnation: hello.incarnation };
     if (!this.disks.has(hello.member) && this.firstContacts.get(hello.member)?.saving !== true) {
       this.firstContacts.set(hello.member, { diskId: hello.diskId, saving: false });
     }
     this.machines.set(hello.member, hello.machine);
+    this.member.roster.met(hello.member, hello.presence);
     if (hello.keepsLives === true) this.keepers.set(hello.member, hello);
     else {
       this.keepers.delete(hello.member);
@@ -125,6 +133,8 @@ export class AdmissionDesk<M> {
     if (hello.machine !== undefined && !isSameMachine(hello.machine, this.own)) {
       return `E_SERVICE: this cluster runs ${describeMachine(this.own)} (got=${describeMachine(hello.machine)}). Give each a cluster of its own: other addresses, or another --initial-cluster-token, and another --data-dir.`;
     }
+    // A process with an empty directory asks who the members are.
+    if (hello.role === 'client' && hello.presence !== undefined) return undefined;
     if (hello.role !== door) {
       const right = door === 'client' ? 'native clients' : 'members';
       return `E_PROTOCOL: this address is for ${right} (got=${hello.role}). Use the other address of this member.`;
@@ -143,12 +153,11 @@ export class AdmissionDesk<M> {
       return `E_DUP_NODE: ${name} is this member itself. Give every member its own name and URLs.`;
     }
     const info = this.info(hello.member);
-    if (info === undefined) {
-      return `E_NOT_MEMBER: ${name} is not in configuration ${this.config.id}. Members cannot be added to a running cluster yet: start the members of the initial cluster only.`;
-    }
+    const stranger = this.strangerProblem(hello);
+    if (stranger !== undefined) return stranger;
     const contact = this.firstContacts.get(hello.member);
     const first = contact?.saving === true ? contact.diskId : undefined;
-    const configured = info.diskId === '' ? undefined : info.diskId;
+    const configured = info?.diskId === '' ? undefined : info?.diskId;
     const known = this.disks.get(hello.member) ?? first ?? configured;
     if (hello.diskId === '' || (known !== undefined && known !== hello.diskId)) {
       return `E_MEMBER_WIPED: ${name} was met with another disk (got=${hello.diskId}, allowed=${known ?? 'any'}). Start it with the data directory that it had before (--data-dir). ${noDataAdvice}`;
@@ -160,13 +169,33 @@ export class AdmissionDesk<M> {
     return undefined;
   }
 
+  private strangerProblem({ member: id, presence }: Hello): string | undefined {
+    const { roster } = this.member;
+    const { config } = roster;
+    if (this.isMember(id)) {
+      if (presence !== undefined || !isChanged(config)) return undefined;
+      return `E_VERSION: the members have changed, which the version of ${memberName(config, id)} cannot read. Upgrade it.`;
+    }
+    if (roster.isNewcomer(presence)) {
+      if (roster.presences.has(id) || roster.presences.size < 2 * mostMembers) return undefined;
+    } else if (isChanged(config)) return removedRefusal(id);
+    return `E_NOT_MEMBER: ${id.toString(16)} is not in configuration ${config.id}. ${joinAdvice}`;
+  }
+
   /** A trusted certificate shows that its owner is some member. Its host, and its name among members of one host, show which one. */
   private certificateProblem(hello: Hello, credentials: object | undefined): string | undefined {
-    const info = this.info(hello.member);
-    if (info === undefined || !isCertificate(credentials)) return undefined;
+    const { roster } = this.member;
+    if (hello.role === 'client' || !isCertificate(credentials)) return undefined;
     const { commonName } = credentials;
-    const isAnothers = commonName !== info.name && this.config.members.some(({ name }) => name === commonName);
-    if (!isAnothers && info.peerUrls.some((url) => credentials.covers(url))) return undefined;
+    const { name: toldName = '', peerUrls: toldUrls = [] } = hello.presence ?? {};
+    const listed = this.info(hello.member);
+    const name = listed === undefined || listed.name === '' ? toldName : listed.name;
+    const info = { name, peerUrls: listed === undefined ? toldUrls : roster.listedUrls(listed) };
+    const isAnothers = commonName !== name && this.config.members.some((other) => other.name !== '' && other.name === commonName);
+    // An address that only the hello names proves nothing, unless the certificate has the member's name.
+    const urls = commonName !== '' && commonName === listed?.name ? [...info.peerUrls, ...toldUrls] : info.peerUrls;
+    if (listed === undefined && this.isInTouch()) return `E_NOT_MEMBER: ${name} is not in configuration ${this.config.id} yet.`;
+    if (!isAnothers && urls.some((url) => credentials.covers(url))) return undefined;
     const why = isAnothers ? 'belongs to another member' : `is not valid for the host of ${info.peerUrls.join(' or ')}`;
     return `E_TLS_IDENTITY: ${info.name} showed the certificate ${JSON.stringify(commonName)}, which ${why}. Give ${info.name} a certificate for its own name and host, and every member the trusted CA file.`;
   }
@@ -194,8 +223,7 @@ export class AdmissionDesk<M> {
   }
 
   private info(id: MemberId): MemberInfo | undefined {
-    const { members, next } = this.config;
-    return members.find((info) => info.id === id) ?? next?.members.find((info) => info.id === id);
+    return this.member.roster.info(id);
   }
 
   /** True where the peer's disk id is durable here. Otherwise the id is written, and `known` is called afterwards, inside a turn. */

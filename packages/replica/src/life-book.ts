@@ -1,4 +1,4 @@
-import { failure, isFailure } from '@quorate/interface';
+import { failure, isChanged, isFailure } from '@quorate/interface';
 import type {
   Failure,
   Index,
@@ -208,6 +208,11 @@ export class LifeBook<M> {
     else this.write(done);
   }
 
+  /** True where this directory has a record of the member's lives. */
+  knows(peer: MemberId): boolean {
+    return this.others.has(peer);
+  }
+
   linkDown(peer: MemberId): void {
     this.linked.delete(peer);
   }
@@ -279,7 +284,8 @@ export class LifeBook<M> {
       met.push({ member, life: newest?.id ?? present.id, held: newest?.held ?? 0 });
     }
     // An older program cannot read such a batch. Until every known member keeps lives, an operator may have to return to the older program.
-    for (const peer of identity?.peerDisks.keys() ?? []) if (!others.has(peer)) return [];
+    for (const peer of identity?.peerDisks.keys() ?? [])
+      if (!others.has(peer) && !isChanged(this.member.roster.config)) return [];
     news.clear();
     return met;
   }

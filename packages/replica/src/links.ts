@@ -1,5 +1,5 @@
-import { frameHead, frameTypes, noDataAdvice, parseFrame } from '@quorate/interface';
-import type { Config, Lane, LinkId, MemberId, RuntimeMessage, Send, TransportHandlers, WriteNumber } from '@quorate/interface';
+import { encodeConfig, frameHead, frameTypes, noDataAdvice, parseFrame } from '@quorate/interface';
+import type { Lane, LinkId, MemberId, RuntimeMessage, Send, TransportHandlers, WriteNumber } from '@quorate/interface';
 import type { AdmissionDesk } from './admission.ts';
 import { decodeEntries, encodeEntries } from './entry-section.ts';
 import { heldMark, heldMarkBytes, readHeldMark } from './held-mark.ts';
@@ -8,6 +8,7 @@ import { LeaderWatch } from './leader-watch.ts';
 import type { LifeBook } from './life-book.ts';
 import { LivesGossip } from './lives-gossip.ts';
 import type { Member } from './member.ts';
+import { removedRefusal } from './membership/texts.ts';
 import { Outbox } from './outbox.ts';
 import type { LinkStatus, LinkTrouble } from './replica-status.ts';
 
@@ -55,6 +56,7 @@ export class Links<M> {
   private readonly sentByKind = new Map<string, number>();
   private readonly lastTroubles = new Map<MemberId, LinkTrouble>();
   private toldWiped = false;
+  private hasBegun = false;
   private ending: { readonly link: LinkId; readonly reason: string }[] = [];
   private unflushed = false;
 
@@ -73,6 +75,11 @@ export class Links<M> {
       for (const { link, up, told } of this.byLink.values())
         if (up && told !== undefined) this.sendRuntime(link, 'control', message, []);
     });
+    desk.isInTouch = () => {
+      const { voters } = desk.config;
+      const linked = voters.filter((id) => id === member.options.self || this.linkOf(id) !== undefined);
+      return linked.includes(member.role?.leader ?? 0) && 2 * linked.length > voters.length;
+    };
     book.onOvertaken = (peer) => {
       const state = this.byPeer.get(peer);
       if (state !== undefined) this.end(state.link, 'others have met a later life of this member');
@@ -102,7 +109,7 @@ export class Links<M> {
         member.post(() => {
           if (!this.byPeer.has(peer)) this.watch.lose(peer);
         }),
-      linkUp: (peer, link) => member.post(() => this.linkUp(peer, link)),
+      linkUp: (peer, link, kind) => member.post(() => (kind === 'client' ? this.sendMembers(link) : this.linkUp(peer, link))),
       linkDown: (_peer, link, reason) => member.post(() => this.linkDown(link, reason)),
       frame: receive,
       drained: () => {},
@@ -110,12 +117,19 @@ export class Links<M> {
     };
   }
 
-  setPeers(config: Config): void {
-    const urls = new Map<MemberId, readonly string[]>();
-    for (const info of [...config.members, ...(config.next?.members ?? [])]) urls.set(info.id, info.peerUrls);
-    urls.delete(this.member.options.self);
-    for (const peer of this.lastTroubles.keys()) if (!urls.has(peer)) this.lastTroubles.delete(peer);
-    this.member.options.transport.setPeers([...urls].map(([id, peerUrls]) => ({ id, urls: peerUrls })));
+  setPeers(): void {
+    if (!this.hasBegun) return;
+    const peers = this.member.roster.peers();
+    for (const peer of this.lastTroubles.keys()) if (!peers.some(({ id }) => id === peer)) this.lastTroubles.delete(peer);
+    this.member.options.transport.setPeers(peers);
+  }
+
+  /** Sends the committed configuration, to a member or to a process that wants to join. */
+  sendMembers(link: LinkId): void {
+    const { runtimeCodec, transport, clusterId } = this.member.options;
+    const head = frameHead(frameTypes.runtime, 0, runtimeCodec.encode({ kind: 'members', clusterId }));
+    transport.send(link, 'control', [head, encodeConfig(this.desk.config)]);
+    this.unflushed = true;
   }
 
   /** The link to a member, if it is up. */
@@ -142,6 +156,7 @@ export class Links<M> {
       member.log('error', wipedText);
     }
     member.log(wiped ? 'error' : 'warn', text, peer);
+    if (text.startsWith(removedRefusal(member.options.self))) member.post(() => member.roster.onRemoved());
     if (wiped) member.post(() => this.standAside());
   }
 
@@ -327,6 +342,8 @@ export class Links<M> {
   /** Called once the transport has started. */
   begin(): void {
     this.introductions.begin();
+    this.hasBegun = true;
+    this.setPeers();
   }
 
   /** Called once per turn. */

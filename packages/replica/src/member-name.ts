@@ -5,5 +5,5 @@ import type { Config, MemberId } from '@quorate/interface';
  */
 export function memberName({ members, next }: Config, id: MemberId): string {
   const info = members.find((member) => member.id === id) ?? next?.members.find((member) => member.id === id);
-  return info === undefined ? id.toString(16) : info.name;
+  return info === undefined || info.name === '' ? id.toString(16) : info.name;
 }

@@ -10,6 +10,9 @@ import { Forwarding } from './forwarding.ts';
 import { LifeBook } from './life-book.ts';
 import { Links } from './links.ts';
 import { Member } from './member.ts';
+import type { MemberRequest, MembersDone } from './membership/member-calls.ts';
+import { Membership } from './membership/membership.ts';
+import { checkedRequest } from './membership/request-check.ts';
 import { Proposals } from './proposals.ts';
 import { Reads } from './reads.ts';
 import { promised } from './replica-facade.ts';
@@ -43,6 +46,7 @@ export class MemberRuntime<M> implements Replica {
   private readonly versions: VersionKeeper<M>;
   private readonly comparison: StateComparison<M>;
   private readonly shutdown: Shutdown<M>;
+  private readonly membership: Membership<M>;
 
   constructor(options: ResolvedOptions<M>) {
     const member = new Member(options);
@@ -64,24 +68,10 @@ export class MemberRuntime<M> implements Replica {
     const receive = (link: LinkId, frame: Uint8Array): void => turn.receive(link, frame);
     const listenToJournal = (): void => turn.listenToJournal();
     const startup = new Startup({ member, desk, owner, book, links, apply, snapshots, door, listenToJournal, receive });
-    const shutdown = new Shutdown({ member, book, links, apply, proposals, tenures, reads, snapshots, pull, door, startup });
-    const turn = new Turn({
-      member,
-      desk,
-      book,
-      links,
-      apply,
-      clock,
-      proposals,
-      tenures,
-      versions,
-      reads,
-      snapshots,
-      pull,
-      door,
-      startup,
-      shutdown,
-    });
+    const membership = new Membership({ member, roster: member.roster, book, links, apply, reads });
+    const parts = { member, book, links, apply, proposals, tenures, reads, snapshots, pull, door, startup, membership };
+    const shutdown = new Shutdown(parts);
+    const turn = new Turn({ ...parts, clock, versions, shutdown });
     apply.waiters = proposals.waiters;
     const comparison = new StateComparison({ member, desk, links });
     if (options.compareStatesEvery > 0) apply.onApplied = (ordinal) => comparison.applied(ordinal);
@@ -105,6 +95,7 @@ export class MemberRuntime<M> implements Replica {
     this.versions = versions;
     this.comparison = comparison;
     this.shutdown = shutdown;
+    this.membership = membership;
     this.listen();
   }
 
@@ -114,6 +105,7 @@ export class MemberRuntime<M> implements Replica {
       message: (link, peer, message, raw) => this.take({ link, peer }, message, raw),
       up: (peer) => {
         versions.met(peer);
+        this.membership.tell(peer);
         pull.linkUp();
       },
       down: (peer, link) => {
@@ -150,6 +142,12 @@ export class MemberRuntime<M> implements Replica {
       case 'state-hash':
         this.comparison.heard(peer, message);
         return true;
+      case 'members':
+      case 'change-asked':
+      case 'change-refused':
+      case 'progress-asked':
+      case 'progress':
+        return this.membership.take(from, message, raw);
       case 'snapshot-chunk':
         return this.pull.chunk(link, peer, message, raw);
       default:
@@ -225,6 +223,12 @@ export class MemberRuntime<M> implements Replica {
     return () => this.apply.listeners.delete(own);
   }
 
+  changeMembers(request: MemberRequest, deadlineMs: number, done: MembersDone): void {
+    checkMilliseconds(deadlineMs, 'deadlineMs');
+    checkCallback(done, 'done');
+    this.membership.begin(checkedRequest(request), deadlineMs, done);
+  }
+
   transfer(to: MemberId): void {
     const { member } = this;
     if (!Number.isSafeInteger(to)) throw argumentError(`to must be the id of a member, got ${describeValue(to)}.`);
@@ -258,6 +262,7 @@ export class MemberRuntime<M> implements Replica {
       state: member.state,
       identity,
       core: member.core?.status(),
+      config: member.roster.config,
       role,
       leader: role?.leader,
       ready: member.leading,

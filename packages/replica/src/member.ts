@@ -1,6 +1,7 @@
 import { ConsensusError, InvariantViolation } from '@quorate/interface';
 import type { ConsensusErrorCode, Core, CoreInput, Identity, MemberId, Outcome, RoleChange } from '@quorate/interface';
 import { GuardedMachine } from './guarded-machine.ts';
+import { Roster } from './membership/roster.ts';
 import type { ReplicaEvent } from './replica-event.ts';
 import type { ResolvedOptions } from './replica-options.ts';
 import { MemberStop } from './member-stop.ts';
@@ -23,6 +24,7 @@ export class Member<M> {
   /** True during the last steps of a stop, when no more input is accepted. */
   closing = false;
   readonly machine: GuardedMachine<M>;
+  readonly roster: Roster<M>;
   /**
    * True once this member has met all others that may know of a newer copy of its directory, or has waited long enough for them: it then
    * takes part.
@@ -36,6 +38,7 @@ export class Member<M> {
   constructor(options: ResolvedOptions<M>) {
     this.options = options;
     this.machine = new GuardedMachine(this);
+    this.roster = new Roster(this);
   }
 
   now(): number {

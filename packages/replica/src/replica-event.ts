@@ -9,6 +9,8 @@ export type ReplicaEvent =
       readonly stage: 'proposed' | 'committed' | 'active';
       readonly config: Config;
       readonly index: Index;
+      /** When the stage was reached here, in monotonic milliseconds. */
+      readonly atMs?: number;
     }
   | { readonly type: 'snapshot'; readonly stage: 'taken' | 'received' | 'restored' | 'failed'; readonly meta: SnapshotMeta }
   | {

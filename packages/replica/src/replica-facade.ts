@@ -1,6 +1,5 @@
 import { checkCallOptions, ConsensusError } from '@quorate/interface';
 import type { Consistency } from '@quorate/interface';
-import type { Done } from './replica.ts';
 
 /** The part of an `AbortSignal` that a replica uses. */
 export interface CancelSignal {
@@ -33,13 +32,13 @@ export interface ReplicaFacade {
 }
 
 /** Starts a call in its callback form. */
-type Begin = (done: Done) => void;
+type Begin<T> = (done: (error: ConsensusError | undefined, result: T | undefined) => void) => void;
 
 /**
  * Runs a call in its callback form as a promise, which also reports invalid arguments. `effects`: a call may still take effect after its
  * caller stops waiting.
  */
-export function promised(begin: Begin, effects: boolean, options: CallOptions | undefined): Promise<Uint8Array> {
+export function promised<T = Uint8Array>(begin: Begin<T>, effects: boolean, options: CallOptions | undefined): Promise<T> {
   return new Promise((resolve, reject) => {
     checkCallOptions(options, 0);
     const signal = options?.signal;
@@ -55,7 +54,7 @@ export function promised(begin: Begin, effects: boolean, options: CallOptions | 
       answered = true;
       signal?.removeEventListener('abort', aborted);
       if (error !== undefined) reject(error);
-      else resolve(result ?? new Uint8Array(0));
+      else resolve(result as T);
     });
     if (!answered) signal?.addEventListener('abort', aborted);
   });

@@ -13,6 +13,8 @@ import type {
   Transport,
 } from '@quorate/interface';
 import { machineProblems } from './machine-problems.ts';
+import type { NewMember } from './membership/member-calls.ts';
+import type { HealingOptions } from './membership/self-healing.ts';
 import type { ReplicaEvent } from './replica-event.ts';
 import { defaultReplicaLimits, fittingLimits } from './replica-limits.ts';
 import type { ReplicaLimits } from './replica-limits.ts';
@@ -37,6 +39,14 @@ export interface ReplicaOptions<M> {
   readonly clusterId: string;
   /** The configuration that the cluster was started with. */
   readonly genesis: Config;
+  /** Where the others reach this member now. If that or `name` differs from the configuration, the leader records it. Default: as configured. */
+  readonly peerUrls?: readonly string[];
+  /** More addresses at which to dial members, by name: for a start after several have moved. */
+  readonly addresses?: ReadonlyMap<string, readonly string[]>;
+  /** Default: no member is ever replaced without a call. */
+  readonly healing?: HealingOptions;
+  /** Returns an id that no member has ever had. Default: 48 random bits. */
+  readonly newMemberId?: (member: NewMember) => MemberId;
   /** The disk id for a new data directory; random and unique. */
   readonly newDiskId: string;
   /** A random safe integer for each start, which distinguishes two copies of a directory. Default: drawn from `host.random`. */
@@ -132,6 +142,10 @@ const table: OptionTable<ResolvedOptions<never>> = {
     clientTransport: undefined,
     service: '',
     newLifeId: undefined,
+    peerUrls: undefined,
+    addresses: undefined,
+    healing: undefined,
+    newMemberId: undefined,
     graceMs: 1000,
     compareStatesEvery: 0,
     limits: defaultReplicaLimits,
@@ -151,6 +165,16 @@ const table: OptionTable<ResolvedOptions<never>> = {
     name: text,
     clusterId: text,
     genesis: { words: 'a configuration', accepts: (value) => Array.isArray((value as Partial<Config>).members) },
+    peerUrls: { words: 'a list of URLs', accepts: Array.isArray },
+    addresses: { having: ['get'] },
+    healing: {
+      words: 'an object with standbys, afterMs above 0, and detector',
+      accepts: (value) => {
+        const { standbys, afterMs = 0, detector } = value as Partial<HealingOptions>;
+        return Array.isArray(standbys) && afterMs > 0 && typeof detector?.create === 'function';
+      },
+    },
+    newMemberId: { type: 'function' },
     newDiskId: text,
     newLifeId: countOrNone,
     graceMs: { from: 0, upTo: 3_600_000 },

@@ -1,4 +1,4 @@
-import type { CoreStatus, Identity, Index, LinkKind, MachineInfo, MemberId, RoleChange } from '@quorate/interface';
+import type { Config, CoreStatus, Identity, Index, LinkKind, MachineInfo, MemberId, RoleChange } from '@quorate/interface';
 
 /** The stages of a member from its creation to its end. */
 export type ReplicaState = 'created' | 'starting' | 'running' | 'stopping' | 'stopped' | 'failed';
@@ -10,6 +10,8 @@ export interface ReplicaStatus {
   readonly identity: Identity | undefined;
   /** Undefined before the recovered entries are applied. */
   readonly core: CoreStatus | undefined;
+  /** The newest configuration that this member knows to be committed. */
+  readonly config: Config;
   readonly role: RoleChange | undefined;
   readonly leader: MemberId | undefined;
   /** True where this member leads and accepts proposals. */

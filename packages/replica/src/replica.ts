@@ -1,6 +1,7 @@
 import type { ConsensusError, Consistency, Failure, MemberId, Stamp } from '@quorate/interface';
 import type { AnswerStream } from './answer-stream.ts';
 import { MemberRuntime } from './member-runtime.ts';
+import type { MemberRequest, MembersDone } from './membership/member-calls.ts';
 import type { ReplicaFacade } from './replica-facade.ts';
 import { resolveReplicaOptions } from './replica-options.ts';
 import type { ReplicaOptions } from './replica-options.ts';
@@ -54,6 +55,8 @@ export interface Replica extends ReplicaFacade {
   queues(): ReplicaQueues;
   /** Asks the core to hand leadership to another voter. Does nothing where this member does not lead. */
   transfer(to: MemberId): void;
+  /** Lists or changes the members, at any member. `memberCalls` has the same with promises. */
+  changeMembers(request: MemberRequest, deadlineMs: number, done: MembersDone): void;
   /** Refuses new work (`E_STOPPED`), hands leadership over, finishes committed commands, and closes links and storage. */
   stop(options: StopOptions, done: (failure?: Failure) => void): void;
 }

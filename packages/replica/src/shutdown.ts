@@ -4,6 +4,7 @@ import type { ClientDoor } from './client-door.ts';
 import type { LifeBook } from './life-book.ts';
 import type { Links } from './links.ts';
 import type { Member } from './member.ts';
+import type { Membership } from './membership/membership.ts';
 import type { Proposals } from './proposals.ts';
 import type { Reads } from './reads.ts';
 import type { StopOptions } from './replica.ts';
@@ -21,6 +22,7 @@ export interface ShutdownParts<M> {
   readonly proposals: Proposals<M>;
   readonly tenures: TenureKeeper<M>;
   readonly reads: Reads<M>;
+  readonly membership: Membership<M>;
   readonly snapshots: Snapshots<M>;
   readonly pull: SnapshotPull<M>;
   readonly door: ClientDoor<M> | undefined;
@@ -104,6 +106,7 @@ export class Shutdown<M> {
     tenures.end();
     proposals.refusals.giveUpAll('this member stopped');
     reads.giveUpAll('This member stopped');
+    this.parts.membership.giveUpAll();
     door?.flush();
     links.flush();
     snapshots.abandon();

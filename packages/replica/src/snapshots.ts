@@ -1,4 +1,4 @@
-import { isFailure } from '@quorate/interface';
+import { isChanged, isFailure } from '@quorate/interface';
 import type { Failure, Index, SnapshotMeta, SnapshotWriter, WriteNumber } from '@quorate/interface';
 import type { Apply } from './apply.ts';
 import type { GuardedReader } from './guarded-machine.ts';
@@ -107,8 +107,10 @@ export class Snapshots<M> {
     const { core, identity } = member;
     if (core === undefined || identity === undefined) return;
     const { stateMachine, storage, self } = member.options;
-    this.count += 1;
     const base = core.metaAt(apply.applied);
+    // A joiner does not know with which members the cluster began, until it has applied the entry that records them.
+    if (base.configs[0]?.id === 0 && isChanged(member.options.genesis)) return;
+    this.count += 1;
     const reader = member.machine.snapshot();
     const meta: SnapshotMeta = {
       id: `s${base.index}-m${self}-i${identity.incarnation}-n${this.count}`,

@@ -8,6 +8,7 @@ import type { LifeBook } from './life-book.ts';
 import type { Links } from './links.ts';
 import { MemberStop } from './member-stop.ts';
 import type { Member } from './member.ts';
+import { removedFailure } from './membership/texts.ts';
 import { SnapshotRestore } from './snapshot-restore.ts';
 import type { Snapshots } from './snapshots.ts';
 
@@ -133,13 +134,14 @@ export class Startup<M> {
   }
 
   private createCore(): void {
-    const { member, desk, apply } = this.parts;
+    const { member, apply } = this.parts;
     const { options, identity } = member;
     const recovered = this.recovered as Recovered;
     member.core = options.core.create({
       self: options.self,
       incarnation: identity?.incarnation ?? 0,
-      genesis: options.genesis,
+      // A joiner begins with a later configuration than its log does, and every entry must be able to take its place.
+      genesis: { ...options.genesis, id: 0 },
       recovered,
       random: () => options.host.random(),
       limits: options.limits.core,
@@ -150,7 +152,11 @@ export class Startup<M> {
     this.recovered = undefined;
     const { role, config } = member.core.status();
     member.role = { ...role };
-    desk.config = config;
+    const { roster } = member;
+    if (options.core.abilities.reconfigure) roster.adoptApplied(apply.applied);
+    else roster.adopt(config);
+    if (roster.info(options.self) === undefined) throw new MemberStop(removedFailure);
+    roster.met(options.self, roster.own);
     if (apply.applied > 0) member.step({ type: 'applied', index: apply.applied });
     member.stirred = true;
   }
@@ -162,10 +168,10 @@ export class Startup<M> {
   }
 
   private membersOpened(problem: TransportFailure | undefined): void {
-    const { member, links, door, desk, receive } = this.parts;
+    const { member, links, door, receive } = this.parts;
     if (problem !== undefined) throw new MemberStop(failure(problem.code, problem.text, 78));
     links.begin();
-    links.setPeers(desk.config);
+
     const handlers = door?.handlers((link, frame) => receive(-link, frame));
     if (handlers === undefined) this.ready();
     else member.options.clientTransport?.start(handlers, (trouble) => member.post(() => this.clientsOpened(trouble)));

@@ -1,6 +1,5 @@
 import { failure, invariant, isFailure } from '@quorate/interface';
-import type { Config, Effects, Failure, Index, LinkId, RoleChange, WriteNumber } from '@quorate/interface';
-import type { AdmissionDesk } from './admission.ts';
+import type { Effects, Failure, LinkId, RoleChange, WriteNumber } from '@quorate/interface';
 import type { Apply } from './apply.ts';
 import type { ClientDoor } from './client-door.ts';
 import type { ClusterClock } from './cluster-clock.ts';
@@ -8,6 +7,7 @@ import type { LifeBook } from './life-book.ts';
 import type { Links } from './links.ts';
 import { MemberStop } from './member-stop.ts';
 import type { Member } from './member.ts';
+import type { Membership } from './membership/membership.ts';
 import type { Proposals } from './proposals.ts';
 import type { Reads } from './reads.ts';
 import type { Shutdown } from './shutdown.ts';
@@ -21,7 +21,7 @@ import { TurnTimer } from './turn-timer.ts';
 /** The parts of the member that a turn uses. */
 export interface TurnParts<M> {
   readonly member: Member<M>;
-  readonly desk: AdmissionDesk<M>;
+  readonly membership: Membership<M>;
   readonly book: LifeBook<M>;
   readonly links: Links<M>;
   readonly apply: Apply<M>;
@@ -139,6 +139,7 @@ export class Turn<M> {
     if (now >= this.coreDeadlineMs) member.step({ type: 'wake' });
     startup.proceed();
     versions.proceed();
+    this.parts.membership.proceed(now);
     proposals.flush(now);
     reads.flush(now);
     this.drainAll();
@@ -165,6 +166,7 @@ export class Turn<M> {
         links.nextDeadlineMs(),
         snapshots.nextDeadlineMs(),
         shutdown.nextDeadlineMs(),
+        this.parts.membership.deadlineMs,
       ),
     );
   }
@@ -244,7 +246,7 @@ export class Turn<M> {
     for (const result of effects.reads) reads.found(result);
     for (const fetch of effects.fetches) this.fetch(fetch);
     if (effects.role !== undefined) this.roleChanged(effects.role);
-    if (effects.config !== undefined) this.configChanged(effects.config);
+    if (effects.config !== undefined) this.parts.membership.reached(effects.config);
     for (const order of effects.snapshots) this.orderSnapshot(order);
     if (effects.trace.length > 0) member.emit({ type: 'trace', events: [...effects.trace] });
     apply.commit(effects.commit.index, effects.commit.gate, this.durable);
@@ -311,14 +313,6 @@ export class Turn<M> {
     member.emit({ type: 'role', role });
   }
 
-  private configChanged(change: { stage: 'proposed' | 'committed' | 'active'; config: Config; index: Index }): void {
-    const { member, desk, links } = this.parts;
-    const { stage, config, index } = change;
-    desk.config = config;
-    links.setPeers(config);
-    member.emit({ type: 'config', stage, config, index });
-  }
-
   private internal(error: unknown): Failure {
     const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
     const near = `near entry ${this.parts.apply.applied + 1}`;
@@ -346,6 +340,7 @@ export class Turn<M> {
       tenures.end();
       proposals.refusals.giveUpAll('this member failed');
       reads.giveUpAll('This member failed');
+      this.parts.membership.giveUpAll();
     } catch {
       // A caller's callback threw. The member has failed already, and the first reason is the one to report.
     }

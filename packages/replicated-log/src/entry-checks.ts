@@ -49,8 +49,8 @@ function holdsWholePayloads({ ends, body }: EntryBatch): boolean {
   return true;
 }
 
-// A half without voters never has a quorum: the group would be stuck for good.
-function hasVoters(config: Config): boolean {
+/** A half without voters never has a quorum: the group would be stuck for good. */
+export function hasVoters(config: Config): boolean {
   return config.voters.length > 0 && (config.next === undefined || config.next.voters.length > 0);
 }
 

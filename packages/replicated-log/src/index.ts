@@ -6,7 +6,7 @@
 
 export { dropFirst, evictedTail, forgetEvicted, noteEvicted, overheadOf, runOf } from './batch-cache.ts';
 export type { BatchCache, EvictedBytes } from './batch-cache.ts';
-export { impossiblePosition, isCount, malformedContents, malformedCounts, malformedSnapshot } from './entry-checks.ts';
+export { hasVoters, impossiblePosition, isCount, malformedContents, malformedCounts, malformedSnapshot } from './entry-checks.ts';
 export {
   appendBatch,
   appendEpochs,
@@ -28,11 +28,13 @@ export {
   adoptPeers,
   compactConfigs,
   configAt,
+  configEntry,
   configsOf,
   cutConfigs,
-  firstConfig,
+  mayFollow,
   rebaseConfigs,
   recoverConfigs,
+  successorAmong,
   takeCommittedConfigs,
 } from './logged-configs.ts';
 export type { LoggedConfig } from './logged-configs.ts';

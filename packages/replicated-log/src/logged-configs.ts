@@ -9,7 +9,7 @@ import {
   payloadOf,
   placeEntries,
 } from '@quorate/interface';
-import type { Config, EntryBatch, Epoch, Index, MemberId, Recovered } from '@quorate/interface';
+import type { Config, EntryBatch, Epoch, Index, LinkId, MemberId, Recovered } from '@quorate/interface';
 
 /** A configuration and its place in the log. Lists of them rise, and begin with the one in force at the log's base. */
 export interface LoggedConfig {
@@ -66,15 +66,30 @@ export function takeCommittedConfigs(state: {
   return configs.filter(({ index }) => index > configsTold && index <= commitIndex);
 }
 
-/** Configuration 1: the members that the cluster was started with, as an entry of the log. */
-export function firstConfig(
-  genesis: Config,
-  index: Index,
-  epoch: Epoch,
-): { readonly batch: EntryBatch; readonly config: Config } {
-  const config = { ...genesis, id: 1 };
+/** A configuration as an entry of the log. */
+export function configEntry(config: Config, index: Index, epoch: Epoch): EntryBatch {
   const payloads = packPayloads([encodeConfig(config)], (bytes) => crc32(bytes, 0));
-  return { batch: placeEntries(payloads, index, epoch, 'config'), config };
+  return placeEntries(payloads, index, epoch, 'config');
+}
+
+/** One change at a time: true where the newest configuration is the expected one, is committed, and may be followed by `change`. */
+export function mayFollow(
+  { configs, commitIndex }: { readonly configs: readonly LoggedConfig[]; readonly commitIndex: Index },
+  change: Config,
+  expectedId: number,
+): boolean {
+  const { index, config } = at(configs, configs.length - 1);
+  const isAtRest = config.id !== 0 && index <= commitIndex && config.next === undefined;
+  return isAtRest && config.id === expectedId && change.voters.length > 0 && change.next === undefined;
+}
+
+/** The linked voter that is furthest, for a leader that has lost its vote; undefined where no voter is linked. */
+export function successorAmong<P extends { readonly id: MemberId; readonly link: LinkId }>(
+  peers: readonly P[],
+  { voters }: Config,
+  progress: (peer: P) => number,
+): MemberId | undefined {
+  return peers.filter(({ id, link }) => link !== 0 && voters.includes(id)).sort((a, b) => progress(b) - progress(a))[0]?.id;
 }
 
 /** Keeps what is known of the other members of a configuration, in rising order, and begins anew with those that joined. */

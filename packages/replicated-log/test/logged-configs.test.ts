@@ -1,13 +1,13 @@
 import type { Config } from '@quorate/interface';
 import { expect, test } from 'vitest';
-import { adoptPeers, configAt, configsOf, cutConfigs, firstConfig, rebaseConfigs, takeCommittedConfigs } from '../src/index.ts';
+import { adoptPeers, configAt, configEntry, configsOf, cutConfigs, rebaseConfigs, takeCommittedConfigs } from '../src/index.ts';
 import type { LoggedConfig } from '../src/index.ts';
 
 const config = (id: number, voters = [1, 2, 3]): Config => ({ id, voters, learners: [], members: [] });
 const logged = (...places: readonly number[]): LoggedConfig[] => places.map((index, id) => ({ index, config: config(id) }));
 
 test('the members that a cluster was started with become configuration 1', () => {
-  const first = firstConfig(config(0), 7, { round: 2, owner: 0 });
+  const first = { config: config(1), batch: configEntry(config(1), 7, { round: 2, owner: 0 }) };
   expect(configsOf(first.batch)).toEqual([{ index: 7, config: config(1) }]);
   expect(first.config).toEqual(config(1));
 });

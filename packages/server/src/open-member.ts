@@ -145,6 +145,7 @@ function memberOf(replica: Replica, deadlineMs: () => number): Member {
     subscribe: (listener) => replica.subscribe(listener),
     status: () => replica.status(),
     queues: () => replica.queues(),
+    changeMembers: (...change) => replica.changeMembers(...change),
     transfer: (to) => replica.transfer(to),
     close: () => {
       closing ??= close();

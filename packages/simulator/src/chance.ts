@@ -72,4 +72,5 @@ export const chanceKinds = {
   replay: 19,
   closing: 20,
   olderCopy: 21,
+  members: 22,
 } as const;

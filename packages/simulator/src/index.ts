@@ -21,6 +21,7 @@ export type { Assembly, AssemblyContext, MemberParts, Plants } from './cluster/a
 export { chanceKinds, createChance } from './chance.ts';
 export type { Chance } from './chance.ts';
 export { Ledger } from './evidence/ledger.ts';
+export type { ConfigHistory } from './evidence/config-history.ts';
 export { exceptCopies } from './evidence/except-copies.ts';
 export type { CommittedEntry, MemberRecord } from './evidence/ledger.ts';
 export type { Observer, ProcessEnd } from './evidence/observer.ts';

@@ -1,3 +1,5 @@
+import { at } from '@quorate/interface';
+import type { MemberId } from '@quorate/interface';
 import type { SimMember } from './cluster/sim-member.ts';
 import { chanceKinds } from './chance.ts';
 import { isolation } from './faults/blocks.ts';
@@ -27,6 +29,7 @@ export function runLiveness(
   const { world, cluster, nemesis, plan } = scene;
   nemesis.heal();
   if (nemesis.copies.isDivided) return stayDivided(scene, workload);
+  if (!endChanges(scene)) return world.ledger.violations.length > 0 ? 'violation' : haltSafely(scene, workload);
   const whole = cluster.voters.filter((member) => isWhole(scene, member));
   const majority = Math.floor(cluster.voters.length / 2) + 1;
   if (plan.wipesMajority || whole.length < majority) return haltSafely(scene, workload);
@@ -59,6 +62,45 @@ export function runLiveness(
   return 'live';
 }
 
+/**
+ * Lets the changes under way come to their end, which needs majorities of the old and the new voters. False where they do not: that is a
+ * violation, unless one of these majorities has lost its disks.
+ */
+function endChanges(scene: Scene): boolean {
+  const { cluster, nemesis, world, plan } = scene;
+  const { configs } = cluster;
+  if (!plan.actions.some(({ kind }) => kind === 'reconfigure')) return true;
+  const isSound = (id: MemberId): boolean => isWhole(scene, cluster.member(id));
+  const most = (ids: readonly MemberId[], test: (id: MemberId) => boolean): boolean => 2 * ids.filter(test).length > ids.length;
+  const isAtRest = (): boolean => {
+    const { id, next, members, voters } = configs.newest;
+    const moving = members.filter(({ becomes }) => becomes !== undefined);
+    // A joiner that has lost its disk is waited for, and so are the voters that it was to replace.
+    const lost = moving.filter((info) => info.becomes?.votes === true && !isSound(info.id));
+    const isDone =
+      next === undefined &&
+      (moving.length === lost.length || (lost.length > 0 && moving.some((info) => voters.includes(info.id))));
+    const { index } = at(configs.committed, configs.committed.length - 1);
+    const isKnown = most(voters, (voter) => cluster.member(voter).isUp && cluster.member(voter).record.commit >= index);
+    return id > 0 && isDone && isKnown && configs.open.length === 0 && world.time.nowMs >= nemesis.changes.busyUntilMs;
+  };
+  if (isAtRest()) return true;
+  for (const member of cluster.members) nemesis.supervisor.startIn(member, 0);
+  if (runWhile(scene, world.time.nowMs + 2 * convergenceMs, () => !isAtRest())) return true;
+  const { members, voters } = configs.newest;
+  const goal = members.filter(({ id, becomes }) => becomes?.votes ?? voters.includes(id)).map(({ id }) => id);
+  const involved = [...configs.committed.slice(-2).map(({ config }) => config), ...configs.open].flatMap((config) => [
+    config.voters,
+    (config.next ?? config).voters,
+  ]);
+  if (world.ledger.violations.length === 0 && [goal, ...involved].every((ids) => most(ids, isSound)))
+    world.ledger.violate(
+      'progress',
+      `the change of ${JSON.stringify(configs.newest)} does not end: ${describe(cluster.present)}`,
+    );
+  return false;
+}
+
 function isWhole({ nemesis }: Pick<Scene, 'nemesis'>, { record, id }: SimMember): boolean {
   return !record.damaged && !record.wiped && !nemesis.supervisor.retired.has(id);
 }
@@ -70,7 +112,7 @@ function chooseCore(scene: Scene, whole: readonly SimMember[], majority: number)
   const core = [...whole];
   const wanted = next() < 0.5 ? whole.length : majority + Math.floor(next() * (whole.length - majority + 1));
   while (core.length > wanted) core.splice(Math.floor(next() * core.length), 1);
-  const learners = cluster.members.slice(cluster.voters.length).filter((member) => isWhole(scene, member));
+  const learners = cluster.present.filter((member) => !cluster.voters.includes(member) && isWhole(scene, member));
   return core.length === whole.length ? [...core, ...learners] : core;
 }
 

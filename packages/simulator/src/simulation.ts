@@ -65,6 +65,8 @@ export interface SimulationSetup {
   readonly electsThroughPartialLinks: boolean;
   /** True: the protocol needs ordered and complete links, so `datagram` links are numbered and end at a gap. Default false. */
   readonly needsFifo?: boolean;
+  /** True for a protocol in which one entry may replace all voters. Default: neighbouring configurations must overlap. */
+  readonly changesAtOnce?: boolean;
   readonly workload: (scene: Scene) => Workload;
   /** Creates the commands of an overload; without it that fault does nothing. */
   readonly loadCommand?: LoadCommand;
@@ -160,6 +162,7 @@ function buildScene(setup: SimulationSetup): Scene {
     world,
     voters,
     learners,
+    spares: plan.spares ?? 0,
     assembly,
     tracing: tracing ?? false,
     numbering: plan.realCodec || plants !== undefined,
@@ -178,7 +181,7 @@ function buildScene(setup: SimulationSetup): Scene {
     oneHistory(ledger),
     hardState(ledger),
     monotoneCounters(ledger),
-    configurationSafety(ledger, cluster.genesis),
+    configurationSafety(ledger, cluster.genesis, setup.changesAtOnce),
     ballotSafety(ledger),
     exactlyOnce(ledger, crc32, setup.isUnique),
     replicaEquality(ledger, hashEvery, hashOf),

@@ -72,9 +72,9 @@ export function maybeCommit(state: ZabState): void {
 
 /** Acknowledgements of one follower are consecutive within its link, and name only txns that it was sent. */
 export function onAck(state: ZabState, peer: Peer, { epoch, from, to }: Ack): string | undefined {
-  if (peer.stage !== 'synced' || !peer.isVoter || epoch !== state.currentEpoch) return 'ACK outside of broadcast';
+  if (peer.stage !== 'synced' || !peer.getsProposals || epoch !== state.currentEpoch) return 'ACK outside of broadcast';
   const first = firstOfEpoch(state);
-  if (first + from - 1 !== peer.acked + 1) return 'ACKs with a gap';
+  if (first + from - 1 !== Math.max(peer.acked, peer.informedTo) + 1) return 'ACKs with a gap';
   const last = first + to - 1;
   if (last >= peer.next) return 'an ACK of what was not proposed to it';
   peer.acked = last;
@@ -104,7 +104,7 @@ export function sendStreams(state: ZabState): void {
   }
   if (state.phase !== 'broadcast') return;
   for (const peer of peers)
-    if (peer.isVoter && (peer.stage === 'synced' || peer.stage === 'new-leader')) sendCommit(state, peer, turn);
+    if (peer.getsProposals && (peer.stage === 'synced' || peer.stage === 'new-leader')) sendCommit(state, peer, turn);
 }
 
 /** The last messages built in this turn, to be shared by learners at the same place. */
@@ -120,7 +120,7 @@ interface Turn {
 /** How far a learner may see: to the end of its history before NEWLEADER; behind it, observers up to what is committed. */
 function limitOf(state: ZabState, peer: Peer): Index {
   if (peer.stage === 'stream') return peer.registeredTo;
-  return peer.isVoter ? state.log.lastIndex : state.commitIndex;
+  return peer.getsProposals ? state.log.lastIndex : state.commitIndex;
 }
 
 function sendTxns(state: ZabState, peer: Peer, turn: Turn): void {
@@ -131,7 +131,7 @@ function sendTxns(state: ZabState, peer: Peer, turn: Turn): void {
   if (room === 0) return;
   if (peer.fetched.length > 0) return sendFetched(state, peer, to);
   if (peer.next < firstCached(log)) return askJournal(state, peer, to);
-  const isInform = peer.stage !== 'stream' && !peer.isVoter;
+  const isInform = peer.stage !== 'stream' && !peer.getsProposals;
   const { shared } = turn;
   const fits = shared !== undefined && turn.from === peer.next && turn.to === to && turn.room === room;
   if (fits && (shared.message.kind === 'inform') === isInform) shared.links.push(peer.link);
@@ -167,8 +167,12 @@ function pushTxns(state: ZabState, peer: Peer, entries: readonly EntryBatch[], i
 function noteSent(state: ZabState, peer: Peer, last: Index, bytes: number): void {
   peer.next = last + 1;
   if (peer.stage === 'stream') peer.syncBytes += bytes;
+  else if (!peer.getsProposals) {
+    peer.informedTo = last;
+    peer.commitSent = last;
+  }
   addInflight(peer.inflight, last, bytes);
-  const to = peer.stage === 'stream' || peer.isVoter ? state.log.lastIndex : state.commitIndex;
+  const to = peer.stage === 'stream' || peer.getsProposals ? state.log.lastIndex : state.commitIndex;
   if (peer.next <= to && peer.next >= firstCached(state.log) && roomOf(peer.inflight, state.limits.windowBytes) > 0)
     state.out.moreToSend = true;
 }
@@ -179,7 +183,7 @@ function sendFetched(state: ZabState, peer: Peer, to: Index): void {
   if (state.tracing && peer.stage === 'stream') state.out.trace.push({ event: 'disk-sync', to: peer.id });
   const last = lastOf(at(entries, entries.length - 1));
   invariant(at(entries, 0).first === peer.next && last <= to, 'what was fetched is what comes next');
-  pushTxns(state, peer, entries, peer.stage !== 'stream' && !peer.isVoter);
+  pushTxns(state, peer, entries, peer.stage !== 'stream' && !peer.getsProposals);
   noteSent(state, peer, last, bytesOf(entries));
 }
 

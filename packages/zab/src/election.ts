@@ -1,9 +1,12 @@
-import type { MemberId } from '@quorate/interface';
-import { isQuorum, isVoter } from '@quorate/quorum';
+import { isChanged } from '@quorate/interface';
+import type { Config, MemberId } from '@quorate/interface';
+import { isQuorum, isVoter, majorities } from '@quorate/quorum';
+import type { QuorumSystem } from '@quorate/quorum';
 import { diskHangs, send } from '@quorate/replicated-log';
 import { becomeFollowing } from './follower.ts';
 import { becomeLeading } from './leader.ts';
 import { zxidAt } from './log.ts';
+import { pendingConfig } from './membership.ts';
 import { serverStates } from './messages.ts';
 import type { Notification, ServerState } from './messages.ts';
 import type { Peer } from './progress.ts';
@@ -16,6 +19,8 @@ export interface Vote {
   readonly leader: MemberId;
   readonly peerEpoch: number;
   readonly zxid: Zxid;
+  /** The change that is pending in that history. Its voters elect too, because discovery needs a quorum of them. */
+  readonly pending?: Config | undefined;
 }
 
 /** Fast leader election. All volatile: a vote promises nothing, and may change within a round. Safety comes from discovery. */
@@ -59,7 +64,7 @@ export function startElection(state: ZabState): void {
   const { election, log } = state;
   election.round++;
   election.ownVote = isCandidate(state)
-    ? { leader: state.self, peerEpoch: state.currentEpoch, zxid: zxidAt(log, log.lastIndex) }
+    ? { leader: state.self, peerEpoch: state.currentEpoch, zxid: zxidAt(log, log.lastIndex), pending: pendingConfig(state) }
     : noVote;
   election.vote = election.ownVote;
   election.settled.clear();
@@ -80,7 +85,7 @@ function startRound(state: ZabState): void {
   const { election } = state;
   election.received.clear();
   election.finalizeDeadline = Number.POSITIVE_INFINITY;
-  if (state.isVoter) election.received.set(state.self, election.vote);
+  election.received.set(state.self, election.vote);
 }
 
 /** Compares votes by `currentEpoch`, then the last zxid, then the member. The first key is the persisted epoch, not the one inside of the zxid. */
@@ -95,7 +100,22 @@ function isSame(a: Vote, b: Vote): boolean {
 }
 
 function tellVote(state: ZabState): void {
-  for (const peer of state.peers) if (peer.isVoter) peer.voteOwed = true;
+  for (const peer of state.peers) if (elects(state, peer.id)) peer.voteOwed = true;
+}
+
+/** True for a member whose word counts for our vote, or for the one that was heard. Both ends of a link come to the same answer. */
+function elects({ active, election }: ZabState, id: MemberId, heard?: Vote): boolean {
+  return [active, election.vote.pending, heard?.pending].some((config) => config?.voters.includes(id) === true);
+}
+
+function quorumFor({ active }: ZabState, { pending }: Vote): QuorumSystem {
+  return majorities(active.voters, pending?.voters);
+}
+
+function toldConfig({ active, election }: ZabState): Pick<Notification, 'config'> {
+  const { pending } = election.vote;
+  if (pending !== undefined && pending.id > active.id) return { config: { ...active, next: pending } };
+  return isChanged(active) ? { config: active } : {};
 }
 
 function changeVote(state: ZabState, vote: Vote): void {
@@ -105,7 +125,7 @@ function changeVote(state: ZabState, vote: Vote): void {
     if (state.tracing) state.out.trace.push({ event: 'voteChanged', leader: vote.leader, round: election.round });
   }
   election.vote = vote;
-  if (state.isVoter) election.received.set(state.self, vote);
+  election.received.set(state.self, vote);
   tellVote(state);
 }
 
@@ -121,7 +141,7 @@ export function sendNotifications(state: ZabState): void {
       state,
       peer.id,
       'control',
-      { kind: 'notification', leader, zxidEpoch, zxidCounter, peerEpoch, round, state: serverState(state) },
+      { kind: 'notification', leader, zxidEpoch, zxidCounter, peerEpoch, round, state: serverState(state), ...toldConfig(state) },
       false,
     );
   }
@@ -137,13 +157,18 @@ function serverState(state: ZabState): ServerState {
 export function onNotification(state: ZabState, peer: Peer, message: Notification): void {
   const { leader, peerEpoch, zxidEpoch, zxidCounter, round } = message;
   const isLooking = message.state === serverStates.looking;
+  const vote = { leader, peerEpoch, zxid: { epoch: zxidEpoch, counter: zxidCounter }, pending: message.config?.next };
+  // A vote of an earlier configuration counts for nothing. Our answer tells its sender the present one.
+  if (isChanged(state.active) && (message.config?.id ?? 0) < state.active.id) {
+    peer.voteOwed = true;
+    return;
+  }
   // A looking member is told our vote and state, so that it can join. Members that do not vote are only told.
-  if (state.role !== 'looking' || !peer.isVoter) {
+  if (state.role !== 'looking' || !elects(state, peer.id, vote)) {
     if (isLooking) peer.voteOwed = true;
     return;
   }
-  if (!isVoter(state.quorum, leader)) return;
-  const vote = { leader, peerEpoch, zxid: { epoch: zxidEpoch, counter: zxidCounter } };
+  if (!isVoter(quorumFor(state, vote), leader)) return;
   if (isLooking) onLookingVote(state, peer, vote, round);
   else onSettledVote(state, peer, vote, message);
 }
@@ -153,7 +178,10 @@ function onLookingVote(state: ZabState, peer: Peer, vote: Vote, round: number): 
   const { election } = state;
   if (round < election.round) {
     // An observer's round is nobody's business: two that answer each other would never come to an end.
-    if (state.isVoter) peer.voteOwed = true;
+    if (!elects(state, state.self, vote)) return;
+    peer.voteOwed = true;
+    // An observer that this vote needs has no vote of its own with which to tell its round.
+    if (!state.isVoter && isBetter(vote, election.vote)) changeVote(state, vote);
     return;
   }
   election.settled.delete(peer.id);
@@ -163,30 +191,31 @@ function onLookingVote(state: ZabState, peer: Peer, vote: Vote, round: number): 
     changeVote(state, isBetter(vote, election.ownVote) ? vote : election.ownVote);
   } else if (isBetter(vote, election.vote)) changeVote(state, vote);
   // The sender may have got our vote while it still followed the lost leader, and then did not count it.
-  else if (state.isVoter && isBetter(election.vote, vote)) peer.voteOwed = true;
+  else if (elects(state, state.self, vote) && isBetter(election.vote, vote)) peer.voteOwed = true;
   election.received.set(peer.id, vote);
   countVotes(state);
 }
 
 /** A quorum for one candidate decides, after a wait for a better vote. Once all linked voters agree, no better vote can come. */
 export function countVotes(state: ZabState): void {
-  const { election, quorum, options } = state;
+  const { election, options } = state;
   const { received, vote } = election;
   const agrees = (voter: MemberId): boolean => {
     const given = received.get(voter);
     return given !== undefined && isSame(given, vote);
   };
-  if (vote.leader === 0 || !isQuorum(quorum, agrees)) election.finalizeDeadline = Number.POSITIVE_INFINITY;
+  if (vote.leader === 0 || !isQuorum(quorumFor(state, vote), agrees)) election.finalizeDeadline = Number.POSITIVE_INFINITY;
   else {
     const isLinked = vote.leader === state.self || state.links.has(vote.leader);
-    const isUnanimous = isLinked && state.peers.every((peer) => !peer.isVoter || peer.link === 0 || agrees(peer.id));
+    const isUnanimous = isLinked && state.peers.every((peer) => !elects(state, peer.id) || peer.link === 0 || agrees(peer.id));
     election.finalizeDeadline = Math.min(election.finalizeDeadline, state.now + (isUnanimous ? 0 : options.finalizeWaitMs));
   }
 }
 
 // Joins a leader that others follow already. Its own vote must say that it leads, whatever rounds the others are in (ZOOKEEPER-3537, 1732).
 function onSettledVote(state: ZabState, peer: Peer, vote: Vote, { round, state: serverRole }: Notification): void {
-  const { election, quorum } = state;
+  const { election } = state;
+  const quorum = majorities(state.active.voters);
   const { leader } = vote;
   election.settled.set(peer.id, { leader, round, state: serverRole });
   const saysItLeads = election.settled.get(leader)?.state === serverStates.leading && leader !== state.self;

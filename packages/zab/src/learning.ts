@@ -1,8 +1,8 @@
-import { at, invariant, lastOf } from '@quorate/interface';
+import { at, invariant, isChanged, lastOf } from '@quorate/interface';
 import type { EntryBatch, Index } from '@quorate/interface';
 import { advanceCommit, appendEntries, cutConfigs, halt, offsetAfter, send, truncateEntries } from '@quorate/replicated-log';
 import { firstIndexOf, indexOf, zxidAt } from './log.ts';
-import { noteConfigs } from './membership.ts';
+import { deriveMembership, noteConfigs, pendingConfig } from './membership.ts';
 import type { Commit, Diff, Inform, NewLeader, Ping, Propose, Truncate, UpToDate } from './messages.ts';
 import { enterEpoch } from './state.ts';
 import type { ZabState } from './state.ts';
@@ -46,7 +46,7 @@ export function onTruncate(state: ZabState, message: Truncate): string | undefin
   if (index === log.lastIndex) return undefined;
   if (state.tracing) state.out.trace.push({ event: 'truncated', from: index + 1, entries: log.lastIndex - index });
   truncateEntries(state, index + 1);
-  cutConfigs(state.configs, index + 1);
+  if (cutConfigs(state.configs, index + 1)) deriveMembership(state);
   return undefined;
 }
 
@@ -61,19 +61,22 @@ export function onProposal(state: ZabState, message: Propose, entries: readonly 
   }
   if (follower.stage !== 'accepted' && follower.stage !== 'active') return 'PROPOSE outside of synchronisation and broadcast';
   if (message.zxidEpoch !== message.epoch) return 'PROPOSE of an earlier epoch behind NEWLEADER';
-  return state.isVoter ? logTxns(state, message, entries) : 'PROPOSE to an observer';
+  // An observer too: the txn that gives it a vote needs its ACK.
+  return logTxns(state, message, entries);
 }
 
 /** INFORM: observers log what is committed already. */
 export function onInform(state: ZabState, message: Inform, entries: readonly EntryBatch[]): string | undefined {
   const { follower, log } = state;
   if (message.epoch !== state.acceptedEpoch) return 'INFORM of another epoch';
-  if (state.isVoter || (follower.stage !== 'accepted' && follower.stage !== 'active'))
-    return 'INFORM to one that does not observe';
+  // Whether this member votes is for the leader to say, whose configuration may be a later one.
+  const follows = isChanged(pendingConfig(state) ?? state.active) ? follower.pendingFrom <= log.lastIndex : state.isVoter;
+  if (follows || (follower.stage !== 'accepted' && follower.stage !== 'active')) return 'INFORM to one that does not observe';
   if (message.zxidEpoch !== message.epoch) return 'INFORM of an earlier epoch behind NEWLEADER';
   const wrong = logTxns(state, message, entries);
   if (wrong !== undefined) return wrong;
   follower.storedOwed = true;
+  follower.ackedTo = log.lastIndex;
   deliver(state, log.lastIndex);
   return undefined;
 }
@@ -195,7 +198,7 @@ export function sendAcks(state: ZabState): void {
     send(state, follower.leader, 'log', { kind: 'stored', epoch: state.acceptedEpoch, zxidEpoch, zxidCounter }, true);
   }
   const isAccepted = follower.stage === 'accepted' || follower.stage === 'active';
-  if (!isAccepted || !state.isVoter || log.lastIndex <= follower.ackedTo) return;
+  if (!isAccepted || log.lastIndex <= follower.ackedTo) return;
   const epoch = state.currentEpoch;
   const first = firstIndexOf(log, epoch);
   invariant(first !== undefined && first <= follower.ackedTo + 1, 'only txns of the current epoch follow ACK-LD');

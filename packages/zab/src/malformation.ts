@@ -1,6 +1,13 @@
 import { lastOf } from '@quorate/interface';
 import type { EntryBatch } from '@quorate/interface';
-import { impossiblePosition, isCount, malformedContents, malformedCounts, malformedSnapshot } from '@quorate/replicated-log';
+import {
+  hasVoters,
+  impossiblePosition,
+  isCount,
+  malformedContents,
+  malformedCounts,
+  malformedSnapshot,
+} from '@quorate/replicated-log';
 import { serverStates } from './messages.ts';
 import type { Inform, Propose, Snap, ZabMessage } from './messages.ts';
 import { decodeEpochStarts } from './zxid.ts';
@@ -44,6 +51,7 @@ function malformedOther(message: Exclude<ZabMessage, Propose | Inform>): string 
   switch (message.kind) {
     case 'notification':
       if (message.state > serverStates.observing) return 'a state that is none';
+      if (message.config !== undefined && !hasVoters(message.config)) return 'a configuration without voters';
       return (
         malformedCounts(message.leader, message.peerEpoch, message.round, message.state) ??
         zxid(message.zxidEpoch, message.zxidCounter) ??

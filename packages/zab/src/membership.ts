@@ -1,13 +1,17 @@
-import { at } from '@quorate/interface';
+import { at, isChanged } from '@quorate/interface';
 import type { Config, EntryBatch, Index, MemberId } from '@quorate/interface';
 import { isVoter, majorities } from '@quorate/quorum';
-import { adoptPeers, appendEntries, configsOf, firstConfig, rebaseConfigs, takeCommittedConfigs } from '@quorate/replicated-log';
+import { adoptPeers, appendEntries, configEntry, configsOf, rebaseConfigs, takeCommittedConfigs } from '@quorate/replicated-log';
+import { startElection } from './election.ts';
 import { createPeer } from './progress.ts';
+import { governing } from './state.ts';
 import type { ZabState } from './state.ts';
 
 /** Takes the configurations of a batch that was just appended. They wait for their commit (ATC'12: activation). */
 export function noteConfigs(state: ZabState, batch: EntryBatch): void {
-  if (batch.kind === 'config') state.configs.push(...configsOf(batch));
+  if (batch.kind !== 'config') return;
+  state.configs.push(...configsOf(batch));
+  deriveMembership(state);
 }
 
 /** A snapshot became the base: it names the configuration there; txns above it, if the log kept them, follow. */
@@ -19,22 +23,41 @@ export function adoptBase(state: ZabState, index: Index, config: Config): void {
 }
 
 function activate(state: ZabState, index: Index, config: Config): void {
-  deriveMembership(state, config);
+  const before = state.active;
+  deriveMembership(state);
+  if (state.role === 'looking' && state.active !== before && isChanged(state.active)) startElection(state);
   state.out.configs.push({ stage: 'active', config, index });
   state.commitChecked = false;
 }
 
-/** Quorums with both halves of a joint configuration, the peers, and whether this member votes. */
-export function deriveMembership(state: ZabState, config: Config): void {
-  state.quorum = majorities(config.voters, config.next?.voters);
+/** The change at the end of the history that is not known to be committed. */
+export function pendingConfig({ configs, active }: ZabState): Config | undefined {
+  const { config } = at(configs, configs.length - 1);
+  return config.id > active.id && isChanged(config) ? config : undefined;
+}
+
+/** Quorums of the active and the pending configuration together, the peers, and whether this member votes. */
+export function deriveMembership(state: ZabState): void {
+  // A change is proposed only once the one before it is committed.
+  for (const committed of [governing(state), state.configs.at(-2)?.config])
+    if (committed !== undefined && committed.id > state.active.id) state.active = committed;
+  const { active, follower } = state;
+  const next = pendingConfig(state);
+  state.quorum = majorities(active.voters, next?.voters);
   state.isVoter = isVoter(state.quorum, state.self);
-  adoptPeers(state, config, (id) => newPeer(state, id));
-  for (const peer of state.peers) peer.isVoter = isVoter(state.quorum, peer.id);
+  // A leader that leaves is heard until it has named its successor.
+  const learners = follower.leader === 0 ? active.learners : [...active.learners, follower.leader];
+  adoptPeers(state, { ...active, learners, ...(next && { next }) }, (id) => newPeer(state, id));
+  for (const peer of state.peers) {
+    peer.isVoter = isVoter(state.quorum, peer.id);
+    peer.getsProposals = peer.isVoter || (peer.getsProposals && peer.stage !== 'none');
+  }
 }
 
 function newPeer(state: ZabState, id: MemberId): ReturnType<typeof createPeer> {
   const peer = createPeer(id, state.links.get(id) ?? 0, state.limits.windowMessages);
   peer.heardAt = state.now;
+  peer.voteOwed = isChanged(pendingConfig(state) ?? state.active);
   return peer;
 }
 
@@ -45,7 +68,12 @@ function newPeer(state: ZabState, id: MemberId): ReturnType<typeof createPeer> {
 export function maybeRecordGenesis(state: ZabState): void {
   const newest = at(state.configs, state.configs.length - 1).config;
   if (newest.id !== 0 || state.phase !== 'broadcast' || state.transferTarget !== 0) return;
-  const { batch, config } = firstConfig(newest, state.log.lastIndex + 1, { round: state.currentEpoch, owner: 0 });
+  proposeConfig(state, { ...newest, id: 1 });
+}
+
+/** Appends a configuration to the leader's history. */
+export function proposeConfig(state: ZabState, config: Config): void {
+  const batch = configEntry(config, state.log.lastIndex + 1, { round: state.currentEpoch, owner: 0 });
   appendEntries(state, batch);
   state.out.configs.push({ stage: 'proposed', config, index: batch.first });
   noteConfigs(state, batch);

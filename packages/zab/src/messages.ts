@@ -1,4 +1,4 @@
-import type { Index, MemberId, SnapshotMeta } from '@quorate/interface';
+import type { Config, Index, MemberId, SnapshotMeta } from '@quorate/interface';
 
 /**
  * Everything that members of a ZAB group say to each other, by the paper's names. Flat, plain and readonly; every number is a safe
@@ -41,6 +41,8 @@ export interface Notification {
   readonly peerEpoch: number;
   readonly round: number;
   readonly state: number;
+  /** The sender's active configuration, with the pending one of the member that it votes for as `next`. Absent: the members never changed. */
+  readonly config?: Config;
 }
 
 /** CEPOCH (ZooKeeper: FOLLOWERINFO, OBSERVERINFO): the first word of a follower, once per link. */

@@ -13,6 +13,10 @@ export interface Peer {
   /** The link that is up; 0: none, nothing can be sent. */
   link: LinkId;
   isVoter: boolean;
+  /** It gets PROPOSE and COMMIT in place of INFORM: from the moment at which it votes to the end of the relation. */
+  getsProposals: boolean;
+  /** The last txn that it got by INFORM. If it becomes a voter, its ACKs begin behind that. */
+  informedTo: Index;
   /** Our vote, or our state, is yet to be told to it. */
   voteOwed: boolean;
   /** When it was last heard from; monotonic milliseconds. */
@@ -66,6 +70,8 @@ export function createPeer(id: MemberId, link: LinkId, windowMessages: number): 
     id,
     link,
     isVoter: false,
+    getsProposals: false,
+    informedTo: 0,
     voteOwed: false,
     heardAt: 0,
     stage: 'none',
@@ -100,6 +106,8 @@ export function endRelation(peer: Peer): void {
   peer.syncBytes = 0;
   peer.registeredTo = 0;
   peer.acked = 0;
+  peer.getsProposals = peer.isVoter;
+  peer.informedTo = 0;
   peer.commitSent = 0;
   peer.upToDateSent = false;
   peer.readAck = 0;

@@ -17,7 +17,6 @@ import { createElectionState, startElection } from './election.ts';
 import { createFollowerState } from './follower.ts';
 import { deriveMembership } from './membership.ts';
 import type { ZabOptions } from './options.ts';
-import { governing } from './state.ts';
 import type { ZabState } from './state.ts';
 import { decodeEpochStarts, decodeHardState } from './zxid.ts';
 import type { HardState } from './zxid.ts';
@@ -38,7 +37,7 @@ export function recoverState(setup: CoreSetup, options: ZabOptions): ZabState {
   const { believed, halted } = believeOrHalt(setup.recovered, (recovered) => believe(recovered, setup.genesis));
   const state = createState(setup, options, believed);
   state.halted = halted;
-  deriveMembership(state, governing(state));
+  deriveMembership(state);
   if (state.halted === undefined) startElection(state);
   const newest = believed.configs.findLast(({ index }) => index <= state.commitIndex);
   if (newest !== undefined && newest.config.id !== 0)
@@ -114,6 +113,7 @@ function createState(setup: CoreSetup, options: ZabOptions, { hardState, log, co
     appliedIndex: recovered.snapshot?.index ?? 0,
     configs,
     configsTold: commitIndex,
+    active: at(configs, 0).config,
     quorum: majorities([]),
     isVoter: false,
     links: new Map(),

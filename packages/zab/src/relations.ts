@@ -1,3 +1,4 @@
+import { isChanged } from '@quorate/interface';
 import type { LinkId, MemberId } from '@quorate/interface';
 import { failForwards } from '@quorate/replicated-log';
 import { startElection } from './election.ts';
@@ -16,7 +17,8 @@ export function onLinkUp(state: ZabState, member: MemberId, link: LinkId): void 
   if (peer !== undefined) {
     peer.link = link;
     peer.heardAt = state.now;
-    if (state.role === 'looking' && peer.isVoter) peer.voteOwed = true;
+    // A member that missed changes may know none of the present voters, and so would ask nobody.
+    if ((state.role === 'looking' && peer.isVoter) || isChanged(state.active)) peer.voteOwed = true;
   }
   if (member === state.follower.leader) connect(state);
 }

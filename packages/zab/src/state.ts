@@ -41,6 +41,8 @@ export interface ZabState extends WrittenLog<ZabMessage> {
   readonly configs: LoggedConfig[];
   /** Configurations up to here were told to be committed and active. */
   configsTold: Index;
+  /** The newest configuration that is known to be committed, from this history or from a vote. Its id never falls. */
+  active: Config;
   /** Majorities of the governing configuration, and whether this member counts in them. */
   quorum: QuorumSystem;
   isVoter: boolean;

@@ -46,9 +46,9 @@ export function planSynchronization(state: ZabState, { zxid }: Pick<Peer, 'zxid'
 /** Registers the learner, and tells it how its history is brought up. Observers wait for the quorum: they are told nothing uncommitted. */
 export function beginSynchronization(state: ZabState, peer: Peer): void {
   invariant(peer.stage === 'acked', 'a learner is synchronised once it has told what it has');
-  if (!peer.isVoter && state.phase !== 'broadcast') return;
+  if (!peer.getsProposals && state.phase !== 'broadcast') return;
   const { currentEpoch: epoch, log } = state;
-  const visibleTo = peer.isVoter ? log.lastIndex : state.commitIndex;
+  const visibleTo = peer.getsProposals ? log.lastIndex : state.commitIndex;
   const { mode, shared } = planSynchronization(state, peer, visibleTo);
   peer.mode = mode;
   peer.syncBytes = 0;

@@ -2,6 +2,7 @@ import type { MemberId } from '@quorate/interface';
 import { isVoter } from '@quorate/quorum';
 import { send } from '@quorate/replicated-log';
 import { decide } from './election.ts';
+import { activateConfigs } from './membership.ts';
 import type { Designate } from './messages.ts';
 import { becomeLooking } from './relations.ts';
 import type { ZabState } from './state.ts';
@@ -48,6 +49,7 @@ export function endTransfer(state: ZabState): void {
   state.transferTarget = 0;
   state.designated = false;
   if (state.tracing) state.out.trace.push({ event: 'transfer-given-up' });
+  if (!state.isVoter) becomeLooking(state);
 }
 
 function skipElection(state: ZabState, leader: MemberId): void {
@@ -58,7 +60,9 @@ function skipElection(state: ZabState, leader: MemberId): void {
 /** The leader leaves, and names the next one: as if an election had chosen it. Discovery and synchronisation follow as after any other. */
 export function onDesignate(state: ZabState, { epoch, leader }: Designate): string | undefined {
   if (state.follower.stage !== 'active' || epoch !== state.currentEpoch) return 'a successor named outside of broadcast';
-  if (!state.isVoter || !isVoter(state.quorum, leader)) return 'a successor that does not vote';
+  activateConfigs(state);
+  // Another follower may not have the txn yet that gave the successor its vote.
+  if (leader === state.self ? !state.isVoter : leader === 0) return 'a successor that does not vote';
   skipElection(state, leader);
   return undefined;
 }

@@ -37,6 +37,7 @@ import { resolveZabOptions } from './options.ts';
 import type { ZabOptions } from './options.ts';
 import type { Peer } from './progress.ts';
 import { confirmReads, forwardReads, onRead, onSync, startReadRound } from './reads.ts';
+import { learnActivation, maybeResign, onReconfigure } from './reconfiguration.ts';
 import { recoverState } from './recovery.ts';
 import { becomeLooking, endLink, onLinkLost, onLinkUp } from './relations.ts';
 import { onSnap, onSnapshotFailed, onSnapshotReceived, onSnapshotTaken } from './snapshot.ts';
@@ -57,7 +58,7 @@ export function zab(options: Partial<ZabOptions> = {}): CoreKind<ZabMessage> {
     protocol: 'zab',
     formatVersion: 1,
     needs: { fifoLinks: true },
-    abilities: { outOfOrderChoice: false, quorumReads: false, reconfigure: false, electsThroughPartialLinks: false },
+    abilities: { outOfOrderChoice: false, quorumReads: false, reconfigure: true, electsThroughPartialLinks: false },
     create: (setup) => createZab(setup, resolved),
     describe: describeMessage,
   };
@@ -109,9 +110,7 @@ function step(state: ZabState, input: CoreInput<ZabMessage>, now: number): void 
     case 'suspect':
       return onSuspect(state, input.peer);
     case 'reconfigure':
-      // Not an ability yet. Calls are counted, so that the program that made them can find out.
-      state.counters.refusedReconfigurations++;
-      return;
+      return onReconfigure(state, input.change, input.expectedId);
     case 'wake':
       return; // Deadlines are looked at in drain, when the inbox has been emptied.
   }
@@ -128,6 +127,7 @@ function drain(state: ZabState, now: number): Effects<ZabMessage> {
     maybeRecordGenesis(state);
   } else if (state.follower.stage === 'accepting') maybeAcceptNewLeader(state);
   activateConfigs(state);
+  maybeResign(state);
   const write = takeWrite(state, state.hardStateChanged ? encodeHardState(state) : undefined);
   if (state.role === 'leading') {
     const roundBegan = startReadRound(state);
@@ -217,6 +217,10 @@ function onMessage(state: ZabState, input: Extract<CoreInput<ZabMessage>, { type
     if (state.tracing) state.out.trace.push({ event: 'malformed', reason: problem });
     endLink(state, from, problem);
     return;
+  }
+  if (message.kind === 'notification' && message.config !== undefined) {
+    learnActivation(state, message.config);
+    if (state.links.get(from) !== link) return;
   }
   const peer = state.peerById.get(from);
   if (peer === undefined) return; // Not a member of the configuration in force.

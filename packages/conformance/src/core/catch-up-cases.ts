@@ -151,9 +151,10 @@ function reconfigures<M>(subject: CoreSubject<M>): void {
   const inForce = (): boolean => remaining.every(({ status }) => sameMembers(status.config.voters, voters));
   group.until(inForce, 'the new members are in force everywhere');
   group.until(() => leader.configs.some(({ stage }) => stage === 'active'), 'the change is active');
+  // A joint configuration is active before its commit (Raft thesis §4.1), so the last activation counts.
   const stages = leader.configs.map(({ stage }) => stage);
   expectThat(
-    stages.indexOf('proposed') <= stages.indexOf('committed') && stages.indexOf('committed') <= stages.indexOf('active'),
+    stages.indexOf('proposed') <= stages.indexOf('committed') && stages.indexOf('committed') <= stages.lastIndexOf('active'),
     () => `stages come in order (${stages.join()})`,
   );
   expectThat(stages.includes('proposed') && stages.includes('committed'), 'every stage is told');

@@ -3,6 +3,7 @@ import { at } from '@quorate/interface';
 import type { ReplicaLimits } from '@quorate/replica';
 import { defaultReplicaLimits } from '@quorate/replica';
 import type { SimMedium } from '../disk/sim-medium.ts';
+import { ConfigHistory } from '../evidence/config-history.ts';
 import { boundedMemory } from '../invariants/bounded-memory.ts';
 import type { World } from '../world.ts';
 import { peerUrl } from './assembly.ts';
@@ -14,6 +15,8 @@ export interface ClusterSetup {
   readonly world: World;
   readonly voters: number;
   readonly learners: number;
+  /** Machines that start once a change has made them members. */
+  readonly spares?: number;
   readonly assembly: Assembly;
   readonly plants?: Plants;
   readonly tracing: boolean;
@@ -25,6 +28,7 @@ export interface ClusterSetup {
 /** The members of one simulated world. */
 export class SimCluster {
   readonly genesis: Config;
+  readonly configs: ConfigHistory;
   readonly members: readonly SimMember[];
   readonly limits: ReplicaLimits;
   private readonly setup: ClusterSetup;
@@ -37,7 +41,9 @@ export class SimCluster {
     this.genesis = { id: 0, voters: ids.slice(0, setup.voters), learners: ids.slice(setup.voters), members: infos };
     const { world, assembly, tracing, numbering, plants } = setup;
     const shape = { world, assembly, tracing, numbering, genesis: this.genesis, ...(plants === undefined ? {} : { plants }) };
-    this.members = ids.map((id) => new SimMember(shape, id, setup.medium(id)));
+    this.configs = new ConfigHistory(world.ledger, this.genesis);
+    const spares = Array.from({ length: setup.spares ?? 0 }, (_, place) => ids.length + place + 1);
+    this.members = [...ids, ...spares].map((id) => new SimMember(shape, id, setup.medium(id)));
     this.watchQueues();
   }
 
@@ -46,7 +52,12 @@ export class SimCluster {
   }
 
   get voters(): readonly SimMember[] {
-    return this.members.slice(0, this.setup.voters);
+    return this.configs.newest.voters.map((id) => this.member(id));
+  }
+
+  /** The members of the newest committed configuration. */
+  get present(): readonly SimMember[] {
+    return this.configs.newest.members.map(({ id }) => this.member(id));
   }
 
   /** The member that considers itself the leader; of several, the one with the highest epoch. */

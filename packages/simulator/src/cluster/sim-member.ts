@@ -46,11 +46,14 @@ export class SimMember {
   /** The number of disk calls before the process is ended; Infinity: it is not. */
   crashIn: number = Number.POSITIVE_INFINITY;
   crashSilently: boolean = false;
+  /** The configuration with which it first starts. A spare machine is not in it, and stays down until it gets one that has it. */
+  genesis: Config;
   private readonly shape: ClusterShape;
 
   constructor(shape: ClusterShape, id: MemberId, medium: SimMedium) {
     this.shape = shape;
     this.id = id;
+    this.genesis = shape.genesis;
     this.medium = medium;
     this.record = shape.world.ledger.member(id);
     this.clock = this.newClock();
@@ -63,7 +66,7 @@ export class SimMember {
   /** Starts a new process on this machine's disk. */
   start(): void {
     const { world, assembly, tracing } = this.shape;
-    if (this.process !== undefined) return;
+    if (this.process !== undefined || !this.genesis.members.some(({ id }) => id === this.id)) return;
     const { record, medium } = this;
     world.ledger.born(record);
     this.startedMs = world.time.nowMs;
@@ -98,6 +101,7 @@ export class SimMember {
       stateMachine: plants?.machine?.(machine, this.id) ?? machine,
       // The number of the life serves as its id, so that the host's random numbers stay the same.
       newLifeId: record.lives,
+      newMemberId: ({ name }) => Number(name?.slice(1)),
       ...(parts.graceMs === undefined ? {} : { graceMs: parts.graceMs }),
       snapshotCount: parts.snapshotCount,
       limits: plants?.limits?.(parts.limits, this.id) ?? parts.limits,
@@ -139,8 +143,8 @@ export class SimMember {
   }
 
   private identity(): Pick<Parameters<typeof createReplica>[0], 'self' | 'name' | 'clusterId' | 'genesis' | 'newDiskId'> {
-    const { id, record, shape } = this;
-    return { self: id, name: `n${id}`, clusterId: 'simulated', genesis: shape.genesis, newDiskId: `disk-${id}-${record.lives}` };
+    const { id, record, genesis } = this;
+    return { self: id, name: `n${id}`, clusterId: 'simulated', genesis, newDiskId: `disk-${id}-${record.lives}` };
   }
 
   private newClock(): MemberClock {

@@ -42,6 +42,7 @@ export const faultKinds = [
   'overload',
   'older-copy',
   'large-reads',
+  'reconfigure',
 ] as const;
 
 /** One of {@link faultKinds}. */
@@ -63,7 +64,7 @@ export interface Action {
 export const datagramKinds: ReadonlySet<FaultKind> = new Set(['duplicate', 'reorder', 'replay']);
 
 /** Faults that use random numbers of their own, independent of the plan's other faults. */
-export const ownLuckKinds: ReadonlySet<FaultKind> = new Set(['overload', 'older-copy', 'large-reads']);
+export const ownLuckKinds: ReadonlySet<FaultKind> = new Set(['overload', 'older-copy', 'large-reads', 'reconfigure']);
 
 /** Faults that damage a disk permanently. They affect only members of the plan's `atlas`. */
 export const spoilingKinds: ReadonlySet<FaultKind> = new Set(['wipe', 'bit-rot']);

@@ -84,7 +84,7 @@ function rot(target: SimMember, flips: number): boolean {
  */
 function wipe(nemesis: Nemesis, target: SimMember, forMs: number): boolean {
   const { cluster, supervisor, world } = nemesis;
-  const known = cluster.members.every(
+  const known = cluster.present.every(
     ({ id, replica }) => id === target.id || replica?.status().identity?.peerDisks.has(target.id) === true,
   );
   if (!known || target.record.wiped) return false;

@@ -54,6 +54,7 @@ const shapes: Readonly<Record<FaultKind, Shape>> = {
   'client-cut': { forMs: [200, 3000], amount: [0, 1] },
   'client-pause': { forMs: [200, 5000], amount: [0, 1] },
   overload: { forMs: [3000, 5000], amount: [2, 5] },
+  reconfigure: { forMs: [500, 4000], amount: [0, 1] },
   'older-copy': { forMs: [300, 8000], amount: [0, 1] },
   'large-reads': { forMs: [1000, 3000], amount: [0, 1] },
 };

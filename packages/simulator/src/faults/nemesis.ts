@@ -11,6 +11,7 @@ import { faultKinds, spoilingKinds } from './action.ts';
 import type { Action, FaultKind } from './action.ts';
 import { actOnDisk, healDisk, setNature } from './disk-actions.ts';
 import { actOnLoad } from './load-actions.ts';
+import { MemberChanges } from './member-changes.ts';
 import { actOnNetwork } from './network-actions.ts';
 import { OlderCopies } from './older-copies.ts';
 import { Supervisor } from './supervisor.ts';
@@ -29,6 +30,7 @@ export class Nemesis {
   readonly plan: Plan;
   readonly supervisor: Supervisor;
   readonly copies: OlderCopies;
+  readonly changes: MemberChanges;
   /** The number of times that each kind took effect. */
   readonly counts: Record<FaultKind, number>;
   clients: readonly Victim[] = [];
@@ -47,6 +49,7 @@ export class Nemesis {
     this.counts = Object.fromEntries(faultKinds.map((kind) => [kind, 0])) as Record<FaultKind, number>;
     this.supervisor = new Supervisor(world, cluster);
     this.copies = new OlderCopies(this);
+    this.changes = new MemberChanges(this);
   }
 
   get observer(): Observer {
@@ -128,6 +131,8 @@ export class Nemesis {
     const { supervisor, world, cluster } = this;
     const { kind, forMs, amount } = action;
     switch (kind) {
+      case 'reconfigure':
+        return this.changes.strike(action);
       case 'older-copy':
         return this.copies.strike(action, target);
       case 'kill':

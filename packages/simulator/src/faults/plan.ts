@@ -7,6 +7,7 @@ import type { NetworkFaults } from '../network/network-faults.ts';
 import type { Distances } from '../network/sim-network.ts';
 import type { LoopShape } from '../process.ts';
 import { drawActions } from './draw-actions.ts';
+import { withChanges } from './with-changes.ts';
 import { withLoad } from './with-load.ts';
 import { withOlderCopies } from './with-older-copies.ts';
 import { faultKinds, ownLuckKinds } from './action.ts';
@@ -17,6 +18,8 @@ export interface Plan {
   readonly seed: number;
   readonly voters: number;
   readonly learners: number;
+  /** Machines that changes of the members may add. Default 0. */
+  readonly spares?: number;
   readonly delivery: 'fifo' | 'datagram';
   /** True: messages are encoded with the real codec; otherwise they are passed as objects, which is faster. */
   readonly realCodec: boolean;
@@ -114,7 +117,7 @@ export function drawPlan(chance: Chance, choice: PlanChoice): Plan {
     wipesMajority,
     enabled,
   } as const;
-  return withOlderCopies(chance, withLoad(chance, { ...base, actions: drawActions(chance, base) }));
+  return withChanges(chance, withOlderCopies(chance, withLoad(chance, { ...base, actions: drawActions(chance, base) })));
 }
 
 /** The same plan for every seed, for measuring the speed of the simulator. */

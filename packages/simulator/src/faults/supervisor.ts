@@ -70,6 +70,11 @@ export class Supervisor {
     this.downForMs.delete(member.id);
     // A member with a damaged disk stays down: an operator would replace it.
     if (end.how === 'exit' && (end.exit === 65 || end.exit === 70) && member.record.damaged) this.retired.add(member.id);
+    if (end.code === 'E_REMOVED') {
+      this.retired.add(member.id);
+      if (this.cluster.present.includes(member))
+        this.world.ledger.violate('true-changes', `member ${member.id} stops, and was not removed`);
+    }
     this.startIn(member, afterMs);
   }
 }

@@ -8,7 +8,9 @@ export const claims = {
   'promises-kept': 'No member takes back a vote or a promise, not even after a restart.',
   'whole-recovery': 'After a crash the journal has everything that it had reported durable, and no half of a batch.',
   'no-way-back': 'Commit indexes and known progress never fall, and commands are applied once, in order.',
-  'overlapping-majorities': 'Majorities of two neighbouring configurations always share a member.',
+  'overlapping-majorities': 'One id names one configuration, and in Raft the majorities of two neighbouring ones share a member.',
+  'true-changes':
+    'A change of the members ends in what was asked for, a refused one has no effect, and only removed members stop.',
   'exactly-once': 'A command reaches the state machine once, however often its client sent it.',
   'equal-states': 'Members that applied the same entries have equal states, with or without snapshots between.',
   'true-reads': 'A journal returns the bytes that it was given, or an error.',

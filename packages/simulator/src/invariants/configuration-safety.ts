@@ -5,12 +5,14 @@ import type { Observer } from '../evidence/observer.ts';
 /**
  * Checks that one id names one configuration, and that two configurations without a joint step between them have overlapping majorities.
  */
-export function configurationSafety(ledger: Ledger, genesis: Config): Observer {
+export function configurationSafety(ledger: Ledger, genesis: Config, changesAtOnce = false): Observer {
   const known = new Map<number, Config>([[genesis.id, genesis]]);
   return {
     drained(member, effects) {
       const change = effects.config;
       if (change === undefined || change.stage === 'proposed') return;
+      // Raft uses a configuration before its commit, and another one may still take its place.
+      if (change.stage === 'active' && change.index > effects.commit.index) return;
       const { config } = change;
       const before = known.get(config.id);
       known.set(config.id, config);
@@ -21,7 +23,7 @@ export function configurationSafety(ledger: Ledger, genesis: Config): Observer {
         );
       }
       const previous = known.get(config.id - 1);
-      if (previous !== undefined && !meet(previous, config)) {
+      if (!changesAtOnce && previous !== undefined && !meet(previous, config)) {
         ledger.violate(
           'overlapping-majorities',
           `configurations ${previous.id} (${votersOf(previous)}) and ${config.id} (${votersOf(config)}) have majorities that do not meet`,

@@ -40,6 +40,8 @@ export function failStop(ledger: Ledger, mayFail: (member: MemberId) => boolean)
   };
 
   function judge({ id, isCopy }: MemberRecord, code: string, text: string): void {
+    // The supervisor checks that the member was removed.
+    if (code === 'E_REMOVED') return;
     if (code === 'E_INTERNAL' || code === 'E_DIVERGED') ledger.violate('clean-end', `member ${id} fails with ${code}: ${text}`);
     else if (!mayFail(id))
       ledger.violate('clean-end', `member ${id} fails with ${code} although nothing was wrong with its disk: ${text}`);

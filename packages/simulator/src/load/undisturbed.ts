@@ -11,8 +11,8 @@ export function isUndisturbed({ world, cluster, plan }: Nemesis, action: Action,
   const toMs = world.time.nowMs + forMs;
   const faults = plan.actions.filter((other) => other !== action && other.atMs < toMs && other.atMs + other.forMs > fromMs);
   if (faults.length > 0 || toMs >= plan.chaosMs || plan.delivery !== 'fifo') return false;
-  const others = cluster.members.length - 1;
+  const others = cluster.present.length - 1;
   const isSound = ({ replica, crashIn }: SimMember): boolean =>
     crashIn === Number.POSITIVE_INFINITY && replica?.status().links.filter(({ kind }) => kind === 'member').length === others;
-  return cluster.leader?.replica?.status().settled === true && cluster.members.every(isSound);
+  return cluster.leader?.replica?.status().settled === true && cluster.present.every(isSound);
 }

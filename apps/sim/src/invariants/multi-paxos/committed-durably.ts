@@ -1,17 +1,19 @@
-import type { Index, MemberId } from '@quorate/interface';
-import type { Ledger, Observer } from '@quorate/simulator';
+import type { Index } from '@quorate/interface';
+import type { ConfigHistory, Ledger, Observer } from '@quorate/simulator';
 
 /**
  * When a member first reports a slot as committed, a phase-2 quorum has its value on disk. The ballots may differ: an acceptor that voted
  * for the value again in a later ballot still has it.
  */
-export function committedDurably(ledger: Ledger, voters: readonly MemberId[], q2: number): Observer {
+export function committedDurably(ledger: Ledger, configs: ConfigHistory, q2Size: number): Observer {
   let checked: Index = 0;
   return {
     committed(member, _from, to) {
       for (let slot = checked + 1; slot <= to; slot++) {
         const agreed = ledger.committed[slot];
         if (agreed === undefined) continue;
+        const voters = configs.votersAt(slot);
+        const q2 = q2Size === 0 ? Math.floor(voters.length / 2) + 1 : q2Size;
         let holders = 0;
         for (const id of voters) {
           const { durable, wiped } = ledger.member(id);

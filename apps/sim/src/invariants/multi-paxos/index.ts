@@ -15,6 +15,6 @@ export function multiPaxosInvariants({ world, cluster }: Scene, q2: number): rea
     safeProposals(ledger),
     completePromises(ledger),
     chosenOnce(ledger),
-    committedDurably(ledger, cluster.genesis.voters, q2),
+    committedDurably(ledger, cluster.configs, q2),
   ];
 }

@@ -1,3 +1,4 @@
+import { at, decodeConfig, payloadOf } from '@quorate/interface';
 import type { Index } from '@quorate/interface';
 import { sumOf } from '@quorate/simulator';
 import type { Ledger, Observer } from '@quorate/simulator';
@@ -15,9 +16,12 @@ export function safeProposals(ledger: Ledger): Observer {
   /** Every value that received a vote, by ballot and slot. Each slot has one value in a ballot. */
   const values = new Map<string, Map<Index, number>>();
   const phases = new Map<string, { readonly u: Index; readonly votes: ReadonlyMap<Index, Ballot>; readonly last: Index }>();
+  const stopSigns = new Set<number>();
   return {
     appended(member, batch) {
-      for (const { first, count, epoch, kind, checksums } of batch.entries) {
+      for (const run of batch.entries) {
+        const { first, count, epoch, kind, checksums } = run;
+        if (kind === 'config' && (decodeConfig(payloadOf(run, first))?.id ?? 0) > 1) stopSigns.add(sumOf(at(checksums, 0), kind));
         const ballot = textOf(epoch);
         let known = values.get(ballot);
         if (known === undefined) values.set(ballot, (known = new Map()));
@@ -63,11 +67,24 @@ export function safeProposals(ledger: Ledger): Observer {
     }
     const sum = values.get(textOf(ballot))?.get(slot);
     const vote = votes.get(slot);
-    const expected = vote === undefined ? (slot <= last ? noopSum : sum) : values.get(textOf(vote))?.get(slot);
+    const found = vote === undefined ? (slot <= last ? noopSum : sum) : values.get(textOf(vote))?.get(slot);
+    const expected =
+      vote !== undefined && isVoid({ slot, vote, isStopSign: stopSigns.has(found ?? noopSum) }, ballot, votes) ? noopSum : found;
     if (expected !== undefined && sum !== expected)
       ledger.violate(
         'committed-kept',
         `${who} proposes in slot ${slot} another value than ${vote === undefined ? 'a no-op' : `that of ballot ${textOf(vote)}`}, which its phase-1 quorum told of`,
       );
   }
+}
+
+/** Stoppable Paxos: a vote of an earlier instance is void, and so is a stop-sign with a vote of a higher ballot behind it. */
+function isVoid(
+  { slot, vote, isStopSign }: { slot: Index; vote: Ballot; isStopSign: boolean },
+  ballot: Ballot,
+  votes: ReadonlyMap<Index, Ballot>,
+): boolean {
+  const roundsPerInstance = 1e9;
+  if (Math.floor(vote.round / roundsPerInstance) < Math.floor(ballot.round / roundsPerInstance)) return true;
+  return isStopSign && [...votes].some(([later, other]) => later > slot && compareBallots(other, vote) > 0);
 }

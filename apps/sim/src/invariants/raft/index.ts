@@ -1,5 +1,5 @@
 import type { Observer, Scene } from '@quorate/simulator';
-import { committedDurably } from './committed-durably.ts';
+import { majorityHolds } from '../majority-holds.ts';
 import { committedTerms } from './committed-terms.ts';
 import { electionSafety } from './election-safety.ts';
 import { leaderCompleteness } from './leader-completeness.ts';
@@ -15,7 +15,7 @@ export function raftInvariants({ world, cluster }: Scene): readonly Observer[] {
     oneVotePerTerm(ledger),
     logMatching(ledger),
     leaderCompleteness(ledger),
-    committedDurably(ledger, cluster.genesis.voters),
+    majorityHolds(ledger, cluster.configs),
     committedTerms(ledger),
     matchIndexes(ledger),
   ];

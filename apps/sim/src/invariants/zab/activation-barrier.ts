@@ -1,5 +1,5 @@
 import type { MemberId } from '@quorate/interface';
-import type { Ledger, Observer } from '@quorate/simulator';
+import type { ConfigHistory, Ledger, Observer } from '@quorate/simulator';
 
 interface Sent {
   readonly kind: string;
@@ -7,13 +7,13 @@ interface Sent {
 }
 
 /** No transaction of an epoch exists before a quorum has durably acknowledged its NEWLEADER (Zab 1.0, synchronisation). */
-export function activationBarrier(ledger: Ledger, voters: readonly MemberId[]): Observer {
-  const majority = Math.floor(voters.length / 2) + 1;
+export function activationBarrier(ledger: Ledger, configs: ConfigHistory): Observer {
+  const begun = new Set<number>();
   /** The members that have sent ACK-LD, and the leader, by epoch. */
   const accepted = new Map<number, Set<MemberId>>();
   const note = (epoch: number, member: MemberId): void => {
     const members = accepted.get(epoch) ?? new Set<MemberId>();
-    if (voters.includes(member)) members.add(member);
+    members.add(member);
     accepted.set(epoch, members);
   };
   return {
@@ -26,8 +26,11 @@ export function activationBarrier(ledger: Ledger, voters: readonly MemberId[]): 
     },
     appended(member, { entries }) {
       for (const { epoch, first } of entries) {
-        const members = accepted.get(epoch.round)?.size ?? 0;
-        if (members < majority)
+        if (begun.has(epoch.round)) continue;
+        begun.add(epoch.round);
+        const voters = configs.votersAt(first);
+        const members = voters.filter((id) => accepted.get(epoch.round)?.has(id) === true).length;
+        if (2 * members <= voters.length)
           ledger.violate(
             'history-first',
             `member ${member.id} logs txn ${first} of epoch ${epoch.round}, which ${members} of ${voters.length} voters have accepted`,

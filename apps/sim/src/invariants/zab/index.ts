@@ -1,7 +1,7 @@
 import type { Observer, Scene } from '@quorate/simulator';
+import { majorityHolds } from '../majority-holds.ts';
 import { acknowledged } from './acknowledged.ts';
 import { activationBarrier } from './activation-barrier.ts';
-import { committedDurably } from './committed-durably.ts';
 import { countedOnce } from './counted-once.ts';
 import { epochsOnDisk } from './epochs-on-disk.ts';
 import { initialHistory } from './initial-history.ts';
@@ -13,15 +13,15 @@ import { illegalMessages } from './illegal-messages.ts';
 /** The invariants in the form that only ZAB guarantees, one in each file. */
 export function zabInvariants({ world, cluster }: Scene): readonly Observer[] {
   const { ledger } = world;
-  const { voters } = cluster.genesis;
+
   return [
     leadership(ledger),
     prefixConsistency(ledger),
     initialHistory(ledger),
-    committedDurably(ledger, voters),
+    majorityHolds(ledger, cluster.configs),
     epochsOnDisk(ledger),
     countedOnce(ledger),
-    activationBarrier(ledger, voters),
+    activationBarrier(ledger, cluster.configs),
     primaryOrder(ledger),
     illegalMessages(ledger),
     acknowledged(ledger),

@@ -1,0 +1,32 @@
+import { at } from '@quorate/interface';
+import type { Config } from '@quorate/interface';
+import { mayFollow, successorAmong } from '@quorate/replicated-log';
+import { becomeFollower } from './election.ts';
+import { proposeConfig } from './membership.ts';
+import { isSettled } from './reads.ts';
+import { governing } from './state.ts';
+import type { RaftState } from './state.ts';
+import { onTransfer } from './transfer.ts';
+
+/** Joint consensus (thesis §4.3): other voters come by way of a configuration in which both old and new majorities decide. */
+export function onReconfigure(state: RaftState, change: Config, expectedId: number): void {
+  if (!isSettled(state) || state.transferTarget !== 0 || !mayFollow(state, change, expectedId)) {
+    state.counters.refusedReconfigurations++;
+    return;
+  }
+  const old = governing(state);
+  const id = old.id + 1;
+  const keepsVoters = old.voters.length === change.voters.length && old.voters.every((voter) => change.voters.includes(voter));
+  proposeConfig(state, keepsVoters ? { ...change, id } : { ...old, id, next: { ...change, id: id + 1 } });
+}
+
+/** Any leader that finds a committed joint configuration ends it. A leader without a vote then hands its office over. */
+export function continueReconfiguration(state: RaftState): void {
+  const { index, config } = at(state.configs, state.configs.length - 1);
+  if (state.transferTarget !== 0 || state.commitIndex < Math.max(index, state.termStart)) return;
+  if (config.next !== undefined) return proposeConfig(state, config.next);
+  if (state.isVoter) return;
+  const successor = successorAmong(state.peers, config, ({ match }) => match);
+  if (successor === undefined) becomeFollower(state, state.currentTerm, 0);
+  else onTransfer(state, successor);
+}

@@ -1,0 +1,105 @@
+import { isChanged } from '@quorate/interface';
+import type { Config, MemberInfo, RoleChange } from '@quorate/interface';
+import { memberName } from '../member-name.ts';
+import type { MembershipParts } from './membership.ts';
+import type { Refusal } from './plan-change.ts';
+import { ProgressPoll } from './progress-poll.ts';
+import { clashIn, goalOf, isChanging, nextStep, partOf, withPlace } from './steps.ts';
+import { behindRefusal } from './texts.ts';
+
+/** The leader's part: judges each step of a change, hands it to the core, and finishes the changes that it finds in the log. */
+export class ChangeLeader<M> {
+  readonly poll: ProgressPoll<M>;
+  private readonly parts: MembershipParts<M>;
+  /** The id of the configuration whose successor the core has proposed, and the role in which it did. */
+  private proposed: { readonly after: number; readonly role: RoleChange | undefined } | undefined;
+
+  constructor(parts: MembershipParts<M>) {
+    this.parts = parts;
+    this.poll = new ProgressPoll(parts);
+  }
+
+  get isInOffice(): boolean {
+    const { member } = this.parts;
+    return member.leading && member.role?.settled === true && member.state === 'running';
+  }
+
+  noteProposed({ id }: Config): void {
+    this.proposed = { after: id - 1, role: this.parts.member.role };
+  }
+
+  /** Hands a step to the core, or says why not. The step has the id of the configuration that it replaces. */
+  propose(step: Config): Refusal | undefined {
+    const { member, roster } = this.parts;
+    const { config } = roster;
+    if (!this.isInOffice) return { code: 'E_NOT_LEADER', text: 'the leader has changed. Try again.' };
+    this.poll.ask(member.now());
+    const isUnderWay = this.proposed?.after === config.id && this.proposed.role === member.role;
+    if (isUnderWay || step.id !== config.id || config.id === 0 || config.next !== undefined)
+      return { code: 'E_CHANGE_IN_PROGRESS', text: 'a change is not committed yet. Try again.' };
+    const refusal = this.versionRefusal(step) ?? this.quorumRefusal(step);
+    if (refusal === undefined) member.step({ type: 'reconfigure', change: step, expectedId: step.id });
+    return refusal;
+  }
+
+  /** Proposes the next step of an unfinished change, or the confirmation of a new address. False where there is neither. */
+  proceed(now: number): boolean {
+    const { config, moves } = this.parts.roster;
+    if (!isChanging(config) && moves.size === 0) return false;
+    this.poll.ask(now);
+    const confirmations = [...moves].filter(([id]) => partOf(config, id) !== 'gone' && this.poll.isAlive(id));
+    // All at once too, because members may have exchanged their addresses.
+    const together =
+      confirmations.length > 1 ? [confirmations.reduce((all, [id, place]) => withPlace(all, id, place), config)] : [];
+    const confirmed = [...together, ...confirmations.map(([id, place]) => withPlace(config, id, place))].find(
+      (one) => clashIn(one) === undefined,
+    );
+    const step = nextStep(confirmed ?? config, this.poll.hasCaughtUp) ?? confirmed;
+    // A step that is refused stays in the configuration or the roster, and is tried again.
+    if (step !== undefined) this.propose(step);
+    return true;
+  }
+
+  // After the first change, versions that cannot read it are refused at the hello.
+  private versionRefusal(step: Config): Refusal | undefined {
+    const { roster, book, links } = this.parts;
+    const { config, presences } = roster;
+    if (isChanged(config)) return undefined;
+    const isBehind = ({ id }: MemberInfo): boolean => {
+      if (goalOf(step, id) === 'gone' && links.linkOf(id) === undefined) return false;
+      // Every released version that keeps lives can change members, and its directory no longer opens in an earlier one.
+      return presences.has(id) ? presences.get(id) === undefined : !book.knows(id);
+    };
+    const names = config.members
+      .filter(isBehind)
+      .map(({ name }) => name)
+      .join(', ');
+    return names === '' ? undefined : behindRefusal(names);
+  }
+
+  private quorumRefusal(step: Config): Refusal | undefined {
+    const { member, roster } = this.parts;
+    const { config } = roster;
+    const { isAlive, hasCaughtUp } = this.poll;
+    const { votersProblem } = member.options.core;
+    const problem =
+      votersProblem?.(step.voters.length) ??
+      votersProblem?.(step.members.filter(({ id }) => goalOf(step, id) === 'voter').length);
+    if (problem !== undefined) return { code: 'E_USAGE', text: `${problem}.` };
+    const late = step.voters.find((id) => !config.voters.includes(id) && !hasCaughtUp(id));
+    if (late !== undefined)
+      return { code: 'E_NOT_CAUGHT_UP', text: `${memberName(config, late)} has not caught up. Start it, and try again.` };
+    for (const [voters, isThere] of [
+      [config.voters, isAlive],
+      [step.voters, hasCaughtUp],
+    ] as const) {
+      const absent = voters.filter((id) => !isThere(id)).map((id) => memberName(config, id));
+      if (2 * absent.length >= voters.length)
+        return {
+          code: 'E_NO_QUORUM',
+          text: `${voters.length} voters have no majority without ${absent.join(', ')}. Start or remove the absent members first.`,
+        };
+    }
+    return undefined;
+  }
+}

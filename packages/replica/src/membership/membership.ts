@@ -1,0 +1,193 @@
+import { decodeConfig, encodeConfig, isChanged } from '@quorate/interface';
+import type { Config, Effects, LinkId, MemberId, MembershipMessage, RoleChange } from '@quorate/interface';
+import type { Apply } from '../apply.ts';
+import type { LifeBook } from '../life-book.ts';
+import type { Links } from '../links.ts';
+import { memberName } from '../member-name.ts';
+import { MemberStop } from '../member-stop.ts';
+import type { Member } from '../member.ts';
+import type { Reads } from '../reads.ts';
+import { ChangeCall } from './change-call.ts';
+import { ChangeLeader } from './change-leader.ts';
+import type { MemberRequest, MembersDone } from './member-calls.ts';
+import type { Refusal } from './plan-change.ts';
+import type { Roster } from './roster.ts';
+import { SelfHealing } from './self-healing.ts';
+import { nextStep } from './steps.ts';
+import { behindRefusal, removedFailure } from './texts.ts';
+
+/** The parts of a member that changes of the members use. */
+export interface MembershipParts<M> {
+  readonly member: Member<M>;
+  readonly roster: Roster<M>;
+  readonly book: LifeBook<M>;
+  readonly links: Links<M>;
+  readonly apply: Apply<M>;
+  readonly reads: Reads<M>;
+}
+
+const mostCalls = 1024;
+
+/** The time that a removed member has to answer the call that removed it. */
+const farewellMs = 100;
+
+/** Connects the calls of this member, the leader's part, and the news of other members. Does nothing while nothing changes. */
+export class Membership<M> {
+  deadlineMs: number = Number.POSITIVE_INFINITY;
+  private readonly parts: MembershipParts<M>;
+  private readonly leader: ChangeLeader<M>;
+  private healing: SelfHealing<M> | undefined;
+  private calls: ChangeCall[] = [];
+  private isConfirming = false;
+  private lastToken = 0;
+  private hasNews = false;
+  private role: RoleChange | undefined;
+  private removedAtMs: number | undefined;
+
+  constructor(parts: MembershipParts<M>) {
+    this.parts = parts;
+    this.leader = new ChangeLeader(parts);
+    const { roster, links, member } = parts;
+    roster.onChange = () => {
+      for (const peer of links.peers()) this.tell(peer);
+      links.flush();
+      links.setPeers();
+      if (roster.info(member.options.self) === undefined) this.removedAtMs ??= member.now();
+      this.stir();
+    };
+    roster.onRemoved = () => {
+      this.removedAtMs ??= member.now();
+      this.stir();
+    };
+  }
+
+  private stir(): void {
+    this.hasNews = true;
+    this.parts.member.request();
+  }
+
+  begin(request: MemberRequest, deadlineMs: number, done: MembersDone): void {
+    const { member } = this.parts;
+    const { protocol, abilities } = member.options.core;
+    const call = new ChangeCall(request, deadlineMs, (error, config) =>
+      member.deliver(() => done(error, config), 0, error, undefined),
+    );
+    if (member.state !== 'running')
+      return call.fail({ code: member.absence, text: `this member is ${member.state}. Ask another member.` });
+    if (!abilities.reconfigure && request.do !== 'list')
+      return call.fail({ code: 'E_USAGE', text: `${protocol} cannot change its members.` });
+    if (this.calls.length >= mostCalls) return call.fail({ code: 'E_OVERLOADED', text: 'too many calls wait. Try again later.' });
+    this.calls.push(call);
+    return this.stir();
+  }
+
+  /** Takes what the core reports. */
+  reached({ stage, config, index }: NonNullable<Effects<M>['config']>): void {
+    const { member, roster } = this.parts;
+    if (stage === 'proposed') this.leader.noteProposed(config);
+    // A core that is not asked for changes may make them on its own, in any way.
+    if (stage === 'committed' || !member.options.core.abilities.reconfigure) roster.adopt(config);
+    member.emit({ type: 'config', stage, config, index, atMs: member.now() });
+  }
+
+  /** Tells a peer who the members are: its own log may be far behind. */
+  tell(peer: MemberId): void {
+    const { roster, links } = this.parts;
+    const link = links.linkOf(peer);
+    if (link !== undefined && isChanged(roster.config) && roster.presences.get(peer) !== undefined) links.sendMembers(link);
+  }
+
+  /** False where the message is malformed. */
+  take({ link, peer }: { link: LinkId; peer: MemberId }, message: MembershipMessage, raw: Uint8Array): boolean {
+    const { member, roster, links, apply } = this.parts;
+    if (message.kind === 'progress-asked')
+      links.sendRuntime(link, 'control', { kind: 'progress', round: message.round, applied: apply.applied }, []);
+    else if (message.kind === 'change-refused') this.refused(message.token, message);
+    else if (message.kind === 'progress') {
+      this.leader.poll.heard(peer, message);
+      this.healing?.heard(peer, member.now());
+    } else {
+      const config = decodeConfig(raw);
+      if (config === undefined || config.voters.length === 0) return false;
+      if (message.kind === 'members') roster.adopt(config);
+      else {
+        const refusal = this.leader.propose(config);
+        if (refusal !== undefined)
+          links.sendRuntime(link, 'control', { kind: 'change-refused', token: message.token, ...refusal }, []);
+      }
+    }
+    return true;
+  }
+
+  /** Called once per turn. */
+  proceed(now: number): void {
+    const { member } = this.parts;
+    if (!this.hasNews && now < this.deadlineMs && member.role === this.role) return;
+    if (member.role !== this.role) this.healing = undefined;
+    this.role = member.role;
+    this.hasNews = false;
+    this.advanceCalls(now);
+    if (this.removedAtMs !== undefined && now >= this.removedAtMs + farewellMs) throw new MemberStop(removedFailure);
+    const isBusy = this.lead(now) || this.calls.length > 0 || this.removedAtMs !== undefined;
+    this.deadlineMs = Math.min(
+      isBusy ? now + this.leader.poll.everyMs : Number.POSITIVE_INFINITY,
+      ...this.calls.map((call) => call.deadlineMs),
+    );
+  }
+
+  private lead(now: number): boolean {
+    const { healing, core } = this.parts.member.options;
+    if (!this.leader.isInOffice || !core.abilities.reconfigure) return false;
+    if (healing !== undefined) (this.healing ??= new SelfHealing(this.parts, healing)).proceed(now, this.leader);
+    return this.leader.proceed(now) || healing !== undefined;
+  }
+
+  private advanceCalls(now: number): void {
+    const { member, roster } = this.parts;
+    const { self, host, newMemberId = () => 1 + Math.floor(host.random() * (2 ** 48 - 1)) } = member.options;
+    // A member that is refused as removed may never see the configuration without it.
+    const isGone = this.removedAtMs !== undefined && roster.info(self)?.becomes?.leaves === true;
+    const config = (isGone ? nextStep(roster.config, () => false) : undefined) ?? roster.config;
+    for (const call of this.calls.filter(({ isOver }) => !isOver)) {
+      const step = call.advance(config, newMemberId);
+      if (now >= call.deadlineMs) call.fail();
+      else if (step !== undefined && !isGone && call.open.size < mostCalls) this.ask(call, step);
+    }
+    this.calls = this.calls.filter(({ isOver }) => !isOver);
+    this.confirm();
+  }
+
+  private confirm(): void {
+    const { reads, roster, apply } = this.parts;
+    const waiting = this.calls.filter(({ isCurrent }) => !isCurrent);
+    if (this.isConfirming || waiting.length === 0) return;
+    this.isConfirming = true;
+    reads.confirm(() => {
+      this.isConfirming = false;
+      roster.adoptApplied(apply.applied);
+      for (const call of waiting) call.isCurrent = true;
+      this.stir();
+    });
+  }
+
+  private ask(call: ChangeCall, step: Config): void {
+    const { member, roster, links } = this.parts;
+    const leader = member.role?.leader ?? 0;
+    const link = links.linkOf(leader);
+    if (leader !== member.options.self && link === undefined) return;
+    const token = ++this.lastToken;
+    call.open.add(token);
+    if (link === undefined) this.refused(token, this.leader.propose(step));
+    else if (roster.presences.get(leader) === undefined) this.refused(token, behindRefusal(memberName(roster.config, leader)));
+    else links.sendRuntime(link, 'control', { kind: 'change-asked', token }, [encodeConfig(step)]);
+  }
+
+  private refused(token: number, refusal: Refusal | undefined): void {
+    if (refusal !== undefined) this.calls.find(({ open }) => open.delete(token))?.refused(refusal, this.parts.member.now());
+  }
+
+  giveUpAll(): void {
+    for (const call of this.calls.splice(0))
+      call.fail({ code: 'E_STOPPED', text: 'this member has stopped. Ask another member.' });
+  }
+}

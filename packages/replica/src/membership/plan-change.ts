@@ -1,0 +1,94 @@
+import type { Config, ConsensusErrorCode, MemberId } from '@quorate/interface';
+import { memberName } from '../member-name.ts';
+import type { MemberRequest, NewMember } from './member-calls.ts';
+import { clashIn, goalOf, isChanging, moved, partOf, withPlace } from './steps.ts';
+import type { Part } from './steps.ts';
+
+/** Why a change is not made. */
+export interface Refusal {
+  readonly code: ConsensusErrorCode;
+  readonly text: string;
+}
+
+/** The way from one configuration to what a request asks for. */
+export interface ChangePlan {
+  /** The first step, under the id of the configuration that it replaces. Leaders find the further steps in it. */
+  readonly first: Config;
+  readonly goals: ReadonlyMap<MemberId, Part>;
+}
+
+/** Every member is linked to every other one, and a configuration must fit into one message. */
+export const mostMembers = 64;
+
+/** Turns a request into a plan. `mint` returns a fresh id. */
+export function planChange(config: Config, request: MemberRequest, mint: (member: NewMember) => MemberId): ChangePlan | Refusal {
+  const refusal = requestRefusal(config, request);
+  if (refusal !== undefined) return refusal;
+  const goals = new Map<MemberId, Part>(request.do === 'reconfigure' ? config.members.map(({ id }) => [id, 'gone']) : []);
+  let grown = request.do === 'update' ? withPlace(config, request.id, { peerUrls: request.peerUrls }) : config;
+  for (const [who, goal] of wishesOf(config, request)) {
+    const id = typeof who === 'number' ? who : mint(who);
+    goals.set(id, goal);
+    if (typeof who === 'number') continue;
+    if (partOf(grown, id) !== 'gone') return { code: 'E_MEMBER_EXISTS', text: `the id ${id.toString(16)} is taken. Try again.` };
+    const info = { id, name: who.name ?? '', peerUrls: who.peerUrls, diskId: '' };
+    grown = { ...grown, learners: [...grown.learners, id], members: [...grown.members, info] };
+  }
+  // Without the joiner that was to replace them, the old voters stay.
+  if (request.do === 'remove' && partOf(config, request.id) === 'learner' && goalOf(config, request.id) === 'voter')
+    grown = moved(grown, new Map(config.voters.map((id) => [id, 'voter'])), []);
+  const waits = request.do === 'update' || grown.members.length > config.members.length;
+  const first = moved(grown, goals, waits ? [] : [...goals.keys()]);
+  return resultRefusal(first) ?? { first, goals };
+}
+
+function wishesOf(config: Config, request: MemberRequest): readonly (readonly [MemberId | NewMember, Part])[] {
+  switch (request.do) {
+    case 'list':
+      return [];
+    case 'add':
+      return [[request, request.learner === true ? 'learner' : 'voter']];
+    case 'update':
+      return [[request.id, goalOf(config, request.id)]];
+    case 'reconfigure':
+      return [
+        ...request.voters.map((who) => [who, 'voter'] as const),
+        ...(request.learners ?? []).map((who) => [who, 'learner'] as const),
+      ];
+    default:
+      return [[request.id, request.do === 'remove' ? 'gone' : 'voter']];
+  }
+}
+
+function requestRefusal(config: Config, request: MemberRequest): Refusal | undefined {
+  if (request.do === 'reconfigure') {
+    const { expectedConfigId } = request;
+    if (expectedConfigId === undefined && isChanging(config))
+      return {
+        code: 'E_CHANGE_IN_PROGRESS',
+        text: `another change has not ended. Wait for it, or take its place with expectedConfigId ${config.id}.`,
+      };
+    if (expectedConfigId !== undefined && expectedConfigId !== config.id)
+      return {
+        code: 'E_CONFIG_ID',
+        text: `configuration ${config.id} is in force, not ${expectedConfigId}. List the members, and decide again.`,
+      };
+  }
+  const ids = wishesOf(config, request).flatMap(([who]) => (typeof who === 'number' ? [who] : []));
+  if (new Set(ids).size < ids.length) return { code: 'E_USAGE', text: 'a member is named twice. Name each once.' };
+  const stranger = ids.find((id) => partOf(config, id) === 'gone');
+  if (stranger !== undefined)
+    return { code: 'E_NOT_MEMBER', text: `there is no member ${stranger.toString(16)}. List the members to find its id.` };
+  if (request.do === 'promote' && partOf(config, request.id) === 'voter')
+    return { code: 'E_NOT_LEARNER', text: `${memberName(config, request.id)} votes already.` };
+  return undefined;
+}
+
+function resultRefusal(first: Config): Refusal | undefined {
+  const { voters, members } = first;
+  if (voters.length === 0 || members.every(({ id }) => goalOf(first, id) !== 'voter'))
+    return { code: 'E_NO_QUORUM', text: 'no voter would be left. Add another one first.' };
+  if (members.length > mostMembers) return { code: 'E_TOO_LARGE', text: `a cluster has at most ${mostMembers} members.` };
+  const clash = clashIn(first);
+  return clash === undefined ? undefined : { code: 'E_MEMBER_EXISTS', text: `${clash}. Remove that member first.` };
+}

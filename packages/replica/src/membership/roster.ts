@@ -1,0 +1,85 @@
+import type { Config, Index, MemberId, MemberInfo, Presence, TransportPeer } from '@quorate/interface';
+import type { Member } from '../member.ts';
+import { isUrls } from './request-check.ts';
+
+/** The members, and where they are, as far as this member knows: from its log, from other members, and from hellos. */
+export class Roster<M> {
+  /** The newest configuration that is known to be committed. It may be ahead of this member's log. */
+  config: Config;
+  /** The latest hello of each peer; undefined where its version cannot change members. */
+  readonly presences: Map<MemberId, Presence | undefined> = new Map();
+  /** Names and addresses that members have told, and that the log has not confirmed yet. */
+  readonly moves: Map<MemberId, Pick<MemberInfo, 'name' | 'peerUrls'>> = new Map();
+  /** Called when there is another configuration or address. */
+  onChange: () => void = () => {};
+  /** Called when another member says that this one was removed. */
+  onRemoved: () => void = () => {};
+  private readonly member: Member<M>;
+
+  constructor(member: Member<M>) {
+    this.member = member;
+    this.config = member.options.genesis;
+  }
+
+  get own(): Presence {
+    const { name, peerUrls = [] } = this.member.options;
+    return { name, peerUrls, configId: this.config.id };
+  }
+
+  /** Takes a committed configuration, unless a later one is known. */
+  adopt(config: Config): void {
+    if (config.id <= this.config.id) return;
+    this.config = config;
+    for (const [id, presence] of this.presences)
+      if (this.info(id) === undefined && !this.isNewcomer(presence)) this.presences.delete(id);
+    for (const [id, place] of this.moves) this.notePlace(id, place);
+    this.onChange();
+  }
+
+  /** Takes the configuration at an applied index. */
+  adoptApplied(applied: Index): void {
+    const { core, options } = this.member;
+    const config = applied > 0 && options.core.abilities.reconfigure ? core?.metaAt(applied).configs.at(-1) : undefined;
+    if (config !== undefined) this.adopt(config);
+  }
+
+  /** Records the hello of a member that was admitted, or this member's own. */
+  met(id: MemberId, presence: Presence | undefined): void {
+    this.presences.set(id, presence);
+    const hadMoved = this.moves.delete(id);
+    if (presence !== undefined && isUrls(presence.peerUrls)) this.notePlace(id, presence);
+    if (hadMoved || this.moves.has(id)) this.member.post(() => this.onChange());
+  }
+
+  private notePlace(id: MemberId, { name, peerUrls }: Pick<MemberInfo, 'name' | 'peerUrls'>): void {
+    const info = this.info(id);
+    const isSettled =
+      info === undefined ? !this.presences.has(id) : info.name === name && info.peerUrls.every((url) => peerUrls.includes(url));
+    if (isSettled) this.moves.delete(id);
+    else this.moves.set(id, { name, peerUrls });
+  }
+
+  info(id: MemberId): MemberInfo | undefined {
+    const { members, next } = this.config;
+    return members.find((info) => info.id === id) ?? next?.members.find((info) => info.id === id);
+  }
+
+  /** True where an unknown member was added by a change that this member has missed. */
+  isNewcomer(presence: Presence | undefined): boolean {
+    return presence !== undefined && presence.configId > Math.max(this.config.id, 1);
+  }
+
+  /** The addresses of a member that the log or the operator gave. */
+  listedUrls({ name, peerUrls }: MemberInfo): readonly string[] {
+    return [...new Set([...(this.member.options.addresses?.get(name) ?? []), ...peerUrls])];
+  }
+
+  /** The members to keep links with. */
+  peers(): readonly TransportPeer[] {
+    const { members, next } = this.config;
+    const urls = new Map([...members, ...(next?.members ?? [])].map((info) => [info.id, this.listedUrls(info)]));
+    for (const id of this.presences.keys()) urls.set(id, this.moves.get(id)?.peerUrls ?? urls.get(id) ?? []);
+    urls.delete(this.member.options.self);
+    return [...urls].map(([id, all]) => ({ id, urls: all }));
+  }
+}

@@ -1,0 +1,81 @@
+import type { DetectorStrategy, FailureDetector, MemberId } from '@quorate/interface';
+import { memberName } from '../member-name.ts';
+import type { ChangeLeader } from './change-leader.ts';
+import type { MembershipParts } from './membership.ts';
+import { isChanging, moved } from './steps.ts';
+
+/** Lets the leader replace a dead voter by a learner that stands by. */
+export interface HealingOptions {
+  /** The names of the learners that may take a voter's place, in the order of preference. */
+  readonly standbys: readonly string[];
+  /** For how long the detector must suspect a voter without a break. */
+  readonly afterMs: number;
+  /** Gets ten heartbeats of each member per `graceMs`. */
+  readonly detector: DetectorStrategy;
+}
+
+/** Watches the voters during one time in office: a new leader trusts no evidence but its own. */
+export class SelfHealing<M> {
+  private readonly parts: MembershipParts<M>;
+  private readonly options: HealingOptions;
+  private readonly detector: FailureDetector;
+  private readonly suspectedSinceMs = new Map<MemberId, number>();
+  private lookedMs: number | undefined;
+
+  constructor(parts: MembershipParts<M>, options: HealingOptions) {
+    this.parts = parts;
+    this.options = options;
+    this.detector = options.detector.create();
+  }
+
+  heard(peer: MemberId, now: number): void {
+    this.detector.heartbeat(peer, now);
+    this.suspectedSinceMs.delete(peer);
+  }
+
+  /** Proposes at most one replacement, which the leader judges like any other change. */
+  proceed(now: number, leader: ChangeLeader<M>): void {
+    const { member, roster } = this.parts;
+    const { config } = roster;
+    const { standbys, afterMs, detector } = this.options;
+    leader.poll.ask(now);
+    this.watch(now, 10 * leader.poll.everyMs);
+    const silentMs = (id: MemberId): number => now - (this.suspectedSinceMs.get(id) ?? now);
+    const dead = config.voters.find((id) => silentMs(id) >= afterMs);
+    if (dead === undefined || isChanging(config)) return;
+    const standby = standbys
+      .flatMap((name) => config.learners.filter((id) => memberName(config, id) === name))
+      .find(leader.poll.hasCaughtUp);
+    if (standby === undefined) return;
+    const step = moved(
+      config,
+      new Map([
+        [dead, 'gone'],
+        [standby, 'voter'],
+      ]),
+      [dead, standby],
+    );
+    if (leader.propose(step) !== undefined) return;
+    const alive = config.voters.filter(leader.poll.isAlive).length;
+    const evidence = `${detector.name} has suspected it for ${Math.round(silentMs(dead))} ms (allowed: ${afterMs}), ${alive} of ${config.voters.length} voters answer`;
+    member.log(
+      'warn',
+      `self-healing: ${memberName(config, standby)} replaces ${memberName(config, dead)}: ${evidence}, and the standby has caught up`,
+      dead,
+    );
+  }
+
+  private watch(now: number, stallMs: number): void {
+    const { detector, suspectedSinceMs } = this;
+    const { member, roster } = this.parts;
+    // A leader that stood still has asked nobody.
+    if (now - (this.lookedMs ?? now) > stallMs) suspectedSinceMs.clear();
+    this.lookedMs = now;
+    for (const id of roster.config.voters) {
+      if (id === member.options.self) continue;
+      const status = detector.status(id, now);
+      if (status === undefined) detector.expect(id, now);
+      else if (status === 'suspect' && !suspectedSinceMs.has(id)) suspectedSinceMs.set(id, now);
+    }
+  }
+}

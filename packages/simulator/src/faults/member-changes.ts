@@ -1,0 +1,93 @@
+import type { Config, MemberId } from '@quorate/interface';
+import type { MemberRequest, NewMember } from '@quorate/replica';
+import { chanceKinds } from '../chance.ts';
+import { peerUrl } from '../cluster/assembly.ts';
+import type { Action } from './action.ts';
+import type { Nemesis } from './nemesis.ts';
+import { pick } from './plan.ts';
+
+/** An operator who adds, removes, promotes, demotes and replaces members, whatever else goes on, and starts those that were added. */
+export class MemberChanges {
+  /** No call is open after this time. */
+  busyUntilMs = 0;
+  private readonly nemesis: Nemesis;
+  /** Spare machines that a call may have added. */
+  private readonly taken = new Set<MemberId>();
+
+  constructor(nemesis: Nemesis) {
+    this.nemesis = nemesis;
+    const { cluster, supervisor } = nemesis;
+    cluster.configs.onCommitted = (config) => {
+      for (const member of cluster.present) {
+        if (member.genesis.members.some(({ id }) => id === member.id)) continue;
+        member.genesis = config;
+        supervisor.startIn(member, (member.id % 3) * 100);
+      }
+    };
+  }
+
+  strike({ peer, amount, forMs }: Action): boolean {
+    const { cluster, world } = this.nemesis;
+    const running = cluster.present.filter(({ isUp }) => isUp);
+    const { replica, process } = running[peer % running.length] ?? {};
+    if (replica === undefined || process === undefined) return false;
+    const joiners: MemberId[] = [];
+    const request = this.draw(world.chance.stream(chanceKinds.members, 1 + Math.floor(amount * 1e6)), joiners);
+    this.busyUntilMs = Math.max(this.busyUntilMs, world.time.nowMs + forMs);
+    process.input(() =>
+      replica.changeMembers(request, process.host.monotonicMs() + forMs, (error, config) => {
+        if (config !== undefined) this.checkResult(request, joiners, config);
+        if (error?.outcome !== 'not-applied') return;
+        for (const id of joiners) this.taken.delete(id);
+        if (cluster.present.some(({ id }) => joiners.includes(id)))
+          world.ledger.violate('true-changes', `a refused change took effect: ${error.message}`);
+      }),
+    );
+    return true;
+  }
+
+  private checkResult(request: MemberRequest, joiners: readonly MemberId[], { id, voters, members }: Config): void {
+    const { cluster, world } = this.nemesis;
+    const has = (member: MemberId): boolean => members.some((info) => info.id === member);
+    const isCommitted = cluster.configs.committed.some(
+      ({ config }) => config.id === id && config.voters.join() === voters.join(),
+    );
+    const voting = request.do === 'reconfigure' ? request.voters : request.do === 'promote' ? [request.id] : [];
+    const isDone = voting.every((who) => voters.includes(typeof who === 'number' ? who : Number(who.name?.slice(1))));
+    if (!isCommitted || !isDone || !joiners.every(has) || (request.do === 'remove' && has(request.id)))
+      world.ledger.violate(
+        'true-changes',
+        `${JSON.stringify(request)} ended in configuration ${id}, with the voters ${voters.join()}`,
+      );
+  }
+
+  private draw(next: () => number, joiners: MemberId[]): MemberRequest {
+    const { cluster } = this.nemesis;
+    const { id: expectedConfigId, members, learners } = cluster.configs.newest;
+    const ids = members.map(({ id }) => id);
+    const join = (count: number): readonly NewMember[] =>
+      cluster.members
+        .slice(cluster.genesis.members.length)
+        .filter(({ id }) => !this.taken.has(id))
+        .slice(0, count)
+        .map(({ id }) => {
+          this.taken.add(id);
+          joiners.push(id);
+          return { name: `n${id}`, peerUrls: [peerUrl(id)] };
+        });
+    const kind = next();
+    if (kind < 0.1 && ids.length > 2) return { do: 'remove', id: pick(ids, next()) };
+    if (kind < 0.2 && learners.length > 0) return { do: 'promote', id: pick(learners, next()) };
+    const [added] = kind < 0.3 ? join(1) : [];
+    if (added !== undefined) return { do: 'add', ...added, learner: next() < 0.5 };
+    const fresh = kind < 0.5 ? join(1 + Math.floor(next() * 3)) : [];
+    const staying = ids.filter(() => next() * ids.length >= fresh.length);
+    const voters = staying.filter(() => next() < 0.65);
+    return {
+      do: 'reconfigure',
+      voters: [...voters, ...fresh],
+      learners: staying.filter((id) => !voters.includes(id)),
+      expectedConfigId,
+    };
+  }
+}
