@@ -508,6 +508,9 @@ importers:
       '@quorate/codec-protobuf':
         specifier: workspace:^
         version: link:../codec-protobuf
+      '@quorate/failure-detector':
+        specifier: workspace:^
+        version: link:../failure-detector
       '@quorate/interface':
         specifier: workspace:^
         version: link:../interface

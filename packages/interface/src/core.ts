@@ -56,6 +56,8 @@ export interface CoreSetup {
    * True where links deliver in order and lose nothing while they are up: an unanswered message is then slow, never lost. Default false.
    */
   readonly fifoLinks?: boolean;
+  /** True where a leader whose link ends is dialled again at once, and reported as `lost` if that fails. Default false. */
+  readonly redials?: boolean;
 }
 
 /** Bounds on what a core keeps and leaves unacknowledged; all but `windowMessages` in bytes of payload. */

@@ -15,8 +15,8 @@ export interface Effects<M> {
   /** At most one batch per drain; its number is the previous batch's plus 1, the first of a process life is 1. */
   readonly write: JournalBatch | undefined;
   readonly sends: readonly Send<M>[];
-  /** Links to end; frames queued on them are dropped. */
-  readonly closes: readonly { readonly link: LinkId; readonly reason: string }[];
+  /** Links to end; frames queued on them are dropped. `orderly`: the peer is well, so the replica may first wait for its answers. */
+  readonly closes: readonly { readonly link: LinkId; readonly reason: string; readonly orderly?: boolean }[];
   /**
    * The commit cursor. All entries up to `index` are present here, without gaps, and are applied only once `gate` is durable: never beyond
    * the entries on this member's own disk.

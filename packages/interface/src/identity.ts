@@ -54,6 +54,8 @@ export interface Storage {
    * recognised as theirs. Optional: without it no program is refused for another service's data.
    */
   rememberMachine?(machine: MachineName, done: (failure?: Failure) => void): void;
+  /** Durably gives this storage to another cluster. Optional: without it a new cluster cannot be forced. */
+  rememberCluster?(clusterId: string, done: (failure?: Failure) => void): void;
   /** Usable once `open` completed. */
   readonly journal: Journal;
   readonly snapshots: SnapshotStore;

@@ -48,6 +48,8 @@ export interface Answer {
  */
 export function resetElectionTimer(state: MultiPaxosState): void {
   const { electionTimeoutMs, damping } = state.options;
+  // Whatever gives a leader more time also ends the question whether to replace it.
+  state.canvass.context = 0;
   const widest = damping && state.attempts > 0 ? Math.min(2 * state.attempts, 4) : 1;
   state.electionDeadline =
     state.isVoter && (state.phase !== 'steady' || waitsForTeacher(state))
@@ -98,6 +100,7 @@ export function followLeader(state: MultiPaxosState, from: MemberId, ballot: Bal
   setLeader(state, from);
   if (!inContact && state.options.damping) return;
   takeLossBack(state);
+  state.canvass.leaderHeardAt = state.now;
   if (state.followedSince === 0) state.followedSince = state.now;
   else if (state.now - state.followedSince > 4 * state.options.electionTimeoutMs) state.attempts = 0;
   state.suspectedAt = 0;

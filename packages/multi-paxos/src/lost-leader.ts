@@ -58,7 +58,8 @@ export function noteLoss(state: MultiPaxosState, from: MemberId, { lost, chosenU
   state.electionDeadline = state.now + (isFirst ? 0 : state.options.heartbeatMs * (1 + state.random()));
 }
 
-function lossOf(state: MultiPaxosState, id: MemberId): Loss | undefined {
+/** A voter's word that it has lost the present leader, while that word counts. */
+export function lossOf(state: MultiPaxosState, id: MemberId): Loss | undefined {
   const loss = state.losses.get(id);
   if (loss === undefined || !sameEpoch(loss.ballot, state.seen)) return undefined;
   return state.now - loss.at < state.options.electionTimeoutMs ? loss : undefined;

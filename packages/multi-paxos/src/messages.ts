@@ -149,6 +149,8 @@ export interface ReadReply {
 /** Asks an acceptor for the highest slot it voted in, for a quorum read (Charapko et al. 2019). */
 export interface ReadQuery {
   readonly kind: 'read-query';
+  /** No read: the sender asks whether a leader is heard here. Older members answer too, which they would not do for a new kind. */
+  readonly canvass?: boolean;
   readonly incarnation: number;
   readonly context: number;
 }
@@ -156,6 +158,8 @@ export interface ReadQuery {
 /** Nothing above `lastSlot` was accepted here when the query came. */
 export interface ReadQueryReply {
   readonly kind: 'read-query-reply';
+  /** In answer to a canvass. Absent: no leader is heard, or the sender's version does not say. */
+  readonly hearsLeader?: boolean;
   readonly incarnation: number;
   readonly context: number;
   readonly lastSlot: Index;
@@ -212,6 +216,8 @@ function describeHeartbeat({ ballot, chosenFrom, chosenUpTo, readRound, inContac
 
 function describeRead(message: ReadRequest | ReadReply | ReadQuery | ReadQueryReply): string {
   const { kind, context } = message;
+  if (kind === 'read-query' && message.canvass === true) return `canvass ${context}`;
+  if (kind === 'read-query-reply' && message.hearsLeader === true) return `${kind} ${context} hears a leader`;
   if (kind === 'read-reply') return `${kind} ${context} ${message.confirmed ? `at ${message.index}` : 'refused'}`;
   return kind === 'read-query-reply' ? `${kind} ${context} last ${message.lastSlot}` : `${kind} ${context}`;
 }

@@ -3,6 +3,7 @@ import type { Core, CoreInput, CoreKind, CoreSetup, CoreStatus, Effects, EntryBa
 import { configAt, failForwards, onReadReply, passTime, refuse, send } from '@quorate/replicated-log';
 import { noteLearned, onAccept, onAccepted, onHeartbeatResponse, sendAccepted } from './acceptance.ts';
 import { encodePromised } from './ballot.ts';
+import { onElectionTimeout } from './canvass.ts';
 import { learnValues, maybeLearn, onLearnReply } from './catch-up.ts';
 import { learnRuns, maybeChoose } from './choice.ts';
 import { durableUpTo, notePersisted } from './durability.ts';
@@ -157,7 +158,7 @@ function runTimers(state: MultiPaxosState): void {
   if (state.phase === 'steady') maybeGiveUpTransfer(state);
   if (state.now < state.electionDeadline) return;
   if (state.phase === 'steady') beginAgain(state);
-  else campaign(state, false);
+  else onElectionTimeout(state);
 }
 
 // This process stood still: timers move, so that peers get the time that they had no chance to use.

@@ -1,6 +1,7 @@
 import type { Index, MemberId } from '@quorate/interface';
 import { isQuorum } from '@quorate/quorum';
 import { send } from '@quorate/replicated-log';
+import { hearsOtherLeader, onCanvassReply } from './canvass.ts';
 import type { ReadQuery, ReadQueryReply } from './messages.ts';
 import type { MultiPaxosState } from './state.ts';
 
@@ -40,13 +41,21 @@ export function onQuorumRead(state: MultiPaxosState, context: number): void {
 }
 
 /** Answers with the highest slot accepted here. Slots that are not durable yet count too: a read point that is too high is safe. */
-export function onReadQuery(state: MultiPaxosState, from: MemberId, { incarnation, context }: ReadQuery): void {
-  send(state, from, 'control', { kind: 'read-query-reply', incarnation, context, lastSlot: state.log.last }, false);
+export function onReadQuery(state: MultiPaxosState, from: MemberId, { incarnation, context, canvass }: ReadQuery): void {
+  const reply = { kind: 'read-query-reply', incarnation, context, lastSlot: state.log.last } as const;
+  send(
+    state,
+    from,
+    'control',
+    canvass === true && hearsOtherLeader(state, from) ? { ...reply, hearsLeader: true } : reply,
+    false,
+  );
 }
 
 /** One acceptor's answer. */
 export function onReadQueryReply(state: MultiPaxosState, from: MemberId, message: ReadQueryReply): void {
   if (message.incarnation !== state.incarnation) return;
+  onCanvassReply(state, from, message);
   const round = state.quorumReads.rounds.find(({ context }) => context === message.context);
   if (round === undefined || round.found) return;
   round.answers.set(from, message.lastSlot);

@@ -14,6 +14,7 @@ import {
 import type { LoggedConfig } from '@quorate/replicated-log';
 import { decodePromised } from './ballot.ts';
 import type { Ballot } from './ballot.ts';
+import { createCanvass } from './canvass.ts';
 import { createCatchUp } from './catch-up.ts';
 import { resetElectionTimer } from './election.ts';
 import { createLog, noteVotes, putVotes } from './log.ts';
@@ -163,12 +164,7 @@ function createState(setup: CoreSetup, options: MultiPaxosOptions, { promised, l
     reads: createReadState('read-index'),
     quorumReads: createQuorumReads(),
     now: setup.now,
-    electionDeadline: never,
-    prepareDeadline: never,
-    promiseAskedFrom: 0,
-    followedSince: 0,
-    losses: new Map(),
-    attempts: 0,
+    ...noElection(),
     announcedDeadline: never,
     lateForgiven: false,
     receiving: undefined,
@@ -180,6 +176,21 @@ function createState(setup: CoreSetup, options: MultiPaxosOptions, { promised, l
     out: createOutbox(),
     counters: noCounters(),
     halted: undefined,
+  };
+}
+
+function noElection(): Pick<
+  MultiPaxosState,
+  'electionDeadline' | 'prepareDeadline' | 'promiseAskedFrom' | 'followedSince' | 'losses' | 'canvass' | 'attempts'
+> {
+  return {
+    electionDeadline: never,
+    prepareDeadline: never,
+    promiseAskedFrom: 0,
+    followedSince: 0,
+    losses: new Map(),
+    canvass: createCanvass(),
+    attempts: 0,
   };
 }
 

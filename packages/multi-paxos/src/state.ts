@@ -14,6 +14,7 @@ import type { QuorumSystem } from '@quorate/quorum';
 import { gateOfThisTurn, queueSend, takeBatch } from '@quorate/replicated-log';
 import type { LoggedConfig, NextBatch, ReadState, TurnState } from '@quorate/replicated-log';
 import type { Ballot } from './ballot.ts';
+import type { Canvass } from './canvass.ts';
 import type { CatchUp } from './catch-up.ts';
 import type { Phase1 } from './election.ts';
 import type { Instance } from './instances.ts';
@@ -88,6 +89,7 @@ export interface MultiPaxosState extends TurnState<MultiPaxosMessage> {
   leader: MemberId;
   /** The voters that said that they have lost a leader, this member included. */
   readonly losses: Map<MemberId, Loss>;
+  readonly canvass: Canvass;
   phase1: Phase1 | undefined;
   /** The first slot proposed under `ballot`; every slot from here to `nextSlot` carries it. */
   firstSlot: Index;

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { multiPaxos } from '../src/index.ts';
 import { Lone } from './fixture/lone.ts';
 import { Network } from './fixture/network.ts';
 
@@ -75,21 +74,22 @@ describe('clients that try again', () => {
 });
 
 describe('a configuration that takes effect while slots are open', () => {
-  // No window of slots is needed as long as a configuration cannot be changed at all.
-  test('a change is refused, and counted: every slot, however many are open, belongs to the one configuration', () => {
+  test('nothing is proposed behind a stop-sign, and it takes effect only once every slot before it is chosen', () => {
     const lone = new Lone();
     lone.win({ from: 2 });
     const { config } = lone.core.status();
-    const open = Array.from({ length: 100 }, (_, place) => `c${place}`);
-    for (const command of open.slice(0, 50)) lone.propose(command);
+    for (let place = 0; place < 50; place++) lone.propose(`c${place}`);
     lone.step({ type: 'reconfigure', change: { ...config, voters: [1, 2] }, expectedId: config.id });
-    expect(lone.drain()).toMatchObject({ write: undefined, sends: [], config: undefined });
-    for (const command of open.slice(50)) lone.propose(command);
+    expect(lone.drain().config).toMatchObject({ stage: 'proposed', index: 51 });
+    lone.propose('late');
+    expect(lone.core.status().last).toBe(51);
     lone.sync();
-    lone.accepted(2, [1, 100]);
-    expect(lone.commit).toBe(100);
+    lone.accepted(2, [2, 51]);
     expect(lone.core.status().config).toEqual(config);
-    expect(lone.detail.counters['refusedReconfigurations']).toBe(1);
-    expect(multiPaxos().abilities.reconfigure).toBe(false);
+    lone.accepted(2, [1, 1]);
+    expect(lone.core.status()).toMatchObject({
+      config: { voters: [1, 2] },
+      role: { role: 'candidate', epoch: { round: 1_000_000_001 } },
+    });
   });
 });

@@ -197,7 +197,7 @@ export class AdmissionDesk<M> {
     if (listed === undefined && this.isInTouch()) return `E_NOT_MEMBER: ${name} is not in configuration ${this.config.id} yet.`;
     if (!isAnothers && urls.some((url) => credentials.covers(url))) return undefined;
     const why = isAnothers ? 'belongs to another member' : `is not valid for the host of ${info.peerUrls.join(' or ')}`;
-    return `E_TLS_IDENTITY: ${info.name} showed the certificate ${JSON.stringify(commonName)}, which ${why}. Give ${info.name} a certificate for its own name and host, and every member the trusted CA file.`;
+    return `E_TLS_IDENTITY: ${info.name} showed the certificate or key ${JSON.stringify(commonName)}, which ${why}. Give ${info.name} a certificate for its own name and host, and every member the trusted CA file; with CURVE, list its key with its name and peer URL.`;
   }
 
   /** True where a peer's refusal names the disk of this member. `text` was written by that peer's `AdmissionDesk`. */

@@ -19,6 +19,8 @@ export class LeaderWatch<M> {
   private readonly incarnations = new Map<MemberId, number>();
   /** The other member that leads; undefined: none does. */
   private leader: MemberId | undefined;
+  /** A core may give its leader up at the end of the link, and still wait for the result of the new dial. */
+  private lastLeader: MemberId | undefined;
   private isHeard = false;
   /** When the leader has been silent for too long; Infinity: there is none, or the core knows already. */
   deadlineMs: number = Number.POSITIVE_INFINITY;
@@ -42,7 +44,7 @@ export class LeaderWatch<M> {
 
   /** Reports the loss of a peer, if that peer is the leader. */
   lose(peer: MemberId): void {
-    if (peer === this.member.role?.leader) this.member.step({ type: 'suspect', peer, lost: true });
+    if (peer === (this.member.role?.leader ?? this.lastLeader)) this.member.step({ type: 'suspect', peer, lost: true });
   }
 
   /** Called once per turn, after the frames of the turn. */
@@ -57,6 +59,7 @@ export class LeaderWatch<M> {
       this.lose(leader);
     }
     this.leader = leader;
+    this.lastLeader = role?.leader ?? this.lastLeader;
     this.isHeard = false;
   }
 }

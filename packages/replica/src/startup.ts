@@ -8,7 +8,6 @@ import type { LifeBook } from './life-book.ts';
 import type { Links } from './links.ts';
 import { MemberStop } from './member-stop.ts';
 import type { Member } from './member.ts';
-import { removedFailure } from './membership/texts.ts';
 import { SnapshotRestore } from './snapshot-restore.ts';
 import type { Snapshots } from './snapshots.ts';
 
@@ -147,6 +146,7 @@ export class Startup<M> {
       limits: options.limits.core,
       now: member.now(),
       tracing: options.tracing,
+      redials: true,
       fifoLinks: options.transport.delivery === 'fifo',
     });
     this.recovered = undefined;
@@ -155,8 +155,7 @@ export class Startup<M> {
     const { roster } = member;
     if (options.core.abilities.reconfigure) roster.adoptApplied(apply.applied);
     else roster.adopt(config);
-    if (roster.info(options.self) === undefined) throw new MemberStop(removedFailure);
-    roster.met(options.self, roster.own);
+    roster.begin();
     if (apply.applied > 0) member.step({ type: 'applied', index: apply.applied });
     member.stirred = true;
   }

@@ -8,6 +8,7 @@ import type { Links } from './links.ts';
 import { MemberStop } from './member-stop.ts';
 import type { Member } from './member.ts';
 import type { Membership } from './membership/membership.ts';
+import { PartingLink } from './parting-link.ts';
 import type { Proposals } from './proposals.ts';
 import type { Reads } from './reads.ts';
 import type { Shutdown } from './shutdown.ts';
@@ -60,6 +61,7 @@ const mostSliceMs = 50;
 export class Turn<M> {
   private readonly parts: TurnParts<M>;
   private readonly timer: TurnTimer<M>;
+  private readonly parting: PartingLink<M>;
   private asked = false;
   private running = false;
   private broken: Failure | undefined;
@@ -78,6 +80,7 @@ export class Turn<M> {
 
   constructor(parts: TurnParts<M>) {
     this.parts = parts;
+    this.parting = new PartingLink(parts);
     this.timer = new TurnTimer(parts.member);
     const { member } = parts;
     member.request = () => this.request();
@@ -144,6 +147,7 @@ export class Turn<M> {
     reads.flush(now);
     this.drainAll();
     if (!member.alive) return;
+    this.parting.proceed(now);
     reads.answer();
     door?.flush();
     links.flush();
@@ -166,6 +170,7 @@ export class Turn<M> {
         links.nextDeadlineMs(),
         snapshots.nextDeadlineMs(),
         shutdown.nextDeadlineMs(),
+        this.parting.deadlineMs,
         this.parts.membership.deadlineMs,
       ),
     );
@@ -240,7 +245,9 @@ export class Turn<M> {
       if (write.snapshotMark !== undefined) snapshots.marked(write.snapshotMark, number);
     }
     for (const send of effects.sends) links.sendCore(send);
-    for (const { link, reason } of effects.closes) links.endLater(link, reason);
+    for (const { link, reason, orderly } of effects.closes)
+      if (orderly === true) this.parting.begin(link, reason, member.now());
+      else links.endLater(link, reason);
     for (const { first, count } of effects.appended) proposals.appended(first, count);
     for (const { first, count, reason } of effects.rejected) proposals.rejected(first, count, reason);
     for (const result of effects.reads) reads.found(result);

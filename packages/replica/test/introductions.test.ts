@@ -33,7 +33,13 @@ function setUp(): Scene {
   let nowMs = 0;
   const closed: LinkId[] = [];
   const logged: string[] = [];
-  const transport = { delivery: 'fifo', send: () => true, closeLink: (link: LinkId) => closed.push(link), queuedBytes: () => 0 };
+  const transport = {
+    delivery: 'fifo',
+    setPeers: () => undefined,
+    send: () => true,
+    closeLink: (link: LinkId) => closed.push(link),
+    queuedBytes: () => 0,
+  };
   const storage = {
     readLives: (done: (lists: unknown) => void) => done([]),
     writeLives: (_lists: unknown, done: () => void) => done(),
@@ -54,6 +60,7 @@ function setUp(): Scene {
     identity: { incarnation: 1, peerDisks: new Map() },
     counters: newCounters(),
     cleared: false,
+    roster: { config: { id: 1 }, peers: () => [] },
     post: (task: () => void) => task(),
     now: () => nowMs,
     log: (_level: string, text: string) => logged.push(text),

@@ -53,3 +53,4 @@ export type {
   ServiceDefinition,
   StateMachineContext,
 } from './service.ts';
+export { peerUrlsOf } from './url-flags.ts';

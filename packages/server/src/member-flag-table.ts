@@ -1,4 +1,5 @@
 import type { FlagDefinition } from './flag-table.ts';
+import { defaultHealAfterMs } from './healing.ts';
 import type { ServiceDefaults } from './service.ts';
 
 /** The protocols and transports that a member can be assembled from. */
@@ -31,7 +32,14 @@ export function memberFlagTable(defaults: ServiceDefaults, names: AvailableNames
       placeholder: 'NAME=URL,NAME=URL',
     },
     text('initial-cluster-token', 'quorate', 'tells clusters apart; the same on all members of a cluster'),
-    choice('initial-cluster-state', ['new', 'existing'], 'existing: never start a new data directory'),
+    choice('initial-cluster-state', ['new', 'existing'], 'existing: an empty data directory joins a running cluster'),
+    flagSwitch('force-new-cluster', 'after the loss of a majority: go on alone with what this member has; stop the others first'),
+    { ...list('standbys', '', 'learners that may replace a dead voter; no self-healing if not set'), placeholder: 'NAME,NAME' },
+    integer(
+      'heal-after',
+      { default: defaultHealAfterMs, min: 100, max: 86_400_000 },
+      'milliseconds for which a voter must be dead before a standby replaces it',
+    ),
     integer('heartbeat-interval', { default: 100, min: 1, max: 60_000 }, 'milliseconds; below half of the election timeout'),
     integer('election-timeout', { default: 1000, min: 10, max: 600_000 }, 'milliseconds without a leader before an election'),
     integer(

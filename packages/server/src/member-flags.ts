@@ -15,6 +15,10 @@ export interface MemberFlags {
   readonly initialCluster: readonly ClusterMember[];
   readonly initialClusterToken: string;
   readonly initialClusterState: 'new' | 'existing';
+  readonly forceNewCluster?: boolean;
+  /** Learners that may replace a dead voter, by name. Absent or empty: no self-healing. */
+  readonly standbys?: readonly string[];
+  readonly healAfterMs?: number;
   readonly heartbeatMs: number;
   readonly electionTimeoutMs: number;
   readonly snapshotCount: number;

@@ -1,4 +1,3 @@
-import type { Config } from '@quorate/interface';
 import { memberName } from '@quorate/replica';
 import type { Replica, ReplicaStatus } from '@quorate/replica';
 import type { MetricLabels, MetricSample } from './metrics.ts';
@@ -25,14 +24,14 @@ export function processSamples(host: NodeHost): () => Iterable<MetricSample> {
 }
 
 /** Metrics of the member: role, positions, queues, journal, links, counters. */
-export function memberSamples(replica: Replica, genesis: Config): () => Iterable<MetricSample> {
+export function memberSamples(replica: Replica): () => Iterable<MetricSample> {
   return () => {
     const status = replica.status();
     return [
       ...roleSamples(status),
       ...queueSamples(status),
       ...journalSamples(status),
-      ...linkSamples(status, genesis),
+      ...linkSamples(status),
       ...messageSamples(status),
       ...leadershipSamples(status),
       ...counts(status),
@@ -84,10 +83,10 @@ function* journalSamples({ journal }: ReplicaStatus): Iterable<MetricSample> {
   }
 }
 
-function* linkSamples({ links }: ReplicaStatus, genesis: Config): Iterable<MetricSample> {
+function* linkSamples({ links, config }: ReplicaStatus): Iterable<MetricSample> {
   for (const { peer, kind, queuedBytes, gatedBytes } of links) {
     if (kind !== 'member') continue;
-    const labels = { peer: memberName(genesis, peer) };
+    const labels = { peer: memberName(config, peer) };
     yield gauge('quorate_peer_up', 'Whether the link to a member is up.', 1, labels);
     yield gauge('quorate_peer_queued_bytes', 'Bytes not yet taken by the network.', queuedBytes, labels);
     yield gauge('quorate_peer_gated_bytes', 'Bytes that wait for the own disk.', gatedBytes, labels);

@@ -39,6 +39,17 @@ export interface MemberOptions<M> {
   readonly clientTransport?: Transport;
   /** Distinguishes clusters that have the same members. Default `quorate`. */
   readonly token?: string;
+  /**
+   * An empty directory joins the running cluster, to which `addMember` has added it. With a `transport` of your own, give a second one here,
+   * with which the members are asked. Default false: an empty directory begins a new cluster.
+   */
+  readonly existing?: boolean | Transport;
+  /** After the loss of a majority: go on alone with what `directory` has, as a new cluster. For one start only. Default false. */
+  readonly forceNewCluster?: boolean;
+  /** The names of learners that may replace a dead voter. Default: no self-healing. */
+  readonly standbys?: readonly string[];
+  /** For how long a voter must be dead before a standby replaces it. Default 300 000. */
+  readonly healAfterMs?: number;
   /** Entries after which a snapshot is due; earlier after 64 MiB of journal, later where the state is large. Default 10 000. */
   readonly snapshotCount?: number;
   /**
@@ -120,6 +131,10 @@ function filesRule(...names: readonly (keyof TlsOptions | keyof CurveOptions)[])
 
 const optional = {
   ...defaults,
+  existing: undefined,
+  forceNewCluster: undefined,
+  standbys: undefined,
+  healAfterMs: undefined,
   core: undefined,
   directory: undefined,
   codec: undefined,
@@ -146,6 +161,16 @@ const rules = {
   clientUrl: { type: 'string' },
   clientTransport: { having: ['start', 'close'] },
   token: { type: 'string' },
+  existing: {
+    words: 'true, false, or a transport',
+    accepts: (value) => typeof value === 'boolean' || typeof (value as Transport).start === 'function',
+  },
+  forceNewCluster: { oneOf: [true, false] },
+  standbys: {
+    words: 'a list of names',
+    accepts: (value) => Array.isArray(value) && value.every((name) => typeof name === 'string'),
+  },
+  healAfterMs: { wholeFrom: 1 },
   snapshotCount: { wholeFrom: 1 },
   compareStatesEvery: { wholeFrom: 0 },
   // The fields of `limits` are checked where they are used.

@@ -1,15 +1,14 @@
-import { existsSync } from 'node:fs';
 import { constants } from 'node:os';
-import { join } from 'node:path';
 import { failure, isFailure } from '@quorate/interface';
-import type { Config, Failure, MemberId } from '@quorate/interface';
+import type { Failure, MemberId } from '@quorate/interface';
 import { clientLinkBounds, createReplica, defaultReplicaLimits, linkBounds, memberName } from '@quorate/replica';
 import type { Replica, ReplicaEvent } from '@quorate/replica';
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { loadProtocol, loadStorage, loadTransport } from './assembly.ts';
-import { rememberFirstStart } from './first-start.ts';
+import type { ProtocolParts } from './assembly.ts';
+import { healingOf } from './healing.ts';
 import { healthOf } from './health.ts';
-import { clusterIdOf, genesisOf, memberId, newDiskId, newLifeId } from './identity.ts';
+import { newDiskId, newLifeId } from './identity.ts';
 import type { Logger } from './logger.ts';
 import { memberSamples, processSamples } from './member-metrics.ts';
 import type { MemberFlags } from './member-flags.ts';
@@ -17,6 +16,9 @@ import { createMetrics } from './metrics.ts';
 import { nodeHost } from './node-host.ts';
 import type { NodeHost } from './node-host.ts';
 import { watchProcess } from './process-events.ts';
+import { findSeat, keepSeat } from './seat/find-seat.ts';
+import type { Seat, SeatRequest } from './seat/find-seat.ts';
+import { forceNewCluster } from './seat/force-new-cluster.ts';
 import { tellServiceManager } from './service-manager.ts';
 import type { Door, ServiceContext, ServiceDefinition, StateMachineContext } from './service.ts';
 
@@ -57,8 +59,6 @@ class MemberProcess {
   readonly #host: NodeHost = nodeHost();
   #finish: (code: number) => void = () => undefined;
   #replica: Replica | undefined;
-  /** The configuration in force, which has the names of the members. */
-  #config: Config;
   #doors: readonly Door[] = [];
   #ready = false;
   #stopping = false;
@@ -68,7 +68,7 @@ class MemberProcess {
     this.#definition = definition;
     this.#flags = flags;
     this.#output = output;
-    this.#config = genesisNow(flags);
+
     this.exit = new Promise((resolve) => {
       this.#finish = resolve;
     });
@@ -107,16 +107,21 @@ class MemberProcess {
   }
 
   async #start(): Promise<void> {
-    const context = this.#stateContext();
-    const replica = await this.#assemble(context);
+    const parts = await loadProtocol(this.#flags.protocol, this.#flags);
+    if (isFailure(parts)) return this.fail(parts);
+    const request = seatRequestOf(this.#flags, this.#output.logger);
+    const seat = await this.#findSeat(request, parts);
+    if (isFailure(seat)) return this.fail(seat);
+    const context = this.#stateContext(seat);
+    const replica = await this.#assemble(context, seat, parts);
     if (isFailure(replica)) return this.fail(replica);
     this.#replica = replica;
     const failed = await new Promise<Failure | undefined>((resolve) => replica.start(resolve));
     if (failed !== undefined) return this.fail(failed);
     this.#sayStarted(replica);
-    this.#rememberFirstStart();
+    keepSeat(request, seat);
     context.metrics.collect(processSamples(this.#host));
-    context.metrics.collect(memberSamples(replica, context.genesis));
+    context.metrics.collect(memberSamples(replica));
     const service: ServiceContext = { ...context, replica, host: this.#host, health: () => healthOf(replica, this.#nameOf) };
     if (!this.#stopping) this.#doors = await this.#definition.openDoors(service);
     this.#ready = true;
@@ -147,40 +152,27 @@ class MemberProcess {
     });
   }
 
-  #rememberFirstStart(): void {
-    const { dataDir, storage, initialClusterToken: token, initialCluster: cluster } = this.#flags;
-    if (storage === 'memory') return;
-    try {
-      rememberFirstStart(dataDir, this.#definition.name, { token, cluster });
-    } catch (error) {
-      this.#output.logger.warn('the flags of the first start cannot be remembered: give the same ones again', {
-        reason: (error as Error).message,
-      });
-    }
-  }
-
-  #stateContext(): StateMachineContext {
-    const { initialClusterToken: token, initialCluster: cluster, name } = this.#flags;
-    const own = cluster.find((member) => member.name === name) ?? { name, peerUrls: [] };
+  #stateContext({ self, name, clusterId, genesis }: Seat): StateMachineContext {
     return {
-      self: { id: memberId(token, own), name },
-      clusterId: clusterIdOf(token, cluster),
-      genesis: this.#config,
+      self: { id: self, name },
+      clusterId,
+      genesis,
       flags: this.#flags,
       logger: this.#output.logger,
       metrics: createMetrics(),
     };
   }
 
-  async #assemble(context: StateMachineContext): Promise<Replica | Failure> {
+  async #findSeat(request: SeatRequest, { core }: ProtocolParts): Promise<Seat | Failure> {
+    const seat = await findSeat(request);
+    if (isFailure(seat) || this.#flags.forceNewCluster !== true) return seat;
+    const { name } = this.#definition.createStateMachine(this.#stateContext(seat));
+    return forceNewCluster(seat, request, { core, machine: { service: this.#definition.name, name }, host: this.#host });
+  }
+
+  async #assemble(context: StateMachineContext, seat: Seat, parts: ProtocolParts): Promise<Replica | Failure> {
     const { flags } = context;
     const { dataDir } = flags;
-    if (flags.initialClusterState === 'existing' && flags.storage === 'file' && !existsSync(join(dataDir, 'identity'))) {
-      const text = `--initial-cluster-state is existing, but ${dataDir} holds no member. Correct --data-dir; a member that never ran starts with --initial-cluster-state new.`;
-      return failure('E_CLUSTER_STATE', text, 78);
-    }
-    const parts = await loadProtocol(flags.protocol, flags);
-    if (isFailure(parts)) return parts;
     const limits = {
       // A command is a request with some overhead.
       commandBytes: flags.maxRequestBytes + 524_288,
@@ -206,10 +198,8 @@ class MemberProcess {
       storage,
       stateMachine: this.#definition.createStateMachine(context),
       service: this.#definition.name,
-      self: context.self.id,
-      name: context.self.name,
-      clusterId: context.clusterId,
-      genesis: context.genesis,
+      ...seat,
+      ...healingOf(flags, flags.electionTimeoutMs),
       newDiskId: newDiskId(),
       newLifeId: newLifeId(),
       graceMs: flags.electionTimeoutMs,
@@ -246,15 +236,20 @@ class MemberProcess {
         logger.info('snapshot', { stage: event.stage, index: event.meta.index, bytes: event.meta.bytes });
         break;
       case 'config':
-        if (event.stage === 'active') this.#config = event.config;
-        logger.info('configuration', { stage: event.stage, id: event.config.id, index: event.index });
+        logger.info('configuration', {
+          stage: event.stage,
+          id: event.config.id,
+          index: event.index,
+          voters: (event.config.next ?? event.config).voters.map(this.#nameOf).join(','),
+        });
         break;
       default:
         break;
     }
   }
 
-  readonly #nameOf = (id: MemberId): string => memberName(this.#config, id);
+  readonly #nameOf = (id: MemberId): string =>
+    this.#replica === undefined ? id.toString(16) : memberName(this.#replica.status().config, id);
 
   #announce({ self, clusterId }: StateMachineContext): void {
     const { listenApiUrls, listenPeerUrls, listenNativeUrls, protocol, dataDir, storage, logFormat } = this.#flags;
@@ -304,10 +299,18 @@ class MemberProcess {
   }
 }
 
-/** The configuration of the first start. A single member keeps its id from then, but may have another address now. */
-function genesisNow({ initialClusterToken, initialCluster, initialAdvertisePeerUrls: peerUrls }: MemberFlags): Config {
-  const genesis = genesisOf(initialClusterToken, initialCluster);
-  return initialCluster.length > 1 ? genesis : { ...genesis, members: genesis.members.map((own) => ({ ...own, peerUrls })) };
+function seatRequestOf(flags: MemberFlags, logger: Logger): SeatRequest {
+  const { name, initialAdvertisePeerUrls: peerUrls, initialClusterToken: token, initialCluster: cluster } = flags;
+  const forPeers = { listen: [], tls: flags.peerTls, curve: flags.peerCurve, ...linkBounds({}) };
+  return {
+    name,
+    peerUrls,
+    token,
+    cluster,
+    directory: flags.storage === 'file' ? flags.dataDir : undefined,
+    asking: flags.initialClusterState === 'existing' ? () => loadTransport(flags.transport, forPeers) : undefined,
+    report: (text) => logger.warn(text),
+  };
 }
 
 const addressProblems: Readonly<Record<string, readonly [code: string, advice: string]>> = {

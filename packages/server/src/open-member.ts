@@ -1,10 +1,11 @@
 import { protobufCodec, runtimeCodec } from '@quorate/codec-protobuf';
-import { checkCallback, ConsensusError } from '@quorate/interface';
+import { at, checkCallback, ConsensusError } from '@quorate/interface';
 import type { CoreKind, Failure, MessageCodec, Transport } from '@quorate/interface';
-import { clientLinkBounds, createReplica, linkBounds } from '@quorate/replica';
-import type { CallOptions, ReadOptions, Replica, ReplicaEvent } from '@quorate/replica';
+import { clientLinkBounds, createReplica, linkBounds, memberCalls } from '@quorate/replica';
+import type { CallOptions, MemberCalls, ReadOptions, Replica, ReplicaEvent } from '@quorate/replica';
 import { loadProtocol, loadStorage, loadTransport } from './assembly.ts';
-import { clusterIdOf, genesisOf, memberId, newDiskId, newLifeId } from './identity.ts';
+import { healingOf } from './healing.ts';
+import { newDiskId, newLifeId } from './identity.ts';
 import type { ClusterMember } from './member-flags.ts';
 import { resolveMemberOptions, resolveStateOptions } from './member-options.ts';
 import type { MemberOptions, ResolvedMemberOptions, StateMemberOptions } from './member-options.ts';
@@ -13,16 +14,20 @@ import { nodeHost } from './node-host.ts';
 import { copyOfAnswer, decodeReply, encodeCommand, plainMachine } from './plain-machine.ts';
 import type { PlainMachine } from './plain-machine.ts';
 import { readOnly } from './read-only.ts';
+import { findSeat, keepSeat } from './seat/find-seat.ts';
+import type { SeatRequest } from './seat/find-seat.ts';
+import { forceNewCluster } from './seat/force-new-cluster.ts';
 import { peerSchemes } from './url-flags.ts';
 
 /** A running member: a replica with `execute`, `read`, `subscribe` and `status`, which can be closed. */
-export interface Member extends Omit<Replica, 'start' | 'stop'> {
+export interface Member extends Omit<Replica, 'start' | 'stop'>, MemberCalls {
   /** Hands leadership over, finishes what is committed and closes files and sockets. Idempotent. */
   close(): Promise<void>;
 }
 
 /** A member with a state of plain data: commands, replies and results of reads are values that JSON can hold. */
-export interface StateMember<State, Command, Reply> extends Pick<Member, 'subscribe' | 'status' | 'transfer' | 'close'> {
+export interface StateMember<State, Command, Reply>
+  extends Pick<Member, 'subscribe' | 'status' | 'transfer' | 'close'>, MemberCalls {
   /**
    * Replicates a command and resolves with what `apply` returned. Rejects with a `ConsensusError`: `outcome` says whether the command may
    * have taken effect. An error in `apply` gives `E_STATE_MACHINE`.
@@ -73,6 +78,7 @@ function stateMemberOf<State extends object, Command, Reply>(
   machine: PlainMachine<State>,
 ): StateMember<State, Command, Reply> {
   return {
+    ...memberCalls(member, changeDeadlineMs),
     execute: async (command, options) => decodeReply(await member.execute(encodeCommand(command), options)) as Reply,
     read: async (look, options) => {
       checkCallback(look, 'look');
@@ -96,10 +102,25 @@ async function open<M>(options: ResolvedMemberOptions<M>): Promise<Member> {
   if (own === undefined) throw usage(`members has no member called ${name}. Add it, or correct name`);
   const parts = await protocolOf(options);
   const forPeers = { listen: own.peerUrls, tls: options.peerTls, curve: options.peerCurve, ...linkBounds(limits) };
-  const transport = options.transport ?? orThrow(await loadTransport(forPeers.curve === undefined ? 'tcp' : 'zeromq', forPeers));
+  const kind = forPeers.curve === undefined ? 'tcp' : 'zeromq';
+  const transport = options.transport ?? orThrow(await loadTransport(kind, forPeers));
   const clientTransport = await clientTransportOf(options);
   const report = (text: string): void => options.onEvent?.({ type: 'log', level: 'warn', text, peer: undefined });
   const directory = options.directory ?? `./${name}.quorate`;
+  const asking = askingOf(options, () => loadTransport(kind, { ...forPeers, listen: [] }));
+  const request = {
+    ...own,
+    token,
+    cluster: members,
+    directory: options.storage === undefined ? directory : undefined,
+    asking,
+    report,
+  };
+  let seat = orThrow(await findSeat(request));
+  if (options.forceNewCluster === true)
+    seat = orThrow(
+      await forceNewCluster(seat, request, { core: parts.core, machine: { service: '', name: stateMachine.name }, host }),
+    );
   const storage = options.storage ?? (await loadStorage('file', { directory, host, report }));
   const onEvent = (event: ReplicaEvent): void => {
     options.onEvent?.(event);
@@ -113,10 +134,8 @@ async function open<M>(options: ResolvedMemberOptions<M>): Promise<Member> {
     ...(clientTransport === undefined ? {} : { clientTransport }),
     storage,
     stateMachine,
-    self: memberId(token, own),
-    name,
-    clusterId: clusterIdOf(token, members),
-    genesis: genesisOf(token, members),
+    ...seat,
+    ...healingOf(options, parts.core.electionTimeoutMs ?? 1000),
     newDiskId: newDiskId(),
     newLifeId: newLifeId(),
     snapshotCount,
@@ -125,10 +144,44 @@ async function open<M>(options: ResolvedMemberOptions<M>): Promise<Member> {
     onEvent,
   });
   orThrow(await new Promise<Failure | undefined>((resolve) => replica.start(resolve)));
-  return memberOf(replica, () => host.monotonicMs() + closeMs);
+  keepSeat(request, seat);
+  return memberOf(
+    replica,
+    () => host.monotonicMs() + closeMs,
+    (url) => at(at(membersOf({ ...options, members: { 'the member': url } }), 0).peerUrls, 0),
+  );
 }
 
-function memberOf(replica: Replica, deadlineMs: () => number): Member {
+function askingOf<M>(
+  { existing = false, transport }: ResolvedMemberOptions<M>,
+  usual: SeatRequest['asking'],
+): SeatRequest['asking'] {
+  if (typeof existing === 'object') return () => Promise.resolve(existing);
+  if (existing && transport !== undefined) throw usage('transport starts only once: give a second one as existing');
+  return existing ? usual : undefined;
+}
+
+/** A change may wait for a joiner to copy the state. */
+function changeDeadlineMs(options: CallOptions | undefined): number {
+  return performance.now() + (options?.timeoutMs ?? 60_000);
+}
+
+/** The request with its URLs in the form that members have for themselves. Values of a wrong type stay, for the replica to refuse. */
+function withPeerUrls<T>(value: T, urlOf: (url: string) => string): T {
+  if (typeof value !== 'object' || value === null) return value;
+  const mapped = (key: string, item: unknown): unknown =>
+    key === 'peerUrls' && typeof item === 'string' ? urlOf(item) : withPeerUrls(item, urlOf);
+  return Object.fromEntries(
+    Object.entries(value).map(([key, field]: [string, unknown]) => [
+      key,
+      Array.isArray(field) ? field.map((item) => mapped(key, item)) : field,
+    ]),
+  ) as T;
+}
+
+function memberOf(replica: Replica, deadlineMs: () => number, urlOf: (url: string) => string): Member {
+  const changeMembers: Replica['changeMembers'] = (request, deadline, done) =>
+    replica.changeMembers(withPeerUrls(request, urlOf), deadline, done);
   let closing: Promise<void> | undefined;
   const close = (): Promise<void> =>
     new Promise((resolve, reject) => {
@@ -137,6 +190,7 @@ function memberOf(replica: Replica, deadlineMs: () => number): Member {
       );
     });
   return {
+    ...memberCalls({ changeMembers }, changeDeadlineMs),
     execute: (command, options) => replica.execute(command, options),
     read: (request, options) => replica.read(request, options),
     submit: (command, deadline, done, urgent) => replica.submit(command, deadline, done, urgent),
@@ -145,7 +199,7 @@ function memberOf(replica: Replica, deadlineMs: () => number): Member {
     subscribe: (listener) => replica.subscribe(listener),
     status: () => replica.status(),
     queues: () => replica.queues(),
-    changeMembers: (...change) => replica.changeMembers(...change),
+    changeMembers,
     transfer: (to) => replica.transfer(to),
     close: () => {
       closing ??= close();
@@ -225,6 +279,11 @@ function errorOf({ code, text }: Failure): Error {
 }
 
 function throwLater(failed: Failure): void {
+  // A removal was asked for, and is no reason to end the program around the member.
+  if (failed.code === 'E_REMOVED') {
+    process.emitWarning(errorOf(failed));
+    return;
+  }
   setImmediate(() => {
     throw errorOf(failed);
   });

@@ -39,7 +39,7 @@ export async function runService(definition: ServiceDefinition, surroundings: Se
     stdout(answer);
     return 0;
   }
-  const resolved = resolveStart(definition.name, given, { table, extra, clientSchemes: definition.defaults.clientSchemes });
+  const resolved = resolveStart(given, { table, extra, clientSchemes: definition.defaults.clientSchemes });
   const logger = createLogger({ format: resolved.flags.logFormat, write: stderr, wallMs: () => Date.now() });
   if (resolved.problems.length > 0) return refuse(resolved, logger, stderr);
   for (const warning of resolved.warnings) logger.warn(warning);

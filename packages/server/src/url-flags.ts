@@ -93,3 +93,10 @@ function checkListening({ listenClient, listenApi, listenPeer, listenNative }: D
 function meanings(host: string): readonly string[] {
   return host === 'localhost' ? [host, '127.0.0.1', '::1'] : [host];
 }
+
+/** The peer URLs in a client's request, as configurations hold them; undefined where they are none. etcd's `http` and `https` mean `tcp`. */
+export function peerUrlsOf(texts: readonly string[]): readonly string[] | undefined {
+  const urls = texts.map((text) => parseMemberUrl(text.replace(/^https?:/u, 'tcp:'), peerSchemes));
+  const hrefs = urls.flatMap((url) => ('bad' in url || isWildcard(url) || url.href.length > 512 ? [] : [url.href]));
+  return hrefs.length === texts.length && hrefs.length > 0 && hrefs.length <= 16 ? hrefs : undefined;
+}

@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { protocolNames, transportNames } from '../src/assembly.ts';
-import { rememberFirstStart } from '../src/first-start.ts';
-import { clusterIdOf } from '../src/identity.ts';
+import { clusterIdOf, genesisOf } from '../src/identity.ts';
+import { findSeat } from '../src/seat/find-seat.ts';
+import { rememberGenesis } from '../src/seat/seat-file.ts';
 import { resolveStart } from '../src/resolve-start.ts';
 import { memberFlagTable } from '../src/member-flag-table.ts';
 import { parseFlags } from '../src/parse-flags.ts';
@@ -18,11 +19,8 @@ let made = 0;
 beforeAll(() => (directory = mkdtempSync(join(tmpdir(), 'quorate-start-'))));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-function start(
-  argv: readonly string[],
-  { env = {}, service = 'register' }: { env?: Record<string, string>; service?: string } = {},
-): ResolvedFlags {
-  return resolveStart(service, parseFlags(table, { argv, env }), { table, extra: [], clientSchemes: ['http'] });
+function start(argv: readonly string[], { env = {} }: { env?: Record<string, string> } = {}): ResolvedFlags {
+  return resolveStart(parseFlags(table, { argv, env }), { table, extra: [], clientSchemes: ['http'] });
 }
 
 /**
@@ -34,90 +32,52 @@ function directoryOf(argv: readonly string[], remembers = true): string {
   const { flags, problems } = start(argv);
   expect(problems).toEqual([]);
   const { initialClusterToken: token, initialCluster: cluster } = flags;
-  writeFileSync(join(dataDir, 'identity'), `${JSON.stringify({ clusterId: clusterIdOf(token, cluster) })}\nsum\n`);
-  if (remembers) rememberFirstStart(dataDir, 'register', { token, cluster });
+  const genesis = genesisOf(token, cluster);
+  const identity = {
+    clusterId: clusterIdOf(token, cluster),
+    name: flags.name,
+    member: genesis.members.find(({ name }) => name === flags.name)?.id,
+  };
+  writeFileSync(join(dataDir, 'identity'), `${JSON.stringify(identity)}\nsum\n`);
+  if (remembers) rememberGenesis(dataDir, genesis);
   return dataDir;
 }
 
-function clusterIdOfStart({ flags }: ResolvedFlags): string {
-  return clusterIdOf(flags.initialClusterToken, flags.initialCluster);
+async function seatOf(argv: readonly string[]) {
+  const { flags, problems } = start(argv);
+  expect(problems).toEqual([]);
+  const { name, initialAdvertisePeerUrls: peerUrls, initialClusterToken: token, initialCluster: cluster } = flags;
+  const seat = await findSeat({ name, peerUrls, token, cluster, directory: flags.dataDir, report: () => undefined });
+  if ('failure' in seat) throw new Error(seat.text);
+  return seat;
 }
 
 const at = (port: number): string => `--listen-peer-urls=tcp://127.0.0.1:${port}`;
 const three = '--initial-cluster=n1=tcp://127.0.0.1:1001,n2=tcp://127.0.0.1:1002,n3=tcp://127.0.0.1:1003';
 
-test('a member alone may have another peer port, token and cluster than at first', () => {
-  const dataDir = directoryOf(['--name=n1', at(1001)]);
-  const first = start(['--name=n1', at(1001)]);
+test('a member keeps its ids and its genesis with another name, port, token or cluster', async () => {
+  const first = ['--name=n2', at(1002), three];
+  const dataDir = `--data-dir=${directoryOf(first)}`;
+  const { self, clusterId, genesis } = await seatOf(first);
   for (const argv of [
-    [at(1009)],
-    [at(1001), three],
-    [at(1009), '--initial-cluster=n1=tcp://127.0.0.1:1001', '--initial-cluster-token=x'],
-  ]) {
-    const later = start(['--name=n1', `--data-dir=${dataDir}`, ...argv]);
-    expect(later.problems).toEqual([]);
-    expect(clusterIdOfStart(later)).toBe(clusterIdOfStart(first));
-  }
-  const { warnings } = start(['--name=n1', `--data-dir=${dataDir}`, at(1001), '--initial-cluster-token=x']);
-  expect(warnings).toEqual([
-    expect.stringMatching(/^--initial-cluster-token counted when .* still one of n1=tcp:\/\/127\.0\.0\.1:1001$/),
-  ]);
+    ['--name=n2', at(1002)],
+    ['--name=n2', at(1009), three],
+    ['--name=n9', at(1002), three],
+    [...first, '--initial-cluster-token=x'],
+  ])
+    expect(await seatOf([dataDir, ...argv])).toMatchObject({ self, clusterId, genesis });
+  const { addresses } = await seatOf([dataDir, '--name=n2', at(1002), three.replace('1003', '1009')]);
+  expect([...addresses]).toEqual([['n3', ['tcp://127.0.0.1:1009']]]);
 });
 
-test('one of several goes on without --initial-cluster, and is told its old address where it moved', () => {
-  const dataDir = `--data-dir=${directoryOf(['--name=n2', at(1002), three])}`;
-  const later = start(['--name=n2', dataDir, at(1002)]);
-  expect(later.problems).toEqual([]);
-  expect(later.flags.initialCluster.map(({ name }) => name)).toEqual(['n1', 'n2', 'n3']);
-  const moved = three.replace('1002', '1009');
-  for (const argv of [[at(1009)], [at(1009), three], [at(1009), moved]]) {
-    expect(start(['--name=n2', dataDir, ...argv]).problems).toEqual([
-      {
-        code: 'E_CLUSTER_ID',
-        exit: 78,
-        text: expect.stringMatching(/^n2 was at tcp:\/\/127\.0\.0\.1:1002 when .* at tcp:\/\/127\.0\.0\.1:1009 now\./),
-      },
-    ]);
-  }
-  // The refusal advises this flag, for a network that leads from the old address to the new one.
-  const advertised = '--initial-advertise-peer-urls=tcp://127.0.0.1:1002';
-  expect(start(['--name=n2', dataDir, at(1009), advertised]).problems).toEqual([]);
-});
-
-test('a directory that remembers nothing still tells the old address', () => {
-  const alone = `--data-dir=${directoryOf(['--name=n1', at(1001)], false)}`;
-  expect(start(['--name=n1', alone, at(1001)]).problems).toEqual([]);
-  expect(start(['--name=n1', alone, at(1009)]).problems).toMatchObject([
-    { text: expect.stringMatching(/Start it once more with --listen-peer-urls tcp:\/\/127\.0\.0\.1:1001:/) },
-  ]);
-  const one = `--data-dir=${directoryOf(['--name=n2', at(1002), three], false)}`;
-  expect(start(['--name=n2', one, at(1009), three.replace('1002', '1009')]).problems).toMatchObject([
-    { text: expect.stringMatching(/^n2 was at tcp:\/\/127\.0\.0\.1:1002 /) },
-  ]);
-});
-
-test('another service is not let into the data by its own ports', () => {
-  const dataDir = `--data-dir=${directoryOf(['--name=n1', at(1001)])}`;
-  expect(start(['--name=n1', dataDir, at(1009)], { service: 'other' }).problems).toMatchObject([
-    { code: 'E_SERVICE', text: expect.stringMatching(/ belongs to register\. Choose another --data-dir\.$/) },
-  ]);
-});
-
-test('another member, or a damaged memory, is left to the storage to refuse', () => {
-  const dataDir = directoryOf(['--name=n1', at(1001)]);
-  expect(start(['--name=n9', `--data-dir=${dataDir}`, at(1001)]).flags.initialCluster).toEqual([
-    { name: 'n9', peerUrls: ['tcp://127.0.0.1:1001'] },
-  ]);
-  for (const text of [
-    '',
-    '{',
-    'null',
-    '{"token":"quorate","cluster":[null]}',
-    readFileSync(join(dataDir, 'first-start.json'), 'utf8').replace('1001', '1002'),
-  ]) {
-    writeFileSync(join(dataDir, 'first-start.json'), text);
-    expect(start(['--name=n1', `--data-dir=${dataDir}`, at(1001)]).problems).toEqual([]);
-    expect(start(['--name=n1', `--data-dir=${dataDir}`, at(1009)]).problems).toMatchObject([{ code: 'E_CLUSTER_ID' }]);
+test('without a sound record of its genesis, a member with other flags never takes those for its voters', async () => {
+  const first = ['--name=n2', at(1002), three];
+  const dataDir = directoryOf(first);
+  const file = join(dataDir, 'genesis.json');
+  for (const text of ['', '{', readFileSync(file, 'utf8').replace('1001', '1007')]) {
+    writeFileSync(file, text);
+    expect((await seatOf([`--data-dir=${dataDir}`, ...first])).genesis).toEqual((await seatOf(first)).genesis);
+    expect((await seatOf([`--data-dir=${dataDir}`, '--name=n2', at(1009)])).genesis.voters).toEqual([]);
   }
 });
 

@@ -98,10 +98,18 @@ class FileStorage implements Storage {
   }
 
   rememberMachine(machine: MachineName, remembered: Done): void {
+    this.#amend({ machine }, remembered);
+  }
+
+  rememberCluster(clusterId: string, remembered: Done): void {
+    this.#amend({ clusterId }, remembered);
+  }
+
+  #amend(fields: Partial<Identity>, remembered: Done): void {
     this.#rewrite(remembered, (finish) => {
       const identity = this.#identity;
       invariant(identity !== undefined, 'the storage is not open');
-      this.#write({ ...identity, machine }, finish);
+      this.#write({ ...identity, ...fields }, finish);
     });
   }
 

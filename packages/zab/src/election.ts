@@ -37,6 +37,8 @@ export interface ElectionState {
   /** When our vote is told again, and the time until then. */
   notifyDeadline: number;
   notifyWaitMs: number;
+  /** The leader whose link has ended, while a new dial may still find it in office; 0: none. */
+  redialled: MemberId;
   /** When a quorum of equal votes decides unless a better one comes; Infinity: there is no such quorum. */
   finalizeDeadline: number;
 }
@@ -52,6 +54,7 @@ export function createElectionState(): ElectionState {
     settled: new Map(),
     notifyDeadline: Number.POSITIVE_INFINITY,
     notifyWaitMs: 0,
+    redialled: 0,
     finalizeDeadline: Number.POSITIVE_INFINITY,
   };
 }
@@ -207,7 +210,9 @@ export function countVotes(state: ZabState): void {
   if (vote.leader === 0 || !isQuorum(quorumFor(state, vote), agrees)) election.finalizeDeadline = Number.POSITIVE_INFINITY;
   else {
     const isLinked = vote.leader === state.self || state.links.has(vote.leader);
-    const isUnanimous = isLinked && state.peers.every((peer) => !elects(state, peer.id) || peer.link === 0 || agrees(peer.id));
+    const awaitsDial = election.redialled !== 0 && !state.links.has(election.redialled);
+    const isUnanimous =
+      isLinked && !awaitsDial && state.peers.every((peer) => !elects(state, peer.id) || peer.link === 0 || agrees(peer.id));
     election.finalizeDeadline = Math.min(election.finalizeDeadline, state.now + (isUnanimous ? 0 : options.finalizeWaitMs));
   }
 }
@@ -219,6 +224,8 @@ function onSettledVote(state: ZabState, peer: Peer, vote: Vote, { round, state: 
   const { leader } = vote;
   election.settled.set(peer.id, { leader, round, state: serverRole });
   const saysItLeads = election.settled.get(leader)?.state === serverStates.leading && leader !== state.self;
+  // Only the link had failed.
+  if (saysItLeads && leader === election.redialled) return decide(state, leader);
   if (round === election.round) {
     election.received.set(peer.id, vote);
     // Others of this round follow us already: they saw the quorum first.
@@ -248,6 +255,7 @@ export function runElectionTimers(state: ZabState): void {
 /** The election is over for this member: it leads, or follows. */
 export function decide(state: ZabState, leader: MemberId): void {
   const { election } = state;
+  election.redialled = 0;
   if (election.vote.leader !== leader) election.vote = { ...noVote, leader };
   election.received.clear();
   election.settled.clear();

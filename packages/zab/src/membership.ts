@@ -37,9 +37,10 @@ export function pendingConfig({ configs, active }: ZabState): Config | undefined
 }
 
 /** Quorums of the active and the pending configuration together, the peers, and whether this member votes. */
-export function deriveMembership(state: ZabState): void {
+export function deriveMembership(state: ZabState, learned?: Config): void {
+  const before = state.active;
   // A change is proposed only once the one before it is committed.
-  for (const committed of [governing(state), state.configs.at(-2)?.config])
+  for (const committed of [governing(state), state.configs.at(-2)?.config, learned])
     if (committed !== undefined && committed.id > state.active.id) state.active = committed;
   const { active, follower } = state;
   const next = pendingConfig(state);
@@ -50,6 +51,8 @@ export function deriveMembership(state: ZabState): void {
   adoptPeers(state, { ...active, learners, ...(next && { next }) }, (id) => newPeer(state, id));
   for (const peer of state.peers) {
     peer.isVoter = isVoter(state.quorum, peer.id);
+    // A member outside the broadcast may know none of the new voters, and so would ask nobody.
+    if (active !== before && isChanged(active) && peer.stage === 'none') peer.voteOwed = true;
     peer.getsProposals = peer.isVoter || (peer.getsProposals && peer.stage !== 'none');
   }
 }

@@ -36,9 +36,9 @@ export function learnActivation(state: ZabState, { id, voters, learners, members
   const active = { id, voters, learners, members };
   activateConfigs(state);
   if (!isChanged(active) || id <= state.active.id) return;
-  state.active = active;
+
   // The relations of a leader end while it still knows their peers.
   if (state.role === 'leading') becomeLooking(state);
-  deriveMembership(state);
+  deriveMembership(state, active);
   if (state.role === 'looking') startElection(state);
 }

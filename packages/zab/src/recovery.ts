@@ -95,6 +95,7 @@ function createState(setup: CoreSetup, options: ZabOptions, { hardState, log, co
     limits,
     random,
     tracing,
+    redials: setup.redials === true,
     acceptedEpoch: hardState.acceptedEpoch,
     currentEpoch: hardState.currentEpoch,
     log,

@@ -38,10 +38,10 @@ export function onLinkLost(state: ZabState, member: MemberId): void {
 }
 
 /** Ends a link for a reason: a gap, a refusal, a relation that is over. */
-export function endLink(state: ZabState, member: MemberId, reason: string): void {
+export function endLink(state: ZabState, member: MemberId, reason: string, orderly = false): void {
   const link = state.links.get(member);
   if (link === undefined) return;
-  state.out.closes.push({ link, reason });
+  state.out.closes.push(orderly ? { link, reason, orderly } : { link, reason });
   onLinkLost(state, member);
 }
 

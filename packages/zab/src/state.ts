@@ -18,6 +18,8 @@ export type Phase = 'election' | 'discovery' | 'synchronization' | 'broadcast';
 export interface ZabState extends WrittenLog<ZabMessage> {
   readonly self: MemberId;
   readonly incarnation: number;
+  /** See `CoreSetup.redials`. */
+  readonly redials: boolean;
   readonly options: ZabOptions;
   readonly limits: CoreLimits;
   readonly random: () => number;

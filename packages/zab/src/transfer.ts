@@ -4,7 +4,7 @@ import { send } from '@quorate/replicated-log';
 import { decide } from './election.ts';
 import { activateConfigs } from './membership.ts';
 import type { Designate } from './messages.ts';
-import { becomeLooking } from './relations.ts';
+import { becomeLooking, endLink } from './relations.ts';
 import type { ZabState } from './state.ts';
 
 /**
@@ -63,6 +63,8 @@ export function onDesignate(state: ZabState, { epoch, leader }: Designate): stri
   activateConfigs(state);
   // Another follower may not have the txn yet that gave the successor its vote.
   if (leader === state.self ? !state.isVoter : leader === 0) return 'a successor that does not vote';
-  skipElection(state, leader);
+  // Commands that were forwarded meanwhile are refused, and may be sent again if the refusal still arrives.
+  endLink(state, state.follower.leader, 'this member leaves its leader', true);
+  decide(state, leader);
   return undefined;
 }

@@ -197,6 +197,7 @@ function onApplied(state: ZabState, index: number): void {
 
 function onLinkDown(state: ZabState, peer: MemberId, link: LinkId): void {
   if (state.links.get(peer) !== link) return; // One that we ended, or the loser of two that met.
+  if (state.redials && peer === state.follower.leader && state.follower.stage === 'active') state.election.redialled = peer;
   onLinkLost(state, peer);
   if (state.role === 'looking') countVotes(state);
 }
@@ -204,6 +205,10 @@ function onLinkDown(state: ZabState, peer: MemberId, link: LinkId): void {
 // A failure detector thinks that our leader is gone: we give it less time to show that it is not.
 function onSuspect(state: ZabState, peer: MemberId): void {
   const { follower, options } = state;
+  if (peer === state.election.redialled) {
+    state.election.redialled = 0;
+    countVotes(state);
+  }
   if (state.role !== 'following' || peer !== follower.leader) return;
   follower.deadline = Math.min(follower.deadline, state.now + state.random() * options.electionTimeoutMs);
 }

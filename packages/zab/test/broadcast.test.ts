@@ -119,7 +119,7 @@ test('a COMMIT begins at the head of the pending queue and ends inside of it', (
   expect(lone.effects.commit).toEqual({ index: 4, gate: 0 });
 });
 
-test('an observer is sent INFORM after the commit, never PROPOSE; it never acknowledges', () => {
+test('an observer is sent INFORM after the commit, never PROPOSE; it acknowledges only once its leader proposes to it', () => {
   const leader = leaderOf({ learners: [9] });
   leader.hear(9, { kind: 'cepoch', acceptedEpoch: 0 });
   leader.ackEpoch(9, [0, 0]);
@@ -143,7 +143,7 @@ test('an observer is sent INFORM after the commit, never PROPOSE; it never ackno
   expect(observer.effects.commit).toEqual({ index: 1, gate: observer.writes });
   expect(observer.kinds).toEqual(['stored']);
   observer.hear(3, proposal(2, [2, 2]), [entry(2, 2)]);
-  expect(observer.effects.closes).toHaveLength(1);
+  expect(observer.sent('ack')).toMatchObject([{ message: { from: 2, to: 2 } }]);
 });
 
 test('a leader that hears no quorum of synchronised followers stops, and ends all links', () => {

@@ -10,6 +10,7 @@ type DoorError =
   | 'noLeader'
   | 'notLeader'
   | 'badTransferee'
+  | 'badUrls'
   | 'timedOut'
   | 'leaderLost'
   | 'linkLost'
@@ -25,6 +26,7 @@ export const etcdErrors: Readonly<Record<DoorError, RpcStatus>> = {
   requestTooLarge: etcd(Code.invalidArgument, 'request is too large'),
   noLeader: etcd(Code.unavailable, 'no leader'),
   notLeader: etcd(Code.failedPrecondition, 'not leader'),
+  badUrls: etcd(Code.invalidArgument, 'given member URLs are invalid'),
   badTransferee: etcd(Code.failedPrecondition, 'bad leader transferee'),
   timedOut: etcd(Code.unavailable, 'request timed out'),
   leaderLost: etcd(Code.unavailable, 'request timed out, possibly due to previous leader failure'),
@@ -65,6 +67,12 @@ const byCode: Partial<Record<ConsensusErrorCode, RpcStatus>> = {
   E_TOO_LARGE: etcdErrors.requestTooLarge,
   E_STOPPED: etcdErrors.stopped,
   E_ABORTED: etcdErrors.canceled,
+  E_NOT_MEMBER: etcd(Code.notFound, 'member not found'),
+  E_MEMBER_EXISTS: etcd(Code.failedPrecondition, 'Peer URLs already exists'),
+  E_NOT_LEARNER: etcd(Code.failedPrecondition, 'can only promote a learner member'),
+  E_NOT_CAUGHT_UP: etcd(Code.failedPrecondition, 'can only promote a learner member which is in sync with leader'),
+  E_NO_QUORUM: etcd(Code.failedPrecondition, 're-configuration failed due to not enough started members'),
+  E_CHANGE_IN_PROGRESS: etcd(Code.unavailable, 'unhealthy cluster'),
 };
 
 /** The gRPC failure for a reply of the store; undefined: the reply is a success. */

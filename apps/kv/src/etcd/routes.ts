@@ -6,19 +6,16 @@ import {
   DeleteRangeRequest,
   HealthCheckRequest,
   HealthCheckResponse,
-  Member,
-  MemberListRequest,
-  MemberListResponse,
   ServingStatus,
   StatusResponse,
 } from '@quorate/codec-protobuf/etcd';
-import type { MemberId } from '@quorate/interface';
 import { decodeTxn } from '../store/decode-txn.ts';
 import { Method } from '../store/method.ts';
 import { PutDecoder } from '../store/put-decoder.ts';
 import { RangeDecoder } from '../store/range-decoder.ts';
 import { Status } from '../store/status.ts';
 import { checkTxn, isReadOnly, isSerializable } from '../store/txn-check.ts';
+import { memberAdd, memberList, memberPromote, memberRemove, memberUpdate } from './cluster-routes.ts';
 import { etcdErrors, storeFailure } from './etcd-errors.ts';
 import type { EtcdService } from './etcd-service.ts';
 import { plainFrame } from './grpc-frame.ts';
@@ -45,6 +42,10 @@ export const routes: ReadonlyMap<string, Route> = new Map<string, Route>([
   ['/etcdserverpb.Maintenance/Alarm', alarm],
   ['/etcdserverpb.Maintenance/MoveLeader', moveLeader],
   ['/etcdserverpb.Cluster/MemberList', memberList],
+  ['/etcdserverpb.Cluster/MemberAdd', memberAdd],
+  ['/etcdserverpb.Cluster/MemberRemove', memberRemove],
+  ['/etcdserverpb.Cluster/MemberUpdate', memberUpdate],
+  ['/etcdserverpb.Cluster/MemberPromote', memberPromote],
   ['/grpc.health.v1.Health/Check', health],
 ]);
 
@@ -133,34 +134,6 @@ function alarm(service: EtcdService, call: RpcCall): void {
   const question = { request: request.subarray(0, 1), consistency: 'local' } as const;
   return service.ask(call, question, (_body, revision) => {
     service.succeed(call, revision, AlarmResponse.encode(AlarmResponse.create()));
-  });
-}
-
-function memberList(service: EtcdService, call: RpcCall): void {
-  const { request } = call;
-  const decoded = MemberListRequest.decode(request.subarray(1));
-  if (decoded === undefined) return service.fail(call, etcdErrors.malformed);
-  request[0] = Method.membersQuery;
-  const question = { request: request.subarray(0, 1), consistency: decoded.linearizable ? 'linearizable' : 'local' } as const;
-  return service.ask(call, question, (body) => {
-    const published = MemberListResponse.decode(body)?.members ?? [];
-    const response = MemberListResponse.create({ members: membersOf(service, published) });
-    // As in etcd, the answer belongs to the cluster and not to the store, so its header has no revision.
-    service.succeed(call, 0, MemberListResponse.encode(response));
-  });
-}
-
-// Members and their peer URLs come from the configuration, the other fields from the attributes that each member published.
-function membersOf(service: EtcdService, published: readonly Member[]): Member[] {
-  const { genesis, replica } = service.options;
-  const config = replica.status().core?.config ?? genesis;
-  const learners: readonly MemberId[] = config.learners;
-  // A single member may have changed its address since the configuration in the log was written.
-  const { members } = genesis.members.length === 1 && config.members.length === 1 ? genesis : config;
-  return members.map(({ id, peerUrls }) => {
-    const known = published.find((member) => member.ID === BigInt(id));
-    const { name = '', clientURLs = [] } = known ?? {};
-    return Member.create({ ID: BigInt(id), name, peerURLs: peerUrls, clientURLs, isLearner: learners.includes(id) });
   });
 }
 

@@ -62,6 +62,13 @@ const consensusStatus: Readonly<Partial<Record<ConsensusErrorCode, number>>> = {
   E_OVERLOADED: 429,
   E_TOO_LARGE: 413,
   E_TIMEOUT: 504,
+  E_NOT_MEMBER: 404,
+  E_MEMBER_EXISTS: 409,
+  E_NOT_LEARNER: 409,
+  E_NOT_CAUGHT_UP: 409,
+  E_CHANGE_IN_PROGRESS: 409,
+  E_CONFIG_ID: 409,
+  E_VERSION: 409,
 };
 
 /** The error for a failure of the replica. */

@@ -12,7 +12,7 @@ import { KeepAlives } from './keep-alives.ts';
 import { WaitDesk } from './wait-desk.ts';
 
 /** The part of a replica that the API uses, so that tests can replace it. */
-export type LockReplica = Pick<Replica, 'submit' | 'takesMore' | 'query' | 'subscribe'>;
+export type LockReplica = Pick<Replica, 'submit' | 'takesMore' | 'query' | 'subscribe'> & Partial<Pick<Replica, 'changeMembers'>>;
 
 /** The parts and limits that the API's routes use. */
 export interface LockApiOptions {

@@ -8,7 +8,13 @@ import { grantSchema, holderSchema, leaderSchema, lockSchema, sessionSchema, wai
 import { sessionRoutes } from './session-routes.ts';
 
 /** All routes of the API. */
-export const lockApiRoutes: readonly Route[] = [...sessionRoutes, ...lockRoutes, ...electionRoutes, ...memberRoutes];
+export const lockApiRoutes: readonly Route[] = [
+  ...sessionRoutes,
+  ...lockRoutes,
+  ...electionRoutes,
+  ...clusterRoutes,
+  ...memberRoutes,
+];
 
 /** Schemas that the description defines once and refers to by name. */
 const named: ReadonlyMap<unknown, string> = new Map<unknown, string>([

@@ -48,6 +48,7 @@ export const pathSchemas: Readonly<Record<string, JsonSchema>> = {
     maxLength: 512,
     description: 'a name; / in it is written %2F, and . and .. cannot be asked for',
   },
+  member: { type: 'string', minLength: 1, maxLength: 12, description: 'the id of a member, in hexadecimal' },
   session: { type: 'integer', minimum: 1, maximum: Number.MAX_SAFE_INTEGER },
 };
 

@@ -1,6 +1,9 @@
 import type { Config, Index, MemberId, MemberInfo, Presence, TransportPeer } from '@quorate/interface';
+import { memberName } from '../member-name.ts';
+import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { isUrls } from './request-check.ts';
+import { nameTaken, removedFailure, unknownGenesis } from './texts.ts';
 
 /** The members, and where they are, as far as this member knows: from its log, from other members, and from hellos. */
 export class Roster<M> {
@@ -43,6 +46,17 @@ export class Roster<M> {
     if (config !== undefined) this.adopt(config);
   }
 
+  /** Called at the start, once the log has told who the members are. Throws where this process cannot be the member. */
+  begin(): void {
+    const { self, name } = this.member.options;
+    const own = this.info(self);
+    if (own === undefined) throw new MemberStop(removedFailure);
+    if (this.config.voters.length === 0) throw new MemberStop(unknownGenesis);
+    const isTaken = this.config.members.some((info) => info.name === name && info.becomes?.leaves !== true);
+    if (own.name !== name && isTaken) throw new MemberStop(nameTaken(name, memberName(this.config, self)));
+    this.met(self, this.own);
+  }
+
   /** Records the hello of a member that was admitted, or this member's own. */
   met(id: MemberId, presence: Presence | undefined): void {
     this.presences.set(id, presence);
@@ -78,7 +92,7 @@ export class Roster<M> {
   peers(): readonly TransportPeer[] {
     const { members, next } = this.config;
     const urls = new Map([...members, ...(next?.members ?? [])].map((info) => [info.id, this.listedUrls(info)]));
-    for (const id of this.presences.keys()) urls.set(id, this.moves.get(id)?.peerUrls ?? urls.get(id) ?? []);
+    for (const id of this.presences.keys()) urls.set(id, this.moves.get(id)?.peerUrls ?? this.info(id)?.peerUrls ?? []);
     urls.delete(this.member.options.self);
     return [...urls].map(([id, all]) => ({ id, urls: all }));
   }

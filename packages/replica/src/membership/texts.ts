@@ -25,3 +25,19 @@ export function behindRefusal(names: string): Refusal {
     text: `not known to run a version that can change members: ${names}. Upgrade and start each of them first.`,
   };
 }
+
+/** The end of a start where neither the options nor the log name a voter. */
+export const unknownGenesis: Failure = failure(
+  'E_CLUSTER_ID',
+  'the data directory does not record its members yet. Start it once more with the --name, peer URLs, --initial-cluster and --initial-cluster-token of its first start, or with another --data-dir.',
+  78,
+);
+
+/** The end of a start under the name of another member: the directories are probably mixed up. */
+export function nameTaken(name: string, owner: string): Failure {
+  return failure(
+    'E_MEMBER_ID',
+    `the data directory belongs to ${owner}, and ${name} is another member. Correct --data-dir or --name.`,
+    78,
+  );
+}

@@ -1,0 +1,91 @@
+import {
+  Member,
+  MemberAddRequest,
+  MemberAddResponse,
+  MemberListRequest,
+  MemberListResponse,
+  MemberPromoteRequest,
+  MemberRemoveRequest,
+  MemberUpdateRequest,
+} from '@quorate/codec-protobuf/etcd';
+import type { Consistency, MemberId } from '@quorate/interface';
+import type { MemberRequest, ReplicaStatus } from '@quorate/replica';
+import { peerUrlsOf } from '@quorate/server';
+import type { Method } from '../store/method.ts';
+import { consensusFailure, etcdErrors } from './etcd-errors.ts';
+import type { EtcdService } from './etcd-service.ts';
+import type { RpcCall } from './rpc-server.ts';
+import { Code, rpcStatus } from './rpc-status.ts';
+
+// As in etcd, these answers belong to the cluster and not to the store, so their headers have no revision.
+
+export function memberList(service: EtcdService, call: RpcCall): void {
+  const decoded = MemberListRequest.decode(call.request.subarray(1));
+  if (decoded === undefined) return service.fail(call, etcdErrors.malformed);
+  return withMembers(service, call, decoded.linearizable ? 'linearizable' : 'local', listOf);
+}
+
+export function memberAdd(service: EtcdService, call: RpcCall): void {
+  const decoded = MemberAddRequest.decode(call.request.subarray(1));
+  if (decoded === undefined) return service.fail(call, etcdErrors.malformed);
+  const peerUrls = peerUrlsOf(decoded.peerURLs);
+  if (peerUrls === undefined) return service.fail(call, etcdErrors.badUrls);
+  return change(service, call, { do: 'add', peerUrls, learner: decoded.isLearner }, (members) => {
+    const member = members.findLast(({ peerURLs }) => peerUrlsOf(peerURLs)?.[0] === peerUrls[0]) ?? Member.create();
+    return MemberAddResponse.encode(MemberAddResponse.create({ member, members }));
+  });
+}
+
+export function memberUpdate(service: EtcdService, call: RpcCall): void {
+  const decoded = MemberUpdateRequest.decode(call.request.subarray(1));
+  if (decoded === undefined) return service.fail(call, etcdErrors.malformed);
+  const peerUrls = peerUrlsOf(decoded.peerURLs);
+  if (peerUrls === undefined) return service.fail(call, etcdErrors.badUrls);
+  return change(service, call, { do: 'update', id: idOf(decoded.ID), peerUrls }, listOf);
+}
+
+export function memberRemove(service: EtcdService, call: RpcCall): void {
+  const decoded = MemberRemoveRequest.decode(call.request.subarray(1));
+  if (decoded === undefined) return service.fail(call, etcdErrors.malformed);
+  return change(service, call, { do: 'remove', id: idOf(decoded.ID) }, listOf);
+}
+
+export function memberPromote(service: EtcdService, call: RpcCall): void {
+  const decoded = MemberPromoteRequest.decode(call.request.subarray(1));
+  if (decoded === undefined) return service.fail(call, etcdErrors.malformed);
+  return change(service, call, { do: 'promote', id: idOf(decoded.ID) }, listOf);
+}
+
+/** An id that no member can have becomes one that is simply not found. */
+function idOf(id: bigint): MemberId {
+  return id > 0n && id < 2n ** 48n ? Number(id) : Number.MAX_SAFE_INTEGER;
+}
+
+/** The answers to list, remove, update and promote have the same fields. */
+function listOf(members: Member[]): Uint8Array {
+  return MemberListResponse.encode(MemberListResponse.create({ members }));
+}
+
+function change(service: EtcdService, call: RpcCall, request: MemberRequest, encode: typeof listOf): void {
+  const { replica } = service.options;
+  if (replica.changeMembers === undefined)
+    return service.fail(call, rpcStatus(Code.unimplemented, 'this replica cannot change its members'));
+  return replica.changeMembers(request, service.deadlineOf(call), (error) => {
+    if (error === undefined) withMembers(service, call, 'local', encode);
+    else service.fail(call, error.outcome === 'unknown' ? etcdErrors.timedOut : consensusFailure(error, false));
+  });
+}
+
+// Members and their peer URLs come from the configuration, the other fields from the attributes that each member published.
+function withMembers(service: EtcdService, call: RpcCall, consistency: Consistency, encode: typeof listOf): void {
+  service.ask(call, { request: Uint8Array.of(Method.membersQuery), consistency }, (body) => {
+    const published = MemberListResponse.decode(body)?.members ?? [];
+    const { genesis, replica } = service.options;
+    const { config = genesis }: Partial<ReplicaStatus> = replica.status();
+    const members = config.members.map(({ id, peerUrls }) => {
+      const { name = '', clientURLs = [] } = published.find((member) => member.ID === BigInt(id)) ?? {};
+      return Member.create({ ID: BigInt(id), name, peerURLs: peerUrls, clientURLs, isLearner: config.learners.includes(id) });
+    });
+    service.succeed(call, 0, encode(members));
+  });
+}

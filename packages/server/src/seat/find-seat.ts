@@ -1,0 +1,69 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { isFailure } from '@quorate/interface';
+import type { Failure, Transport } from '@quorate/interface';
+import type { ReplicaOptions } from '@quorate/replica';
+import { clusterIdOf, genesisOf, memberId } from '../identity.ts';
+import type { ClusterMember } from '../member-flags.ts';
+import { askCluster } from './ask-cluster.ts';
+import { genesisIn, ownerOf, rememberGenesis } from './seat-file.ts';
+
+/** The place of a process in a cluster, as options of its replica. */
+export type Seat = Required<Pick<ReplicaOptions<never>, 'self' | 'name' | 'clusterId' | 'genesis' | 'peerUrls' | 'addresses'>>;
+
+/** What flags or options say about a member. */
+export interface SeatRequest extends ClusterMember {
+  readonly token: string;
+  readonly cluster: readonly ClusterMember[];
+  /** Undefined: the storage has no directory. */
+  readonly directory: string | undefined;
+  /** Makes a transport with which to ask a running cluster. Absent: an empty directory begins a new cluster. */
+  readonly asking?: (() => Promise<Transport | Failure>) | undefined;
+  readonly report: (text: string) => void;
+}
+
+/** A directory says who its member is. Only an empty one takes that from the flags, or from the cluster that it joins. */
+export async function findSeat(request: SeatRequest): Promise<Seat | Failure> {
+  const { name, peerUrls, token, cluster, directory, asking } = request;
+  const own = cluster.find((member) => member.name === name) ?? request;
+  const fresh = {
+    name,
+    peerUrls,
+    self: memberId(token, own),
+    clusterId: clusterIdOf(token, cluster),
+    genesis: genesisOf(token, cluster),
+    addresses: new Map(),
+  };
+  if (directory !== undefined && existsSync(join(directory, 'identity'))) return storedSeat(directory, fresh, request);
+  if (asking === undefined) return fresh;
+  const joined = await askCluster(request, asking);
+  if (isFailure(joined)) return joined;
+  // Before the identity exists: a joiner's log does not name the joiner until it has caught up.
+  return (directory === undefined ? undefined : rememberGenesis(directory, joined.genesis)) ?? { ...fresh, ...joined };
+}
+
+function storedSeat(directory: string, fresh: Seat, { cluster, report }: SeatRequest): Seat {
+  const owner = ownerOf(directory);
+  if (owner === undefined) return fresh;
+  const { clusterId, member: self } = owner;
+  const { name, peerUrls } = fresh;
+  const candidates = [genesisIn(directory), clusterId === fresh.clusterId ? fresh.genesis : undefined];
+  // Without either, the log has to tell: a configuration without voters can decide nothing.
+  const unknown = { id: 0, voters: [], learners: [self], members: [{ id: self, name, peerUrls, diskId: '' }] };
+  const genesis = candidates.find((config) => config?.members.some(({ id }) => id === self)) ?? unknown;
+  if (clusterId !== fresh.clusterId && genesis.id === 0)
+    report(
+      `${directory} was made for ${owner.name} with other names, addresses or another token: it stays member ${self.toString(16)} of cluster ${clusterId}`,
+    );
+  const isAsAtFirst = (member: ClusterMember): boolean =>
+    genesis.members.some((info) => info.name === member.name && info.peerUrls.join() === member.peerUrls.join());
+  const addresses = new Map(cluster.filter((member) => !isAsAtFirst(member)).map((member) => [member.name, member.peerUrls]));
+  return { name, peerUrls, self, clusterId, genesis, addresses };
+}
+
+/** Called once the directory is locked and accepted: from now on it may be started with other flags. */
+export function keepSeat({ directory, report }: SeatRequest, { genesis }: Seat): void {
+  if (directory === undefined || genesis.voters.length === 0 || genesisIn(directory) !== undefined) return;
+  const problem = rememberGenesis(directory, genesis);
+  if (problem !== undefined) report(`${problem.code}: ${problem.text}`);
+}
