@@ -77,7 +77,7 @@ export interface Failure {
 
 /** The advice where a member has no sound data. */
 export const noDataAdvice =
-  'If there is none, replace the member: etcdctl member remove, etcdctl member add (lock service: DELETE and POST at /v1/members), then start it with an empty directory and --initial-cluster-state existing.';
+  'If there is none, replace the member: etcdctl member remove ID, etcdctl member add NAME --peer-urls=http://HOST:PORT (lock service: DELETE and POST at /v1/members), then start it with an empty directory and --initial-cluster-state existing.';
 
 /**
  * The end of every text about data that a member has lost. An older copy would break the promises that the member made since; a copy

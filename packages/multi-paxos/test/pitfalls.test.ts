@@ -120,13 +120,13 @@ describe('leaders that depose each other (Paxos Made Live §5.2)', () => {
     expect(lone.detail.phase).toBe('idle');
   });
 
-  test('a leader without contact is not spared', () => {
-    const lone = new Lone({ self: 2 });
-    for (let beat = 0; beat < 30; beat++) {
-      lone.hear(1, heartbeat('1.1', { inContact: false }));
-      lone.advance(100);
-    }
-    expect(lone.detail.phase).toBe('preparing');
+  test('a leader without contact is not spared, once a quorum agrees', () => {
+const lone = new Lone({ self: 2 });
+for (let beat = 0; beat < 19; beat++) { lone.hear(1, heartbeat('1.1', { inContact: false })); lone.advance(100); }
+lone.hear(3, { kind: 'read-query-reply', incarnation: 1, context: 1, lastSlot: 0, hearsLeader: true });
+expect(lone.detail.phase).toBe('idle');
+lone.hear(3, { kind: 'read-query-reply', incarnation: 1, context: 1, lastSlot: 0 });
+expect(lone.detail.phase).toBe('preparing');
   });
 
   test('who reaches no phase-1 quorum prepares nothing', () => {
@@ -331,6 +331,7 @@ describe('a promise in part', () => {
     ask(1);
     for (const fromSlot of [2, 3, 4]) {
       wait(900);
+acceptor.hear(3, { kind: 'read-query-reply', incarnation: 1, context: 1, lastSlot: 0 });
       ask(fromSlot);
       expect(acceptor.role).toBe('follower');
     }
@@ -338,6 +339,7 @@ describe('a promise in part', () => {
     wait(900);
     ask(4);
     wait(1100);
+acceptor.hear(3, { kind: 'read-query-reply', incarnation: 1, context: 1, lastSlot: 0 });
     expect(acceptor.role).toBe('candidate');
   });
 });

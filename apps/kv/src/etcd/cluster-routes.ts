@@ -11,7 +11,7 @@ import {
 import type { Consistency, MemberId } from '@quorate/interface';
 import type { MemberRequest, ReplicaStatus } from '@quorate/replica';
 import { peerUrlsOf } from '@quorate/server';
-import type { Method } from '../store/method.ts';
+import { Method } from '../store/method.ts';
 import { consensusFailure, etcdErrors } from './etcd-errors.ts';
 import type { EtcdService } from './etcd-service.ts';
 import type { RpcCall } from './rpc-server.ts';

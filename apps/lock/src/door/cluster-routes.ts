@@ -1,3 +1,14 @@
+import type { MemberId } from '@quorate/interface';
+import type { MemberRequest } from '@quorate/replica';
+import { peerUrlsOf } from '@quorate/server';
+import type { Call } from './call.ts';
+import { consensusError, doorError } from './door-error.ts';
+import type { JsonSchema } from './json-schema.ts';
+import type { LockApi } from './lock-api.ts';
+import { replicaErrors } from './route.ts';
+import type { Route } from './route.ts';
+import { form, record } from './schemas.ts';
+
 const urls: JsonSchema = {
   type: 'array',
   items: { type: 'string' },

@@ -1,3 +1,4 @@
+import { clusterRoutes } from './cluster-routes.ts';
 import { errorSchema } from './door-error.ts';
 import { electionRoutes } from './election-routes.ts';
 import type { JsonSchema } from './json-schema.ts';

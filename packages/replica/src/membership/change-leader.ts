@@ -1,5 +1,5 @@
 import { isChanged } from '@quorate/interface';
-import type { Config, MemberInfo, RoleChange } from '@quorate/interface';
+import type { Config, MemberId, MemberInfo, RoleChange } from '@quorate/interface';
 import { memberName } from '../member-name.ts';
 import type { MembershipParts } from './membership.ts';
 import type { Refusal } from './plan-change.ts';
@@ -38,7 +38,7 @@ export class ChangeLeader<M> {
     if (isUnderWay || step.id !== config.id || config.id === 0 || config.next !== undefined)
       return { code: 'E_CHANGE_IN_PROGRESS', text: 'a change is not committed yet. Try again.' };
     const refusal = this.versionRefusal(step) ?? this.quorumRefusal(step);
-    if (refusal === undefined) member.step({ type: 'reconfigure', change: step, expectedId: step.id });
+    if (refusal === undefined) member.step({ type: 'reconfigure', change: this.withDisks(step), expectedId: step.id });
     return refusal;
   }
 
@@ -59,6 +59,13 @@ export class ChangeLeader<M> {
     if (step !== undefined) this.propose(step);
     return true;
   }
+
+/** A joiner has met nobody. Without the disk ids it would count the vote of a member that has lost its data. */
+private withDisks(step: Config): Config {
+const { identity } = this.parts.member;
+const known = (id: MemberId): string => (id === identity?.member ? identity.diskId : identity?.peerDisks.get(id)) ?? '';
+return { ...step, members: step.members.map((info) => (info.diskId === '' ? { ...info, diskId: known(info.id) } : info)) };
+}
 
   // After the first change, versions that cannot read it are refused at the hello.
   private versionRefusal(step: Config): Refusal | undefined {

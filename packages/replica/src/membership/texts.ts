@@ -4,7 +4,7 @@ import type { Refusal } from './plan-change.ts';
 
 /** How a process becomes a member of a running cluster. */
 export const joinAdvice =
-  'To let it join: etcdctl member add (lock service: POST /v1/members), then start it with an empty directory and --initial-cluster-state existing.';
+  'To let it join: etcdctl member add NAME --peer-urls=http://HOST:PORT (lock service: POST /v1/members), then start it with an empty directory and --initial-cluster-state existing.';
 
 /** The end of a member that has heard of its removal. */
 export const removedFailure: Failure = failure(

@@ -6,7 +6,7 @@ import type { Seat, SeatRequest } from './find-seat.ts';
 type Invitation = Pick<Seat, 'self' | 'clusterId' | 'genesis'>;
 
 /** The joiner may be started a moment before it is added, or before its name resolves. */
-const patienceMs = 10_000;
+const patienceMs = 5000;
 const againMs = 200;
 
 /** Asks the other members for the id of the cluster, and for the id that was given to a member with this one's peer URLs. */
@@ -82,7 +82,7 @@ function invitationIn(bytes: Uint8Array, { peerUrls }: SeatRequest): Invitation 
 
 function cannotJoin({ directory = 'the storage' }: SeatRequest, why: string): Failure {
   const advice =
-    'Correct --data-dir, or add the member: etcdctl member add (lock service: POST /v1/members). A member of a new cluster starts with --initial-cluster-state new';
+    'Correct --data-dir, or add the member: etcdctl member add NAME --peer-urls=http://HOST:PORT (lock service: POST /v1/members). A member of a new cluster starts with --initial-cluster-state new';
   return failure(
     'E_CLUSTER_STATE',
     `--initial-cluster-state is existing, but ${directory} holds no member, and ${why}. ${advice}.`,

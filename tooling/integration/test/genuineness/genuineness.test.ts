@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { type Protocol, protocols, subjects } from './cores.ts';
 import type { Facts, Row } from './row.ts';
-import { absent, rows } from './rows.ts';
+import { rows } from './rows.ts';
 
 const observed = new Map<string, Facts>();
 
@@ -25,15 +25,11 @@ for (const protocol of protocols) {
 }
 
 test('every difference has a name of its own', () => {
-  const names = [...rows, ...absent].map(({ id }) => id);
+  const names = rows.map(({ id }) => id);
   expect(new Set(names).size).toBe(names.length);
 });
 
-test.each(absent)('$id is absent because $because', ({ because }) => {
-  expect(because).not.toBe('');
-  // When a core supports reconfiguration, the missing row has to be written.
-  for (const protocol of protocols) expect(subjects[protocol].abilities.reconfigure, protocol).toBe(false);
-});
+
 
 /** The rows in which a core does not behave as expected of another protocol. */
 function caught(core: Protocol, column: Protocol): string[] {
