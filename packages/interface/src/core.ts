@@ -23,6 +23,8 @@ export interface CoreKind<M> {
   readonly electionTimeoutMs?: number | undefined;
   /** Says why the protocol's options do not fit so many voters; undefined where they do. Absent: any number fits. */
   readonly votersProblem?: ((voters: number) => string | undefined) | undefined;
+  /** How many of so many voters it takes to elect a leader and to decide. Absent: a majority. */
+  readonly votersNeeded?: ((voters: number) => number) | undefined;
   create(setup: CoreSetup): Core<M>;
   /** Describes a message in the terms of the protocol, for golden traces. Never called on the hot path. */
   describe(message: M): string;

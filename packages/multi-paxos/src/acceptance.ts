@@ -23,7 +23,7 @@ export function onAccept(state: MultiPaxosState, from: MemberId, message: Accept
     return send(state, from, 'control', { kind: 'nack', ballot, promised: state.promised }, false);
   noteBallot(state, ballot);
   if (compareEpochs(ballot, state.promised) > 0) raisePromise(state, ballot);
-  followLeader(state, from, ballot, true);
+  followLeader(state, from, ballot, !sameEpoch(ballot, state.canvass.cutOff));
   for (const batch of entries) if (!acceptBatch(state, from, batch)) return;
   learnRuns(state, from, message.chosen);
 }

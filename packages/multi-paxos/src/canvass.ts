@@ -1,6 +1,8 @@
+import { noEpoch } from '@quorate/interface';
 import type { MemberId } from '@quorate/interface';
 import { isQuorum } from '@quorate/quorum';
 import { send } from '@quorate/replicated-log';
+import type { Ballot } from './ballot.ts';
 import { campaign, reachesQuorum, resetElectionTimer } from './election.ts';
 import { isInContact } from './heartbeats.ts';
 import { lossOf } from './lost-leader.ts';
@@ -16,10 +18,12 @@ export interface Canvass {
   context: number;
   readonly agreeing: Set<MemberId>;
   leaderHeardAt: number;
+  /** The ballot whose latest heartbeat told of no quorum: its accepts are no sign of a working leader. */
+  cutOff: Ballot;
 }
 
 export function createCanvass(): Canvass {
-  return { context: 0, agreeing: new Set(), leaderHeardAt: Number.NEGATIVE_INFINITY };
+  return { context: 0, cutOff: noEpoch, agreeing: new Set(), leaderHeardAt: Number.NEGATIVE_INFINITY };
 }
 
 /** The election timeout has passed. */

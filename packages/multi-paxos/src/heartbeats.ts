@@ -1,4 +1,4 @@
-import { compareEpochs } from '@quorate/interface';
+import { compareEpochs, noEpoch, sameEpoch } from '@quorate/interface';
 import type { MemberId } from '@quorate/interface';
 import { isQuorum } from '@quorate/quorum';
 import { diskHangs, noEntries, queueSend, send } from '@quorate/replicated-log';
@@ -54,6 +54,7 @@ export function onHeartbeat(state: MultiPaxosState, from: MemberId, message: Hea
   if (compareEpochs(ballot, state.promised) < 0)
     return send(state, from, 'control', { kind: 'nack', ballot, promised: state.promised }, false);
   noteBallot(state, ballot);
+  if (sameEpoch(ballot, state.seen)) state.canvass.cutOff = inContact ? noEpoch : ballot;
   followLeader(state, from, ballot, inContact);
   if (chosenFrom <= chosenUpTo) learnRuns(state, from, [{ from: chosenFrom, to: chosenUpTo, ballot }]);
   noteKnown(state, chosenUpTo, from);

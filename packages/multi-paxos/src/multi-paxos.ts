@@ -29,7 +29,7 @@ import { malformation } from './malformation.ts';
 import { maybeRecordGenesis } from './membership.ts';
 import { describeMessage } from './messages.ts';
 import type { Chosen, Learned, MultiPaxosMessage } from './messages.ts';
-import { quorumProblem, resolveMultiPaxosOptions } from './options.ts';
+import { quorumProblem, quorumSizes, resolveMultiPaxosOptions } from './options.ts';
 import type { MultiPaxosOptions } from './options.ts';
 import { becomeStream } from './progress.ts';
 import type { Peer } from './progress.ts';
@@ -59,6 +59,7 @@ export function multiPaxos(options: Partial<MultiPaxosOptions> = {}): CoreKind<M
     needs: { fifoLinks: false },
     abilities: { outOfOrderChoice: true, quorumReads: true, reconfigure: true, electsThroughPartialLinks: true },
     electionTimeoutMs: resolved.electionTimeoutMs,
+    votersNeeded: (voters) => Math.max(...Object.values(quorumSizes(resolved, voters))),
     votersProblem: (voters) => quorumProblem(resolved, voters),
     create: (setup) => createMultiPaxos(setup, resolved),
     describe: describeMessage,

@@ -121,12 +121,15 @@ describe('leaders that depose each other (Paxos Made Live §5.2)', () => {
   });
 
   test('a leader without contact is not spared, once a quorum agrees', () => {
-const lone = new Lone({ self: 2 });
-for (let beat = 0; beat < 19; beat++) { lone.hear(1, heartbeat('1.1', { inContact: false })); lone.advance(100); }
-lone.hear(3, { kind: 'read-query-reply', incarnation: 1, context: 1, lastSlot: 0, hearsLeader: true });
-expect(lone.detail.phase).toBe('idle');
-lone.hear(3, { kind: 'read-query-reply', incarnation: 1, context: 1, lastSlot: 0 });
-expect(lone.detail.phase).toBe('preparing');
+    const lone = new Lone({ self: 2 });
+    for (let beat = 0; beat < 19; beat++) {
+      lone.hear(1, heartbeat('1.1', { inContact: false }));
+      lone.advance(100);
+    }
+    lone.hear(3, { kind: 'read-query-reply', incarnation: 7, context: 1, lastSlot: 0, hearsLeader: true });
+    expect(lone.detail.phase).toBe('idle');
+    lone.hear(3, { kind: 'read-query-reply', incarnation: 7, context: 1, lastSlot: 0 });
+    expect(lone.detail.phase).toBe('preparing');
   });
 
   test('who reaches no phase-1 quorum prepares nothing', () => {
@@ -331,7 +334,7 @@ describe('a promise in part', () => {
     ask(1);
     for (const fromSlot of [2, 3, 4]) {
       wait(900);
-acceptor.hear(3, { kind: 'read-query-reply', incarnation: 1, context: 1, lastSlot: 0 });
+      acceptor.hear(3, { kind: 'read-query-reply', incarnation: 7, context: 1, lastSlot: 0 });
       ask(fromSlot);
       expect(acceptor.role).toBe('follower');
     }
@@ -339,7 +342,7 @@ acceptor.hear(3, { kind: 'read-query-reply', incarnation: 1, context: 1, lastSlo
     wait(900);
     ask(4);
     wait(1100);
-acceptor.hear(3, { kind: 'read-query-reply', incarnation: 1, context: 1, lastSlot: 0 });
+    acceptor.hear(3, { kind: 'read-query-reply', incarnation: 7, context: 1, lastSlot: 0 });
     expect(acceptor.role).toBe('candidate');
   });
 });

@@ -178,7 +178,7 @@ export class AdmissionDesk<M> {
     }
     if (roster.isNewcomer(presence)) {
       if (roster.presences.has(id) || roster.presences.size < 2 * mostMembers) return undefined;
-    } else if (isChanged(config)) return removedRefusal(id);
+    } else if (isChanged(config)) return removedRefusal(id, config.id);
     return `E_NOT_MEMBER: ${id.toString(16)} is not in configuration ${config.id}. ${joinAdvice}`;
   }
 

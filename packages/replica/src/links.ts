@@ -1,4 +1,4 @@
-import { encodeConfig, frameHead, frameTypes, noDataAdvice, parseFrame } from '@quorate/interface';
+import { encodeConfig, failure, frameHead, frameTypes, noDataAdvice, parseFrame } from '@quorate/interface';
 import type { Lane, LinkId, MemberId, RuntimeMessage, Send, TransportHandlers, WriteNumber } from '@quorate/interface';
 import type { AdmissionDesk } from './admission.ts';
 import { decodeEntries, encodeEntries } from './entry-section.ts';
@@ -7,8 +7,9 @@ import { Introductions } from './introductions.ts';
 import { LeaderWatch } from './leader-watch.ts';
 import type { LifeBook } from './life-book.ts';
 import { LivesGossip } from './lives-gossip.ts';
+import { MemberStop } from './member-stop.ts';
 import type { Member } from './member.ts';
-import { removedRefusal } from './membership/texts.ts';
+import { removingConfigId } from './membership/texts.ts';
 import { Outbox } from './outbox.ts';
 import type { LinkStatus, LinkTrouble } from './replica-status.ts';
 
@@ -156,7 +157,7 @@ export class Links<M> {
       member.log('error', wipedText);
     }
     member.log(wiped ? 'error' : 'warn', text, peer);
-    if (text.startsWith(removedRefusal(member.options.self))) member.post(() => member.roster.onRemoved());
+    if (removingConfigId(text, member.options.self) > this.desk.config.id) member.post(() => member.roster.onRemoved());
     if (wiped) member.post(() => this.standAside());
   }
 
@@ -167,6 +168,9 @@ export class Links<M> {
    */
   private standAside(): void {
     const { desk, member } = this;
+    // A member that began alone needs nobody to commit: with an empty directory it has founded its cluster a second time.
+    if (member.options.genesis.members.length === 1 && member.identity?.peerDisks.size === 0)
+      throw new MemberStop(failure('E_MEMBER_WIPED', wipedText.replace('E_MEMBER_WIPED: ', ''), 65));
     if (desk.outcast || (member.core?.status().commit ?? 0) > 0) return;
     desk.outcast = true;
     for (const link of this.byLink.keys()) this.end(link, wipedReason);

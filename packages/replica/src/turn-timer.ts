@@ -14,7 +14,9 @@ export class TurnTimer<M> {
   }
 
   /** Requests a turn at `deadlineMs`. A timer that is set for an earlier time stays, and its turn sets the next one. */
-  arm(deadlineMs: number): void {
+  arm(dueMs: number, nowMs: number): void {
+    // Work that was due before it arose is not late.
+    const deadlineMs = Math.max(dueMs, nowMs);
     if (deadlineMs >= this.atMs) return;
     this.armed?.cancel();
     this.atMs = deadlineMs;

@@ -173,6 +173,7 @@ export class Turn<M> {
         this.parting.deadlineMs,
         this.parts.membership.deadlineMs,
       ),
+      now,
     );
   }
 

@@ -119,7 +119,7 @@ class MemberProcess {
     const failed = await new Promise<Failure | undefined>((resolve) => replica.start(resolve));
     if (failed !== undefined) return this.fail(failed);
     this.#sayStarted(replica);
-    keepSeat(request, seat);
+    keepSeat(request, seat, this.#flags.forceNewCluster);
     context.metrics.collect(processSamples(this.#host));
     context.metrics.collect(memberSamples(replica));
     const service: ServiceContext = { ...context, replica, host: this.#host, health: () => healthOf(replica, this.#nameOf) };

@@ -144,7 +144,7 @@ async function open<M>(options: ResolvedMemberOptions<M>): Promise<Member> {
     onEvent,
   });
   orThrow(await new Promise<Failure | undefined>((resolve) => replica.start(resolve)));
-  keepSeat(request, seat);
+  keepSeat(request, seat, options.forceNewCluster);
   return memberOf(
     replica,
     () => host.monotonicMs() + closeMs,

@@ -67,7 +67,11 @@ test('a member keeps its ids and its genesis with another name, port, token or c
   ])
     expect(await seatOf([dataDir, ...argv])).toMatchObject({ self, clusterId, genesis });
   const { addresses } = await seatOf([dataDir, '--name=n2', at(1002), three.replace('1003', '1009')]);
-  expect([...addresses]).toEqual([['n3', ['tcp://127.0.0.1:1009']]]);
+  expect([...addresses]).toEqual([
+    ['n1', []],
+    ['n2', []],
+    ['n3', ['tcp://127.0.0.1:1009']],
+  ]);
 });
 
 test('without a sound record of its genesis, a member with other flags never takes those for its voters', async () => {

@@ -63,7 +63,11 @@ test.each<[string, () => TlsOptions | undefined, RegExp]>([
     () => ({ ...clients('n2'), trustedCaFile: n1.trustedCaFile }),
     /unknown authority.*a listening port/u,
   ],
-  ['the certificate of another member', () => n1, /E_TLS_IDENTITY: n2 showed the certificate or key "n1", which belongs to another/u],
+  [
+    'the certificate of another member',
+    () => n1,
+    /E_TLS_IDENTITY: n2 showed the certificate or key "n1", which belongs to another/u,
+  ],
 ])('a member with %s gets no link', async (_what, files, text) => {
   const { log, logs } = await pair(files());
   await logs(text);

@@ -9,6 +9,7 @@ import { goalOf, partOf } from './steps.ts';
 /** Refusals that may only mean that the leader has not heard from the members yet are believed after this time. */
 const patienceMs = 2000;
 
+const overtaken: Refusal = { code: 'E_CONFIG_ID', text: 'another change took the place of this one. List the members.' };
 const noLeader: Refusal = { code: 'E_NO_QUORUM', text: 'no leader with a majority was reached. Start the absent members.' };
 
 /**
@@ -41,6 +42,11 @@ export class ChangeCall {
     if (this.request.do === 'list') this.succeed(config);
     if (this.isOver || config.id === 0) return undefined;
     if (!this.hasBegun && this.plan?.first.id !== config.id && !this.isShownBy(config)) {
+      // The step may stand in a configuration that this member has missed, and have been undone since.
+      if (this.open.size > 0 && config.id > (this.plan?.first.id ?? 0) + 1) {
+        this.fail(overtaken);
+        return undefined;
+      }
       this.open.clear();
       const plan = planChange(config, this.request, mint);
       if ('code' in plan) {
@@ -50,8 +56,7 @@ export class ChangeCall {
       this.plan = plan;
     }
     if (this.isShownBy(config)) this.follow(config);
-    else if (this.hasBegun)
-      this.fail({ code: 'E_CONFIG_ID', text: 'another change took the place of this one. List the members.' });
+    else if (this.hasBegun) this.fail(overtaken);
     else return this.plan?.first;
     return undefined;
   }
@@ -79,7 +84,7 @@ export class ChangeCall {
         ? { code: 'E_TIMEOUT', text: 'the change has begun, and goes on by itself.' }
         : {
             code: 'E_NOT_CAUGHT_UP',
-            text: `the change waits for ${late} to catch up, and then goes on by itself. Start or remove each of them.`,
+            text: `the change waits for ${late} to catch up, and then goes on by itself. Start each of them; if you remove one, the old voters stay.`,
           };
   }
 

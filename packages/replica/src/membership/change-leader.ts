@@ -60,18 +60,19 @@ export class ChangeLeader<M> {
     return true;
   }
 
-/** A joiner has met nobody. Without the disk ids it would count the vote of a member that has lost its data. */
-private withDisks(step: Config): Config {
-const { identity } = this.parts.member;
-const known = (id: MemberId): string => (id === identity?.member ? identity.diskId : identity?.peerDisks.get(id)) ?? '';
-return { ...step, members: step.members.map((info) => (info.diskId === '' ? { ...info, diskId: known(info.id) } : info)) };
-}
+  /** A joiner has met nobody. Without the disk ids it would count the vote of a member that has lost its data. */
+  private withDisks(step: Config): Config {
+    const { identity } = this.parts.member;
+    const known = (id: MemberId): string => (id === identity?.member ? identity.diskId : identity?.peerDisks.get(id)) ?? '';
+    return { ...step, members: step.members.map((info) => (info.diskId === '' ? { ...info, diskId: known(info.id) } : info)) };
+  }
 
   // After the first change, versions that cannot read it are refused at the hello.
   private versionRefusal(step: Config): Refusal | undefined {
     const { roster, book, links } = this.parts;
     const { config, presences } = roster;
     if (isChanged(config)) return undefined;
+
     const isBehind = ({ id }: MemberInfo): boolean => {
       if (goalOf(step, id) === 'gone' && links.linkOf(id) === undefined) return false;
       // Every released version that keeps lives can change members, and its directory no longer opens in an earlier one.
@@ -88,7 +89,7 @@ return { ...step, members: step.members.map((info) => (info.diskId === '' ? { ..
     const { member, roster } = this.parts;
     const { config } = roster;
     const { isAlive, hasCaughtUp } = this.poll;
-    const { votersProblem } = member.options.core;
+    const { votersProblem, votersNeeded } = member.options.core;
     const problem =
       votersProblem?.(step.voters.length) ??
       votersProblem?.(step.members.filter(({ id }) => goalOf(step, id) === 'voter').length);
@@ -101,10 +102,10 @@ return { ...step, members: step.members.map((info) => (info.diskId === '' ? { ..
       [step.voters, hasCaughtUp],
     ] as const) {
       const absent = voters.filter((id) => !isThere(id)).map((id) => memberName(config, id));
-      if (2 * absent.length >= voters.length)
+      if (voters.length - absent.length < (votersNeeded?.(voters.length) ?? Math.floor(voters.length / 2) + 1))
         return {
           code: 'E_NO_QUORUM',
-          text: `${voters.length} voters have no majority without ${absent.join(', ')}. Start or remove the absent members first.`,
+          text: `${voters.length} voters have no quorum without ${absent.join(', ')}. Start or remove the absent members first.`,
         };
     }
     return undefined;

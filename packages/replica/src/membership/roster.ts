@@ -3,7 +3,7 @@ import { memberName } from '../member-name.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { isUrls } from './request-check.ts';
-import { nameTaken, removedFailure, unknownGenesis } from './texts.ts';
+import { nameTaken, removedFailure, strangeStart, unknownGenesis } from './texts.ts';
 
 /** The members, and where they are, as far as this member knows: from its log, from other members, and from hellos. */
 export class Roster<M> {
@@ -48,12 +48,18 @@ export class Roster<M> {
 
   /** Called at the start, once the log has told who the members are. Throws where this process cannot be the member. */
   begin(): void {
-    const { self, name } = this.member.options;
+    const { self, name, peerUrls = [], addresses } = this.member.options;
     const own = this.info(self);
     if (own === undefined) throw new MemberStop(removedFailure);
     if (this.config.voters.length === 0) throw new MemberStop(unknownGenesis);
     const isTaken = this.config.members.some((info) => info.name === name && info.becomes?.leaves !== true);
-    if (own.name !== name && isTaken) throw new MemberStop(nameTaken(name, memberName(this.config, self)));
+    if (own.name !== name && isTaken) throw new MemberStop(nameTaken(name, own.name));
+    const others = this.config.members.filter((info) => info !== own);
+    const hasMoved = peerUrls.length > 0 && !own.peerUrls.some((url) => peerUrls.includes(url));
+    if (hasMoved && own.name !== name && others.length > 0 && !others.some((info) => addresses?.has(info.name)))
+      throw new MemberStop(strangeStart(memberName(this.config, self)));
+    if (hasMoved)
+      this.member.log('warn', `this member was at ${own.peerUrls.join(',')}: the cluster will record ${peerUrls.join(',')}`);
     this.met(self, this.own);
   }
 

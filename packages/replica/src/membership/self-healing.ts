@@ -2,7 +2,7 @@ import type { DetectorStrategy, FailureDetector, MemberId } from '@quorate/inter
 import { memberName } from '../member-name.ts';
 import type { ChangeLeader } from './change-leader.ts';
 import type { MembershipParts } from './membership.ts';
-import { isChanging, moved } from './steps.ts';
+import { moved } from './steps.ts';
 
 /** Lets the leader replace a dead voter by a learner that stands by. */
 export interface HealingOptions {
@@ -20,6 +20,7 @@ export class SelfHealing<M> {
   private readonly options: HealingOptions;
   private readonly detector: FailureDetector;
   private readonly suspectedSinceMs = new Map<MemberId, number>();
+  private unhealed: MemberId | undefined;
   private lookedMs: number | undefined;
 
   constructor(parts: MembershipParts<M>, options: HealingOptions) {
@@ -42,11 +43,18 @@ export class SelfHealing<M> {
     this.watch(now, 10 * leader.poll.everyMs);
     const silentMs = (id: MemberId): number => now - (this.suspectedSinceMs.get(id) ?? now);
     const dead = config.voters.find((id) => silentMs(id) >= afterMs);
-    if (dead === undefined || isChanging(config)) return;
+    const isReplacing = config.next !== undefined || config.members.some(({ becomes }) => becomes?.votes === false);
+    if (dead === undefined) return;
     const standby = standbys
       .flatMap((name) => config.learners.filter((id) => memberName(config, id) === name))
       .find(leader.poll.hasCaughtUp);
-    if (standby === undefined) return;
+    if (standby === undefined || isReplacing) {
+      const why = isReplacing ? 'another change has not ended' : 'no standby has caught up';
+      if (this.unhealed !== dead)
+        member.log('warn', `self-healing: ${memberName(config, dead)} is due for replacement, but ${why}`, dead);
+      this.unhealed = dead;
+      return;
+    }
     const step = moved(
       config,
       new Map([

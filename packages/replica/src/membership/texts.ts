@@ -14,8 +14,14 @@ export const removedFailure: Failure = failure(
 );
 
 /** The refusal of a removed member's hello. */
-export function removedRefusal(id: MemberId): string {
-  return `E_REMOVED: member ${id.toString(16)} was removed from the cluster.`;
+export function removedRefusal(id: MemberId, configId: number): string {
+  return `E_REMOVED: member ${id.toString(16)} was removed from the cluster (configuration ${configId}).`;
+}
+
+/** The configuration by which a refusal says that this member was removed; 0 for any other text. */
+export function removingConfigId(text: string, self: MemberId): number {
+  const [, id, configId] = /^E_REMOVED: member (\w+) .*?\(configuration (\d+)\)/u.exec(text) ?? [];
+  return id === self.toString(16) ? Number(configId) : 0;
 }
 
 /** The refusal of a change that these members could not read. */
@@ -35,9 +41,20 @@ export const unknownGenesis: Failure = failure(
 
 /** The end of a start under the name of another member: the directories are probably mixed up. */
 export function nameTaken(name: string, owner: string): Failure {
+  if (owner === '')
+    return failure('E_MEMBER_ID', `the cluster has a member ${name} already. Remove that one, or choose another --name.`, 78);
   return failure(
     'E_MEMBER_ID',
     `the data directory belongs to ${owner}, and ${name} is another member. Correct --data-dir or --name.`,
+    78,
+  );
+}
+
+/** The end of a start whose flags have nothing in common with the directory: probably a copy, which must not join the original's cluster. */
+export function strangeStart(owner: string): Failure {
+  return failure(
+    'E_MEMBER_ID',
+    `the data directory belongs to ${owner}, and neither name, address nor any other member fits its cluster. To move the member, name the others in --initial-cluster. To open a copy by itself, give --force-new-cluster.`,
     78,
   );
 }

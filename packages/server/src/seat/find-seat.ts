@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { isFailure } from '@quorate/interface';
 import type { Failure, Transport } from '@quorate/interface';
@@ -6,7 +6,7 @@ import type { ReplicaOptions } from '@quorate/replica';
 import { clusterIdOf, genesisOf, memberId } from '../identity.ts';
 import type { ClusterMember } from '../member-flags.ts';
 import { askCluster } from './ask-cluster.ts';
-import { genesisIn, ownerOf, rememberGenesis } from './seat-file.ts';
+import { forcedMark, genesisIn, ownerOf, rememberGenesis } from './seat-file.ts';
 
 /** The place of a process in a cluster, as options of its replica. */
 export type Seat = Required<Pick<ReplicaOptions<never>, 'self' | 'name' | 'clusterId' | 'genesis' | 'peerUrls' | 'addresses'>>;
@@ -57,12 +57,13 @@ function storedSeat(directory: string, fresh: Seat, { cluster, report }: SeatReq
     );
   const isAsAtFirst = (member: ClusterMember): boolean =>
     genesis.members.some((info) => info.name === member.name && info.peerUrls.join() === member.peerUrls.join());
-  const addresses = new Map(cluster.filter((member) => !isAsAtFirst(member)).map((member) => [member.name, member.peerUrls]));
+  const addresses = new Map(cluster.map((member) => [member.name, isAsAtFirst(member) ? [] : member.peerUrls]));
   return { name, peerUrls, self, clusterId, genesis, addresses };
 }
 
 /** Called once the directory is locked and accepted: from now on it may be started with other flags. */
-export function keepSeat({ directory, report }: SeatRequest, { genesis }: Seat): void {
+export function keepSeat({ directory, report }: SeatRequest, { genesis }: Seat, isForced = false): void {
+  if (directory !== undefined && !isForced) rmSync(forcedMark(directory), { force: true });
   if (directory === undefined || genesis.voters.length === 0 || genesisIn(directory) !== undefined) return;
   const problem = rememberGenesis(directory, genesis);
   if (problem !== undefined) report(`${problem.code}: ${problem.text}`);

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { existsSync, writeFileSync } from 'node:fs';
 import {
   crc32,
   decodeConfig,
@@ -26,7 +27,7 @@ import type {
 import { loadStorage } from '../assembly.ts';
 import { newDiskId } from '../identity.ts';
 import type { Seat, SeatRequest } from './find-seat.ts';
-import { ownerOf } from './seat-file.ts';
+import { forcedMark, ownerOf } from './seat-file.ts';
 
 const warning =
   'a new cluster is forced, with this member alone. Writes that only the others held are lost, and writes that were never acknowledged may ' +
@@ -43,6 +44,13 @@ export async function forceNewCluster(
   }: { readonly core: Pick<CoreKind<never>, 'protocol' | 'formatVersion'>; readonly machine: MachineName; readonly host: Host },
 ): Promise<Seat | Failure> {
   if (directory === undefined || ownerOf(directory) === undefined) return nothingToOpen;
+  // A supervisor starts the member with the same flags again, when the new cluster may have grown.
+  if (existsSync(forcedMark(directory))) {
+    report(
+      '--force-new-cluster is ignored, because the last start had it too. To force another new cluster, start once without it.',
+    );
+    return seat;
+  }
   const storage = await loadStorage('file', { directory, host, report });
   const { protocol, formatVersion } = core;
   const expected = {
@@ -58,8 +66,11 @@ export async function forceNewCluster(
   if (isFailure(identity)) return identity;
   const forced = await rewrite(storage, seat);
   const problem = await new Promise<Failure | undefined>((resolve) => storage.close(resolve));
-  if (!isFailure(forced)) report(warning);
-  return problem ?? forced;
+  if (problem !== undefined || isFailure(forced)) return problem ?? forced;
+  // The start that follows syncs the directory.
+  writeFileSync(forcedMark(directory), '');
+  report(warning);
+  return forced;
 }
 
 const nothingToOpen = failure(

@@ -56,3 +56,8 @@ export function rememberGenesis(directory: string, genesis: Config): Failure | u
     );
   }
 }
+
+/** The file that exists from a forced start to the next ordinary one. */
+export function forcedMark(directory: string): string {
+  return join(directory, 'forced');
+}

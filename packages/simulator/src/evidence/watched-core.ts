@@ -9,6 +9,7 @@ export function watchedCore<M>(kind: CoreKind<M>, ledger: Ledger, record: Member
     needs: kind.needs,
     abilities: kind.abilities,
     electionTimeoutMs: kind.electionTimeoutMs,
+    votersNeeded: kind.votersNeeded,
     votersProblem: kind.votersProblem,
     describe: (message) => kind.describe(message),
     create: (setup) => watch(kind, setup, { ledger, record }),

@@ -29,8 +29,6 @@ test('every difference has a name of its own', () => {
   expect(new Set(names).size).toBe(names.length);
 });
 
-
-
 /** The rows in which a core does not behave as expected of another protocol. */
 function caught(core: Protocol, column: Protocol): string[] {
   return rows.flatMap((row) => (isDeepStrictEqual(observe(core, row), row.expected[column]) ? [] : [row.id]));

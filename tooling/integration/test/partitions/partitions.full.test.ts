@@ -40,9 +40,8 @@ describe.each(partitions)('$name', (partition) => {
   const cells = rows.find(([name]) => name === partition.name)?.slice(3) ?? [];
   test.each(cores.map((core, place) => [core.protocol, cells[place], core] as const))('%s: %s', (_protocol, listed, core) => {
     const seen = new Set<string>();
-    // Whether leaders depose each other depends on who is elected first.
-    const wanted = (): number => (listed === 'unsteady' && !seen.has(listed) ? seeds + 16 : seeds);
-    for (let seed = 1; seed <= wanted(); seed++) seen.add(outcomeOf(core, partition, seed));
+
+    for (let seed = 1; seed <= seeds; seed++) seen.add(outcomeOf(core, partition, seed));
     expect(worstFirst.find((outcome) => seen.has(outcome))).toBe(listed);
   });
 });
