@@ -1,5 +1,5 @@
-import { at, consensusErrorCodes, decodeText } from '@quorate/interface';
-import type { ClientResults, ConsensusErrorCode, MemberId } from '@quorate/interface';
+import { at, consensusErrorCodes, decodeText, reportedMethods } from '@quorate/interface';
+import type { ClientResults, ConsensusErrorCode, MemberId, ReadReport } from '@quorate/interface';
 
 /** The answer to one operation. `code` undefined: success. */
 export interface Answer {
@@ -11,6 +11,8 @@ export interface Answer {
   readonly unknown: boolean;
   readonly result: Uint8Array;
   readonly leader: MemberId | undefined;
+  /** Of a read, where the member sent one. */
+  readonly report: ReadReport | undefined;
 }
 
 const unknownBit = 128;
@@ -28,10 +30,17 @@ export function answersOf(message: ClientResults, rest: Uint8Array): readonly An
     const { code, unknown } = outcome;
     const result = rest.subarray(offset, end);
     const told = code === undefined ? undefined : toldBy(result);
-    answers.push({ number: at(numbers, place), code: told?.code ?? code, text: told?.text, unknown, result, leader });
+    const report = code === undefined ? reportOf(message, place) : undefined;
+    answers.push({ number: at(numbers, place), code: told?.code ?? code, text: told?.text, unknown, result, leader, report });
     offset = end;
   }
   return offset === rest.length ? answers : undefined;
+}
+
+function reportOf({ served }: ClientResults, place: number): ReadReport | undefined {
+  if (served === undefined || place >= served.methods.length) return undefined;
+  const method = reportedMethods[at(served.methods, place)];
+  return method === undefined ? undefined : { method, index: served.applied };
 }
 
 /** Reads the name and text of an error as the member wrote them: the name may be newer than the wire numbers that this client knows. */

@@ -1,5 +1,12 @@
-import { checkBytes, checkCallback, checkCallOptions, checkConsistency, checkMilliseconds } from '@quorate/interface';
-import type { Consistency } from '@quorate/interface';
+import {
+  checkBytes,
+  checkCallback,
+  checkCallOptions,
+  checkMilliseconds,
+  checkReadChoice,
+  checkReadLevel,
+} from '@quorate/interface';
+import type { ReadChoice, ReadLevel } from '@quorate/interface';
 import { NativeClient } from './native-client.ts';
 import type { ClientStatus } from './native-client.ts';
 import type { Done, Operation } from './operation.ts';
@@ -21,10 +28,7 @@ export interface CallOptions {
 }
 
 /** Options of a read. */
-export interface ReadOptions extends CallOptions {
-  /** Default `linearizable`. */
-  readonly consistency?: Consistency;
-}
+export interface ReadOptions extends CallOptions, ReadChoice {}
 
 /** A native client of a cluster. Errors are `ConsensusError`s; `outcome` says whether the command may have been applied. */
 export interface Client {
@@ -39,7 +43,11 @@ export interface Client {
   /** `execute` without a promise. `deadlineMs` is monotonic, on the host's clock. `done` is never called within this call. */
   submit(command: Uint8Array, deadlineMs: number, done: Done): void;
   /** `read` without a promise. */
-  query(request: Uint8Array, options: { readonly consistency: Consistency; readonly deadlineMs: number }, done: Done): void;
+  query(
+    request: Uint8Array,
+    options: ReadChoice & { readonly consistency: ReadLevel; readonly deadlineMs: number },
+    done: Done,
+  ): void;
   status(): ClientStatus;
   /** Fails all pending operations with `E_STOPPED` and closes the transport. Idempotent. */
   close(): Promise<void>;
@@ -51,23 +59,24 @@ export function createClient(options: ClientOptions): Client {
   const machine = new NativeClient(resolved);
   machine.start();
   const { host } = resolved;
-  const call = (body: Uint8Array, consistency: Consistency | undefined, options: CallOptions): Promise<Uint8Array> => {
-    checkBytes(body, consistency === undefined ? 'command' : 'request');
+  const call = (body: Uint8Array, read: ReadChoice | undefined, options: CallOptions): Promise<Uint8Array> => {
+    checkBytes(body, read === undefined ? 'command' : 'request');
     checkCallOptions(options, Number.MIN_VALUE);
     const timeoutMs = options.timeoutMs ?? resolved.timeoutMs;
-    return settle(machine, { body, consistency, deadlineMs: host.monotonicMs() + timeoutMs, signal: options.signal });
+    return settle(machine, { body, read, deadlineMs: host.monotonicMs() + timeoutMs, signal: options.signal });
   };
   return {
     execute: async (command, options = {}) => call(command, undefined, options),
-    read: async (request, options = {}) => call(request, options.consistency ?? 'linearizable', options),
+    read: async (request, options = {}) => call(request, options, options),
     submit: (command, deadlineMs, done) => {
       checkCall(command, 'command', { deadlineMs, done });
       machine.submit(command, undefined, { deadlineMs, done });
     },
     query: (request, options, done) => {
       checkCall(request, 'request', { deadlineMs: options?.deadlineMs, done });
-      checkConsistency(options.consistency);
-      machine.submit(request, options.consistency, { deadlineMs: options.deadlineMs, done });
+      checkReadLevel(options.consistency);
+      checkReadChoice(options);
+      machine.submit(request, options, { deadlineMs: options.deadlineMs, done });
     },
     status: () => machine.status(),
     close: () => new Promise((resolve) => machine.close(resolve)),
@@ -76,12 +85,12 @@ export function createClient(options: ClientOptions): Client {
 
 interface Call {
   readonly body: Uint8Array;
-  readonly consistency: Consistency | undefined;
+  readonly read: ReadChoice | undefined;
   readonly deadlineMs: number;
   readonly signal: CancelSignal | undefined;
 }
 
-function settle(machine: NativeClient, { body, consistency, deadlineMs, signal }: Call): Promise<Uint8Array> {
+function settle(machine: NativeClient, { body, read, deadlineMs, signal }: Call): Promise<Uint8Array> {
   return new Promise((resolve, reject) => {
     let operation: Operation | undefined;
     const abort = (): void => {
@@ -92,7 +101,7 @@ function settle(machine: NativeClient, { body, consistency, deadlineMs, signal }
       if (error !== undefined) reject(error);
       else resolve(result ?? new Uint8Array(0));
     };
-    operation = machine.submit(body, consistency, { deadlineMs, done });
+    operation = machine.submit(body, read, { deadlineMs, done });
     signal?.addEventListener('abort', abort);
     if (signal?.aborted === true) abort();
   });

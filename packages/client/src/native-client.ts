@@ -1,4 +1,4 @@
-import type { ClientResults, ConsensusErrorCode, Consistency, RuntimeMessage, SessionOpened } from '@quorate/interface';
+import type { ClientResults, ConsensusErrorCode, ReadChoice, RuntimeMessage, SessionOpened } from '@quorate/interface';
 import { Alarm } from './alarm.ts';
 import { answersOf, isPassing } from './answer.ts';
 import { CommandWindow } from './command-window.ts';
@@ -78,13 +78,13 @@ export class NativeClient {
     this.#connection.start();
   }
 
-  /** Starts one command or, with a consistency, one read. The client shares the bytes until `done`. */
+  /** Starts one command or, with a choice, one read. The client shares the bytes until `done`. */
   submit(
     body: Uint8Array,
-    consistency: Consistency | undefined,
+    read: ReadChoice | undefined,
     caller: { readonly deadlineMs: number; readonly done: Done },
   ): Operation {
-    const operation = createOperation(body, consistency, caller);
+    const operation = createOperation(body, read, caller);
     const refusal = this.#refusal(operation);
     if (refusal !== undefined) {
       this.#outbox.fail(operation, refusal, 'not-applied');
@@ -92,7 +92,7 @@ export class NativeClient {
       this.#options.host.endOfTurn(() => this.#outbox.deliver());
       return operation;
     }
-    const isCommand = consistency === undefined;
+    const isCommand = read === undefined;
     const [window, course] = isCommand ? [this.#commands, this.#commandCourse] : [this.#queries, this.#queryCourse];
     if (window.pending === 0) course.began();
     window.add(operation);
@@ -258,6 +258,7 @@ export class NativeClient {
       stopped ||= code !== undefined && leaving.has(code);
       // A member on the wrong side of a partition also answers in time, with refusals: only a final answer counts as progress.
       if (!passing) course.progressed(sentOnce);
+      if (!passing) this.#queries.saw(message.served?.applied);
     }
     if (refused) course.pause.refused();
     else course.pause.accepted();

@@ -1,4 +1,4 @@
-import type { ConsensusError, ConsensusErrorCode, Consistency, MemberId, Outcome } from '@quorate/interface';
+import type { ConsensusError, ConsensusErrorCode, Index, MemberId, Outcome, ReadChoice, ReadLevel } from '@quorate/interface';
 
 /** Called exactly once, with either an error or a result. */
 export type Done = (error: ConsensusError | undefined, result: Uint8Array | undefined) => void;
@@ -9,7 +9,10 @@ export interface Operation {
   /** Monotonic milliseconds. */
   readonly deadlineMs: number;
   /** The consistency of a read. Undefined: a command. */
-  readonly consistency: Consistency | undefined;
+  readonly consistency: ReadLevel | undefined;
+  /** The index that the caller of a session read has named; else 0. */
+  readonly after: Index;
+  readonly onServed: ReadChoice['onServed'];
   /** Undefined once the caller has its result. */
   done: Done | undefined;
   /** True while the operation is sent on the present link and not answered. At most one sending of an operation is outstanding. */
@@ -20,16 +23,18 @@ export interface Operation {
   state: 'open' | 'applied' | 'refused';
 }
 
-/** Creates an operation that was not sent yet. */
+/** Creates an operation that was not sent yet. `read` undefined: a command. */
 export function createOperation(
   body: Uint8Array,
-  consistency: Consistency | undefined,
+  read: ReadChoice | undefined,
   caller: { readonly deadlineMs: number; readonly done: Done },
 ): Operation {
   return {
     body,
     deadlineMs: caller.deadlineMs,
-    consistency,
+    consistency: read && (read.consistency ?? 'linearizable'),
+    after: read?.after ?? 0,
+    onServed: read?.onServed ?? undefined,
     done: caller.done,
     outstanding: false,
     maybe: false,

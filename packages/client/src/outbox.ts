@@ -1,5 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
-import type { Host, Outcome } from '@quorate/interface';
+import type { Host, Outcome, ReadReport } from '@quorate/interface';
 import type { Done, Operation, Reason } from './operation.ts';
 
 interface Letter {
@@ -26,10 +26,12 @@ export class Outbox {
     this.#letters.push({ done, error, result: undefined });
   }
 
-  succeed(operation: Operation, result: Uint8Array): void {
-    const { done } = operation;
+  succeed(operation: Operation, result: Uint8Array, report?: ReadReport): void {
+    const { done, onServed } = operation;
     if (done === undefined) return;
     operation.done = undefined;
+    if (onServed !== undefined && report !== undefined)
+      this.#letters.push({ done: () => onServed(report), error: undefined, result });
     this.#letters.push({ done, error: undefined, result });
   }
 

@@ -1,15 +1,19 @@
-import type { Consistency } from '@quorate/interface';
+import type { Consistency, Index } from '@quorate/interface';
 import { isPassing } from './answer.ts';
 import type { Answer } from './answer.ts';
 import type { WindowLimits } from './command-window.ts';
 import { Deque } from './deque.ts';
 import type { Operation, Reason } from './operation.ts';
 import type { Outbox } from './outbox.ts';
+import { SessionFloor } from './session-floor.ts';
 
 /** Reads of one consistency with consecutive numbers, to be sent in one frame. */
 export interface QueryRun {
   readonly first: number;
   readonly consistency: Consistency;
+  /** The index that session reads wait for. */
+  readonly after: Index | undefined;
+  readonly wantsReports: boolean;
   readonly operations: readonly Operation[];
 }
 
@@ -19,6 +23,9 @@ export class QueryWindow {
   readonly #outbox: Outbox;
   readonly #queue = new Deque<Operation>();
   readonly #sent = new Map<number, Operation>();
+  readonly #floor = new SessionFloor();
+  /** Set by the first read that needs a report, so that other clients do not pay for them. */
+  #wantsReports = false;
   #next = 1;
   #sentBytes = 0;
   #pendingBytes = 0;
@@ -41,6 +48,7 @@ export class QueryWindow {
   }
 
   add(operation: Operation): void {
+    this.#wantsReports ||= operation.consistency === 'session' || operation.onServed !== undefined;
     this.#queue.pushBack(operation);
     this.#pendingBytes += operation.body.length;
   }
@@ -54,9 +62,9 @@ export class QueryWindow {
       if (this.#sentBytes + operation.body.length > this.#limits.bytes && this.#sent.size > 0) break;
       const { consistency } = operation;
       if (consistency === undefined) break;
-      if (operations.length === 0 || operations[0]?.consistency !== consistency) {
+      if (operations.length === 0 || operations[0]?.consistency !== consistency || operations[0].after !== operation.after) {
         operations = [];
-        runs.push({ first: this.#next, consistency, operations });
+        runs.push(this.#runOf(operation, operations));
       }
       this.#queue.popFront();
       operation.outstanding = true;
@@ -65,6 +73,22 @@ export class QueryWindow {
       this.#sentBytes += operation.body.length;
     }
     return runs;
+  }
+
+  #runOf({ consistency, after }: Operation, operations: readonly Operation[]): QueryRun {
+    const floor = this.#floor.index;
+    return {
+      first: this.#next,
+      consistency: consistency === 'local' ? 'local' : 'linearizable',
+      after: consistency === 'session' && floor !== undefined ? Math.max(floor, after) : undefined,
+      wantsReports: this.#wantsReports,
+      operations,
+    };
+  }
+
+  /** A command or a read has its final answer. `applied`: the member's index, where it was reported. */
+  saw(applied: Index | undefined): void {
+    this.#floor.saw(applied, this.#next);
   }
 
   /**
@@ -82,7 +106,8 @@ export class QueryWindow {
       return !operation.maybe;
     }
     this.#pendingBytes -= operation.body.length;
-    if (answer.code === undefined) this.#outbox.succeed(operation, answer.result);
+    if (answer.report !== undefined) this.#floor.served(answer.number, answer.report);
+    if (answer.code === undefined) this.#outbox.succeed(operation, answer.result, answer.report);
     else
       this.#outbox.fail(
         operation,

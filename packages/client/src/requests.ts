@@ -24,13 +24,15 @@ export function commandsMessage(
 
 /** The head for a run of reads. */
 export function queriesMessage(run: QueryRun, time: { readonly nowMs: number; readonly leastMs: number }): ClientQueries {
-  return {
+  const { after, wantsReports } = run;
+  const message: ClientQueries = {
     kind: 'client-queries',
     consistency: run.consistency,
     first: run.first,
     deadlineMs: timeLeft(run.operations, time),
     lengths: run.operations.map(({ body }) => body.length),
   };
+  return wantsReports ? { ...message, wantsReports, ...(after !== undefined && { after: { index: after } }) } : message;
 }
 
 /** The raw bytes that follow the head. */

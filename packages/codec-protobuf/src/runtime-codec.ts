@@ -1,6 +1,7 @@
 import {
   consensusErrorCodes,
   invariant,
+  type ClientQueries,
   type ConsensusErrorCode,
   type MessageCodec,
   type RuntimeMessage,
@@ -35,11 +36,13 @@ function headOf(message: RuntimeMessage): RuntimeHead {
       return { ...message, code: numberOf(message.code) };
     case 'client-queries': {
       const { kind, first, deadlineMs, lengths } = message;
-      return { kind, consistency: message.consistency === 'linearizable' ? 1 : 2, first, deadlineMs, lengths };
+      const consistency = message.consistency === 'linearizable' ? 1 : 2;
+      return isPlain(message) ? { kind, consistency, first, deadlineMs, lengths } : { ...message, consistency };
     }
     case 'client-results': {
       const { kind, session, numbers, codes, lengths, leader } = message;
-      return { kind, session, numbers, codes, lengths, leader, of: message.of === 'commands' ? 1 : 2 };
+      const of = message.of === 'commands' ? 1 : 2;
+      return message.served === undefined ? { kind, session, numbers, codes, lengths, leader, of } : { ...message, of };
     }
     default:
       return message; // The message has the same shape on both sides, as the types show.
@@ -67,17 +70,24 @@ function messageOf(head: RuntimeHead): RuntimeMessage | undefined {
     case 'client-queries': {
       if (!isOneOrTwo(head.consistency)) return undefined;
       const { kind, first, deadlineMs, lengths } = head;
-      return { kind, consistency: head.consistency === 1 ? 'linearizable' : 'local', first, deadlineMs, lengths };
+      const consistency = head.consistency === 1 ? 'linearizable' : 'local';
+      return isPlain(head) ? { kind, consistency, first, deadlineMs, lengths } : { ...head, consistency };
     }
     case 'client-results': {
       const { kind, session, numbers, codes, lengths, leader } = head;
       const cut = numbers.length === codes.length && numbers.length === lengths.length;
       if (!cut || !isOneOrTwo(head.of)) return undefined;
-      return { kind, session, numbers, codes, lengths, leader, of: head.of === 1 ? 'commands' : 'queries' };
+      const of = head.of === 1 ? 'commands' : 'queries';
+      return head.served === undefined ? { kind, session, numbers, codes, lengths, leader, of } : { ...head, of };
     }
     default:
       return head; // The message has the same shape on both sides, as the types show.
   }
+}
+
+// Most reads have none of the optional fields, and a literal is faster than a spread.
+function isPlain({ after, wantsReports }: Pick<ClientQueries, 'after' | 'wantsReports'>): boolean {
+  return after === undefined && wantsReports === undefined;
 }
 
 function isOneOrTwo(value: number): boolean {

@@ -1,3 +1,4 @@
+import type { ReadChoice, ReadLevel } from './read-choice.ts';
 import type { Consistency } from './runtime-messages.ts';
 
 /** Creates the error that a public function throws for an argument of the wrong type. The call had no effect. */
@@ -32,9 +33,28 @@ export function checkMilliseconds(value: unknown, name: string, least: number = 
 
 /** Throws unless the value is a {@link Consistency}: a misspelt level must not silently become another one. */
 export function checkConsistency(value: unknown): asserts value is Consistency {
-  if (value === 'linearizable' || value === 'local') return;
+  if (value !== 'linearizable' && value !== 'local') throw levelError(value, '"linearizable" or "local"');
+}
+
+/** Throws unless the value is a {@link ReadLevel}. */
+export function checkReadLevel(value: unknown): asserts value is ReadLevel {
+  if (value !== 'linearizable' && value !== 'session' && value !== 'local')
+    throw levelError(value, '"linearizable", "session" or "local"');
+}
+
+function levelError(value: unknown, allowed: string): TypeError {
   const got = typeof value === 'string' ? `"${value}"` : describeValue(value);
-  throw argumentError(`consistency must be "linearizable" or "local", got ${got}.`);
+  return argumentError(`consistency must be ${allowed}, got ${got}.`);
+}
+
+/** Throws unless the fields of a {@link ReadChoice} are valid or left out. */
+export function checkReadChoice({ consistency, after, onServed }: ReadChoice): void {
+  if (!isAbsent(consistency)) checkReadLevel(consistency);
+  if (!isAbsent(onServed)) checkCallback(onServed, 'onServed');
+  if (isAbsent(after)) return;
+  if (consistency !== 'session') throw argumentError('after is for session reads. Add consistency: "session".');
+  if (!Number.isSafeInteger(after) || after < 0)
+    throw argumentError(`after must be an integer from 0, got ${typeof after === 'number' ? after : describeValue(after)}.`);
 }
 
 /** Throws unless the value can be the options of one call. Fields may be left out. */
@@ -42,9 +62,9 @@ export function checkCallOptions(value: unknown, leastTimeoutMs: number): void {
   if (isAbsent(value)) return;
   if (typeof value !== 'object')
     throw argumentError(`options must be an object such as { timeoutMs: 5000 }, got ${describeValue(value)}.`);
-  const { timeoutMs, signal, consistency } = value as Partial<Record<string, unknown>>;
+  const { timeoutMs, signal } = value as Partial<Record<string, unknown>>;
   if (!isAbsent(timeoutMs)) checkMilliseconds(timeoutMs, 'timeoutMs', leastTimeoutMs);
-  if (!isAbsent(consistency)) checkConsistency(consistency);
+  checkReadChoice(value);
   if (isAbsent(signal) || (typeof signal === 'object' && 'addEventListener' in signal)) return;
   throw argumentError(`signal must be an AbortSignal, got ${describeValue(signal)}.`);
 }

@@ -53,8 +53,8 @@ export type RejectReason = 'not-leader' | 'not-ready' | 'overloaded' | 'transfer
 export type ReadMethod = 'log' | 'read-index' | 'quorum' | 'lease' | 'sync';
 
 /**
- * The answer to a linearizable read: the state at `index`, once applied here, may answer it. With a lease this holds only until
- * `validUntil` (monotonic ms, else Infinity).
+ * The answer to a linearizable read: the state at `index`, once applied here, may answer it. A core may limit this to the time
+ * before `validUntil` (monotonic ms, else Infinity).
  */
 export interface ReadResult {
   readonly context: number;

@@ -20,6 +20,8 @@ export {
   checkCallOptions,
   checkConsistency,
   checkMilliseconds,
+  checkReadChoice,
+  checkReadLevel,
   describeValue,
   isBytes,
 } from './arguments.ts';
@@ -28,6 +30,10 @@ export type { Core, CoreAbilities, CoreInput, CoreKind, CoreLimits, CoreSetup, C
 export { coreTime, heartbeatProblems } from './core-times.ts';
 export { crc32, crc32Polynomial, joinCrc32 } from './crc32.ts';
 export type { Crc32 } from './crc32.ts';
+export { leaseProblems, leaseRule } from './lease.ts';
+export type { LeaseGrant, LeaseOptions } from './lease.ts';
+export { reportedMethods } from './read-choice.ts';
+export type { ReadChoice, ReadLevel, ReadReport } from './read-choice.ts';
 export type { Effects, Lane, ReadMethod, ReadResult, RejectReason, RoleChange, Send } from './effects.ts';
 export { countWithin, lastOf, noops, packPayloads, payloadBytes, payloadOf, placeEntries, sliceEntries } from './entries.ts';
 export type { EntryBatch, EntryKind, Payloads } from './entries.ts';

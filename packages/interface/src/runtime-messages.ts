@@ -2,7 +2,7 @@ import type { ConsensusErrorCode } from './errors.ts';
 import type { MemberLives } from './lives.ts';
 import type { MachineName } from './machine-name.ts';
 import type { MembershipMessage, Presence } from './membership-messages.ts';
-import type { MemberId } from './vocabulary.ts';
+import type { Index, MemberId } from './vocabulary.ts';
 
 /**
  * The messages between replicas, and between replicas and native clients, beside the cores' own. Commands, requests, results and snapshot
@@ -158,6 +158,10 @@ export interface ClientQueries {
   readonly first: number;
   readonly deadlineMs: number;
   readonly lengths: readonly number[];
+  /** Makes these session reads. `consistency` is `linearizable` then, which is what members serve that do not know this field. */
+  readonly after?: { readonly index: Index };
+  /** From now on the results on this link are to have `served`. */
+  readonly wantsReports?: boolean;
 }
 
 /** The answers of one turn, in any order. The results follow as raw bytes; that of an error is its name and text, or empty. */
@@ -174,6 +178,8 @@ export interface ClientResults {
   readonly leader: MemberId | undefined;
   /** Whether commands or queries are answered. */
   readonly of: 'commands' | 'queries';
+  /** The member's applied index and, for queries, each answer's place in `reportedMethods`. Absent: not asked for, or an older member. */
+  readonly served?: { readonly applied: Index; readonly methods: readonly number[] };
 }
 
 /** `linearizable`: the read sees all operations that completed before it began. `local`: it sees the state that this member has applied. */

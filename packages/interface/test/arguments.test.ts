@@ -72,7 +72,7 @@ describe('the rest of a call', () => {
     [
       'a misspelt consistency',
       () => checkCallOptions({ consistency: 'linearisable' }, 0),
-      'consistency must be "linearizable" or "local", got "linearisable".',
+      'consistency must be "linearizable", "session" or "local", got "linearisable".',
     ],
     ['no consistency', () => checkConsistency(undefined), 'consistency must be "linearizable" or "local", got undefined.'],
     ['a callback that is none', () => checkCallback({}, 'done'), 'done must be a function, got an Object.'],

@@ -1,6 +1,6 @@
 import { at, compareEpochs, lastOf, noops, sameEpoch, sliceEntries } from '@quorate/interface';
 import type { EntryBatch, Index, MemberId } from '@quorate/interface';
-import { send } from '@quorate/replicated-log';
+import { noteGrant, send } from '@quorate/replicated-log';
 import type { Ballot } from './ballot.ts';
 import { nextRunFrom, runAt } from './ballot-runs.ts';
 import { agrees, learnRuns } from './choice.ts';
@@ -113,6 +113,7 @@ export function onHeartbeatResponse(state: MultiPaxosState, peer: Peer, message:
   if (state.phase !== 'steady' || !sameEpoch(message.ballot, state.ballot)) return undefined;
   if (message.readRound > state.reads.round) return 'it confirms a round of reads that never began';
   if (message.readRound > peer.readAck) peer.readAck = message.readRound;
+  if (message.grant !== undefined) noteGrant(state, peer.id, { round: message.readRound, ms: message.grant.ms });
   noteBeyondOffer(peer, message.chosenUpTo);
   if (!peer.isVoter) noteLearned(peer, message.chosenUpTo);
   else if (message.lastSlot >= state.nextSlot) closeGap(state, message.lastSlot);

@@ -1,6 +1,6 @@
 import { sameEpoch } from '@quorate/interface';
 import type { Effects, JournalBatch, RoleChange } from '@quorate/interface';
-import { readDeadline, takeEffects, tellCommit } from '@quorate/replicated-log';
+import { readDeadline, takeEffects, tellCommit, withheldDeadline } from '@quorate/replicated-log';
 import { learnDeadline } from './catch-up.ts';
 import { gateOf } from './durability.ts';
 import type { MultiPaxosMessage } from './messages.ts';
@@ -12,7 +12,7 @@ import type { MultiPaxosState } from './state.ts';
 export function endTurn(state: MultiPaxosState, write: JournalBatch | undefined): Effects<MultiPaxosMessage> {
   // A halted member writes no more entries, so it must not report a higher commit index: the replica would apply unwritten entries.
   if (state.halted === undefined) tellCommit(state, gateOf(state, state.commitIndex));
-  return takeEffects(state, write, takeRole(state), nextDeadline(state));
+  return takeEffects(state, write, takeRole(state), Math.min(nextDeadline(state), withheldDeadline(state)));
 }
 
 function nextDeadline(state: MultiPaxosState): number {

@@ -1,8 +1,8 @@
 import { at, compareEpochs, invariant, lastOf, noEpoch, sameEpoch } from '@quorate/interface';
 import type { EntryBatch, Index, MemberId } from '@quorate/interface';
 import { isQuorum } from '@quorate/quorum';
-import { failForwards, noEntries, send } from '@quorate/replicated-log';
-import { higherBallot, nextBallot, openingBallot } from './ballot.ts';
+import { failForwards, noEntries, send, whenUnbound } from '@quorate/replicated-log';
+import { higherBallot, instanceOf, nextBallot, openingBallot } from './ballot.ts';
 import type { Ballot } from './ballot.ts';
 import { noteKnown } from './catch-up.ts';
 import { collectVotes } from './log.ts';
@@ -239,7 +239,10 @@ export function onPrepare(state: MultiPaxosState, from: MemberId, { ballot, from
     state.promiseAskedFrom = fromSlot;
     resetElectionTimer(state);
   }
-  sendPromise(state, from, ballot, fromSlot);
+  whenUnbound(state, from, () => {
+    if (sameEpoch(ballot, state.promised) && instanceOf(ballot) === state.instance.number)
+      sendPromise(state, from, ballot, fromSlot);
+  });
 }
 
 /** Votes under way to a candidate, and in one message: small, so that it sees early that they come, and a repeated question costs little. */
@@ -305,6 +308,10 @@ export function onNack(state: MultiPaxosState, { promised }: Nack): void {
 
 /** Called when a write completed: the own promise counts only now. */
 export function onOwnPromiseDurable(state: MultiPaxosState): void {
+  if (state.phase1 !== undefined) whenUnbound(state, state.self, () => countOwnPromise(state));
+}
+
+function countOwnPromise(state: MultiPaxosState): void {
   const { phase1 } = state;
   if (phase1 === undefined || phase1.ownDurable || state.promiseChanged || state.persisted < state.promiseWrite) return;
   phase1.ownDurable = true;

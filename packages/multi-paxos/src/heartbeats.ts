@@ -1,7 +1,7 @@
 import { compareEpochs, noEpoch, sameEpoch } from '@quorate/interface';
 import type { MemberId } from '@quorate/interface';
 import { isQuorum } from '@quorate/quorum';
-import { diskHangs, noEntries, queueSend, send } from '@quorate/replicated-log';
+import { diskHangs, noEntries, queueSend, releaseGrant, send, withGrant, withLeaseRequest } from '@quorate/replicated-log';
 import { noteKnown } from './catch-up.ts';
 import { learnRuns } from './choice.ts';
 import { followLeader, noteBallot } from './election.ts';
@@ -34,7 +34,7 @@ export function sendHeartbeats(state: MultiPaxosState, roundBegan: boolean): voi
     readRound: reads.round,
     inContact: isInContact(state),
   } as const;
-  queueSend(state.out, { links, lane: 'control', gate: 0, message, entries: noEntries });
+  queueSend(state.out, { links, lane: 'control', gate: 0, message: withLeaseRequest(state, message), entries: noEntries });
 }
 
 /**
@@ -48,9 +48,12 @@ export function isInContact(state: MultiPaxosState): boolean {
   return isQuorum(state.q2, (id) => id === self || (peerById.get(id)?.heardAt ?? Number.NEGATIVE_INFINITY) >= since);
 }
 
-/** A heartbeat grants nothing. It names chosen slots with their ballot, because an older vote may be for another value. */
+/** A heartbeat raises no promise. It names chosen slots with their ballot, because an older vote may be for another value. */
 export function onHeartbeat(state: MultiPaxosState, from: MemberId, message: Heartbeat): void {
   const { ballot, chosenFrom, chosenUpTo, readRound, inContact } = message;
+  const place = { epoch: ballot, round: readRound };
+  // Also from an earlier ballot: the successor's prepare may have overtaken the heartbeat that gives the lease back.
+  if (message.lease !== true) releaseGrant(state, place);
   if (compareEpochs(ballot, state.promised) < 0)
     return send(state, from, 'control', { kind: 'nack', ballot, promised: state.promised }, false);
   noteBallot(state, ballot);
@@ -61,11 +64,6 @@ export function onHeartbeat(state: MultiPaxosState, from: MemberId, message: Hea
   const peer = state.peerById.get(from);
   if (peer !== undefined) noteBeyondOffer(peer, chosenUpTo);
   const { commitIndex, log } = state;
-  send(
-    state,
-    from,
-    'control',
-    { kind: 'heartbeat-response', ballot, readRound, chosenUpTo: commitIndex, lastSlot: log.last },
-    false,
-  );
+  const answer = { kind: 'heartbeat-response', ballot, readRound, chosenUpTo: commitIndex, lastSlot: log.last } as const;
+  send(state, from, 'control', message.lease === true ? withGrant(state, place, answer) : answer, false);
 }

@@ -1,4 +1,4 @@
-import type { Index, IndexRange, MemberId, SnapshotMeta } from '@quorate/interface';
+import type { Index, IndexRange, LeaseGrant, MemberId, SnapshotMeta } from '@quorate/interface';
 import type { Ballot } from './ballot.ts';
 
 /**
@@ -90,6 +90,8 @@ export interface Heartbeat {
   readonly chosenUpTo: Index;
   readonly readRound: number;
   readonly inContact: boolean;
+  /** Asks for a grant. Absent: the leader holds no lease, and gives back all earlier grants. */
+  readonly lease?: boolean;
 }
 
 /** The sender has promised nothing above `ballot` when that round of reads was going on. `lastSlot`: its highest vote. */
@@ -99,6 +101,7 @@ export interface HeartbeatResponse {
   readonly readRound: number;
   readonly chosenUpTo: Index;
   readonly lastSlot: Index;
+  readonly grant?: LeaseGrant;
 }
 
 /** Asks any member for the values chosen from `fromSlot` on. */
@@ -144,6 +147,8 @@ export interface ReadReply {
   readonly context: number;
   readonly confirmed: boolean;
   readonly index: Index;
+  /** The leader found the read point by its lease. */
+  readonly leased?: boolean;
 }
 
 /** Asks an acceptor for the highest slot it voted in, for a quorum read (Charapko et al. 2019). */

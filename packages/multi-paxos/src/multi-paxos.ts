@@ -1,6 +1,6 @@
 import { invariant } from '@quorate/interface';
 import type { Core, CoreInput, CoreKind, CoreSetup, CoreStatus, Effects, EntryBatch, LinkId, MemberId } from '@quorate/interface';
-import { configAt, failForwards, onReadReply, passTime, refuse, send } from '@quorate/replicated-log';
+import { configAt, failForwards, giveWithheld, onReadReply, passTime, refuse, send } from '@quorate/replicated-log';
 import { noteLearned, onAccept, onAccepted, onHeartbeatResponse, sendAccepted } from './acceptance.ts';
 import { encodePromised } from './ballot.ts';
 import { onElectionTimeout } from './canvass.ts';
@@ -121,6 +121,7 @@ function drain(state: MultiPaxosState, now: number): Effects<MultiPaxosMessage> 
   if (state.halted !== undefined) return endTurn(state, undefined);
   noteTime(state, now);
   answerEarlyRequest(state);
+  giveWithheld(state);
   runTimers(state);
   const before = state.commitIndex;
   if (state.phase === 'steady') {

@@ -1,5 +1,5 @@
-import { coreTime, heartbeatProblems, optionsError, resolveOptions } from '@quorate/interface';
-import type { OptionTable } from '@quorate/interface';
+import { coreTime, heartbeatProblems, leaseProblems, leaseRule, optionsError, resolveOptions } from '@quorate/interface';
+import type { LeaseOptions, OptionTable } from '@quorate/interface';
 import { alwaysIntersect, majorityOf } from '@quorate/quorum';
 
 /** The tuning options of Multi-Paxos. Times are milliseconds; the defaults suit a LAN. */
@@ -28,6 +28,8 @@ export interface MultiPaxosOptions {
    */
   readonly q1Size: number;
   readonly q2Size: number;
+  /** Linearizable reads without a round of messages; they then depend on clocks, and failover waits for the lease. Default: none. */
+  readonly lease?: LeaseOptions;
 }
 
 /** The values that are in force where an option is not given. */
@@ -65,7 +67,7 @@ function sizeOf(option: number, voters: number): number {
 
 const table: OptionTable<MultiPaxosOptions> = {
   of: 'multiPaxos',
-  defaults: defaultMultiPaxosOptions,
+  defaults: { ...defaultMultiPaxosOptions, lease: undefined },
   rules: {
     electionTimeoutMs: coreTime,
     heartbeatMs: coreTime,
@@ -73,6 +75,7 @@ const table: OptionTable<MultiPaxosOptions> = {
     commitNotice: { oneOf: ['eager', 'piggyback'] },
     q1Size: { wholeFrom: 0 },
     q2Size: { wholeFrom: 0 },
+    lease: leaseRule,
   },
-  contradictions: heartbeatProblems,
+  contradictions: (options) => [...heartbeatProblems(options), ...leaseProblems(options)],
 };

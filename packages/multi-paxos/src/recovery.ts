@@ -161,7 +161,7 @@ function createState(setup: CoreSetup, options: MultiPaxosOptions, { promised, l
     transfer: { target: 0, deadline: never, asked: false },
     notices: [],
     lastFetch: 0,
-    reads: createReadState('read-index'),
+    reads: createReadState('read-index', options.lease, setup.now),
     quorumReads: createQuorumReads(),
     now: setup.now,
     ...noElection(),

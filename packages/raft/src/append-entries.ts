@@ -1,6 +1,6 @@
 import { invariant, lastOf, lostDataAdvice, sliceEntries } from '@quorate/interface';
 import type { EntryBatch, Index, MemberId } from '@quorate/interface';
-import { advanceCommit, appendEntries, halt, offsetAfter, send, truncateEntries } from '@quorate/replicated-log';
+import { advanceCommit, appendEntries, halt, offsetAfter, send, truncateEntries, withGrant } from '@quorate/replicated-log';
 import { becomeFollower, resetElectionTimer } from './election.ts';
 import { firstConflict, hasEntry, newestWithTermAtMost, termAt } from './log.ts';
 import { noteConfigs, revertConfigs } from './membership.ts';
@@ -141,5 +141,7 @@ export function onHeartbeat(state: RaftState, from: MemberId, message: Heartbeat
     return;
   }
   learnCommit(state, message.commit);
-  send(state, from, 'control', { kind: 'heartbeat-response', term: state.currentTerm, readContext: message.readContext }, false);
+  const answer = { kind: 'heartbeat-response', term: state.currentTerm, readContext: message.readContext } as const;
+  const place = { epoch: { round: message.term, owner: 0 }, round: message.readContext };
+  send(state, from, 'control', message.lease === true ? withGrant(state, place, answer) : answer, false);
 }

@@ -1,7 +1,7 @@
 import { invariant, noops } from '@quorate/interface';
 import type { MemberId } from '@quorate/interface';
 import { createTally, isQuorum, isVoter } from '@quorate/quorum';
-import { appendEntries, diskHangs, failForwards, isHardStateDurable, send } from '@quorate/replicated-log';
+import { appendEntries, diskHangs, failForwards, isHardStateDurable, send, whenUnbound } from '@quorate/replicated-log';
 import { maybeRetrySplitVote, maybeStandBack } from './lost-leader.ts';
 import type { PreVote, PreVoteResponse, RequestVote, RequestVoteResponse, TimeoutNow } from './messages.ts';
 import { resetPeer } from './progress.ts';
@@ -107,6 +107,10 @@ export function sendVoteRequests(state: RaftState): void {
 
 /** Called when a write completed: the own vote counts only now, because a crash could have undone it before (Raft figure 2). */
 export function onOwnVoteDurable(state: RaftState): void {
+  if (state.role === 'candidate') whenUnbound(state, state.self, () => countOwnVote(state));
+}
+
+function countOwnVote(state: RaftState): void {
   if (state.role !== 'candidate' || !isHardStateDurable(state)) return;
   invariant(state.votedFor === state.self, 'a candidate votes for itself');
   countVote(state, state.self, true);
@@ -160,7 +164,9 @@ export function onRequestVote(state: RaftState, from: MemberId, message: Request
   const answer = { kind: 'request-vote-response', term: state.currentTerm, granted } as const;
   const sameLog = granted && message.lastLogIndex === log.lastIndex && message.lastLogTerm === log.lastEpoch;
   // Raft §5.2 and Figure 2: the vote is durable before another member hears of it. A refusal may rest on unsynced state, so it waits too.
-  send(state, from, 'control', sameLog ? { ...answer, sameLog } : answer, true);
+  whenUnbound(state, from, () => {
+    if (answer.term === state.currentTerm) send(state, from, 'control', sameLog ? { ...answer, sameLog } : answer, true);
+  });
 }
 
 /** An answer in our own term. */

@@ -1,4 +1,4 @@
-import type { Index, MemberId, SnapshotMeta } from '@quorate/interface';
+import type { Index, LeaseGrant, MemberId, SnapshotMeta } from '@quorate/interface';
 
 /**
  * Everything that members of a Raft group say to each other. Flat, plain and readonly; every number is a safe integer that is not
@@ -86,6 +86,8 @@ export interface Heartbeat {
   readonly leader: MemberId;
   readonly commit: Index;
   readonly readContext: number;
+  /** Asks for a grant. Absent: the leader holds no lease, and gives back all earlier grants. */
+  readonly lease?: boolean;
 }
 
 /** Echoes `readContext`: the sender was in `term` after that round had begun. */
@@ -93,6 +95,7 @@ export interface HeartbeatResponse {
   readonly kind: 'heartbeat-response';
   readonly term: number;
   readonly readContext: number;
+  readonly grant?: LeaseGrant;
 }
 
 /** Raft §7, as an offer: the bytes are pulled by the receiver's replica. `meta.epoch.round` is the last included term. */
@@ -133,6 +136,8 @@ export interface ReadIndexResponse {
   readonly context: number;
   readonly confirmed: boolean;
   readonly index: Index;
+  /** The leader found the read point by its lease. */
+  readonly leased?: boolean;
 }
 
 /** A message in the words of the paper, without its entries, for golden traces. Never called on the hot path. */

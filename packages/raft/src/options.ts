@@ -1,5 +1,5 @@
-import { coreTime, heartbeatProblems, resolveOptions } from '@quorate/interface';
-import type { OptionTable } from '@quorate/interface';
+import { coreTime, heartbeatProblems, leaseProblems, leaseRule, resolveOptions } from '@quorate/interface';
+import type { LeaseOptions, OptionTable } from '@quorate/interface';
 
 /** The tuning options of Raft. Times are milliseconds; the defaults suit a LAN. */
 export interface RaftOptions {
@@ -24,6 +24,8 @@ export interface RaftOptions {
    * the next append or heartbeat; fewer messages, but an idle follower learns of a commit up to `heartbeatMs` later. Default `eager`.
    */
   readonly commitNotice: 'eager' | 'piggyback';
+  /** Linearizable reads without a round of messages; they then depend on clocks, and failover waits for the lease. Default: none. */
+  readonly lease?: LeaseOptions;
 }
 
 /** The values that are in force where an option is not given. */
@@ -45,7 +47,7 @@ const choice = { oneOf: [true, false] };
 
 const table: OptionTable<RaftOptions> = {
   of: 'raft',
-  defaults: defaultRaftOptions,
+  defaults: { ...defaultRaftOptions, lease: undefined },
   rules: {
     electionTimeoutMs: coreTime,
     heartbeatMs: coreTime,
@@ -53,6 +55,7 @@ const table: OptionTable<RaftOptions> = {
     checkQuorum: choice,
     voteStickiness: choice,
     commitNotice: { oneOf: ['eager', 'piggyback'] },
+    lease: leaseRule,
   },
-  contradictions: heartbeatProblems,
+  contradictions: (options) => [...heartbeatProblems(options), ...leaseProblems(options)],
 };

@@ -5,10 +5,12 @@ import {
   configAt,
   evictPayloads,
   failForwards,
+  giveWithheld,
   notePersisted,
   onReadReply,
   passTime,
   refuse,
+  releaseGrant,
   send,
   takeWrite,
 } from '@quorate/replicated-log';
@@ -128,6 +130,7 @@ function step(state: RaftState, input: CoreInput<RaftMessage>, now: number): voi
 function drain(state: RaftState, now: number): Effects<RaftMessage> {
   if (state.halted !== undefined) return endTurn(state, undefined);
   noteTime(state, now);
+  giveWithheld(state);
   runTimers(state);
   if (state.role === 'leader') {
     maybeCommit(state);
@@ -204,6 +207,9 @@ function onMessage(state: RaftState, input: Extract<CoreInput<RaftMessage>, { ty
   state.lateForgiven = false;
   const peer = state.peerById.get(from);
   if (peer !== undefined) peer.heardAt = state.now;
+  // Also from an earlier term: the successor's request for votes may have overtaken the heartbeat that gives the lease back.
+  if (message.kind === 'heartbeat' && message.lease !== true)
+    releaseGrant(state, { epoch: { round: message.term, owner: 0 }, round: message.readContext });
   if (!admitTerm(state, from, message)) return;
   if (peer !== undefined && message.term === state.currentTerm) peer.recentActive = true;
   const wrong = dispatch(state, { from, peer, message, entries });

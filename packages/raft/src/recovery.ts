@@ -124,7 +124,7 @@ function createState(setup: CoreSetup, options: RaftOptions, { hardState, log, c
     transferDeadline: never,
     timeoutNowSent: false,
     lastFetch: 0,
-    reads: createReadState('read-index'),
+    reads: createReadState('read-index', options.lease, now),
     suspectedAt: 0,
     electedAt: 0,
     lastRole: neverTold,

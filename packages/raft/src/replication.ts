@@ -10,10 +10,12 @@ import {
   firstCached,
   fitsLog,
   noEntries,
+  noteGrant,
   offsetAfter,
   queueSend,
   releaseInflight,
   tellAppended,
+  withLeaseRequest,
 } from '@quorate/replicated-log';
 import type { PendingSend } from '@quorate/replicated-log';
 import { newestWithTermAtMost, termAt } from './log.ts';
@@ -95,6 +97,7 @@ function onAppendRefusal(state: RaftState, peer: Peer, message: AppendEntriesRes
 export function onHeartbeatResponse(state: RaftState, peer: Peer, message: HeartbeatResponse): string | undefined {
   if (message.readContext > state.reads.round) return 'it confirms a round of reads that never began';
   if (message.readContext > peer.readAck) peer.readAck = message.readContext;
+  if (message.grant !== undefined) noteGrant(state, peer.id, { round: message.readContext, ms: message.grant.ms });
   if (!peer.checkDue) return undefined;
   peer.checkDue = false;
   // A disk that failed a read may read again; without another try a follower would wait for as long as this leader is in office.
@@ -301,7 +304,7 @@ export function sendHeartbeats(state: RaftState, roundBegan: boolean): void {
 
 function pushHeartbeat(state: RaftState, peer: Peer, commit: Index): PendingSend<RaftMessage> {
   const { currentTerm: term, self: leader, reads } = state;
-  const message = { kind: 'heartbeat', term, leader, commit, readContext: reads.round } as const;
+  const message = withLeaseRequest(state, { kind: 'heartbeat', term, leader, commit, readContext: reads.round } as const);
   const pending: PendingSend<RaftMessage> = { links: [peer.link], lane: 'control', gate: 0, message, entries: noEntries };
   queueSend(state.out, pending);
   return pending;

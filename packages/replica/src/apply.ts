@@ -313,6 +313,11 @@ export class Apply<M> {
     this.waiters?.answer(sequence, this.member.error('E_STATE_MACHINE', text, 'unknown'), undefined);
   }
 
+  /** The newest entry that a read can see: listeners and callers hear of a command, and may read, just before it counts as applied. */
+  get visible(): Index {
+    return this.midCommand ? this.applied : Math.max(this.applied, this.stamp?.index ?? 0);
+  }
+
   /** Takes over the state of a snapshot at `index`. */
   restored(index: Index, state: RestoredState): void {
     invariant(index >= this.applied, 'a snapshot never takes the state back');

@@ -1,9 +1,19 @@
-import { at, ConsensusError, consensusErrorCodes, encodeText, frameHead, frameTypes, parseFrame } from '@quorate/interface';
+import {
+  at,
+  ConsensusError,
+  consensusErrorCodes,
+  encodeText,
+  frameHead,
+  frameTypes,
+  parseFrame,
+  reportedMethods,
+} from '@quorate/interface';
 import type {
   ClientCommands,
   ClientQueries,
   ClientResults,
   LinkId,
+  ReadReport,
   RuntimeMessage,
   SessionOpen,
   Transport,
@@ -52,6 +62,7 @@ class ClientLink implements AnswerTaker {
   readonly link: LinkId;
   readonly mostBytes: number;
   up = true;
+  wantsReports = false;
   /** Bytes of requests that are not answered yet. */
   bytes = 0;
   private readonly transport: Transport;
@@ -89,6 +100,8 @@ class Answers implements ReplySink {
   /** The size of each unanswered request, to return its credit later. */
   private readonly open = new Map<number, number>();
   private readonly due: Set<Answers>;
+  /** The method of each read whose answer has not left, where the client wants reports. */
+  private readonly methods = new Map<number, number>();
 
   constructor(link: ClientLink, place: { of: ClientResults['of']; session: number }, due: Set<Answers>) {
     this.link = link;
@@ -126,6 +139,18 @@ class Answers implements ReplySink {
     if (result.length <= mostBytes) return undefined;
     const text = `the answer has ${result.length} bytes, allowed are ${mostBytes}. Ask for less at a time.`;
     return new ConsensusError('E_TOO_LARGE', text, this.of === 'commands' ? 'unknown' : 'not-applied');
+  }
+
+  /** The `onServed` of a read. */
+  reporter(number: number): ((report: ReadReport) => void) | undefined {
+    return this.link.wantsReports ? ({ method }) => this.methods.set(number, reportedMethods.indexOf(method)) : undefined;
+  }
+
+  takeMethods(numbers: readonly number[]): readonly number[] {
+    if (this.of === 'commands') return [];
+    const methods = numbers.map((number) => this.methods.get(number) ?? 0);
+    for (const number of numbers) this.methods.delete(number);
+    return methods;
   }
 
   get idle(): boolean {
@@ -251,6 +276,9 @@ export class ClientDoor<M> {
   private queries({ state, queries }: Client, message: ClientQueries, raw: Uint8Array): boolean {
     if (!fits(message.lengths, raw)) return false;
     const deadlineMs = this.member.now() + message.deadlineMs;
+    state.wantsReports ||= message.wantsReports === true;
+    const after = message.after?.index;
+    const level = after === undefined ? message.consistency : 'session';
     let token = message.first;
     let start = 0;
     for (const length of message.lengths) {
@@ -258,7 +286,8 @@ export class ClientDoor<M> {
       if (!queries.expects(token)) {
         if (this.hasCredit(state, length)) {
           queries.expect(token, length);
-          this.reads.query({ request, deadlineMs, receiver: queries, token, taker: state }, message.consistency);
+          const onServed = queries.reporter(token);
+          this.reads.query({ request, deadlineMs, receiver: queries, token, taker: state, after, onServed }, level);
         } else this.refuse(queries, token);
       }
       start += length;
@@ -321,7 +350,11 @@ export class ClientDoor<M> {
         to += 1;
       } while (to < numbers.length && bytes + at(lengths, to) <= bound);
       const part = { numbers: numbers.slice(from, to), codes: codes.slice(from, to), lengths: lengths.slice(from, to) };
-      this.send(answers.link, { kind: 'client-results', session, ...part, leader, of }, results.slice(fromResult, toResult));
+      const message = { kind: 'client-results', session, ...part, leader, of } as const;
+      const served = answers.link.wantsReports
+        ? { applied: this.reads.applied, methods: answers.takeMethods(part.numbers) }
+        : undefined;
+      this.send(answers.link, served === undefined ? message : { ...message, served }, results.slice(fromResult, toResult));
       from = to;
       fromResult = toResult;
     }

@@ -1,5 +1,13 @@
-import { argumentError, checkBytes, checkCallback, checkConsistency, checkMilliseconds, describeValue } from '@quorate/interface';
-import type { Failure, LinkId, MemberId, RuntimeMessage } from '@quorate/interface';
+import {
+  argumentError,
+  checkBytes,
+  checkCallback,
+  checkMilliseconds,
+  checkReadChoice,
+  checkReadLevel,
+  describeValue,
+} from '@quorate/interface';
+import type { Failure, LinkId, MemberId, ReadChoice, ReadLevel, RuntimeMessage } from '@quorate/interface';
 import { AdmissionDesk } from './admission.ts';
 import { Apply } from './apply.ts';
 import { ClientDoor } from './client-door.ts';
@@ -190,13 +198,13 @@ export class MemberRuntime<M> implements Replica {
     return false;
   }
 
-  query(...[request, consistency, deadlineMs, done, inPieces]: Parameters<Replica['query']>): void {
+  query(...[request, choice, deadlineMs, done, inPieces]: Parameters<Replica['query']>): void {
     checkBytes(request, 'request');
-    checkConsistency(consistency);
+    const { consistency, after, onServed } = checkedChoice(choice);
     checkMilliseconds(deadlineMs, 'deadlineMs');
     checkCallback(done, 'done');
     if (inPieces !== undefined) checkCallback(inPieces, 'inPieces');
-    this.reads.query({ request, deadlineMs, receiver: done, token: 0, inPieces }, consistency);
+    this.reads.query({ request, deadlineMs, receiver: done, token: 0, inPieces, after, onServed }, consistency ?? 'linearizable');
   }
 
   execute(command: Uint8Array, options?: CallOptions): ReturnType<Replica['execute']> {
@@ -204,11 +212,7 @@ export class MemberRuntime<M> implements Replica {
   }
 
   read(request: Uint8Array, options?: ReadOptions): ReturnType<Replica['read']> {
-    return promised(
-      (done) => this.query(request, options?.consistency ?? 'linearizable', this.deadline(options), done),
-      false,
-      options,
-    );
+    return promised((done) => this.query(request, options ?? 'linearizable', this.deadline(options), done), false, options);
   }
 
   private deadline(options: CallOptions | undefined): number {
@@ -291,7 +295,17 @@ export class MemberRuntime<M> implements Replica {
       },
       journal: identity === undefined ? {} : member.options.storage.journal.stats(),
       counters: { ...member.counters },
+      readsServed: { ...this.reads.served },
       messagesOut: this.links.messagesOut(),
     };
   }
+}
+
+function checkedChoice(choice: ReadLevel | ReadChoice): ReadChoice {
+  if (typeof choice === 'object' && choice !== null) {
+    checkReadChoice(choice);
+    return choice;
+  }
+  checkReadLevel(choice);
+  return { consistency: choice };
 }

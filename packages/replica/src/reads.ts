@@ -1,5 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
-import type { Consistency, Index, ReadResult } from '@quorate/interface';
+import type { Index, ReadChoice, ReadLevel, ReadMethod, ReadReport, ReadResult } from '@quorate/interface';
 import type { AnswerStream } from './answer-stream.ts';
 import type { Apply } from './apply.ts';
 import { LongAnswers } from './long-answers.ts';
@@ -18,6 +18,9 @@ export interface Query {
   readonly inPieces?: ((answer: AnswerStream) => void) | undefined;
   /** Receives a long answer as a whole; absent: the caller is in this process. */
   readonly taker?: AnswerTaker;
+  /** The index that a session read waits for. */
+  readonly after?: Index | undefined;
+  readonly onServed?: ReadChoice['onServed'];
 }
 
 /** The limits of a client that receives whole answers. */
@@ -31,6 +34,9 @@ export interface AnswerTaker {
 /** A query without a request reads nothing: its caller only needs to know that a read would be linearizable now. */
 type Asked = Omit<Query, 'request'> & { readonly request: Uint8Array | undefined };
 
+/** A read that needs no other member. */
+type Unconfirmed = Query & { readonly level: 'local' | 'session'; readonly after: Index };
+
 /** The reads of one turn, which share one context. */
 interface Round {
   readonly context: number;
@@ -38,6 +44,7 @@ interface Round {
   /** The index at which the reads may be answered. Undefined: the core has not answered. */
   index: Index | undefined;
   validUntilMs: number;
+  method: ReadMethod;
 }
 
 /**
@@ -45,13 +52,19 @@ interface Round {
  */
 const roundsAtOnce = 64;
 
-/** Reads of the state machine. Local reads are answered at once; the linearizable reads of a turn share one round of the core. */
+/**
+ * Reads of the state machine. Local reads are answered at once, session reads once their index is applied; the linearizable reads of a turn
+ * share one round of the core.
+ */
 export class Reads<M> {
+  /** The number of reads that the state machine was given, by method. */
+  readonly served: Partial<Record<ReadReport['method'], number>> = {};
   private readonly member: Member<M>;
   private readonly apply: Apply<M>;
   private gathered: Asked[] = [];
-  /** Local reads that arrived before this member knew that its state is not an older copy. */
-  private early: Asked[] = [];
+  /** Local and session reads that wait for their index, or until this member knows that its state is not an older copy. */
+  private early: Unconfirmed[] = [];
+  private lowestAfter = Number.POSITIVE_INFINITY;
   private rounds: Round[] = [];
   private nextContext = 1;
   private holdUntilMs = 0;
@@ -74,21 +87,27 @@ export class Reads<M> {
     return this.asked + this.long.open.size;
   }
 
+  /** No answer of this member rests on a later entry. */
+  get applied(): Index {
+    return this.apply.applied;
+  }
+
   /** Continues long answers. Called once per turn, after all work that others wait for. */
   work(sliceMs: number): void {
     this.whole.proceed();
     this.long.work(sliceMs);
   }
 
-  query(query: Query, consistency: Consistency): void {
+  query(query: Query, level: ReadLevel): void {
     const { member } = this;
     if (member.state !== 'running') {
       this.fail(query, member.error(member.absence, `this member is ${member.state}. Ask another member.`, 'not-applied'));
       return;
     }
     member.counters.reads += 1;
-    if (consistency === 'local' && member.cleared) {
-      this.answerNow(query, query.request);
+    const after = query.after ?? 0;
+    if (level !== 'linearizable' && member.cleared && after <= this.applied) {
+      this.answerNow(query, query.request, level);
       return;
     }
     if (this.asked >= member.options.limits.pendingReads) {
@@ -98,7 +117,11 @@ export class Reads<M> {
     }
     this.asked += 1;
     this.earliestMs = Math.min(this.earliestMs, query.deadlineMs);
-    (consistency === 'local' ? this.early : this.gathered).push(query);
+    if (level === 'linearizable') this.gathered.push(query);
+    else {
+      this.early.push({ ...query, level, after });
+      this.lowestAfter = Math.min(this.lowestAfter, after);
+    }
     member.request();
   }
 
@@ -116,14 +139,26 @@ export class Reads<M> {
   flush(now: number): void {
     if (this.gathered.length === 0 || now < this.holdUntilMs || this.rounds.length >= roundsAtOnce) return;
     const { member } = this;
+    if (member.options.readFrom === 'quorum' && member.cleared) {
+      // Confirmations are about the leader, so they go to it in any case.
+      const reads = this.gathered.filter(({ request }) => request !== undefined);
+      this.gathered = this.gathered.filter(({ request }) => request === undefined);
+      this.begin(reads, 'quorum');
+    }
     // Without a leader nobody can answer; a change of role leads here again.
     if (member.role?.leader === undefined) return;
-    const context = this.nextContext++;
     const queries = this.gathered;
     this.gathered = [];
-    this.rounds.push({ context, queries, index: undefined, validUntilMs: 0 });
+    this.begin(queries, 'leader');
+  }
+
+  private begin(queries: readonly Asked[], from: 'leader' | 'quorum'): void {
+    if (queries.length === 0) return;
+    const { member } = this;
+    const context = this.nextContext++;
+    this.rounds.push({ context, queries, index: undefined, validUntilMs: 0, method: 'read-index' });
     member.counters.readRounds += 1;
-    member.step({ type: 'read', context, from: 'leader' });
+    member.step({ type: 'read', context, from });
   }
 
   /** Takes over a result of the core, before the core's next step invalidates it. */
@@ -135,6 +170,7 @@ export class Reads<M> {
       this.holdUntilMs = this.member.now() + this.member.options.limits.retryMs;
       return;
     }
+    round.method = result.method;
     round.index = result.index;
     round.validUntilMs = result.validUntil;
     this.lowestIndex = Math.min(this.lowestIndex, result.index);
@@ -142,7 +178,7 @@ export class Reads<M> {
 
   /** Answers every round whose index is applied, in the order of the requests. */
   answer(): void {
-    if (this.early.length > 0 && this.member.cleared) this.serve(this.early.splice(0));
+    if (this.applied >= this.lowestAfter && this.member.cleared) this.serveEarly();
     if (this.apply.applied < this.lowestIndex) return;
     const { applied } = this.apply;
     const ready = this.rounds.filter(({ index }) => index !== undefined && index <= applied);
@@ -152,23 +188,36 @@ export class Reads<M> {
     for (const round of ready) {
       // A lease may have expired while apply caught up, so the clock is checked again just before the answer.
       if (this.member.now() >= round.validUntilMs) this.gather(round.queries);
-      else this.serve(round.queries);
+      else this.serve(round.queries, round.method);
     }
   }
 
-  private serve(queries: readonly Asked[]): void {
+  private serveEarly(): void {
+    const { early, applied } = this;
+    this.early = early.filter(({ after }) => after > applied);
+    this.lowestAfter = this.early.reduce((lowest, { after }) => Math.min(lowest, after), Number.POSITIVE_INFINITY);
+    for (const query of early) if (query.after <= applied) this.serve([query], query.level);
+  }
+
+  private serve(queries: readonly Asked[], method: ReadReport['method']): void {
     for (const query of queries) {
       if (query.request === undefined) {
         this.member.deliver(query.receiver, query.token, undefined, undefined);
         continue;
       }
       this.asked -= 1;
-      this.answerNow(query, query.request);
+      this.answerNow(query, query.request, method);
     }
   }
 
-  private answerNow(query: Asked, request: Uint8Array): void {
+  private answerNow(query: Asked, request: Uint8Array, method: ReadReport['method']): void {
     const { member } = this;
+    this.served[method] = (this.served[method] ?? 0) + 1;
+    try {
+      query.onServed?.({ method, index: this.apply.visible });
+    } catch (error) {
+      member.callbackThrew(error);
+    }
     const result = member.machine.read(request);
     if (result instanceof ConsensusError) this.fail(query, result);
     else if ('length' in result) member.deliver(query.receiver, query.token, undefined, result);
@@ -229,6 +278,11 @@ export class Reads<M> {
     const { member } = this;
     this.asked -= 1;
     member.counters.timedOut += 1;
+    const after = query.after ?? 0;
+    if (after > this.applied) {
+      const text = `the read waits for entry ${after}, and this member has applied ${this.applied}. Ask another member.`;
+      return this.fail(query, member.error('E_TIMEOUT', text, 'not-applied'));
+    }
     const code = member.role?.leader === undefined ? 'E_NO_LEADER' : 'E_TIMEOUT';
     this.fail(query, member.error(code, 'the deadline passed before the read could be confirmed. Try again.', 'not-applied'));
   }

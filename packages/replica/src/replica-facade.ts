@@ -1,5 +1,5 @@
 import { checkCallOptions, ConsensusError } from '@quorate/interface';
-import type { Consistency } from '@quorate/interface';
+import type { ReadChoice } from '@quorate/interface';
 
 /** The part of an `AbortSignal` that a replica uses. */
 export interface CancelSignal {
@@ -18,10 +18,7 @@ export interface CallOptions {
 }
 
 /** Options of a read. */
-export interface ReadOptions extends CallOptions {
-  /** Default `linearizable`. */
-  readonly consistency?: Consistency;
-}
+export interface ReadOptions extends CallOptions, ReadChoice {}
 
 /** The promise form of a replica. Only this file uses promises. */
 export interface ReplicaFacade {

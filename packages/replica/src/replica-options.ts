@@ -67,6 +67,8 @@ export interface ReplicaOptions<M> {
    * log, status and metrics. Needs `stateMachine.stateHash`, which is called that often. Default 0: never.
    */
   readonly compareStatesEvery?: number;
+  /** Who confirms linearizable reads. `quorum` needs no leader, but a core with `abilities.quorumReads`. Default `leader`. */
+  readonly readFrom?: 'leader' | 'quorum';
   /** True: the core's trace is reported as events. */
   readonly tracing?: boolean;
   /** Receives events for the server and its logger. Called inside a turn: keep it short and do not throw. */
@@ -149,6 +151,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     graceMs: 1000,
     compareStatesEvery: 0,
     limits: defaultReplicaLimits,
+    readFrom: 'leader',
     tracing: false,
   },
   rules: {
@@ -181,15 +184,18 @@ const table: OptionTable<ResolvedOptions<never>> = {
     snapshotCount: count,
     compareStatesEvery: countOrNone,
     limits: { options: limitRules(defaultReplicaLimits) },
+    readFrom: { oneOf: ['leader', 'quorum'] },
     tracing: { oneOf: [true, false] },
     onEvent: { type: 'function' },
   },
-  contradictions({ self, genesis, core, codec, transport, stateMachine, compareStatesEvery }) {
+  contradictions({ self, genesis, core, codec, transport, stateMachine, compareStatesEvery, readFrom }) {
     const problems: string[] = [...machineProblems(stateMachine)];
     if (compareStatesEvery > 0 && stateMachine.stateHash === undefined)
       problems.push('compareStatesEvery needs stateMachine.stateHash, which is missing');
     if (!genesis.members.some(({ id }) => id === self)) problems.push(`self is ${self}, which is no member of genesis`);
     if (core.protocol !== codec.protocol) problems.push(`codec is for ${codec.protocol}, but the core is ${core.protocol}`);
+    if (readFrom === 'quorum' && !core.abilities.quorumReads)
+      problems.push(`readFrom is "quorum", but ${core.protocol} reads only through its leader`);
     if (core.needs.fifoLinks && transport.delivery !== 'fifo')
       problems.push(`transport delivers datagrams, but ${core.protocol} needs fifo links`);
     return problems;

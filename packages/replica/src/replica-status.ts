@@ -1,4 +1,14 @@
-import type { Config, CoreStatus, Identity, Index, LinkKind, MachineInfo, MemberId, RoleChange } from '@quorate/interface';
+import type {
+  Config,
+  CoreStatus,
+  Identity,
+  Index,
+  LinkKind,
+  MachineInfo,
+  MemberId,
+  ReadReport,
+  RoleChange,
+} from '@quorate/interface';
 
 /** The stages of a member from its creation to its end. */
 export type ReplicaState = 'created' | 'starting' | 'running' | 'stopping' | 'stopped' | 'failed';
@@ -38,6 +48,8 @@ export interface ReplicaStatus {
   readonly counters: Readonly<ReplicaCounters>;
   /** Messages of the core that were sent since the start of the process, by kind. A message to several members counts once for each. */
   readonly messagesOut: Readonly<Record<string, number>>;
+  /** Reads that were served since the start of the process, by method. */
+  readonly readsServed?: Readonly<Partial<Record<ReadReport['method'], number>>>;
 }
 
 /** One link that is up. */

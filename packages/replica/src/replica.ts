@@ -1,4 +1,4 @@
-import type { ConsensusError, Consistency, Failure, MemberId, Stamp } from '@quorate/interface';
+import type { ConsensusError, Failure, MemberId, ReadChoice, ReadLevel, Stamp } from '@quorate/interface';
 import type { AnswerStream } from './answer-stream.ts';
 import { MemberRuntime } from './member-runtime.ts';
 import type { MemberRequest, MembersDone } from './membership/member-calls.ts';
@@ -43,7 +43,7 @@ export interface Replica extends ReplicaFacade {
    */
   query(
     request: Uint8Array,
-    consistency: Consistency,
+    consistency: ReadLevel | ReadChoice,
     deadlineMs: number,
     done: Done,
     inPieces?: (answer: AnswerStream) => void,

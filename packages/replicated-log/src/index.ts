@@ -47,6 +47,8 @@ export { hasForwards, readDeadline, takeAnswered, takeForwarded, takeRequests } 
 export type { Forwarded, ForwardTimes, ReadForwards } from './read-forwards.ts';
 export { beginReadRound, queueForwarded, takeConfirmed, takeUnconfirmed } from './read-rounds.ts';
 export type { ReadRound, ReadRounds, WaitingRead } from './read-rounds.ts';
+export { giveWithheld, releaseGrant, whenUnbound, withGrant, withheldDeadline } from './lease-grantor.ts';
+export { dropLease, noteGrant, takeLeased, tendLease, withLeaseRequest } from './lease-holder.ts';
 export { createReadState, failForwards, onReadReply, tellRead } from './reads.ts';
 export type { Reader, ReadReply, ReadState } from './reads.ts';
 export { halt, neverTold, refuse, send, takeEffects, tellCommit } from './turn.ts';

@@ -1,5 +1,5 @@
 import { isQuorum, isVoter } from '@quorate/quorum';
-import { isHardStateDurable, send } from '@quorate/replicated-log';
+import { isHardStateDurable, send, whenUnbound } from '@quorate/replicated-log';
 import { becomeLooking, endLink } from './relations.ts';
 import { zxidAt } from './log.ts';
 import type { AckEpoch, FollowerInfo, NewEpoch } from './messages.ts';
@@ -70,8 +70,14 @@ export function onNewEpoch(state: ZabState, { epoch }: NewEpoch): string | undef
   state.phase = 'synchronization';
   const { epoch: zxidEpoch, counter: zxidCounter } = zxidAt(log, log.lastIndex);
   const { currentEpoch } = state;
-  // The epoch is durable first, and by the order of writes every txn up to the named one: a leader may be chosen by what this answer says.
-  send(state, follower.leader, 'log', { kind: 'ack-epoch', epoch, counts, currentEpoch, zxidEpoch, zxidCounter }, true);
+  const { leader, link } = follower;
+  const acknowledge = (): void => {
+    if (follower.link !== link) return;
+    // The epoch is durable first, and by the order of writes every txn up to the named one: a leader may be chosen by what this answer says.
+    send(state, follower.leader, 'log', { kind: 'ack-epoch', epoch, counts, currentEpoch, zxidEpoch, zxidCounter }, true);
+  };
+  if (counts) whenUnbound(state, leader, acknowledge);
+  else acknowledge();
   return undefined;
 }
 
@@ -100,6 +106,12 @@ function isAhead(state: ZabState, currentEpoch: number, zxid: { readonly epoch: 
 
 /** With the ACK-E of a quorum, its own included, the epoch belongs to this leader, and its history is the initial one. */
 function maybeEnterEpoch(state: ZabState): void {
+  whenUnbound(state, state.self, () => {
+    if (state.role === 'leading' && state.phase === 'discovery') countEpochAcks(state);
+  });
+}
+
+function countEpochAcks(state: ZabState): void {
   const { self, peerById, peers } = state;
   if (state.newEpoch === 0 || !isHardStateDurable(state)) return;
   if (!isQuorum(state.quorum, (id) => id === self || peerById.get(id)?.counted === true)) return;

@@ -1,5 +1,5 @@
 import type { Effects, JournalBatch, RoleChange } from '@quorate/interface';
-import { gateOf, readDeadline, takeEffects, tellCommit } from '@quorate/replicated-log';
+import { gateOf, readDeadline, takeEffects, tellCommit, withheldDeadline } from '@quorate/replicated-log';
 import { isAccepted } from './follower.ts';
 import type { ZabMessage } from './messages.ts';
 import { isSettled } from './reads.ts';
@@ -9,7 +9,7 @@ import type { ZabState } from './state.ts';
 export function endTurn(state: ZabState, write: JournalBatch | undefined): Effects<ZabMessage> {
   // A halted member writes no more entries, so it must not report a higher commit index: the replica would apply unwritten entries.
   if (state.halted === undefined) tellCommit(state, gateOf(state, state.commitIndex));
-  return takeEffects(state, write, takeRole(state), nextDeadline(state));
+  return takeEffects(state, write, takeRole(state), Math.min(nextDeadline(state), withheldDeadline(state)));
 }
 
 function nextDeadline(state: ZabState): number {

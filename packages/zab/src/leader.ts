@@ -1,5 +1,5 @@
 import { isQuorum } from '@quorate/quorum';
-import { diskHangs, noEntries, queueSend } from '@quorate/replicated-log';
+import { diskHangs, noEntries, queueSend, withLeaseRequest } from '@quorate/replicated-log';
 import type { PendingSend } from '@quorate/replicated-log';
 import type { ZabMessage } from './messages.ts';
 import { maybeProposeEpoch } from './discovery.ts';
@@ -80,7 +80,7 @@ export function sendPings(state: ZabState, roundBegan: boolean): void {
   for (const peer of state.peers) {
     if (peer.link === 0 || peer.stage === 'none') continue;
     if (shared === undefined) {
-      const message = { kind: 'ping', epoch: state.newEpoch, readRound: state.reads.round } as const;
+      const message = withLeaseRequest(state, { kind: 'ping', epoch: state.newEpoch, readRound: state.reads.round } as const);
       shared = { links: [peer.link], lane: 'control', gate: 0, message, entries: noEntries };
       queueSend(state.out, shared);
     } else shared.links.push(peer.link);

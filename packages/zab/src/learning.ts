@@ -1,6 +1,16 @@
 import { at, invariant, isChanged, lastOf } from '@quorate/interface';
 import type { EntryBatch, Index } from '@quorate/interface';
-import { advanceCommit, appendEntries, cutConfigs, halt, offsetAfter, send, truncateEntries } from '@quorate/replicated-log';
+import {
+  advanceCommit,
+  appendEntries,
+  cutConfigs,
+  halt,
+  offsetAfter,
+  releaseGrant,
+  send,
+  truncateEntries,
+  withGrant,
+} from '@quorate/replicated-log';
 import { firstIndexOf, indexOf, zxidAt } from './log.ts';
 import { deriveMembership, noteConfigs, pendingConfig } from './membership.ts';
 import type { Commit, Diff, Inform, NewLeader, Ping, Propose, Truncate, UpToDate } from './messages.ts';
@@ -165,7 +175,9 @@ export function onPing(state: ZabState, message: Ping): void {
   const pong = isSynced
     ? ({ kind: 'pong', epoch: message.epoch, readRound: message.readRound } as const)
     : ({ kind: 'pong', epoch: 0, readRound: 0 } as const);
-  send(state, follower.leader, 'control', pong, false);
+  const place = { epoch: { round: message.epoch, owner: 0 }, round: message.readRound };
+  if (isSynced && message.lease !== true) releaseGrant(state, place);
+  send(state, follower.leader, 'control', isSynced && message.lease === true ? withGrant(state, place, pong) : pong, false);
 }
 
 /** True where NEWLEADER was accepted and the history in front of it is not handed to the disk yet: the epoch waits for another batch. */

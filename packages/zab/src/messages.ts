@@ -1,4 +1,4 @@
-import type { Config, Index, MemberId, SnapshotMeta } from '@quorate/interface';
+import type { Config, Index, LeaseGrant, MemberId, SnapshotMeta } from '@quorate/interface';
 
 /**
  * Everything that members of a ZAB group say to each other, by the paper's names. Flat, plain and readonly; every number is a safe
@@ -160,6 +160,8 @@ export interface Ping {
   readonly kind: 'ping';
   readonly epoch: number;
   readonly readRound: number;
+  /** Asks for a grant. Absent: the leader holds no lease, and gives back all earlier grants. */
+  readonly lease?: boolean;
 }
 
 /** The follower is there. It echoes `readRound` only while it is synchronised with the leader of `epoch`; else both are 0. */
@@ -167,6 +169,7 @@ export interface Pong {
   readonly kind: 'pong';
   readonly epoch: number;
   readonly readRound: number;
+  readonly grant?: LeaseGrant;
 }
 
 /** SYNC, strengthened: a follower asks for a read point. (`incarnation`, `context`) is never used twice by one member. */
@@ -185,6 +188,8 @@ export interface SyncResponse {
   readonly context: number;
   readonly confirmed: boolean;
   readonly index: Index;
+  /** The leader found the read point by its lease. */
+  readonly leased?: boolean;
 }
 
 /** The leader of `epoch` leaves and names its successor: the receiver takes that as the result of an election (ATC'12 §3.4). */

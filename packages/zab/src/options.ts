@@ -1,5 +1,5 @@
-import { coreTime, heartbeatProblems, resolveOptions } from '@quorate/interface';
-import type { OptionTable } from '@quorate/interface';
+import { coreTime, heartbeatProblems, leaseProblems, leaseRule, resolveOptions } from '@quorate/interface';
+import type { LeaseOptions, OptionTable } from '@quorate/interface';
 
 /** The tuning options of ZAB. Times are milliseconds; the defaults suit a LAN. */
 export interface ZabOptions {
@@ -24,6 +24,8 @@ export interface ZabOptions {
    * Default 2^32 - 1; lower only in tests.
    */
   readonly counterLimit: number;
+  /** Linearizable reads without a round of messages; they then depend on clocks, and failover waits for the lease. Default: none. */
+  readonly lease?: LeaseOptions;
 }
 
 /** The values that are in force where an option is not given; two of them follow `electionTimeoutMs`. */
@@ -40,7 +42,10 @@ export function resolveZabOptions(given: Partial<ZabOptions>): ZabOptions {
   const electionTimeoutMs = given.electionTimeoutMs ?? defaultZabOptions.electionTimeoutMs;
   const finalizeWaitMs = given.finalizeWaitMs ?? electionTimeoutMs / 5;
   const notificationCapMs = Math.max(electionTimeoutMs, finalizeWaitMs);
-  return resolveOptions({ ...table, defaults: { ...defaultZabOptions, finalizeWaitMs, notificationCapMs } }, given);
+  return resolveOptions(
+    { ...table, defaults: { ...defaultZabOptions, finalizeWaitMs, notificationCapMs, lease: undefined } },
+    given,
+  );
 }
 
 const table: Omit<OptionTable<ZabOptions>, 'defaults'> = {
@@ -51,10 +56,11 @@ const table: Omit<OptionTable<ZabOptions>, 'defaults'> = {
     finalizeWaitMs: coreTime,
     notificationCapMs: coreTime,
     counterLimit: { wholeFrom: 1, upTo: defaultZabOptions.counterLimit },
+    lease: leaseRule,
   },
   contradictions: (options) => {
     const { finalizeWaitMs, notificationCapMs } = options;
-    const problems = heartbeatProblems(options);
+    const problems = [...heartbeatProblems(options), ...leaseProblems(options)];
     if (finalizeWaitMs > notificationCapMs)
       problems.push(`finalizeWaitMs is ${finalizeWaitMs} (allowed: up to notificationCapMs, ${notificationCapMs})`);
     return problems;

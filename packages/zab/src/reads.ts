@@ -1,15 +1,18 @@
 import type { Index, MemberId } from '@quorate/interface';
-import { quorumIndex } from '@quorate/quorum';
+import { isQuorum, quorumIndex } from '@quorate/quorum';
 import {
   beginReadRound,
+  dropLease,
   failForwards,
   hasForwards,
   queueForwarded,
   send,
   takeConfirmed,
+  takeLeased,
   takeRequests,
   takeUnconfirmed,
   tellRead,
+  tendLease,
 } from '@quorate/replicated-log';
 import type { WaitingRead } from '@quorate/replicated-log';
 import { isAccepted } from './follower.ts';
@@ -39,7 +42,15 @@ export function onSync(state: ZabState, from: MemberId, { incarnation, context }
 
 /** At the end of a turn of a settled leader: one round for every read that arrived before it. True where heartbeats must leave now. */
 export function startReadRound(state: ZabState): boolean {
-  return isSettled(state) && beginReadRound(state.reads, state.commitIndex);
+  const leaseMoved = state.options.lease !== undefined && readByLease(state);
+  return (isSettled(state) && beginReadRound(state.reads, state.commitIndex)) || leaseMoved;
+}
+
+// A leader that is about to leave office gives its lease back, so that the next one need not wait.
+function readByLease(state: ZabState): boolean {
+  const moved = tendLease(state, isSettled(state) && state.transferTarget === 0, state.heartbeatDeadline);
+  for (const read of takeLeased(state, (counts) => isQuorum(state.quorum, counts))) answer(state, read, state.commitIndex, true);
+  return moved;
 }
 
 /** Answers the rounds that a quorum has confirmed: each member of it was synchronised in our epoch after the round had begun. */
@@ -61,15 +72,16 @@ export function forwardReads(state: ZabState): void {
 
 /** This member no longer leads: no round will be confirmed. */
 export function failReads(state: ZabState): void {
+  dropLease(state);
   for (const read of takeUnconfirmed(state.reads)) answer(state, read, undefined);
 }
 
 // Undefined: the read has to be asked again.
-function answer(state: ZabState, read: WaitingRead, index: Index | undefined): void {
+function answer(state: ZabState, read: WaitingRead, index: Index | undefined, leased = false): void {
   const { member, incarnation, context } = read;
-  if (member === 0) return tellRead(state, context, index);
+  if (member === 0) return tellRead(state, context, index, leased);
   // The follower asked over a link that ended. It has given these reads up, and may follow another leader by now.
   if (state.peerById.get(member)?.stage !== 'synced') return;
   const reply = { epoch: state.currentEpoch, incarnation, context, confirmed: index !== undefined, index: index ?? 0 };
-  send(state, member, 'control', { kind: 'sync-response', ...reply }, false);
+  send(state, member, 'control', { kind: 'sync-response', ...reply, ...(leased && { leased }) }, false);
 }

@@ -140,7 +140,7 @@ function createState(setup: CoreSetup, options: ZabOptions, { hardState, log, co
     designated: false,
     damagedTo: 0,
     lastFetch: 0,
-    reads: createReadState('sync'),
+    reads: createReadState('sync', options.lease, now),
     suspectedAt: 0,
     electedAt: 0,
     readyAt: 0,

@@ -5,6 +5,8 @@ import {
   configAt,
   epochAt,
   evictPayloads,
+  giveWithheld,
+  noteGrant,
   notePersisted,
   onReadReply,
   passTime,
@@ -121,6 +123,7 @@ function drain(state: ZabState, now: number): Effects<ZabMessage> {
   if (state.halted !== undefined) return endTurn(state, undefined);
   noteTime(state, now);
   const isRegular = state.role === 'leading' && now >= state.heartbeatDeadline;
+  giveWithheld(state);
   runTimers(state);
   if (state.role === 'leading') {
     maybeCommit(state);
@@ -287,11 +290,13 @@ function onLearnerWord(state: ZabState, peer: Peer, message: LearnerWord): strin
   }
 }
 
-function onPong(state: ZabState, peer: Peer, { epoch, readRound }: Pong): string | undefined {
+function onPong(state: ZabState, peer: Peer, { epoch, readRound, grant }: Pong): string | undefined {
   if (readRound > state.reads.round) return 'it confirms a round of reads that never began';
   if (epoch !== 0 && epoch !== state.newEpoch) return 'a pong of another epoch';
   // An echo counts from a synchronised follower only: until it follows another, nobody has a quorum for a later epoch with it.
   if (epoch !== 0 && peer.stage === 'synced' && readRound > peer.readAck) peer.readAck = readRound;
+  if (epoch !== 0 && peer.stage === 'synced' && grant !== undefined)
+    noteGrant(state, peer.id, { round: readRound, ms: grant.ms });
   return undefined;
 }
 
