@@ -119,7 +119,7 @@ test('same-commands sees two values called chosen in one slot, out of order or n
 });
 
 test('committed-durably counts disks by value, whatever the ballot', () => {
-  const bench = new Bench((ledger) => committedDurably(ledger, [1, 2, 3], 2));
+  const bench = new Bench((ledger) => committedDurably(ledger, { votersAt: () => [1, 2, 3] }, 2));
   const [one, two] = bench.members as [MemberRecord, MemberRecord];
   bench.write(one, { entries: [vote(1, first, 'a'), vote(2, first, 'b')] });
   bench.write(two, { entries: [vote(1, second, 'a'), vote(2, second, 'c')] });

@@ -3,7 +3,7 @@ import type { CoreStatus, Effects, EntryBatch, JournalBatch, RoleChange } from '
 import { Ledger } from '@quorate/simulator';
 import type { MemberRecord, Observer } from '@quorate/simulator';
 import { describe, expect, test } from 'vitest';
-import { committedDurably } from '../src/invariants/raft/committed-durably.ts';
+import { majorityHolds } from '../src/invariants/majority-holds.ts';
 import { electionSafety } from '../src/invariants/raft/election-safety.ts';
 import { leaderCompleteness } from '../src/invariants/raft/leader-completeness.ts';
 import { logMatching } from '../src/invariants/raft/log-matching.ts';
@@ -145,7 +145,7 @@ test('committed-kept asks nothing of a leader that learns of its election after 
 });
 
 test('committed-durably sees a commit that no majority has on disk', () => {
-  const it = new Bench((ledger) => committedDurably(ledger, [1, 2, 3]));
+  const it = new Bench((ledger) => majorityHolds(ledger, { votersAt: () => [1, 2, 3] }));
   const [one, two] = it.members as [MemberRecord, MemberRecord];
   for (const member of [one, two]) it.write(member, { entries: [entry(1, 1, 'a')] });
   it.commit(one, 1);

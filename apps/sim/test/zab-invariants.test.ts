@@ -5,7 +5,7 @@ import type { MemberRecord, Observer } from '@quorate/simulator';
 import { expect, test } from 'vitest';
 import { acknowledged } from '../src/invariants/zab/acknowledged.ts';
 import { activationBarrier } from '../src/invariants/zab/activation-barrier.ts';
-import { committedDurably } from '../src/invariants/zab/committed-durably.ts';
+import { majorityHolds } from '../src/invariants/majority-holds.ts';
 import { countedOnce } from '../src/invariants/zab/counted-once.ts';
 import { epochsOnDisk } from '../src/invariants/zab/epochs-on-disk.ts';
 import { illegalMessages } from '../src/invariants/zab/illegal-messages.ts';
@@ -98,7 +98,7 @@ test('committed-kept sees a leader that lacks what is committed', () => {
 });
 
 test('a commit that is on no quorum of disks is seen', () => {
-  const it = new Bench((ledger) => committedDurably(ledger, [1, 2, 3]));
+  const it = new Bench((ledger) => majorityHolds(ledger, { votersAt: () => [1, 2, 3] }));
   it.write(it.one, { entries: [txn(1, 1), txn(2, 1)] });
   it.write(it.two, { entries: [txn(1, 1)] });
   it.commit(it.one, 1);
@@ -133,12 +133,13 @@ test('an ACK-E that counts twice, or leaves before it is durable, is seen', () =
   it.say(it.one, { ...ack, counts: false });
   expect(it.broken).toEqual([]);
   it.say(it.one, ack);
+  it.ledger.appended(it.two, { entries: [], commit: 0 }, 1);
   it.say(it.two, ack, 0);
   expect(it.broken).toEqual(['promises-kept', 'promises-kept']);
 });
 
 test('a txn before a quorum has acknowledged NEWLEADER is seen', () => {
-  const it = new Bench((ledger) => activationBarrier(ledger, [1, 2, 3]));
+  const it = new Bench((ledger) => activationBarrier(ledger, { votersAt: () => [1, 2, 3] }));
   it.lead(it.one, 5);
   it.write(it.one, { entries: [txn(1, 5)] });
   expect(it.broken).toEqual(['history-first']);

@@ -5,7 +5,7 @@ import type { LinkBounds } from '@quorate/replica';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { CurveOptions, MemberFlags } from './member-flags.ts';
 
-type Timing = Pick<MemberFlags, 'heartbeatMs' | 'electionTimeoutMs'>;
+type Timing = Pick<MemberFlags, 'heartbeatMs' | 'electionTimeoutMs' | 'lease'>;
 
 // One line per protocol, the default first. Modules are loaded on demand, so that a member loads only the protocol that it runs.
 const protocols = {
@@ -49,8 +49,8 @@ export async function loadProtocol(name: string, timing: Timing): Promise<Protoc
   if (load === undefined || codec === undefined) {
     return failure('E_PROTOCOL', `there is no protocol ${name} (allowed: ${protocolNames.join(', ')}). Choose one of them.`, 78);
   }
-  const { heartbeatMs, electionTimeoutMs } = timing;
-  return { core: await load({ heartbeatMs, electionTimeoutMs }), codec };
+  const { heartbeatMs, electionTimeoutMs, lease } = timing;
+  return { core: await load({ heartbeatMs, electionTimeoutMs, ...(lease && { lease }) }), codec };
 }
 
 /**

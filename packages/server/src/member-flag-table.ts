@@ -43,6 +43,12 @@ export function memberFlagTable(defaults: ServiceDefaults, names: AvailableNames
     integer('heartbeat-interval', { default: 100, min: 1, max: 60_000 }, 'milliseconds; below half of the election timeout'),
     integer('election-timeout', { default: 1000, min: 10, max: 600_000 }, 'milliseconds without a leader before an election'),
     integer(
+      'read-lease',
+      { default: 0, min: 0, max: 600_000 },
+      'milliseconds for which a leader may read by its clock; 0: never',
+    ),
+    integer('max-clock-drift', { default: 5, min: 0, max: 50 }, 'percent that this clock may run fast or slow, for --read-lease'),
+    integer(
       'snapshot-count',
       { default: 10_000, min: 1, max: 1_000_000_000 },
       'a snapshot is due after so many entries or 64 MiB, whichever is first',

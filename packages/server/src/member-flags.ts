@@ -1,3 +1,4 @@
+import type { LeaseOptions } from '@quorate/interface';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { FlagValue } from './flag-table.ts';
 
@@ -21,6 +22,8 @@ export interface MemberFlags {
   readonly healAfterMs?: number;
   readonly heartbeatMs: number;
   readonly electionTimeoutMs: number;
+  /** Absent: reads use no lease. */
+  readonly lease?: LeaseOptions;
   readonly snapshotCount: number;
   readonly maxRequestBytes: number;
   readonly logFormat: 'text' | 'json';

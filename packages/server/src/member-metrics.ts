@@ -1,3 +1,4 @@
+import { reportedMethods } from '@quorate/interface';
 import { memberName } from '@quorate/replica';
 import type { Replica, ReplicaStatus } from '@quorate/replica';
 import type { MetricLabels, MetricSample } from './metrics.ts';
@@ -33,6 +34,7 @@ export function memberSamples(replica: Replica): () => Iterable<MetricSample> {
       ...journalSamples(status),
       ...linkSamples(status),
       ...messageSamples(status),
+      ...readSamples(status),
       ...leadershipSamples(status),
       ...counts(status),
     ];
@@ -92,6 +94,11 @@ function* linkSamples({ links, config }: ReplicaStatus): Iterable<MetricSample> 
     yield gauge('quorate_peer_gated_bytes', 'Bytes that wait for the own disk.', gatedBytes, labels);
   }
   yield gauge('quorate_client_links', 'Links of native clients.', links.filter(({ kind }) => kind === 'client').length);
+}
+
+function* readSamples({ readsServed }: ReplicaStatus): Iterable<MetricSample> {
+  for (const method of reportedMethods)
+    yield counter('quorate_reads_served_total', 'Reads that were served, by method.', readsServed?.[method] ?? 0, { method });
 }
 
 function* messageSamples({ messagesOut }: ReplicaStatus): Iterable<MetricSample> {

@@ -57,6 +57,8 @@ export interface MemberOptions<M> {
    * Default 0: never.
    */
   readonly compareStatesEvery?: number;
+  /** Who confirms linearizable reads; `quorum` needs Multi-Paxos. Default `leader`. */
+  readonly readFrom?: 'leader' | 'quorum';
   readonly limits?: Partial<ReplicaLimits>;
   /** TLS between members, with all three files. The certificate must be valid for the host of this member's URL. Default: none. */
   readonly peerTls?: TlsOptions;
@@ -142,6 +144,7 @@ const optional = {
   storage: undefined,
   clientUrl: undefined,
   clientTransport: undefined,
+  readFrom: undefined,
   limits: undefined,
   peerTls: undefined,
   peerCurve: undefined,
@@ -173,6 +176,7 @@ const rules = {
   healAfterMs: { wholeFrom: 1 },
   snapshotCount: { wholeFrom: 1 },
   compareStatesEvery: { wholeFrom: 0 },
+  readFrom: { oneOf: ['leader', 'quorum'] },
   // The fields of `limits` are checked where they are used.
   limits: { words: 'an object', accepts: isObject },
   peerTls: filesRule('certFile', 'keyFile', 'trustedCaFile'),
@@ -199,18 +203,19 @@ const machineTable: OptionTable<ResolvedMemberOptions<never> & { readonly state:
 };
 
 const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
-  defaults: { version: 1, upgrade: undefined },
+  defaults: { version: 1, upgrade: undefined, prepare: undefined },
   rules: {
     name: { words: 'a name', accepts: (value) => typeof value === 'string' && value !== '' },
     initial: { words: 'an object or a list, such as { total: 0 }', accepts: (value) => typeof value === 'object' },
     apply: { type: 'function' },
     version: { wholeFrom: 1 },
     upgrade: { type: 'function' },
+    prepare: { type: 'function' },
   },
   contradictions(state) {
     const problem = plainProblem(state.initial, 'state');
     const problems = problem === undefined ? [] : [`${problem.replace('state', 'state.initial')} (allowed: what JSON can hold)`];
-    for (const name of ['apply', 'upgrade'] as const)
+    for (const name of ['apply', 'upgrade', 'prepare'] as const)
       if (/Async|Generator/u.test(Object.prototype.toString.call(state[name])))
         problems.push(`state.${name} is async (allowed: a function that does its work within the call)`);
     return problems;

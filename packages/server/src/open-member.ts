@@ -1,6 +1,6 @@
 import { protobufCodec, runtimeCodec } from '@quorate/codec-protobuf';
-import { at, checkCallback, ConsensusError } from '@quorate/interface';
-import type { CoreKind, Failure, MessageCodec, Transport } from '@quorate/interface';
+import { at, checkCallback, checkCallOptions, ConsensusError } from '@quorate/interface';
+import type { CoreKind, Failure, MessageCodec, ReadReport, Transport } from '@quorate/interface';
 import { clientLinkBounds, createReplica, linkBounds, memberCalls } from '@quorate/replica';
 import type { CallOptions, MemberCalls, ReadOptions, Replica, ReplicaEvent } from '@quorate/replica';
 import { loadProtocol, loadStorage, loadTransport } from './assembly.ts';
@@ -82,9 +82,12 @@ function stateMemberOf<State extends object, Command, Reply>(
     execute: async (command, options) => decodeReply(await member.execute(encodeCommand(command), options)) as Reply,
     read: async (look, options) => {
       checkCallback(look, 'look');
+      checkCallOptions(options, 0);
       // Once this member may answer a linearizable read, its state is new enough. Commands that it applies before `look` runs only make it
       // newer.
-      await member.read(nothing, options);
+      const reports: ReadReport[] = [];
+      await member.read(nothing, options?.onServed ? { ...options, onServed: (report) => reports.push(report) } : options);
+      for (const { method } of reports) options?.onServed?.({ method, index: member.status().applied });
       return copyOfAnswer(look(readOnly(machine.state())));
     },
     subscribe: (listener) => member.subscribe(listener),
@@ -140,6 +143,7 @@ async function open<M>(options: ResolvedMemberOptions<M>): Promise<Member> {
     newLifeId: newLifeId(),
     snapshotCount,
     compareStatesEvery,
+    readFrom: options.readFrom ?? 'leader',
     ...(limits === undefined ? {} : { limits }),
     onEvent,
   });

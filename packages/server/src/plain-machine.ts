@@ -17,6 +17,11 @@ export interface StateDefinition<State extends object, Command, Reply> {
    */
   apply(state: State, command: Command, stamp: Stamp): Reply;
   /**
+   * Checks a command on the leader, and returns the command that is replicated in its place. It must be pure. If it throws, the command enters
+   * no log, and the caller's error has the outcome `not-applied`.
+   */
+  prepare?(command: Command): Command;
+  /**
    * The version of `apply`. Raise it with each change of what commands do. Default 1. `stamp.version` is the highest version that all
    * members have.
    */
@@ -67,6 +72,7 @@ export function plainMachine<State extends object, Command, Reply>(
     name: nameOf(definition.name, initial),
     version: definition.version ?? 1,
     state: () => state,
+    ...preparing(definition),
     apply(command, stamp, out) {
       upgrade(stamp.version ?? 1);
       commands += 1;
@@ -100,6 +106,13 @@ export function plainMachine<State extends object, Command, Reply>(
       };
     },
   };
+}
+
+function preparing<Command>(
+  definition: Pick<StateDefinition<object, Command, unknown>, 'prepare'>,
+): Pick<StateMachine, 'prepare'> {
+  if (definition.prepare === undefined) return {};
+  return { prepare: (command) => encodeCommand(definition.prepare?.(JSON.parse(decodeText(command) ?? '') as Command)) };
 }
 
 interface Answer {

@@ -1,3 +1,4 @@
+import { leaseProblems } from '@quorate/interface';
 import type { FlagDefinition, FlagValue } from './flag-table.ts';
 import { flagValues } from './flag-values.ts';
 import { memberId } from './identity.ts';
@@ -55,6 +56,7 @@ export function resolveFlags(given: GivenFlags, { table, extra, clientSchemes }:
     healAfterMs: number('heal-after'),
     heartbeatMs: number('heartbeat-interval'),
     electionTimeoutMs: number('election-timeout'),
+    ...(number('read-lease') > 0 && { lease: { durationMs: number('read-lease'), maxDrift: number('max-clock-drift') / 100 } }),
     snapshotCount: number('snapshot-count'),
     maxRequestBytes: number('max-request-bytes'),
     logFormat: get('log-format') === 'json' ? 'json' : 'text',
@@ -67,6 +69,7 @@ export function resolveFlags(given: GivenFlags, { table, extra, clientSchemes }:
   };
   checkName(name, problems);
   checkTiming(flags, problems);
+  checkLease(flags, problems);
   const { warnings: exposed, ...tls } = readSecurity(values, doors, problems);
   checkIds(flags, problems);
   warnings.push(...exposed);
@@ -106,6 +109,14 @@ function checkName(name: string, problems: Problem[]): void {
   if (/^[^\s=,/\\]{1,128}$/u.test(name)) return;
   const allowed = '1 to 128 characters without space, comma, slash and =';
   problems.push(configProblem('E_NAME', `--name is ${JSON.stringify(name)}, allowed: ${allowed}. Choose another one.`));
+}
+
+function checkLease(flags: MemberFlags, problems: Problem[]): void {
+  if (leaseProblems(flags).length === 0) return;
+  const allowed = `0, or from twice --heartbeat-interval, ${2 * flags.heartbeatMs}, up to --election-timeout, ${flags.electionTimeoutMs}`;
+  problems.push(
+    configProblem('E_TIMING', `--read-lease is ${flags.lease?.durationMs}, allowed: ${allowed}. Choose such a value.`),
+  );
 }
 
 function checkTiming({ heartbeatMs, electionTimeoutMs }: MemberFlags, problems: Problem[]): void {

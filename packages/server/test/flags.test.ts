@@ -269,6 +269,7 @@ describe('bad input', () => {
     ['E_FLAG_UNKNOWN', ['--nmae=n1'], /Did you mean --name\?/, ['--name=n1']],
     ['E_FLAG_RANGE', ['--heartbeat-interval=0'], /allowed: 1 to 60000\. Choose a value in between/, ['--heartbeat-interval=1']],
     ['E_TIMING', ['--heartbeat-interval=500'], /Lower --heartbeat-interval/, ['--heartbeat-interval=499']],
+    ['E_TIMING', ['--read-lease=199'], /from twice --heartbeat-interval, 200/, ['--read-lease=200']],
     ['E_TIMING', ['--heartbeat-interval=500'], /raise --election-t/, ['--heartbeat-interval=500', '--election-timeout=1001']],
     [
       'E_URL',

@@ -128,14 +128,14 @@ describe.each(factories)('leases in %s', (_name, factory) => {
     expect(methodAt(group, 1, nothing)).toBe('lease');
   });
 
-test('delay no change of members, also where the leader leaves', () => {
-const group = led(factory);
-group.member(1).input({ type: 'reconfigure', change: configOf([2, 3, 4], []), expectedId: 1 });
-group.advance(lease.durationMs / 2);
-expect(group.others(1).map(({ id }) => methodAt(group, id, nothing))).toContain('lease');
-});
+  test('delay no change of members, also where the leader leaves', () => {
+    const group = led(factory);
+    group.member(1).input({ type: 'reconfigure', change: configOf([2, 3, 4], []), expectedId: 1 });
+    group.advance(lease.durationMs / 2);
+    expect(group.others(1).map(({ id }) => methodAt(group, id, nothing))).toContain('lease');
+  });
 
-test('count only grants of the new voters after a change', () => {
+  test('count only grants of the new voters after a change', () => {
     const group = led(factory, (id) => (id === 4 ? undefined : lease));
     group.member(1).input({ type: 'reconfigure', change: configOf([1, 4], [2, 3]), expectedId: 1 });
     group.advance(times.heartbeatMs);

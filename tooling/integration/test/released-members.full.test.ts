@@ -1,31 +1,38 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
-import { expect, test } from 'vitest';
+import { fileURLToPath } from 'node:url';
+import { beforeAll, expect, test } from 'vitest';
 import { lacksEtcdctl, operatedCluster, patience, protocols, writerLoop } from './fixtures/operated-cluster.ts';
 
-/**
- * The store of release 7f80c0f, kept as a file because a clone may lack the history. Made in a built checkout of that commit:
- * `rolldown apps/kv/dist/main.js -p node -m -e @quorate/transport-zeromq --no-codeSplitting -o kv.mjs; gzip -9n kv.mjs`.
- */
-function unpackRelease(folder: string): string {
-  const program = join(folder, 'release', 'kv.mjs');
-  mkdirSync(join(folder, 'release'));
-  writeFileSync(join(folder, 'package.json'), '{ "version": "0.0.0" }');
-  writeFileSync(
-    join(folder, 'release', 'main.mjs'),
-    gunzipSync(readFileSync(new URL('fixtures/kv-7f80c0f.mjs.gz', import.meta.url))),
-  );
-  writeFileSync(program, "import { main } from './main.mjs'; main();");
-  return program;
-}
+const root = fileURLToPath(new URL('../../..', import.meta.url));
+const release = '7f80c0f';
+// A shallow clone or an archive has no history.
+const lacksRelease = spawnSync('git', ['cat-file', '-e', release], { cwd: root }).status !== 0;
+const released = { program: '' };
 
-test.skipIf(lacksEtcdctl).each(protocols)(
+// Builds the released store from history, with the tools that this checkout has installed.
+beforeAll(() => {
+const cwd = mkdtempSync(join(tmpdir(), 'quorate-release-'));
+execFileSync('tar', ['-x'], { cwd, input: execFileSync('git', ['archive', release], { cwd: root, maxBuffer: 2 ** 27 }) });
+const link = (name: string, target: string) => symlinkSync(target, join(cwd, 'node_modules', name));
+mkdirSync(join(cwd, 'node_modules', '@quorate'), { recursive: true });
+for (const name of readdirSync(join(cwd, 'packages'))) link(`@quorate/${name}`, join(cwd, 'packages', name));
+link('@types', join(root, 'node_modules/@types'));
+link('protobufjs', join(root, 'packages/codec-protobuf/node_modules/protobufjs'));
+execFileSync(process.execPath, ['scripts/generate.mjs'], { cwd: join(cwd, 'packages/codec-protobuf') });
+execFileSync(join(root, 'node_modules/.bin/tsc'), ['-b', '--noCheck', 'apps/kv'], { cwd });
+released.program = join(cwd, 'apps/kv/bin/quorate-kv.mjs');
+return () => rmSync(cwd, { recursive: true });
+}, 120_000);
+
+test.skipIf(lacksEtcdctl || lacksRelease).each(protocols)(
   '%s is upgraded member by member, and changes its members only afterwards',
   { timeout: 120_000 },
   async (protocol) => {
-    const { folder, serve, start, stop, ask, tell, add, id, url } = await operatedCluster(protocol);
-    const released = { program: unpackRelease(folder) };
+    const { serve, start, stop, ask, tell, add, id, url } = await operatedCluster(protocol);
+    
     await Promise.all([1, 2, 3].map((n) => serve(n, [], released)));
     await tell('put old data');
     const first = await id(1);

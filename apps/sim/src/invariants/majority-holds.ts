@@ -2,7 +2,7 @@ import type { Index, MemberId } from '@quorate/interface';
 import type { CommittedEntry, ConfigHistory, Ledger, Observer } from '@quorate/simulator';
 
 /** Raft and ZAB: a committed entry is durable on a majority of the voters, and an entry that changes them on one of the new voters too. */
-export function majorityHolds(ledger: Ledger, configs: ConfigHistory): Observer {
+export function majorityHolds(ledger: Ledger, configs: Pick<ConfigHistory, 'votersAt'>): Observer {
   let checked: Index = 0;
   const holds = (id: MemberId, index: Index, agreed: CommittedEntry): boolean => {
     const { durable, wiped } = ledger.member(id);

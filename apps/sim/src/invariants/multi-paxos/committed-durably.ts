@@ -5,7 +5,7 @@ import type { ConfigHistory, Ledger, Observer } from '@quorate/simulator';
  * When a member first reports a slot as committed, a phase-2 quorum has its value on disk. The ballots may differ: an acceptor that voted
  * for the value again in a later ballot still has it.
  */
-export function committedDurably(ledger: Ledger, configs: ConfigHistory, q2Size: number): Observer {
+export function committedDurably(ledger: Ledger, configs: Pick<ConfigHistory, 'votersAt'>, q2Size: number): Observer {
   let checked: Index = 0;
   return {
     committed(member, _from, to) {

@@ -7,7 +7,7 @@ interface Sent {
 }
 
 /** No transaction of an epoch exists before a quorum has durably acknowledged its NEWLEADER (Zab 1.0, synchronisation). */
-export function activationBarrier(ledger: Ledger, configs: ConfigHistory): Observer {
+export function activationBarrier(ledger: Ledger, configs: Pick<ConfigHistory, 'votersAt'>): Observer {
   const begun = new Set<number>();
   /** The members that have sent ACK-LD, and the leader, by epoch. */
   const accepted = new Map<number, Set<MemberId>>();

@@ -11,7 +11,7 @@ interface AckEpoch {
 export function countedOnce(ledger: Ledger): Observer {
   const given = new Map<MemberId, Map<number, string>>();
   return {
-    drained(member, { sends }) {
+    drained(member, { sends, write }) {
       for (const { message, gate } of sends) {
         const { kind, epoch, counts } = message as AckEpoch;
         if (kind !== 'ack-epoch' || !counts) continue;
@@ -21,7 +21,9 @@ export function countedOnce(ledger: Ledger): Observer {
         const before = epochs.get(epoch);
         // A new process may send it again: where its predecessor ended before the write was durable, the first ACK-E was never sent.
         if (before === life) ledger.violate('promises-kept', `member ${member.id} has its ACK-E of epoch ${epoch} counted twice`);
-        if (gate === 0) ledger.violate('promises-kept', `member ${member.id} acknowledges epoch ${epoch} before it is durable`);
+        // An ACK-E that has waited for a lease may find everything on the disk already.
+        if (gate === 0 && (write !== undefined || member.pending.length > 0))
+          ledger.violate('promises-kept', `member ${member.id} acknowledges epoch ${epoch} before it is durable`);
         epochs.set(epoch, life);
       }
     },
