@@ -7,7 +7,7 @@ test.each([
   [2, 'not-applied'],
   [4, 'unknown'],
 ])('a change asked of configuration 1 that configuration %i does not show is %s', (id, outcome) => {
-  const done = vi.fn();
+  const done = vi.fn<(...result: unknown[]) => void>();
   const call = new ChangeCall({ do: 'reconfigure', voters: [1, { peerUrls: ['b'] }], expectedConfigId: 1 }, Infinity, done);
   call.isCurrent = true;
   expect(call.advance(config(1), () => 2)).toMatchObject({ id: 1, learners: [2] });

@@ -14,17 +14,17 @@ const released = { program: '' };
 
 // Builds the released store from history, with the tools that this checkout has installed.
 beforeAll(() => {
-const cwd = mkdtempSync(join(tmpdir(), 'quorate-release-'));
-execFileSync('tar', ['-x'], { cwd, input: execFileSync('git', ['archive', release], { cwd: root, maxBuffer: 2 ** 27 }) });
-const link = (name: string, target: string) => symlinkSync(target, join(cwd, 'node_modules', name));
-mkdirSync(join(cwd, 'node_modules', '@quorate'), { recursive: true });
-for (const name of readdirSync(join(cwd, 'packages'))) link(`@quorate/${name}`, join(cwd, 'packages', name));
-link('@types', join(root, 'node_modules/@types'));
-link('protobufjs', join(root, 'packages/codec-protobuf/node_modules/protobufjs'));
-execFileSync(process.execPath, ['scripts/generate.mjs'], { cwd: join(cwd, 'packages/codec-protobuf') });
-execFileSync(join(root, 'node_modules/.bin/tsc'), ['-b', '--noCheck', 'apps/kv'], { cwd });
-released.program = join(cwd, 'apps/kv/bin/quorate-kv.mjs');
-return () => rmSync(cwd, { recursive: true });
+  const cwd = mkdtempSync(join(tmpdir(), 'quorate-release-'));
+  execFileSync('tar', ['-x'], { cwd, input: execFileSync('git', ['archive', release], { cwd: root, maxBuffer: 2 ** 27 }) });
+  const link = (name: string, target: string) => symlinkSync(target, join(cwd, 'node_modules', name));
+  mkdirSync(join(cwd, 'node_modules', '@quorate'), { recursive: true });
+  for (const name of readdirSync(join(cwd, 'packages'))) link(`@quorate/${name}`, join(cwd, 'packages', name));
+  link('@types', join(root, 'node_modules/@types'));
+  link('protobufjs', join(root, 'packages/codec-protobuf/node_modules/protobufjs'));
+  execFileSync(process.execPath, ['scripts/generate.mjs'], { cwd: join(cwd, 'packages/codec-protobuf') });
+  execFileSync(join(root, 'node_modules/.bin/tsc'), ['-b', '--noCheck', 'apps/kv'], { cwd });
+  released.program = join(cwd, 'apps/kv/bin/quorate-kv.mjs');
+  return () => rmSync(cwd, { recursive: true });
 }, 120_000);
 
 test.skipIf(lacksEtcdctl || lacksRelease).each(protocols)(
@@ -32,7 +32,7 @@ test.skipIf(lacksEtcdctl || lacksRelease).each(protocols)(
   { timeout: 120_000 },
   async (protocol) => {
     const { serve, start, stop, ask, tell, add, id, url } = await operatedCluster(protocol);
-    
+
     await Promise.all([1, 2, 3].map((n) => serve(n, [], released)));
     await tell('put old data');
     const first = await id(1);

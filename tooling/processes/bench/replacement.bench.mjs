@@ -25,7 +25,7 @@ async function underLoad(connection, prefix, work) {
     connection.put(key, 'value', 10_000).then(
       () => {
         seen.times.push(performance.now() - dueMs);
-        seen.keys.push(key);
+        return seen.keys.push(key);
       },
       () => seen.failed++,
     );

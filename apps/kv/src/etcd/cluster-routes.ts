@@ -81,7 +81,9 @@ function withMembers(service: EtcdService, call: RpcCall, consistency: Consisten
   service.ask(call, { request: Uint8Array.of(Method.membersQuery), consistency }, (body) => {
     const published = MemberListResponse.decode(body)?.members ?? [];
     const { genesis, replica } = service.options;
-    const { config = genesis }: Partial<ReplicaStatus> = replica.status();
+    // A replica of the embedder's own may lack the field.
+    const status: Partial<ReplicaStatus> = replica.status();
+    const config = status.config ?? status.core?.config ?? genesis;
     const members = config.members.map(({ id, peerUrls }) => {
       const { name = '', clientURLs = [] } = published.find((member) => member.ID === BigInt(id)) ?? {};
       return Member.create({ ID: BigInt(id), name, peerURLs: peerUrls, clientURLs, isLearner: config.learners.includes(id) });
