@@ -74,9 +74,17 @@ test('every route answers as it is described', async () => {
   for (const path of ['/livez', '/readyz', '/health', '/version', '/metrics', '/openapi.json']) await ask(url, 'GET', path);
   for (const path of ['/livez/serializable_read', '/readyz/serializable_read', '/readyz/linearizable_read', '/commands/ruok'])
     await ask(url, 'GET', path);
+  await members();
   const succeeded = new Set([...seen].filter((one) => / 2\d\d$/u.test(one)).map((one) => one.split(' ')[0]));
   expect(lockApiRoutes.map(({ id }) => id).filter((id) => !succeeded.has(id))).toEqual(['observeLeader']);
 });
+
+async function members(): Promise<void> {
+  expect((await ask(url, 'GET', '/v1/members')).body).toMatchObject({ configId: 1, members: [{ id: 'a', learner: false }] });
+  await ask(url, 'POST', '/v1/members', { peerUrls: ['tcp://n2:2888'] });
+  await ask(url, 'POST', '/v1/members/a/promote');
+  await ask(url, 'DELETE', '/v1/members/a');
+}
 
 async function elections(session: number): Promise<void> {
   expect(await ask(url, 'GET', '/v1/elections/e/leader')).toMatchObject({ body: { leader: null } });

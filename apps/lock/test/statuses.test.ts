@@ -38,6 +38,7 @@ function bodyOf({ body }: Route): Record<string, unknown> | undefined {
 }
 
 function least({ type, minimum = 1, minLength = 1 }: JsonSchema): unknown {
+  if (type === 'array') return ['tcp://n2:2888'];
   return type === 'integer' ? Math.max(1, minimum) : 'x'.repeat(minLength);
 }
 
@@ -74,7 +75,7 @@ describe('what the server answers before a route sees the request', () => {
     expect(await got(`${headOf(route)}Expect: a miracle\r\n${end}`)).toBe('417 E_EXPECTATION');
     expect(await got(`${headOf(route)}X: ${'x'.repeat(20_000)}\r\n${end}`)).toBe('431 E_TOO_LARGE');
     if (route.path.includes('{')) {
-      const empty = pathOf(route, { name: '', session: '' });
+      const empty = pathOf(route, { name: '', session: '', member: '' });
       expect(await got(`${route.method} ${empty}${queryOf(route)} HTTP/1.1\r\nHost: a\r\n${end}`)).toBe('404 E_ROUTE');
     }
     if (route.body === undefined) return;
@@ -95,7 +96,8 @@ describe('what the replica below answers', () => {
   test.each(replicated.map((route) => [route.id, route] as const))('%s', async (_id, route) => {
     const [door] = doors.doors;
     if (door === undefined) throw new Error('no door');
-    for (const [status, code] of failures) {
+    const changes = route.id.endsWith('Member') ? [[409, 'E_CHANGE_IN_PROGRESS'] as const] : [];
+    for (const [status, code] of [...failures, ...changes]) {
       door.member.failure = new ConsensusError(code, 'a test', 'not-applied');
       const answer = await ask(url, route.method, pathOf(route) + queryOf(route), bodyOf(route));
       expect([saw(route, answer.status), answer.body['code']]).toEqual([status, code]);
@@ -138,7 +140,7 @@ test('what the state machine answers', async () => {
     await call(cancel, { name: kind }, { session: b, request });
     for (const session of [a, a, 999]) await call(leave, { name: kind }, { session, token });
   }
-  for (const id of ['listLocks', 'getWaitGraph']) await call(id, {});
+  for (const id of ['listLocks', 'getWaitGraph', 'listMembers', 'addMember', 'removeMember', 'promoteMember']) await call(id, {});
   await call('acquireLock', { name: 'taken' }, { session: a, request: 21 });
   for (let i = 0; i < 2; i++) await call('forceRelease', { name: 'taken' });
   for (let i = 0; i < 2; i++) await call('closeSession', { session: b });

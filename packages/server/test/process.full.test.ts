@@ -197,12 +197,15 @@ describe('bad data directories and addresses', () => {
     expect(text).toMatch(/^74 E_D[A-Z_]+: /u);
   });
 
-  test('of another cluster', async () => {
-    const { flags } = await onePlace();
+  test('that does not record its members, under other flags', async () => {
+    const cluster = await places(freshDirectory(), 3);
+    const flags = flagsFor(at(cluster, 0), cluster);
     await stopped(flags);
-    // The cluster's id also depends on the names, so that checking the token alone would mislead the operator.
-    const renamed = flags.map((flag) => flag.replace('--name=n1', '--name=n9').replace('=n1=', '=n9='));
-    expect(await refusal(renamed)).toMatch(/^78 E_CLUSTER_ID: .* It belongs to n1: use the --name, --initial-cluster and /u);
+    rmSync(join(at(cluster, 0).dataDir, 'genesis.json'));
+    const other = [...flags, '--initial-cluster-token=other'];
+    expect(await refusal(other)).toMatch(/E_CLUSTER_ID: .* Start it once more with .* of its first start/u);
+    await stopped(flags);
+    await stopped(other);
   });
 
   test('of another member', async () => {

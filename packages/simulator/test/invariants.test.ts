@@ -221,7 +221,7 @@ test('overlapping-majorities sees two contents under one id, and neighbours whos
     ...(next && { next }),
   });
   const it = new Bench((ledger) => configurationSafety(ledger, config(0, [1, 2, 3])));
-  const show = (one: Config): void => it.drain(it.one, { config: { stage: 'active', config: one, index: 1 } });
+  const show = (one: Config): void => it.drain(it.one, { config: { stage: 'committed', config: one, index: 1 } });
   show(config(1, [1, 2, 3, 4]));
   show(config(2, [1, 2, 3, 4], config(3, [5, 6, 7])));
   show(config(3, [5, 6, 7]));

@@ -183,7 +183,7 @@ describe('a data directory', () => {
   }
 
   const beside = (name: string): string => join(cluster.directory, name);
-  const elsewhere = 'tcp://127.0.0.1:9';
+
   const unprivileged = 65_534;
 
   interface Case {
@@ -214,20 +214,7 @@ describe('a data directory', () => {
       exit: 78,
       text: /^E_DATA_DIR: .+ is a file \(--data-dir, got .+, allowed: a directory\)\. /u,
     },
-    {
-      what: 'of a cluster in which the member was elsewhere',
-      flags: () => flags(stopped, { more: { 'listen-peer-urls': elsewhere, 'initial-cluster': `n3=${elsewhere}` } }),
-      exit: 78,
-      text: /^E_CLUSTER_ID: n3 was at tcp:\/\/127\.0\.0\.1:\d+ when .+ was made, and is at tcp:\/\/127\.0\.0\.1:9 now\. /u,
-    },
-    {
-      // A directory with a record of its first start keeps its cluster, regardless of later tokens.
-      what: 'of another cluster, made by a version that did not remember its first start',
-      prepare: () => rm(join(plan(stopped).directory, 'first-start.json')),
-      flags: () => flags(stopped, { more: { 'initial-cluster-token': 'other' } }),
-      exit: 78,
-      text: /^E_CLUSTER_ID: .+ \(cluster id, got [0-9a-f]{16}, allowed [0-9a-f]{16}\)\. It belongs to n\d: use the --name, /u,
-    },
+
     {
       what: 'of another member',
       flags: () => flags(1, { directory: plan(stopped).directory }),

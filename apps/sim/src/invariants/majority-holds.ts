@@ -19,11 +19,13 @@ export function majorityHolds(ledger: Ledger, configs: Pick<ConfigHistory, 'vote
         if (agreed === undefined) continue;
         for (const voters of new Set([configs.votersAt(index), configs.votersAt(index + 1)])) {
           const holders = voters.filter((id) => holds(id, index, agreed)).length;
-          if (2 * holders <= voters.length)
-            ledger.violate(
-              'committed-durably',
-              `member ${member.id} commits entry ${index}, which is durable on ${holders} of ${voters.length} voters only`,
-            );
+          if (2 * holders > voters.length) continue;
+
+          ledger.violate(
+            'committed-durably',
+            `member ${member.id} commits entry ${index}, which is durable on ${holders} of ${voters.length} voters only`,
+          );
+          break;
         }
       }
       if (to > checked) checked = to;

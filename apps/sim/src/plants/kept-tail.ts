@@ -30,7 +30,7 @@ export const keptTail: Plant = {
         },
       })),
   }),
-  seeds: [1, 2, 3],
+  seeds: [4, 5, 6, 7, 8, 9],
   seconds: 12,
   // Multi-Paxos never truncates a journal: a newer vote replaces an older one.
   harmlessUnder: ['multi-paxos'],

@@ -47,6 +47,8 @@ function storedSeat(directory: string, fresh: Seat, { cluster, report }: SeatReq
   if (owner === undefined) return fresh;
   const { clusterId, member: self } = owner;
   const { name, peerUrls } = fresh;
+  // The flags of another member of the same cluster: the storage refuses them before it writes anything.
+  if (clusterId === fresh.clusterId && name !== owner.name && fresh.genesis.voters.includes(fresh.self)) return fresh;
   const candidates = [genesisIn(directory), clusterId === fresh.clusterId ? fresh.genesis : undefined];
   // Without either, the log has to tell: a configuration without voters can decide nothing.
   const unknown = { id: 0, voters: [], learners: [self], members: [{ id: self, name, peerUrls, diskId: '' }] };

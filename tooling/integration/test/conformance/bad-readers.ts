@@ -139,7 +139,7 @@ export const badReaders: readonly BrokenCore[] = [
   },
   {
     what: 'says that it can change its members',
-    kind: { abilities: { ...sound.abilities, reconfigure: true } },
+    input: swallowing('reconfigure'),
     red: ['changes the members: proposed, committed and active in this order'],
   },
 ];
