@@ -63,9 +63,13 @@ const endlessDelay: Plant = {
         duties: (tenure) => machine.duties?.(tenure === undefined ? undefined : forgetful(tenure)),
       }),
   }),
-  seeds: [1, 2, 3],
+  seeds: [1, 2, 3, 4, 5, 6],
   seconds: 6,
-  change: busyLocks,
+  // All sessions expire shortly before the end, so that no administrator takes the lock away any more.
+  change: (plan) => ({
+    ...busyLocks(plan),
+    actions: [0, 1, 2, 3, 4, 5].map((peer) => ({ atMs: 2500, kind: 'client-pause', member: 1, peer, forMs: 3500, amount: 0 })),
+  }),
 };
 
 function forgetful(tenure: Tenure): Tenure {
