@@ -8,6 +8,7 @@ import { isInContact } from './heartbeats.ts';
 import { lossOf } from './lost-leader.ts';
 import type { ReadQueryReply } from './messages.ts';
 import type { MultiPaxosState } from './state.ts';
+import { tellChosenUpTo } from './teaching.ts';
 
 // A timeout says only that this member hears no leader. So it asks the acceptors before its prepare deposes a leader that they hear, as
 // Raft's pre-vote does. Nothing here matters for safety.
@@ -29,6 +30,8 @@ export function createCanvass(): Canvass {
 /** The election timeout has passed. */
 export function onElectionTimeout(state: MultiPaxosState): void {
   const { canvass, incarnation, options, self } = state;
+  // A learner may be the only member that knows the stop-sign which made the others acceptors.
+  if (!state.isVoter) for (const { id, isVoter } of state.peers) if (isVoter) tellChosenUpTo(state, id);
   const maySpareLeader =
     options.damping && state.phase === 'idle' && state.seen.round > 0 && state.isVoter && reachesQuorum(state);
   if (!maySpareLeader || isQuorum(state.q1, (id) => id === self || lossOf(state, id) !== undefined))

@@ -52,7 +52,7 @@ export function resetElectionTimer(state: MultiPaxosState): void {
   state.canvass.context = 0;
   const widest = damping && state.attempts > 0 ? Math.min(2 * state.attempts, 4) : 1;
   state.electionDeadline =
-    state.isVoter && (state.phase !== 'steady' || waitsForTeacher(state))
+    (state.isVoter || state.instance.number > 0) && (state.phase !== 'steady' || waitsForTeacher(state))
       ? state.now + electionTimeoutMs * (1 + state.random() * widest)
       : Number.POSITIVE_INFINITY;
 }

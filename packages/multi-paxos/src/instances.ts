@@ -1,11 +1,11 @@
 import type { MemberId } from '@quorate/interface';
-import { send } from '@quorate/replicated-log';
 import { instanceOf } from './ballot.ts';
 import { askAtOnce, noteKnown } from './catch-up.ts';
 import { becomeFollower, onPrepare, resetElectionTimer } from './election.ts';
 import type { MultiPaxosMessage, Prepare, TakeOver } from './messages.ts';
 import { failQuorumReads } from './quorum-reads.ts';
 import type { MultiPaxosState } from './state.ts';
+import { tellChosenUpTo } from './teaching.ts';
 import { onTakeOver } from './transfer.ts';
 
 /** The instance of Paxos in which this member takes part: the one behind the last stop-sign of its contiguous chosen slots. */
@@ -30,7 +30,7 @@ export function admitInstance(state: MultiPaxosState, from: MemberId, message: M
   const theirs = instanceOf(message.ballot);
   if (theirs === instance.number) return true;
   if (theirs < instance.number) {
-    send(state, from, 'log', { kind: 'learn-reply', fromSlot: commitIndex + 1, chosenUpTo: commitIndex }, false);
+    tellChosenUpTo(state, from);
     return false;
   }
   if (kind === 'prepare' || kind === 'take-over') instance.early = { from, message };

@@ -43,7 +43,7 @@ import type { MultiPaxosState } from './state.ts';
 import { readStatus } from './status.ts';
 import { sendAccepts } from './accepts.ts';
 import { onReconfigure, openNextInstance } from './stop-sign.ts';
-import { onFetched, onLearnRequest } from './teaching.ts';
+import { onFetched, onLearnRequest, tellChosenUpTo } from './teaching.ts';
 import { maybeGiveUpTransfer, maybeSendTakeOver, onTakeOver, onTransfer } from './transfer.ts';
 import { beginAgain } from './untaught.ts';
 
@@ -217,6 +217,8 @@ function onMessage(state: MultiPaxosState, input: Received): void {
   state.lateForgiven = false;
   const peer = state.peerById.get(from);
   if (peer !== undefined) peer.heardAt = state.now;
+  // The source of a snapshot keeps the slots behind it only for a member that it hears.
+  if (message.kind === 'heartbeat' && state.receiving !== undefined) tellChosenUpTo(state, state.receiving.peer);
   if (!admitInstance(state, from, message)) return;
   const wrong = dispatch(state, input, peer);
   if (wrong !== undefined) refuse(state, link, wrong);

@@ -1,7 +1,7 @@
 import { invariant, lastOf, sliceEntries } from '@quorate/interface';
 import type { EntryBatch, Index, MemberId, SnapshotMeta } from '@quorate/interface';
 import { compactConfigs, send } from '@quorate/replicated-log';
-import { noteKnown } from './catch-up.ts';
+import { askAtOnce, noteKnown } from './catch-up.ts';
 import { advanceCommit, commitTo } from './choice.ts';
 import { resetElectionTimer } from './election.ts';
 import { ballotAt, tailStart, trimLog } from './log.ts';
@@ -76,6 +76,11 @@ export function onSnapshotReceived(state: MultiPaxosState, meta: SnapshotMeta): 
   invariant(config !== undefined, 'a snapshot names its configuration');
   adoptBase(state, meta.index, config);
   advanceCommit(state);
+  // Other members may have trimmed the slots behind the snapshot during the pull.
+  if (state.catchUp.known > state.commitIndex) {
+    state.catchUp.source = receiving.peer;
+    askAtOnce(state);
+  }
   if (state.tracing) state.out.trace.push({ event: 'snapshot-installed', index: meta.index });
 }
 

@@ -115,7 +115,7 @@ export interface MultiPaxosState extends TurnState<MultiPaxosMessage> {
   readonly quorumReads: QuorumReads;
 
   // ── Time ──
-  /** When this member prepares if it hears no leader; Infinity on learners, and on leaders that lack nothing. */
+  /** When this member prepares if it hears no leader; Infinity on learners of the first instance, and on leaders that lack nothing. */
   electionDeadline: number;
   /** When some acceptor is to be asked again for its promise. */
   prepareDeadline: number;

@@ -86,7 +86,11 @@ function endChanges(scene: Scene): boolean {
   };
   if (isAtRest()) return true;
   for (const member of cluster.members) nemesis.supervisor.startIn(member, 0);
-  if (runWhile(scene, world.time.nowMs + 2 * convergenceMs, () => !isAtRest())) return true;
+  if (runWhile(scene, world.time.nowMs + convergenceMs, () => !isAtRest())) return true;
+  // With the smallest messages a joiner may learn more slowly than clients write, and must get no vote until they pause.
+  const pauseEndsMs = world.time.nowMs + clientMs;
+  for (const { process } of nemesis.clients) process.hold(pauseEndsMs);
+  if (world.runUntil(pauseEndsMs) && isAtRest()) return true;
   const { members, voters } = configs.newest;
   const goal = members.filter(({ id, becomes }) => becomes?.votes ?? voters.includes(id)).map(({ id }) => id);
   const involved = [...configs.committed.slice(-2).map(({ config }) => config), ...configs.open].flatMap((config) => [
@@ -216,7 +220,8 @@ function wipeMajority({ cluster, nemesis, world }: Scene): boolean {
     return status?.state === 'running' && cluster.voters.every(({ id }) => id === member.id || disks?.has(id) === true);
   };
   const witness = cluster.voters.find((member) => isWhole({ nemesis }, member) && isWitness(member));
-  if (witness === undefined) return false;
+  // Beside the witness, fewer than three voters have no majority to wipe.
+  if (witness === undefined || cluster.voters.length < 3) return false;
   for (const member of cluster.voters.filter(({ id }) => id !== witness.id).slice(0, majority)) {
     nemesis.supervisor.downForMs.set(member.id, wipedForMs);
     member.kill(true);

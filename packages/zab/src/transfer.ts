@@ -24,6 +24,8 @@ export function onTransfer(state: ZabState, to: MemberId): void {
 export function maybeDesignate(state: ZabState): void {
   const { transferTarget, currentEpoch: epoch, log } = state;
   if (transferTarget === 0 || state.designated) return;
+  // A change that was pending may have taken its vote.
+  if (!isVoter(state.quorum, transferTarget)) return endTransfer(state);
   const peer = state.peerById.get(transferTarget);
   if (peer === undefined || !peer.upToDateSent || peer.acked < log.lastIndex || peer.commitSent < log.lastIndex) return;
   send(state, transferTarget, 'log', { kind: 'designate', epoch, leader: transferTarget }, false);

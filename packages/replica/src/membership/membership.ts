@@ -122,6 +122,8 @@ export class Membership<M> {
   /** Called once per turn. */
   proceed(now: number): void {
     const { member } = this.parts;
+    // A single voter leads before its start has ended.
+    if (member.state === 'starting') return;
     if (!this.hasNews && now < this.deadlineMs && member.role === this.role) return;
     if (member.role !== this.role) this.healing = undefined;
     this.role = member.role;
