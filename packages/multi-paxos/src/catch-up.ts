@@ -24,12 +24,14 @@ export interface CatchUp {
   tries: number;
   /** The highest snapshot whose pull was given up. */
   failedPullIndex: Index;
+  /** When the source of the snapshot under way is next told that this member is still there. */
+  remindAt: number;
 }
 
 const never = Number.POSITIVE_INFINITY;
 
 export function createCatchUp(known: Index): CatchUp {
-  return { known, source: 0, gapSince: never, askedAt: never, tries: 0, failedPullIndex: 0 };
+  return { known, source: 0, gapSince: never, askedAt: never, tries: 0, failedPullIndex: 0, remindAt: 0 };
 }
 
 /** Another member knows `slot` to be chosen. */

@@ -37,13 +37,20 @@ import { onPropose } from './proposing.ts';
 import { onQuorumRead, onReadQuery, onReadQueryReply, runQuorumReads } from './quorum-reads.ts';
 import { confirmReads, forwardReads, onLeaderRead, onReadRequest, startReadRound } from './reads.ts';
 import { recoverState } from './recovery.ts';
-import { maybeCancelReceive, onHaveSnapshot, onSnapshotFailed, onSnapshotReceived, onSnapshotTaken } from './snapshot.ts';
+import {
+  maybeCancelReceive,
+  onHaveSnapshot,
+  onSnapshotFailed,
+  onSnapshotReceived,
+  onSnapshotTaken,
+  remindSource,
+} from './snapshot.ts';
 import { takeWrite } from './state.ts';
 import type { MultiPaxosState } from './state.ts';
 import { readStatus } from './status.ts';
 import { sendAccepts } from './accepts.ts';
 import { onReconfigure, openNextInstance } from './stop-sign.ts';
-import { onFetched, onLearnRequest, tellChosenUpTo } from './teaching.ts';
+import { onFetched, onLearnRequest } from './teaching.ts';
 import { maybeGiveUpTransfer, maybeSendTakeOver, onTakeOver, onTransfer } from './transfer.ts';
 import { beginAgain } from './untaught.ts';
 
@@ -217,8 +224,7 @@ function onMessage(state: MultiPaxosState, input: Received): void {
   state.lateForgiven = false;
   const peer = state.peerById.get(from);
   if (peer !== undefined) peer.heardAt = state.now;
-  // The source of a snapshot keeps the slots behind it only for a member that it hears.
-  if (message.kind === 'heartbeat' && state.receiving !== undefined) tellChosenUpTo(state, state.receiving.peer);
+  if (message.kind === 'heartbeat') remindSource(state);
   if (!admitInstance(state, from, message)) return;
   const wrong = dispatch(state, input, peer);
   if (wrong !== undefined) refuse(state, link, wrong);

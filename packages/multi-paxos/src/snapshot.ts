@@ -10,6 +10,7 @@ import type { HaveSnapshot } from './messages.ts';
 import type { Peer } from './progress.ts';
 import { dropUpTo } from './slot-ranges.ts';
 import type { MultiPaxosState } from './state.ts';
+import { tellChosenUpTo } from './teaching.ts';
 
 /** The peer needs, or proposes in, slots that were trimmed here: a snapshot stands for them. Its replica pulls the bytes. */
 export function offerSnapshot(state: MultiPaxosState, peer: Peer): void {
@@ -138,4 +139,12 @@ function maybeTrim(state: MultiPaxosState, index: number): void {
   trimLog(log, from - 1, ballot);
   compactConfigs(state.configs, from - 1);
   state.unwritten.compactBelow = from;
+}
+
+/** The source of a snapshot keeps the slots behind it only for a member that it hears, and followers have nothing else to say to each other. */
+export function remindSource(state: MultiPaxosState): void {
+  const { receiving, catchUp, now, options } = state;
+  if (receiving === undefined || now < catchUp.remindAt) return;
+  catchUp.remindAt = now + options.electionTimeoutMs;
+  tellChosenUpTo(state, receiving.peer);
 }

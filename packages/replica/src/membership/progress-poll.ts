@@ -1,7 +1,7 @@
 import type { Index, MemberId, Progress } from '@quorate/interface';
 import type { MembershipParts } from './membership.ts';
 
-/** An answer counts for so many rounds, which take about an election timeout. */
+/** An answer counts for so many rounds, which take an election timeout, and at least half a second. */
 const keptRounds = 10;
 
 /** On a leader: asks the members how far they are, for as long as a change needs to know. The same for all protocols. */
@@ -15,7 +15,8 @@ export class ProgressPoll<M> {
 
   constructor(parts: MembershipParts<M>) {
     this.parts = parts;
-    this.everyMs = Math.max(10, parts.member.options.graceMs / keptRounds);
+    // With very short timeouts, the answers would be a load beside that of the heartbeats.
+    this.everyMs = Math.max(50, parts.member.options.graceMs / keptRounds);
   }
 
   /** Begins a round where one is due. */

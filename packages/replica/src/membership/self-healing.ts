@@ -10,7 +10,7 @@ export interface HealingOptions {
   readonly standbys: readonly string[];
   /** For how long the detector must suspect a voter without a break. */
   readonly afterMs: number;
-  /** Gets ten heartbeats of each member per `graceMs`. */
+  /** Gets ten heartbeats of each member per `graceMs`, at most twenty a second. */
   readonly detector: DetectorStrategy;
 }
 

@@ -158,8 +158,11 @@ export class OlderCopies {
   heal(): void {
     if (this.isDivided) return;
     const { cluster, supervisor } = this.nemesis;
-    for (const { member, isLinked } of this.copies.values())
-      if (isLinked) supervisor.retire(cluster.member(member));
+    // The other end of a link may have recorded the copy's start although the link never opened at the copy.
+    const isRecorded = (id: MemberId, startedIn: number): boolean =>
+      [...testimoniesOf(id, cluster).values()].some(({ lives }) => lives.some((life) => life.id >= startedIn));
+    for (const { member, isLinked, startedIn } of this.copies.values())
+      if (isLinked || isRecorded(member, startedIn)) supervisor.retire(cluster.member(member));
       else this.mend(member);
   }
 
