@@ -215,7 +215,7 @@ function refuseClient(error: NodeJS.ErrnoException & { readonly rawPacket?: Buff
   const [status, code, text] = clientErrors[error.code ?? ''] ?? [
     '400 Bad Request',
     'E_HTTP',
-    'the request is not HTTP/1.1. Send HTTP/1.1, without TLS and without a PROXY line before it.',
+    'the request is not HTTP/1.1. Send HTTP/1.1, without a PROXY line before it, and with TLS only to an https URL.',
   ];
   const body = JSON.stringify({ code, message: `${code}: ${text}`, outcome: 'not-applied' });
   const head = `HTTP/1.1 ${status}\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(body)}`;
