@@ -47,3 +47,17 @@ describe('the command line', () => {
     expect(line.ask === 'answer' && line.text).toMatch(/--seconds N[\s\S]*Exit codes:[\s\S]*Example: quorate-bench/);
   });
 });
+
+it.each([
+  ['comapre', /^E_COMMAND: .*Did you mean compare/, 'compare'],
+  ['compare --protocols zap', /^E_FLAG_VALUE: .*Did you mean zab/, 'compare --protocols zab'],
+  ['compare --storages file,file', /^E_FLAG_VALUE: .*Name it once/, 'compare --storages file'],
+  ['compare --quick --short', /^E_FLAG_CONFLICT: .*Give one of them/, 'compare --short'],
+  ['compare --simulated --repeats 3', /^E_FLAG_CONFLICT: .*Leave one of them out/, 'compare --simulated'],
+  ['compare --loops open', /^E_FLAG_MISSING: .*Give --rate N/, 'compare --loops open --rate 100'],
+  ['compare --loops open', /^E_FLAG_MISSING: .*name closed in --loops too/, 'compare --loops open,closed'],
+  ['compare --heartbeat-interval 500', /^E_FLAG_RANGE: .*Lower it/, 'compare --heartbeat-interval 499'],
+])('%s: takes what is advised, %s', (wrong, advice, right) => {
+  expect(refused(wrong.split(' '))[0]).toMatch(advice);
+  expect(parseCommandLine(right.split(' '), '1.2.3').ask).toBe('compare');
+});

@@ -107,3 +107,17 @@ describe('quorate-bench compare --simulated', () => {
     expect(() => readFileSync(path('simulated.json'))).toThrow('ENOENT');
   });
 });
+
+test.each([
+  [/^E_FLAG_MISSING: .*Give --measured/, [], ['--measured', measured]],
+  [/^E_FORMAT: .*Name a file that this version wrote/, ['--measured', detectors], ['--measured', measured]],
+  [/^E_FILE: .*Name a file that --json wrote/, ['--measured', path('absent.json')], ['--measured', measured]],
+  [
+    /^E_FILE: .*in a folder that exists/,
+    ['--measured', measured, '--html', path('no/a.html')],
+    ['--measured', measured, '--html', path('a.html')],
+  ],
+])('a report takes what is advised, %s', async (advice, wrong, right) => {
+  expect((await program(['report', ...wrong])).said).toMatch(advice);
+  expect(await program(['report', ...right])).toMatchObject({ exit: 0, said: '' });
+});

@@ -136,26 +136,39 @@ describe('bounds', () => {
   test('hold for requests in one grant, and waiters of one lock', () => {
     const { driver, sessions } = withSessions(2);
     const [a = 0, b = 0] = sessions;
-    for (let i = 0; i < lockLimits.shares; i++) driver.hold(a, 'x');
+    const token = driver.hold(a, 'x', { request: 1 });
+    for (let i = 1; i < lockLimits.shares; i++) driver.hold(a, 'x');
     expect(wordOf(driver.acquire(a, 'x').reply)).toBe('E_TOO_MANY_SHARES');
-    driver.hold(a, 's', { mode: 'permit', permits: 1 });
+    driver.release(a, 'x', token, 1);
+    expect(wordOf(driver.acquire(a, 'x').reply)).toBe('granted');
+    const permit = driver.hold(a, 's', { mode: 'permit', permits: 1 });
     for (let i = 0; i < lockLimits.waiters; i++) driver.acquire(b, 's', { mode: 'permit', permits: 1 });
     expect(wordOf(driver.acquire(b, 's', { mode: 'permit', permits: 1 }).reply)).toBe('E_TOO_MANY_WAITERS');
+    driver.release(a, 's', permit);
+    expect(wordOf(driver.acquire(b, 's', { mode: 'permit', permits: 1 }).reply)).toBe('queued');
   });
 
   test('hold for names in use, and for grants and waits in all', () => {
     const { driver, sessions } = withSessions(1);
     const [a = 0] = sessions;
-    for (let i = 0; i < lockLimits.locks; i++) driver.acquire(a, `l${i}`, { mode: 'permit', permits: 3 });
+    const first = driver.hold(a, 'first');
+    for (let i = 1; i < lockLimits.locks; i++) driver.acquire(a, `l${i}`, { mode: 'permit', permits: 3 });
     expect(wordOf(driver.acquire(a, 'one more').reply)).toBe('E_TOO_MANY_LOCKS');
+    driver.release(a, 'first', first);
+    const permit = driver.hold(a, 'l0', { mode: 'permit', permits: 3 });
     for (let i = 0; i < lockLimits.claims - lockLimits.locks; i++) driver.acquire(a, `l${i}`, { mode: 'permit', permits: 3 });
     expect(wordOf(driver.acquire(a, 'l1', { mode: 'permit', permits: 3 }).reply)).toBe('E_TOO_MANY_CLAIMS');
     expect(driver.query(lockQueries.totals())).toMatchObject({ locks: lockLimits.locks, claims: lockLimits.claims });
+    driver.release(a, 'l0', permit);
+    expect(wordOf(driver.acquire(a, 'l1', { mode: 'permit', permits: 3 }).reply)).toBe('granted');
   });
 
   test('hold for sessions', () => {
     const driver = new LockDriver();
-    for (let i = 0; i < lockLimits.sessions; i++) driver.open();
+    const first = driver.open();
+    for (let i = 1; i < lockLimits.sessions; i++) driver.open();
     expect(wordOf(driver.run(lockCommands.openSession(1_000)).reply)).toBe('E_TOO_MANY_SESSIONS');
+    driver.run(lockCommands.closeSession(first));
+    expect(wordOf(driver.run(lockCommands.openSession(1_000)).reply)).toBe('session-opened');
   });
 });

@@ -19,6 +19,7 @@ test('names a transport whose package is not there', async () => {
   const failed = await loadTransport('zeromq', options);
   expect(failed).toMatchObject({ code: 'E_TRANSPORT', exit: 78 });
   expect('text' in failed && failed.text).toMatch(/^the transport zeromq cannot be loaded here \([^\n]+\)\. /u);
+  expect(await loadTransport('tcp', options)).toMatchObject({ delivery: 'fifo' });
 });
 
 test.each([

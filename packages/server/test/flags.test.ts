@@ -264,9 +264,26 @@ describe('bad input', () => {
   });
 
   const one = 'tcp://127.0.0.1:1001';
+  const [key, trusted, zeromq] = ['--peer-curve-key-file=key', '--peer-curve-trusted-keys-file=keys', '--transport=zeromq'];
   // Wrong flags, a part of the advice, and the flags that follow it.
   test.each<readonly [string, readonly string[], RegExp, readonly string[]]>([
     ['E_FLAG_UNKNOWN', ['--nmae=n1'], /Did you mean --name\?/, ['--name=n1']],
+    ['E_ARGUMENT', ['insecure'], /Flags begin with two dashes/, ['--insecure']],
+    ['E_FLAG_VALUE', ['--name'], /Write --name VALUE/, ['--name', 'n1']],
+    ['E_FLAG_VALUE', ['--help=1'], /Write --help alone/, ['--help']],
+    ['E_FLAG_VALUE', ['--insecure=maybe'], /true or false/, ['--insecure=false']],
+    ['E_FLAG_TWICE', ['--name=a', '--name=b'], /Keep one of them/, ['--name=b']],
+    ['E_NAME', ['--name=a b'], /Choose another one/, ['--name=a-b']],
+    ['E_PROTOCOL', ['--protocol=paxos'], /multi-paxos.*Choose one/, ['--protocol=multi-paxos']],
+    ['E_TRANSPORT', ['--transport=zmq'], /zeromq.*Choose one/, ['--transport=zeromq']],
+    ['E_URL', ['--cors=https://app.example/page'], /an origin/, ['--cors=https://app.example']],
+    ['E_URL', ['--listen-peer-urls=tcp://127.0.0.1:7079'], /its own port/, [`--listen-peer-urls=${one}`]],
+    ['E_CLUSTER', ['--initial-cluster=default'], /NAME=URL/, ['--initial-cluster=default=tcp://127.0.0.1:7080']],
+    ['E_CLUSTER', [...peer2, `${three},n4=${one}`], /its own URL/, [...peer2, `${three},n4=tcp://127.0.0.1:1004`]],
+    ['E_CURVE', [key, trusted], /Give --transport zeromq/, [key, trusted, zeromq]],
+    ['E_CURVE', [key, zeromq], /Add --peer-curve-trusted-keys-file/, [key, trusted, zeromq]],
+    ['E_CURVE', [trusted, zeromq], /Add --peer-curve-key-file/, [key, trusted, zeromq]],
+    ['E_CURVE', ['--peer-curve-key-file=-----BEGIN', trusted, zeromq], /Give its path/, [key, trusted, zeromq]],
     ['E_FLAG_RANGE', ['--heartbeat-interval=0'], /allowed: 1 to 60000\. Choose a value in between/, ['--heartbeat-interval=1']],
     ['E_TIMING', ['--heartbeat-interval=500'], /Lower --heartbeat-interval/, ['--heartbeat-interval=499']],
     ['E_TIMING', ['--read-lease=199'], /from twice --heartbeat-interval, 200/, ['--read-lease=200']],
@@ -317,6 +334,10 @@ describe('bad input', () => {
       'E_FLAG_VALUE: QUORATE_SNAPSHOT_COUNT is "many", allowed: an integer. Correct it.',
     ]);
     expect(code).toBe(78);
+    expect(flagsOf([], { QUORATE_DATA_DIR: 'x', QUORATE_SNAPSHOT_COUNT: '500' })).toMatchObject({
+      dataDir: 'x',
+      snapshotCount: 500,
+    });
   });
 
   test('everything that is wrong is told at once', async () => {

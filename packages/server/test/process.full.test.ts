@@ -213,6 +213,7 @@ describe('bad data directories and addresses', () => {
     await stopped(flagsFor(at(cluster, 0), cluster));
     const other = { ...at(cluster, 1), dataDir: at(cluster, 0).dataDir };
     expect(await refusal(flagsFor(other, cluster))).toMatch(/^78 E_MEMBER_ID: /u);
+    await stopped(flagsFor(at(cluster, 0), cluster));
   });
 
   /** Rewrites the identity file as another program would have written it, with a fitting checksum. */
@@ -250,6 +251,7 @@ describe('bad data directories and addresses', () => {
   test('missing where an existing one was asked for', async () => {
     const { flags } = await onePlace();
     expect(await refusal([...flags, '--initial-cluster-state=existing'])).toMatch(/^78 E_CLUSTER_STATE: .*holds no member/u);
+    await stopped([...flags, '--initial-cluster-state=new']);
   });
 
   test.each(['client', 'peer', 'native'] as const)('a %s port in use', async (door) => {
@@ -261,6 +263,8 @@ describe('bad data directories and addresses', () => {
     expect(await refusal(flagsFor(moved, [moved]))).toMatch(
       /^78 E_ADDRESS_IN_USE: [^E].*nother process listens there.* choose another address/u,
     );
+    const advised = door === 'peer' ? { ...other, dataDir: `${other.dataDir}.new` } : other;
+    await stopped(flagsFor(advised, [advised]));
   });
 
   test('ports that nobody else uses are found', async () => {

@@ -137,6 +137,8 @@ test('a client in bytes gets answers of many megabytes, and is told which are to
   expect(await client.read(new Uint8Array(0))).toHaveLength(bytes);
   bytes += 1;
   await expect(client.read(new Uint8Array(0))).rejects.toMatchObject({ code: 'E_TOO_LARGE', outcome: 'not-applied' });
+  bytes = 1;
+  expect(await client.read(new Uint8Array(0))).toHaveLength(1);
   expect(member.status().state).toBe('running');
   await client.close();
   await member.close();

@@ -1,4 +1,5 @@
-import { cp, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { spawnSync } from 'node:child_process';
+import { cp, mkdtemp, readdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -130,4 +131,14 @@ test('a directory in use is free once its process has ended', async () => {
   expect(second.lastWords()).toMatch(/E_DATA_LOCKED: .+ Stop that process; another member needs a directory of its own\.$/u);
   await end(first);
   await start(cluster, one).untilHealthy(timeoutMs);
+});
+
+test.each(['kv', 'lock', 'bench'])('quorate-%s asks for its build, and runs with what the build made', async (name) => {
+  const app = fileURLToPath(new URL(`../../../apps/${name}`, import.meta.url));
+  await cp(join(app, 'bin'), join(directory, 'bin'), { recursive: true });
+  const run = () =>
+    spawnSync(process.execPath, [join(directory, 'bin', `quorate-${name}.mjs`), '--version'], { encoding: 'utf8' });
+  expect(run()).toMatchObject({ status: 78, stderr: expect.stringMatching(/^E_NOT_BUILT: .*Run "npm run build"/u) as string });
+  await symlink(join(app, 'dist'), join(directory, 'dist'));
+  expect(run()).toMatchObject({ status: 0, stdout: expect.stringMatching(/\d+\.\d+\.\d+/u) as string });
 });

@@ -121,6 +121,7 @@ test('refusals are named, and their advice works, over TLS', async () => {
   await one.promoteMember(id(4));
   await one.removeMember(id(3));
   expect(partsOf(await one.removeMember(id(2)))).toBe('n1 n4');
+  expect(partsOf(await one.addMember({ ...joiner(2), learner: true }))).toBe('(n2) n1 n4');
 });
 
 test('an empty directory never takes over a vote', async () => {

@@ -1,0 +1,117 @@
+import { cpSync, mkdtempSync, readdirSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { Server } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { raft } from '@quorate/raft';
+import { zab } from '@quorate/zab';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { openMember } from '../src/index.ts';
+import { freePorts } from './fixtures/member.ts';
+
+// Each test has a start refused, does what the text says, and gets a member that serves.
+
+const times = { electionTimeoutMs: 50, heartbeatMs: 10 };
+const state = { name: 'counter', initial: { total: 0 }, apply: (counter: { total: number }) => (counter.total += 1) };
+
+async function alone() {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-advice-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const [n1 = '', otherUrl = ''] = (await freePorts(2)).map((port) => `tcp://127.0.0.1:${port}`);
+  const directory = join(folder, 'n1');
+  const open = (other: object) => openMember({ name: 'n1', members: { n1 }, directory, state, core: raft(times), ...other });
+  /** Runs the member for one command, and returns how many it has applied in all. */
+  const count = async (other: object = {}) => {
+    const member = await open(other);
+    return member.execute('add').finally(() => member.close());
+  };
+  return { directory, spare: join(folder, 'spare'), otherUrl, open, count };
+}
+
+/** Which addresses a system refuses depends on the machine and on the user, so its answer is imitated. */
+function refuseNextListener(code: string): void {
+  const realListen = Reflect.get(Server.prototype, 'listen');
+  const listen = vi.spyOn(Server.prototype, 'listen').mockImplementation(function (this: Server, ...given: unknown[]) {
+    if ((given[0] as { port?: number }).port === undefined) return Reflect.apply(realListen, this, given) as Server;
+    listen.mockRestore();
+    setImmediate(() => this.emit('error', Object.assign(new Error(code), { code })));
+    return this;
+  });
+  onTestFinished(() => listen.mockRestore());
+}
+
+describe('an address that the system refuses', () => {
+  test('a member that has run moves with its data', async () => {
+    const { count, otherUrl } = await alone();
+    await count();
+    for (const [code, text] of [
+      ['EADDRINUSE', /^E_ADDRESS_IN_USE: .*choose another address/u],
+      ['EACCES', /^E_ADDRESS_DENIED: .*Choose a port above 1023/u],
+      ['EADDRNOTAVAIL', /^E_ADDRESS_UNAVAILABLE: .*Choose one of its own/u],
+      ['ENOTFOUND', /^E_ADDRESS_UNKNOWN: .*use an address/u],
+      ['EINVAL', /^E_LISTEN: .*Choose another address/u],
+    ] as const) {
+      refuseNextListener(code);
+      await expect(count()).rejects.toThrow(text);
+    }
+    expect(await count({ members: { n1: otherUrl } })).toBe(2);
+  });
+
+  test('a member that has never run needs another directory too', async () => {
+    const { count, otherUrl, spare } = await alone();
+    const members = { n1: otherUrl };
+    refuseNextListener('EACCES');
+    await expect(count()).rejects.toThrow('another peer URL needs another data directory too');
+    await expect(count({ members })).rejects.toThrow(/^E_CLUSTER_ID: .*with another --data-dir/u);
+    expect(await count({ members, directory: spare })).toBe(1);
+  });
+});
+
+test('a file in the way of the directory: another path, or the file is moved', async () => {
+  const { count, directory, spare } = await alone();
+  writeFileSync(directory, 'mine');
+  await expect(count()).rejects.toThrow(/^E_DATA_DIR: .*Name another one, or move the file away/u);
+  expect(await count({ directory: spare })).toBe(1);
+  renameSync(directory, `${directory}.moved`);
+  expect(await count()).toBe(1);
+});
+
+test('E_PROTOCOL: the protocol that wrote the directory, or another directory', async () => {
+  const { count, spare } = await alone();
+  await count();
+  await expect(count({ core: zab(times) })).rejects.toThrow(/^E_PROTOCOL: .*that wrote it, or another data directory/u);
+  expect([await count(), await count({ core: zab(times), directory: spare })]).toEqual([2, 1]);
+});
+
+test('E_CLUSTER_STATE: a new cluster is forced from the corrected directory', async () => {
+  const { count, spare } = await alone();
+  await count();
+  await expect(count({ forceNewCluster: true, directory: spare })).rejects.toThrow(/^E_CLUSTER_STATE: .*Correct --data-dir/u);
+  expect(await count({ forceNewCluster: true })).toBe(2);
+});
+
+test('E_JOURNAL_FOREIGN: the own files are put back', async () => {
+  const [own, other] = [await alone(), await alone()];
+  await Promise.all([own.count(), other.count()]);
+  const journal = join(own.directory, 'journal');
+  renameSync(journal, own.spare);
+  renameSync(join(other.directory, 'journal'), journal);
+  await expect(own.count()).rejects.toThrow(/^E_JOURNAL_FOREIGN: .*Put/u);
+  rmSync(journal, { recursive: true });
+  renameSync(own.spare, journal);
+  expect(await own.count()).toBe(2);
+});
+
+test.each<[string, (file: string) => void]>([
+  ['E_SNAP_DAMAGED', (file) => truncateSync(file, 50)],
+  ['E_SNAP_MISSING', (file) => rmSync(file)],
+])('%s: a copy made since the member last ran', async (code, damage) => {
+  const { open, count, directory, spare } = await alone();
+  const member = await open({ snapshotCount: 5 });
+  for (let i = 0; i < 20; i++) await member.execute('add');
+  await expect.poll(() => member.status().snapshot.index, { timeout: 10_000 }).toBeGreaterThan(0);
+  await member.close();
+  cpSync(directory, spare, { recursive: true });
+  for (const file of readdirSync(join(directory, 'snapshots'))) damage(join(directory, 'snapshots', file));
+  await expect(count()).rejects.toThrow(new RegExp(`^${code}: .*a copy of its data directory`, 'u'));
+  expect(await count({ directory: spare })).toBe(21);
+});
