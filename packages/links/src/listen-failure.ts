@@ -10,13 +10,11 @@ const listenTexts: Readonly<Record<string, readonly [code: string, text: string]
   EAI_AGAIN: ['E_ADDRESS_UNKNOWN', 'the name cannot be resolved now. Correct it or use an address'],
 };
 
-const firstStart = 'If the member has never run, another peer URL needs another data directory too.';
-
 /** The failure for a port that could not be opened, from the system's error, whose `code` is that of the C library. */
 export function listenFailure(
   address: TcpAddress,
   error: { readonly code?: string | undefined; readonly message: string },
 ): TransportFailure {
   const [code, text] = listenTexts[error.code ?? ''] ?? ['E_LISTEN', `${error.message}. Choose another address`];
-  return { code, text: `cannot listen (listen, got=${formatTcpUrl(address)}): ${text}. ${firstStart}` };
+  return { code, text: `cannot listen (listen, got=${formatTcpUrl(address)}): ${text}.` };
 }

@@ -16,7 +16,7 @@ import { createMetrics } from './metrics.ts';
 import { nodeHost } from './node-host.ts';
 import type { NodeHost } from './node-host.ts';
 import { watchProcess } from './process-events.ts';
-import { findSeat, keepSeat } from './seat/find-seat.ts';
+import { findSeat, keepNewSeat, keepSeat } from './seat/find-seat.ts';
 import type { Seat, SeatRequest } from './seat/find-seat.ts';
 import { forceNewCluster } from './seat/force-new-cluster.ts';
 import { tellServiceManager } from './service-manager.ts';
@@ -57,6 +57,7 @@ class MemberProcess {
   readonly #flags: MemberFlags;
   readonly #output: MemberOutput;
   readonly #host: NodeHost = nodeHost();
+  readonly #newDiskId = newDiskId();
   #finish: (code: number) => void = () => undefined;
   #replica: Replica | undefined;
   #doors: readonly Door[] = [];
@@ -117,7 +118,10 @@ class MemberProcess {
     if (isFailure(replica)) return this.fail(replica);
     this.#replica = replica;
     const failed = await new Promise<Failure | undefined>((resolve) => replica.start(resolve));
-    if (failed !== undefined) return this.fail(failed);
+    if (failed !== undefined) {
+      keepNewSeat(request, seat, this.#newDiskId);
+      return this.fail(failed);
+    }
     this.#sayStarted(replica);
     keepSeat(request, seat, this.#flags.forceNewCluster);
     context.metrics.collect(processSamples(this.#host));
@@ -200,7 +204,7 @@ class MemberProcess {
       service: this.#definition.name,
       ...seat,
       ...healingOf(flags, flags.electionTimeoutMs),
-      newDiskId: newDiskId(),
+      newDiskId: this.#newDiskId,
       newLifeId: newLifeId(),
       graceMs: flags.electionTimeoutMs,
       snapshotCount: flags.snapshotCount,

@@ -14,7 +14,7 @@ import { nodeHost } from './node-host.ts';
 import { copyOfAnswer, decodeReply, encodeCommand, plainMachine } from './plain-machine.ts';
 import type { PlainMachine } from './plain-machine.ts';
 import { readOnly } from './read-only.ts';
-import { findSeat, keepSeat } from './seat/find-seat.ts';
+import { findSeat, keepNewSeat, keepSeat } from './seat/find-seat.ts';
 import type { SeatRequest } from './seat/find-seat.ts';
 import { forceNewCluster } from './seat/force-new-cluster.ts';
 import { peerSchemes } from './url-flags.ts';
@@ -129,6 +129,7 @@ async function open<M>(options: ResolvedMemberOptions<M>): Promise<Member> {
     options.onEvent?.(event);
     if (event.type === 'fatal') (options.onFailure ?? throwLater)(event.failure);
   };
+  const diskId = newDiskId();
   const replica = createReplica<M>({
     host,
     ...parts,
@@ -139,7 +140,7 @@ async function open<M>(options: ResolvedMemberOptions<M>): Promise<Member> {
     stateMachine,
     ...seat,
     ...healingOf(options, parts.core.electionTimeoutMs ?? 1000),
-    newDiskId: newDiskId(),
+    newDiskId: diskId,
     newLifeId: newLifeId(),
     snapshotCount,
     compareStatesEvery,
@@ -147,7 +148,9 @@ async function open<M>(options: ResolvedMemberOptions<M>): Promise<Member> {
     ...(limits === undefined ? {} : { limits }),
     onEvent,
   });
-  orThrow(await new Promise<Failure | undefined>((resolve) => replica.start(resolve)));
+  const failed = await new Promise<Failure | undefined>((resolve) => replica.start(resolve));
+  if (failed !== undefined) keepNewSeat(request, seat, diskId);
+  orThrow(failed);
   keepSeat(request, seat, options.forceNewCluster);
   return memberOf(
     replica,

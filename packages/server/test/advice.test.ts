@@ -1,4 +1,14 @@
-import { cpSync, mkdtempSync, readdirSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -24,7 +34,7 @@ async function alone() {
     const member = await open(other);
     return member.execute('add').finally(() => member.close());
   };
-  return { directory, spare: join(folder, 'spare'), otherUrl, open, count };
+  return { n1, directory, spare: join(folder, 'spare'), otherUrl, open, count };
 }
 
 /** Which addresses a system refuses depends on the machine and on the user, so its answer is imitated. */
@@ -56,14 +66,21 @@ describe('an address that the system refuses', () => {
     expect(await count({ members: { n1: otherUrl } })).toBe(2);
   });
 
-  test('a member that has never run needs another directory too', async () => {
-    const { count, otherUrl, spare } = await alone();
-    const members = { n1: otherUrl };
-    refuseNextListener('EACCES');
-    await expect(count()).rejects.toThrow('another peer URL needs another data directory too');
-    await expect(count({ members })).rejects.toThrow(/^E_CLUSTER_ID: .*with another --data-dir/u);
-    expect(await count({ members, directory: spare })).toBe(1);
+  test('a member that has never run keeps its directory too', async () => {
+    const { count, otherUrl } = await alone();
+    refuseNextListener('EADDRINUSE');
+    await expect(count()).rejects.toThrow(/^E_ADDRESS_IN_USE: .*choose another address\.$/u);
+    expect(await count({ members: { n1: otherUrl } })).toBe(1);
   });
+});
+
+test('a refused start records no members in a directory that it did not make', async () => {
+  const { count, directory } = await alone();
+  await count();
+  const genesis = join(directory, 'genesis.json');
+  rmSync(genesis);
+  await expect(count({ core: zab(times) })).rejects.toThrow(/^E_PROTOCOL/u);
+  expect(existsSync(genesis)).toBe(false);
 });
 
 test('a file in the way of the directory: another path, or the file is moved', async () => {
@@ -114,4 +131,47 @@ test.each<[string, (file: string) => void]>([
   for (const file of readdirSync(join(directory, 'snapshots'))) damage(join(directory, 'snapshots', file));
   await expect(count()).rejects.toThrow(new RegExp(`^${code}: .*a copy of its data directory`, 'u'));
   expect(await count({ directory: spare })).toBe(21);
+});
+
+test('E_DISK_TYPE: a corrected path', async () => {
+  const { count, directory, spare } = await alone();
+  mkdirSync(join(directory, 'identity'), { recursive: true });
+  await expect(count()).rejects.toThrow(/^E_DISK_TYPE: .*Correct the path/u);
+  expect(await count({ directory: spare })).toBe(1);
+});
+
+test('a joiner corrects a directory that cannot be written, and a name that is taken', async () => {
+  const { n1, open, count, otherUrl, spare } = await alone();
+  const first = await open({});
+  onTestFinished(() => first.close());
+  await first.addMember({ peerUrls: [otherUrl], learner: true });
+  const joiner = { name: 'n2', members: { n1, n2: otherUrl }, existing: true, directory: spare };
+  writeFileSync(`${spare}.file`, '');
+  await expect(count({ ...joiner, directory: `${spare}.file` })).rejects.toThrow(
+    /^E_DATA_DIR: .*cannot be written.*Correct --data-dir/u,
+  );
+  await expect(count({ ...joiner, name: 'n1', members: { first: n1, n1: otherUrl } })).rejects.toThrow(
+    /^E_MEMBER_ID: .*choose another --name/u,
+  );
+  expect(await count(joiner)).toBe(1);
+});
+
+test('E_SERVICE between members: each gets a cluster of its own', async () => {
+  const { n1, open, count, otherUrl, spare } = await alone();
+  const members = { n1, n2: otherUrl };
+  const log: unknown[] = [];
+  const shared = {
+    members,
+    core: raft({ electionTimeoutMs: 200, heartbeatMs: 40 }),
+    onEvent: (event: unknown) => void log.push(event),
+  };
+  const first = await open(shared);
+  onTestFinished(() => first.close());
+  const stranger = { name: 'n2', state: { ...state, name: 'other' } };
+  const other = await open({ ...shared, ...stranger, directory: `${spare}.first` });
+  onTestFinished(() => other.close());
+  await expect.poll(() => JSON.stringify(log), { timeout: 10_000 }).toMatch(/E_SERVICE: .*Give each a cluster of its own/u);
+  await other.close();
+  expect(await count({ ...stranger, members: { n2: otherUrl }, token: 'other', directory: `${spare}.own` })).toBe(1);
+  expect(await count({ ...shared, name: 'n2', directory: spare })).toBe(1);
 });

@@ -1,11 +1,13 @@
+import { once } from 'node:events';
 import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { createClient } from '@quorate/client';
 import type { Client } from '@quorate/client';
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { at, crc32, decodeText, encodeText } from '@quorate/interface';
 import { tcpTransport } from '@quorate/transport-tcp';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { nodeHost } from '../src/index.ts';
 import { ask, flagsFor, freePorts, places, until } from './fixtures/member.ts';
 import type { Place } from './fixtures/member.ts';
@@ -206,6 +208,16 @@ describe('bad data directories and addresses', () => {
     expect(await refusal(other)).toMatch(/E_CLUSTER_ID: .* Start it once more with .* of its first start/u);
     await stopped(flags);
     await stopped(other);
+  });
+
+  test('made by a start that could not listen: takes another address', async () => {
+    const { flags, place } = await onePlace();
+    const occupant = createServer().listen(place.peer, '127.0.0.1');
+    await once(occupant, 'listening');
+    onTestFinished(() => void occupant.close());
+    expect(await refusal(flags)).toMatch(/E_ADDRESS_IN_USE: .*choose another address/u);
+    const moved = { ...place, peer: at(await freePorts(1), 0) };
+    await stopped(flagsFor(moved, [moved]));
   });
 
   test('of another member', async () => {

@@ -1,4 +1,4 @@
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { isFailure } from '@quorate/interface';
 import type { Failure, Transport } from '@quorate/interface';
@@ -69,4 +69,20 @@ export function keepSeat({ directory, report }: SeatRequest, { genesis }: Seat, 
   if (directory === undefined || genesis.voters.length === 0 || genesisIn(directory) !== undefined) return;
   const problem = rememberGenesis(directory, genesis);
   if (problem !== undefined) report(`${problem.code}: ${problem.text}`);
+}
+
+/**
+ * Called after a start that failed. A directory that it made may be started with other flags too, such as another address. Only such a
+ * directory has the random `newDiskId` of this start: any other stays untouched.
+ */
+export function keepNewSeat(request: SeatRequest, seat: Seat, newDiskId: string): void {
+  if (request.directory !== undefined && hasDiskId(request.directory, newDiskId)) keepSeat(request, seat);
+}
+
+function hasDiskId(directory: string, diskId: string): boolean {
+  try {
+    return readFileSync(join(directory, 'identity'), 'utf8').includes(diskId);
+  } catch {
+    return false;
+  }
 }
