@@ -125,6 +125,12 @@ describe('a snapshot', () => {
     sink.write(bytes.subarray(0, 20));
     expect(() => sink.finish()).toThrow(/^E_SNAPSHOT_MALFORMED/);
     expect(store.machine.stateHash()).toBe(hash);
+    fill(store, 50, 60);
+    expect(store.machine.stateHash()).not.toBe(hash);
+    const whole = store.machine.restore();
+    whole.write(bytes);
+    whole.finish();
+    expect(store.machine.stateHash()).toBe(hash);
   });
 });
 

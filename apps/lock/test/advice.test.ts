@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { lockClient } from '../src/client/index.ts';
 import { decodeLockReply, lockCommands, lockQueries, refusalTexts } from '../src/machine/index.ts';
@@ -111,6 +113,39 @@ describe('over HTTP', () => {
   ])('%s', async (text, wrong) => {
     expect(await send({ ...sound, ...wrong })).toMatch(text);
     expect(await send(sound)).toMatch(/^HTTP\/1\.1 201 /u);
+  });
+
+  test('E_URL: takes the example of the text', async () => {
+    const add = (url?: string) =>
+      send({ ...sound, line: 'POST /v1/members', body: JSON.stringify({ name: 'n4', peerUrls: [url] }) });
+    const example = /E_URL.*such as (\S+)\. Correct/u.exec(await add('n4'))?.[1];
+    expect(await add(example)).toMatch(/^HTTP\/1\.1 20[01] /u);
+  });
+
+  test('E_OVERLOADED: another member takes the observer', async () => {
+    const two = await openTestDoors(2, { maxObservers: 1 });
+    onTestFinished(() => two.close());
+    const observe = (place: number) => fetch(`${two.urls[place]}/v1/elections/e/observe`);
+    const first = await observe(0);
+    expect(await (await observe(0)).text()).toMatch(/E_OVERLOADED.*Ask another one/u);
+    expect([(await observe(1)).status, first.status]).toEqual([200, 200]);
+  });
+
+  test('E_STOPPED: another member answers', async () => {
+    const two = await openTestDoors(2);
+    onTestFinished(() => two.close());
+    const [begun, rest] = ['GET /v1/locks HTTP/1.1\r\n', 'Host: localhost\r\nConnection: close\r\n\r\n'];
+    const socket = connect(Number(new URL(two.urls[0] ?? '').port), '127.0.0.1').setEncoding('utf8');
+    let answers = '';
+    socket.on('data', (piece: string) => (answers += piece));
+    // The answer to the first request shows that the second has begun, which keeps the connection open during the stop.
+    socket.write(`GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n${begun}`);
+    await once(socket, 'data');
+    const stopped = two.doors[0]?.door.close(performance.now() + 10_000);
+    socket.write(rest);
+    await Promise.all([once(socket, 'close'), stopped]);
+    expect(answers).toMatch(/E_STOPPED.*Ask another one/u);
+    expect(await sendRaw(two.urls[1] ?? '', [begun, rest])).toMatch(/^HTTP\/1\.1 200 /u);
   });
 
   function open(ttlMs = 10_000) {

@@ -91,6 +91,8 @@ describe('is answered with the right status', () => {
     expect(body).toMatch(/^HTTP\/1.1 408 [^]*E_SLOW/u);
     expect(headers).toMatch(/^HTTP\/1.1 408 [^]*E_SLOW/u);
     expect(performance.now() - began).toBeLessThan(5000);
+    const atOnce = `${slow.join('').replace('Host:', 'Connection: close\r\nHost:')}${'"ttlMs":5000}'.padEnd(19)}`;
+    expect(await sendRaw(url, [atOnce])).toMatch(/^HTTP\/1.1 201 /u);
   });
 
   test('400 and 431: no HTTP, and headers without end', async () => {

@@ -165,6 +165,8 @@ describe('a long poll', () => {
     });
     expect(cluster.log.length).toBe(before);
     expect((await polled).status).toBe(202);
+    await until(() => doors[0]?.door.waiting().waits === 0);
+    expect((await acquire(url, { session: c, waitMs: 1 })).status).toBe(202);
   });
 });
 

@@ -29,6 +29,9 @@ describe('a member with too much to do', () => {
     expect(answer.status).toBe(429);
     expect(answer.body).toMatchObject({ code: 'E_OVERLOADED', outcome: 'not-applied' });
     expect(doors.cluster.log).toHaveLength(count);
+    for (const { member } of doors.doors) member.busy = false;
+    const later = await ask(url, 'POST', path, path === '/v1/sessions' ? body : { session, ...body });
+    expect(later.status).toBe(path === '/v1/sessions' ? 201 : 200);
   });
 
   test('renews sessions, releases locks and ends sessions', async () => {

@@ -163,11 +163,16 @@ describe('a plan file', () => {
     const around = new FakeSurroundings();
     expect(await simProgram(['replay', '--plan', path()], inlineExecutor, around)).toBe(exit);
     expect(around.err).toMatch(message);
+    writePlanFile(path(), good);
+    expect(readPlanFile(path())).toMatchObject(good);
   });
 
   test('that is not there is refused', async () => {
     const around = new FakeSurroundings();
     expect(await simProgram(['replay', '--plan', path()], inlineExecutor, around)).toBe(74);
     expect(around.err).toMatch(/^E_PLAN_READ: .*ENOENT/u);
+    const corrected = join(folder, 'corrected.json');
+    writePlanFile(corrected, { ...good, plan: planOf(raft, 2, 1) });
+    expect(await simProgram(['replay', '--plan', corrected], inlineExecutor, around)).toBe(0);
   });
 });

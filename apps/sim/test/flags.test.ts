@@ -76,6 +76,25 @@ describe('flags', () => {
     expect(out).toBe('');
   });
 
+  test.each([
+    ['', /Write (\w+)/u, '%'],
+    ['rnu', /Did you mean (\w+)/u, '%'],
+    ['run --sedes 3', /Did you mean (--\w+)/u, 'run % 3'],
+    ['run --protocol paxos', /allowed: (\w+)/u, 'run --protocol %'],
+    ['run --seeds 0', /allowed: (\d+)/u, 'run --seeds %'],
+    ['run --seconds 0', /allowed: \d+ to (\d+)/u, 'run --seconds %'],
+    ['run --seeds many', /(--\w+) is .*an integer/u, 'run % 3'],
+    ['run --report', /(--\w+) has no value/u, 'run % x.json'],
+    ['run --seeds 1 --seeds 2', /E_FLAG_TWICE.*?(--\w+)/u, 'run % 2'],
+    ['replay', /needs (--\w+) N/u, 'replay % 1'],
+    ['shrink', /or (--\w+) FILE/u, 'shrink % x.json'],
+  ])('"%s" is accepted with what its error names', async (wrong, advice, corrected) => {
+    const { lines } = await refused(wrong);
+    expect(lines[0]).toMatch(advice);
+    const line = corrected.replace('%', advice.exec(lines[0] ?? '')?.[1] ?? '');
+    expect(() => valuesOf(line)).not.toThrow();
+  });
+
   test('everything that is wrong is told at once', async () => {
     const { lines } = await refused('run --sedes 4 --jobs x --seconds 0');
     expect(lines.map((line) => line.split(':')[0])).toEqual(['E_FLAG_UNKNOWN', 'E_FLAG_RANGE', 'E_FLAG_VALUE']);

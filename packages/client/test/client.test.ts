@@ -116,6 +116,9 @@ describe('a link that is lost', () => {
     host.run(500);
     expect(ending).toMatchObject({ code: 'E_LINK_LOST', outcome: 'unknown', told: 1 });
     expect(cluster.applied).toEqual(['a']);
+    const next = send('b');
+    host.run(500);
+    expect(next.result).toBe('#2 b');
   });
 
   test('a read is asked again', () => {
@@ -151,6 +154,10 @@ describe('refusals', () => {
     expect(a).toMatchObject({ code: 'E_TIMEOUT', outcome: 'not-applied', told: 1 });
     expect(b.result).toBe('#1 b');
     expect(cluster.applied).toEqual(['b']);
+    at(members, 0).verdict = () => ({ do: 'apply' });
+    const again = send('a');
+    host.run(500);
+    expect(again.result).toBe('#2 a');
   });
 
   test('what can never succeed is told at once, and what follows it goes on', () => {

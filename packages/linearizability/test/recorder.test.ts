@@ -83,6 +83,8 @@ describe('a recorder', () => {
     expect(() => record.failed(one)).toThrow(HistoryError);
     expect(() => record.lost(one)).toThrow(HistoryError);
     expect(() => record.call(9, writeA)).toThrow(HistoryError);
+    record.call(one, writeA);
+    expect(() => record.returned(one, { op: 'write' })).not.toThrow();
   });
 });
 

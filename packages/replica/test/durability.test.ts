@@ -69,11 +69,16 @@ describe.each(kinds)('durability and failure over %s', (_name, kind) => {
     // Damages this disk's copy of an entry that is applied again at the start.
     const batch = node.medium.batches.find(({ entries }) => entries.length > 0);
     const body = batch?.entries[0]?.body[0];
+    const copy = Uint8Array.from(body ?? []);
     if (body !== undefined) body[body.length - 1] = 0x21;
     cluster.reborn(node.id);
     cluster.start(node.id);
     expect(node.failures).toMatchObject([{ code: 'E_CHECKSUM', exit: 70 }]);
     expect(node.failures[0]?.text).toMatch(/^entry \d+ does not match/u);
+    expect(node.failures[0]?.text).toContain('a copy of its data directory');
+    body?.set(copy);
+    cluster.restart(node.id);
+    expect(cluster.wait(cluster.query(node, 'a')).text).toBe('11');
   });
 
   test('stop refuses new work, finishes what was handed over, hands leadership on and closes', () => {

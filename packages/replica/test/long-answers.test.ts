@@ -76,6 +76,7 @@ describe('an answer that takes many turns', () => {
     cluster.world.pass(31_000);
     expect(machineOf(leader).open).toBe(0);
     expect(piece(cluster, stream)).toBe('E_TIMEOUT');
+    expect(cluster.wait(cluster.query(leader, 'all')).text).toBe(allOf(leader));
   });
 
   test('costs nothing any more once it is closed', () => {
@@ -94,6 +95,7 @@ describe('an answer that takes many turns', () => {
     expect(piece(cluster, stream)).toHaveLength(10);
     stream.close();
     expect(piece(cluster, stream)).toBe('E_USAGE');
+    expect(cluster.wait(cluster.query(leader, 'all')).text).toBe(allOf(leader));
   });
 
   test('is refused where too many are under way', () => {

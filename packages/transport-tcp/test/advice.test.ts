@@ -86,3 +86,16 @@ test('E_FRAME_SIZE: the frame arrives once both members have the same limit', ()
   expect(receiveWith(8192).troubles[0]).toMatch(/^E_FRAME_SIZE: .*the same maxFrameBytes/u);
   expect(receiveWith(16_384).frames).toHaveLength(1);
 });
+
+test('E_TOO_MANY_CONNECTIONS: all get a link once maxInbound is raised', () => {
+  const network = new FakeNetwork();
+  for (const id of [2, 3, 4]) dial(start(network, recorder(id)), 1);
+  const tight = start(network, recorder(1), { maxInbound: 2 });
+  network.host.pass(1000);
+  expect(tight.seen.troubles[0]).toMatch(/^E_TOO_MANY_CONNECTIONS: .*raise maxInbound/u);
+  tight.transport.close(() => {});
+  network.host.run();
+  const { seen } = start(network, recorder(1), { maxInbound: 3 });
+  network.host.pass(5000);
+  expect(seen.calls.toSorted()).toEqual(['up 2', 'up 3', 'up 4']);
+});

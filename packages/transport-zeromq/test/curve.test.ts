@@ -104,7 +104,7 @@ test('uses a renewed key, and finds it beside the old one', async () => {
   await two.logs('not the key that is listed for old');
 });
 
-test('keeps the earlier content of files that cannot be used', async () => {
+test('keeps the earlier content of files that cannot be used, until they are corrected', async () => {
   const curve = files(a.pem, `n2 ${b.listed}`);
   const one = await member(1, curve);
   rmSync(curve.keyFile);
@@ -112,6 +112,10 @@ test('keeps the earlier content of files that cannot be used', async () => {
   await member(2, files(b.pem, `n1 ${a.listed} ${one.url}`), one.url);
   await until(() => one.seen.links.has(2));
   expect(one.seen.troubles[0]).toMatch(/^E_CURVE: .*own.key cannot be used.*earlier content/u);
+  writeFileSync(curve.keyFile, a.pem);
+  writeFileSync(curve.trustedKeysFile, `n2 ${b.listed}\nn3 ${c.listed}`);
+  await member(3, files(c.pem, `n1 ${a.listed} ${one.url}`), one.url);
+  await until(() => one.seen.links.has(3));
 });
 
 test('never falls back to a connection without CURVE', async () => {

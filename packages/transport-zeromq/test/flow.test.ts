@@ -142,6 +142,12 @@ test('ends a link whose peer does not read, once the queue is over its cap, and 
   network.deaf = undefined;
   network.host.pass(50);
   expect(one.seen.calls).toContainEqual(expect.stringMatching(/^down 2/) as string);
+  network.host.pass(5000);
+  const before = one.seen.frames.length;
+  sendBytes(two, 1, new Uint8Array(50_000));
+  two.transport.flush();
+  network.host.run();
+  expect(one.seen.frames).toHaveLength(before + 1);
 });
 
 test('tries again where ZeroMQ is full, and loses nothing', () => {

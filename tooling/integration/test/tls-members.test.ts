@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect as connectPlain, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -28,7 +28,8 @@ async function pair(n2: TlsOptions | undefined) {
     directory: mkdtempSync(join(folder, 'data-')),
     state: { name: 'counter', initial: { total: 0 }, apply: (state: { total: number }) => (state.total += 1) },
   });
-  const second = await openMember({ ...shared(), name: 'n2', ...(n2 === undefined ? {} : { peerTls: n2 }) });
+  const ofSecond = { ...shared(), name: 'n2' };
+  let second = await openMember({ ...ofSecond, ...(n2 === undefined ? {} : { peerTls: n2 }) });
   const first = await openMember({
     ...shared(),
     name: 'n1',
@@ -39,7 +40,11 @@ async function pair(n2: TlsOptions | undefined) {
   });
   onTestFinished(async () => void (await Promise.all([first.close(), second.close()])));
   const logs = (text: RegExp) => vi.waitFor(() => expect(log.join('\n')).toMatch(text), patient);
-  return { first, clientUrl, log, logs };
+  const restartSecond = async (peerTls: TlsOptions) => {
+    await second.close();
+    second = await openMember({ ...ofSecond, peerTls });
+  };
+  return { first, clientUrl, log, logs, restartSecond };
 }
 
 test('members commit over TLS, for native clients with a trusted certificate only', async () => {
@@ -68,10 +73,12 @@ test.each<[string, () => TlsOptions | undefined, RegExp]>([
     () => n1,
     /E_TLS_IDENTITY: n2 showed the certificate or key "n1", which belongs to another/u,
   ],
-])('a member with %s gets no link', async (_what, files, text) => {
-  const { log, logs } = await pair(files());
+])('a member with %s gets no link until it has fitting files', async (_what, files, text) => {
+  const { first, log, logs, restartSecond } = await pair(files());
   await logs(text);
   expect(log).not.toContain('link event');
+  await restartSecond(peers('n2'));
+  expect(await first.execute('add', { timeoutMs: patient.timeout })).toBe(1);
 });
 
 test('a certificate for another host is refused; the advised one works without a restart', async () => {
@@ -111,6 +118,8 @@ test.each(['certFile', 'keyFile', 'trustedCaFile'] as const)('an empty or missin
   expect(open).toThrow(`E_TLS: ${path} cannot be used (ENOENT`);
   writeFileSync(path, '');
   expect(open).toThrow(`E_TLS: ${path} cannot be used`);
+  copyFileSync(files[name], path);
+  expect(open).not.toThrow();
 });
 
 async function listener(files: TlsOptions, limits: { handshakeMs?: number; maxHandshakes?: number } = {}) {
