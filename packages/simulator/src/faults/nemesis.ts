@@ -64,7 +64,9 @@ export class Nemesis {
   /** True where a member may fail, because its disk was recently affected by a fault, is damaged, or is an older copy. */
   mayFail(member: MemberId): boolean {
     const { damaged, isCopy } = this.cluster.member(member).record;
-    return damaged || isCopy || (this.mayFailUntilMs.get(member) ?? -1) >= this.world.time.nowMs;
+    return (
+      damaged || isCopy || this.copies.lacksKnownStart(member) || (this.mayFailUntilMs.get(member) ?? -1) >= this.world.time.nowMs
+    );
   }
 
   /** Records that this member may fail from now on, until some time after `forMs`. */

@@ -44,6 +44,8 @@ export class OlderCopies {
   private readonly copies = new Map<MemberId, OlderCopy>();
   /** The copies that took part. */
   private readonly parted: CopiedPast[] = [];
+  /** The lives that members had with a copy, before they got their newest disk back. */
+  private readonly interludes: { readonly id: MemberId; readonly from: number; readonly to: number }[] = [];
   private readonly missing = new MissingStarts();
 
   constructor(nemesis: Nemesis) {
@@ -52,6 +54,14 @@ export class OlderCopies {
 
   get isDivided(): boolean {
     return this.divided !== undefined;
+  }
+
+  /** True where another member has recorded a start of a copy. The newest disk lacks that start, and may be refused for it. */
+  lacksKnownStart(member: MemberId): boolean {
+    const known = this.nemesis.cluster.members.flatMap(({ id, record }) =>
+      id === member ? [] : (record.lists.find((list) => list.member === member)?.lives ?? []),
+    );
+    return this.interludes.some(({ id, from, to }) => id === member && known.some((life) => life.id >= from && life.id <= to));
   }
 
   get observer(): Observer {
@@ -127,6 +137,7 @@ export class OlderCopies {
 
   private refused(record: MemberRecord): void {
     const copy = this.copies.get(record.id);
+    if (copy === undefined && this.lacksKnownStart(record.id)) this.nemesis.supervisor.retired.add(record.id);
     if (copy === undefined) return;
     // The copy stays refused, so that no member objects to the newest disk, which must be accepted again.
     copy.isLinked = false;
@@ -146,6 +157,7 @@ export class OlderCopies {
     this.copies.delete(id);
     member.medium.restore(copy.newest);
     const { lives } = member.record;
+    this.interludes.push({ id, from: copy.startedIn, to: lives });
     member.record = copy.record;
     // The number of starts continues with any disk.
     member.record.lives = lives;
