@@ -3,6 +3,7 @@ import type { EntryBatch, Index, MemberId } from '@quorate/interface';
 import { noteGrant, send } from '@quorate/replicated-log';
 import type { Ballot } from './ballot.ts';
 import { nextRunFrom, runAt } from './ballot-runs.ts';
+import { noteKnown } from './catch-up.ts';
 import { agrees, learnRuns } from './choice.ts';
 import { storeVotes } from './durability.ts';
 import { followLeader, noteBallot } from './election.ts';
@@ -119,8 +120,9 @@ export function onHeartbeatResponse(state: MultiPaxosState, peer: Peer, message:
   else if (message.lastSlot >= state.nextSlot) closeGap(state, message.lastSlot);
   if (!peer.checkDue || !peer.isVoter) return undefined;
   peer.checkDue = false;
-  // An acceptor that learned a value in another way never answers.
+  // An acceptor that learned a value in another way never answers. Where the slot is still open here, this leader learns it too.
   releaseInflight(peer.inflight, 0, message.chosenUpTo);
+  noteKnown(state, message.chosenUpTo, peer.id);
   const lostBefore = state.heartbeat.count - state.heartbeat.patience;
   if (peer.mode === 'probe') peer.probeOwed = true;
   else if (peer.inflight.count > 0 && !peer.progressed) {
