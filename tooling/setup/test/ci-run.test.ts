@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 
 const script = fileURLToPath(new URL('../../../.ci/run', import.meta.url));
 /** The system programs that the script needs. The package manager is not among them, so that nothing is installed. */
-const programs = ['bash', 'dirname', 'mktemp', 'rm', 'tee', 'grep', 'tail', 'timeout', 'git'];
+const programs = ['bash', 'dirname', 'mktemp', 'rm', 'tee', 'grep', 'tail', 'timeout', 'git', 'cp', 'sh', 'cat'];
 const folders = (process.env['PATH'] ?? '').split(delimiter);
 const found = programs.map((name) => folders.map((folder) => join(folder, name)).find((path) => existsSync(path)));
 
