@@ -174,7 +174,7 @@ function buildScene(setup: SimulationSetup): Scene {
   const scene = { world, cluster, nemesis, plan };
   const { ledger } = world;
   const hashOf = (member: MemberId): number => cluster.member(member).parts?.stateHash() ?? 0;
-  const ofAll = [nemesis.observer, nemesis.copies.observer, failStop(ledger, (member) => nemesis.mayFail(member))];
+  const ofAll = [nemesis.observer, nemesis.copies.observer, failStop(ledger, (member, code) => nemesis.mayFail(member, code))];
   const observers = [
     stateMachineSafety(ledger, crc32),
     appliedDurably(ledger),

@@ -62,11 +62,11 @@ export class Nemesis {
   }
 
   /** True where a member may fail, because its disk was recently affected by a fault, is damaged, or is an older copy. */
-  mayFail(member: MemberId): boolean {
+  mayFail(member: MemberId, code: string): boolean {
+    // Such a disk is sound: the others can only take it for an older copy.
+    if (code === 'E_DATA_OLD' && this.copies.lacksKnownStart(member)) return true;
     const { damaged, isCopy } = this.cluster.member(member).record;
-    return (
-      damaged || isCopy || this.copies.lacksKnownStart(member) || (this.mayFailUntilMs.get(member) ?? -1) >= this.world.time.nowMs
-    );
+    return damaged || isCopy || (this.mayFailUntilMs.get(member) ?? -1) >= this.world.time.nowMs;
   }
 
   /** Records that this member may fail from now on, until some time after `forMs`. */

@@ -18,7 +18,7 @@ const mistakes = /^(E_STATE_MACHINE: |a callback that this member was given thre
  * Checks that a member fails only after an injected fault, names its error, and does nothing afterwards. No member may find that the others
  * contradict it.
  */
-export function failStop(ledger: Ledger, mayFail: (member: MemberId) => boolean): Observer {
+export function failStop(ledger: Ledger, mayFail: (member: MemberId, code: string) => boolean): Observer {
   const failed = new Set<string>();
   const hasFailed = (id: MemberId, lives: number): boolean => failed.size > 0 && failed.has(`${id}/${lives}`);
   return {
@@ -43,7 +43,7 @@ export function failStop(ledger: Ledger, mayFail: (member: MemberId) => boolean)
     // The supervisor checks that the member was removed.
     if (code === 'E_REMOVED') return;
     if (code === 'E_INTERNAL' || code === 'E_DIVERGED') ledger.violate('clean-end', `member ${id} fails with ${code}: ${text}`);
-    else if (!mayFail(id))
+    else if (!mayFail(id, code))
       ledger.violate('clean-end', `member ${id} fails with ${code} although nothing was wrong with its disk: ${text}`);
     else if (!faultCodes.test(code) && !(isCopy && code === copyCode))
       ledger.violate('clean-end', `member ${id} fails with ${code}, which is no code of a fault: ${text}`);
