@@ -1,15 +1,14 @@
-import { encodeConfig, failure, frameHead, frameTypes, noDataAdvice, parseFrame } from '@quorate/interface';
+import { encodeConfig, frameHead, frameTypes, parseFrame } from '@quorate/interface';
 import type { Lane, LinkId, MemberId, RuntimeMessage, Send, TransportHandlers, WriteNumber } from '@quorate/interface';
 import type { AdmissionDesk } from './admission.ts';
 import { decodeEntries, encodeEntries } from './entry-section.ts';
+import { Exclusion, wipedReason } from './exclusion.ts';
 import { heldMark, heldMarkBytes, readHeldMark } from './held-mark.ts';
 import { Introductions } from './introductions.ts';
 import { LeaderWatch } from './leader-watch.ts';
 import type { LifeBook } from './life-book.ts';
 import { LivesGossip } from './lives-gossip.ts';
-import { MemberStop } from './member-stop.ts';
 import type { Member } from './member.ts';
-import { removingConfigId } from './membership/texts.ts';
 import { Outbox } from './outbox.ts';
 import type { LinkStatus, LinkTrouble } from './replica-status.ts';
 
@@ -50,13 +49,13 @@ export class Links<M> {
   private readonly introductions: Introductions<M>;
   private readonly gossip: LivesGossip<M>;
   private readonly watch: LeaderWatch<M>;
+  private readonly exclusion: Exclusion<M>;
   private mark: Uint8Array = new Uint8Array(0);
   private marked = 0;
   private readonly byLink = new Map<LinkId, MemberLink>();
   private readonly byPeer = new Map<MemberId, MemberLink>();
   private readonly sentByKind = new Map<string, number>();
   private readonly lastTroubles = new Map<MemberId, LinkTrouble>();
-  private toldWiped = false;
   private hasBegun = false;
   private ending: { readonly link: LinkId; readonly reason: string }[] = [];
   private unflushed = false;
@@ -67,6 +66,9 @@ export class Links<M> {
     this.desk = desk;
     this.book = book;
     this.watch = new LeaderWatch(member);
+    this.exclusion = new Exclusion(parts, () => {
+      for (const link of this.byLink.keys()) this.end(link, wipedReason);
+    });
     this.introductions = new Introductions(parts, {
       say: (link, message) => this.sendRuntime(link, 'control', message, []),
       end: (link, reason) => this.end(link, reason),
@@ -123,6 +125,7 @@ export class Links<M> {
     const peers = this.member.roster.peers();
     for (const peer of this.lastTroubles.keys()) if (!peers.some(({ id }) => id === peer)) this.lastTroubles.delete(peer);
     this.member.options.transport.setPeers(peers);
+    this.desk.forgetRemoved();
   }
 
   /** Sends the committed configuration, to a member or to a process that wants to join. */
@@ -149,31 +152,9 @@ export class Links<M> {
   }
 
   private trouble(peer: MemberId | undefined, text: string): void {
-    const { member } = this;
     const wiped = this.desk.namesOwnDisk(text);
     if (peer !== undefined) this.lastTroubles.set(peer, { peer, code: codeOf(text), wiped });
-    if (wiped && !this.toldWiped) {
-      this.toldWiped = true;
-      member.log('error', wipedText);
-    }
-    member.log(wiped ? 'error' : 'warn', text, peer);
-    if (removingConfigId(text, member.options.self) > this.desk.config.id) member.post(() => member.roster.onRemoved());
-    if (wiped) member.post(() => this.standAside());
-  }
-
-  /**
-   * Excludes a member with a wiped disk. It may find others that never met its old disk, or were wiped too: together they would be a
-   * majority that has forgotten the promises of the old one. A member with committed entries is past that danger, and a single peer must
-   * not be able to stop it.
-   */
-  private standAside(): void {
-    const { desk, member } = this;
-    // A member that began alone needs nobody to commit: with an empty directory it has founded its cluster a second time.
-    if (member.options.genesis.members.length === 1 && member.identity?.peerDisks.size === 0)
-      throw new MemberStop(failure('E_MEMBER_WIPED', wipedText.replace('E_MEMBER_WIPED: ', ''), 65));
-    if (desk.outcast || (member.core?.status().commit ?? 0) > 0) return;
-    desk.outcast = true;
-    for (const link of this.byLink.keys()) this.end(link, wipedReason);
+    this.exclusion.heard(peer, text);
   }
 
   private linkUp(peer: MemberId, link: LinkId): void {
@@ -392,12 +373,6 @@ export class Links<M> {
 function codeOf(text: string): string | undefined {
   return /^E_[A-Z_]+/u.exec(text)?.[0];
 }
-
-const wipedReason = 'E_MEMBER_WIPED: the data directory of this member was replaced; it cannot join';
-
-const wipedText =
-  'E_MEMBER_WIPED: the data directory is not the one that the other members met: it was emptied or exchanged, and the promises that this ' +
-  `member made are lost with it. The others refuse it. Start the member with the data directory that it had before (--data-dir). ${noDataAdvice}`;
 
 /** The kind of a message, for counters. All cores of this repository have a field `kind`; messages of other cores are counted together. */
 function kindOf(message: unknown): string {

@@ -72,6 +72,7 @@ function setUp(): Scene {
     config: { members },
     hello: () => new Uint8Array(0),
     keepsLives: () => true,
+    forgetRemoved: () => {},
     linked: () => undefined,
     remember: () => true,
     isMember: () => true,
