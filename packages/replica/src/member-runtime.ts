@@ -269,6 +269,7 @@ export class MemberRuntime<M> implements Replica {
       config: member.roster.config,
       role,
       leader: role?.leader,
+      joining: member.joining,
       ready: member.leading,
       settled: member.leading && role?.settled === true,
       applied: apply.applied,

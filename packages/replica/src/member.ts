@@ -30,6 +30,8 @@ export class Member<M> {
    * takes part.
    */
   cleared = false;
+  /** True while this member was added to vote and does not count yet: it answers no reads. */
+  joining = false;
   /** Requests a turn at the end of this turn of the event loop. */
   request: () => void = () => {};
   /** Puts a completion into the inbox. It runs at the start of the next turn, after all earlier inputs. */

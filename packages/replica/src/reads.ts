@@ -62,7 +62,7 @@ export class Reads<M> {
   private readonly member: Member<M>;
   private readonly apply: Apply<M>;
   private gathered: Asked[] = [];
-  /** Local and session reads that wait for their index, or until this member knows that its state is not an older copy. */
+  /** Local and session reads that wait for their index, or until this member may serve. */
   private early: Unconfirmed[] = [];
   private lowestAfter = Number.POSITIVE_INFINITY;
   private rounds: Round[] = [];
@@ -92,6 +92,11 @@ export class Reads<M> {
     return this.apply.applied;
   }
 
+  /** False while the state may be that of an older copy, or while a joiner does not count. */
+  private get mayServe(): boolean {
+    return this.member.cleared && !this.member.joining;
+  }
+
   /** Continues long answers. Called once per turn, after all work that others wait for. */
   work(sliceMs: number): void {
     this.whole.proceed();
@@ -106,7 +111,7 @@ export class Reads<M> {
     }
     member.counters.reads += 1;
     const after = query.after ?? 0;
-    if (level !== 'linearizable' && member.cleared && after <= this.applied) {
+    if (level !== 'linearizable' && this.mayServe && after <= this.applied) {
       this.answerNow(query, query.request, level);
       return;
     }
@@ -139,7 +144,7 @@ export class Reads<M> {
   flush(now: number): void {
     if (this.gathered.length === 0 || now < this.holdUntilMs || this.rounds.length >= roundsAtOnce) return;
     const { member } = this;
-    if (member.options.readFrom === 'quorum' && member.cleared) {
+    if (member.options.readFrom === 'quorum' && this.mayServe) {
       // Confirmations are about the leader, so they go to it in any case.
       const reads = this.gathered.filter(({ request }) => request !== undefined);
       this.gathered = this.gathered.filter(({ request }) => request === undefined);
@@ -148,8 +153,9 @@ export class Reads<M> {
     // Without a leader nobody can answer; a change of role leads here again.
     if (member.role?.leader === undefined) return;
     const queries = this.gathered;
-    this.gathered = [];
-    this.begin(queries, 'leader');
+    // A joiner holds its reads back, but needs confirmations to list and change the members.
+    this.gathered = member.joining ? queries.filter(({ request }) => request !== undefined) : [];
+    this.begin(member.joining ? queries.filter(({ request }) => request === undefined) : queries, 'leader');
   }
 
   private begin(queries: readonly Asked[], from: 'leader' | 'quorum'): void {
@@ -178,7 +184,7 @@ export class Reads<M> {
 
   /** Answers every round whose index is applied, in the order of the requests. */
   answer(): void {
-    if (this.applied >= this.lowestAfter && this.member.cleared) this.serveEarly();
+    if (this.applied >= this.lowestAfter && this.mayServe) this.serveEarly();
     if (this.apply.applied < this.lowestIndex) return;
     const { applied } = this.apply;
     const ready = this.rounds.filter(({ index }) => index !== undefined && index <= applied);
@@ -278,6 +284,11 @@ export class Reads<M> {
     const { member } = this;
     this.asked -= 1;
     member.counters.timedOut += 1;
+    if (member.joining)
+      return this.fail(
+        query,
+        member.error('E_NOT_READY', 'this member joins, and its vote does not count yet. Ask another member.', 'not-applied'),
+      );
     const after = query.after ?? 0;
     if (after > this.applied) {
       const text = `the read waits for entry ${after}, and this member has applied ${this.applied}. Ask another member.`;

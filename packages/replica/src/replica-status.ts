@@ -28,6 +28,8 @@ export interface ReplicaStatus {
   readonly ready: boolean;
   /** True where this member leads and has applied all entries that an earlier leader may have committed. */
   readonly settled: boolean;
+  /** True while this member was added to vote and does not count yet: its reads wait. */
+  readonly joining?: boolean;
   readonly applied: Index;
   /** The number of commands applied up to `applied`. */
   readonly ordinal: number;

@@ -3,12 +3,13 @@ import type { LinkTrouble, Replica } from '@quorate/replica';
 import type { Health } from './service.ts';
 
 /**
- * A member is healthy while it runs and knows a leader. Where there is no leader, the reason adds the problems with other members after
- * etcd's words.
+ * A member is healthy while it runs, has joined and knows a leader. Where there is no leader, the reason adds the problems with other
+ * members after etcd's words.
  */
 export function healthOf(replica: Pick<Replica, 'status'>, nameOf: (id: MemberId) => string): Health {
-  const { state, leader, troubles } = replica.status();
+  const { state, leader, troubles, joining } = replica.status();
   if (state !== 'running') return { healthy: false, reason: `MEMBER ${state.toUpperCase()}` };
+  if (leader !== undefined && joining === true) return { healthy: false, reason: 'MEMBER JOINING' };
   if (leader !== undefined) return { healthy: true, reason: '' };
   const known = [
     withNames(troubles, 'its data directory was replaced, refused by', (trouble) =>

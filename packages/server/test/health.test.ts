@@ -21,6 +21,13 @@ test.each([
   expect(healthOf(replica({ state: 'running', leader: 2, troubles }), nameOf)).toEqual({ healthy: true, reason: '' });
 });
 
+test('a joiner is not healthy before its vote counts', () => {
+  expect(healthOf(replica({ state: 'running', leader: 2, joining: true }), nameOf)).toEqual({
+    healthy: false,
+    reason: 'MEMBER JOINING',
+  });
+});
+
 function replica(status: Partial<ReplicaStatus>): Pick<Replica, 'status'> {
   return { status: () => status as ReplicaStatus };
 }

@@ -61,6 +61,18 @@ describe.each([raft(times), multiPaxos(times), zab(times)])('$protocol', (core) 
     expect(await (await open(3)).read(({ total }) => total, { timeoutMs: patience.timeout })).toBe(4);
   });
 
+  test('once a replacement answers a local read, the leader may go', async () => {
+    const { one, two, three, open, id, joiner } = await cluster(core);
+    await one.removeMember(id(3));
+    await three.close();
+    await one.addMember(joiner(4));
+    const four = await open(4);
+    expect(await four.read(({ total }) => total, { consistency: 'local', timeoutMs: patience.timeout })).toBe(3);
+    for (const member of [one, two, four]) expect(member.status().core?.config.voters).toContain(id(4));
+    await (one.status().ready ? one : two).close();
+    expect(await four.execute('add', { timeoutMs: patience.timeout })).toBe(4);
+  });
+
   test('all members move at once, and one changes its name', async () => {
     const { one, two, three, open, url, id, folder } = await cluster(core);
     await Promise.all([one, two, three].map((member) => member.execute('add')));
@@ -122,6 +134,22 @@ test('refusals are named, and their advice works, over TLS', async () => {
   await one.removeMember(id(3));
   expect(partsOf(await one.removeMember(id(2)))).toBe('n1 n4');
   expect(partsOf(await one.addMember({ ...joiner(2), learner: true }))).toBe('(n2) n1 n4');
+});
+
+test('a joiner that waits for its vote sends readers to another member; a dead voter does not hold it up', async () => {
+  const { one, two, open, id, joiner } = await cluster(raft(times));
+  const change = one.reconfigure({ voters: [id(1), id(2), joiner(4), joiner(5)] });
+  const four = await open(4);
+  expect(partsOf(await four.listMembers())).toBe('(n4) (n5) n1 n2 n3');
+  for (const consistency of ['local', 'session', 'linearizable'] as const) {
+    await expect(four.read(({ total }) => total, { consistency, timeoutMs: 100 })).rejects.toThrow(
+      /^E_NOT_READY: .*Ask another member/u,
+    );
+    expect(await one.read(({ total }) => total, { consistency })).toBe(3);
+  }
+  await two.close();
+  await Promise.all([change, open(5)]);
+  expect(await four.read(({ total }) => total, { timeoutMs: patience.timeout })).toBe(3);
 });
 
 test('an empty directory never takes over a vote', async () => {

@@ -9,6 +9,7 @@ import type { Member } from '../member.ts';
 import type { Reads } from '../reads.ts';
 import { ChangeCall } from './change-call.ts';
 import { ChangeLeader } from './change-leader.ts';
+import { Joining } from './joining.ts';
 import type { MemberRequest, MembersDone } from './member-calls.ts';
 import type { Refusal } from './plan-change.ts';
 import type { Roster } from './roster.ts';
@@ -36,6 +37,7 @@ export class Membership<M> {
   deadlineMs: number = Number.POSITIVE_INFINITY;
   private readonly parts: MembershipParts<M>;
   private readonly leader: ChangeLeader<M>;
+  private readonly joining: Joining<M>;
   private healing: SelfHealing<M> | undefined;
   private calls: ChangeCall[] = [];
   private isConfirming = false;
@@ -47,6 +49,7 @@ export class Membership<M> {
   constructor(parts: MembershipParts<M>) {
     this.parts = parts;
     this.leader = new ChangeLeader(parts);
+    this.joining = new Joining(parts, this.leader.poll);
     const { roster, links, member } = parts;
     roster.onChange = () => {
       for (const peer of links.peers()) this.tell(peer);
@@ -106,6 +109,7 @@ export class Membership<M> {
     else if (message.kind === 'progress') {
       this.leader.poll.heard(peer, message);
       this.healing?.heard(peer, member.now());
+      if (member.joining) this.stir();
     } else {
       const config = decodeConfig(raw);
       if (config === undefined || config.voters.length === 0) return false;
@@ -130,7 +134,8 @@ export class Membership<M> {
     this.hasNews = false;
     this.advanceCalls(now);
     if (this.removedAtMs !== undefined && now >= this.removedAtMs + farewellMs) throw new MemberStop(removedFailure);
-    const isBusy = this.lead(now) || this.calls.length > 0 || this.removedAtMs !== undefined;
+    const isJoining = this.joining.proceed(now);
+    const isBusy = this.lead(now) || isJoining || this.calls.length > 0 || this.removedAtMs !== undefined;
     this.deadlineMs = Math.min(
       isBusy ? now + this.leader.poll.everyMs : Number.POSITIVE_INFINITY,
       ...this.calls.map((call) => call.deadlineMs),

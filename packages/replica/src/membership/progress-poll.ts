@@ -4,7 +4,7 @@ import type { MembershipParts } from './membership.ts';
 /** An answer counts for so many rounds, which take an election timeout, and at least half a second. */
 const keptRounds = 10;
 
-/** On a leader: asks the members how far they are, for as long as a change needs to know. The same for all protocols. */
+/** Asks the members how far they are, for as long as the leader of a change, or a joiner, needs to know. The same for all protocols. */
 export class ProgressPoll<M> {
   readonly everyMs: number;
   private readonly parts: MembershipParts<M>;
@@ -37,6 +37,11 @@ export class ProgressPoll<M> {
 
   heard(peer: MemberId, answer: Progress): void {
     if (answer.round <= this.round) this.answers.set(peer, answer);
+  }
+
+  /** 0 where the member has not answered lately. */
+  appliedBy(id: MemberId): Index {
+    return this.isAlive(id) ? (this.answers.get(id)?.applied ?? 0) : 0;
   }
 
   readonly isAlive = (id: MemberId): boolean => {

@@ -60,6 +60,7 @@ export class Roster<M> {
       throw new MemberStop(strangeStart(memberName(this.config, self)));
     if (hasMoved)
       this.member.log('warn', `this member was at ${own.peerUrls.join(',')}: the cluster will record ${peerUrls.join(',')}`);
+    this.member.joining = own.becomes?.votes === true;
     this.met(self, this.own);
   }
 
