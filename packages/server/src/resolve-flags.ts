@@ -9,7 +9,7 @@ import type { GivenFlags } from './parse-flags.ts';
 import { configProblem } from './problem.ts';
 import type { Problem } from './problem.ts';
 import { readSecurity } from './security-flags.ts';
-import { readDoorUrls } from './url-flags.ts';
+import { readDoorUrls, withEtcdSchemes } from './url-flags.ts';
 import type { DoorUrls } from './url-flags.ts';
 
 /** The flags of a member, usable where `problems` is empty. */
@@ -36,8 +36,9 @@ export function resolveFlags(given: GivenFlags, { table, extra, clientSchemes }:
   const number = (flag: string): number => Number(values.get(flag));
   const list = (flag: string): readonly string[] => (values.get(flag) ?? []) as readonly string[];
   const name = get('name');
-  const doors = readDoorUrls(list, clientSchemes, problems);
-  const initialCluster = readCluster(name, { parts: list('initial-cluster'), doors }, problems);
+  const urls = withEtcdSchemes(list, Boolean(values.get('peer-cert-file')));
+  const doors = readDoorUrls(urls, clientSchemes, problems);
+  const initialCluster = readCluster(name, { parts: urls('initial-cluster'), doors }, problems);
   const flags: MemberFlags = {
     name,
     dataDir: get('data-dir') === '' ? `./${name}.quorate` : get('data-dir'),

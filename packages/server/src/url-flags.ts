@@ -100,3 +100,11 @@ export function peerUrlsOf(texts: readonly string[]): readonly string[] | undefi
   const hrefs = urls.flatMap((url) => ('bad' in url || isWildcard(url) || url.href.length > 512 ? [] : [url.href]));
   return hrefs.length === texts.length && hrefs.length > 0 && hrefs.length <= 16 ? hrefs : undefined;
 }
+
+const peerFlags = ['listen-peer-urls', 'initial-advertise-peer-urls', 'initial-cluster'];
+
+/** Reads etcd's spellings of peer URLs as `tcp`. Without a certificate `https` stays a mistake, because it promises encryption. */
+export function withEtcdSchemes(lists: UrlLists, hasTls: boolean): UrlLists {
+  const scheme = hasTls ? /(^|=)https?:/u : /(^|=)http:/u;
+  return (flag) => (peerFlags.includes(flag) ? lists(flag).map((text) => text.replace(scheme, '$1tcp:')) : lists(flag));
+}

@@ -52,6 +52,11 @@ describe('flags', () => {
     });
   });
 
+  test("etcd's spelling of peer URLs means the same", () => {
+    const argv = ['--name=n1', '--listen-peer-urls=tcp://127.0.0.1:1001', three];
+    expect(flagsOf(argv.map((flag) => flag.replaceAll('tcp:', 'http:')))).toEqual(flagsOf(argv));
+  });
+
   test('with an equals sign, with a space, and by environment; the command line wins', () => {
     const env = { QUORATE_NAME: 'n9', QUORATE_DATA_DIR: '/data/x', QUORATE_DOOR_GREETING: 'hi', OTHER: 'x' };
     const flags = flagsOf(['--name', 'n1', '--heartbeat-interval=50', '--insecure'], env);
@@ -201,7 +206,7 @@ describe('bad input', () => {
     ['an unknown transport', ['--transport=smoke'], 78, /^E_TRANSPORT: --transport is "smoke", allowed: tcp, zeromq/],
     ['an unknown storage', ['--storage=tape'], 78, /^E_FLAG_VALUE: --storage is "tape", allowed: file, memory/],
     ['no URL at all', ['--listen-client-urls=here'], 78, /^E_URL: --listen-client-urls "here" is no URL, allowed/],
-    ['a URL of another scheme', ['--listen-peer-urls=http://127.0.0.1:1'], 78, /^E_URL: .*has the scheme http, allowed: tcp/],
+    ['a URL of another scheme', ['--listen-peer-urls=https://127.0.0.1:1'], 78, /^E_URL: .*has the scheme https, allowed: tcp/],
     ['a port of 70000', ['--listen-peer-urls=tcp://127.0.0.1:70000'], 78, /^E_URL: .*has the port 70000, allowed: 1 to 65535/],
     ['a port of 0', ['--listen-peer-urls=tcp://127.0.0.1:0'], 78, /^E_URL: .*has the port 0/],
     ['a port that is a word', ['--listen-peer-urls=tcp://127.0.0.1:abc'], 78, /^E_URL: .*has the port abc/],

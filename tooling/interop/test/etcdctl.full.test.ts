@@ -94,6 +94,8 @@ describe.skipIf(!installed)(`stock etcdctl${installed ? '' : ` — skipped: ${sk
     const { stdout } = await etcdctl(['member', 'list', '-w', 'json'], { endpoints: cluster.endpoints });
     const { members } = JSON.parse(stdout) as { members: { name: string; clientURLs: string[]; peerURLs: string[] }[] };
     expect(members.map(({ name }) => name).sort()).toEqual(['n1', 'n2', 'n3']);
+    // The only scheme that `member add` takes without TLS.
+    expect(members.map(({ peerURLs }) => peerURLs[0]?.split(':')[0])).toEqual(['http', 'http', 'http']);
     expect(members.flatMap(({ clientURLs }) => clientURLs).sort()).toEqual([...cluster.endpoints].sort());
   });
 

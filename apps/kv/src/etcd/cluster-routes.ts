@@ -86,7 +86,9 @@ function withMembers(service: EtcdService, call: RpcCall, consistency: Consisten
     const config = status.config ?? status.core?.config ?? genesis;
     const members = config.members.map(({ id, peerUrls }) => {
       const { name = '', clientURLs = [] } = published.find((member) => member.ID === BigInt(id)) ?? {};
-      return Member.create({ ID: BigInt(id), name, peerURLs: peerUrls, clientURLs, isLearner: config.learners.includes(id) });
+      // etcd's clients refuse to add a `tcp` URL, and a member is replaced by its listed one. A lone member cannot be replaced.
+      const peerURLs = config.members.length === 1 ? peerUrls : peerUrls.map((url) => url.replace(/^tcp:/u, 'http:'));
+      return Member.create({ ID: BigInt(id), name, peerURLs, clientURLs, isLearner: config.learners.includes(id) });
     });
     service.succeed(call, 0, encode(members));
   });
