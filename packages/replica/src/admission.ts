@@ -219,14 +219,9 @@ export class AdmissionDesk<M> {
 
   /** Forgets the hellos of removed members. Their disk ids stay, as they do in the data directory. */
   forgetRemoved(): void {
-    const { member, machines, keepers, incarnations } = this;
-    const isGone = (id: MemberId): boolean => !member.roster.presences.has(id);
-    const gone = [...machines.keys()].filter(isGone);
-    if (gone.length === 0) return;
-    // The inbox may still hold the start of a link, which needs the hello.
-    member.post(() => {
-      for (const id of gone.filter(isGone)) for (const known of [machines, keepers, incarnations]) known.delete(id);
-    });
+    const { presences } = this.member.roster;
+    for (const known of [this.machines, this.keepers, this.incarnations])
+      for (const id of known.keys()) if (!presences.has(id)) known.delete(id);
   }
 
   /** True where the configuration in force contains the member. */

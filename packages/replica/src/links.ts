@@ -163,6 +163,11 @@ export class Links<M> {
       this.member.options.transport.closeLink(link, wipedReason);
       return;
     }
+    if (!this.desk.isMember(peer) && !this.member.roster.presences.has(peer)) {
+      // The peer was removed between its hello and now. It dials again, and learns that from the refusal.
+      this.member.options.transport.closeLink(link, 'E_NOT_MEMBER: no longer a peer');
+      return;
+    }
     const old = this.byPeer.get(peer);
     if (old !== undefined) this.end(old.link, 'superseded by a newer link');
     this.lastTroubles.delete(peer);

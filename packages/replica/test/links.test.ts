@@ -1,6 +1,6 @@
 import { encodeText, frameHead, frameTypes, parseFrame } from '@quorate/interface';
 import type { CoreKind, Hello, LinkId, Transport } from '@quorate/interface';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { envelopeKinds, writeEnvelope } from '../src/envelope.ts';
 import { Cluster, kinds, type Node } from './fixtures/cluster.ts';
 import { runtimeCodec } from './fixtures/json-codec.ts';
@@ -177,6 +177,15 @@ describe.each(kinds)('links over %s', (_name, kind) => {
     cluster.world.until(() => links().length === 3, 'its end');
     expect(links()).toEqual(['up 2', 'up 3', 'down 3']);
     expect(one.replica.status().troubles).toEqual([{ peer: 3, code: undefined, wiped: false }]);
+  });
+
+  test('a link ends that comes up when its peer is no member any more', () => {
+    const cluster = new Cluster(kind).start();
+    const transport = cluster.network.nodes.get('m1');
+    const closeLink = transport && vi.spyOn(transport, 'closeLink');
+    transport?.handlers?.linkUp(9, 99, 'member');
+    cluster.elected();
+    expect(closeLink).toHaveBeenCalledWith(99, expect.stringMatching(/^E_NOT_MEMBER/u));
   });
 
   test('hellos that do not fit are refused with what is wrong and what to do', () => {
