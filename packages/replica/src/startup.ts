@@ -150,10 +150,11 @@ export class Startup<M> {
       fifoLinks: options.transport.delivery === 'fifo',
     });
     this.recovered = undefined;
-    const { role, config } = member.core.status();
+    const { role, config, commit } = member.core.status();
     member.role = { ...role };
     const { roster } = member;
-    if (options.core.abilities.reconfigure) roster.adoptApplied(apply.applied);
+    // A core that does not believe its journal knows no entries. It says why at its first drain.
+    if (options.core.abilities.reconfigure) roster.adoptApplied(Math.min(apply.applied, commit));
     else roster.adopt(config);
     roster.begin();
     if (apply.applied > 0) member.step({ type: 'applied', index: apply.applied });
