@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { StatusResponse } from '@quorate/codec-protobuf/etcd';
 import { Method, replyHeadBytes } from '../src/store/index.ts';
 import { MvccStore } from '../src/store/mvcc-store.ts';
@@ -115,4 +115,18 @@ test('memory lets go of what a compaction forgot with the next command', async (
   setFlagsFromString('--expose-gc');
   (runInNewContext('gc') as () => void)();
   expect(records.filter((record) => record.deref() !== undefined)).toHaveLength(1);
+});
+
+test('E_COMPACTED: an answer that has lost its revision is read again', () => {
+  const store = new StoreDriver({ ...new MvccStore().pace, bytes: 1000 });
+  for (let i = 0; i < 10; i++) put(store, `k${i}`);
+  const all = { ...whole, key: 'a', rangeEnd: 'z', revision: 0 };
+  const expected = store.range(all);
+  // A compaction takes a hold away only after 64 MiB of writes, so the loss is imitated.
+  const hold = vi.spyOn(MvccStore.prototype, 'hold');
+  onTestFinished(() => hold.mockRestore());
+  let pieces = 0;
+  store.between = () => void Object.assign(hold.mock.results[0]?.value as object, { isLost: ++pieces > 3 });
+  expect(() => store.range(all)).toThrow(/^E_COMPACTED: .*Read again/u);
+  expect(store.range(all)).toEqual(expected);
 });

@@ -86,6 +86,10 @@ describe('flags', () => {
     ['run --seeds many', /(--\w+) is .*an integer/u, 'run % 3'],
     ['run --report', /(--\w+) has no value/u, 'run % x.json'],
     ['run --seeds 1 --seeds 2', /E_FLAG_TWICE.*?(--\w+)/u, 'run % 2'],
+    ['run keep-going', /E_ARGUMENT.*"(.+)"\. Flags begin with two dashes/u, 'run --%'],
+    ['replay --plan x.json --seed 1', /E_FLAG_CONFLICT.*Remove --seed or (--plan)/u, 'replay % x.json'],
+    ['replay --seed 1 --plan x.json', /E_FLAG_CONFLICT.*Remove (--seed) or --plan/u, 'replay % 1'],
+    ['run --first-seed 9007199254740991 --seeds 2', /or fewer (seeds)/u, 'run --first-seed 9007199254740991 --% 1'],
     ['replay', /needs (--\w+) N/u, 'replay % 1'],
     ['shrink', /or (--\w+) FILE/u, 'shrink % x.json'],
   ])('"%s" is accepted with what its error names', async (wrong, advice, corrected) => {

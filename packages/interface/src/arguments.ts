@@ -11,7 +11,7 @@ export function checkBytes(value: unknown, name: string): asserts value is Uint8
   if (!isBytes(value)) throw argumentError(`${name} must be a Uint8Array, got ${describeValue(value)}.${bytesOf(value)}`);
   const buffer = value.buffer as ArrayBufferLike & { readonly resizable?: boolean; readonly growable?: boolean };
   if (buffer.resizable === true || buffer.growable === true)
-    throw argumentError(`${name} must keep its size, got a view of a resizable buffer. Give a copy: ${name}.slice().`);
+    throw argumentError(`${name} must keep its size, got a view of a resizable buffer. Give a copy: new Uint8Array(${name}).`);
   if (value.length === 0 && isDetached(buffer))
     throw argumentError(
       `${name} must have its bytes, got a view of a detached buffer. Copy it before the buffer is transferred.`,

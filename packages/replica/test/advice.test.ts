@@ -1,5 +1,11 @@
+import { encodeText } from '@quorate/interface';
+import type { ApplySink, Hello, TransportHandlers } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
 import { Cluster, kinds, type Answer, type Node } from './fixtures/cluster.ts';
+import { HandClient } from './fixtures/hand-client.ts';
+import { runtimeCodec } from './fixtures/json-codec.ts';
+import { Register } from './fixtures/register.ts';
+import { slotKind } from './fixtures/slot-core.ts';
 
 // Each test provokes an error, does what its text says, and succeeds.
 
@@ -47,4 +53,72 @@ describe.each(kinds)('advice over %s', (_name, kind) => {
     append(half);
     expect(cluster.wait(cluster.query(node, 'a')).text).toBe(half + half);
   });
+});
+
+test('E_USAGE: another replica for a second start', () => {
+  const cluster = new Cluster(slotKind).start();
+  expect(() => cluster.start(1)).toThrow(/^E_USAGE: .*Create another one/u);
+  cluster.restart(1);
+  expect(cluster.wait(cluster.submit(cluster.node(1), 'set a 1')).error).toBeUndefined();
+});
+
+test('E_USAGE: a copy of bytes whose buffer can be resized, or is transferred', () => {
+  const cluster = new Cluster(slotKind).start();
+  const { replica, machine } = cluster.elected();
+  const submit = (bytes: Uint8Array) => replica.submit(bytes, cluster.world.nowMs + 5000, () => {});
+  // A Buffer, whose slice would be no copy.
+  const resizable = Buffer.from(Reflect.construct(ArrayBuffer, [10, { maxByteLength: 20 }]) as ArrayBuffer);
+  resizable.set(encodeText('append a x'));
+  expect(() => submit(resizable)).toThrow(/Give a copy: new Uint8Array\(command\)/u);
+  submit(new Uint8Array(resizable));
+  const transferred = new Uint8Array(resizable);
+  const copy = transferred.slice();
+  structuredClone(transferred, { transfer: [transferred.buffer] });
+  expect(() => submit(transferred)).toThrow(/Copy it before the buffer is transferred/u);
+  submit(copy);
+  cluster.world.until(() => machine.values.get('a') === 'xx', 'both commands');
+});
+
+test('a state machine is mended: it calls goOn once, and replies within apply', () => {
+  let calls = 2;
+  let kept: ApplySink | undefined;
+  const apply: Register['apply'] = (_command, _stamp, out) => {
+    kept = out;
+    out.reply(encodeText('done'));
+    for (let i = 0; i < calls; i++) out.goOn?.(() => true);
+  };
+  const cluster = new Cluster(slotKind, { members: 1, stateMachine: () => Object.assign(new Register(), { apply }) }).start();
+  const node = cluster.elected();
+  cluster.wait(cluster.submit(node, 'first'));
+  expect(node.failures[0]?.text).toMatch(/Call it once.*Mend the state machine, then start the members again/su);
+  calls = 1;
+  cluster.restart(1);
+  expect(cluster.wait(cluster.submit(node, 'second')).text).toBe('done');
+  expect(() => kept?.reply(encodeText('late'))).toThrow(/Call it within apply/u);
+});
+
+test('E_OVERLOADED: a client uses another member', () => {
+  const cluster = new Cluster(slotKind, { limits: { clientLinks: 1 } }).start();
+  new HandClient(cluster, 1, 'first').open();
+  expect(() => new HandClient(cluster, 1)).toThrow(/a link to the door/u);
+  expect(cluster.network.refusals.at(-1)).toMatch(/^E_OVERLOADED: .*Use another member/u);
+  expect(new HandClient(cluster, 2).open().session).not.toBe(0);
+});
+
+test('E_PROTOCOL: a member is admitted at the other address', () => {
+  const cluster = new Cluster(slotKind).start();
+  const at = (url: string) => cluster.network.nodes.get(url)?.handlers as TransportHandlers;
+  expect(JSON.stringify(at('c1').admit(at('m2').hello, undefined))).toMatch(/E_PROTOCOL: .*Use the other address/u);
+  expect(at('m1').admit(at('m2').hello, undefined)).toMatchObject({ peer: 2 });
+});
+
+test('E_VERSION: the older side is upgraded, and catches up', () => {
+  const cluster = new Cluster(slotKind).start(3);
+  const handlers = cluster.network.nodes.get('m3')?.handlers as TransportHandlers;
+  const hello = runtimeCodec.decode(handlers.hello) as Hello;
+  Object.assign(handlers, { hello: runtimeCodec.encode({ ...hello, minVersion: 0, maxVersion: 0 }) });
+  cluster.start(1, 2).wait(cluster.submit(cluster.node(1), 'set a 1'));
+  expect(cluster.network.refusals.at(-1)).toMatch(/^E_VERSION: .*Upgrade the older side/u);
+  cluster.restart(3);
+  expect(cluster.wait(cluster.query(cluster.node(3), 'a')).text).toBe('1');
 });

@@ -1,6 +1,6 @@
-import { consensusErrorCodes, decodeText, encodeText } from '@quorate/interface';
-import type { AnswerReader, ConsensusError, CoreKind } from '@quorate/interface';
-import { describe, expect, test } from 'vitest';
+import { at, consensusErrorCodes, decodeText, encodeText } from '@quorate/interface';
+import type { AnswerReader, ConsensusError, CoreKind, Transport } from '@quorate/interface';
+import { describe, expect, test, vi } from 'vitest';
 import type { AnswerStream } from '../src/index.ts';
 import { Cluster, kinds } from './fixtures/cluster.ts';
 import type { ClusterOptions, Node } from './fixtures/cluster.ts';
@@ -79,6 +79,16 @@ describe('an answer that takes many turns', () => {
     expect(cluster.wait(cluster.query(leader, 'all')).text).toBe(allOf(leader));
   });
 
+  test('goes on for a caller who was told to ask for one piece at a time', () => {
+    const { cluster, leader } = filled();
+    const stream = streamed(cluster, leader);
+    let hasCome = false;
+    stream.next(() => (hasCome = true));
+    expect(() => stream.next(() => {})).toThrow(/^E_USAGE: .*Ask for one piece at a time/u);
+    cluster.world.until(() => hasCome, 'the first piece');
+    expect(piece(cluster, stream)).toBe(allOf(leader).slice(10, 20));
+  });
+
   test('costs nothing any more once it is closed', () => {
     const { cluster, leader } = filled();
     const stream = streamed(cluster, leader);
@@ -110,6 +120,8 @@ describe('an answer that takes many turns', () => {
     const { cluster, leader } = filled();
     Object.assign(machineOf(leader), { steps: Number.POSITIVE_INFINITY, work: () => cluster.world.work(0.1) });
     const { error } = cluster.wait(cluster.query(leader, 'all', 'linearizable', 300));
+    expect(error?.message).toContain('Ask for less at a time');
+    expect(cluster.wait(cluster.query(leader, 'k2', 'linearizable', 300)).text).toBe('2');
     expect(error).toMatchObject({ code: 'E_TIMEOUT', outcome: 'not-applied' });
     expect(machineOf(leader).open).toBe(0);
   });
@@ -174,6 +186,8 @@ describe('a native client', () => {
     cluster.wait(cluster.submit(leader, `set large ${'x'.repeat(400)}`));
     ask(client, 3, 1);
     expect(client.next(1)).toMatchObject([{ number: 3, code: consensusErrorCodes.indexOf('E_TOO_LARGE') + 1 }]);
+    client.send({ kind: 'client-queries', consistency: 'local', first: 4, deadlineMs: 5000, lengths: [2] }, [encodeText('k2')]);
+    expect(client.next(1)).toMatchObject([{ code: 0, text: '2' }]);
   });
 
   test('is told where an answer or a reply is too large that came at once, and the member goes on', () => {
@@ -215,9 +229,17 @@ describe('a native client', () => {
     };
     read();
     expect(clients.map(({ link }) => link > 0)).toEqual([true, true]);
+    const closeLink = vi.spyOn(cluster.network.nodes.get(`c${leader.id}`) as Transport, 'closeLink');
     unread['greedy'] = 2_100_000;
     read();
     cluster.world.pass(10);
     expect(clients.map(({ link }) => link > 0)).toEqual([false, true]);
+    expect(closeLink.mock.lastCall?.[1]).toMatch(/^E_OVERFLOW: .*Read faster/u);
+    unread['greedy'] = 0;
+    cluster.world.until(() => clients.every(({ link }) => link > 0), 'a new link');
+    read();
+    at(clients, 0).commands(1, ['append all! y'], 0);
+    expect(at(clients, 0).next(1)).toMatchObject([{ code: 0 }]);
+    expect(closeLink).toHaveBeenCalledTimes(1);
   });
 });

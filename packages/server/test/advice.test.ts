@@ -4,8 +4,10 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  readFileSync,
   renameSync,
   rmSync,
+  symlinkSync,
   truncateSync,
   writeFileSync,
 } from 'node:fs';
@@ -16,6 +18,7 @@ import { raft } from '@quorate/raft';
 import { zab } from '@quorate/zab';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { openMember } from '../src/index.ts';
+import { tellServiceManager } from '../src/service-manager.ts';
 import { freePorts } from './fixtures/member.ts';
 
 // Each test has a start refused, does what the text says, and gets a member that serves.
@@ -174,4 +177,49 @@ test('E_SERVICE between members: each gets a cluster of its own', async () => {
   await other.close();
   expect(await count({ ...stranger, members: { n2: otherUrl }, token: 'other', directory: `${spare}.own` })).toBe(1);
   expect(await count({ ...shared, name: 'n2', directory: spare })).toBe(1);
+});
+
+test('E_DISK_MISSING: the folder is put back, or the path corrected', async () => {
+  const { count, directory, spare } = await alone();
+  await count();
+  renameSync(directory, `${spare}.away`);
+  symlinkSync(spare, directory);
+  await expect(count()).rejects.toThrow(/^E_DISK_MISSING: .*Put it back, or correct the path/u);
+  expect(await count({ directory: `${spare}.away` })).toBe(2);
+  renameSync(`${spare}.away`, spare);
+  expect(await count()).toBe(3);
+});
+
+test('E_VERSION: the version that wrote the directory still opens it', async () => {
+  const { count } = await alone();
+  const newer = { core: { ...raft(times), formatVersion: raft(times).formatVersion + 1 } };
+  await count(newer);
+  await expect(count()).rejects.toThrow(/^E_VERSION: .*Start the version that wrote it/u);
+  expect(await count(newer)).toBe(2);
+});
+
+test('E_CLUSTER_STATE: a member of a new cluster starts as new, an existing one with its directory', async () => {
+  const { count } = await alone();
+  await expect(count({ existing: true })).rejects.toThrow(/^E_CLUSTER_STATE: .*Correct --data-dir.*--initial-cluster-state new/u);
+  expect([await count(), await count({ existing: true })]).toEqual([1, 2]);
+});
+
+test('E_NOTIFY: the tool is installed, or the unit waits for no word', async () => {
+  const { spare } = await alone();
+  mkdirSync(spare);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv('PATH', spare);
+  const warn = vi.fn<(text: string) => void>();
+  // With Type=exec, systemd names no socket.
+  for (const socket of ['', join(spare, 'told')]) {
+    vi.stubEnv('NOTIFY_SOCKET', socket);
+    tellServiceManager('READY=1', { warn });
+  }
+  await expect
+    .poll(() => warn.mock.lastCall?.[0], { timeout: 10_000 })
+    .toMatch(/^E_NOTIFY: .*Install systemd-notify, or use Type=exec/u);
+  writeFileSync(join(spare, 'systemd-notify'), '#!/bin/sh\necho "$1" > "$NOTIFY_SOCKET"\n', { mode: 0o755 });
+  tellServiceManager('READY=1', { warn });
+  await expect.poll(() => readFileSync(join(spare, 'told'), 'utf8'), { timeout: 10_000 }).toBe('READY=1\n');
+  expect(warn).toHaveBeenCalledTimes(1);
 });

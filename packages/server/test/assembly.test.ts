@@ -20,6 +20,9 @@ test('names a transport whose package is not there', async () => {
   expect(failed).toMatchObject({ code: 'E_TRANSPORT', exit: 78 });
   expect('text' in failed && failed.text).toMatch(/^the transport zeromq cannot be loaded here \([^\n]+\)\. /u);
   expect(await loadTransport('tcp', options)).toMatchObject({ delivery: 'fifo' });
+  // As after its installation.
+  vi.doUnmock('@quorate/transport-zeromq');
+  expect(await loadTransport('zeromq', options)).toMatchObject({ delivery: 'fifo' });
 });
 
 test.each([

@@ -54,6 +54,11 @@ test.each<[RegExp, Occupant]>([
   [/^E_PEER_ID: .*Start each member at the URL that the others have for it/u, otherMember],
   [/^E_HANDSHAKE_TIMEOUT: .*Check that a member is at the other end/u, program(() => {})],
   [/^E_PROTO_MAGIC: .*Check the address/u, program((socket) => socket.write([Buffer.from('HTTP/1.1 400 Bad Request\r\n')]))],
+  [/^E_VERSION: .*Upgrade the older member/u, program((socket) => socket.write([Uint8Array.of(0x51, 0x72, 0, 4, 0, 0)]))],
+  [
+    /^E_FRAME_KIND: .*Upgrade the older member/u,
+    program((socket, { host }) => socket.write(layOut([{ ...noText, kind: 99 as never }], host))),
+  ],
   [/^E_CONNECTION: closed before the link was up/u, program((socket) => socket.destroy())],
   [/^E_UNREADABLE: /u, program((socket, { host }) => socket.write(layOut([noText], host)))],
 ])('%s: ends when the member listens at its address', (text, occupy) => {

@@ -1,0 +1,83 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { protobufCodec } from '@quorate/codec-protobuf';
+import { createAuthority, freePorts } from '@quorate/processes';
+import { raft } from '@quorate/raft';
+import { clientLinkBounds } from '@quorate/replica';
+import { connect, openMember } from '@quorate/server';
+import { tcpTransport } from '@quorate/transport-tcp';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
+
+// Each test has a call refused with E_USAGE, does what the text says, and succeeds.
+
+const folder = mkdtempSync(join(tmpdir(), 'quorate-usage-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+const [n1 = '', otherUrl = ''] = (await freePorts(2)).map((port) => `tcp://127.0.0.1:${port}`);
+const tls = createAuthority(folder, 'all')('n1');
+const core = raft({ electionTimeoutMs: 50, heartbeatMs: 10 });
+const state = { name: 'counter', initial: { total: 0 }, apply: (counter: { total: number }) => (counter.total += 1) };
+const listening = (...listen: string[]) => tcpTransport({ listen });
+const totalOf = ({ total }: { total: number }) => total;
+const usage = (advice: string) => new RegExp(`^E_USAGE: .*${advice}`, 'u');
+
+async function open(other: object = {}) {
+  const member = await openMember({
+    name: 'n1',
+    members: { n1 },
+    directory: mkdtempSync(join(folder, 'data-')),
+    state,
+    core,
+    ...other,
+  });
+  onTestFinished(() => member.close());
+  return member;
+}
+
+// The advice, the wrong options, and what is changed in them.
+test.each<[string, object, object]>([
+  ['Correct them', { snapshotCount: -1 }, { snapshotCount: 100 }],
+  ['Add it', { name: 'n2' }, { members: { n2: n1 } }],
+  ['correct name', { name: 'n2' }, { name: 'n1' }],
+  ['Give one as codec', { core: { ...core, protocol: 'own' } }, { codec: { ...protobufCodec('raft'), protocol: 'own' } }],
+  ['leave one out', { peerTls: tls, transport: listening(n1) }, { transport: undefined }],
+  ['leave one out', { clientUrl: otherUrl, clientTransport: listening(otherUrl) }, { clientUrl: undefined }],
+  ['give clientUrl', { clientTls: tls }, { clientUrl: otherUrl }],
+  [
+    'with the paths certFile, keyFile',
+    { clientUrl: otherUrl, clientTls: { trustedCaFile: tls.trustedCaFile } },
+    { clientTls: tls },
+  ],
+  // A lone member dials nobody, and its transport listens on loopback.
+  ['set insecure', { members: { n1: 'tcp://192.0.2.1:2380' }, transport: listening(n1) }, { insecure: true }],
+])('openMember: %s', async (advice, wrong, change) => {
+  await expect(open(wrong)).rejects.toThrow(usage(advice));
+  expect(await (await open({ ...wrong, ...change })).execute('add')).toBe(1);
+});
+
+test('a joiner with a transport of its own gives a second one', async () => {
+  await (await open()).addMember({ name: 'n2', peerUrls: [otherUrl], learner: true });
+  const joiner = { name: 'n2', members: { n1, n2: otherUrl }, transport: listening(otherUrl) };
+  await expect(open({ ...joiner, existing: true })).rejects.toThrow(usage('give a second one as existing'));
+  expect(await (await open({ ...joiner, existing: listening() })).execute('add')).toBe(1);
+});
+
+test('both transports get their TLS, and a closed client is replaced', async () => {
+  const listen = [otherUrl];
+  expect(() => tcpTransport({ listen, tls: { trustedCaFile: tls.trustedCaFile } })).toThrow(usage('Give certFile and keyFile'));
+  await open({ clientTransport: tcpTransport({ listen, tls, ...clientLinkBounds(undefined) }) });
+  expect(() => connect(otherUrl, { tls, transport: listening() })).toThrow(usage('Give TLS to the transport'));
+  for (const total of [1, 2]) {
+    const client = connect(otherUrl, { transport: tcpTransport({ listen: [], tls }) });
+    expect(await client.execute('add').finally(() => client.close())).toBe(total);
+    await expect(client.execute('add')).rejects.toThrow(/^E_STOPPED: .*Create another one/u);
+  }
+});
+
+test('a command leaves out what is undefined, and a read after an index is a session read', async () => {
+  const member = await open();
+  await expect(member.execute([1, undefined])).rejects.toThrow('Leave out what is undefined');
+  await member.execute([1]);
+  await expect(member.read(totalOf, { after: 1 })).rejects.toThrow('Add consistency: "session"');
+  expect(await member.read(totalOf, { after: 1, consistency: 'session' })).toBe(1);
+});
