@@ -36,6 +36,9 @@ catalogs:
     hdr-histogram-js:
       specifier: 3.0.1
       version: 3.0.1
+    jose:
+      specifier: 6.3.1
+      version: 6.3.1
     knip:
       specifier: 6.44.2
       version: 6.44.2
@@ -92,6 +95,9 @@ importers:
       hdr-histogram-js:
         specifier: 3.0.1
         version: 3.0.1
+      jose:
+        specifier: 6.3.1
+        version: 6.3.1
       protobufjs:
         specifier: 8.8.1
         version: 8.8.1
@@ -190,6 +196,9 @@ importers:
       '@quorate/codec-protobuf':
         specifier: workspace:^
         version: link:../../packages/codec-protobuf
+      '@quorate/failure-detector':
+        specifier: workspace:^
+        version: link:../../packages/failure-detector
       '@quorate/interface':
         specifier: workspace:^
         version: link:../../packages/interface
@@ -199,10 +208,19 @@ importers:
       '@quorate/server':
         specifier: workspace:^
         version: link:../../packages/server
+      jose:
+        specifier: 'catalog:'
+        version: 6.3.1
     devDependencies:
       '@quorate/conformance':
         specifier: workspace:^
         version: link:../../packages/conformance
+      '@quorate/storage-memory':
+        specifier: workspace:^
+        version: link:../../packages/storage-memory
+      '@quorate/transport-memory':
+        specifier: workspace:^
+        version: link:../../packages/transport-memory
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -2445,6 +2463,9 @@ packages:
     resolution: {integrity: sha512-AC/7JofJvZGrrneWNaEnJeOLUx+JlGt7tNa0wZiRPT4MY1wmfKjt2+6O2p2uz2+skll8OZZmJMNqeke7kKbNgQ==}
     hasBin: true
 
+  jose@6.3.1:
+    resolution: {integrity: sha512-mk93iX+xGxYGLrE4ClUZQ7ejfBIr6BO8ZZJ0/sFHlMAA1lJJRkVTN1eOOf+OWHvX6d0yEAixxyPOE7P6oZhOEg==}
+
   js-tokens@4.0.0:
     resolution: {integrity: sha512-RdJUflcE3cUzKiMqQgsCu06FPu9UdIJO0beYbPhHN4k6apgJtifcoCtT9bcxOpYBtpD2kCM6Sbzg4CausW/PKQ==}
 
@@ -4209,6 +4230,8 @@ snapshots:
   isexe@2.0.0: {}
 
   jiti@2.7.0: {}
+
+  jose@6.3.1: {}
 
   js-tokens@4.0.0: {}
 

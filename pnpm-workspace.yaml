@@ -22,6 +22,7 @@ catalog:
   dockerfile-utils: 0.16.3
   fast-check: 4.10.2
   hdr-histogram-js: 3.0.1
+  jose: 6.3.1
   knip: 6.44.2
   kubernetes-models: 4.5.1
   oxfmt: 0.79.0

@@ -14,3 +14,5 @@ export type { EtcdServiceOptions } from './etcd/etcd-service.ts';
 export type { KvReplica } from './etcd/kv-replica.ts';
 export { publishMember } from './etcd/member-publisher.ts';
 export type { MemberPublisherOptions } from './etcd/member-publisher.ts';
+export type { EtcdSettings } from './etcd/etcd-settings.ts';
+export type { JwtKeys } from './credentials/jwt.ts';

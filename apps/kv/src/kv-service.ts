@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs';
-import type { Door, ServiceContext, ServiceDefinition } from '@quorate/server';
+import type { Door, Metrics, ServiceContext, ServiceDefinition, StateMachineContext } from '@quorate/server';
 import { callMetrics } from './etcd/call-metrics.ts';
 import { openEtcdDoor } from './etcd/etcd-door.ts';
 import { publishMember } from './etcd/member-publisher.ts';
+import { kvFlags, readKvFlags } from './flags/kv-flags.ts';
 import { kvStateMachine } from './store/kv-state-machine.ts';
+import type { KvStateMachine } from './store/kv-state-machine.ts';
 
 /** The version of etcd's API that clients see: Go clients and Kubernetes derive features from it, Patroni needs plain numbers. */
-const etcdVersion = '3.5.17';
+const etcdVersion = '3.7.0';
 
 // A request times out after this time plus two election timeouts, as in etcd.
 const baseTimeoutMs = 5000;
@@ -16,6 +18,8 @@ const maxConcurrentCalls = 250;
 
 /** The key-value store as a service: etcd's API in front of a replicated store. The command is just `runService(kvService())`. */
 export function kvService(): ServiceDefinition {
+  // One definition may run several members, and each has its own metrics.
+  const machines = new WeakMap<Metrics, KvStateMachine>();
   return {
     name: 'quorate-kv',
     version: packageVersion(),
@@ -27,16 +31,24 @@ export function kvService(): ServiceDefinition {
       // As in etcd: these pages contain nothing secret, and browsers cannot make gRPC calls.
       cors: '*',
     },
-    createStateMachine: () => kvStateMachine(),
-    openDoors,
+    extraFlags: kvFlags,
+    checkFlags: (flags, problems) => void readKvFlags(flags, problems),
+    createStateMachine: (context?: StateMachineContext) => {
+      const machine = kvStateMachine();
+      if (context !== undefined) machines.set(context.metrics, machine);
+      return machine;
+    },
+    openDoors: (context) => openDoors(context, machines.get(context.metrics)),
   };
 }
 
-async function openDoors(context: ServiceContext): Promise<readonly Door[]> {
+async function openDoors(context: ServiceContext, machine: KvStateMachine | undefined): Promise<readonly Door[]> {
   const { replica, host, self, clusterId, genesis, flags, logger, metrics } = context;
   const door = await openEtcdDoor({
     replica,
     host,
+    machine,
+    settings: readKvFlags(flags, []),
     self: self.id,
     clusterId,
     genesis,

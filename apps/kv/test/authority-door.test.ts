@@ -2,9 +2,9 @@ import { PutRequest, RangeRequest, RangeResponse } from '@quorate/codec-protobuf
 import { createServer as createHttp2Server } from 'node:http2';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { authorityFilter } from '../src/etcd/authority-filter.ts';
-import { FilteredSocket } from '../src/etcd/filtered-socket.ts';
-import { openHttp2 } from '../src/etcd/http2-opening.ts';
+import { authorityFilter } from '../src/grpc/authority-filter.ts';
+import { FilteredSocket } from '../src/grpc/filtered-socket.ts';
+import { openHttp2 } from '../src/grpc/http2-opening.ts';
 import { frame, GrpcClient } from './fixtures/grpc-client.ts';
 import { bytes } from './fixtures/kv-client.ts';
 import { clientHello, HpackEncoder, http2Frame, RawHttp2Client } from './fixtures/raw-http2.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { authorityFilter } from '../src/etcd/authority-filter.ts';
+import { authorityFilter } from '../src/grpc/authority-filter.ts';
 import { clientHello, hpackInteger, hpackString, http2Frame } from './fixtures/raw-http2.ts';
 
 const url = 'http://127.0.0.1:2379';

@@ -12,7 +12,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { frame, GrpcClient } from './fixtures/grpc-client.ts';
 import { bytes, failed, KvClient } from './fixtures/kv-client.ts';
-import { nodeRpcServer } from '../src/etcd/node-rpc-server.ts';
+import { nodeRpcServer } from '../src/grpc/node-rpc-server.ts';
 import { openTestDoor, selfId, type TestDoor } from './fixtures/test-door.ts';
 
 const empty = new Uint8Array(0);
@@ -175,7 +175,7 @@ test('requests that never end cannot fill the memory', async () => {
     host: door.host,
     limits: { maxMessageBytes: 1000, maxConcurrentCalls: 10, maxIncompleteBytes: 250, maxUnreadBytes: 250 },
   });
-  server.start({ refuse: () => undefined, handle: (calls) => server.complete(calls) });
+  server.start({ refuse: () => undefined, isStream: () => false, handle: (calls) => server.complete(calls) });
   const port = createServer((socket) => server.adopt(socket));
   await new Promise<void>((resolve) => {
     port.listen(0, '127.0.0.1', resolve);

@@ -1,7 +1,7 @@
 import { CompactionRequest, PutRequest } from '@quorate/codec-protobuf/etcd';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { EtcdService } from '../src/etcd/etcd-service.ts';
-import type { RpcCall, RpcHandler } from '../src/etcd/rpc-server.ts';
+import type { RpcCall, RpcHandler } from '../src/grpc/rpc-server.ts';
 import { FakeReplica, testHost } from './fixtures/fake-replica.ts';
 import { bytes, failed, KvClient } from './fixtures/kv-client.ts';
 import { openTestDoor, selfId, type TestDoor } from './fixtures/test-door.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { UnreadAnswers } from '../src/etcd/unread-answers.ts';
+import { UnreadAnswers } from '../src/grpc/unread-answers.ts';
 
 test('the connection that leaves most unread ends, once all of them leave too much', () => {
   const ended: string[] = [];

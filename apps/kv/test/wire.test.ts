@@ -2,8 +2,8 @@ import { ProtobufReader } from '@quorate/codec-protobuf/etcd';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { HeaderWriter } from '../src/etcd/grpc-frame.ts';
-import { grpcTimeoutMs } from '../src/etcd/grpc-timeout.ts';
-import { rpcStatus } from '../src/etcd/rpc-status.ts';
+import { grpcTimeoutMs } from '../src/grpc/grpc-timeout.ts';
+import { rpcStatus } from '../src/grpc/rpc-status.ts';
 import { compareBytes } from '../src/store/compare-bytes.ts';
 import { numberFieldBytes, putNumberField, putVarint, varintBytes } from '../src/store/wire.ts';
 

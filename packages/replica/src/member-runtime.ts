@@ -282,6 +282,7 @@ export class MemberRuntime<M> implements Replica {
         version: member.options.stateMachine.version,
         versionInForce: member.versionInForce,
       },
+      ...this.versions.status(),
       differing: this.comparison.differing,
       links: [...this.links.status(), ...(this.door?.status() ?? [])],
       troubles: this.links.troubles(),

@@ -38,6 +38,8 @@ export interface ReplicaStatus {
   readonly tenure: number;
   /** The state machine of this member, and its version in force on all members. */
   readonly machine: MachineInfo;
+  /** The names of the members that keep this member's version from coming into force: those with an older one, and those without a link. */
+  readonly behind?: { readonly older: readonly string[]; readonly unlinked: readonly string[] };
   /** Members whose state differed at the last comparison of states (`compareStatesEvery`). */
   readonly differing: readonly MemberId[];
   readonly links: readonly LinkStatus[];

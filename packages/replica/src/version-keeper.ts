@@ -8,6 +8,7 @@ import { MemberStop } from './member-stop.ts';
 import type { Member } from './member.ts';
 import { memberName } from './member-name.ts';
 import type { Proposals } from './proposals.ts';
+import type { ReplicaStatus } from './replica-status.ts';
 import type { ReplySink } from './waiters.ts';
 
 /** The parts of the member that versions depend on. */
@@ -75,6 +76,20 @@ export class VersionKeeper<M> implements ReplySink {
   /** The next turn checks again, regardless of the result of the proposal. */
   answer(): void {
     this.underWay = false;
+  }
+
+  status(): Pick<ReplicaStatus, 'behind'> {
+    const { member, desk, links } = this.parts;
+    const { version } = member.options.stateMachine;
+    if (version <= member.versionInForce) return {};
+    const older: string[] = [];
+    const unlinked: string[] = [];
+    for (const { id } of desk.config.members) {
+      if (id === member.options.self) continue;
+      if (links.linkOf(id) === undefined) unlinked.push(memberName(desk.config, id));
+      else if ((desk.machineOf(id)?.version ?? 0) < version) older.push(memberName(desk.config, id));
+    }
+    return { behind: { older, unlinked } };
   }
 
   /** The newest version that all members know; 0 while one of them is not linked, or runs an older program. */

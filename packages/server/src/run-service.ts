@@ -41,7 +41,9 @@ export async function runService(definition: ServiceDefinition, surroundings: Se
   }
   const resolved = resolveStart(given, { table, extra, clientSchemes: definition.defaults.clientSchemes });
   const logger = createLogger({ format: resolved.flags.logFormat, write: stderr, wallMs: () => Date.now() });
-  if (resolved.problems.length > 0) return refuse(resolved, logger, stderr);
+  const problems = [...resolved.problems];
+  definition.checkFlags?.(resolved.flags, problems);
+  if (problems.length > 0) return refuse({ ...resolved, problems }, logger, stderr);
   for (const warning of resolved.warnings) logger.warn(warning);
   return runMember(definition, resolved.flags, { logger, stdout, stderr });
 }

@@ -4,6 +4,7 @@ import type { FlagDefinition } from './flag-table.ts';
 import type { Logger } from './logger.ts';
 import type { MemberFlags } from './member-flags.ts';
 import type { Metrics } from './metrics.ts';
+import type { Problem } from './problem.ts';
 
 /** A service around a replicated state machine: its name, its state, and the listeners for its clients. */
 export interface ServiceDefinition {
@@ -16,6 +17,8 @@ export interface ServiceDefinition {
   readonly defaults: ServiceDefaults;
   /** Flags beside the table that every member has; their values are in {@link MemberFlags.extra}. */
   readonly extraFlags?: readonly FlagDefinition[];
+  /** Adds mistakes in them that their table cannot see. Called before the member opens or creates anything. */
+  checkFlags?(flags: MemberFlags, problems: Problem[]): void;
   /** Called once, before the replica is created. The service owns the state: its listeners may read it between turns. */
   createStateMachine(context: StateMachineContext): StateMachine;
   /**

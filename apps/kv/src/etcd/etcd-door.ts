@@ -1,13 +1,14 @@
 import { createServer, type Server, type Socket } from 'node:net';
+import { TLSSocket } from 'node:tls';
 import type { Server as HttpServer } from 'node:http';
 import type { Consistency, Host } from '@quorate/interface';
 import { defaultReplicaLimits } from '@quorate/replica';
 import { httpFront, openDoorPorts, type HttpFrontOptions, type TlsOptions } from '@quorate/server';
 import { Method } from '../store/method.ts';
 import { EtcdService, type EtcdServiceOptions } from './etcd-service.ts';
-import { httpDoor } from './http-door.ts';
-import { openHttp2 } from './http2-opening.ts';
-import { nodeRpcServer, type NodeRpcServer } from './node-rpc-server.ts';
+import { httpDoor } from '../http/http-door.ts';
+import { openHttp2 } from '../grpc/http2-opening.ts';
+import { nodeRpcServer, type NodeRpcServer } from '../grpc/node-rpc-server.ts';
 import { sniff } from './port-sniffer.ts';
 
 const sniffMs = 10_000;
@@ -62,16 +63,19 @@ export async function openEtcdDoor(options: EtcdDoorOptions): Promise<EtcdDoor> 
       // Without a leader no linearizable read is possible, and a probe learns that at once.
       const { healthy, reason } = options.health();
       if (consistency === 'linearizable' && !healthy) done(reason);
+      // A joiner answers no read while it copies the data, and a restart would not help it.
+      else if (consistency === 'local' && options.replica.status().joining === true) done(undefined);
       else read(options, consistency, done);
     },
     front: httpFront(options),
   });
   const sockets = new Set<Socket>();
   const onConnection = (socket: Socket): void => {
+    if (sockets.size >= service.settings.maxConnections) return void socket.destroy();
     sockets.add(socket);
     socket.on('close', () => sockets.delete(socket));
     sniff(socket, {
-      http2: (taken) => openHttp2(taken, { adopt: (opened) => rpc.adopt(opened), patienceMs: sniffMs }),
+      http2: (taken) => openHttp2(taken, { adopt: (opened) => rpc.adopt(opened, commonNameOf(taken)), patienceMs: sniffMs }),
       http1: (taken) => http.emit('connection', taken),
       patienceMs: sniffMs,
     });
@@ -83,6 +87,7 @@ export async function openEtcdDoor(options: EtcdDoorOptions): Promise<EtcdDoor> 
     trouble,
   });
   const { urls, servers: listeners } = await ports.catch((error: unknown) => {
+    service.stop();
     http.close();
     throw error;
   });
@@ -104,7 +109,7 @@ function closeOnce(parts: Parts): (deadlineMs: number) => Promise<void> {
 }
 
 async function closeAll({ host, service, rpc, http, listeners, sockets }: Parts, deadlineMs: number): Promise<void> {
-  service.stopping = true;
+  service.stop();
   const ended = Promise.all(listeners.map((listener) => new Promise((resolve) => listener.close(resolve))));
   const late = host.at(deadlineMs, () => {
     rpc.destroy();
@@ -135,6 +140,11 @@ function read(
 ): void {
   const request = Uint8Array.of(Method.sizeQuery);
   replica.query(request, consistency, host.monotonicMs() + requestTimeoutMs, (error) => done(error?.message));
+}
+
+function commonNameOf(socket: Socket): string | undefined {
+  const name: unknown = socket instanceof TLSSocket && socket.authorized ? socket.getPeerCertificate().subject?.CN : undefined;
+  return typeof name === 'string' ? name : undefined;
 }
 
 function clusterVersion(version: string): string {

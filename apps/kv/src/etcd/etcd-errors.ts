@@ -1,9 +1,9 @@
 import type { ConsensusError, ConsensusErrorCode } from '@quorate/interface';
 import { Status } from '../store/status.ts';
-import { Code, rpcStatus, type RpcStatus } from './rpc-status.ts';
+import { Code, rpcStatus, type RpcStatus } from '../grpc/rpc-status.ts';
 
 // Go clients recognise errors by their exact texts, so these are etcd's own.
-const etcd = (code: number, text: string): RpcStatus => rpcStatus(code, `etcdserver: ${text}`);
+export const etcdError = (code: number, text: string): RpcStatus => rpcStatus(code, `etcdserver: ${text}`);
 
 type DoorError =
   | 'requestTooLarge'
@@ -23,40 +23,61 @@ type DoorError =
 
 /** The failures that the listener reports by itself. */
 export const etcdErrors: Readonly<Record<DoorError, RpcStatus>> = {
-  requestTooLarge: etcd(Code.invalidArgument, 'request is too large'),
-  noLeader: etcd(Code.unavailable, 'no leader'),
-  notLeader: etcd(Code.failedPrecondition, 'not leader'),
-  badUrls: etcd(Code.invalidArgument, 'given member URLs are invalid'),
-  badTransferee: etcd(Code.failedPrecondition, 'bad leader transferee'),
-  timedOut: etcd(Code.unavailable, 'request timed out'),
-  leaderLost: etcd(Code.unavailable, 'request timed out, possibly due to previous leader failure'),
-  linkLost: etcd(Code.unavailable, 'request timed out, possibly due to connection lost'),
-  leaderChanged: etcd(Code.unavailable, 'leader changed'),
-  stopped: etcd(Code.unavailable, 'server stopped'),
-  tooManyRequests: { ...etcd(Code.resourceExhausted, 'too many requests'), held: true },
-  canceled: etcd(Code.canceled, 'request canceled'),
+  requestTooLarge: etcdError(Code.invalidArgument, 'request is too large'),
+  noLeader: etcdError(Code.unavailable, 'no leader'),
+  notLeader: etcdError(Code.failedPrecondition, 'not leader'),
+  badUrls: etcdError(Code.invalidArgument, 'given member URLs are invalid'),
+  badTransferee: etcdError(Code.failedPrecondition, 'bad leader transferee'),
+  timedOut: etcdError(Code.unavailable, 'request timed out'),
+  leaderLost: etcdError(Code.unavailable, 'request timed out, possibly due to previous leader failure'),
+  linkLost: etcdError(Code.unavailable, 'request timed out, possibly due to connection lost'),
+  leaderChanged: etcdError(Code.unavailable, 'leader changed'),
+  stopped: etcdError(Code.unavailable, 'server stopped'),
+  tooManyRequests: { ...etcdError(Code.resourceExhausted, 'too many requests'), held: true },
+  canceled: etcdError(Code.canceled, 'request canceled'),
   deadline: rpcStatus(Code.deadlineExceeded, 'context deadline exceeded'),
   malformed: rpcStatus(Code.internal, 'grpc: error unmarshalling request: the message is malformed'),
 };
 
-const byStatus: Readonly<Record<Exclude<Status, typeof Status.ok>, RpcStatus>> = {
-  [Status.compacted]: etcd(Code.outOfRange, 'mvcc: required revision has been compacted'),
-  [Status.futureRevision]: etcd(Code.outOfRange, 'mvcc: required revision is a future revision'),
-  [Status.keyEmpty]: etcd(Code.invalidArgument, 'key is not provided'),
-  [Status.keyNotFound]: etcd(Code.invalidArgument, 'key not found'),
-  [Status.valueProvided]: etcd(Code.invalidArgument, 'value is provided'),
-  [Status.leaseProvided]: etcd(Code.invalidArgument, 'lease is provided'),
-  [Status.leaseNotFound]: etcd(Code.notFound, 'requested lease not found'),
-  [Status.tooManyOperations]: etcd(Code.invalidArgument, 'too many operations in txn request'),
-  [Status.duplicateKey]: etcd(Code.invalidArgument, 'duplicate key given in txn request'),
-  [Status.invalidSort]: etcd(Code.invalidArgument, 'invalid sort option'),
+/** The failures that the store reports. */
+export const storeErrors: Readonly<Record<Exclude<Status, typeof Status.ok>, RpcStatus>> = {
+  [Status.compacted]: etcdError(Code.outOfRange, 'mvcc: required revision has been compacted'),
+  [Status.futureRevision]: etcdError(Code.outOfRange, 'mvcc: required revision is a future revision'),
+  [Status.keyEmpty]: etcdError(Code.invalidArgument, 'key is not provided'),
+  [Status.keyNotFound]: etcdError(Code.invalidArgument, 'key not found'),
+  [Status.valueProvided]: etcdError(Code.invalidArgument, 'value is provided'),
+  [Status.leaseProvided]: etcdError(Code.invalidArgument, 'lease is provided'),
+  [Status.leaseNotFound]: etcdError(Code.notFound, 'requested lease not found'),
+  [Status.tooManyOperations]: etcdError(Code.invalidArgument, 'too many operations in txn request'),
+  [Status.duplicateKey]: etcdError(Code.invalidArgument, 'duplicate key given in txn request'),
+  [Status.invalidSort]: etcdError(Code.invalidArgument, 'invalid sort option'),
   [Status.malformed]: etcdErrors.malformed,
   [Status.answerTooLarge]: rpcStatus(Code.resourceExhausted, 'grpc: trying to send message larger than max'),
   [Status.unknownMethod]: rpcStatus(Code.unimplemented, 'the store does not know this method'),
+  [Status.leaseExists]: etcdError(Code.failedPrecondition, 'lease already exists'),
+  [Status.ttlTooLarge]: etcdError(Code.outOfRange, 'too large lease TTL'),
+  [Status.noSpace]: etcdError(Code.resourceExhausted, 'mvcc: database space exceeded'),
+  [Status.corrupt]: etcdError(Code.dataLoss, 'corrupt cluster'),
+  [Status.permissionDenied]: etcdError(Code.permissionDenied, 'permission denied'),
+  [Status.invalidToken]: etcdError(Code.unauthenticated, 'invalid auth token'),
+  [Status.userEmpty]: etcdError(Code.invalidArgument, 'user name is empty'),
+  [Status.userExists]: etcdError(Code.failedPrecondition, 'user name already exists'),
+  [Status.userNotFound]: etcdError(Code.failedPrecondition, 'user name not found'),
+  [Status.roleEmpty]: etcdError(Code.invalidArgument, 'role name is empty'),
+  [Status.roleExists]: etcdError(Code.failedPrecondition, 'role name already exists'),
+  [Status.roleNotFound]: etcdError(Code.failedPrecondition, 'role name not found'),
+  [Status.roleNotGranted]: etcdError(Code.failedPrecondition, 'role is not granted to the user'),
+  [Status.permissionNotGiven]: etcdError(Code.invalidArgument, 'permission not given'),
+  [Status.permissionNotGranted]: etcdError(Code.failedPrecondition, 'permission is not granted to the role'),
+  [Status.noRootUser]: etcdError(Code.failedPrecondition, 'root user does not exist'),
+  [Status.noRootRole]: etcdError(Code.failedPrecondition, 'root user does not have root role'),
+  [Status.authNotEnabled]: etcdError(Code.failedPrecondition, 'authentication is not enabled'),
+  [Status.authFailed]: etcdError(Code.invalidArgument, 'authentication failed, invalid user ID or password'),
+  [Status.invalidAuthChange]: etcdError(Code.invalidArgument, 'invalid auth management'),
 };
 
 const byCode: Partial<Record<ConsensusErrorCode, RpcStatus>> = {
-  E_COMPACTED: byStatus[Status.compacted],
+  E_COMPACTED: storeErrors[Status.compacted],
   E_TIMEOUT: etcdErrors.timedOut,
   E_NO_LEADER: etcdErrors.timedOut,
   E_NOT_READY: etcdErrors.timedOut,
@@ -67,17 +88,17 @@ const byCode: Partial<Record<ConsensusErrorCode, RpcStatus>> = {
   E_TOO_LARGE: etcdErrors.requestTooLarge,
   E_STOPPED: etcdErrors.stopped,
   E_ABORTED: etcdErrors.canceled,
-  E_NOT_MEMBER: etcd(Code.notFound, 'member not found'),
-  E_MEMBER_EXISTS: etcd(Code.failedPrecondition, 'Peer URLs already exists'),
-  E_NOT_LEARNER: etcd(Code.failedPrecondition, 'can only promote a learner member'),
-  E_NOT_CAUGHT_UP: etcd(Code.failedPrecondition, 'can only promote a learner member which is in sync with leader'),
-  E_NO_QUORUM: etcd(Code.failedPrecondition, 're-configuration failed due to not enough started members'),
-  E_CHANGE_IN_PROGRESS: etcd(Code.unavailable, 'unhealthy cluster'),
+  E_NOT_MEMBER: etcdError(Code.notFound, 'member not found'),
+  E_MEMBER_EXISTS: etcdError(Code.failedPrecondition, 'Peer URLs already exists'),
+  E_NOT_LEARNER: etcdError(Code.failedPrecondition, 'can only promote a learner member'),
+  E_NOT_CAUGHT_UP: etcdError(Code.failedPrecondition, 'can only promote a learner member which is in sync with leader'),
+  E_NO_QUORUM: etcdError(Code.failedPrecondition, 're-configuration failed due to not enough started members'),
+  E_CHANGE_IN_PROGRESS: etcdError(Code.unavailable, 'unhealthy cluster'),
 };
 
 /** The gRPC failure for a reply of the store; undefined: the reply is a success. */
 export function storeFailure(status: Status): RpcStatus | undefined {
-  return status === Status.ok ? undefined : (byStatus[status] ?? byStatus[Status.malformed]);
+  return status === Status.ok ? undefined : (storeErrors[status] ?? storeErrors[Status.malformed]);
 }
 
 /** The gRPC failure for a failed command or query. */

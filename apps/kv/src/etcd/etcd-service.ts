@@ -1,12 +1,30 @@
 import type { ConsensusError, Config, Consistency, Host, MemberId } from '@quorate/interface';
-import type { AnswerStream } from '@quorate/replica';
+import type { AnswerStream, Done } from '@quorate/replica';
+import { Credentials } from '../credentials/credentials.ts';
+import { takesSpace } from '../store/alarms.ts';
+import { asUser } from '../store/auth/auth-table.ts';
+import type { Principal } from '../store/auth/auth-table.ts';
+import { StoreMachine } from '../store/kv-state-machine.ts';
+import type { KvStateMachine } from '../store/kv-state-machine.ts';
+import { needsVersion2 } from '../store/method.ts';
+import type { MvccStore } from '../store/mvcc-store.ts';
+import { defaultPace } from '../store/pace.ts';
 import { replyHeadBytes, replyRevision, replyStatus } from '../store/reply.ts';
-import { consensusFailure, etcdErrors, storeFailure } from './etcd-errors.ts';
+import { Status } from '../store/status.ts';
+import { consensusFailure, etcdErrors, storeErrors, storeFailure } from './etcd-errors.ts';
+import { defaultEtcdSettings } from './etcd-settings.ts';
+import type { EtcdSettings } from './etcd-settings.ts';
 import { HeaderWriter } from './grpc-frame.ts';
 import type { KvReplica } from './kv-replica.ts';
-import { changing, routes, type Route } from './routes.ts';
-import type { RpcCall, RpcServer } from './rpc-server.ts';
-import { Code, rpcStatus, type RpcStatus } from './rpc-status.ts';
+import { changing, needsMachine, routes, streamRoutes, withoutCredentials } from '../routes/routes.ts';
+import type { RpcCall, RpcServer, RpcStream } from '../grpc/rpc-server.ts';
+import { Code, rpcStatus, type RpcStatus } from '../grpc/rpc-status.ts';
+import { LocalCall } from './local-call.ts';
+import { OpenStreams } from './open-streams.ts';
+import { Renewals } from './renewals.ts';
+import { Upkeep } from './upkeep.ts';
+import { VersionGate } from './version-gate.ts';
+import { Watches } from './watches.ts';
 
 /** The largest age of the term in response headers, in milliseconds: reading the replica's status costs more than answering a put. */
 const termAgeMs = 20;
@@ -15,6 +33,9 @@ const termAgeMs = 20;
 export interface EtcdServiceOptions {
   readonly replica: KvReplica;
   readonly host: Pick<Host, 'monotonicMs'>;
+  /** The replica's state machine. Without it the port has no watches, locks, elections, hashes, quota or authentication. */
+  readonly machine?: KvStateMachine | undefined;
+  readonly settings?: Partial<EtcdSettings>;
   readonly self: MemberId;
   /** 16 hexadecimal digits. */
   readonly clusterId: string;
@@ -29,10 +50,22 @@ export interface EtcdServiceOptions {
   readonly observe: (path: string, code: number) => void;
 }
 
+/** A call, and its user once the credentials are checked. */
+export type UserCall = RpcCall & { principal?: Principal | undefined };
+
 /** Receives calls from a server, turns them into commands and queries of the replica, and answers them in batches. */
 export class EtcdService {
-  readonly options: EtcdServiceOptions & { readonly host: Pick<Host, 'at'> };
+  readonly options: EtcdServiceOptions & { readonly host: Pick<Host, 'at' | 'endOfTurn'> };
   readonly header: HeaderWriter;
+  readonly settings: EtcdSettings;
+  /** Where the options name no machine, one that stays empty. */
+  readonly machine: StoreMachine;
+  readonly credentials: Credentials;
+  readonly streams: OpenStreams;
+  readonly watches: Watches;
+  readonly renewals: Renewals;
+  readonly upkeep: Upkeep;
+  readonly versionGate: VersionGate;
   /** True while the member stops: health checks report it. */
   stopping = false;
   private readonly server: RpcServer;
@@ -43,11 +76,34 @@ export class EtcdService {
     this.options = options;
     this.header = new HeaderWriter(options.clusterId, options.self);
     this.server = server;
+    this.settings = { ...defaultEtcdSettings, ...options.settings };
+    this.machine = options.machine instanceof StoreMachine ? options.machine : new StoreMachine(defaultPace);
+    this.credentials = new Credentials(this);
+    this.streams = new OpenStreams(this);
+    this.watches = new Watches(this);
+    this.renewals = new Renewals(this);
+    this.upkeep = new Upkeep(this);
+    this.versionGate = new VersionGate(options.replica, options.host);
+  }
+
+  /** The state that this member has applied. A snapshot replaces the object. */
+  get store(): MvccStore {
+    return this.machine.store;
+  }
+
+  /** Ends what would never end by itself. Unary calls go on. */
+  stop(): void {
+    this.stopping = true;
+    this.upkeep.stop();
+    this.streams.stop();
   }
 
   /** Begins to answer calls. */
   start(): void {
+    this.upkeep.start();
     this.server.start({
+      isStream: (path) => streamRoutes.has(path) && this.serves(path),
+      open: (stream) => this.streams.open(stream),
       refuse: (path) => {
         if (this.hasTimeFor(path)) return undefined;
         this.options.observe(path, etcdErrors.tooManyRequests.code);
@@ -60,16 +116,24 @@ export class EtcdService {
   }
 
   /** Replicates a command, whose first byte is its {@link Method}. The answer is the store's reply with a header in front. */
-  submit(call: RpcCall, command: Uint8Array): void {
+  submit(call: UserCall, command: Uint8Array, done: Done = (error, reply) => this.finish(call, error, reply)): void {
     if (command.length - 1 > this.options.maxRequestBytes) return this.fail(call, etcdErrors.requestTooLarge);
+    const isFull = this.store.footprintBytes + command.length > this.settings.quotaBytes && takesSpace(command);
+    if (isFull) return this.upkeep.raiseNoSpace(() => this.fail(call, storeErrors[Status.noSpace]));
+    const { replica } = this.options;
+    const deadlineMs = this.deadlineOf(call);
     const urgent = !changing.has(call.path);
-    return this.options.replica.submit(command, this.deadlineOf(call), (error, reply) => this.finish(call, error, reply), urgent);
+    const signed = asUser(call.principal, command);
+    if (!needsVersion2(signed)) return replica.submit(signed, deadlineMs, done, urgent);
+    return this.versionGate.pass(deadlineMs, (failure) =>
+      failure === undefined ? replica.submit(signed, deadlineMs, done, urgent) : this.fail(call, failure),
+    );
   }
 
   /** Queries the store and answers with its reply and a header. */
-  query(call: RpcCall, request: Uint8Array, consistency: Consistency): void {
+  query(call: UserCall, request: Uint8Array, consistency: Consistency): void {
     this.options.replica.query(
-      request,
+      asUser(call.principal, request),
       consistency,
       this.deadlineOf(call),
       (error, reply) => this.finish(call, error, reply),
@@ -117,6 +181,14 @@ export class EtcdService {
     this.complete(call);
   }
 
+  /** Sends a message on a stream, with the header in front of its pieces. */
+  send(stream: RpcStream, revision: number, pieces: readonly Uint8Array[]): void {
+    this.refreshTerm();
+    let bytes = 0;
+    for (const piece of pieces) bytes += piece.length;
+    stream.send([this.header.opening(revision, bytes, 0), ...pieces]);
+  }
+
   fail(call: RpcCall, failure: RpcStatus): void {
     call.failure = failure;
     this.complete(call);
@@ -124,6 +196,7 @@ export class EtcdService {
 
   /** Queues a call with its result. All calls that complete in one turn of the replica are answered together. */
   complete(call: RpcCall): void {
+    if (call instanceof LocalCall) return call.answered();
     this.options.observe(call.path, call.failure?.code ?? Code.ok);
     if (this.completed.length === 0) queueMicrotask(this.flush);
     this.completed.push(call);
@@ -139,18 +212,29 @@ export class EtcdService {
     return !changing.has(path) || this.options.replica.takesMore();
   }
 
-  private handle(call: RpcCall): void {
+  serves(path: string): boolean {
+    return this.options.machine === this.machine || !needsMachine(path);
+  }
+
+  /** Answers a unary call, of the server or a {@link LocalCall}. */
+  handle(call: UserCall): void {
     if (call.failure !== undefined) return this.complete(call);
     // Checked before the request is decoded: the client has gone, or too many calls arrived at once.
     if (call.canceled) return this.fail(call, etcdErrors.canceled);
     if (!this.hasTimeFor(call.path)) return this.fail(call, etcdErrors.tooManyRequests);
-    const route: Route | undefined = routes.get(call.path);
-    if (route === undefined) return this.fail(call, unknownMethod(call.path));
+    const route = routes.get(call.path);
+    if (route === undefined || !this.serves(call.path)) return this.fail(call, unknownMethod(call.path));
     if (call.requiresLeader && this.options.replica.status().leader === undefined) return this.fail(call, etcdErrors.noLeader);
-    return route(this, call);
+    if (!this.store.auth.enabled || call.principal !== undefined || withoutCredentials.has(call.path)) return route(this, call);
+    return this.credentials.identify(call, (failure, principal) => {
+      if (failure !== undefined) return this.fail(call, failure);
+      call.principal = principal;
+      return route(this, call);
+    });
   }
 
-  private finish(call: RpcCall, error: ConsensusError | undefined, reply: Uint8Array | undefined): void {
+  /** Answers with the result of a command or query. */
+  finish(call: RpcCall, error: ConsensusError | undefined, reply: Uint8Array | undefined): void {
     if (error !== undefined || reply === undefined) {
       const late = this.options.host.monotonicMs() >= call.deadlineMs;
       return this.fail(call, error === undefined ? etcdErrors.timedOut : consensusFailure(error, late));
@@ -180,7 +264,7 @@ function unknownMethod(path: string): RpcStatus {
   const slash = path.lastIndexOf('/');
   if (slash < 1) return rpcStatus(Code.unimplemented, `malformed method name: "${path}"`);
   const service = path.slice(1, slash);
-  const known = [...routes.keys()].some((route) => route.startsWith(`/${service}/`));
+  const known = [...routes.keys(), ...streamRoutes.keys()].some((route) => route.startsWith(`/${service}/`));
   const text = known ? `unknown method ${path.slice(slash + 1)} for service ${service}` : `unknown service ${service}`;
   return rpcStatus(Code.unimplemented, text);
 }

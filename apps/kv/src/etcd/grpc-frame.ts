@@ -1,4 +1,4 @@
-import { putFieldHead, putNumberField, numberFieldBytes, varintBytes } from '../store/wire.ts';
+import { bigField, numberFieldBytes, putFieldHead, putNumberField, varintBytes } from '../store/wire.ts';
 
 /** The size of the head that gRPC puts before every message: one byte of compression, four of length. */
 export const frameHeadBytes = 5;
@@ -58,13 +58,4 @@ export function plainFrame(message: Uint8Array): Uint8Array {
 function putFrameHead(frame: Buffer, messageBytes: number): void {
   frame[0] = 0;
   frame.writeUInt32BE(messageBytes, 1);
-}
-
-// Encodes a cluster or member id, which uses all 64 bits. Done once per id.
-function bigField(tag: number, value: bigint): number[] {
-  const bytes = [tag];
-  let rest = BigInt.asUintN(64, value);
-  for (; rest > 127n; rest >>= 7n) bytes.push(Number(rest & 127n) | 128);
-  bytes.push(Number(rest));
-  return bytes;
 }

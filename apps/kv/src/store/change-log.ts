@@ -5,6 +5,8 @@ import type { Version } from './version.ts';
 export class ChangeLog {
   private changes: (Version | undefined)[] = [];
   private head = 0;
+  /** The number of changes that were cut off the array. With it, a change keeps its position for ever. */
+  private cut = 0;
 
   get length(): number {
     return this.changes.length - this.head;
@@ -24,6 +26,27 @@ export class ChangeLog {
     return this.changes[this.head];
   }
 
+  /** The position of the oldest change. */
+  get start(): number {
+    return this.cut + this.head;
+  }
+
+  at(position: number): Version | undefined {
+    return this.changes[position - this.cut];
+  }
+
+  /** The position of the first change at or after a revision. */
+  positionOf(revision: number): number {
+    let low = this.head;
+    let high = this.changes.length;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((this.changes[middle] as Version).modRevision < revision) low = middle + 1;
+      else high = middle;
+    }
+    return this.cut + low;
+  }
+
   /** Removes the oldest change. */
   shift(): void {
     invariant(this.head < this.changes.length, 'there is a change to forget');
@@ -32,6 +55,7 @@ export class ChangeLog {
     // The array is compacted once half of it is free, so that moving the rest costs no more than it frees.
     if (this.head >= 1024 && this.head * 2 >= this.changes.length) {
       this.changes = this.changes.slice(this.head);
+      this.cut += this.head;
       this.head = 0;
     }
   }

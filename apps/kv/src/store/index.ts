@@ -11,7 +11,11 @@ export type { KvEvent } from './version.ts';
 
 // For implementers of listeners.
 export { memberAttributesCommand } from './member-attributes.ts';
-export { Method } from './method.ts';
+export { renewCommand } from './leases/lease-commands.ts';
+export { Method, withMethod } from './method.ts';
 export type { MemberAttributes } from './mvcc-store.ts';
 export { replyHeadBytes, replyRevision, replyStatus } from './reply.ts';
 export { Status } from './status.ts';
+export { WatchHub } from './watch/watch-hub.ts';
+export type { WatchHubOptions } from './watch/watch-hub.ts';
+export type { WatchOutput, WatchStream } from './watch/watch-stream.ts';

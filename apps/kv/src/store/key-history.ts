@@ -30,6 +30,11 @@ export class KeyHistory {
     return found;
   }
 
+  /** The versions from a position on. */
+  from(place: number): Version[] {
+    return this.oldest === undefined ? [] : [this.oldest, ...this.newer].slice(place);
+  }
+
   /** The newest version, or undefined where the key does not exist now. */
   current(): Version | undefined {
     const newest = this.newest();
@@ -70,11 +75,15 @@ export class KeyHistory {
     return replaced !== undefined && replaced.version > 0 ? replaced : undefined;
   }
 
-  /** The number of the oldest versions that no read at `revision` or later can return: versions that were replaced, and deletions. */
-  obsolete(revision: number): number {
-    const place = this.placeAsOf(revision);
+  /** The number of the oldest versions that no read at `revision` or later can return: versions that were replaced, and deletions
+   * that no watcher can ask for. */
+  obsolete(revision: number, firstWatchable: number = revision + 1): number {
+    let place = this.placeAsOf(revision);
     if (place < 0) return 0;
-    return this.at(place).version === 0 ? place + 1 : place;
+    // One txn can change a key twice, and watchers get both changes.
+    while (place > 0 && this.at(place - 1).modRevision >= firstWatchable) place--;
+    const { version, modRevision } = this.at(place);
+    return version === 0 && modRevision < firstWatchable ? place + 1 : place;
   }
 
   /** Removes and returns the oldest `count` versions. */

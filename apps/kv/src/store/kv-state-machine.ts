@@ -1,4 +1,4 @@
-import { CompactionRequest, DeleteRangeRequest, Member, MemberListResponse, StatusResponse } from '@quorate/codec-protobuf/etcd';
+import { DeleteRangeRequest } from '@quorate/codec-protobuf/etcd';
 import {
   crc32,
   type AnswerReader,
@@ -8,20 +8,27 @@ import {
   type Stamp,
   type StateMachine,
 } from '@quorate/interface';
+import type { Tenure } from '@quorate/interface';
+import { checkAlarms } from './alarms.ts';
+import { authorize } from './auth/authorize.ts';
 import { decodeTxn } from './decode-txn.ts';
+import { deleteLeasedKeys, leaseToEnd } from './leases/lease-commands.ts';
+import { LeaseExpiry } from './leases/lease-expiry.ts';
 import { LongAnswer, type Finding } from './long-answer.ts';
-import { decodeMember } from './member-attributes.ts';
-import { Method } from './method.ts';
+import { Method, needsVersion2 } from './method.ts';
 import { MvccStore } from './mvcc-store.ts';
 import type { OpResult } from './op-result.ts';
+import { encodeOutcome } from './operation.ts';
+import type { Outcome } from './operation.ts';
 import { defaultPace, finish, type Pace, type Steps } from './pace.ts';
 import { PutDecoder } from './put-decoder.ts';
 import { RangeDecoder } from './range-decoder.ts';
 import { checkRevision, range, rangeOfKey } from './range.ts';
-import { encodeReply, encodeReplyBody, wholeReply } from './reply.ts';
+import { encodeReply, wholeReply } from './reply.ts';
 import { snapshotSource } from './snapshot-source.ts';
 import { snapshotTarget } from './snapshot-target.ts';
 import { Status } from './status.ts';
+import { tableCommands, tableQueries } from './table-operations.ts';
 import { checkPutState, deleteRange, put, runTxn } from './txn.ts';
 import { checkTxn, isReadOnly } from './txn-check.ts';
 
@@ -45,11 +52,18 @@ export function kvStateMachine(pace: Pace = defaultPace): KvStateMachine {
   return new StoreMachine(pace);
 }
 
-class StoreMachine implements KvStateMachine {
+/** The machine behind {@link kvStateMachine}. Listeners of the same process read its store between commands. */
+export class StoreMachine implements KvStateMachine {
   readonly name = 'kv';
-  readonly version = 1;
+  readonly version = 2;
+  /** Called when there is a new revision, or another store. */
+  readonly onChange: Set<() => void> = new Set();
+  /** A snapshot replaces it. */
+  store: MvccStore;
+  private tenure: Tenure | undefined;
+  private expiry: LeaseExpiry | undefined;
   private readonly pace: Pace;
-  private store: MvccStore;
+
   private readonly putRequest = new PutDecoder();
   private rangeRequest = new RangeDecoder();
 
@@ -58,7 +72,13 @@ class StoreMachine implements KvStateMachine {
     this.store = new MvccStore(pace);
   }
 
-  apply(command: Uint8Array, _stamp: Stamp, out: ApplySink): void {
+  apply(bytes: Uint8Array, stamp: Stamp, out: ApplySink): void {
+    const { store } = this;
+    store.version = Math.max(store.version, stamp.version ?? 1);
+    const command = store.version === 1 && needsVersion2(bytes) ? Status.unknownMethod : authorize(store, bytes);
+    if (typeof command === 'number') return this.reply(out, command);
+    const status = checkAlarms(store, command);
+    if (status !== Status.ok) return this.reply(out, status);
     switch (command[0]) {
       case Method.put:
         return this.put(command, out);
@@ -66,12 +86,11 @@ class StoreMachine implements KvStateMachine {
         return this.deleteRange(command.subarray(1), out);
       case Method.txn:
         return this.txn(command.subarray(1), out);
-      case Method.compact:
-        return this.compact(command.subarray(1), out);
-      case Method.memberAttributes:
-        return this.setMember(command.subarray(1), out);
+      case Method.leaseRevoke:
+      case Method.leaseExpire:
+        return carryOut(this.endLease(command, out), out);
       default:
-        return this.reply(out, Status.unknownMethod);
+        return this.reply(out, tableCommands[command[0] ?? 0]?.(store, command.subarray(1), stamp) ?? Status.unknownMethod);
     }
   }
 
@@ -105,6 +124,12 @@ class StoreMachine implements KvStateMachine {
     return new LongAnswer(store, found);
   }
 
+  duties(tenure: Tenure | undefined): void {
+    this.expiry?.stop();
+    this.tenure = tenure;
+    this.expiry = tenure === undefined ? undefined : new LeaseExpiry(tenure, this.store.leases);
+  }
+
   tidy(): boolean {
     return this.store.tidy();
   }
@@ -120,6 +145,8 @@ class StoreMachine implements KvStateMachine {
   restore(): SnapshotSink {
     return snapshotTarget(this.pace, (store) => {
       this.store = store;
+      this.duties(this.tenure);
+      for (const tell of this.onChange) tell();
     });
   }
 
@@ -134,12 +161,14 @@ class StoreMachine implements KvStateMachine {
   private put(command: Uint8Array, out: ApplySink): void {
     const { store, putRequest } = this;
     let status = putRequest.decode(command, 1);
-    if (status === Status.ok) status = checkPutState(store, putRequest);
+    // As in etcd, a missing lease comes before a missing key, but not within a txn.
+    if (status === Status.ok)
+      status = store.leases.allows(putRequest.lease) ? checkPutState(store, putRequest) : Status.leaseNotFound;
     if (status !== Status.ok) return this.reply(out, status);
     store.begin();
     const result = put(store, putRequest);
     store.changes.newest(1, 1, (change) => out.emit(change));
-    store.commit();
+    this.commit();
     if (out.awaited) out.reply(encodeReply(Status.ok, store.revision, result));
     return undefined;
   }
@@ -158,21 +187,21 @@ class StoreMachine implements KvStateMachine {
     return carryOut(this.change(runTxn(this.store, request, { revision: undefined, isWanted: () => out.awaited }), out), out);
   }
 
-  private compact(bytes: Uint8Array, out: ApplySink): void {
+  private *endLease(command: Uint8Array, out: ApplySink): Steps<void> {
     const { store } = this;
-    const request = CompactionRequest.decode(bytes);
-    if (request === undefined) return this.reply(out, Status.malformed);
-    if (request.revision <= store.compacted) return this.reply(out, Status.compacted);
-    if (request.revision > store.revision) return this.reply(out, Status.futureRevision);
-    store.compact(request.revision);
+    const id = leaseToEnd(store, command);
+    if (typeof id === 'number') return this.reply(out, id);
+    store.begin();
+    yield* deleteLeasedKeys(store, id);
+    yield* this.tell(out);
+    store.leases.remove(id);
+    this.commit();
     return this.reply(out, Status.ok);
   }
 
-  private setMember(bytes: Uint8Array, out: ApplySink): void {
-    const member = decodeMember(bytes);
-    if (member === undefined) return this.reply(out, Status.malformed);
-    this.store.members.set(member.id, member.attributes);
-    return this.reply(out, Status.ok);
+  private commit(): void {
+    this.store.commit();
+    for (const tell of this.onChange) tell();
   }
 
   // The changes become visible only with the last step, which commits them.
@@ -189,7 +218,7 @@ class StoreMachine implements KvStateMachine {
         ? encodeReply(Status.ok, visible, result)
         : yield* wholeReply(pace, visible, result);
     yield* this.tell(out);
-    store.commit();
+    this.commit();
     if (reply !== undefined) out.reply(reply);
     return undefined;
   }
@@ -203,24 +232,22 @@ class StoreMachine implements KvStateMachine {
     }
   }
 
-  private reply(out: ApplySink, status: Status): void {
-    if (out.awaited) out.reply(encodeReply(status, this.store.revision));
+  private reply(out: ApplySink, outcome: Outcome): void {
+    if (out.awaited) out.reply(encodeOutcome(this.store.revision, outcome));
   }
 
   /** The answer to a query: complete, or in steps. */
-  private find(request: Uint8Array): Uint8Array | Finding {
+  private find(bytes: Uint8Array): Uint8Array | Finding {
     const { store } = this;
+    const request = authorize(store, bytes);
+    if (typeof request === 'number') return encodeReply(request, store.revision);
     switch (request[0]) {
       case Method.rangeQuery:
         return this.findRange(request);
       case Method.txnQuery:
         return this.findByTxn(request.subarray(1));
-      case Method.membersQuery:
-        return encodeReplyBody(store.revision, this.members());
-      case Method.sizeQuery:
-        return encodeReplyBody(store.revision, this.sizes());
       default:
-        return encodeReply(Status.unknownMethod, store.revision);
+        return encodeOutcome(store.revision, tableQueries[request[0] ?? 0]?.(store, request.subarray(1)) ?? Status.unknownMethod);
     }
   }
 
@@ -246,17 +273,6 @@ class StoreMachine implements KvStateMachine {
     const status = request === undefined ? Status.malformed : known ? checkTxn(request) : Status.unknownMethod;
     if (request === undefined || status !== Status.ok) return encodeReply(status, store.revision);
     return runTxn(store, request, { revision: store.revision, isWanted: () => true });
-  }
-
-  private members(): Uint8Array {
-    const members = [...this.store.members].map(([id, { name, clientUrls }]) =>
-      Member.create({ ID: BigInt(id), name, clientURLs: clientUrls }),
-    );
-    return MemberListResponse.encode(MemberListResponse.create({ members }));
-  }
-
-  private sizes(): Uint8Array {
-    return StatusResponse.encode(StatusResponse.create({ dbSize: this.store.bytes, dbSizeInUse: this.store.bytes }));
   }
 }
 

@@ -1,14 +1,10 @@
 import { Member } from '@quorate/codec-protobuf/etcd';
-import { Method } from './method.ts';
+import { Method, withMethod } from './method.ts';
 import type { MemberAttributes } from './mvcc-store.ts';
 
 /** Creates the command that publishes a member's name and client URLs to all others. */
 export function memberAttributesCommand(id: number, attributes: MemberAttributes): Uint8Array {
-  const member = encodeMember(id, attributes);
-  const command = new Uint8Array(1 + member.length);
-  command[0] = Method.memberAttributes;
-  command.set(member, 1);
-  return command;
+  return withMethod(Method.memberAttributes, encodeMember(id, attributes));
 }
 
 /** Encodes a member's attributes. */

@@ -1,7 +1,10 @@
+import type { AlarmMember } from '@quorate/codec-protobuf/etcd';
 import { invariant } from '@quorate/interface';
+import { AuthTable } from './auth/auth-table.ts';
 import { ChangeLog } from './change-log.ts';
 import type { KeyHistory } from './key-history.ts';
 import { KeyTree } from './key-tree.ts';
+import { LeaseTable } from './leases/lease-table.ts';
 import { defaultPace, type Pace } from './pace.ts';
 import { RecordArena } from './record-arena.ts';
 import { Version } from './version.ts';
@@ -12,6 +15,11 @@ const noBytes = new Uint8Array(0);
 const sweepPerCommand = 64;
 // The number of changes examined between commands, when no client waits.
 const sweepAtRest = 512;
+
+// The memory that a key, a change or a lease needs beside its record, roughly.
+const overheadBytes = 64;
+// etcdctl divides by the size of a store.
+const emptyStoreBytes = 4096;
 
 /** A range of keys. `end` is exclusive; undefined: no end. */
 export interface KeyRange {
@@ -47,6 +55,15 @@ export class MvccStore {
   readonly arena: RecordArena = new RecordArena();
   /** Attributes of members, which are not part of the keyspace and take no revision. */
   readonly members: Map<number, MemberAttributes> = new Map();
+  readonly leases: LeaseTable = new LeaseTable();
+  readonly auth: AuthTable = new AuthTable();
+  alarms: readonly AlarmMember[] = [];
+  /** The version of the state machine under which the last command was applied. Snapshots have its format. */
+  version = 1;
+  /** The oldest revision whose changes are all known: that of the last compaction, as in etcd. A compaction of version 1 keeps one less. */
+  firstWatchable = 0;
+  /** The position of the next change to examine among those that a compaction keeps for watchers. */
+  private examined = 0;
   /** The revision of the last committed command: 1 before the first, and rising by 1. */
   private committed = 1;
   /**
@@ -83,6 +100,15 @@ export class MvccStore {
     return this.recordBytes;
   }
 
+  /** The size that operators see, and that counts against the quota. */
+  get footprintBytes(): number {
+    return emptyStoreBytes + this.recordBytes + overheadBytes * (this.tree.size + this.changes.length + this.leases.size);
+  }
+
+  hasAlarm(type: AlarmMember['alarm']): boolean {
+    return this.alarms.length > 0 && this.alarms.some(({ alarm }) => alarm === type);
+  }
+
   begin(): void {
     invariant(this.pending === 0, 'one command at a time');
   }
@@ -95,14 +121,15 @@ export class MvccStore {
   }
 
   /** Sets the value of a key. The value is copied. */
-  put(key: Uint8Array, value: Uint8Array): Version {
+  put(key: Uint8Array, value: Uint8Array, lease = 0n): Version {
     const history = this.tree.findOrInsert(key);
     const old = history.current();
     const modRevision = this.committed + 1;
     const createRevision = old === undefined ? modRevision : old.createRevision;
     const version = old === undefined ? 1 : old.version + 1;
-    const added = new Version(this.arena, history, { modRevision, sub: this.pending, createRevision, version }, value);
+    const added = new Version(this.arena, history, { modRevision, sub: this.pending, createRevision, version, lease }, value);
     history.append(added);
+    this.leases.move(history, old?.lease ?? 0n, lease);
     if (old === undefined) this.tree.adjustLive(key, 1);
     else this.replacedBytes += old.recordBytes;
     this.pending++;
@@ -118,6 +145,7 @@ export class MvccStore {
     const place = { modRevision: this.committed + 1, sub: this.pending, createRevision: 0, version: 0 };
     const tombstone = new Version(this.arena, history, place, noBytes);
     history.append(tombstone);
+    this.leases.move(history, current.lease, 0n);
     this.tree.adjustLive(history.key, -1);
     this.pending++;
     this.admit(tombstone);
@@ -127,6 +155,7 @@ export class MvccStore {
   compact(revision: number): void {
     invariant(revision > this.compactedAt && revision <= this.committed, 'compactions rise, up to the newest revision');
     this.compactedAt = revision;
+    this.firstWatchable = this.version > 1 ? revision : revision + 1;
     for (const hold of this.holds) {
       if (hold.revision >= revision || this.replacedBytes - hold.replacedBytes <= hold.mostBytes) continue;
       hold.isLost = true;
@@ -161,10 +190,13 @@ export class MvccStore {
 
   /** Called when all versions of a key have been restored. */
   restoredKey(history: KeyHistory): void {
-    if (history.current() !== undefined) this.tree.adjustLive(history.key, 1);
+    const current = history.current();
+    if (current === undefined) return;
+    this.tree.adjustLive(history.key, 1);
+    this.leases.move(history, 0n, current.lease);
   }
 
-  /** Ends a restore. `changes`: all restored versions above the compaction, in the order of the log. */
+  /** Ends a restore. `changes`: all restored versions from `firstWatchable` on, in the order of the log. */
   finishRestore(marks: { readonly revision: number; readonly compacted: number }, changes: Version[]): void {
     this.committed = marks.revision;
     this.compactedAt = marks.compacted;
@@ -176,19 +208,34 @@ export class MvccStore {
     this.recordBytes += version.recordBytes;
   }
 
+  private nextToSweep(revision: number, firstWatchable: number): Version | undefined {
+    const { changes } = this;
+    const first = changes.first();
+    if (first !== undefined && first.modRevision < firstWatchable) {
+      changes.shift();
+      return first;
+    }
+    // The changes at the compacted revision stay, but what they replaced can go.
+    this.examined = Math.max(this.examined, changes.start);
+    const kept = changes.at(this.examined);
+    if (kept === undefined || kept.modRevision > revision) return undefined;
+    this.examined++;
+    return kept;
+  }
+
   // Every version that a compaction makes obsolete was replaced by a change before it. So examining the keys of those changes finds all
   // obsolete versions.
   private sweep(limit: number): boolean {
     let revision = this.compactedAt;
     for (const hold of this.holds) revision = Math.min(revision, hold.revision);
+    const firstWatchable = Math.min(this.firstWatchable, revision + 1);
     this.arena.tidy();
     // The sweep pauses while there are more half-empty chunks than a command can tidy.
     for (let left = limit; left > 0 && this.arena.sparseChunks === 0; left--) {
-      const change = this.changes.first();
-      if (change === undefined || change.modRevision > revision) return false;
-      this.changes.shift();
+      const change = this.nextToSweep(revision, firstWatchable);
+      if (change === undefined) return false;
       const history = change.owner;
-      const obsolete = history.obsolete(revision);
+      const obsolete = history.obsolete(revision, firstWatchable);
       if (obsolete === 0) continue;
       for (const version of history.drop(obsolete)) {
         this.recordBytes -= version.recordBytes;

@@ -1,15 +1,14 @@
 import { emptyBytes, ProtobufReader } from '@quorate/codec-protobuf/etcd';
-import type { PutFields } from './txn.ts';
+import type { PutRequest } from '@quorate/codec-protobuf/etcd';
 import { Status } from './status.ts';
 
 const knownFields: readonly number[] = [1, 2, 3, 4, 5, 6];
 
 /** Decodes puts one after the other into its own fields, so that the most frequent command creates no object except its views. */
-export class PutDecoder implements PutFields {
+export class PutDecoder implements PutRequest {
   key: Uint8Array = emptyBytes;
   value: Uint8Array = emptyBytes;
-  /** The lease as the nearest double, because it is only compared with 0. */
-  lease = 0;
+  lease = 0n;
   prevKv = false;
   ignoreValue = false;
   ignoreLease = false;
@@ -20,7 +19,7 @@ export class PutDecoder implements PutFields {
    */
   decode(bytes: Uint8Array, offset: number): Status {
     this.key = this.value = emptyBytes;
-    this.lease = 0;
+    this.lease = 0n;
     this.prevKv = this.ignoreValue = this.ignoreLease = false;
     try {
       const reader = new ProtobufReader(bytes);
@@ -32,7 +31,7 @@ export class PutDecoder implements PutFields {
     }
     if (this.key.length === 0) return Status.keyEmpty;
     if (this.ignoreValue && this.value.length > 0) return Status.valueProvided;
-    return this.ignoreLease && this.lease !== 0 ? Status.leaseProvided : Status.ok;
+    return this.ignoreLease && this.lease !== 0n ? Status.leaseProvided : Status.ok;
   }
 
   private readField(reader: ProtobufReader): void {
@@ -45,7 +44,7 @@ export class PutDecoder implements PutFields {
         this.value = reader.bytes();
         break;
       case 24:
-        this.lease = reader.int64Value();
+        this.lease = reader.int64BigValue();
         break;
       case 32:
         this.prevKv = reader.bool();

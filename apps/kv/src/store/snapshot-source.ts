@@ -1,15 +1,16 @@
 import type { SnapshotReader } from '@quorate/interface';
 import { KeyCursor } from './key-cursor.ts';
 import type { KeyHistory } from './key-history.ts';
-import { encodeMember } from './member-attributes.ts';
 import type { MvccStore } from './mvcc-store.ts';
 import { Item, snapshotMagic } from './snapshot-format.ts';
+import { tableItems } from './snapshot-tables.ts';
+import type { TableItem } from './snapshot-tables.ts';
 import type { Version } from './version.ts';
 import { copyBytes, putVarint } from './wire.ts';
 
 const noBytes = new Uint8Array(0);
-// The largest size of an item's kind and numbers: six varints of safe integers.
-const headRoom = 48;
+// The largest size of an item's kind and numbers: eight varints of safe integers.
+const headRoom = 64;
 
 /**
  * Reads the present state, slice by slice, while writes continue. Versions are immutable, newer ones are skipped by their revision, and the
@@ -20,6 +21,7 @@ export function snapshotSource(store: MvccStore): SnapshotReader {
   const items = new ItemStream(store);
   let open = true;
   return {
+    version: store.version,
     next: (maxBytes) => (open ? items.next(maxBytes) : undefined),
     close() {
       store.release(hold);
@@ -32,6 +34,8 @@ class ItemStream {
   private readonly store: MvccStore;
   private readonly revision: number;
   private readonly compacted: number;
+  private readonly firstWatchable: number;
+  private tables: Iterator<TableItem, void> | undefined;
   private readonly cursor: KeyCursor;
   private keys: readonly KeyHistory[] = [];
   private nextKey = 0;
@@ -49,21 +53,19 @@ class ItemStream {
     this.store = store;
     this.revision = store.revision;
     this.compacted = store.compacted;
+    this.firstWatchable = store.firstWatchable;
+    this.tables = tableItems(store);
     this.cursor = new KeyCursor(store, { start: noBytes, end: undefined });
     this.overhang = this.opening();
   }
 
   private opening(): Uint8Array {
-    const members = [...this.store.members].map(([id, attributes]) => encodeMember(id, attributes));
-    const bytes = members.reduce((sum, member) => sum + member.length + headRoom, snapshotMagic.length + headRoom);
-    this.slice = new Uint8Array(bytes);
+    this.slice = new Uint8Array(headRoom);
     for (const byte of snapshotMagic) this.number(byte);
+    this.number(this.store.version);
     this.number(this.revision);
     this.number(this.compacted + 1);
-    for (const member of members) {
-      this.number(Item.member);
-      this.bytes(member);
-    }
+
     return this.slice.subarray(0, this.filled);
   }
 
@@ -80,8 +82,11 @@ class ItemStream {
     return this.filled === maxBytes ? slice : slice.subarray(0, this.filled);
   }
 
-  // Writes the next version, the next key, or the end.
+  // Writes the next row of a table, the next version, the next key, or the end.
   private produce(): void {
+    const row = this.tables?.next().value;
+    if (row !== undefined) return this.field(...row);
+    this.tables = undefined;
     const version = this.takeVersion();
     if (version !== undefined) {
       this.versions++;
@@ -98,11 +103,15 @@ class ItemStream {
     this.history = history;
     // Versions that are no longer readable are skipped, whether their space was freed here or not, so that equal states have equal
     // snapshots.
-    this.nextVersion = history.obsolete(this.compacted);
+    this.nextVersion = history.obsolete(this.compacted, this.firstWatchable);
     if (this.peekVersion() === undefined) return;
-    this.item(history.key.length, () => {
-      this.number(Item.key);
-      this.bytes(history.key);
+    this.field(Item.key, history.key);
+  }
+
+  private field(kind: number, bytes: Uint8Array): void {
+    this.item(bytes.length, () => {
+      this.number(kind);
+      this.bytes(bytes);
     });
   }
 
@@ -122,7 +131,9 @@ class ItemStream {
   }
 
   private version(version: Version): void {
-    this.number(Item.version);
+    const { lease } = version;
+    this.number(lease === 0n ? Item.version : Item.leasedVersion);
+    if (lease !== 0n) for (const half of [lease >> 32n, lease]) this.number(Number(BigInt.asUintN(32, half)));
     this.number(version.modRevision);
     this.number(version.sub);
     this.number(version.createRevision);

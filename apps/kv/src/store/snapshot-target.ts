@@ -1,11 +1,11 @@
 import type { SnapshotSink } from '@quorate/interface';
 import { compareBytes } from './compare-bytes.ts';
 import type { KeyHistory } from './key-history.ts';
-import { decodeMember } from './member-attributes.ts';
 import { MvccStore } from './mvcc-store.ts';
 import type { Pace } from './pace.ts';
 import { Item, snapshotMagic } from './snapshot-format.ts';
 import { RestoredChanges } from './restored-changes.ts';
+import { restoreTableItem } from './snapshot-tables.ts';
 import { Version } from './version.ts';
 
 /** Builds a store from the bytes of a snapshot, and passes it to `done` once it is complete. Throws where the bytes are malformed. */
@@ -62,34 +62,32 @@ class ItemParser {
     if (this.marks === undefined) return this.head();
     const kind = this.number();
     switch (kind) {
-      case Item.member:
-        return this.member();
       case Item.key:
         return this.key();
       case Item.version:
-        return this.version(this.marks);
+        return this.version(this.marks, 0n);
+      case Item.leasedVersion:
+        return this.version(this.marks, BigInt.asIntN(64, (BigInt(this.number()) << 32n) | BigInt(this.number())));
       case Item.end:
         if (this.number() !== this.versions) throw malformed('versions are missing');
         this.ended = true;
         return undefined;
       default:
-        throw malformed('it holds an unknown item');
+        if (kind > Item.leasedVersion) throw malformed('it holds an unknown item');
+        if (!restoreTableItem(this.store, [kind, this.field()])) throw malformed('an item in it is malformed');
+        return undefined;
     }
   }
 
   private head(): void {
     for (const byte of snapshotMagic) if (this.number() !== byte) throw malformed('it is not a snapshot of this version');
+    this.store.version = this.number();
+    if (this.store.version < 1 || this.store.version > 2) throw malformed('it is not a snapshot of this version');
     const revision = this.number();
     const compacted = this.number() - 1;
     if (revision < 1 || compacted > revision) throw malformed('its revisions are impossible');
     this.marks = { revision, compacted };
-    this.changes = new RestoredChanges(compacted);
-  }
-
-  private member(): void {
-    const member = decodeMember(this.field());
-    if (member === undefined) throw malformed('a member in it is malformed');
-    this.store.members.set(member.id, member.attributes);
+    this.store.firstWatchable = compacted + 1;
   }
 
   private key(): void {
@@ -97,6 +95,7 @@ class ItemParser {
     if (key.length === 0) throw malformed('a key in it is empty');
     if (this.history !== undefined && compareBytes(this.history.key, key) >= 0) throw malformed('its keys are out of order');
     this.endKey();
+    if (this.history === undefined) this.changes = new RestoredChanges(this.store.firstWatchable - 1);
     this.history = this.store.tree.findOrInsert(key);
   }
 
@@ -104,7 +103,7 @@ class ItemParser {
     if (this.history !== undefined) this.store.restoredKey(this.history);
   }
 
-  private version(marks: { readonly revision: number; readonly compacted: number }): void {
+  private version(marks: { readonly revision: number }, lease: bigint): void {
     const modRevision = this.number();
     const sub = this.number();
     const createRevision = this.number();
@@ -112,10 +111,10 @@ class ItemParser {
     const value = this.field();
     const { history } = this;
     if (history === undefined || modRevision > marks.revision) throw malformed('a version in it is out of place');
-    const version = new Version(this.store.arena, history, { modRevision, sub, createRevision, version: count }, value);
+    const version = new Version(this.store.arena, history, { modRevision, sub, createRevision, version: count, lease }, value);
     this.store.restoreVersion(version);
     this.versions++;
-    if (modRevision > marks.compacted && !this.changes.add(version)) throw malformed('a revision in it is impossible');
+    if (modRevision >= this.store.firstWatchable && !this.changes.add(version)) throw malformed('a revision in it is impossible');
   }
 
   private number(): number {

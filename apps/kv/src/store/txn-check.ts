@@ -120,3 +120,10 @@ function deletes(range: DeleteRangeRequest, key: Uint8Array): boolean {
   const order = compareBytes(range.key, key);
   return order === 0 || (order < 0 && compareBytes(key, range.rangeEnd) < 0);
 }
+
+/** True where a branch of a txn, however deep, puts a key. */
+export function mayPut({ success, failure }: TxnRequest): boolean {
+  return [...success, ...failure].some(
+    ({ requestPut, requestTxn }) => requestPut !== undefined || (requestTxn !== undefined && mayPut(requestTxn)),
+  );
+}

@@ -25,11 +25,6 @@ interface PlannedTxn {
   readonly operations: readonly (RequestOp | PlannedTxn)[];
 }
 
-/** The fields of a put that determine its effect. `lease` is only compared with 0. */
-export type PutFields = Pick<PutRequest, 'key' | 'value' | 'prevKv' | 'ignoreValue' | 'ignoreLease'> & {
-  readonly lease: bigint | number;
-};
-
 /** The reader of the store. */
 export interface View {
   /** The revision that a query reads; undefined: the running command, which sees its own changes. */
@@ -83,19 +78,18 @@ function* runPlan(store: MvccStore, plan: PlannedTxn, view: View): Steps<TxnResu
 }
 
 /** Checks a put against the present state. */
-export function checkPutState(store: MvccStore, request: PutFields): Status {
+export function checkPutState(store: MvccStore, request: PutRequest): Status {
   if ((request.ignoreValue || request.ignoreLease) && store.tree.find(request.key)?.current() === undefined) {
     return Status.keyNotFound;
   }
-  // No lease was ever granted, so none can be found.
-  return Number(request.lease) === 0 ? Status.ok : Status.leaseNotFound;
+  return store.leases.allows(request.lease) ? Status.ok : Status.leaseNotFound;
 }
 
 /** Executes a put that was checked. */
-export function put(store: MvccStore, request: PutFields): PutResult {
-  const old = request.prevKv || request.ignoreValue ? store.tree.find(request.key)?.current() : undefined;
+export function put(store: MvccStore, request: PutRequest): PutResult {
+  const old = request.prevKv || request.ignoreValue || request.ignoreLease ? store.tree.find(request.key)?.current() : undefined;
   const value = request.ignoreValue && old !== undefined ? old.value : request.value;
-  const { modRevision } = store.put(request.key, value);
+  const { modRevision } = store.put(request.key, value, request.ignoreLease ? old?.lease : request.lease);
   return putResult(modRevision, request.prevKv ? old : undefined);
 }
 
@@ -190,8 +184,7 @@ function orderOf(version: Version | undefined, compare: Compare): number {
     case CompareTarget.VALUE_OF:
       return compareBytes(version?.value ?? noBytes, compare.value ?? noBytes);
     case CompareTarget.LEASE_OF:
-      // No key has a lease yet.
-      return -Number(compare.lease ?? 0n);
+      return Number((version?.lease ?? 0n) - (compare.lease ?? 0n));
     default:
       return 0;
   }

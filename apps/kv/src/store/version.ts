@@ -1,7 +1,6 @@
-import { invariant } from '@quorate/interface';
 import type { KeyHistory } from './key-history.ts';
 import { noChunk, type RecordArena, type RecordChunk } from './record-arena.ts';
-import { bytesFieldBytes, copyBytes, numberFieldBytes, putBytesField, putFieldHead, putNumberField } from './wire.ts';
+import { bigField, bytesFieldBytes, copyBytes, numberFieldBytes, putBytesField, putFieldHead, putNumberField } from './wire.ts';
 
 const noBytes = new Uint8Array(0);
 
@@ -17,6 +16,8 @@ export interface KvEvent {
   readonly modRevision: number;
   /** The number of changes since the key was created, including this one; 0 for a delete. */
   readonly version: number;
+  /** The lease to which the key is attached; 0 or absent: none. */
+  readonly lease?: bigint;
   /** The position of this change within its revision. */
   readonly sub: number;
   /** The event that this one replaced. Undefined if the key did not exist, or if that event was compacted. */
@@ -33,6 +34,7 @@ export class Version implements KvEvent {
   readonly sub: number;
   readonly createRevision: number;
   readonly version: number;
+  readonly lease: bigint;
   /** The position of the record: `recordBytes` bytes at `start`. The value field of the encoded KeyValue comes last. */
   chunk: RecordChunk;
   start: number;
@@ -49,6 +51,7 @@ export class Version implements KvEvent {
     this.sub = sub;
     this.createRevision = createRevision;
     this.version = version;
+    this.lease = place.lease ?? 0n;
     this.valueBytes = value.length;
     this.recordBytes = version === 0 ? 0 : recordBytesOf(owner.key, place, value);
     this.chunk = this.recordBytes === 0 ? noChunk : arena.roomFor(this.recordBytes);
@@ -77,11 +80,10 @@ export class Version implements KvEvent {
   }
 
   /**
-   * The key at the start of the record, as a view that stays valid after the version is dropped. A deletion has no record, and is never the
-   * oldest version of a key.
+   * The key at the start of the record, as a view that stays valid after the version is dropped. A deletion has no record, and gets a copy.
    */
   recordKey(): Uint8Array {
-    invariant(this.recordBytes > 0, 'the oldest version of a key has a record');
+    if (this.recordBytes === 0) return this.owner.key.slice();
     const { length } = this.owner.key;
     const start = this.start + bytesFieldBytes(length) - length;
     return this.chunk.bytes.subarray(start, start + length);
@@ -109,8 +111,9 @@ export class Version implements KvEvent {
   }
 }
 
-/** The position of a version among all changes. */
+/** The position of a version among all changes, and its lease. */
 export interface Place {
+  readonly lease?: bigint;
   readonly modRevision: number;
   readonly sub: number;
   readonly createRevision: number;
@@ -119,7 +122,9 @@ export interface Place {
 
 function recordBytesOf(key: Uint8Array, place: Place, value: Uint8Array): number {
   const numbers = numberFieldBytes(place.createRevision) + numberFieldBytes(place.modRevision) + numberFieldBytes(place.version);
-  return bytesFieldBytes(key.length) + numbers + (value.length === 0 ? 0 : bytesFieldBytes(value.length));
+  return (
+    bytesFieldBytes(key.length) + numbers + leaseField(place).length + (value.length === 0 ? 0 : bytesFieldBytes(value.length))
+  );
 }
 
 function writeRecord(
@@ -131,5 +136,12 @@ function writeRecord(
   end = putNumberField(target, end, 0x10, place.createRevision);
   end = putNumberField(target, end, 0x18, place.modRevision);
   end = putNumberField(target, end, 0x20, place.version);
+  for (const byte of leaseField(place)) target[end++] = byte;
   if (value.length > 0) copyBytes(target, putFieldHead(target, end, 0x2a, value.length), value);
+}
+
+const noField: readonly number[] = [];
+
+function leaseField({ lease = 0n }: Place): readonly number[] {
+  return lease === 0n ? noField : bigField(0x30, lease);
 }

@@ -54,3 +54,12 @@ export function copyBytes(target: Uint8Array, offset: number, bytes: Uint8Array)
   if (bytes.length > 32) target.set(bytes, offset);
   else for (let i = 0; i < bytes.length; i++) target[offset + i] = bytes[i] as number;
 }
+
+/** Encodes a field whose value uses all 64 bits, such as an id. */
+export function bigField(tag: number, value: bigint): number[] {
+  const bytes = [tag];
+  let rest = BigInt.asUintN(64, value);
+  for (; rest > 127n; rest >>= 7n) bytes.push(Number(rest & 127n) | 128);
+  bytes.push(Number(rest));
+  return bytes;
+}

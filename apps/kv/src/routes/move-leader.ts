@@ -1,8 +1,8 @@
 import { MoveLeaderRequest } from '@quorate/codec-protobuf/etcd';
 import type { MemberId } from '@quorate/interface';
-import { etcdErrors } from './etcd-errors.ts';
-import type { EtcdService } from './etcd-service.ts';
-import type { RpcCall } from './rpc-server.ts';
+import { etcdErrors } from '../etcd/etcd-errors.ts';
+import type { EtcdService } from '../etcd/etcd-service.ts';
+import type { RpcCall } from '../grpc/rpc-server.ts';
 
 /** How often a waiting call looks at the replica's status. The call is rare, and writes do not wait for its answer. */
 const lookMs = 5;

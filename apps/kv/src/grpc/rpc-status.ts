@@ -6,12 +6,15 @@ export const Code = {
   invalidArgument: 3,
   deadlineExceeded: 4,
   notFound: 5,
+  permissionDenied: 7,
   resourceExhausted: 8,
   failedPrecondition: 9,
   outOfRange: 11,
   unimplemented: 12,
   internal: 13,
   unavailable: 14,
+  dataLoss: 15,
+  unauthenticated: 16,
 } as const;
 
 /** A gRPC failure, as the client receives it. */
@@ -32,4 +35,25 @@ export function rpcStatus(code: number, text: string): RpcStatus {
 // Encodes a text for a trailer: printable ASCII except % stays, everything else becomes percent-encoded UTF-8.
 function percentEncode(text: string): string {
   return text.replace(/[^ -$&-~]+/g, (run) => Buffer.from(run, 'utf8').toString('hex').replace(/../g, '%$&').toUpperCase());
+}
+
+/** A failure on its way through promises. */
+export class RpcError extends Error {
+  readonly status: RpcStatus;
+
+  constructor(status: RpcStatus) {
+    super(status.text);
+    this.status = status;
+  }
+}
+
+/** The failure that a client gets for a rejection. */
+export function statusOf(error: unknown): RpcStatus {
+  return error instanceof RpcError ? error.status : rpcStatus(Code.internal, String(error));
+}
+
+/** The name of a code as Go's gRPC prints it, such as `PermissionDenied`. */
+export function codeName(code: number): string {
+  const name = Object.entries(Code).find(([, value]) => value === code)?.[0] ?? 'unknown';
+  return code === Code.ok ? 'OK' : name.charAt(0).toUpperCase() + name.slice(1);
 }

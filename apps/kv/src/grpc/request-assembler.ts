@@ -1,10 +1,10 @@
-import { frameHeadBytes } from './grpc-frame.ts';
+import { frameHeadBytes } from '../etcd/grpc-frame.ts';
 import { Code, rpcStatus, type RpcStatus } from './rpc-status.ts';
 
 const cutOff = rpcStatus(Code.internal, 'unexpected EOF');
 const compressedIdentity = rpcStatus(Code.internal, 'grpc: compressed flag set with identity or empty encoding');
 
-/** Assembles a unary request from the pieces that the network delivers. No memory is allocated before the bytes have arrived. */
+/** Assembles a request from the pieces that the network delivers. No memory is allocated before the bytes have arrived. */
 export class RequestAssembler {
   private readonly maxMessageBytes: number;
   private readonly encoding: string | undefined;
@@ -13,6 +13,7 @@ export class RequestAssembler {
   /** One free byte and the message; undefined until the message is complete. */
   request: Uint8Array | undefined;
   failure: RpcStatus | undefined;
+  private joined: Buffer | undefined;
 
   constructor(maxMessageBytes: number, encoding: string | undefined) {
     this.maxMessageBytes = maxMessageBytes;
@@ -33,6 +34,11 @@ export class RequestAssembler {
     return this.take(bytes);
   }
 
+  /** The bytes after the complete message, with which the next one of a stream begins. */
+  get rest(): Buffer | undefined {
+    return this.joined?.subarray(frameHeadBytes - 1 + (this.request?.length ?? 0));
+  }
+
   /** Called when the client has ended its request. */
   end(): void {
     if (this.request === undefined && this.failure === undefined) this.failure = cutOff;
@@ -47,6 +53,7 @@ export class RequestAssembler {
         // The last byte of the head serves as the free byte, so that a message in a single piece need not be copied.
         this.request = bytes.subarray(frameHeadBytes - 1, frameHeadBytes + length);
         this.pieces = undefined;
+        this.joined = bytes;
         return true;
       }
     }

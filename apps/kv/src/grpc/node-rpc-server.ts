@@ -4,19 +4,17 @@ import type { Duplex } from 'node:stream';
 import type { Host } from '@quorate/interface';
 import type { AnswerStream } from '@quorate/replica';
 import { HeldRefusals } from '@quorate/server';
-import { consensusFailure } from './etcd-errors.ts';
+import { consensusFailure } from '../etcd/etcd-errors.ts';
+import { Connection } from './connection.ts';
+import { fail, grpcHeaders, okTrailers, oneOf, tokenOf, withoutBody, withTrailers } from './grpc-headers.ts';
+import { NodeRpcStream } from './node-rpc-stream.ts';
 import { pourAnswer } from './pour-answer.ts';
 import { RequestAssembler } from './request-assembler.ts';
 import { grpcTimeoutMs } from './grpc-timeout.ts';
 import type { RpcCall, RpcHandler, RpcLimits, RpcServer } from './rpc-server.ts';
 import { Code, rpcStatus, type RpcStatus } from './rpc-status.ts';
+import { StreamBudget } from './stream-budget.ts';
 import { UnreadAnswers } from './unread-answers.ts';
-
-const grpcHeaders = { ':status': 200, 'content-type': 'application/grpc' };
-const okTrailers = { 'grpc-status': '0', 'grpc-message': '' };
-// `sendDate: false` saves the formatting of a header that no gRPC client reads.
-const withTrailers = { waitForTrailers: true, sendDate: false };
-const withoutBody = { endStream: true, sendDate: false };
 
 const tooMany = rpcStatus(Code.resourceExhausted, 'etcdserver: too many requests');
 
@@ -36,7 +34,7 @@ export interface NodeRpcServerOptions {
 /** A gRPC server over the stream API of `node:http2`. The listener passes its sockets to it, after their TLS handshake if there is one. */
 export interface NodeRpcServer extends RpcServer {
   /** Takes over a connection whose first bytes are HTTP/2's preface. */
-  adopt(socket: Duplex): void;
+  adopt(socket: Duplex, commonName?: string): void;
 }
 
 /** Creates the server, which opens no port itself. */
@@ -51,6 +49,7 @@ class StreamCall implements RpcCall {
   readonly path: string;
   readonly deadlineMs: number;
   readonly requiresLeader: boolean;
+  readonly token: string | undefined;
   readonly assembler: RequestAssembler;
   handed = false;
   /** The bytes of an incomplete request, which the server counts too. */
@@ -67,7 +66,12 @@ class StreamCall implements RpcCall {
     this.path = headers[':path'] ?? '';
     this.deadlineMs = timeoutMs === Infinity ? Infinity : owner.host.monotonicMs() + timeoutMs;
     this.requiresLeader = headers['hasleader'] === 'true';
+    this.token = tokenOf(headers);
     this.assembler = new RequestAssembler(owner.limits.maxMessageBytes, oneOf(headers['grpc-encoding']));
+  }
+
+  get commonName(): string | undefined {
+    return this.owner.connectionOf(this.stream)?.commonName;
   }
 
   get canceled(): boolean {
@@ -96,7 +100,10 @@ class Http2RpcServer implements NodeRpcServer {
   readonly host: NodeRpcServerOptions['host'];
   readonly limits: RpcLimits;
   private readonly server: Http2Server;
-  private readonly sessions = new Set<ServerHttp2Session>();
+  readonly budget: StreamBudget;
+  private readonly sessions = new Map<ServerHttp2Session, Connection>();
+  /** The common name of the connection that is being adopted. */
+  private adopted: string | undefined;
   private readonly refusals: HeldRefusals;
   private handler: RpcHandler | undefined;
   private turn: RpcCall[] = [];
@@ -108,11 +115,12 @@ class Http2RpcServer implements NodeRpcServer {
   constructor({ host, limits }: NodeRpcServerOptions) {
     this.host = host;
     this.limits = limits;
+    this.budget = new StreamBudget(host, limits.maxUnreadBytes);
     this.refusals = new HeldRefusals(host);
     this.unread = new UnreadAnswers(limits.maxUnreadBytes, (session) => session.destroy());
     this.server = createServer({
       ...resets,
-      maxSessionMemory: 256,
+      maxSessionMemory: 512,
       settings: { initialWindowSize: windowBytes, maxConcurrentStreams: limits.maxConcurrentCalls, enablePush: false },
     });
     this.server.on('session', (session) => this.welcome(session));
@@ -125,7 +133,17 @@ class Http2RpcServer implements NodeRpcServer {
     this.handler = handler;
   }
 
-  adopt(socket: Duplex): void {
+  connectionOf({ session }: ServerHttp2Stream): Connection | undefined {
+    return this.sessions.get(session as ServerHttp2Session);
+  }
+
+  countIncomplete(bytes: number): boolean {
+    this.held += bytes;
+    return this.held <= this.limits.maxIncompleteBytes;
+  }
+
+  adopt(socket: Duplex, commonName?: string): void {
+    this.adopted = commonName;
     this.server.emit('connection', socket);
   }
 
@@ -141,7 +159,7 @@ class Http2RpcServer implements NodeRpcServer {
 
   close(): Promise<void> {
     this.closing = true;
-    for (const session of this.sessions) session.close();
+    for (const session of this.sessions.keys()) session.close();
     return new Promise((resolve) => {
       this.whenEmpty = resolve;
       if (this.sessions.size === 0) resolve();
@@ -149,15 +167,14 @@ class Http2RpcServer implements NodeRpcServer {
   }
 
   destroy(): void {
-    for (const session of this.sessions) session.destroy();
+    for (const session of this.sessions.keys()) session.destroy();
   }
 
   /** Counts the bytes of an incomplete request. Returns false where there are too many. */
   hold(call: StreamCall, bytes: number): boolean {
     if (call.held === 0) call.stream.on('close', onClose);
     call.held += bytes;
-    this.held += bytes;
-    return this.held <= this.limits.maxIncompleteBytes;
+    return this.countIncomplete(bytes);
   }
 
   /** Counts an answer until its client has read it. */
@@ -190,7 +207,7 @@ class Http2RpcServer implements NodeRpcServer {
       session.destroy();
       return;
     }
-    this.sessions.add(session);
+    this.sessions.set(session, new Connection(session, this.adopted, this.limits.maxConcurrentCalls));
     session.setLocalWindowSize(connectionWindowBytes);
     session.on('close', () => {
       this.sessions.delete(session);
@@ -210,6 +227,13 @@ class Http2RpcServer implements NodeRpcServer {
     if (refusal !== undefined) {
       stream.resume();
       this.refuse(stream, refusal);
+      return;
+    }
+    if (this.handler?.isStream(headers[':path'] ?? '') === true) {
+      const connection = this.connectionOf(stream);
+      connection?.count(1);
+      stream.on('close', () => connection?.count(-1));
+      this.handler.open(new NodeRpcStream(this, stream, headers, connection?.commonName));
       return;
     }
     (stream as CallStream)[callOf] = new StreamCall(this, stream, headers);
@@ -273,19 +297,8 @@ function answer(call: StreamCall): void {
   }
 }
 
-function fail(stream: ServerHttp2Stream, { trailers }: RpcStatus): void {
-  if (stream.destroyed || stream.closed) return;
-  stream.respond({ ...grpcHeaders, ...trailers }, withoutBody);
-  // The rest of the request is not needed: HTTP/2 lets a server say so once it has answered.
-  if (!stream.readableEnded) stream.close(constants.NGHTTP2_NO_ERROR);
-}
-
 function sendOk(this: ServerHttp2Stream): void {
   this.sendTrailers(okTrailers);
-}
-
-function oneOf(header: string | string[] | undefined): string | undefined {
-  return typeof header === 'string' ? header : header?.[0];
 }
 
 function ignore(): void {

@@ -12,20 +12,29 @@ import type { Consistency, MemberId } from '@quorate/interface';
 import type { MemberRequest, ReplicaStatus } from '@quorate/replica';
 import { peerUrlsOf } from '@quorate/server';
 import { Method } from '../store/method.ts';
-import { consensusFailure, etcdErrors } from './etcd-errors.ts';
-import type { EtcdService } from './etcd-service.ts';
-import type { RpcCall } from './rpc-server.ts';
-import { Code, rpcStatus } from './rpc-status.ts';
+import { consensusFailure, etcdErrors } from '../etcd/etcd-errors.ts';
+import type { EtcdService } from '../etcd/etcd-service.ts';
+import type { RpcCall } from '../grpc/rpc-server.ts';
+import { Code, rpcStatus } from '../grpc/rpc-status.ts';
+import { forRoot } from './route.ts';
+import type { Route } from './route.ts';
 
-// As in etcd, these answers belong to the cluster and not to the store, so their headers have no revision.
+/** As in etcd, these answers belong to the cluster and not to the store, so their headers have no revision. */
+export const clusterRoutes: Readonly<Record<string, Route>> = {
+  MemberList: memberList,
+  MemberAdd: forRoot(memberAdd),
+  MemberRemove: forRoot(memberRemove),
+  MemberUpdate: forRoot(memberUpdate),
+  MemberPromote: forRoot(memberPromote),
+};
 
-export function memberList(service: EtcdService, call: RpcCall): void {
+function memberList(service: EtcdService, call: RpcCall): void {
   const decoded = MemberListRequest.decode(call.request.subarray(1));
   if (decoded === undefined) return service.fail(call, etcdErrors.malformed);
   return withMembers(service, call, decoded.linearizable ? 'linearizable' : 'local', listOf);
 }
 
-export function memberAdd(service: EtcdService, call: RpcCall): void {
+function memberAdd(service: EtcdService, call: RpcCall): void {
   const decoded = MemberAddRequest.decode(call.request.subarray(1));
   if (decoded === undefined) return service.fail(call, etcdErrors.malformed);
   const peerUrls = peerUrlsOf(decoded.peerURLs);
@@ -36,7 +45,7 @@ export function memberAdd(service: EtcdService, call: RpcCall): void {
   });
 }
 
-export function memberUpdate(service: EtcdService, call: RpcCall): void {
+function memberUpdate(service: EtcdService, call: RpcCall): void {
   const decoded = MemberUpdateRequest.decode(call.request.subarray(1));
   if (decoded === undefined) return service.fail(call, etcdErrors.malformed);
   const peerUrls = peerUrlsOf(decoded.peerURLs);
@@ -44,13 +53,13 @@ export function memberUpdate(service: EtcdService, call: RpcCall): void {
   return change(service, call, { do: 'update', id: idOf(decoded.ID), peerUrls }, listOf);
 }
 
-export function memberRemove(service: EtcdService, call: RpcCall): void {
+function memberRemove(service: EtcdService, call: RpcCall): void {
   const decoded = MemberRemoveRequest.decode(call.request.subarray(1));
   if (decoded === undefined) return service.fail(call, etcdErrors.malformed);
   return change(service, call, { do: 'remove', id: idOf(decoded.ID) }, listOf);
 }
 
-export function memberPromote(service: EtcdService, call: RpcCall): void {
+function memberPromote(service: EtcdService, call: RpcCall): void {
   const decoded = MemberPromoteRequest.decode(call.request.subarray(1));
   if (decoded === undefined) return service.fail(call, etcdErrors.malformed);
   return change(service, call, { do: 'promote', id: idOf(decoded.ID) }, listOf);

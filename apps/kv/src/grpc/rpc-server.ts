@@ -20,18 +20,57 @@ export interface RpcHandler {
   /** Called when a call begins, before its message is read. If it returns a failure, that is the answer, and the message is dropped. */
   readonly refuse: (path: string) => RpcStatus | undefined;
   readonly handle: (calls: readonly RpcCall[]) => void;
+  /** True for the methods that go to `open`: those with many messages, and those that may wait for hours. */
+  readonly isStream: (path: string) => boolean;
+  readonly open: (stream: RpcStream) => void;
+}
+
+/** Who calls. */
+export interface RpcCaller {
+  /** The metadata `token` or `authorization`. */
+  readonly token: string | undefined;
+  /** The common name in the client's verified certificate. */
+  readonly commonName: string | undefined;
+  /** True where the client wants an error while no leader is known (metadata `hasleader`). */
+  readonly requiresLeader: boolean;
+}
+
+/** A call with any number of messages in both directions. Its listener is never called within one of these methods. */
+export interface RpcStream extends RpcCaller {
+  readonly path: string;
+  /** True while the client has too much to read. Its own messages wait meanwhile. */
+  readonly isFull: boolean;
+  listen(listener: StreamListener): void;
+  /** Sends one gRPC frame, in pieces that must not change. Does nothing after the end. */
+  send(pieces: readonly Uint8Array[]): void;
+  /** Lets the client's messages wait until `resume`. */
+  pause(): void;
+  resume(): void;
+  /** Ends the call behind what was sent. Only the first end counts. */
+  end(failure?: RpcStatus): void;
+}
+
+/** Receives what happens to a stream. */
+export interface StreamListener {
+  /** One free byte, followed by the client's message. */
+  readonly message: (request: Uint8Array) => void;
+  /** The client sends no more messages, but still reads. */
+  readonly halfClosed?: () => void;
+  /** The stream is no longer full. */
+  readonly drained?: () => void;
+  /** The last call: the stream was ended with this code, or the client has gone. */
+  readonly closed?: (code: number) => void;
 }
 
 /** One unary call. The server sets the first fields, the handler the result. */
-export interface RpcCall {
+export interface RpcCall extends RpcCaller {
   /** The method, such as `/etcdserverpb.KV/Put`. */
   readonly path: string;
   /** One free byte for the handler, followed by the client's message. The handler owns the array. */
   readonly request: Uint8Array;
   /** The client's own deadline in monotonic milliseconds; Infinity: none. */
   readonly deadlineMs: number;
-  /** True where the client wants an immediate error if no leader is known (metadata `hasleader`). */
-  readonly requiresLeader: boolean;
+
   /** True where the client has gone, so that nobody receives the answer. */
   readonly canceled: boolean;
   /**

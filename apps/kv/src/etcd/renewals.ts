@@ -1,0 +1,89 @@
+import { emptyBytes } from '@quorate/codec-protobuf/etcd';
+import { at } from '@quorate/interface';
+import type { Done } from '@quorate/replica';
+import type { RpcStatus } from '../grpc/rpc-status.ts';
+import { renewalBytes, renewCommand } from '../store/leases/lease-commands.ts';
+import { replyHeadBytes, replyRevision, replyStatus } from '../store/reply.ts';
+import { etcdErrors, storeFailure } from './etcd-errors.ts';
+import type { EtcdService } from './etcd-service.ts';
+
+/** The shortest time between two commands. The first renewal after a pause goes at once. */
+const gatherMs = 5;
+const mostInCommand = 4096;
+
+/** Receives the TTL in seconds, which is 0 where the lease is gone, and the revision. */
+export type Renewed = (result: number | RpcStatus, id: bigint, revision: number) => void;
+
+/**
+ * Renews leases through the log, many in one command. So a renewal that was answered holds under every later leader, and a deposed leader
+ * can answer none. One command is on its way at a time, which keeps the answers in order.
+ */
+export class Renewals {
+  /** Since the start. */
+  renewed = 0;
+  private readonly service: EtcdService;
+  private readonly ids: bigint[] = [];
+  private readonly receivers: Renewed[] = [];
+  private isBusy = false;
+  private sentMs = -Infinity;
+
+  constructor(service: EtcdService) {
+    this.service = service;
+  }
+
+  /** True where streams should wait for their answers before they add more. */
+  get isCrowded(): boolean {
+    return this.ids.length >= 4 * mostInCommand;
+  }
+
+  add(id: bigint, receiver: Renewed): void {
+    this.ids.push(id);
+    this.receivers.push(receiver);
+    if (!this.isBusy) this.schedule();
+  }
+
+  private schedule(): void {
+    const { host } = this.service.options;
+    this.isBusy = this.ids.length > 0;
+    if (!this.isBusy) return;
+    if (host.monotonicMs() >= this.sentMs + gatherMs) host.endOfTurn(this.flush);
+    else host.at(this.sentMs + gatherMs, this.flush);
+  }
+
+  private readonly flush = (): void => {
+    const { versionGate, options } = this.service;
+    this.sentMs = options.host.monotonicMs();
+    const deadlineMs = this.sentMs + options.requestTimeoutMs;
+    versionGate.pass(deadlineMs, (failure) =>
+      failure === undefined ? this.submit(deadlineMs) : this.answer(this.ids.length, failure),
+    );
+  };
+
+  // A renewal can be repeated, so one that was lost with a leader goes to the next before the shortest lease is over.
+  private submit(deadlineMs: number): void {
+    const {
+      options: { replica, host },
+      settings,
+    } = this.service;
+    const ids = this.ids.slice(0, mostInCommand);
+    const done: Done = (error, reply = emptyBytes) => {
+      const now = host.monotonicMs();
+      if (error === undefined) this.answer(ids.length, storeFailure(replyStatus(reply)) ?? reply);
+      else if (now >= deadlineMs || this.service.stopping) this.answer(this.ids.length, etcdErrors.timedOut);
+      else host.at(now + gatherMs, () => this.submit(deadlineMs));
+    };
+    replica.submit(renewCommand(ids), Math.min(deadlineMs, host.monotonicMs() + settings.electionTimeoutMs), done, true);
+  }
+
+  private answer(count: number, result: Uint8Array | RpcStatus): void {
+    const ids = this.ids.splice(0, count);
+    const receivers = this.receivers.splice(0, count);
+    if (result instanceof Uint8Array) {
+      const ttls = new DataView(result.buffer, result.byteOffset + replyHeadBytes);
+      const revision = replyRevision(result);
+      this.renewed += count;
+      ids.forEach((id, place) => at(receivers, place)(ttls.getFloat64(place * renewalBytes), id, revision));
+    } else ids.forEach((id, place) => at(receivers, place)(result, id, 0));
+    this.schedule();
+  }
+}

@@ -1,0 +1,11 @@
+const unitMs: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+const part = /(\d+(?:\.\d+)?)(ms|s|m|h)/gu;
+
+/** Reads a duration as etcd's flags write it, such as `1h30m`. Throws where it is none. */
+export function durationMs(text: string, leastMs: number): number {
+  const sumMs = [...text.matchAll(part)].reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (unitMs[unit] ?? 0), 0);
+  if (text === '' || text.replace(part, '') !== '')
+    throw new RangeError(`has ${JSON.stringify(text)}, allowed: a duration such as 90s or 1h30m`);
+  if (sumMs < leastMs) throw new RangeError(`has ${text}, allowed: ${leastMs}ms or more`);
+  return sumMs;
+}

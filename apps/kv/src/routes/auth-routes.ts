@@ -1,0 +1,86 @@
+import {
+  AuthDisableRequest,
+  AuthEnableRequest,
+  AuthenticateRequest,
+  AuthenticateResponse,
+  AuthRoleAddRequest,
+  AuthRoleDeleteRequest,
+  AuthRoleGrantPermissionRequest,
+  AuthRoleRevokePermissionRequest,
+  AuthUserAddRequest,
+  AuthUserChangePasswordRequest,
+  AuthUserDeleteRequest,
+  AuthUserGrantRoleRequest,
+  AuthUserRevokeRoleRequest,
+} from '@quorate/codec-protobuf/etcd';
+import { newSimpleToken } from '../credentials/credentials.ts';
+import { signJwt } from '../credentials/jwt.ts';
+import { storeErrors } from '../etcd/etcd-errors.ts';
+import type { EtcdService } from '../etcd/etcd-service.ts';
+import { catchUp } from '../etcd/local-call.ts';
+import type { RpcCall } from '../grpc/rpc-server.ts';
+import { Code, RpcError, rpcStatus } from '../grpc/rpc-status.ts';
+import { Method, withMethod } from '../store/method.ts';
+import { encoded } from '../store/operation.ts';
+import { replyStatus } from '../store/reply.ts';
+import { Status } from '../store/status.ts';
+import { commandRoute, queryRoute, unary } from './route.ts';
+import type { Route } from './route.ts';
+
+export const authRoutes: Readonly<Record<string, Route>> = {
+  AuthEnable: commandRoute(Method.authEnable, AuthEnableRequest),
+  AuthDisable: commandRoute(Method.authDisable, AuthDisableRequest),
+  AuthStatus: queryRoute(Method.authStatusQuery),
+  Authenticate: unary(AuthenticateRequest, authenticate),
+  UserAdd: unary(AuthUserAddRequest, addUser),
+  UserChangePassword: unary(AuthUserChangePasswordRequest, changePassword),
+  UserGet: queryRoute(Method.userQuery),
+  UserList: queryRoute(Method.usersQuery),
+  RoleGet: queryRoute(Method.roleQuery),
+  RoleList: queryRoute(Method.rolesQuery),
+  UserDelete: commandRoute(Method.userDelete, AuthUserDeleteRequest),
+  UserGrantRole: commandRoute(Method.userGrantRole, AuthUserGrantRoleRequest),
+  UserRevokeRole: commandRoute(Method.userRevokeRole, AuthUserRevokeRoleRequest),
+  RoleAdd: commandRoute(Method.roleAdd, AuthRoleAddRequest),
+  RoleDelete: commandRoute(Method.roleDelete, AuthRoleDeleteRequest),
+  RoleGrantPermission: commandRoute(Method.roleGrantPermission, AuthRoleGrantPermissionRequest),
+  RoleRevokePermission: commandRoute(Method.roleRevokePermission, AuthRoleRevokePermissionRequest),
+};
+
+const foreignHash = rpcStatus(Code.invalidArgument, 'E_USAGE: this store cannot check hashedPassword. Give password.');
+
+async function authenticate(service: EtcdService, call: RpcCall, { name, password }: AuthenticateRequest): Promise<void> {
+  await catchUp(service);
+  const { auth } = service.store;
+  if (!auth.enabled) return service.fail(call, storeErrors[Status.authNotEnabled]);
+  const user = auth.users.get(name);
+  const principal = { name, authRevision: auth.revision };
+  const stored = user?.noPassword === false ? user.passwordHash : '';
+  if (!(await service.credentials.passwords.matches(password, stored))) return service.fail(call, storeErrors[Status.authFailed]);
+  const answer = (token: string): void => service.succeed(call, service.store.revision, encoded(AuthenticateResponse, { token }));
+  if (service.settings.jwt !== undefined) return answer(await signJwt(service.settings.jwt, principal));
+  const { token, command } = newSimpleToken(principal);
+  return service.submit(call, command, (error, reply) =>
+    reply !== undefined && replyStatus(reply) === Status.ok ? answer(token) : service.finish(call, error, reply),
+  );
+}
+
+async function addUser(service: EtcdService, call: RpcCall, request: AuthUserAddRequest): Promise<void> {
+  service.submit(call, withMethod(Method.userAdd, AuthUserAddRequest.encode(await hashed(service, request))));
+}
+
+async function changePassword(service: EtcdService, call: RpcCall, request: AuthUserChangePasswordRequest): Promise<void> {
+  service.submit(
+    call,
+    withMethod(Method.userChangePassword, AuthUserChangePasswordRequest.encode(await hashed(service, request))),
+  );
+}
+
+/** The request as it may stand in the log. */
+async function hashed<Request extends AuthUserChangePasswordRequest>(
+  { credentials }: EtcdService,
+  request: Request,
+): Promise<Request> {
+  if (request.password === '' && request.hashedPassword !== '') throw new RpcError(foreignHash);
+  return { ...request, password: '', hashedPassword: await credentials.passwords.hash(request.password) };
+}

@@ -1,0 +1,164 @@
+import {
+  Compare,
+  CompareTarget,
+  DeleteRangeRequest,
+  LeaseGrantRequest,
+  LeaseGrantResponse,
+  PutRequest,
+  RangeRequest,
+  RequestOp,
+  SortOrder,
+  SortTarget,
+  TxnRequest,
+  TxnResponse,
+  WatchCreateRequest,
+  WatchFilter,
+  WatchResponse,
+} from '@quorate/codec-protobuf/etcd';
+import type { CampaignRequest, Event, KeyValue, LeaderKey, MessageType } from '@quorate/codec-protobuf/etcd';
+import { invariant } from '@quorate/interface';
+import { etcdErrors } from '../etcd/etcd-errors.ts';
+import type { EtcdService } from '../etcd/etcd-service.ts';
+import { callLocally } from '../etcd/local-call.ts';
+import type { LocalCaller } from '../etcd/local-call.ts';
+import { Code, RpcError, rpcStatus } from '../grpc/rpc-status.ts';
+import type { RequestedKeys } from '../store/key-interval.ts';
+import { encoded } from '../store/operation.ts';
+import type { WatchStream } from '../store/watch/watch-stream.ts';
+import type { Answering } from './route.ts';
+
+// As in etcd, for a caller without a lease. Nobody renews it.
+const defaultTtlSeconds = 60;
+const sessionExpired = rpcStatus(Code.unknown, 'mutex: session is expired');
+
+/** Runs a txn on behalf of a caller. */
+export function transact(service: EtcdService, caller: LocalCaller, txn: Partial<TxnRequest>): Promise<TxnResponse> {
+  return whole(TxnResponse, callLocally(service, caller, '/etcdserverpb.KV/Txn', encoded(TxnRequest, txn)));
+}
+
+/** Holds for the key that was created in this revision; with 0, where there is none. */
+export function createdAt(key: Uint8Array, createRevision: number): Compare[] {
+  return [Compare.create({ key, target: CompareTarget.CREATE_OF, createRevision })];
+}
+
+export function putting(fields: Partial<PutRequest>): RequestOp {
+  return RequestOp.create({ requestPut: PutRequest.create(fields) });
+}
+
+export function deleting(key: Uint8Array): RequestOp {
+  return RequestOp.create({ requestDeleteRange: DeleteRangeRequest.create({ key }) });
+}
+
+function reading(fields: Partial<RangeRequest>): RequestOp {
+  return RequestOp.create({ requestRange: RangeRequest.create(fields) });
+}
+
+/** The keys of the candidates for a lock or an election. */
+export function candidatesOf(name: Uint8Array): RequestedKeys {
+  return { key: Buffer.concat([name, Buffer.from('/')]), rangeEnd: Buffer.concat([name, Buffer.from('0')]) };
+}
+
+/** The candidate that came first, which holds the lock or leads. */
+export async function firstCandidate(
+  service: EtcdService,
+  caller: LocalCaller,
+  name: Uint8Array,
+): Promise<{ readonly kv: KeyValue | undefined; readonly revision: number }> {
+  const found = await transact(service, caller, {
+    success: [reading({ ...candidatesOf(name), sortTarget: SortTarget.CREATE, limit: 1 })],
+  });
+  return { kv: keyIn(found, 0), revision: revisionOf(found) };
+}
+
+/** Enters the queue and waits to be its first. The keys are those of the recipe that Go's clients run themselves, so both exclude each other. */
+export async function becomeFirst(
+  { service, stream, signal }: Answering,
+  request: CampaignRequest,
+): Promise<{ readonly leader: LeaderKey; readonly revision: number }> {
+  const candidates = candidatesOf(request.name);
+  const caller = await service.credentials.admit(stream, (rights) => rights.reads(candidates.key, candidates.rangeEnd));
+  const lease = request.lease === 0n ? await grantLease(service, caller) : request.lease;
+  const key = Buffer.concat([candidates.key, Buffer.from(lease.toString(16))]);
+  const { value } = request;
+  const entered = await transact(service, caller, {
+    compare: [Compare.create({ key, target: CompareTarget.VALUE_OF, value })],
+    success: [reading({ key })],
+    failure: [putting({ key, value, lease }), reading({ key })],
+  });
+  const rev = keyIn(entered, -1)?.createRevision ?? 0;
+  const before = reading({
+    ...candidates,
+    sortTarget: SortTarget.CREATE,
+    sortOrder: SortOrder.DESCEND,
+    maxCreateRevision: rev - 1,
+    limit: 1,
+    keysOnly: true,
+  });
+  try {
+    for (;;) {
+      // One moment shows both: a candidate whose lease has ended must not be told that it won.
+      const found = await transact(service, caller, { compare: createdAt(key, rev), success: [before] });
+      signal.throwIfAborted();
+      if (!found.succeeded) throw new RpcError(sessionExpired);
+      const predecessor = keyIn(found, 0);
+      if (predecessor === undefined) return { leader: { name: candidates.key, key, rev, lease }, revision: revisionOf(found) };
+      await nextEvents(
+        service,
+        [predecessor.key, key].map((one) => ({ key: one, startRevision: revisionOf(found) + 1, filters: [WatchFilter.NOPUT] })),
+        signal,
+      );
+    }
+  } catch (error) {
+    // A key that an earlier call created may be a lock that its client holds.
+    if (!entered.succeeded && rev === revisionOf(entered))
+      await transact(service, caller, { compare: createdAt(key, rev), success: [deleting(key)] });
+    throw error;
+  }
+}
+
+/** Resolves with the first events of any of these watchers; with none where their revisions are compacted. */
+export function nextEvents(
+  service: EtcdService,
+  watchers: readonly Partial<WatchCreateRequest>[],
+  signal: AbortSignal,
+): Promise<readonly Event[]> {
+  let stream: WatchStream | undefined;
+  const settled = new AbortController();
+  return new Promise<readonly Event[]>((resolve, reject) => {
+    signal.throwIfAborted();
+    signal.addEventListener('abort', () => reject(new RpcError(etcdErrors.canceled)), { signal: settled.signal });
+    stream = service.watches.hub.open({
+      isFull: false,
+      send(_revision, pieces) {
+        const response = WatchResponse.decode(Buffer.concat(pieces));
+        if (response?.created !== true) resolve(response?.events ?? []);
+        else if (response.canceled) reject(new RpcError(etcdErrors.tooManyRequests));
+      },
+    });
+    for (const watcher of watchers) stream.create(WatchCreateRequest.create(watcher));
+  }).finally(() => {
+    settled.abort();
+    stream?.close();
+  });
+}
+
+export function revisionOf({ header }: TxnResponse): number {
+  return header?.revision ?? 0;
+}
+
+function keyIn({ responses }: TxnResponse, place: number): KeyValue | undefined {
+  return responses.at(place)?.responseRange?.kvs[0];
+}
+
+async function grantLease(service: EtcdService, caller: LocalCaller): Promise<bigint> {
+  const request = encoded(LeaseGrantRequest, { TTL: defaultTtlSeconds });
+  return (await whole(LeaseGrantResponse, callLocally(service, caller, '/etcdserverpb.Lease/LeaseGrant', request))).ID;
+}
+
+async function whole<Response>(type: MessageType<Response>, answer: AsyncIterable<Uint8Array>): Promise<Response> {
+  const pieces: Uint8Array[] = [];
+  for await (const piece of answer) pieces.push(piece);
+  const response = type.decode(Buffer.concat(pieces));
+  invariant(response !== undefined, 'a member reads its own answers');
+  return response;
+}

@@ -1,0 +1,77 @@
+import { CompactionRequest, DeleteRangeRequest } from '@quorate/codec-protobuf/etcd';
+import { inTurns } from '../etcd/in-turns.ts';
+import { decodeTxn } from '../store/decode-txn.ts';
+import { Method } from '../store/method.ts';
+import { PutDecoder } from '../store/put-decoder.ts';
+import { RangeDecoder } from '../store/range-decoder.ts';
+import { Status } from '../store/status.ts';
+import { checkTxn, isReadOnly, isSerializable } from '../store/txn-check.ts';
+import { etcdErrors, storeFailure } from '../etcd/etcd-errors.ts';
+import type { EtcdService } from '../etcd/etcd-service.ts';
+import type { RpcCall } from '../grpc/rpc-server.ts';
+import { unary } from './route.ts';
+import type { Route } from './route.ts';
+
+const putRequest = new PutDecoder();
+const rangeRequest = new RangeDecoder();
+
+/** Invalid requests are refused here, before they cost a place in the log; the store checks them again. */
+export const kvRoutes: Readonly<Record<string, Route>> = {
+  Range: range,
+  Put: put,
+  DeleteRange: deleteRange,
+  Txn: txn,
+  Compact: unary(CompactionRequest, compact),
+};
+
+function range(service: EtcdService, call: RpcCall): void {
+  const { request } = call;
+  const failure = storeFailure(rangeRequest.decode(request, 1));
+  if (failure !== undefined) return service.fail(call, failure);
+  request[0] = Method.rangeQuery;
+  return service.query(call, request, rangeRequest.serializable ? 'local' : 'linearizable');
+}
+
+function put(service: EtcdService, call: RpcCall): void {
+  const { request } = call;
+  const failure = storeFailure(putRequest.decode(request, 1));
+  if (failure !== undefined) return service.fail(call, failure);
+  request[0] = Method.put;
+  return service.submit(call, request);
+}
+
+function deleteRange(service: EtcdService, call: RpcCall): void {
+  const { request } = call;
+  const decoded = DeleteRangeRequest.decode(request.subarray(1));
+  const wrong = decoded === undefined ? Status.malformed : decoded.key.length === 0 ? Status.keyEmpty : Status.ok;
+  const failure = storeFailure(wrong);
+  if (failure !== undefined) return service.fail(call, failure);
+  request[0] = Method.deleteRange;
+  return service.submit(call, request);
+}
+
+function txn(service: EtcdService, call: RpcCall): void {
+  const { request } = call;
+  const decoded = decodeTxn(request.subarray(1));
+  const failure = storeFailure(decoded === undefined ? Status.malformed : checkTxn(decoded));
+  if (decoded === undefined || failure !== undefined) return service.fail(call, failure ?? etcdErrors.malformed);
+  if (isReadOnly(decoded)) {
+    request[0] = Method.txnQuery;
+    return service.query(call, request, isSerializable(decoded) ? 'local' : 'linearizable');
+  }
+  request[0] = Method.txn;
+  return service.submit(call, request);
+}
+
+function compact(service: EtcdService, call: RpcCall, { physical }: CompactionRequest): void {
+  call.request[0] = Method.compact;
+  service.submit(call, call.request, (error, reply) => {
+    if (physical)
+      inTurns(
+        service.options.host,
+        () => service.store.tidy(),
+        () => service.finish(call, error, reply),
+      );
+    else service.finish(call, error, reply);
+  });
+}

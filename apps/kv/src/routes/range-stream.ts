@@ -1,0 +1,46 @@
+import { emptyBytes, ProtobufReader, RangeRequest } from '@quorate/codec-protobuf/etcd';
+import { plainFrame } from '../etcd/grpc-frame.ts';
+import { callLocally } from '../etcd/local-call.ts';
+import { recordTags } from '../store/op-result.ts';
+import { bytesFieldBytes, putBytesField } from '../store/wire.ts';
+import { answering } from './route.ts';
+import type { StreamRoute } from './route.ts';
+
+const chunkBytes = 256 * 1024;
+
+/** A range in many messages. It is the answer of Range, cut between its keys, so all parts show one revision. */
+export const rangeStream: StreamRoute = answering(RangeRequest, async ({ service, stream, room }, _request, message) => {
+  const send = (part: Uint8Array): void => {
+    const response = new Uint8Array(bytesFieldBytes(part.length));
+    putBytesField(response, 0, 0x0a, part);
+    stream.send([plainFrame(response)]);
+  };
+  let header: Uint8Array | undefined;
+  let rest: Uint8Array = emptyBytes;
+  for await (const piece of callLocally(service, stream, '/etcdserverpb.KV/Range', message)) {
+    rest = Buffer.concat([rest, piece]);
+    if (header === undefined) {
+      header = rest.subarray(0, endOfFields(rest, 0x0a));
+      rest = rest.subarray(header.length);
+    }
+    const end = rest.length < chunkBytes ? 0 : endOfFields(rest, recordTags.range);
+    if (end > 0) send(rest.subarray(0, end));
+    rest = rest.subarray(end);
+    await room();
+  }
+  send(Buffer.concat([header ?? emptyBytes, rest]));
+});
+
+/** The end of the whole fields with this tag at the start of `bytes`. */
+function endOfFields(bytes: Uint8Array, tag: number): number {
+  const reader = new ProtobufReader(bytes);
+  const longestHeadBytes = 6;
+  let end = 0;
+  while (bytes[end] === tag && end + longestHeadBytes <= bytes.length) {
+    reader.pos = end + 1;
+    const next = reader.uint32() + reader.pos;
+    if (next > bytes.length) break;
+    end = next;
+  }
+  return end;
+}

@@ -1,0 +1,163 @@
+import {
+  AuthRoleAddRequest,
+  AuthRoleDeleteRequest,
+  AuthRoleGrantPermissionRequest,
+  AuthRoleRevokePermissionRequest,
+  AuthUserAddRequest,
+  AuthUserChangePasswordRequest,
+  AuthUserDeleteRequest,
+  AuthUserGrantRoleRequest,
+  AuthUserRevokeRoleRequest,
+  defaultDecodeLimits,
+  StoredToken,
+} from '@quorate/codec-protobuf/etcd';
+import type { Permission, StoredRole, StoredUser } from '@quorate/codec-protobuf/etcd';
+import { compareBytes } from '../compare-bytes.ts';
+import { intervalOf } from '../key-interval.ts';
+import type { RequestedKeys } from '../key-interval.ts';
+import { Method } from '../method.ts';
+import type { MvccStore } from '../mvcc-store.ts';
+import { decoding } from '../operation.ts';
+import type { TableCommand } from '../operation.ts';
+import { Status } from '../status.ts';
+import { rootName } from './auth-table.ts';
+import type { AuthTable } from './auth-table.ts';
+
+/** A further token replaces the oldest, whose client then authenticates again. */
+export const mostTokens = 65_536;
+// A snapshot holds a role or a user as one message, whose lists its decoder bounds.
+const longestList = defaultDecodeLimits.items;
+
+export const authCommands: Readonly<Record<number, TableCommand>> = {
+  [Method.authEnable]: enable,
+  [Method.authDisable]: disable,
+  [Method.tokenAdd]: decoding(StoredToken, addToken),
+  [Method.userAdd]: decoding(AuthUserAddRequest, addUser),
+  [Method.userChangePassword]: decoding(AuthUserChangePasswordRequest, changePassword),
+  [Method.userDelete]: decoding(AuthUserDeleteRequest, deleteUser),
+  [Method.userGrantRole]: decoding(AuthUserGrantRoleRequest, grantRole),
+  [Method.userRevokeRole]: decoding(AuthUserRevokeRoleRequest, revokeRole),
+  [Method.roleAdd]: decoding(AuthRoleAddRequest, addRole),
+  [Method.roleDelete]: decoding(AuthRoleDeleteRequest, deleteRole),
+  [Method.roleGrantPermission]: decoding(AuthRoleGrantPermissionRequest, grantPermission),
+  [Method.roleRevokePermission]: decoding(AuthRoleRevokePermissionRequest, revokePermission),
+};
+
+function enable({ auth }: MvccStore): Status {
+  const root = auth.users.get(rootName);
+  if (root === undefined) return Status.noRootUser;
+  if (!root.roles.includes(rootName)) return Status.noRootRole;
+  auth.enabled = true;
+  return Status.ok;
+}
+
+function disable({ auth }: MvccStore): Status {
+  if (!auth.enabled) return Status.ok;
+  auth.enabled = false;
+  auth.tokens.clear();
+  return changed(auth);
+}
+
+function addToken({ auth }: MvccStore, token: StoredToken): Status {
+  if (!auth.enabled) return Status.authNotEnabled;
+  // The password may have changed while it was being checked.
+  if (!auth.isCurrent(token)) return Status.authFailed;
+  auth.tokens.set(token.hash, token);
+  if (auth.tokens.size > mostTokens) auth.tokens.delete(auth.tokens.keys().next().value ?? '');
+  return Status.ok;
+}
+
+function addUser({ auth }: MvccStore, { name, hashedPassword, options }: AuthUserAddRequest): Status {
+  if (name === '') return Status.userEmpty;
+  if (auth.users.has(name)) return Status.userExists;
+  return setUser(auth, {
+    name,
+    passwordHash: hashedPassword,
+    noPassword: options?.noPassword === true,
+    roles: [],
+    since: auth.revision + 1,
+  });
+}
+
+function changePassword({ auth }: MvccStore, { name, hashedPassword }: AuthUserChangePasswordRequest): Status {
+  const user = auth.users.get(name);
+  return user === undefined
+    ? Status.userNotFound
+    : setUser(auth, { ...user, passwordHash: hashedPassword, since: auth.revision + 1 });
+}
+
+function deleteUser({ auth }: MvccStore, { name }: AuthUserDeleteRequest): Status {
+  if (auth.enabled && name === rootName) return Status.invalidAuthChange;
+  return auth.users.delete(name) ? changed(auth) : Status.userNotFound;
+}
+
+function grantRole({ auth }: MvccStore, { user: name, role }: AuthUserGrantRoleRequest): Status {
+  const user = auth.users.get(name);
+  if (user === undefined) return Status.userNotFound;
+  if (role !== rootName && !auth.roles.has(role)) return Status.roleNotFound;
+  if (user.roles.includes(role)) return Status.ok;
+  return user.roles.length >= longestList ? Status.noSpace : setUser(auth, { ...user, roles: [...user.roles, role].sort() });
+}
+
+function revokeRole({ auth }: MvccStore, { name, role }: AuthUserRevokeRoleRequest): Status {
+  if (auth.enabled && name === rootName && role === rootName) return Status.invalidAuthChange;
+  const user = auth.users.get(name);
+  if (user === undefined) return Status.userNotFound;
+  return user.roles.includes(role) ? setUser(auth, without(user, role)) : Status.roleNotGranted;
+}
+
+function addRole({ auth }: MvccStore, { name }: AuthRoleAddRequest): Status {
+  if (name === '') return Status.roleEmpty;
+  return auth.roles.has(name) ? Status.roleExists : setRole(auth, { name, permissions: [] });
+}
+
+function deleteRole({ auth }: MvccStore, { role }: AuthRoleDeleteRequest): Status {
+  if (auth.enabled && role === rootName) return Status.invalidAuthChange;
+  if (!auth.roles.delete(role)) return Status.roleNotFound;
+  for (const user of auth.users.values()) auth.users.set(user.name, without(user, role));
+  return changed(auth);
+}
+
+function grantPermission({ auth }: MvccStore, { name, perm }: AuthRoleGrantPermissionRequest): Status {
+  if (perm === undefined) return Status.permissionNotGiven;
+  const { start, end } = intervalOf(perm);
+  if (start === '' || start >= end) return Status.invalidAuthChange;
+  const role = auth.roles.get(name);
+  if (role === undefined) return Status.roleNotFound;
+  if (role.permissions.length >= longestList) return Status.noSpace;
+  const granted = { permType: perm.permType, key: perm.key.slice(), rangeEnd: perm.rangeEnd.slice() };
+  return setRole(auth, {
+    name,
+    permissions: [...otherPermissions(role, perm), granted].sort((a, b) => compareBytes(a.key, b.key)),
+  });
+}
+
+function revokePermission({ auth }: MvccStore, request: AuthRoleRevokePermissionRequest): Status {
+  const role = auth.roles.get(request.role);
+  if (role === undefined) return Status.roleNotFound;
+  const permissions = otherPermissions(role, request);
+  return permissions.length === role.permissions.length ? Status.permissionNotGranted : setRole(auth, { ...role, permissions });
+}
+
+function otherPermissions({ permissions }: StoredRole, { key, rangeEnd }: RequestedKeys): Permission[] {
+  return permissions.filter((one) => compareBytes(one.key, key) !== 0 || compareBytes(one.rangeEnd, rangeEnd) !== 0);
+}
+
+function without(user: StoredUser, role: string): StoredUser {
+  return { ...user, roles: user.roles.filter((one) => one !== role) };
+}
+
+function setUser(auth: AuthTable, user: StoredUser): Status {
+  auth.users.set(user.name, user);
+  return changed(auth);
+}
+
+function setRole(auth: AuthTable, role: StoredRole): Status {
+  auth.roles.set(role.name, role);
+  return changed(auth);
+}
+
+function changed(auth: AuthTable): Status {
+  auth.revision++;
+  return Status.ok;
+}

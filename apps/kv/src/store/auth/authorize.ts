@@ -1,0 +1,109 @@
+import {
+  AuthRoleGetRequest,
+  AuthUserGetRequest,
+  DeleteRangeRequest,
+  LeaseRevokeRequest,
+  LeaseTimeToLiveRequest,
+  PutRequest,
+  RangeRequest,
+  UserRequest,
+} from '@quorate/codec-protobuf/etcd';
+import type { MessageType, RequestOp } from '@quorate/codec-protobuf/etcd';
+import { decodeTxn } from '../decode-txn.ts';
+import { Method } from '../method.ts';
+import type { MvccStore } from '../mvcc-store.ts';
+import { Status } from '../status.ts';
+import { checkRights } from './rights.ts';
+import type { Rights } from './rights.ts';
+
+/** Methods that members use on their own account, or whose callers the listener has checked. */
+const withoutUser: ReadonlySet<number | undefined> = new Set([
+  Method.memberAttributes,
+  Method.membersQuery,
+  Method.sizeQuery,
+  Method.alarmsQuery,
+  Method.authStatusQuery,
+  Method.leaseRenew,
+  Method.leaseExpire,
+  Method.leaseExtendAll,
+  Method.tokenAdd,
+]);
+
+/**
+ * Returns a command or query without its user, or the reason to refuse it. The state machine decides this itself, so that a permission
+ * ends at one place in the log, also for requests that were on their way.
+ */
+export function authorize(store: MvccStore, bytes: Uint8Array): Uint8Array | Status {
+  const hasUser = bytes[0] === Method.asUser;
+  if (!hasUser && !store.auth.enabled) return bytes;
+  const principal = hasUser ? UserRequest.decode(bytes.subarray(1)) : undefined;
+  if (hasUser && principal === undefined) return Status.malformed;
+  const request = principal?.request ?? bytes;
+  if (withoutUser.has(request[0])) return request;
+  const status = checkRights(store.auth, principal, (rights) => permits(store, rights, request));
+  return status === Status.ok ? request : status;
+}
+
+/** Whoever can end or prolong a lease decides about all its keys. */
+export function writesLease({ leases }: MvccStore, rights: Rights, id: bigint): boolean {
+  return leases.versionsOf(id).every(({ key }) => rights.writes(key));
+}
+
+function readsLease({ leases }: MvccStore, rights: Rights, id: bigint): boolean {
+  return leases.versionsOf(id).every(({ key }) => rights.reads(key));
+}
+
+// A method that is not named here is for root only.
+function permits(store: MvccStore, rights: Rights, request: Uint8Array): boolean {
+  const message = request.subarray(1);
+  const holds = <Message>(type: Pick<MessageType<Message>, 'decode'>, rule: (decoded: Message) => boolean): boolean => {
+    const decoded = type.decode(message);
+    return decoded !== undefined && rule(decoded);
+  };
+  const may = (operation: Partial<RequestOp>): boolean => permitsOperation(store, rights, operation);
+  switch (request[0] ?? 0) {
+    case Method.put:
+      return holds(PutRequest, (requestPut) => may({ requestPut }));
+    case Method.rangeQuery:
+      return holds(RangeRequest, (requestRange) => may({ requestRange }));
+    case Method.deleteRange:
+      return holds(DeleteRangeRequest, (requestDeleteRange) => may({ requestDeleteRange }));
+    case Method.txn:
+    case Method.txnQuery:
+      return holds({ decode: decodeTxn }, (requestTxn) => may({ requestTxn }));
+    case Method.leaseGrant:
+      return true;
+    case Method.leaseRevoke:
+      return holds(LeaseRevokeRequest, ({ ID }) => writesLease(store, rights, ID));
+    case Method.leaseTimeToLive:
+      return holds(LeaseTimeToLiveRequest, ({ ID, keys }) => !keys || readsLease(store, rights, ID));
+    case Method.leasesQuery:
+      return [...store.leases.all()].every(({ id }) => readsLease(store, rights, id));
+    case Method.userQuery:
+      return holds(AuthUserGetRequest, ({ name }) => name === rights.user.name);
+    case Method.roleQuery:
+      return holds(AuthRoleGetRequest, ({ role }) => rights.user.roles.includes(role));
+    default:
+      return false;
+  }
+}
+
+// Everything that an operation could reveal or change counts: both branches, comparisons, previous values, the keys of a lease.
+function permitsOperation(store: MvccStore, rights: Rights, operation: Partial<RequestOp>): boolean {
+  const { requestRange, requestPut, requestDeleteRange, requestTxn } = operation;
+  if (requestRange !== undefined && !rights.reads(requestRange.key, requestRange.rangeEnd)) return false;
+  if (requestPut !== undefined) {
+    const { key, prevKv, lease } = requestPut;
+    if (!rights.writes(key) || (prevKv && !rights.reads(key)) || !writesLease(store, rights, lease)) return false;
+  }
+  if (requestDeleteRange !== undefined) {
+    const { key, rangeEnd, prevKv } = requestDeleteRange;
+    if (!rights.writes(key, rangeEnd) || (prevKv && !rights.reads(key, rangeEnd))) return false;
+  }
+  if (requestTxn === undefined) return true;
+  const { compare, success, failure } = requestTxn;
+  return (
+    compare.every(({ key, rangeEnd }) => rights.reads(key, rangeEnd)) &&
+    [...success, ...failure].every((inner) => permitsOperation(store, rights, inner))
+  );
+}

@@ -1,0 +1,100 @@
+import {
+  LeaseGrantRequest,
+  LeaseGrantResponse,
+  LeaseRevokeRequest,
+  LeaseTimeToLiveRequest,
+  LeaseTimeToLiveResponse,
+  StoredLease,
+} from '@quorate/codec-protobuf/etcd';
+import type { Stamp } from '@quorate/interface';
+import { compareBytes } from '../compare-bytes.ts';
+import { Method, withMethod } from '../method.ts';
+import type { MvccStore } from '../mvcc-store.ts';
+import { decoding, encoded } from '../operation.ts';
+import type { Outcome, TableCommand } from '../operation.ts';
+import type { Steps } from '../pace.ts';
+import { sortVersions } from '../sort-versions.ts';
+import { Status } from '../status.ts';
+
+// As in etcd.
+const longestTtlSeconds = 9_000_000_000;
+
+/** The size of an id in a renewal, and of a TTL in its answer. */
+export const renewalBytes = 8;
+
+export const leaseCommands: Readonly<Record<number, TableCommand>> = {
+  [Method.leaseGrant]: decoding(LeaseGrantRequest, grant),
+  [Method.leaseRenew]: renew,
+  [Method.leaseTimeToLive]: decoding(LeaseTimeToLiveRequest, timeToLive),
+  [Method.leaseExtendAll]: ({ leases }, _message, { clusterMs }) => {
+    leases.extendedMs = clusterMs;
+    return Status.ok;
+  },
+};
+
+/** Creates the command that renews leases. */
+export function renewCommand(ids: readonly bigint[]): Uint8Array {
+  const view = new DataView(new ArrayBuffer(ids.length * renewalBytes));
+  ids.forEach((id, place) => view.setBigInt64(place * renewalBytes, id));
+  return withMethod(Method.leaseRenew, new Uint8Array(view.buffer));
+}
+
+function grant({ leases }: MvccStore, { ID, TTL }: LeaseGrantRequest, stamp: Stamp): Outcome {
+  if (ID === 0n) return Status.leaseNotFound;
+  if (TTL > longestTtlSeconds) return Status.ttlTooLarge;
+  if (leases.get(ID) !== undefined) return Status.leaseExists;
+  const ttlSeconds = Math.max(TTL, 1);
+  leases.set({ id: ID, ttlSeconds, renewal: stamp.ordinal, renewedMs: stamp.clusterMs });
+  return encoded(LeaseGrantResponse, { ID, TTL: ttlSeconds });
+}
+
+function renew({ leases }: MvccStore, message: Uint8Array, stamp: Stamp): Outcome {
+  if (message.length % renewalBytes !== 0) return Status.malformed;
+  const ids = new DataView(message.buffer, message.byteOffset, message.length);
+  const ttls = new DataView(new ArrayBuffer(message.length));
+  for (let offset = 0; offset < message.length; offset += renewalBytes) {
+    const lease = leases.get(ids.getBigInt64(offset));
+    if (lease === undefined) continue;
+    leases.set({ id: lease.id, ttlSeconds: lease.ttlSeconds, renewal: stamp.ordinal, renewedMs: stamp.clusterMs });
+    ttls.setFloat64(offset, lease.ttlSeconds);
+  }
+  return new Uint8Array(ttls.buffer);
+}
+
+function timeToLive({ leases }: MvccStore, { ID, keys }: LeaseTimeToLiveRequest, stamp: Stamp): Outcome {
+  const lease = leases.get(ID);
+  if (lease === undefined) return encoded(LeaseTimeToLiveResponse, { ID, TTL: -1 });
+  const usedMs = stamp.clusterMs - Math.max(lease.renewedMs, leases.extendedMs);
+  return encoded(LeaseTimeToLiveResponse, {
+    ID,
+    TTL: Math.max(0, Math.floor(lease.ttlSeconds - usedMs / 1000)),
+    grantedTTL: lease.ttlSeconds,
+    keys: keys
+      ? leases
+          .versionsOf(ID)
+          .map(({ key }) => key)
+          .sort(compareBytes)
+      : [],
+  });
+}
+
+/** The lease that a revocation or an expiry ends. A renewal that comes earlier in the log wins against an expiry. */
+export function leaseToEnd({ leases }: MvccStore, command: Uint8Array): bigint | Status {
+  if (command[0] === Method.leaseRevoke) {
+    const request = LeaseRevokeRequest.decode(command.subarray(1));
+    return request === undefined ? Status.malformed : (leases.get(request.ID)?.id ?? Status.leaseNotFound);
+  }
+  const expired = StoredLease.decode(command.subarray(1));
+  if (expired === undefined) return Status.malformed;
+  return leases.get(expired.id)?.renewal === expired.renewal ? expired.id : Status.leaseNotFound;
+}
+
+/** Deletes the keys of a lease, in their order, so that all members report the same events. */
+export function* deleteLeasedKeys(store: MvccStore, id: bigint): Steps<void> {
+  const { keys } = store.pace;
+  const versions = yield* sortVersions(store.leases.versionsOf(id), (a, b) => compareBytes(a.key, b.key), keys);
+  for (const { owner } of versions) {
+    store.delete(owner);
+    if (store.pending % keys === 0) yield;
+  }
+}

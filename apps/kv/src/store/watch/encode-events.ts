@@ -1,0 +1,74 @@
+import { EventType } from '@quorate/codec-protobuf/etcd';
+import type { Pace, Steps } from '../pace.ts';
+import type { Version } from '../version.ts';
+import { bytesFieldBytes, numberFieldBytes, putBytesField, putFieldHead, putNumberField } from '../wire.ts';
+
+/** Which events a watcher gets, and with what: a sum of these bits. */
+export const EventForm = { puts: 1, deletes: 2, previous: 4 } as const;
+
+/** What decides the bytes that a watcher gets for some changes. */
+export interface EventChoice {
+  readonly form: number;
+  readonly firstRevision: number;
+  /** What the changes up to this revision replaced is compacted. */
+  readonly compacted: number;
+}
+
+type Pair = readonly [change: Version, previous: Version | undefined];
+
+/** Encodes the `events` of a WatchResponse, in pieces that end between events. */
+export function* encodeEvents(
+  changes: readonly Version[],
+  { form, firstRevision, compacted }: EventChoice,
+  pace: Pace,
+): Steps<Uint8Array[]> {
+  const pieces: Uint8Array[] = [];
+  let pairs: Pair[] = [];
+  let bytes = 0;
+  for (const change of changes) {
+    if (change.modRevision < firstRevision || (form & (change.type === 'put' ? EventForm.puts : EventForm.deletes)) === 0)
+      continue;
+    const pair: Pair = [
+      change,
+      (form & EventForm.previous) !== 0 && change.modRevision > compacted ? change.previous() : undefined,
+    ];
+    const added = bytesFieldBytes(eventBytes(pair));
+    if (bytes > 0 && bytes + added > pace.bytes) {
+      pieces.push(pieceOf(pairs, bytes));
+      pairs = [];
+      bytes = 0;
+      yield;
+    }
+    pairs.push(pair);
+    bytes += added;
+  }
+  if (bytes > 0) pieces.push(pieceOf(pairs, bytes));
+  return pieces;
+}
+
+function eventBytes([change, previous]: Pair): number {
+  const own = change.type === 'put' ? bytesFieldBytes(change.recordBytes) : 2 + bytesFieldBytes(deletionBytes(change));
+  return own + (previous === undefined ? 0 : bytesFieldBytes(previous.recordBytes));
+}
+
+function deletionBytes({ key, modRevision }: Version): number {
+  return bytesFieldBytes(key.length) + numberFieldBytes(modRevision);
+}
+
+function pieceOf(pairs: readonly Pair[], bytes: number): Uint8Array {
+  const piece = new Uint8Array(bytes);
+  let end = 0;
+  for (const pair of pairs) {
+    const [change, previous] = pair;
+    end = putFieldHead(piece, end, 0x5a, eventBytes(pair));
+    if (change.type === 'put') end = putBytesField(piece, end, 0x12, change.record(change.recordBytes));
+    else {
+      end = putNumberField(piece, end, 0x08, EventType.DELETE);
+      end = putFieldHead(piece, end, 0x12, deletionBytes(change));
+      end = putBytesField(piece, end, 0x0a, change.key);
+      end = putNumberField(piece, end, 0x18, change.modRevision);
+    }
+    if (previous !== undefined) end = putBytesField(piece, end, 0x1a, previous.record(previous.recordBytes));
+  }
+  return piece;
+}

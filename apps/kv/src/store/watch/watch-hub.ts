@@ -1,0 +1,240 @@
+import type { StateMachine } from '@quorate/interface';
+import { StoreMachine } from '../kv-state-machine.ts';
+import type { Hold, MvccStore } from '../mvcc-store.ts';
+import type { Steps } from '../pace.ts';
+import { encodeEvents } from './encode-events.ts';
+import { matchChanges } from './match-changes.ts';
+import type { Matches } from './match-changes.ts';
+import { WatchStream } from './watch-stream.ts';
+import type { WatchOutput } from './watch-stream.ts';
+import { WatcherIndex } from './watcher-index.ts';
+import type { Watcher } from './watcher.ts';
+
+// The bytes that changes which are not dispatched yet may protect from a compaction.
+const mostHeldBytes = 64 * 1024 * 1024;
+// Live watchers get their turn after this many batches for watchers that are behind.
+const batchesInRow = 16;
+// A watcher counts once more for each such part of its keys.
+const usualKeyBytes = 1024;
+
+/** The options of a {@link WatchHub}. */
+export interface WatchHubOptions {
+  /** Asks for calls of `step`, in a later turn, until it returns false. */
+  readonly wake: () => void;
+  readonly maxWatchers: number;
+  /** The size above which a response is split for watchers that take fragments. */
+  readonly fragmentBytes: number;
+}
+
+/**
+ * All watchers of one member. They read the store's log of changes, each at its client's pace, so a slow one costs no memory and delays
+ * nobody. The hub has no clock and no I/O: its owner calls `step`.
+ */
+export class WatchHub {
+  readonly options: WatchHubOptions;
+  readonly streams: Set<WatchStream> = new Set();
+  /** The revision up to which live watchers have all their events. */
+  dispatched = 0;
+  /** The changes that were matched to a watcher and sent, since the start. */
+  eventsSent = 0;
+  private readonly machine: StoreMachine;
+  private readonly live = new WatcherIndex();
+  private readonly behind = new Set<Watcher>();
+  /** Streams that asked for progress, with the revision of that moment. */
+  private readonly asking = new Map<WatchStream, number>();
+  private weight = 0;
+  private held: { readonly store: MvccStore; readonly hold: Hold } | undefined;
+  private work: Steps<void> | undefined;
+  private isDue = false;
+
+  /** `machine`: one of `kvStateMachine`. */
+  constructor(machine: StateMachine, options: WatchHubOptions) {
+    if (!(machine instanceof StoreMachine)) throw new TypeError('E_USAGE: watchers need the result of kvStateMachine.');
+    this.machine = machine;
+    this.options = options;
+  }
+
+  get store(): MvccStore {
+    return this.machine.store;
+  }
+
+  /** The number of watchers, and of those that have older changes to read. */
+  counts(): { readonly watchers: number; readonly slow: number } {
+    let watchers = 0;
+    for (const stream of this.streams) watchers += stream.watchers.size;
+    return { watchers, slow: watchers - this.live.size };
+  }
+
+  open(output: WatchOutput): WatchStream {
+    if (this.streams.size === 0) this.restart();
+    const stream = new WatchStream(this, output);
+    this.streams.add(stream);
+    this.machine.onChange.add(this.wake);
+    return stream;
+  }
+
+  closed(stream: WatchStream): void {
+    this.streams.delete(stream);
+    this.asking.delete(stream);
+    if (this.streams.size > 0) return;
+    this.machine.onChange.delete(this.wake);
+    this.wake();
+  }
+
+  /** Does a small part of the work. Returns false where nothing is left. */
+  step(): boolean {
+    if (this.streams.size === 0) return this.rest();
+    if (this.held?.store !== this.store || this.held.hold.isLost) this.restart();
+    if (this.work === undefined) {
+      if (!this.isDue) return false;
+      this.isDue = false;
+      this.work = this.round();
+    }
+    if (this.work.next().done === true) this.work = undefined;
+    return true;
+  }
+
+  hasRoomFor(watcher: Watcher): boolean {
+    return this.weight + weightOf(watcher) <= this.options.maxWatchers;
+  }
+
+  /** False also for a watcher of a future revision: its client would resume from the revision that it is told. */
+  isUpToDate(watcher: Watcher): boolean {
+    return watcher.state === 'live' && watcher.next <= this.dispatched + 1;
+  }
+
+  awaitProgress(stream: WatchStream): void {
+    this.asking.set(stream, this.store.revision);
+    this.wake();
+  }
+
+  move(watcher: Watcher, state: Watcher['state']): void {
+    if (watcher.state === 'live') {
+      this.live.remove(watcher);
+      watcher.next = Math.max(watcher.next, this.dispatched + 1);
+    } else if (watcher.state === 'ended') this.weight += weightOf(watcher);
+    else (watcher.state === 'behind' ? this.behind : watcher.stream.parked).delete(watcher);
+    watcher.state = state;
+    if (state === 'live') this.live.add(watcher);
+    else if (state === 'ended') this.weight -= weightOf(watcher);
+    else (state === 'behind' ? this.behind : watcher.stream.parked).add(watcher);
+    this.wake();
+  }
+
+  private readonly wake = (): void => {
+    if (this.isDue) return;
+    this.isDue = true;
+    this.options.wake();
+  };
+
+  private rest(): false {
+    this.work?.return();
+    this.held?.store.release(this.held.hold);
+    this.work = this.held = undefined;
+    this.isDue = false;
+    return false;
+  }
+
+  /** Goes on from the present revision, because the changes before it may be gone. Each watcher finds out for itself whether they are. */
+  private restart(): void {
+    this.rest();
+    for (const { watchers } of this.streams)
+      for (const watcher of watchers.values()) if (watcher.state === 'live') this.move(watcher, 'behind');
+    this.reach(this.store.revision);
+    this.wake();
+  }
+
+  private reach(revision: number): void {
+    const { store } = this;
+    this.dispatched = revision;
+    this.held?.store.release(this.held.hold);
+    this.held = { store, hold: store.hold(revision, mostHeldBytes) };
+  }
+
+  // Watchers that are behind come first, or live ones would keep a slow stream full for ever.
+  private *round(): Steps<void> {
+    const cohorts = new Map<number, Watcher[]>();
+    for (const watcher of this.behind) {
+      const cohort = cohorts.get(watcher.next);
+      if (cohort === undefined) cohorts.set(watcher.next, [watcher]);
+      else cohort.push(watcher);
+    }
+    let batches = 0;
+    for (const [next, cohort] of cohorts) {
+      yield* this.catchUp(next, cohort);
+      if (++batches % batchesInRow === 0) yield* this.dispatch();
+      yield;
+    }
+    yield* this.dispatch();
+    for (const [stream, revision] of this.asking)
+      if (revision <= this.dispatched && stream.answerProgress()) this.asking.delete(stream);
+    if (this.behind.size > 0 || this.dispatched < this.store.revision) this.wake();
+  }
+
+  private *dispatch(): Steps<void> {
+    const { store, live, dispatched } = this;
+    // Watchers that were created since the round began must not miss the batch: a compaction may already cover it.
+    for (const watcher of this.behind) if (watcher.next > dispatched) this.move(watcher, 'live');
+    if (dispatched === store.revision) return;
+    if (live.size === 0) return this.reach(store.revision);
+    const matches = yield* matchChanges(store, live, dispatched + 1, store.revision);
+    yield* this.deliver(matches, 'live', dispatched);
+    this.reach(matches.last);
+  }
+
+  /** Sends one batch to watchers that all need the same revision next. */
+  private *catchUp(next: number, cohort: readonly Watcher[]): Steps<void> {
+    const { store, dispatched } = this;
+    const { compacted } = store;
+    const index = new WatcherIndex();
+    const reading: Watcher[] = [];
+    for (const watcher of cohort) {
+      if (watcher.state !== 'behind' || watcher.next !== next || next > dispatched) continue;
+      if (next < store.firstWatchable) watcher.stream.endCompacted(watcher);
+      else if (watcher.stream.output.isFull) this.move(watcher, 'parked');
+      else reading.push(watcher);
+    }
+    if (reading.length === 0) return;
+    for (const watcher of reading) index.add(watcher);
+    const hold = store.hold(next - 1, Infinity);
+    try {
+      const matches = yield* matchChanges(store, index, next, dispatched);
+      const missed = yield* this.deliver(matches, 'behind', compacted);
+      for (const watcher of reading) if (!missed.has(watcher)) watcher.next = matches.last + 1;
+    } finally {
+      store.release(hold);
+    }
+  }
+
+  /** Returns the watchers that could not take their events. */
+  private *deliver({ first, last, changes }: Matches, state: Watcher['state'], compacted: number): Steps<ReadonlySet<Watcher>> {
+    const { pace } = this.store;
+    const missed = new Set<Watcher>();
+    let served = 0;
+    for (const [group, list] of changes) {
+      const byForm: Uint8Array[][] = [];
+      for (const watcher of group.watchers) {
+        const { form, next, stream } = watcher;
+        if (watcher.state !== state || next > last) continue;
+        if (stream.output.isFull) {
+          missed.add(watcher);
+          this.move(watcher, 'parked');
+          continue;
+        }
+        const shared = next <= first ? byForm : [];
+        const events = (shared[form] ??= yield* encodeEvents(list, { form, firstRevision: next, compacted }, pace));
+        watcher.next = last + 1;
+        // The watcher may have been cancelled between two steps.
+        if (events.length === 0 || watcher.state !== state) continue;
+        this.eventsSent += list.length;
+        stream.sendEvents(watcher, last, events);
+        if (++served % pace.keys === 0) yield;
+      }
+    }
+    return missed;
+  }
+}
+
+function weightOf({ keys }: Watcher): number {
+  return 1 + Math.floor((keys.start.length + keys.end.length) / usualKeyBytes);
+}
