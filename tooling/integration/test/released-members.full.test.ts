@@ -44,11 +44,13 @@ test.skipIf(lacksEtcdctl || lacksRelease).each(protocols)(
     const expectAllWrites = writerLoop(url(1));
     await restart(2);
     expect((await ask(add(4))).stderr).toMatch(/E_VERSION: not known to run a version that can change members: n3\./u);
+    expect((await ask('lease grant 60')).stderr).toMatch(/E_VERSION: .* older program: n3\. Upgrade it/u);
     // Nothing new was written, so there is a way back.
     await restart(2, released);
     await restart(3);
     await restart(2);
     await expect.poll(async () => (await ask('endpoint health', [1, 2, 3])).code, patience).toBe(0);
+    await tell('lease grant 60');
     await tell(add(4));
     await serve(4, ['--initial-cluster-state=existing']);
     await expectAllWrites([2, 3, 4].map(url));
