@@ -28,7 +28,7 @@ export function kvService(): ServiceDefinition {
       listenClientUrls: 'http://127.0.0.1:2379',
       listenPeerUrls: 'tcp://127.0.0.1:2380',
       clientSchemes: ['http', 'https'],
-      // As in etcd: these pages contain nothing secret, and browsers cannot make gRPC calls.
+      // For probes and metrics, which contain nothing secret. The gateway serves only origins that are named.
       cors: '*',
     },
     extraFlags: kvFlags,

@@ -1,9 +1,10 @@
 // Turns .proto files into TypeScript under src/generated. The cores' files are read as data: nothing of theirs is imported.
-// Offline and deterministic: the output depends on the .proto files and on scripts/typescript.mjs only.
+// Offline and deterministic: the output depends on the .proto files and on these scripts only.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import protobuf from 'protobufjs';
+import { etcdSchemaOf } from './etcd-schema.mjs';
 import { typescriptOf } from './typescript.mjs';
 
 const here = resolve(dirname(fileURLToPath(import.meta.url)), '..');
@@ -21,8 +22,12 @@ for (const { name, path, required } of sources) {
   if (!existsSync(join(here, path))) throw new Error(`E_PROTO_MISSING: ${path} does not exist. Check out the whole repository.`);
   const { root } = protobuf.parse(readFileSync(join(here, path), 'utf8'), { alternateCommentMode: true });
   root.resolveAll();
+  write(name, typescriptOf(root, { source: path, required }));
+}
+write('etcd-schema', etcdSchemaOf(readFileSync(join(here, 'proto/etcd.proto'), 'utf8')));
+
+function write(name, text) {
   const target = join(here, `src/generated/${name}.ts`);
-  const text = typescriptOf(root, { source: path, required });
   // An unchanged file keeps its time stamp, so that incremental builds stay incremental.
   if (!existsSync(target) || readFileSync(target, 'utf8') !== text) writeFileSync(target, text);
 }

@@ -1,5 +1,4 @@
 import { createServer, type Server, type Socket } from 'node:net';
-import { TLSSocket } from 'node:tls';
 import type { Server as HttpServer } from 'node:http';
 import type { Consistency, Host } from '@quorate/interface';
 import { defaultReplicaLimits } from '@quorate/replica';
@@ -9,6 +8,8 @@ import { EtcdService, type EtcdServiceOptions } from './etcd-service.ts';
 import { httpDoor } from '../http/http-door.ts';
 import { openHttp2 } from '../grpc/http2-opening.ts';
 import { nodeRpcServer, type NodeRpcServer } from '../grpc/node-rpc-server.ts';
+import { Gateway } from '../gateway/gateway.ts';
+import { commonNameOf } from './common-name.ts';
 import { sniff } from './port-sniffer.ts';
 
 const sniffMs = 10_000;
@@ -55,7 +56,9 @@ export async function openEtcdDoor(options: EtcdDoorOptions): Promise<EtcdDoor> 
   const rpc = nodeRpcServer({ host, limits });
   const service = new EtcdService(options, rpc);
   service.start();
+  const gateway = new Gateway(service, { limits, origins: options.origins ?? [] });
   const http = httpDoor({
+    gateway,
     version: JSON.stringify({ etcdserver: options.version, etcdcluster: clusterVersion(options.version) }),
     health: (query, answer) => checkHealth(options, query.get('serializable') === 'true', answer),
     metrics: options.metrics,
@@ -91,7 +94,7 @@ export async function openEtcdDoor(options: EtcdDoorOptions): Promise<EtcdDoor> 
     http.close();
     throw error;
   });
-  return { urls, close: closeOnce({ host, service, rpc, http, listeners, sockets }) };
+  return { urls, close: closeOnce({ host, service, rpc, http, gateway, listeners, sockets }) };
 }
 
 interface Parts {
@@ -99,6 +102,7 @@ interface Parts {
   readonly service: EtcdService;
   readonly rpc: NodeRpcServer;
   readonly http: HttpServer;
+  readonly gateway: Gateway;
   readonly listeners: readonly Server[];
   readonly sockets: ReadonlySet<Socket>;
 }
@@ -108,7 +112,7 @@ function closeOnce(parts: Parts): (deadlineMs: number) => Promise<void> {
   return (deadlineMs) => (closed ??= closeAll(parts, deadlineMs));
 }
 
-async function closeAll({ host, service, rpc, http, listeners, sockets }: Parts, deadlineMs: number): Promise<void> {
+async function closeAll({ host, service, rpc, http, gateway, listeners, sockets }: Parts, deadlineMs: number): Promise<void> {
   service.stop();
   const ended = Promise.all(listeners.map((listener) => new Promise((resolve) => listener.close(resolve))));
   const late = host.at(deadlineMs, () => {
@@ -116,7 +120,7 @@ async function closeAll({ host, service, rpc, http, listeners, sockets }: Parts,
     for (const socket of sockets) socket.destroy();
   });
   http.close();
-  await rpc.close();
+  await Promise.all([rpc.close(), gateway.settled()]);
   for (const socket of sockets) socket.destroySoon();
   await ended;
   late.cancel();
@@ -140,11 +144,6 @@ function read(
 ): void {
   const request = Uint8Array.of(Method.sizeQuery);
   replica.query(request, consistency, host.monotonicMs() + requestTimeoutMs, (error) => done(error?.message));
-}
-
-function commonNameOf(socket: Socket): string | undefined {
-  const name: unknown = socket instanceof TLSSocket && socket.authorized ? socket.getPeerCertificate().subject?.CN : undefined;
-  return typeof name === 'string' ? name : undefined;
 }
 
 function clusterVersion(version: string): string {

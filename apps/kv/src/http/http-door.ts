@@ -1,9 +1,12 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { HttpAsked } from '@quorate/server';
+import type { Gateway } from '../gateway/gateway.ts';
+import { inOrder } from './in-order.ts';
 import { probeChecks, runProbe, type ProbeRead } from './probes.ts';
 
 /** The pages that the port serves over plain HTTP. */
 export interface HttpPages {
+  readonly gateway: Gateway;
   /** The text of `/version`. */
   readonly version: string;
   /** Answers `/health`; `query` is the part after the question mark. */
@@ -20,11 +23,11 @@ export interface HttpPages {
 // connection.
 const keepAliveTimeout = 75_000;
 
-/** An HTTP/1.1 server for operators and probes. The listener passes its sockets to it. Request bodies are ignored. */
+/** An HTTP/1.1 server for the gateway, operators and probes. The listener passes its sockets to it. */
 export function httpDoor(pages: HttpPages): Server {
   const server = createServer(
     { headersTimeout: 10_000, requestTimeout: 10_000, keepAliveTimeout, connectionsCheckingInterval: 1000 },
-    (request, response) => serve(pages, request, response),
+    inOrder((request, response) => serve(pages, request, response)),
   );
   // Node starts to enforce these timeouts when a server listens, which this one never does itself.
   server.emit('listening');
@@ -32,9 +35,11 @@ export function httpDoor(pages: HttpPages): Server {
 }
 
 function serve(pages: HttpPages, request: IncomingMessage, response: ServerResponse): void {
-  request.resume();
   const { path, query, only } = pages.front(request, response);
   if (only === 'host') return text(response, 421, wrongHost);
+  const method = /^\/v3(?:beta)?\/(.*)$/u.exec(path)?.[1];
+  if (method !== undefined) return pages.gateway.serve(method, request, response);
+  request.resume();
   if (only === 'preflight') return void response.writeHead(204, { Allow: allowed }).end();
   const page = pageOf(pages, path.length > 1 ? path.replace(/\/$/u, '') : path, new URLSearchParams(query));
   if (page === undefined) return text(response, 404, path.startsWith('/debug/') ? noDebug : '404 page not found\n');

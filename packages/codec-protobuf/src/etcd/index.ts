@@ -145,3 +145,7 @@ export { defaultDecodeLimits, emptyBytes, ProtobufReader } from '../protobuf-rea
 export type { DecodeLimits } from '../protobuf-reader.ts';
 export { createWriter, encodeWith, writeInt64, writeInt64Big, writeUint64, writeUint64Big } from '../protobuf-writer.ts';
 export type { ProtobufWriter } from '../protobuf-writer.ts';
+
+// For implementers of gateways: the messages as data.
+export { etcdSchema } from '../generated/etcd-schema.ts';
+export type { FieldSchema } from './field-schema.ts';

@@ -1,0 +1,66 @@
+import { createWriter, etcdSchema, writeInt64Big } from '@quorate/codec-protobuf/etcd';
+import type { FieldSchema, ProtobufWriter } from '@quorate/codec-protobuf/etcd';
+import { badRequest } from './json-values.ts';
+
+/** Encodes a request by the JSON mapping of proto3. As in etcd, unknown names of fields and enum values are ignored. Throws an `RpcError`. */
+export function fromJson(message: string, value: unknown): Uint8Array {
+  const writer = createWriter();
+  writeMessage(writer, message, value);
+  return writer.finish();
+}
+
+function writeMessage(writer: ProtobufWriter, message: string, object: unknown): void {
+  if (!isObject(object)) throw badRequest(`proto: a ${message} must be an object`);
+  let oneof: string | undefined;
+  for (const field of etcdSchema[message] ?? []) {
+    const value = object[field.name] ?? object[field.camelName];
+    if (value === undefined || value === null) continue;
+    if (oneof !== undefined && field.oneof === oneof)
+      throw badRequest(`proto: error parsing "${field.name}", oneof ${oneof} is already set`);
+    oneof ??= field.oneof;
+    if (!field.repeated) writeField(writer, field, value);
+    else if (Array.isArray(value)) for (const item of value) writeField(writer, field, item);
+    else throw invalid(field);
+  }
+}
+
+function writeField(writer: ProtobufWriter, field: FieldSchema, value: unknown): void {
+  const tag = field.number << 3;
+  if (field.kind === 'message') {
+    writeMessage(writer.uint32(tag | 2).fork(), field.message, value);
+    writer.ldelim();
+  } else if (field.kind === 'bytes' || field.kind === 'string') {
+    if (typeof value !== 'string' || (field.kind === 'bytes' && !isBase64(value))) throw invalid(field);
+    writer.uint32(tag | 2).bytes(Buffer.from(value, field.kind === 'bytes' ? 'base64' : 'utf8'));
+  } else if (field.kind === 'bool') {
+    if (typeof value !== 'boolean') throw invalid(field);
+    writer.uint32(tag).bool(value);
+  } else if (field.kind === 'enum' && typeof value === 'string') {
+    if (field.names.includes(value)) writer.uint32(tag).uint32(field.names.indexOf(value));
+  } else writeInt64Big(writer.uint32(tag), integerOf(field, value));
+}
+
+function integerOf(field: FieldSchema, value: unknown): bigint {
+  const digits = Number.isSafeInteger(value) ? String(value) : value;
+  if (typeof digits !== 'string' || !/^-?(?:0|[1-9]\d{0,19})$/u.test(digits)) throw invalid(field);
+  const integer = BigInt(digits);
+  const bits = field.kind.endsWith('64') ? 64 : 32;
+  if (integer !== (field.kind.startsWith('u') ? BigInt.asUintN(bits, integer) : BigInt.asIntN(bits, integer)))
+    throw invalid(field);
+  return integer;
+}
+
+/** Node skips what is not base64, and would so write another key than the one that was meant. */
+function isBase64(text: string): boolean {
+  const plain = text.replaceAll(/[\r\n]/gu, '');
+  const digits = plain.length % 4 === 0 ? plain.slice(0, -2) + plain.slice(-2).replace(/=+$/u, '') : plain;
+  return digits.length % 4 !== 1 && !/[^\w+/-]/u.test(digits);
+}
+
+function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function invalid({ kind, camelName }: FieldSchema): Error {
+  return badRequest(`proto: invalid value for ${kind} field ${camelName}`);
+}
