@@ -870,6 +870,9 @@ importers:
       '@grafana/schema':
         specifier: 'catalog:'
         version: 13.2.3
+      '@quorate/codec-protobuf':
+        specifier: workspace:^
+        version: link:../../packages/codec-protobuf
       '@quorate/kv':
         specifier: workspace:^
         version: link:../../apps/kv
