@@ -22,6 +22,8 @@ export interface EtcdOptions {
   readonly size?: number;
   /** Where the temporary folder is made; by default in the system's. */
   readonly parent?: string;
+  /** The path of etcd's program; by default the one on the PATH. */
+  readonly program?: string;
 }
 
 const startWithinMs = 30_000;
@@ -45,7 +47,7 @@ interface EtcdProcess {
 }
 
 /** Starts etcd with a temporary data directory, and resolves once it answers. Rejects with its last words where it does not. */
-export async function startEtcd({ size = 1, parent = tmpdir() }: EtcdOptions = {}): Promise<EtcdServer> {
+export async function startEtcd({ size = 1, parent = tmpdir(), program = 'etcd' }: EtcdOptions = {}): Promise<EtcdServer> {
   const directory = await mkdtemp(join(parent, 'quorate-etcd-'));
   const ports = await freePorts(size * 2);
   const places = Array.from({ length: size }, (_, place) => ({
@@ -53,7 +55,7 @@ export async function startEtcd({ size = 1, parent = tmpdir() }: EtcdOptions = {
     client: `http://127.0.0.1:${ports[place * 2]}`,
     peer: `http://127.0.0.1:${ports[place * 2 + 1]}`,
   }));
-  const members = places.map((place) => startOne(place, places, directory));
+  const members = places.map((place) => startOne(place, places, directory, program));
   const close = async (): Promise<void> => {
     for (const member of members) member.kill();
     await Promise.all(members.map(({ ended }) => ended));
@@ -69,7 +71,7 @@ export async function startEtcd({ size = 1, parent = tmpdir() }: EtcdOptions = {
   return { endpoint: endpoints[0] ?? '', endpoints, pids: members.map(({ pid }) => pid), close };
 }
 
-function startOne(place: Place, all: readonly Place[], directory: string): EtcdProcess {
+function startOne(place: Place, all: readonly Place[], directory: string, program: string): EtcdProcess {
   const flags = {
     name: place.name,
     'data-dir': join(directory, place.name),
@@ -80,7 +82,7 @@ function startOne(place: Place, all: readonly Place[], directory: string): EtcdP
     'initial-cluster': all.map(({ name, peer }) => `${name}=${peer}`).join(','),
   };
   const words = Object.entries(flags).flatMap(([name, value]) => [`--${name}`, value]);
-  const child = spawn('etcd', words, { stdio: ['ignore', 'ignore', 'pipe'] });
+  const child = spawn(program, words, { stdio: ['ignore', 'ignore', 'pipe'] });
   let lastWords = '';
   child.stderr.on('data', (chunk: Buffer) => (lastWords = (lastWords + chunk.toString('utf8')).slice(-4096)));
   let over: string | undefined;
