@@ -39,6 +39,9 @@ export type { RegisterInput, RegisterOutput } from './register-model.ts';
 export { replayRevisions } from './revision-replay.ts';
 export type { Fate, Fates, Revisioned, RevisionProblem, RevisionReport } from './revision-replay.ts';
 export { renderTimeline } from './timeline.ts';
+export type { KvChange, WatchEvent, WatchHistory, WatchRecord, WatchWish } from './watch-history.ts';
+export { watchProblems } from './watch-problems.ts';
+export type { WatchProblem } from './watch-problems.ts';
 
 // For implementers of models and recorders.
 export { groupByKeys } from './group-by-keys.ts';

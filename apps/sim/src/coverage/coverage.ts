@@ -60,6 +60,18 @@ const zabMarks = [
   'new epoch for a stranded member',
 ] as const;
 
+const kvMarks = [
+  'watcher lost its member',
+  'watcher waited for a slow reader',
+  'watch ended by a compaction',
+  'snapshot restored under a watcher',
+  'events in fragments',
+  'lease expired',
+  'lease ended with several keys',
+  'leases taken over by a new leader',
+  'renewal overtook an expiry',
+] as const;
+
 const lockMarks = [
   'waiter granted',
   'candidate that waited leads',
@@ -84,7 +96,11 @@ export type Mark =
   | (typeof raftMarks)[number]
   | (typeof multiPaxosMarks)[number]
   | (typeof zabMarks)[number]
+  | (typeof kvMarks)[number]
   | LockMark;
+
+/** Counts a situation that only the clients of the key-value store observe. */
+export type CountKvMark = (mark: (typeof kvMarks)[number]) => void;
 
 /** A situation that only the clients of the lock service observe. */
 export type LockMark = (typeof lockMarks)[number];
@@ -96,13 +112,13 @@ const ownMarks: Readonly<Record<string, readonly Mark[]>> = {
 };
 
 /** All situations, each once. */
-export const marks: readonly Mark[] = [...new Set([...commonMarks, ...Object.values(ownMarks).flat(), ...lockMarks])];
+export const marks: readonly Mark[] = [...new Set([...commonMarks, ...Object.values(ownMarks).flat(), ...kvMarks, ...lockMarks])];
 
 /**
  * The situations that a campaign of a protocol and a service has to reach. Without them, its result says nothing about those situations.
  */
 export function marksOf(protocol: string, workload: string): readonly Mark[] {
-  return [...commonMarks, ...(ownMarks[protocol] ?? []), ...(workload === 'lock' ? lockMarks : [])];
+  return [...commonMarks, ...(ownMarks[protocol] ?? []), ...(workload === 'lock' ? lockMarks : kvMarks)];
 }
 
 /** The number of times that each situation was reached. */

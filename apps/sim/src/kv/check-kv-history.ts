@@ -3,7 +3,6 @@ import type { KvInput, KvOutput, Operation, Revisioned } from '@quorate/lineariz
 import type { Scene } from '@quorate/simulator';
 import type { HistoryJudgement } from '../services.ts';
 import type { DeliveredLog } from './delivered-log.ts';
-import { encodeOperation } from './kv-codec.ts';
 
 type RevisionedOperation = Operation<KvInput, Revisioned<KvOutput>>;
 
@@ -24,8 +23,7 @@ export function checkKvHistory({ world }: Scene, history: KvHistory, delivered: 
       stuck === undefined ? '' : `: nothing explains ${model.describeOperation(stuck.input, stuck.output)} (${stuck.note})`;
     ledger.violate('linearizable', `the history of key ${partition.name} is not linearizable${text}`);
   }
-  const fates = delivered.fates(history, (input) => encodeOperation(input).body);
-  const replay = replayRevisions(kvRevisions(), history, fates);
+  const replay = replayRevisions(kvRevisions(), ...delivered.complete(history));
   if (replay.verdict !== 'ok')
     ledger.violate('linearizable', `revisions contradict the answers: ${replay.problems[0]?.text ?? replay.verdict}`);
   checkSessions(history, (text) => ledger.violate('session-order', text));

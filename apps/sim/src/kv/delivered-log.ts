@@ -1,94 +1,110 @@
-import type { Index } from '@quorate/interface';
+import { CompactionRequest } from '@quorate/codec-protobuf/etcd';
+import type { Stamp } from '@quorate/interface';
+import { Method } from '@quorate/kv/state-machine';
 import { kvRevisions } from '@quorate/linearizability';
-import type { Fate, Fates, KvInput, KvOutput, Operation, Revisioned } from '@quorate/linearizability';
-import type { Observer } from '@quorate/simulator';
+import type { Fate, Fates, KvChange, KvInput, KvOutput, Operation, Revisioned } from '@quorate/linearizability';
+import type { LeaseReplay } from './lease-replay.ts';
 
 type RevisionedOperation = Operation<KvInput, Revisioned<KvOutput>>;
 
-/** A write that the cluster delivered, with its revision. */
-interface Delivered {
-  readonly name: string;
-  readonly revision: number;
+/** The calls that sent equal bytes, and the revisions that they took. */
+interface Command {
+  readonly input: KvInput;
+  readonly revisions: Set<number>;
 }
 
 /**
- * The commands that the members delivered, in the order of the log. They show the real result of operations whose clients received no
- * answer. Revisions are computed with the checker's own model, not read from the store.
+ * Replays the commands that the members deliver on the checker's own model; nothing is read from the store. This shows the real result of
+ * operations whose clients received no answer, and the events that watchers have to get.
  */
 export class DeliveredLog {
-  private readonly commands: (Uint8Array | undefined)[] = [];
+  readonly changes: KvChange[] = [];
+  revision = 1;
+  /** The oldest revision that can still be watched. */
+  firstWatchable = 0;
+  private compacted = -1;
+  private index = 0;
+  private longestBytes = 0;
+  private readonly leases: LeaseReplay;
+  private readonly store = kvRevisions().open();
+  private readonly byBytes = new Map<string, Command>();
+  private readonly byInput = new Map<KvInput, Command>();
+  /** The writes that attached keys to leases or ended leases, by revision. */
+  private readonly ofLeases = new Map<number, KvInput>();
 
-  get observer(): Observer {
-    return {
-      applied: (_member, command, { index }) => {
-        // `command` is a view of a shared buffer, so a copy is kept.
-        if (this.commands[index] === undefined) this.put(index, command.slice());
-      },
-    };
+  constructor(leases: LeaseReplay) {
+    this.leases = leases;
   }
 
-  private put(index: Index, command: Uint8Array): void {
-    while (this.commands.length < index) this.commands.push(undefined);
-    this.commands[index] = command;
+  /** Tells what the bytes of a command stand for. */
+  sent(bytes: Uint8Array, input: KvInput): void {
+    const name = nameOf(bytes);
+    const command = this.byBytes.get(name) ?? { input, revisions: new Set() };
+    this.byBytes.set(name, command);
+    this.byInput.set(input, command);
+    this.longestBytes = Math.max(this.longestBytes, bytes.length);
   }
 
-  /** Returns the result of each operation whose outcome is unknown. `encode` returns the command that an operation sent. */
-  fates(history: readonly RevisionedOperation[], encode: (input: KvInput) => Uint8Array): Fates<KvInput, KvOutput> {
+  /** Called for every member; the first one counts. */
+  delivered(bytes: Uint8Array, stamp: Stamp): void {
+    if (stamp.index <= this.index) return;
+    this.index = stamp.index;
+    if (bytes[0] === Method.compact) return this.compact(bytes, stamp);
+    // The long commands of an overload change nothing.
+    const command = bytes.length > this.longestBytes ? undefined : this.byBytes.get(nameOf(bytes));
+    const input = command?.input ?? this.leases.delivered(bytes, stamp);
+    if (input === undefined) return;
+    const changes = changesOf(input, this.store.execute(input, this.revision + 1), this.revision + 1);
+    if (changes.length === 0) return;
+    this.revision += 1;
+    this.changes.push(...changes);
+    if (command === undefined) this.ofLeases.set(this.revision, input);
+    else command.revisions.add(this.revision);
+  }
+
+  /** Adds the writes of leases to a history, and returns it with the result of each operation whose outcome is unknown. */
+  complete(history: readonly RevisionedOperation[]): readonly [readonly RevisionedOperation[], Fates<KvInput, KvOutput>] {
+    const model = kvRevisions();
     const fates = new Map<RevisionedOperation, Fate>();
-    if (history.every(({ output }) => output !== undefined)) return fates;
-    const names = history.map(({ input }) => (input.op === 'get' ? '' : nameOf(encode(input))));
-    const open = this.openWrites(history, names);
-    for (const [place, operation] of history.entries()) {
+    // Equal commands are told apart by the revisions in the answers.
+    for (const { input, output } of history)
+      if (output !== undefined && model.writes(input, output.output)) this.byInput.get(input)?.revisions.delete(output.revision);
+    for (const operation of history) {
       if (operation.output !== undefined) continue;
-      const delivered = open.get(names[place] ?? '')?.shift();
-      fates.set(operation, delivered === undefined ? { type: 'never' } : { type: 'applied', revision: delivered.revision });
+      const open = this.byInput.get(operation.input)?.revisions;
+      const [revision] = open ?? [];
+      if (revision !== undefined) open?.delete(revision);
+      fates.set(operation, revision === undefined ? { type: 'never' } : { type: 'applied', revision });
     }
-    return fates;
+    const lastProcess = history.reduce((last, { process }) => Math.max(last, process), 0);
+    const added = Array.from(this.ofLeases, ([revision, input]) => {
+      const operation = { process: lastProcess + revision, call: 0, return: Infinity, input, output: undefined };
+      fates.set(operation, { type: 'applied', revision });
+      return operation;
+    });
+    return [[...added, ...history], fates];
   }
 
-  /**
-   * The delivered writes that no client received an answer for, by command. Equal commands are told apart by the revisions in the answers.
-   */
-  private openWrites(history: readonly RevisionedOperation[], names: readonly string[]): Map<string, Delivered[]> {
-    const inputs = new Map<string, KvInput>();
-    for (const [place, { input }] of history.entries()) inputs.set(names[place] ?? '', input);
-    const open = new Map<string, Delivered[]>();
-    for (const delivered of this.writes(inputs)) {
-      const list = open.get(delivered.name);
-      if (list === undefined) open.set(delivered.name, [delivered]);
-      else list.push(delivered);
-    }
-    const model = kvRevisions();
-    for (const [place, { input, output }] of history.entries()) {
-      if (output === undefined || !model.writes(input, output.output)) continue;
-      const list = open.get(names[place] ?? '');
-      const found = list?.findIndex(({ revision }) => revision === output.revision) ?? -1;
-      if (found >= 0) list?.splice(found, 1);
-    }
-    return open;
-  }
-
-  /** The commands that changed the store, with their revisions. */
-  private *writes(inputs: ReadonlyMap<string, KvInput>): Generator<Delivered> {
-    const model = kvRevisions();
-    const store = model.open();
-    let revision = model.initialRevision;
-    let longest = 0;
-    for (const name of inputs.keys()) longest = Math.max(longest, name.length);
-    for (const command of this.commands) {
-      // Longer commands come from an overload and change nothing.
-      if (command === undefined || command.length > longest) continue;
-      const name = nameOf(command);
-      const input = inputs.get(name);
-      if (input === undefined) continue; // A compaction.
-      if (!model.writes(input, store.execute(input, revision + 1))) continue;
-      revision += 1;
-      yield { name, revision };
-    }
+  private compact(bytes: Uint8Array, { version = 1 }: Stamp): void {
+    const revision = CompactionRequest.decode(bytes.subarray(1))?.revision ?? -1;
+    if (revision <= this.compacted || revision > this.revision) return;
+    this.compacted = revision;
+    this.firstWatchable = version > 1 ? revision : revision + 1;
   }
 }
 
-// Converts bytes to a text of the same length, for use as the key of a map.
+function changesOf(input: KvInput, output: KvOutput | undefined, revision: number): KvChange[] {
+  if (input.op === 'txn') {
+    if (output?.op !== 'txn') return [];
+    const steps = output.succeeded ? input.success : input.failure;
+    return steps.flatMap((step, place) => changesOf(step, output.results[place], revision));
+  }
+  if (input.op === 'get' || (output?.op === 'delete' && !output.deleted) || (output?.op === 'compare-and-set' && !output.swapped))
+    return [];
+  return [{ revision, key: input.key, value: input.op === 'delete' ? null : input.value }];
+}
+
+// Converts bytes to a text of the same length, for use as the key of a map. A spread would take several times as long.
 function nameOf(bytes: Uint8Array): string {
-  return String.fromCharCode(...bytes);
+  return Reflect.apply(String.fromCharCode, undefined, bytes) as string;
 }

@@ -1,17 +1,22 @@
 import { createClient } from '@quorate/client';
 import type { Client } from '@quorate/client';
 import { runtimeCodec } from '@quorate/codec-protobuf';
+import { at } from '@quorate/interface';
 import type { ConsensusError, MessageCodec } from '@quorate/interface';
+import { WatchHub } from '@quorate/kv/state-machine';
 import { createRecorder, kvModel } from '@quorate/linearizability';
 import type { KvInput, KvOutput, Recorder, Revisioned } from '@quorate/linearizability';
 import { chanceKinds, clientUrl, logarithm } from '@quorate/simulator';
 import type { Observer, Scene, SimClientProcess } from '@quorate/simulator';
 import type { HistoryJudgement, JudgedWorkload, UnknownCall } from '../services.ts';
-import type { MarkCounts } from '../coverage/coverage.ts';
+import type { CountKvMark, MarkCounts } from '../coverage/coverage.ts';
 import { drawOperation } from './draw-operation.ts';
 import { checkKvHistory } from './check-kv-history.ts';
 import { DeliveredLog } from './delivered-log.ts';
 import { decodeReply, encodeCompaction, encodeOperation } from './kv-codec.ts';
+import { LeaseHolder } from './lease-holder.ts';
+import { LeaseReplay } from './lease-replay.ts';
+import { WatchTraffic } from './watch-traffic.ts';
 
 /** The maximum number of pending operations of one client. Each of them is a logical process of the history. */
 const lanes = 2;
@@ -23,33 +28,54 @@ interface Call {
   readonly calledMs: number;
 }
 
-/** Clients that read and write keys through the client of `@quorate/server`, and record all answers. */
+/** Clients that read and write keys through the client of `@quorate/server`, hold leases, watch, and record all answers. */
 export class KvWorkload implements JudgedWorkload {
   readonly clients: SimClientProcess[] = [];
-  pending = 0;
   /** Set by `check`. */
   judgement: HistoryJudgement | undefined;
   readonly observer: Observer;
   private readonly unknown: Call[] = [];
-  private readonly delivered: DeliveredLog = new DeliveredLog();
+  private readonly delivered: DeliveredLog;
+  private readonly leases: LeaseReplay;
+  private readonly holder: LeaseHolder;
+  private readonly watches: WatchTraffic;
+  private readonly counts: Partial<MarkCounts> = {};
   private readonly scene: Scene;
   private readonly recorder: Recorder<KvInput, Revisioned<KvOutput>>;
   private readonly handles: Client[] = [];
   private resting = false;
+  private calls = 0;
   private values = 0;
   private revision = 0;
   private readonly successes: number[] = [];
   private readonly seen = new Map<string, string | null>();
 
-  constructor(scene: Scene) {
+  constructor(scene: Scene, Hub: typeof WatchHub = WatchHub) {
     this.scene = scene;
-    this.observer = this.delivered.observer;
+    const count: CountKvMark = (mark) => void (this.counts[mark] = (this.counts[mark] ?? 0) + 1);
+    this.leases = new LeaseReplay(() => scene.world.time.nowMs, count);
+    this.delivered = new DeliveredLog(this.leases);
+    this.holder = new LeaseHolder(scene, this.leases, (command, done) => this.submit(command, done));
+    this.watches = new WatchTraffic(scene, { log: this.delivered, count, Hub });
+    this.observer = {
+      applied: (_member, command, stamp) => this.delivered.delivered(command, stamp),
+      struck: (action) => this.holder.struck(action),
+      restored: ({ id }) => this.watches.restored(id),
+      ended: ({ id }) => this.watches.ended(id),
+    };
     const model = kvModel();
     this.recorder = createRecorder({ isObservation: (input, answer) => model.isObservation(input, answer?.output) });
-    for (let count = 0; count < scene.plan.workload.clients; count++) this.clients.push(scene.world.client());
+    for (let place = 0; place < scene.plan.workload.clients; place++) this.clients.push(scene.world.client());
+  }
+
+  /** After the clients have stopped, the leader has to end all leases before the cluster is idle. */
+  get pending(): number {
+    return this.calls + (this.resting ? this.leases.living.size : 0);
   }
 
   begin(): void {
+    if (this.clients.length > 0) this.holder.goOn();
+    this.watches.goOn();
     const endpoints = this.scene.cluster.members.map(({ id }) => clientUrl(id));
     for (const [place, { process, transport }] of this.clients.entries()) {
       process.input(() => {
@@ -89,11 +115,27 @@ export class KvWorkload implements JudgedWorkload {
   }
 
   marks(): Partial<MarkCounts> {
-    return {};
+    return this.counts;
   }
 
   check(): void {
     this.judgement = checkKvHistory(this.scene, this.recorder.history(), this.delivered);
+    this.holder.check();
+    this.watches.check();
+  }
+
+  /** Sends a command that is not part of the history. */
+  private submit(command: Uint8Array, done: (reply: Uint8Array | undefined, sentMs: number) => void): void {
+    const place = this.values % this.clients.length;
+    const { process } = at(this.clients, place);
+    this.calls += 1;
+    process.input(() => {
+      const sentMs = this.scene.world.time.nowMs;
+      at(this.handles, place).submit(command, process.host.monotonicMs() + 2000, (error, reply) => {
+        this.calls -= 1;
+        done(error === undefined ? reply : undefined, sentMs);
+      });
+    });
   }
 
   private think(place: number, process: number): void {
@@ -123,9 +165,10 @@ export class KvWorkload implements JudgedWorkload {
     const deadlineMs = host.monotonicMs() + 200 + draws(7) * 4800;
     this.recorder.call(process, input, `client ${place}, ${Math.round(world.time.nowMs)} ms`);
     const call = { process, input, calledMs: world.time.nowMs };
-    this.pending += 1;
+    this.calls += 1;
+    if (!isRead) this.delivered.sent(body, input);
     const done = (error: ConsensusError | undefined, reply: Uint8Array | undefined): void => {
-      this.pending -= 1;
+      this.calls -= 1;
       this.think(place, this.settle(call, error, reply));
     };
     if (isRead) client.query(body, { consistency: 'linearizable', deadlineMs }, done);

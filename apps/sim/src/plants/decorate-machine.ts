@@ -23,6 +23,16 @@ export function decorateMachine(machine: StateMachine, change: Partial<StateMach
   };
 }
 
+/** A tenure whose clock runs too fast. */
+export function quicker(tenure: Tenure, rate: number): Tenure {
+  return {
+    number: tenure.number,
+    now: () => tenure.now() * rate,
+    propose: (command) => tenure.propose(command),
+    at: (deadlineMs, run) => tenure.at(deadlineMs / rate, run),
+  };
+}
+
 /** A lock service whose replies are changed. */
 export function decorateReplies(machine: StateMachine, change: (reply: LockReply, stamp: Stamp) => LockReply): StateMachine {
   return decorateMachine(machine, {

@@ -12,8 +12,7 @@ export const forgottenCommand: Plant = {
       let puts = 0;
       let answer = new Uint8Array(0);
       return {
-        name: machine.name,
-        version: machine.version,
+        ...machine,
         apply: (command, stamp, out) => {
           if (command[0] !== Method.put) return machine.apply(command, stamp, out);
           puts += 1;
@@ -25,9 +24,6 @@ export const forgottenCommand: Plant = {
           };
           machine.apply(command, stamp, { awaited: true, reply, emit: (event) => out.emit(event) });
         },
-        query: (request) => machine.query(request),
-        snapshot: () => machine.snapshot(),
-        restore: () => machine.restore(),
       };
     },
   }),

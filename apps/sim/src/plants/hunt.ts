@@ -18,7 +18,7 @@ export interface HuntReport {
 
 /** Runs clusters with a planted bug until an invariant reveals it. */
 export function hunt(protocol: ProtocolUnderTest, plant: Plant): HuntReport {
-  const service = serviceNamed(plant.workload ?? kvUnderTest.name);
+  const service = plant.service ?? serviceNamed(plant.workload ?? kvUnderTest.name);
   invariant(service !== undefined, 'a plant spoils a known service');
   let runs = 0;
   for (const seed of plant.seeds) {

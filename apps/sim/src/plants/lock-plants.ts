@@ -1,7 +1,7 @@
 import { lockCommandCodec } from '@quorate/codec-protobuf/lock';
 import type { Tenure } from '@quorate/interface';
 import { refusalOf } from '@quorate/lock/state-machine';
-import { busyLocks, decorateMachine, decorateReplies } from './decorate-machine.ts';
+import { busyLocks, decorateMachine, decorateReplies, quicker } from './decorate-machine.ts';
 import type { Plant } from './plant.ts';
 
 /** A holder receives the token of another holder's grant: the resource cannot distinguish the two. */
@@ -35,22 +35,13 @@ const hastyClock: Plant = {
   plants: () => ({
     machine: (machine) =>
       decorateMachine(machine, {
-        duties: (tenure) => machine.duties?.(tenure === undefined ? undefined : quicker(tenure)),
+        duties: (tenure) => machine.duties?.(tenure === undefined ? undefined : quicker(tenure, 4)),
       }),
   }),
   seeds: [1, 2, 3],
   seconds: 6,
   change: busyLocks,
 };
-
-function quicker(tenure: Tenure): Tenure {
-  return {
-    number: tenure.number,
-    now: () => tenure.now() * 4,
-    propose: (command) => tenure.propose(command),
-    at: (deadlineMs, run) => tenure.at(deadlineMs / 4, run),
-  };
-}
 
 /** A lock stays taken for ever after the death of its holder. This violates no safety property, but no client gets the lock any more. */
 const endlessDelay: Plant = {

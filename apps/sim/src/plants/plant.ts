@@ -1,4 +1,5 @@
 import type { Plan, Plants } from '@quorate/simulator';
+import type { ServiceUnderTest } from '../services.ts';
 
 /**
  * A known bug, and the runs that reveal it. Bugs are planted by decorators around the contracts, so that production code has no branch for
@@ -8,6 +9,8 @@ export interface Plant {
   readonly name: string;
   /** The service that has the bug; default: the key-value store. */
   readonly workload?: string;
+  /** Takes the place of that service, for a bug in a part that the replica does not see. */
+  readonly service?: ServiceUnderTest;
   /** One sentence about the bug and its effect. */
   readonly text: string;
   /** Called for each run, because a plant may have state. */

@@ -4,6 +4,7 @@ import { durableEarly } from './durable-early.ts';
 import { forgottenCommand } from './forgotten-command.ts';
 import { hastyRead } from './hasty-read.ts';
 import { keptTail } from './kept-tail.ts';
+import { kvPlants } from './kv-plants.ts';
 import { livesNotCompared } from './lives-not-compared.ts';
 import { lockModePlants } from './lock-mode-plants.ts';
 import { lockPlants } from './lock-plants.ts';
@@ -29,6 +30,7 @@ export const plantedBugs: readonly Plant[] = [
   workInVain,
   livesNotCompared,
   ...readPlants,
+  ...kvPlants,
   ...lockPlants,
   ...lockModePlants,
 ];

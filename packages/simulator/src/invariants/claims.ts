@@ -22,6 +22,8 @@ export const claims = {
   progress: 'After the faults a healed majority serves clients and reaches equal states within a bound.',
   linearizable: 'One order of all operations explains every answer that clients got.',
   'session-order': 'No client is told an older revision than before.',
+  'true-watches': 'A watch gets exactly the changes that it asked for, in order, or is told why it ends.',
+  'lasting-leases': 'No lease expires before its time since the last acknowledged renewal was sent.',
   'exclusive-locks': 'Locks exclude each other where fencing tokens are compared, and clients are told what the log says.',
   'primary-order': 'ZAB commits transactions in the order in which each leader proposed them, without gaps.',
   'history-first': 'A ZAB leader proposes nothing before a quorum has taken over its history.',

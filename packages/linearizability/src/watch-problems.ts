@@ -1,0 +1,155 @@
+import { eventsOf, isWished } from './watch-history.ts';
+import type { KvChange, WatchEvent, WatchHistory, WatchRecord, WatchWish } from './watch-history.ts';
+
+/** A broken promise of a watch. */
+export interface WatchProblem {
+  readonly rule:
+    | 'filter'
+    | 'genuine'
+    | 'ordered'
+    | 'unique'
+    | 'atomic'
+    | 'complete'
+    | 'resumable'
+    | 'progress'
+    | 'previous'
+    | 'creation'
+    | 'explicit-end'
+    | 'caught-up';
+  readonly text: string;
+}
+
+type Finding = WatchProblem | undefined;
+
+/**
+ * Compares watches with `changes`: all changes of a store that began empty at revision 1, in their order. Returns the first problem of each
+ * watch that has one.
+ */
+export function watchProblems(changes: readonly KvChange[], watches: readonly WatchHistory[]): readonly WatchProblem[] {
+  const truth = eventsOf(changes);
+  return watches.flatMap(({ name, wish, records }) => {
+    const replay = new WatchReplay(truth, wish);
+    for (const record of records) {
+      const found = replay.take(record);
+      if (found !== undefined) return [{ rule: found.rule, text: `${name} ${found.text}` }];
+    }
+    return [];
+  });
+}
+
+class WatchReplay {
+  private readonly truth: readonly WatchEvent[];
+  private readonly wish: WatchWish;
+  /** All events that the watch should get, and how many of them it has. */
+  private owed: readonly WatchEvent[] = [];
+  private got = 0;
+  /** The value of `got` after the last whole response, and at the last creation. */
+  private gotWhole = 0;
+  private gotAtCreation = 0;
+  private start: number | undefined;
+  private progress = 0;
+  private isOpen = false;
+
+  constructor(truth: readonly WatchEvent[], wish: WatchWish) {
+    this.truth = truth;
+    this.wish = wish;
+  }
+
+  take(record: WatchRecord): Finding {
+    if (record.type === 'created') return this.created(record.revision);
+    if (record.type === 'due') return this.due(record.revision);
+    if (!this.isOpen) return { rule: 'explicit-end', text: `got "${record.type}" before its creation or after its end` };
+    if (record.type === 'events') return this.events(record);
+    if (record.type === 'ended') return this.ended(record);
+    return this.progressed(record.revision);
+  }
+
+  /** The revision up to which the client knows that it has everything. */
+  private get reached(): number {
+    return Math.max(this.progress, this.owed[this.gotWhole - 1]?.revision ?? (this.start ?? 1) - 1);
+  }
+
+  private created(revision: number): undefined {
+    this.isOpen = true;
+    this.got = this.gotAtCreation = this.gotWhole;
+    if (this.start !== undefined) return;
+    const { startRevision = 0 } = this.wish;
+    const start = (this.start = startRevision === 0 ? revision + 1 : startRevision);
+    this.owed = this.truth.filter((event) => event.revision >= start && isWished(this.wish, event));
+  }
+
+  private due(revision: number): Finding {
+    if (this.start === undefined) return { rule: 'caught-up', text: 'was never created' };
+    return this.lacks('caught-up', revision, `should have reached revision ${revision}`);
+  }
+
+  private lacks(rule: WatchProblem['rule'], revision: number, what: string): Finding {
+    const next = this.owed[this.gotWhole];
+    return next !== undefined && next.revision <= revision ? { rule, text: `${what}, but lacks ${describe(next)}` } : undefined;
+  }
+
+  private events({ events, fragment = false, compacted = 0 }: WatchRecord & { type: 'events' }): Finding {
+    if (fragment && this.wish.fragments !== true) return { rule: 'atomic', text: 'got a fragment without asking for it' };
+    for (const [place, event] of events.entries()) {
+      const next = this.owed[this.got];
+      if (next === undefined || !isSame(event, next)) return this.unexpected(event, events.slice(place));
+      const found = this.compare(event, next, compacted);
+      if (found !== undefined) return found;
+      this.got++;
+    }
+    if (fragment) return undefined;
+    this.gotWhole = this.got;
+    return this.lacks('atomic', this.reached, `got a response with revision ${this.reached}`);
+  }
+
+  private unexpected(event: WatchEvent, rest: readonly WatchEvent[]): WatchProblem {
+    const got = `got ${describe(event)}`;
+    if (!isWished(this.wish, event)) return { rule: 'filter', text: `${got}, which it did not ask for` };
+    if (event.revision < (this.start ?? 0)) return { rule: 'resumable', text: `${got}, from before its start` };
+    const place = this.owed.findIndex((one) => isSame(one, event));
+    if (place < 0) return { rule: 'genuine', text: `${got}, which never happened` };
+    if (place < this.got) return { rule: 'unique', text: `${got} twice` };
+    const next = this.owed[this.got];
+    if (rest.some((one) => isSame(one, next))) return { rule: 'ordered', text: `${got} before ${describe(next)}` };
+    return { rule: this.got === this.gotAtCreation ? 'resumable' : 'complete', text: `${got}, but lacks ${describe(next)}` };
+  }
+
+  private compare(event: WatchEvent, real: WatchEvent, compacted: number): Finding {
+    if (event.createRevision !== real.createRevision || event.version !== real.version)
+      return { rule: 'creation', text: `got ${describe(event)} as ${describeAge(event)}, not as ${describeAge(real)}` };
+    const previous = this.wish.previous === true ? real.previous : undefined;
+    if (isSame(event.previous, previous) || (event.previous === undefined && event.revision <= compacted)) return undefined;
+    return { rule: 'previous', text: `got ${describe(event)} as following ${describe(event.previous)}, not ${describe(previous)}` };
+  }
+
+  private progressed(revision: number): Finding {
+    const told = `was told progress to revision ${revision}`;
+    if (revision < this.reached) return { rule: 'progress', text: `${told} after ${this.reached}` };
+    if (revision > (this.truth.at(-1)?.revision ?? 1)) return { rule: 'progress', text: `${told}, which the store never had` };
+    this.progress = revision;
+    return this.lacks('progress', revision, told);
+  }
+
+  private ended({ reason, compactRevision, compacted = 0 }: WatchRecord & { type: 'ended' }): Finding {
+    const rule = 'explicit-end';
+    this.isOpen = false;
+    if (compactRevision === 0) return reason === '' ? { rule, text: 'ended without a reason' } : undefined;
+    const ended = `ended for a compaction at ${compactRevision}`;
+    if (compactRevision > compacted) return { rule, text: `${ended}, which had not happened` };
+    return compactRevision > this.reached + 1 ? undefined : { rule, text: `${ended}, but needed no older revision` };
+  }
+}
+
+function isSame(a: KvChange | undefined, b: KvChange | undefined): boolean {
+  return a?.revision === b?.revision && a?.key === b?.key && a?.value === b?.value;
+}
+
+function describe(change: KvChange | undefined): string {
+  if (change === undefined) return 'nothing';
+  const { key, value, revision } = change;
+  return `${value === null ? `delete ${key}` : `put ${key} ${JSON.stringify(value)}`} at ${revision}`;
+}
+
+function describeAge({ version, createRevision }: WatchEvent): string {
+  return `version ${version} since ${createRevision}`;
+}
