@@ -1,8 +1,11 @@
 import { rmSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { lacksEtcdctl, operatedCluster, patience, protocols, writerLoop } from './fixtures/operated-cluster.ts';
+import { readCreations } from './fixtures/read-changes.ts';
+import { expectTrueWatches, ResumingWatcher } from './fixtures/resuming-watcher.ts';
 
 const existing = ['--initial-cluster-state=existing'];
+const allKeys = { key: 'k', end: 'l', startRevision: 1 };
 const slow = { timeout: 90_000 };
 
 describe.skipIf(lacksEtcdctl).each(protocols)('%s under a writer', (protocol) => {
@@ -14,6 +17,7 @@ describe.skipIf(lacksEtcdctl).each(protocols)('%s under a writer', (protocol) =>
     expect((await ask(add(4))).stderr).toContain('Peer URLs already exists');
     expect(await row(4)).toMatch(/unstarted.*true$/u);
     const fourth = await serve(4, existing);
+    const watcher = new ResumingWatcher([4, 2].map(url), allKeys);
     await expect.poll(() => row(4), patience).toMatch(/ started, n4.*true$/u);
     const joiner = await id(4);
     await tell(`member promote ${joiner}`);
@@ -26,12 +30,14 @@ describe.skipIf(lacksEtcdctl).each(protocols)('%s under a writer', (protocol) =>
     await again.ended;
     expect(again.lastWords()).toContain('E_REMOVED: this member was removed');
     await expectAllWrites([1, 2, 3].map(url));
+    await expectTrueWatches(await readCreations(url(1)), [watcher]);
   });
 
   test('a wiped member is replaced as its error says, and later goes on alone', slow, async () => {
     const { serve, start, stop, tell, row, id, add, url, plan } = await operatedCluster(protocol);
     await Promise.all([1, 2, 3].map((n) => serve(n)));
     const expectAllWrites = writerLoop(url(1));
+    const watchers = [[3], [3, 2, 1]].map((order) => new ResumingWatcher(order.map(url), allKeys));
     const wipe = async () => {
       await stop(3);
       rmSync(plan(3).directory, { recursive: true });
@@ -50,6 +56,7 @@ describe.skipIf(lacksEtcdctl).each(protocols)('%s under a writer', (protocol) =>
     expect(await id(3)).not.toBe(old);
     await stop(2);
     await expectAllWrites([url(3)]);
+    await expectTrueWatches(await readCreations(url(1)), watchers);
 
     await Promise.all([stop(1), stop(3)]);
     const survivor = await serve(3, ['--force-new-cluster']);

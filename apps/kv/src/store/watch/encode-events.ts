@@ -14,6 +14,11 @@ export interface EventChoice {
   readonly compacted: number;
 }
 
+export interface EncodedEvents {
+  readonly pieces: readonly Uint8Array[];
+  readonly count: number;
+}
+
 type Pair = readonly [change: Version, previous: Version | undefined];
 
 /** Encodes the `events` of a WatchResponse, in pieces that end between events. */
@@ -21,10 +26,11 @@ export function* encodeEvents(
   changes: readonly Version[],
   { form, firstRevision, compacted }: EventChoice,
   pace: Pace,
-): Steps<Uint8Array[]> {
+): Steps<EncodedEvents> {
   const pieces: Uint8Array[] = [];
   let pairs: Pair[] = [];
   let bytes = 0;
+  let count = 0;
   for (const change of changes) {
     if (change.modRevision < firstRevision || (form & (change.type === 'put' ? EventForm.puts : EventForm.deletes)) === 0)
       continue;
@@ -41,9 +47,10 @@ export function* encodeEvents(
     }
     pairs.push(pair);
     bytes += added;
+    count++;
   }
   if (bytes > 0) pieces.push(pieceOf(pairs, bytes));
-  return pieces;
+  return { pieces, count };
 }
 
 function eventBytes([change, previous]: Pair): number {

@@ -12,7 +12,7 @@ export interface Matches {
 }
 
 // A batch ends after the work of this many steps. So its responses stay far below the 4 MiB that many clients accept.
-const stepsInBatch = 8;
+export const stepsInBatch = 8;
 
 /** Reads the next batch of changes: from the revision `first`, which a hold must protect, to at most `limit`. */
 export function* matchChanges(store: MvccStore, index: WatcherIndex, first: number, limit: number): Steps<Matches> {

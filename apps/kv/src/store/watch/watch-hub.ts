@@ -3,7 +3,8 @@ import { StoreMachine } from '../kv-state-machine.ts';
 import type { Hold, MvccStore } from '../mvcc-store.ts';
 import type { Steps } from '../pace.ts';
 import { encodeEvents } from './encode-events.ts';
-import { matchChanges } from './match-changes.ts';
+import type { EncodedEvents } from './encode-events.ts';
+import { matchChanges, stepsInBatch } from './match-changes.ts';
 import type { Matches } from './match-changes.ts';
 import { WatchStream } from './watch-stream.ts';
 import type { WatchOutput } from './watch-stream.ts';
@@ -153,22 +154,30 @@ export class WatchHub {
 
   // Watchers that are behind come first, or live ones would keep a slow stream full for ever.
   private *round(): Steps<void> {
-    const cohorts = new Map<number, Watcher[]>();
-    for (const watcher of this.behind) {
-      const cohort = cohorts.get(watcher.next);
-      if (cohort === undefined) cohorts.set(watcher.next, [watcher]);
-      else cohort.push(watcher);
-    }
     let batches = 0;
-    for (const [next, cohort] of cohorts) {
-      yield* this.catchUp(next, cohort);
-      if (++batches % batchesInRow === 0) yield* this.dispatch();
-      yield;
+    for (let waiting of this.cohorts()) {
+      while (waiting.length > 0) {
+        waiting = yield* this.catchUp(waiting);
+        if (++batches % batchesInRow === 0) yield* this.dispatch();
+        yield;
+      }
     }
     yield* this.dispatch();
     for (const [stream, revision] of this.asking)
       if (revision <= this.dispatched && stream.answerProgress()) this.asking.delete(stream);
     if (this.behind.size > 0 || this.dispatched < this.store.revision) this.wake();
+  }
+
+  /** Watchers that are behind, by their part of the log. After a member's death thousands resume, each from a revision of its own. */
+  private cohorts(): Iterable<readonly Watcher[]> {
+    const cohorts = new Map<number, Watcher[]>();
+    for (const watcher of this.behind) {
+      const part = Math.floor(watcher.next / (stepsInBatch * this.store.pace.keys));
+      const cohort = cohorts.get(part);
+      if (cohort === undefined) cohorts.set(part, [watcher]);
+      else cohort.push(watcher);
+    }
+    return cohorts.values();
   }
 
   private *dispatch(): Steps<void> {
@@ -182,25 +191,28 @@ export class WatchHub {
     this.reach(matches.last);
   }
 
-  /** Sends one batch to watchers that all need the same revision next. */
-  private *catchUp(next: number, cohort: readonly Watcher[]): Steps<void> {
+  /** Sends one batch, from the oldest revision that these watchers need. Returns those that begin after it. */
+  private *catchUp(cohort: readonly Watcher[]): Steps<readonly Watcher[]> {
     const { store, dispatched } = this;
     const { compacted } = store;
     const index = new WatcherIndex();
     const reading: Watcher[] = [];
     for (const watcher of cohort) {
-      if (watcher.state !== 'behind' || watcher.next !== next || next > dispatched) continue;
-      if (next < store.firstWatchable) watcher.stream.endCompacted(watcher);
+      if (watcher.state !== 'behind' || watcher.next > dispatched) continue;
+      if (watcher.next < store.firstWatchable) watcher.stream.endCompacted(watcher);
       else if (watcher.stream.output.isFull) this.move(watcher, 'parked');
       else reading.push(watcher);
     }
-    if (reading.length === 0) return;
+    if (reading.length === 0) return [];
+    const first = reading.reduce((oldest, { next }) => Math.min(oldest, next), dispatched);
     for (const watcher of reading) index.add(watcher);
-    const hold = store.hold(next - 1, Infinity);
+    const hold = store.hold(first - 1, Infinity);
     try {
-      const matches = yield* matchChanges(store, index, next, dispatched);
+      const matches = yield* matchChanges(store, index, first, dispatched);
+      const later = reading.filter(({ next }) => next > matches.last);
       const missed = yield* this.deliver(matches, 'behind', compacted);
-      for (const watcher of reading) if (!missed.has(watcher)) watcher.next = matches.last + 1;
+      for (const watcher of reading) if (!missed.has(watcher)) watcher.next = Math.max(watcher.next, matches.last + 1);
+      return later;
     } finally {
       store.release(hold);
     }
@@ -212,7 +224,7 @@ export class WatchHub {
     const missed = new Set<Watcher>();
     let served = 0;
     for (const [group, list] of changes) {
-      const byForm: Uint8Array[][] = [];
+      const byStartAndForm: EncodedEvents[][] = [];
       for (const watcher of group.watchers) {
         const { form, next, stream } = watcher;
         if (watcher.state !== state || next > last) continue;
@@ -221,13 +233,13 @@ export class WatchHub {
           this.move(watcher, 'parked');
           continue;
         }
-        const shared = next <= first ? byForm : [];
+        const shared = (byStartAndForm[Math.max(next - first, 0)] ??= []);
         const events = (shared[form] ??= yield* encodeEvents(list, { form, firstRevision: next, compacted }, pace));
         watcher.next = last + 1;
         // The watcher may have been cancelled between two steps.
-        if (events.length === 0 || watcher.state !== state) continue;
-        this.eventsSent += list.length;
-        stream.sendEvents(watcher, last, events);
+        if (events.count === 0 || watcher.state !== state) continue;
+        this.eventsSent += events.count;
+        stream.sendEvents(watcher, last, events.pieces);
         if (++served % pace.keys === 0) yield;
       }
     }
