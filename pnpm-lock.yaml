@@ -816,6 +816,9 @@ importers:
       '@quorate/kv':
         specifier: workspace:^
         version: link:../../apps/kv
+      '@quorate/linearizability':
+        specifier: workspace:^
+        version: link:../../packages/linearizability
       '@quorate/lock':
         specifier: workspace:^
         version: link:../../apps/lock

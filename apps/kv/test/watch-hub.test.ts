@@ -37,7 +37,12 @@ test('watchers that resume from different revisions read the log together', () =
 });
 
 test.each([1, 600_000])('each gets its own events of %i bytes, and those with one start share the bytes', (valueBytes) => {
-  const from = (starts: number[]) => catchUp(['k', 'k', 'k'], starts.map((startRevision) => ({ startRevision })), valueBytes);
+  const from = (starts: number[]) =>
+    catchUp(
+      ['k', 'k', 'k'],
+      starts.map((startRevision) => ({ startRevision })),
+      valueBytes,
+    );
   const { revisions, encodings, hub } = from([4, 2, 3, 3]);
   expect(revisions).toEqual([[4], [2, 3, 4], [3, 4], [3, 4]]);
   expect(encodings.size).toBe(from([4, 2, 3]).encodings.size);

@@ -119,7 +119,10 @@ class WatchReplay {
       return { rule: 'creation', text: `got ${describe(event)} as ${describeAge(event)}, not as ${describeAge(real)}` };
     const previous = this.wish.previous === true ? real.previous : undefined;
     if (isSame(event.previous, previous) || (event.previous === undefined && event.revision <= compacted)) return undefined;
-    return { rule: 'previous', text: `got ${describe(event)} as following ${describe(event.previous)}, not ${describe(previous)}` };
+    return {
+      rule: 'previous',
+      text: `got ${describe(event)} as following ${describe(event.previous)}, not ${describe(previous)}`,
+    };
   }
 
   private progressed(revision: number): Finding {

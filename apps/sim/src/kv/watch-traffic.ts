@@ -110,7 +110,10 @@ export class WatchTraffic {
   private move(seat: Seat, member: SimMember | undefined): void {
     const parts = member?.isUp === true ? member.parts : undefined;
     if (parts !== undefined && !this.hubs.has(parts))
-      this.hubs.set(parts, new MemberHub(parts.stateMachine, { Hub: this.setup.Hub, time: this.scene.world.time, random: this.random }));
+      this.hubs.set(
+        parts,
+        new MemberHub(parts.stateMachine, { Hub: this.setup.Hub, time: this.scene.world.time, random: this.random }),
+      );
     seat.member = parts && member?.id;
     seat.host = parts && this.hubs.get(parts);
     seat.reader.connect(seat.host?.hub);
