@@ -1,4 +1,5 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import * as refusals from '../src/machine/refusal.ts';
 import { ask } from './fixtures/checked-fetch.ts';
 import { sendRaw } from './fixtures/raw-http.ts';
 import { openTestDoors, type TestDoors } from './fixtures/test-door.ts';
@@ -88,7 +89,7 @@ describe('is answered with the right status', () => {
     const began = performance.now();
     const slow = ['POST /v1/sessions HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 20\r\n\r\n{'];
     const [body, headers] = await Promise.all([sendRaw(url, slow), sendRaw(url, ['GET /livez HTTP/1.1\r\nHost:'])]);
-    expect(body).toMatch(/^HTTP\/1.1 408 [^]*E_SLOW/u);
+    expect(body).toMatch(/^HTTP\/1.1 408 [^]*E_SLOW.*Send it at once/u);
     expect(headers).toMatch(/^HTTP\/1.1 408 [^]*E_SLOW/u);
     expect(performance.now() - began).toBeLessThan(5000);
     const atOnce = `${slow.join('').replace('Host:', 'Connection: close\r\nHost:')}${'"ttlMs":5000}'.padEnd(19)}`;
@@ -106,4 +107,11 @@ describe('is answered with the right status', () => {
     const ids = new Set(doors.doors[0]?.observed.map((line) => line.split(' ')[0]));
     expect([...ids].filter((id) => id === 'unknown' || id?.includes('/'))).toEqual(['unknown']);
   });
+});
+
+test('E_VERSION: a member that knows the refusal names it', async () => {
+  const acquire = () => post('/v1/locks/a/acquire', '{"session":999999,"request":1}');
+  const older = vi.spyOn(refusals, 'refusalOf').mockReturnValue(undefined);
+  expect((await acquire().finally(() => older.mockRestore())).text).toMatch(/E_VERSION: .*Upgrade this member/u);
+  expect((await acquire()).text).toMatch(/"E_\w*SESSION/u);
 });

@@ -99,7 +99,6 @@ describe('a snapshot', () => {
       sink.write(bytes);
       sink.finish();
     };
-    expect(() => restore(frames(head, session, lock(hold(3, 0)), end(2)))).not.toThrow();
     for (const bad of [
       frames(lockRecordCodec.encode({ kind: 'head', version: 2, token: 9 }), end(0)),
       frames(head, session, session, end(2)),
@@ -110,6 +109,7 @@ describe('a snapshot', () => {
       frames(head, session, end(2)),
       frames(session, end(1)),
     ])
-      expect(() => restore(bad)).toThrow('E_SNAPSHOT_MALFORMED');
+      expect(() => restore(bad)).toThrow(/^E_SNAPSHOT_MALFORMED: .*Give the whole of one/u);
+    expect(() => restore(frames(head, session, lock(hold(3, 0)), end(2)))).not.toThrow();
   });
 });

@@ -180,7 +180,7 @@ export class Connection {
     if (hello.minVersion > wireVersion || hello.maxVersion < wireVersion) {
       const versions = `${hello.minVersion}-${hello.maxVersion}`;
       return this.#refused(
-        `E_VERSION: the member speaks wire versions ${versions}, the client ${wireVersion}. Upgrade one of them`,
+        `E_VERSION: the member speaks wire versions ${versions}, the client ${wireVersion}. Upgrade the older one, then create a new client`,
         true,
       );
     }

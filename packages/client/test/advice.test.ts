@@ -1,6 +1,7 @@
 import { at } from '@quorate/interface';
 import { expect, test, vi } from 'vitest';
 import { scene, type Ending, type Scene } from './scene.ts';
+import { jsonCodec } from './world.ts';
 
 // Each test provokes an error, does what its text says, and succeeds.
 
@@ -46,4 +47,19 @@ test.each(['E_TRANSFERRING', 'E_NOT_READY', 'E_NOT_LEADER'] as const)('%s: the c
   let attempts = 0;
   at(changing.members, 0).verdict = () => (++attempts === 1 ? { do: 'refuse', code } : { do: 'apply' });
   expect([sent(changing).result, attempts]).toEqual(['#1 ab', 2]);
+});
+
+test('E_VERSION: the member is upgraded, and a new client is created', () => {
+  const encode = jsonCodec.encode.bind(jsonCodec);
+  const older = vi
+    .spyOn(jsonCodec, 'encode')
+    .mockImplementation((message) =>
+      encode(message.kind === 'hello' && message.role === 'member' ? { ...message, minVersion: 0, maxVersion: 0 } : message),
+    );
+  const mixed = scene();
+  const { text } = sent(mixed);
+  older.mockRestore();
+  expect(text).toMatch(/^E_VERSION: .*Upgrade the older one, then create a new client/u);
+  expect(sent(mixed).code).toBe('E_VERSION');
+  expect(sent(scene()).result).toBe('#1 ab');
 });

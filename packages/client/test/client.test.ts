@@ -107,7 +107,7 @@ describe('a link that is lost', () => {
   });
 
   test('without sessions the outcome is unknown, and the command is not sent again', () => {
-    const { host, transport, cluster, send } = scene({ sessions: false });
+    const { host, transport, cluster, send, ask } = scene({ sessions: false });
     host.run(10);
     transport.delayMs = 5;
     const ending = send('a');
@@ -115,6 +115,10 @@ describe('a link that is lost', () => {
     transport.cut();
     host.run(500);
     expect(ending).toMatchObject({ code: 'E_LINK_LOST', outcome: 'unknown', told: 1 });
+    expect(ending.text).toContain('Read before you send again');
+    const count = ask('count');
+    host.run(500);
+    expect(count.result).toBe('1');
     expect(cluster.applied).toEqual(['a']);
     const next = send('b');
     host.run(500);

@@ -77,7 +77,9 @@ describe('a recorder', () => {
     const record = recorder();
     const one = record.newProcess();
     record.call(one, writeA);
-    expect(() => record.call(one, writeA)).toThrow('E_HISTORY: this is no history (process 0 has a call under way)');
+    expect(() => record.call(one, writeA)).toThrow(
+      'E_HISTORY: this is no history (process 0 has a call under way). Correct the recording',
+    );
     record.failed(one);
     expect(() => record.returned(one, { op: 'write' })).toThrow('no call that could end');
     expect(() => record.failed(one)).toThrow(HistoryError);

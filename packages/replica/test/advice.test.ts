@@ -1,6 +1,7 @@
-import { encodeText } from '@quorate/interface';
+import { consensusErrorCodes, encodeText } from '@quorate/interface';
 import type { ApplySink, Hello, TransportHandlers } from '@quorate/interface';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { EnvelopeReader } from '../src/envelope.ts';
 import { Cluster, kinds, type Answer, type Node } from './fixtures/cluster.ts';
 import { HandClient } from './fixtures/hand-client.ts';
 import { runtimeCodec } from './fixtures/json-codec.ts';
@@ -121,4 +122,39 @@ test('E_VERSION: the older side is upgraded, and catches up', () => {
   expect(cluster.network.refusals.at(-1)).toMatch(/^E_VERSION: .*Upgrade the older side/u);
   cluster.restart(3);
   expect(cluster.wait(cluster.query(cluster.node(3), 'a')).text).toBe('1');
+});
+
+test('E_VERSION: the program that can read an entry finds it in the journal', () => {
+  const cluster = new Cluster(slotKind, { members: 1 }).start();
+  const node = cluster.elected();
+  const older = vi.spyOn(EnvelopeReader.prototype, 'read').mockReturnValue('version');
+  onTestFinished(() => older.mockRestore());
+  cluster.wait(cluster.submit(node, 'append a x'));
+  expect(node.failures[0]?.text).toMatch(/newer version .*Start that version here; the data stays/u);
+  older.mockRestore();
+  cluster.restart(1);
+  expect(cluster.wait(cluster.query(node, 'a')).text).toBe('x');
+});
+
+test('E_DECODE: the member that cannot read the frames is upgraded, and catches up', () => {
+  const cluster = new Cluster(slotKind).start();
+  const [leader, older] = [cluster.elected(), cluster.follower()];
+  const handlers = cluster.network.nodes.get(`m${older.id}`)?.handlers as TransportHandlers;
+  const frame = handlers.frame.bind(handlers);
+  handlers.frame = (link) => frame(link, Uint8Array.of(0xff));
+  cluster.wait(cluster.submit(leader, 'set a 1'));
+  cluster.world.until(() => older.replica.status().counters.malformed > 0, 'a frame that cannot be read');
+  expect(JSON.stringify(older.events)).toContain('E_DECODE: a malformed frame. Upgrade the older member');
+  cluster.restart(older.id);
+  expect(cluster.wait(cluster.query(older, 'a')).text).toBe('1');
+});
+
+test('E_OUT_OF_SEQUENCE: the missing commands are sent again', () => {
+  const cluster = new Cluster(slotKind).start();
+  const client = new HandClient(cluster, cluster.elected().id).open();
+  client.commands(2, ['append a y'], client.session, 1);
+  expect(client.next(1)).toMatchObject([{ code: consensusErrorCodes.indexOf('E_OUT_OF_SEQUENCE') + 1 }]);
+  client.commands(1, ['append a x', 'append a y']);
+  expect(client.next(2)).toMatchObject([{ code: 0 }, { code: 0 }]);
+  expect(cluster.wait(cluster.query(cluster.elected(), 'a')).text).toBe('xy');
 });

@@ -119,6 +119,10 @@ describe.each(kinds)('over %s', (_name, kind) => {
     cluster.world.until(() => inForce(cluster).every((version) => version === 2), 'version 2 on all members');
     for (let i = 0; i < 40; i++) expect(write(cluster, `set k ${i}`)).toBeUndefined();
     cluster.world.until(() => cluster.node(3).replica.status().snapshot.index > 40, 'a snapshot of version 2');
+    const older = upgrade(3, 1);
+    cluster.world.until(() => older.failures.length > 0, 'the end of the older program');
+    expect(older.failures[0]?.text).toMatch(/^snapshot .* is of version 2 .*Start a newer program here/u);
+    older.life.alive = false;
     const again = upgrade(3, 2);
     cluster.level();
     expect((again.machine as Versioned).restoredAs).toEqual([2]);

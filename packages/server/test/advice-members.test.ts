@@ -58,6 +58,20 @@ function recovering(change: (journal: Storage['journal']) => Partial<Recovered>)
   };
 }
 
+function spoilNextStorage(spoil: (storage: Storage) => void): void {
+  const loading = vi.spyOn(assembly, 'loadStorage').mockImplementationOnce(async (...given) => {
+    loading.mockRestore();
+    const storage = await assembly.loadStorage(...given);
+    const openStorage = storage.open.bind(storage);
+    storage.open = (expected, done) =>
+      openStorage(expected, (identity) => {
+        spoil(storage);
+        done(identity);
+      });
+    return storage;
+  });
+}
+
 const damaged = recovering(() => ({ damaged: [{ from: 1, to: 1 }] }));
 const compacted = recovering((journal) => {
   journal.read = (_range, _bytes, done) => done('compacted');
@@ -82,17 +96,7 @@ test.each([
     await two.close();
     copy('n2', name);
   }
-  const loading = vi.spyOn(assembly, 'loadStorage').mockImplementationOnce(async (...given) => {
-    loading.mockRestore();
-    const storage = await assembly.loadStorage(...given);
-    const openStorage = storage.open.bind(storage);
-    storage.open = (expected, done) =>
-      openStorage(expected, (identity) => {
-        spoil(storage);
-        done(identity);
-      });
-    return storage;
-  });
+  spoilNextStorage(spoil);
   const spoiled = await open(directory).catch((error: unknown) => void log.push((error as Error).message));
   await said(new RegExp(`^${code}: .*a copy of its data directory that was made since it last ran.*replace the member`, 'mu'));
   await spoiled?.close();
@@ -182,4 +186,39 @@ test('calls about the members: later, with each member named once, or at another
   await two.close();
   await expect(two.listMembers()).rejects.toThrow(/^E_STOPPED: .*Ask another member/u);
   expect((await one.listMembers()).learners).toEqual([id]);
+});
+
+test('the last voter leaves once another one is added, and the absent one is started', async () => {
+  const { one, n2, open } = await founded();
+  const [first = 0] = one.status().config.voters;
+  await expect(one.removeMember(first)).rejects.toThrow(/^E_NO_QUORUM: .*Add another one first/u);
+  const { learners } = await one.addMember({ name: 'n2', peerUrls: [n2] });
+  const two = await open('n2');
+  await expect.poll(async () => (await two.listMembers()).voters, { timeout: 10_000 }).toHaveLength(2);
+  await two.close();
+  await expect(one.removeMember(first, { timeoutMs: 50 })).rejects.toThrow(/^E_NO_QUORUM: no leader .*Start the absent members/u);
+  const back = await open('n2');
+  expect((await back.removeMember(first)).voters).toEqual(learners);
+  expect(await back.execute('add')).toBe(1);
+});
+
+test('E_CONFIG_ID: the list shows the change that took the place of this one', async () => {
+  const { one, n2 } = await founded();
+  const { voters } = await one.listMembers();
+  const waiting = one.reconfigure({ voters: [...voters, { peerUrls: [n2] }] }).catch(String);
+  await expect.poll(async () => (await one.listMembers()).learners, { timeout: 10_000 }).toHaveLength(1);
+  await one.reconfigure({ voters, expectedConfigId: (await one.listMembers()).id });
+  expect(await waiting).toMatch(/E_CONFIG_ID: another change took the place of this one\. List the members/u);
+  expect(await one.listMembers()).toMatchObject({ voters, learners: [] });
+});
+
+test('E_DATA_DAMAGED: a new cluster is forced from a backup', async () => {
+  const { one, n1, open, copy } = await founded();
+  await one.execute('add');
+  await one.close();
+  copy('n1', 'backup');
+  const forced = { name: 'n1', members: { n1 }, existing: false, forceNewCluster: true };
+  spoilNextStorage(damaged);
+  await expect(open('n1', forced)).rejects.toThrow(/^E_DATA_DAMAGED: .*from another directory, or from a backup/u);
+  expect(await (await open('backup', forced)).execute('add')).toBe(2);
 });

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import {
   cpSync,
   existsSync,
@@ -14,6 +15,7 @@ import {
 import { Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { crc32 } from 'node:zlib';
 import { raft } from '@quorate/raft';
 import { zab } from '@quorate/zab';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -222,4 +224,51 @@ test('E_NOTIFY: the tool is installed, or the unit waits for no word', async () 
   tellServiceManager('READY=1', { warn });
   await expect.poll(() => readFileSync(join(spare, 'told'), 'utf8'), { timeout: 10_000 }).toBe('READY=1\n');
   expect(warn).toHaveBeenCalledTimes(1);
+});
+
+/** Raises the format of a file by `step`, with a fitting checksum. */
+const formats: Record<string, (bytes: Buffer, step: number) => void> = {
+  journal(bytes, step) {
+    // A segment that is only prepared has no header.
+    if (bytes.length < 64 || bytes[0] === 0) return;
+    bytes.writeUInt8(bytes.readUInt8(4) + step, 4);
+    bytes.writeUInt32LE(crc32(bytes.subarray(0, 60)), 60);
+  },
+  snapshots(bytes, step) {
+    const footer = bytes.subarray(-40);
+    footer.writeUInt8(footer.readUInt8(4) + step, 4);
+    footer.writeUInt32LE(crc32(footer.subarray(0, 36)), 36);
+  },
+  lives(bytes, step) {
+    const fields = JSON.parse(bytes.toString('utf8', 0, bytes.indexOf('\n'))) as { format: number };
+    const line = JSON.stringify({ ...fields, format: fields.format + step });
+    bytes.write(`${line}\n${crc32(line).toString(16).padStart(8, '0')}`);
+  },
+};
+
+// There is no newer program, so the files that the refusal has left get the known format back.
+test.each(Object.entries(formats))('E_VERSION of %s: the data stays for a program that knows the format', async (part, shift) => {
+  const { open, count, directory } = await alone();
+  const member = await open({ snapshotCount: 5 });
+  for (let i = 0; i < 10; i++) await member.execute('add');
+  await expect.poll(() => member.status().snapshot.index, { timeout: 10_000 }).toBeGreaterThan(0);
+  await member.close();
+  const files = () =>
+    readdirSync(directory, { recursive: true, encoding: 'utf8' })
+      .filter((name) => name.startsWith(part) && /^lives$|\.(?:seg|snap)$/u.test(name))
+      .map((name) => join(directory, name));
+  const shiftAll = (step: number) => {
+    for (const file of files()) {
+      const bytes = readFileSync(file);
+      shift(bytes, step);
+      writeFileSync(file, bytes);
+    }
+  };
+  const checksums = () => files().map((file) => [file, hash('sha1', readFileSync(file))]);
+  shiftAll(1);
+  const before = checksums();
+  await expect(count()).rejects.toThrow(/^E_VERSION: .*Start the version that wrote it; nothing was changed/u);
+  expect(checksums()).toEqual(before);
+  shiftAll(-1);
+  expect(await count()).toBe(11);
 });

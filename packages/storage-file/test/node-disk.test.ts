@@ -182,8 +182,11 @@ it('goes on where directories cannot be synced, and says so once; an error of th
   expect(reports).toEqual([expect.stringContaining(`${root}, got EINVAL`)]);
   code = 'EIO';
   expect(await sync()).toMatchObject({ code: 'E_DISK_IO' });
-  // On Windows a directory may not be openable as a file.
   vi.mocked(fs.fsync).mockRestore();
+  const local = nodeDisk({ report: (text) => reports.push(text) });
+  await ask((done) => local.syncDirectory(root, done));
+  expect(reports).toEqual([expect.stringContaining('Use a local disk')]);
+  // On Windows a directory may not be openable as a file.
   vi.spyOn(fs, 'open').mockImplementation((...given: unknown[]) => {
     const done = given.at(-1) as (error: Error) => void;
     setImmediate(() => done(refused('EISDIR')));

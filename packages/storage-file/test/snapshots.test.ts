@@ -169,6 +169,11 @@ describe('snapshots in files', () => {
   it('refuses an id that is no file name', () => {
     const snapshots = store(new SimDisk({ random: seeded(1) }));
     expect(now((done) => snapshots.writer({ ...meta(1), id: '../identity' }, false, done))).toMatchObject({ code: 'E_SNAP_ID' });
-    expect(now((done) => snapshots.read('a/b', 0, 1, done))).toMatchObject({ code: 'E_SNAP_ID' });
+    expect(now((done) => snapshots.read('a/b', 0, 1, done))).toMatchObject({
+      code: 'E_SNAP_ID',
+      text: expect.stringContaining('Upgrade the member that sent it') as string,
+    });
+    const { id } = keep(snapshots, 1, bytesOf(10));
+    expect(ids(snapshots)).toEqual([id]);
   });
 });

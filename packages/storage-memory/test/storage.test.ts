@@ -75,3 +75,28 @@ it('holds nothing of the entries that were compacted', async () => {
   (runInNewContext('gc') as () => void)();
   expect(known.map((entry) => entry.deref() !== undefined).indexOf(true)).toBe(3);
 });
+
+describe('the advice of a refusal', () => {
+  const host = { endOfTurn: (run: () => void): void => run() };
+
+  it.each(['close', 'crash'])('frees a medium in use: %s', (how) => {
+    const medium = memoryMedium();
+    const owner = memoryStorage({ medium, host });
+    open(owner);
+    expect((open(memoryStorage({ medium, host })) as Failure).text).toContain('Close or crash it first');
+    if (how === 'close') owner.close(() => undefined);
+    else medium.crash();
+    expect(open(memoryStorage({ medium, host }))).toMatchObject({ incarnation: 2 });
+  });
+
+  it.each([{ protocol: 'other' }, { formatVersion: 99 }, { clusterId: 'other' }, { member: 99 }])(
+    'leads away from the medium of %o',
+    (other) => {
+      const medium = memoryMedium();
+      now((done) => memoryStorage({ medium, host }).open({ ...sampleIdentity, ...other }, done));
+      medium.crash();
+      expect((open(memoryStorage({ medium, host })) as Failure).text).toContain('Use another medium');
+      expect(open(memoryStorage({ medium: memoryMedium(), host }))).toMatchObject({ incarnation: 1 });
+    },
+  );
+});

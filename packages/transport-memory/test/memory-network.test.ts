@@ -94,3 +94,16 @@ test('names the other end in a refusal, and asks again once anything changed', (
   run();
   expect(two.calls.at(-1)).toBe('up 1');
 });
+
+test('E_ADDRESS_IN_USE: the other end is closed first', () => {
+  const { network, run, one } = pair();
+  let text: string | undefined;
+  network.transport('memory://1').start(one, (failed) => (text = failed?.text));
+  run();
+  expect(text).toMatch(/^E_ADDRESS_IN_USE: .*Close it first/u);
+  one.transport.close(() => undefined);
+  run();
+  const next = endAt(network, 1);
+  run();
+  expect(next.calls).toEqual(['up 2']);
+});

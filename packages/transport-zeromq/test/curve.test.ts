@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -84,8 +85,8 @@ test('lets a key in only while it is listed', async () => {
   const one = await member(1, curve);
   const other = files(b.pem, `n1 ${a.listed} ${one.url}`);
   const two = await member(2, other, one.url);
-  await one.logs(`E_CURVE_HANDSHAKE: the key ${b.listed} is not in`);
-  await two.logs('does not trust');
+  await one.logs(`E_CURVE_HANDSHAKE: the key ${b.listed} is not in ${curve.trustedKeysFile}. Add it`);
+  await two.logs("does not trust this end's key. Add it to the trusted keys there");
   expect(one.shown.size).toBe(0);
   writeFileSync(curve.trustedKeysFile, `n2 ${b.listed}`);
   await until(() => one.seen.links.has(2));
@@ -145,4 +146,26 @@ test.each([
   ['line 1 has a URL that is not', a.pem, `n1 ${a.listed} host:1`],
 ])('refuses files with the words "%s"', (words, pem, trusted) => {
   expect(() => zeromqTransport({ curve: files(pem, trusted) })).toThrow(words);
+});
+
+test('takes files that are made as the refusals say', () => {
+  const curve = files('', '');
+  const open = () => zeromqTransport({ curve });
+  const command = 'genpkey -algorithm x25519 -out';
+  expect(open).toThrow(`Make it with: openssl ${command} FILE`);
+  execFileSync('openssl', [...command.split(' '), curve.keyFile]);
+  expect(open).toThrow('Write a line NAME PUBLIC-KEY URL for each member');
+  writeFileSync(curve.trustedKeysFile, `n1 ${a.listed} tcp://127.0.0.1:1`);
+  expect(open).not.toThrow();
+});
+
+test.each(['missing', 'wrong'])('links once the %s key of the dialled member is listed rightly', async (fault) => {
+  const one = await member(1, files(a.pem, `n2 ${b.listed}`));
+  const curve = files(b.pem, fault === 'missing' ? `n3 ${c.listed}` : `n1 ${c.listed} ${one.url}`);
+  const two = await member(2, curve, one.url);
+  await two.logs(fault === 'missing' ? 'Add the line of that member' : 'Compare its key file with the trusted keys');
+  if (fault === 'wrong') await one.logs("List this member's key at all members");
+  writeFileSync(curve.trustedKeysFile, `n1 ${a.listed} ${one.url}`);
+  await until(() => two.seen.links.has(1));
+  expect(two.shown.get('1 1')?.commonName).toBe('n1');
 });

@@ -212,6 +212,10 @@ test('says at both ends that a version is unknown to the other one', () => {
   network.host.run();
   expect(one.seen.troubles[0]).toMatch(/^E_VERSION: .*got=2, allowed=1/);
   expect(two.seen.troubles[0]).toMatch(/^E_VERSION: .*\(refused by the other end\)/);
+  expect(one.seen.troubles[0]).toContain('Upgrade the older member');
+  network.tamper = (bytes) => [bytes];
+  network.host.pass(5000);
+  expect(two.seen.calls).toEqual(['up 1']);
 });
 
 test('ends a dialled connection that stays silent, at its deadline', () => {

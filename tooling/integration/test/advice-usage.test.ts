@@ -1,4 +1,6 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { generateKeyPairSync } from 'node:crypto';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { Server, type ListenOptions } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { protobufCodec } from '@quorate/codec-protobuf';
@@ -7,7 +9,7 @@ import { raft } from '@quorate/raft';
 import { clientLinkBounds } from '@quorate/replica';
 import { connect, openMember } from '@quorate/server';
 import { tcpTransport } from '@quorate/transport-tcp';
-import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 
 // Each test has a call refused with E_USAGE, does what the text says, and succeeds.
 
@@ -15,6 +17,10 @@ const folder = mkdtempSync(join(tmpdir(), 'quorate-usage-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 const [n1 = '', otherUrl = ''] = (await freePorts(2)).map((port) => `tcp://127.0.0.1:${port}`);
 const tls = createAuthority(folder, 'all')('n1');
+const peerCurve = { keyFile: join(folder, 'curve.key'), trustedKeysFile: join(folder, 'members.keys') };
+const { privateKey, publicKey } = generateKeyPairSync('x25519');
+writeFileSync(peerCurve.keyFile, privateKey.export({ type: 'pkcs8', format: 'pem' }));
+writeFileSync(peerCurve.trustedKeysFile, `n1 ${publicKey.export({ type: 'spki', format: 'der' }).toString('base64')} ${n1}`);
 const core = raft({ electionTimeoutMs: 50, heartbeatMs: 10 });
 const state = { name: 'counter', initial: { total: 0 }, apply: (counter: { total: number }) => (counter.total += 1) };
 const listening = (...listen: string[]) => tcpTransport({ listen });
@@ -42,6 +48,11 @@ test.each<[string, object, object]>([
   ['Give one as codec', { core: { ...core, protocol: 'own' } }, { codec: { ...protobufCodec('raft'), protocol: 'own' } }],
   ['leave one out', { peerTls: tls, transport: listening(n1) }, { transport: undefined }],
   ['leave one out', { clientUrl: otherUrl, clientTransport: listening(otherUrl) }, { clientUrl: undefined }],
+  [
+    'leave out transport and peerTls',
+    { peerCurve, peerTls: tls, transport: listening(n1) },
+    { peerTls: undefined, transport: undefined },
+  ],
   ['give clientUrl', { clientTls: tls }, { clientUrl: otherUrl }],
   [
     'with the paths certFile, keyFile',
@@ -51,6 +62,34 @@ test.each<[string, object, object]>([
   // A lone member dials nobody, and its transport listens on loopback.
   ['set insecure', { members: { n1: 'tcp://192.0.2.1:2380' }, transport: listening(n1) }, { insecure: true }],
 ])('openMember: %s', async (advice, wrong, change) => {
+  await expect(open(wrong)).rejects.toThrow(usage(advice));
+  expect(await (await open({ ...wrong, ...change })).execute('add')).toBe(1);
+});
+
+const beyond = (url: string) => url.replace('127.0.0.1', '192.0.2.1');
+
+test.each<[string, object, object]>([
+  ['give peerTls', { members: { n1: beyond(n1) } }, { peerTls: tls }],
+  [
+    'give peerCurve or peerTls in place of transport',
+    { members: { n1: beyond(n1) }, transport: listening(n1) },
+    { transport: undefined, peerCurve },
+  ],
+  ['give clientTls with trustedCaFile', { clientUrl: beyond(otherUrl) }, { clientTls: tls }],
+])('beyond loopback: %s', async (advice, wrong, change) => {
+  // Every port is opened on loopback instead, and a lone member dials nobody.
+  const realListen = Reflect.get(Server.prototype, 'listen');
+  const listen = vi.spyOn(Server.prototype, 'listen').mockImplementation(function (
+    this: Server,
+    where: ListenOptions,
+    ...rest: unknown[]
+  ) {
+    return Reflect.apply(realListen, this, [
+      where.port === undefined ? where : { ...where, host: '127.0.0.1' },
+      ...rest,
+    ]) as Server;
+  });
+  onTestFinished(() => listen.mockRestore());
   await expect(open(wrong)).rejects.toThrow(usage(advice));
   expect(await (await open({ ...wrong, ...change })).execute('add')).toBe(1);
 });

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect as connectPlain, createServer } from 'node:net';
@@ -6,7 +7,7 @@ import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
 import { createAuthority, freePorts } from '@quorate/processes';
 import { raft } from '@quorate/raft';
-import { connect, openMember, type TlsOptions } from '@quorate/server';
+import { connect, openDoorPorts, openMember, type TlsOptions } from '@quorate/server';
 import { acceptTls, Certificates, tcpTransport } from '@quorate/transport-tcp';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 
@@ -62,16 +63,16 @@ test('members commit over TLS, for native clients with a trusted certificate onl
 });
 
 test.each<[string, () => TlsOptions | undefined, RegExp]>([
-  ['no TLS', () => undefined, /E_TLS_HANDSHAKE: .*speaks without TLS.*a listening port/u],
+  ['no TLS', () => undefined, /E_TLS_HANDSHAKE: .*speaks without TLS: turn TLS on there.*a listening port/u],
   [
     'a certificate for clients',
     () => ({ ...clients('n2'), trustedCaFile: n1.trustedCaFile }),
-    /unknown authority.*a listening port/u,
+    /unknown authority: use one of an authority in the trusted CA file.*a listening port/u,
   ],
   [
     'the certificate of another member',
     () => n1,
-    /E_TLS_IDENTITY: n2 showed the certificate or key "n1", which belongs to another/u,
+    /E_TLS_IDENTITY: n2 showed the certificate or key "n1", which belongs to another member\. Give n2 a certificate for its own name/u,
   ],
 ])('a member with %s gets no link until it has fitting files', async (_what, files, text) => {
   const { first, log, logs, restartSecond } = await pair(files());
@@ -118,6 +119,7 @@ test.each(['certFile', 'keyFile', 'trustedCaFile'] as const)('an empty or missin
   expect(open).toThrow(`E_TLS: ${path} cannot be used (ENOENT`);
   writeFileSync(path, '');
   expect(open).toThrow(`E_TLS: ${path} cannot be used`);
+  expect(open).toThrow('Put a readable PEM file there');
   copyFileSync(files[name], path);
   expect(open).not.toThrow();
 });
@@ -167,4 +169,51 @@ test('a silent stranger gives way to newer connections, and holds up no stop', a
 test('a handshake has a deadline', async () => {
   const { stranger } = await listener(n1, { handshakeMs: 50 });
   expect(await once(await stranger(), 'close')).toEqual([false]);
+});
+
+const doorUrls = ['https://127.0.0.1:0'];
+const greeter = () => createServer((socket) => socket.resume().end('welcome'));
+
+/** Opens a port for clients. `visit` returns what a client hears there. */
+async function door() {
+  const troubles: string[] = [];
+  const { urls, servers } = await openDoorPorts(doorUrls, {
+    createServer: greeter,
+    tls: clientTls,
+    trouble: (text) => void troubles.push(text),
+  });
+  onTestFinished(() => void servers[0]?.close());
+  const port = Number(new URL(urls[0] ?? '').port);
+  const visit = (files: TlsOptions) =>
+    connectTls({ port, host: '127.0.0.1', secureContext: new Certificates(files).current().context })
+      .toArray()
+      .then(String, String);
+  return { troubles, visit };
+}
+
+test('an https URL is served once tls is given', async () => {
+  await expect(openDoorPorts(doorUrls, { createServer: greeter })).rejects.toThrow(/^E_USAGE: .*Give tls/u);
+  expect(await (await door()).visit(clientTls)).toBe('welcome');
+});
+
+/** Its validity ends in the second in which it begins. */
+function expired(): TlsOptions {
+  const files = clients('late');
+  const line = 'x509 -req -in clients-late.csr -CA clients.crt -CAkey clients.key -days 0 -out clients-late.crt';
+  execFileSync('openssl', line.split(' '), { cwd: folder, stdio: 'pipe' });
+  return files;
+}
+
+const meantFor = (use: string) => clients('visitor', `IP:127.0.0.1\nextendedKeyUsage=${use}`);
+
+test.each<[string, () => TlsOptions]>([
+  ['give it one, with its key', () => ({ trustedCaFile: clientTls.trustedCaFile })],
+  ['a client needs clientAuth', () => meantFor('serverAuth')],
+  ['renew it', expired],
+])('E_TLS_HANDSHAKE: %s', async (advice, wrong) => {
+  const { troubles, visit } = await door();
+  const files = wrong();
+  await expect.poll(() => visit(files), patient).not.toBe('welcome');
+  await expect.poll(() => troubles[0], patient).toContain(advice);
+  expect(await visit(meantFor('clientAuth'))).toBe('welcome');
 });

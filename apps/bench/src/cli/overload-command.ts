@@ -11,6 +11,7 @@ import { terminalReport } from '../report/terminal.ts';
 import { overloadFormat } from '../result/overload.ts';
 import type { OverloadResult, OverloadRound } from '../result/overload.ts';
 import { listOf } from './command-line.ts';
+import { unwritableFiles } from './run-command.ts';
 import type { Surroundings } from './surroundings.ts';
 
 type Values = ReadonlyMap<string, FlagValue>;
@@ -23,6 +24,9 @@ const killFactor = 3;
 
 /** `quorate-bench overload`. Gives the exit code. */
 export async function overloadCommand(argv: readonly string[], values: Values, around: Surroundings): Promise<number> {
+  const unwritable = unwritableFiles(values);
+  for (const problem of unwritable) around.stderr(`${problem}\n`);
+  if (unwritable.length > 0) return filesExit;
   const children = new Children();
   const calm = around.onInterrupt(() => children.interrupt());
   const startedAt = new Date(around.wallMs()).toISOString();

@@ -56,7 +56,7 @@ export async function runCommand(order: CommandOrder, around: Surroundings): Pro
 }
 
 /** Told before an hour of measuring, and not after it. */
-function unwritableFiles(values: Values): readonly string[] {
+export function unwritableFiles(values: Values): readonly string[] {
   return ['json', 'html', 'markdown'].flatMap((flag) => {
     const path = String(values.get(flag) ?? '');
     if (path === '') return [];

@@ -1,0 +1,46 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { protocolNames, transportNames } from '../src/assembly.ts';
+import { memberFlagTable } from '../src/member-flag-table.ts';
+import { parseFlags } from '../src/parse-flags.ts';
+import { resolveFlags } from '../src/resolve-flags.ts';
+import { registerService } from './fixtures/register-service.ts';
+
+// Each test has flags refused with E_TLS, does what the text says, and has them accepted.
+
+const cwd = mkdtempSync(join(tmpdir(), 'quorate-advice-'));
+afterAll(() => rmSync(cwd, { recursive: true }));
+const selfSigned = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=n1 -keyout key -out cert';
+execFileSync('openssl', selfSigned.split(' '), { cwd, stdio: 'pipe' });
+const table = memberFlagTable(registerService.defaults, { protocols: protocolNames, transports: transportNames });
+
+function problemsOf(flags: readonly string[]) {
+  const given = parseFlags(table, { argv: flags.map((flag) => `--${flag}`), env: {} });
+  return resolveFlags(given, { table, extra: [], clientSchemes: ['http', 'https'] }).problems;
+}
+
+const cert = `cert-file=${cwd}/cert`;
+const key = `key-file=${cwd}/key`;
+const ca = `trusted-ca-file=${cwd}/cert`;
+const https = 'listen-client-urls=https://127.0.0.1:1';
+const client = [https, cert, key];
+const peer = [cert, key, ca].map((flag) => `peer-${flag}`);
+const curve = ['peer-curve-key-file=own.key', 'peer-curve-trusted-keys-file=members.keys'];
+
+test.each([
+  ['Give --cert-file and --key-file.', [https], client],
+  ['Let clients connect at an https URL', [cert, key], client],
+  ['Add --key-file', [https, cert], client],
+  ['Add --trusted-ca-file', [...client, 'client-cert-auth'], [...client, 'client-cert-auth', ca]],
+  ['Add --peer-trusted-ca-file', peer.slice(0, 2), peer],
+  ['Give --cert-file and --key-file instead', [https, 'auto-tls'], client],
+  ['Give --peer-cert-file and --peer-key-file and --peer-trusted-ca-file instead', ['peer-auto-tls'], peer],
+  ['Give --transport tcp', [...peer, 'transport=zeromq'], [...peer, 'transport=tcp']],
+  ['use --peer-curve-key-file', [...peer, 'transport=zeromq'], [...curve, 'transport=zeromq']],
+])('%s', (advice, wrong, right) => {
+  expect(JSON.stringify(problemsOf(wrong))).toContain(advice);
+  expect(problemsOf(right)).toEqual([]);
+});
