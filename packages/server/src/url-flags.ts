@@ -101,10 +101,10 @@ export function peerUrlsOf(texts: readonly string[]): readonly string[] | undefi
   return hrefs.length === texts.length && hrefs.length > 0 && hrefs.length <= 16 ? hrefs : undefined;
 }
 
-const peerFlags = ['listen-peer-urls', 'initial-advertise-peer-urls', 'initial-cluster'];
+const peerFlags = new Set(['listen-peer-urls', 'initial-advertise-peer-urls', 'initial-cluster']);
 
 /** Reads etcd's spellings of peer URLs as `tcp`. Without a certificate `https` stays a mistake, because it promises encryption. */
 export function withEtcdSchemes(lists: UrlLists, hasTls: boolean): UrlLists {
   const scheme = hasTls ? /(^|=)https?:/u : /(^|=)http:/u;
-  return (flag) => (peerFlags.includes(flag) ? lists(flag).map((text) => text.replace(scheme, '$1tcp:')) : lists(flag));
+  return (flag) => (peerFlags.has(flag) ? lists(flag).map((text) => text.replace(scheme, '$1tcp:')) : lists(flag));
 }
