@@ -122,6 +122,14 @@ test('a directory of another state machine is refused, and stays as it was', { t
       'data of the state machine register, and this program runs the state machine other',
     ) as unknown,
   });
+  await expect(refused).rejects.toThrow(/Give this program a directory of its own.*or start the other one here/u);
+  const apart = await openMember({
+    ...options,
+    directory: join(directory, 'apart'),
+    stateMachine: { ...register(), name: 'other' },
+  });
+  expect(decodeText(await apart.read(new Uint8Array(0)))).toBe('[]');
+  await apart.close();
   expect(readFileSync(join(options.directory, 'identity'), 'utf8')).toBe(identity);
   const again = await openMember({ ...options, stateMachine: register() });
   expect(decodeText(await again.read(new Uint8Array(0)))).toBe('["kept"]');

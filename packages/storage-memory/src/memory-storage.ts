@@ -1,4 +1,4 @@
-import { describeMachine, failure, invariant, isSameMachine, otherMachine, resolveOptions } from '@quorate/interface';
+import { describeMachine, failure, invariant, isSameMachine, resolveOptions } from '@quorate/interface';
 import type {
   ExpectedIdentity,
   Failure,
@@ -149,7 +149,7 @@ function disagreement(known: Identity | undefined, formatVersion: number, expect
       78,
     );
   if (known.machine !== undefined && expected.machine !== undefined && !isSameMachine(known.machine, expected.machine))
-    return failure('E_SERVICE', otherMachine('the medium', describeMachine(known.machine), expected.machine), 78);
+    return refuse('E_SERVICE', 'service', [describeMachine(known.machine), describeMachine(expected.machine)]);
   if (known.protocol !== expected.protocol) return refuse('E_PROTOCOL', 'protocol', [known.protocol, expected.protocol]);
   if (formatVersion > expected.formatVersion)
     return refuse('E_VERSION', 'protocol format', [formatVersion, expected.formatVersion]);

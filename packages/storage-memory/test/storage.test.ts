@@ -1,8 +1,9 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
-import { sampleEntries, sampleIdentity, textsOf } from '@quorate/conformance/storage';
-import type { Failure, Identity, Recovered, Storage } from '@quorate/interface';
+import { sampleEntries, sampleIdentity, sampleMeta, textsOf } from '@quorate/conformance/storage';
+import { crc32 } from '@quorate/interface';
+import type { Failure, Identity, Recovered, SnapshotMeta, SnapshotWriter, Storage } from '@quorate/interface';
 import { memoryMedium, memoryStorage } from '../src/index.ts';
 
 // Tests of this storage's own features; conformance.test.ts covers its promises as a storage. All calls here complete at once.
@@ -99,4 +100,31 @@ describe('the advice of a refusal', () => {
       expect(open(memoryStorage({ medium: memoryMedium(), host }))).toMatchObject({ incarnation: 1 });
     },
   );
+
+  it('leads away from the medium of another service, which keeps it', () => {
+    const medium = memoryMedium();
+    const openAs = (name: string, on = medium): Identity | Failure =>
+      now((done) => memoryStorage({ medium: on, host }).open({ ...sampleIdentity, machine: { service: '', name } }, done));
+    openAs('kv');
+    medium.crash();
+    const { code, text } = openAs('lock') as Failure;
+    expect(`${code}: ${text}`).toMatch(/^E_SERVICE: .*machine kv, allowed .*machine lock\)\. Use another medium/u);
+    expect(openAs('lock', memoryMedium())).toMatchObject({ incarnation: 1 });
+    expect(openAs('kv')).toMatchObject({ incarnation: 2 });
+  });
+
+  it('leads from a missing snapshot to one that is there', () => {
+    const storage = memoryStorage({ host });
+    open(storage);
+    const { snapshots } = storage;
+    const bytes = Uint8Array.of(1, 2, 3);
+    const writer = now<SnapshotWriter | Failure>((done) => snapshots.writer(sampleMeta(5), false, done)) as SnapshotWriter;
+    now((done) => writer.write(bytes, done));
+    now((done) => writer.finish(crc32(bytes, 0), done));
+    const read = (id: string): unknown => now((done) => snapshots.read(id, 0, 10, done));
+    const { code, text } = read('gone') as Failure;
+    expect(`${code}: ${text}`).toMatch(/^E_SNAP_MISSING: .*Read one that list\(\) names/u);
+    const listed = now<readonly SnapshotMeta[] | Failure>((done) => snapshots.list(done)) as SnapshotMeta[];
+    expect(listed.map(({ id }) => read(id))).toEqual([bytes]);
+  });
 });

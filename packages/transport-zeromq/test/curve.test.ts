@@ -169,3 +169,16 @@ test.each(['missing', 'wrong'])('links once the %s key of the dialled member is 
   await until(() => two.seen.links.has(1));
   expect(two.shown.get('1 1')?.commonName).toBe('n1');
 });
+
+test.each(['all', 'none'])('E_PROTO_MAGIC: members link once %s of them have keys', async (who) => {
+  const keysFor = (url: string) => files(b.pem, `n1 ${a.listed} ${url}`);
+  let one = await member(1);
+  let two = await member(2, keysFor(one.url), one.url);
+  await one.logs('give keys to all members or to none');
+  expect(one.seen.troubles[0]).toMatch(/^E_PROTO_MAGIC/u);
+  await new Promise<void>((resolve) => two.transport.close(resolve));
+  if (who === 'all') one = await member(1, files(a.pem, `n2 ${b.listed}`));
+  two = await member(2, who === 'all' ? keysFor(one.url) : undefined, one.url);
+  await until(() => one.seen.links.has(2) && two.seen.links.has(1));
+  await stillWorks(one, two);
+});

@@ -1,14 +1,18 @@
 import { execFileSync } from 'node:child_process';
+import { generateKeyPairSync } from 'node:crypto';
 import { once } from 'node:events';
 import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect as connectPlain, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
+import type { Transport } from '@quorate/interface';
 import { createAuthority, freePorts } from '@quorate/processes';
 import { raft } from '@quorate/raft';
 import { connect, openDoorPorts, openMember, type TlsOptions } from '@quorate/server';
+import { memoryMedium, memoryStorage } from '@quorate/storage-memory';
 import { acceptTls, Certificates, tcpTransport } from '@quorate/transport-tcp';
+import { zeromqTransport } from '@quorate/transport-zeromq';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-tls-'));
@@ -216,4 +220,110 @@ test.each<[string, () => TlsOptions]>([
   await expect.poll(() => visit(files), patient).not.toBe('welcome');
   await expect.poll(() => troubles[0], patient).toContain(advice);
   expect(await visit(meantFor('clientAuth'))).toBe('welcome');
+});
+
+/** Its validity begins with the next second, as if the clock were behind. Only `openssl ca` sets that time in all versions. */
+function early(): TlsOptions {
+  const files = clients('early');
+  writeFileSync(join(folder, 'issued'), '');
+  writeFileSync(
+    join(folder, 'early.cnf'),
+    '[early]\ndatabase=issued\nserial=clients.srl\npolicy=names\n[names]\ncommonName=supplied\n',
+  );
+  const start = new Date(Date.now() + 1_000).toISOString().replaceAll(/[-:T]|\.\d+/gu, '');
+  const sign = 'ca -batch -notext -config early.cnf -name early -md sha256 -outdir . -cert clients.crt -keyfile clients.key';
+  const line = `${sign} -startdate ${start} -days 1 -in clients-early.csr -out clients-early.crt`;
+  execFileSync('openssl', line.split(' '), { cwd: folder, stdio: 'pipe' });
+  return files;
+}
+
+test('E_TLS_HANDSHAKE: the same certificate is taken once the clock has caught up', async () => {
+  const { troubles, visit } = await door();
+  let files = early();
+  // The second may have begun before the handshake.
+  while ((await visit(files)) === 'welcome') files = early();
+  await expect.poll(() => troubles[0], patient).toMatch(/NOT_YET_VALID.*correct the clock/u);
+  await expect.poll(() => visit(files), patient).toBe('welcome');
+});
+
+/** Two members, of which only n1 listens. Opening one again restarts it. */
+async function oneWay() {
+  const [one = '', two = ''] = (await freePorts(2)).map((port) => `tcp://127.0.0.1:${port}`);
+  const media = { n1: memoryMedium(), n2: memoryMedium() };
+  const running = new Map<string, { close(): Promise<unknown> }>();
+  onTestFinished(async () => void (await Promise.all([...running.values()].map((member) => member.close()))));
+  const open = async (name: 'n1' | 'n2', transport: (options: { listen: string[]; reconnectMaxMs: number }) => Transport) => {
+    await running.get(name)?.close();
+    const log: string[] = [];
+    const member = await openMember({
+      name,
+      members: { n1: one, n2: two },
+      core: raft({ electionTimeoutMs: 200, heartbeatMs: 40 }),
+      state: { name: 'nothing', initial: {}, apply: () => 0 },
+      storage: memoryStorage({ medium: media[name], host: { endOfTurn: (run) => void setImmediate(run) } }),
+      transport: transport({ listen: name === 'n1' ? [one] : [], reconnectMaxMs: 50 }),
+      onEvent: (event) => void (event.type === 'log' && log.push(event.text)),
+    });
+    running.set(name, member);
+    const often = { ...patient, interval: 5 };
+    return {
+      logs: (text: RegExp) => vi.waitFor(() => expect(log.join('\n')).toMatch(text), often),
+      links: (count: number) => vi.waitFor(() => expect(member.status().links).toHaveLength(count), often),
+    };
+  };
+  return { one, two, open };
+}
+
+const dialler = peers('dialler');
+const over = (tls: TlsOptions | undefined) => (options: object) => tcpTransport({ ...options, tls });
+const listenerFor = (uses: string) => peers('listener', `IP:127.0.0.1\nextendedKeyUsage=${uses}`);
+
+test.each<[RegExp, () => TlsOptions | undefined, () => TlsOptions]>([
+  [/E_TLS_HANDSHAKE: .*Check that both ends use TLS/u, () => undefined, () => n1],
+  [
+    /E_TLS_HANDSHAKE: .*a listener serverAuth, a member both/u,
+    () => listenerFor('clientAuth'),
+    () => listenerFor('clientAuth,serverAuth'),
+  ],
+  [/E_TLS_IDENTITY: .*every member the trusted CA file/u, () => ({ ...n1, trustedCaFile: undefined }), () => n1],
+])('%s: there is a link once the listener has the advised files', async (text, wrong, right) => {
+  const { open } = await oneWay();
+  await open('n1', over(wrong()));
+  const second = await open('n2', over(dialler));
+  await second.logs(text);
+  await second.links(0);
+  await open('n1', over(right()));
+  await second.links(1);
+});
+
+test('E_CONNECTION: a port with TLS gives a link once the dialling end has a trusted certificate', async () => {
+  const { open } = await oneWay();
+  const first = await open('n1', over(n1));
+  const second = await open('n2', over(undefined));
+  await second.logs(/E_CONNECTION: .*If the port has TLS, give this end a certificate that the port trusts/u);
+  await first.links(0);
+  await open('n2', over(dialler));
+  await first.links(1);
+});
+
+test('E_TLS_IDENTITY: a CURVE key gets a link once it is listed with its name and peer URL', async () => {
+  const { one, two, open } = await oneWay();
+  const trustedKeysFile = join(folder, 'members.keys');
+  const newKey = (name: string) => {
+    const { publicKey, privateKey } = generateKeyPairSync('x25519', {
+      publicKeyEncoding: { type: 'spki', format: 'der' },
+      privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
+    });
+    const curve = { keyFile: join(folder, `curve-${name}.key`), trustedKeysFile };
+    writeFileSync(curve.keyFile, privateKey);
+    return { listed: publicKey.toString('base64'), transport: (options: object) => zeromqTransport({ ...options, curve }) };
+  };
+  const [a, b] = [newKey('n1'), newKey('n2')];
+  writeFileSync(trustedKeysFile, `n1 ${a.listed} ${one}\napp ${b.listed}`);
+  const first = await open('n1', a.transport);
+  await open('n2', b.transport);
+  await first.logs(/E_TLS_IDENTITY: n2 .*"app".*with CURVE, list its key with its name and peer URL/u);
+  await first.links(0);
+  writeFileSync(trustedKeysFile, `n1 ${a.listed} ${one}\nn2 ${b.listed} ${two}`);
+  await first.links(1);
 });
