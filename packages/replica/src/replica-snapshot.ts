@@ -184,6 +184,9 @@ function decodeSection(bytes: Uint8Array, format: number): RestoredState | undef
 }
 
 function join(a: Uint8Array, b: Uint8Array): Uint8Array {
+  // Most chunks continue the one before in the same buffer. Copies of a large state would cause one full collection after the other.
+  if (a.buffer === b.buffer && a.byteOffset + a.length === b.byteOffset)
+    return new Uint8Array(a.buffer, a.byteOffset, a.length + b.length);
   const both = new Uint8Array(a.length + b.length);
   both.set(a, 0);
   both.set(b, a.length);
