@@ -6,6 +6,7 @@ import type { Replica, ReplicaEvent } from '@quorate/replica';
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { loadProtocol, loadStorage, loadTransport } from './assembly.ts';
 import type { ProtocolParts } from './assembly.ts';
+import { giveCopiesHeadroom } from './copy-headroom.ts';
 import { healingOf } from './healing.ts';
 import { healthOf } from './health.ts';
 import { newDiskId, newLifeId } from './identity.ts';
@@ -123,6 +124,7 @@ class MemberProcess {
       return this.fail(failed);
     }
     this.#sayStarted(replica);
+    giveCopiesHeadroom(replica);
     keepSeat(request, seat, this.#flags.forceNewCluster);
     context.metrics.collect(processSamples(this.#host));
     context.metrics.collect(memberSamples(replica));
