@@ -25,7 +25,13 @@ export interface Effects<M> {
   /** Slots that were chosen, in any order. Multi-Paxos only; informative. */
   readonly chosen: readonly IndexRange[];
   /** Payloads that the core needs from the journal. Each request is answered by one `fetched` input. */
-  readonly fetches: readonly { readonly fetch: number; readonly range: IndexRange; readonly maxBytes: number }[];
+  readonly fetches: readonly {
+    readonly fetch: number;
+    /** The member that will be sent the entries. For a learner the answer may come later, and be shorter. */
+    readonly peer?: MemberId;
+    readonly range: IndexRange;
+    readonly maxBytes: number;
+  }[];
   /** Proposals `first` … `first + count − 1` were appended from `index` on. Progress, not success. */
   readonly appended: readonly { readonly first: number; readonly count: number; readonly index: Index; readonly epoch: Epoch }[];
   /** Proposals that were never appended and never will be. */

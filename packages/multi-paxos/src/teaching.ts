@@ -24,7 +24,7 @@ export function onLearnRequest(state: MultiPaxosState, peer: Peer, { fromSlot }:
   peer.fetch = ++state.lastFetch;
   peer.fetchFrom = fromSlot;
   const range = { from: fromSlot, to: Math.min(commitIndex, log.cachedFrom - 1) };
-  out.fetches.push({ fetch: peer.fetch, range, maxBytes: Math.min(limits.messageBytes, limits.windowBytes) });
+  out.fetches.push({ fetch: peer.fetch, peer: peer.id, range, maxBytes: Math.min(limits.messageBytes, limits.windowBytes) });
 }
 
 /** Values that were asked of the journal for a peer. */

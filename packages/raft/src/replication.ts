@@ -269,7 +269,7 @@ function askJournal(state: RaftState, peer: Peer): void {
   peer.fetch = ++state.lastFetch;
   peer.fetchFrom = peer.next;
   const range = { from: peer.next, to: firstCached(log) - 1 };
-  out.fetches.push({ fetch: peer.fetch, range, maxBytes: limits.messageBytes });
+  out.fetches.push({ fetch: peer.fetch, peer: peer.id, range, maxBytes: limits.messageBytes });
 }
 
 // A damaged place is passed by a snapshot that covers it, or when the entries are in memory again.

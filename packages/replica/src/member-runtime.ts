@@ -12,6 +12,7 @@ import { AdmissionDesk } from './admission.ts';
 import { Apply } from './apply.ts';
 import { ClientDoor } from './client-door.ts';
 import { ClusterClock } from './cluster-clock.ts';
+import { CopyPace } from './copy-pace.ts';
 import { DataOwner } from './data-owner.ts';
 import { envelopeKinds } from './envelope.ts';
 import { Forwarding } from './forwarding.ts';
@@ -79,7 +80,8 @@ export class MemberRuntime<M> implements Replica {
     const membership = new Membership({ member, roster: member.roster, book, links, apply, reads });
     const parts = { member, book, links, apply, proposals, tenures, reads, snapshots, pull, door, startup, membership };
     const shutdown = new Shutdown(parts);
-    const turn = new Turn({ ...parts, clock, versions, shutdown });
+    const pace = new CopyPace(member, apply);
+    const turn = new Turn({ ...parts, pace, clock, versions, shutdown });
     apply.waiters = proposals.waiters;
     const comparison = new StateComparison({ member, desk, links });
     if (options.compareStatesEvery > 0) apply.onApplied = (ordinal) => comparison.applied(ordinal);
@@ -97,7 +99,7 @@ export class MemberRuntime<M> implements Replica {
     this.reads = reads;
     this.snapshots = snapshots;
     this.pull = pull;
-    this.serve = new SnapshotServe(member, links, snapshots);
+    this.serve = new SnapshotServe(member, links, snapshots, pace);
     this.door = door;
     this.startup = startup;
     this.versions = versions;
@@ -139,7 +141,7 @@ export class MemberRuntime<M> implements Replica {
       }
       case 'forward-refused': {
         const sequences = forwarding.takeRefused(link, message);
-        if (sequences !== undefined) proposals.refused(sequences, message.code);
+        if (sequences !== undefined) proposals.refused(link, sequences, message.code);
         return true;
       }
       case 'unprepared':

@@ -72,6 +72,8 @@ export class Proposals<M> {
   private nextId = 1;
   /** After a refusal no command is handed over before this time, unless the leader changes. */
   private holdUntilMs = 0;
+  /** True once the present leader has said that it is not ready. */
+  private heardNotReady = false;
 
   constructor(parts: ProposalParts<M>) {
     this.parts = parts;
@@ -300,8 +302,16 @@ export class Proposals<M> {
   }
 
   /** Handles the refusal of a whole batch that this member forwarded. */
-  refused(sequences: KeptSequences, code: ConsensusErrorCode): void {
+  refused(link: LinkId, sequences: KeptSequences, code: ConsensusErrorCode): void {
+    const { holdUntilMs } = this;
     for (let i = 0; i < sequences.count; i++) this.neverAppended(keptAt(sequences, i), code);
+    // The refusal of a former leader says nothing about its successor.
+    if (link !== this.parts.forwarding.leaderLink()) this.holdUntilMs = holdUntilMs;
+    else if (code === 'E_NOT_READY' && !this.heardNotReady) {
+      // The first batch often travels with the very acknowledgement that makes a new leader ready.
+      this.heardNotReady = true;
+      this.holdUntilMs = holdUntilMs;
+    }
   }
 
   /** Handles the leader's report that it could not prepare some commands. Returns false for a message that no correct member sends. */
@@ -325,6 +335,7 @@ export class Proposals<M> {
   /** After a change of role earlier refusals no longer count. */
   resume(): void {
     this.holdUntilMs = 0;
+    this.heardNotReady = false;
   }
 
   /**

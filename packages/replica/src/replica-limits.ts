@@ -47,6 +47,11 @@ export interface ReplicaLimits {
   readonly snapshotGrowthBytes: number;
   /** How long an unanswered request for snapshot bytes waits before another member is asked. Default 5 000 ms. */
   readonly snapshotPatienceMs: number;
+  /**
+   * Bytes of snapshots and old entries that all learners together get in a second while commands are committed, on top of four times what
+   * those commands write; above it learners wait. Voters never do. Default 16 MiB.
+   */
+  readonly learnerBytesPerSecond?: number;
   /** The delay before a refused command or a failed read is tried again, unless the leader changes. Default 20 ms. */
   readonly retryMs: number;
   /** The default timeout of `execute` and `read`. Default 5 000 ms. */
@@ -71,6 +76,7 @@ const mib = 1024 * 1024;
 const pieceBytes = mib;
 /** The default for limits that count commands. */
 const commands = 65_536;
+export const defaultLearnerBytesPerSecond: number = 16 * mib;
 
 /**
  * Fills in limits that fit the given ones. All queues along the path of a command follow from the largest command and from the window,
@@ -103,6 +109,7 @@ export function fittingLimits(given?: GivenLimits): ReplicaLimits {
     snapshotReads: 8,
     snapshotGrowthBytes: 0,
     snapshotPatienceMs: 5000,
+    learnerBytesPerSecond: defaultLearnerBytesPerSecond,
     retryMs: 20,
     requestTimeoutMs: 5000,
     core: {

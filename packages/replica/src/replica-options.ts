@@ -118,6 +118,7 @@ const limitRules = (defaults: ReplicaLimits): OptionRules<ReplicaLimits> => ({
     snapshotReads: count,
     snapshotGrowthBytes: countOrNone,
     snapshotPatienceMs: count,
+    learnerBytesPerSecond: count,
     retryMs: count,
     requestTimeoutMs: count,
     core: {

@@ -29,6 +29,9 @@ export interface ShutdownParts<M> {
   readonly startup: Startup<M>;
 }
 
+/** An election that was asked for takes a round trip and two syncs. One that fails must not hold the stop up. */
+const successorPatienceMs = 100;
+
 /** Stops a member in order: refuses new work, hands leadership over, finishes committed commands, then closes links and storage. */
 export class Shutdown<M> {
   private readonly parts: ShutdownParts<M>;
@@ -36,6 +39,9 @@ export class Shutdown<M> {
   private deadlineMs = Number.POSITIVE_INFINITY;
   /** The member that leadership is being handed to; undefined: no transfer is under way. */
   private heir: MemberId | undefined;
+  /** The end of the wait for a successor; undefined: this member has not left its office yet. */
+  private successorDueMs: number | undefined;
+  private awaitsSuccessor = false;
 
   constructor(parts: ShutdownParts<M>) {
     this.parts = parts;
@@ -91,13 +97,17 @@ export class Shutdown<M> {
     proposals.refusals.giveUpWaiting('this member stops');
     // Where all members are stopped together, the chosen member may be gone before it leads: then another one is chosen, if there is one.
     if (this.heir !== undefined && links.linkOf(this.heir) === undefined) this.appoint();
-    const handedOver = this.heir === undefined || !member.leading;
+    if (this.heir !== undefined && !member.leading) this.successorDueMs ??= now + successorPatienceMs;
+    // Members that have not heard of the election still forward commands here. Only a refusal lets them send those again.
+    this.awaitsSuccessor = member.role?.leader === undefined && now < (this.successorDueMs ?? now);
+    const handedOver = this.heir === undefined || !(member.leading || this.awaitsSuccessor);
     const finished = proposals.waiters.pending === 0 && reads.pending === 0 && apply.unapplied === 0;
     if ((handedOver && finished) || now >= this.deadlineMs) this.close();
   }
 
   nextDeadlineMs(): number {
-    return this.parts.member.state === 'stopping' ? this.deadlineMs : Number.POSITIVE_INFINITY;
+    if (this.parts.member.state !== 'stopping') return Number.POSITIVE_INFINITY;
+    return this.awaitsSuccessor ? Math.min(this.deadlineMs, this.successorDueMs ?? this.deadlineMs) : this.deadlineMs;
   }
 
   private close(): void {

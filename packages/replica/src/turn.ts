@@ -1,8 +1,9 @@
-import { failure, invariant, isFailure } from '@quorate/interface';
+import { failure, invariant, isFailure, payloadBytes } from '@quorate/interface';
 import type { Effects, Failure, LinkId, RoleChange, WriteNumber } from '@quorate/interface';
 import type { Apply } from './apply.ts';
 import type { ClientDoor } from './client-door.ts';
 import type { ClusterClock } from './cluster-clock.ts';
+import type { CopyPace } from './copy-pace.ts';
 import type { LifeBook } from './life-book.ts';
 import type { Links } from './links.ts';
 import { MemberStop } from './member-stop.ts';
@@ -33,6 +34,7 @@ export interface TurnParts<M> {
   readonly reads: Reads<M>;
   readonly snapshots: Snapshots<M>;
   readonly pull: SnapshotPull<M>;
+  readonly pace: CopyPace<M>;
   readonly door: ClientDoor<M> | undefined;
   readonly startup: Startup<M>;
   readonly shutdown: Shutdown<M>;
@@ -138,6 +140,7 @@ export class Turn<M> {
     proposals.observe(now);
     reads.expire(now);
     pull.expire(now);
+    this.parts.pace.proceed(now);
     links.proceed(now);
     if (now >= this.coreDeadlineMs) member.step({ type: 'wake' });
     startup.proceed();
@@ -167,6 +170,7 @@ export class Turn<M> {
         proposals.nextDeadlineMs(now),
         reads.nextDeadlineMs(now),
         pull.nextDeadlineMs(),
+        this.parts.pace.nextDeadlineMs(),
         links.nextDeadlineMs(),
         snapshots.nextDeadlineMs(),
         shutdown.nextDeadlineMs(),
@@ -252,7 +256,8 @@ export class Turn<M> {
     for (const { first, count } of effects.appended) proposals.appended(first, count);
     for (const { first, count, reason } of effects.rejected) proposals.rejected(first, count, reason);
     for (const result of effects.reads) reads.found(result);
-    for (const fetch of effects.fetches) this.fetch(fetch);
+    for (const fetch of effects.fetches)
+      this.parts.pace.admit(fetch.peer, fetch.maxBytes, (maxBytes, spent) => this.fetch({ ...fetch, maxBytes }, spent));
     if (effects.role !== undefined) this.roleChanged(effects.role);
     if (effects.config !== undefined) this.parts.membership.reached(effects.config);
     for (const order of effects.snapshots) this.orderSnapshot(order);
@@ -279,7 +284,7 @@ export class Turn<M> {
     member.step({ type: 'persisted', write: this.durable });
   }
 
-  private fetch(wanted: Effects<M>['fetches'][number]): void {
+  private fetch(wanted: Effects<M>['fetches'][number], spent: (bytes: number) => void): void {
     const { member } = this.parts;
     const { fetch } = wanted;
     member.options.storage.journal.read(wanted.range, wanted.maxBytes, (entries) =>
@@ -288,7 +293,10 @@ export class Turn<M> {
         else if (isFailure(entries)) {
           member.log('error', `${entries.code}: ${entries.text}`);
           member.step({ type: 'fetched', fetch, entries: [], lost: 'damaged' });
-        } else member.step({ type: 'fetched', fetch, entries });
+        } else {
+          spent(entries.reduce((sum, batch) => sum + payloadBytes(batch), 0));
+          member.step({ type: 'fetched', fetch, entries });
+        }
       }),
     );
   }

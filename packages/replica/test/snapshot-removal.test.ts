@@ -2,6 +2,7 @@ import { noEpoch } from '@quorate/interface';
 import type { SnapshotMeta } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import type { Apply } from '../src/apply.ts';
+import { CopyPace } from '../src/copy-pace.ts';
 import type { Links } from '../src/links.ts';
 import type { Member } from '../src/member.ts';
 import { SnapshotServe } from '../src/snapshot-serve.ts';
@@ -25,14 +26,16 @@ class Scene {
       read: (_id: string, _offset: number, _maxBytes: number, done: (chunk: Uint8Array) => void) => done(new Uint8Array(2)),
     };
     const host = { random: () => 0, crc32: () => 0 };
-    const limits = { snapshotReads: 1, snapshotChunkBytes: 2 };
+    const limits = { snapshotReads: 1, snapshotChunkBytes: 2, core: { messageBytes: 2 } };
     const member = {
       now: () => this.nowMs,
       post: (task: () => void) => task(),
+      roster: { config: { learners: [] } },
       options: { storage: { snapshots: files }, host, limits, snapshotCount: 10 },
     } as unknown as Member<object>;
     this.snapshots = new Snapshots(member, { applied: 1000 } as Apply<object>);
-    this.serve = new SnapshotServe(member, { sendRuntime: () => {} } as unknown as Links<object>, this.snapshots);
+    const links = { peerOf: () => 2, sendRuntime: () => {} } as unknown as Links<object>;
+    this.serve = new SnapshotServe(member, links, this.snapshots, new CopyPace(member, { applied: 1000 }));
     this.snapshots.begin(metaAt(10));
   }
 

@@ -193,7 +193,7 @@ function askJournal(state: ZabState, peer: Peer, to: Index): void {
   peer.fetch = ++state.lastFetch;
   peer.fetchFrom = peer.next;
   const range = { from: peer.next, to: Math.min(to, firstCached(log) - 1) };
-  out.fetches.push({ fetch: peer.fetch, range, maxBytes: limits.messageBytes });
+  out.fetches.push({ fetch: peer.fetch, peer: peer.id, range, maxBytes: limits.messageBytes });
 }
 
 /** Txns that were asked of the journal for a learner: DIFF from disk. */
