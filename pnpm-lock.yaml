@@ -731,6 +731,9 @@ importers:
       '@quorate/chromium':
         specifier: workspace:^
         version: link:../chromium
+      '@quorate/processes':
+        specifier: workspace:^
+        version: link:../processes
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Door, Metrics, ServiceContext, ServiceDefinition, StateMachineContext } from '@quorate/server';
-import { callMetrics } from './etcd/call-metrics.ts';
+import { callMetrics } from './metrics/call-metrics.ts';
 import { openEtcdDoor } from './etcd/etcd-door.ts';
 import { publishMember } from './etcd/member-publisher.ts';
 import { kvFlags, readKvFlags } from './flags/kv-flags.ts';
@@ -63,6 +63,7 @@ async function openDoors(context: ServiceContext, machine: KvStateMachine | unde
     maxConcurrentCalls,
     health: () => context.health(),
     metrics: () => metrics.render(),
+    registry: metrics,
     trouble: (text) => logger.warn(text),
   });
   logger.info('serving clients', { urls: door.urls.join(',') });

@@ -59,7 +59,7 @@ function letters(text: string): string[] {
 describe('HTTP/1.1 on the same port', () => {
   test('/version has no suffixes, and takes the body that Patroni sends', async () => {
     const page = await fetchPage('/version', { body: '{}', headers: { 'content-length': '2' } });
-    expect(page).toEqual({ status: 200, body: '{"etcdserver":"3.5.17","etcdcluster":"3.5.0"}' });
+    expect(page).toEqual({ status: 200, body: '{"etcdserver":"3.5.17","etcdcluster":"3.5.0","storage":"3.5.0"}' });
   });
 
   test('/health is 200 with a leader and 503 with a reason without', async () => {

@@ -254,6 +254,7 @@ export class Links<M> {
       return;
     }
     this.member.counters.framesIn += 1;
+    this.member.counters.memberBytesIn += bytes.length;
     this.watch.heard(state.peer);
     if (this.take(state, bytes)) return;
     this.member.counters.malformed += 1;

@@ -12,7 +12,7 @@ import type { Deliver } from './waiters.ts';
 /** The data and functions that all parts of one member share. The assembly sets the hooks; each field is written by one part only. */
 export class Member<M> {
   readonly options: ResolvedOptions<M>;
-  readonly counters: ReplicaCounters = newCounters();
+  readonly counters: Required<ReplicaCounters> = newCounters();
   state: ReplicaState = 'created';
   identity: Identity | undefined;
   core: Core<M> | undefined;

@@ -124,6 +124,9 @@ export interface ReplicaCounters {
   framesOut: number;
   /** Bytes of frames sent to other members, without the transport's overhead. */
   memberBytesOut: number;
+  memberBytesIn?: number;
+  /** How often this member learned of a leader, after none or another one. */
+  leaderChanges?: number;
   malformed: number;
   linksRefused: number;
   snapshotsTaken: number;
@@ -134,7 +137,7 @@ export interface ReplicaCounters {
 }
 
 /** Creates counters that are all zero. */
-export function newCounters(): ReplicaCounters {
+export function newCounters(): Required<ReplicaCounters> {
   return {
     turns: 0,
     submitted: 0,
@@ -153,6 +156,8 @@ export function newCounters(): ReplicaCounters {
     framesIn: 0,
     framesOut: 0,
     memberBytesOut: 0,
+    memberBytesIn: 0,
+    leaderChanges: 0,
     malformed: 0,
     linksRefused: 0,
     snapshotsTaken: 0,

@@ -325,6 +325,7 @@ export class Turn<M> {
     }
     if (isSettled && !(wasSettled && sameEpoch)) tenures.begin();
     if (before?.leader !== role.leader || !sameEpoch) proposals.lost((done) => reads.confirm(done));
+    if (role.leader !== undefined && role.leader !== before?.leader) member.counters.leaderChanges += 1;
     this.request();
     member.emit({ type: 'role', role });
   }

@@ -1,9 +1,15 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Server as HttpServer } from 'node:http';
-import type { Consistency, Host } from '@quorate/interface';
+import type { Host } from '@quorate/interface';
 import { defaultReplicaLimits } from '@quorate/replica';
-import { httpFront, openDoorPorts, type HttpFrontOptions, type TlsOptions } from '@quorate/server';
-import { Method } from '../store/method.ts';
+import { httpFront, openDoorPorts, type HttpFrontOptions, type Metrics, type TlsOptions } from '@quorate/server';
+import { HealthChecks } from '../http/health-checks.ts';
+import { CallMeter } from '../metrics/call-meter.ts';
+import { ClientTraffic } from '../metrics/client-traffic.ts';
+import { descriptorSamples } from '../metrics/descriptor-samples.ts';
+import { etcdSamples } from '../metrics/etcd-samples.ts';
+import { meteredServer } from '../metrics/metered-server.ts';
+import { statusReport } from '../status/status-report.ts';
 import { EtcdService, type EtcdServiceOptions } from './etcd-service.ts';
 import { httpDoor } from '../http/http-door.ts';
 import { openHttp2 } from '../grpc/http2-opening.ts';
@@ -34,6 +40,8 @@ export interface EtcdDoorOptions extends Omit<EtcdServiceOptions, 'host'>, Pick<
   readonly health: () => { readonly healthy: boolean; readonly reason: string };
   /** The text of `/metrics`. */
   readonly metrics: () => string;
+  /** Receives the metrics that have etcd's names. */
+  readonly registry?: Metrics;
   /** Writes a warning to the log, as `E_NAME: text`, about an address that cannot be opened or a failed handshake. */
   readonly trouble?: (text: string) => void;
 }
@@ -54,28 +62,30 @@ export async function openEtcdDoor(options: EtcdDoorOptions): Promise<EtcdDoor> 
   const { host, maxRequestBytes, maxConcurrentCalls, listenUrls, trouble = () => undefined } = options;
   const limits = { maxMessageBytes: maxRequestBytes + grpcOverheadBytes, maxConcurrentCalls, maxIncompleteBytes, maxUnreadBytes };
   const rpc = nodeRpcServer({ host, limits });
-  const service = new EtcdService(options, rpc);
+  const meter = new CallMeter(options.registry);
+  const observe = (path: string, code: number): void => {
+    meter.handled(path, code);
+    options.observe(path, code);
+  };
+  const service = new EtcdService({ ...options, observe }, meteredServer(rpc, meter, host));
   service.start();
-  const gateway = new Gateway(service, { limits, origins: options.origins ?? [] });
+  const traffic = new ClientTraffic();
+  options.registry?.collect(() => [...etcdSamples(service), ...traffic.samples(), ...descriptorSamples()]);
+  const gateway = new Gateway(service, { meter, limits, origins: options.origins ?? [] });
+  const minorVersion = options.version.replace(/\.\d+$/u, '.0');
   const http = httpDoor({
     gateway,
-    version: JSON.stringify({ etcdserver: options.version, etcdcluster: clusterVersion(options.version) }),
-    health: (query, answer) => checkHealth(options, query.get('serializable') === 'true', answer),
+    version: JSON.stringify({ etcdserver: options.version, etcdcluster: minorVersion, storage: minorVersion }),
+    health: new HealthChecks(service, options.health),
     metrics: options.metrics,
-    read(consistency, done) {
-      // Without a leader no linearizable read is possible, and a probe learns that at once.
-      const { healthy, reason } = options.health();
-      if (consistency === 'linearizable' && !healthy) done(reason);
-      // A joiner answers no read while it copies the data, and a restart would not help it.
-      else if (consistency === 'local' && options.replica.status().joining === true) done(undefined);
-      else read(options, consistency, done);
-    },
+    status: () => JSON.stringify(statusReport(service, meter, options.health())),
     front: httpFront(options),
   });
   const sockets = new Set<Socket>();
   const onConnection = (socket: Socket): void => {
     if (sockets.size >= service.settings.maxConnections) return void socket.destroy();
     sockets.add(socket);
+    traffic.watch(socket);
     socket.on('close', () => sockets.delete(socket));
     sniff(socket, {
       http2: (taken) => openHttp2(taken, { adopt: (opened) => rpc.adopt(opened, commonNameOf(taken)), patienceMs: sniffMs }),
@@ -124,28 +134,4 @@ async function closeAll({ host, service, rpc, http, gateway, listeners, sockets 
   for (const socket of sockets) socket.destroySoon();
   await ended;
   late.cancel();
-}
-
-function checkHealth(options: EtcdDoorOptions, serializable: boolean, answer: (healthy: boolean, reason: string) => void): void {
-  // As in etcd, a member is healthy when it can answer a read. A local read needs no leader: a probe that restarts unhealthy members would
-  // otherwise restart all of them just when the cluster has lost its quorum.
-  const { healthy, reason } = options.health();
-  if (!healthy && !serializable) return answer(false, reason);
-  return read(options, serializable ? 'local' : 'linearizable', (problem) =>
-    answer(problem === undefined, problem === undefined ? '' : `RANGE ERROR:${problem}`),
-  );
-}
-
-/** Makes a read with the same timeout as a client's, because a slow machine is not an unhealthy one. */
-function read(
-  { host, replica, requestTimeoutMs }: EtcdDoorOptions,
-  consistency: Consistency,
-  done: (problem: string | undefined) => void,
-): void {
-  const request = Uint8Array.of(Method.sizeQuery);
-  replica.query(request, consistency, host.monotonicMs() + requestTimeoutMs, (error) => done(error?.message));
-}
-
-function clusterVersion(version: string): string {
-  return version.replace(/\.\d+$/, '.0');
 }

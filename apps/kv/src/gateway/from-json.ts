@@ -15,6 +15,8 @@ function writeMessage(writer: ProtobufWriter, message: string, object: unknown):
   for (const field of etcdSchema[message] ?? []) {
     const value = object[field.name] ?? object[field.camelName];
     if (value === undefined || value === null) continue;
+    if (field.name !== field.camelName && field.name in object && field.camelName in object)
+      throw badRequest(`proto: duplicate field "${field.name}"`);
     if (oneof !== undefined && field.oneof === oneof)
       throw badRequest(`proto: error parsing "${field.name}", oneof ${oneof} is already set`);
     oneof ??= field.oneof;
@@ -41,7 +43,8 @@ function writeField(writer: ProtobufWriter, field: FieldSchema, value: unknown):
 }
 
 function integerOf(field: FieldSchema, value: unknown): bigint {
-  const digits = Number.isSafeInteger(value) ? String(value) : value;
+  const number = typeof value === 'string' && /^-?\d+(?:\.\d+)?(?:e[+-]?\d+)?$/iu.test(value) ? Number(value) : value;
+  const digits = Number.isSafeInteger(number) ? String(number) : value;
   if (typeof digits !== 'string' || !/^-?(?:0|[1-9]\d{0,19})$/u.test(digits)) throw invalid(field);
   const integer = BigInt(digits);
   const bits = field.kind.endsWith('64') ? 64 : 32;

@@ -29,6 +29,7 @@ export class GatewayStream implements RpcStream {
     this.requiresLeader = caller.requiresLeader;
     this.call = call;
     this.requests = requests;
+    answer.isStream = method.hasManyResponses;
     answer.changed = () => {
       if (answer.isOver) return this.close(answer.failure?.code ?? Code.canceled);
       this.read();

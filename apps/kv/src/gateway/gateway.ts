@@ -7,6 +7,7 @@ import { grpcTimeoutMs } from '../grpc/grpc-timeout.ts';
 import type { RpcCaller, RpcLimits } from '../grpc/rpc-server.ts';
 import { Code, RpcError, rpcStatus, statusOf } from '../grpc/rpc-status.ts';
 import { StreamBudget } from '../grpc/stream-budget.ts';
+import type { CallMeter } from '../metrics/call-meter.ts';
 import { streamRoutes } from '../routes/routes.ts';
 import { fromJson } from './from-json.ts';
 import { answerUnary } from './gateway-call.ts';
@@ -27,6 +28,7 @@ const foreignPage = rpcStatus(
 const allowedHeaders = 'accept, content-type, authorization, grpc-timeout, grpc-metadata-token, grpc-metadata-hasleader';
 
 interface GatewayOptions {
+  readonly meter: CallMeter;
   readonly limits: RpcLimits;
   readonly origins: readonly string[];
 }
@@ -53,13 +55,13 @@ export class Gateway {
     // a site can point its name at the member.
     if (origin !== undefined && !this.options.origins.includes(origin)) {
       response.removeHeader('Access-Control-Allow-Origin');
-      return new JsonAnswer(response, this.budget, false).fail(foreignPage);
+      return new JsonAnswer(response, this.budget).fail(foreignPage);
     }
     if (request.method === 'OPTIONS')
       return void response.writeHead(204, { Allow: 'POST, OPTIONS', 'Access-Control-Allow-Headers': allowedHeaders }).end();
     const method = gatewayMethods.get(name);
     if (method !== undefined && request.method === 'POST') return this.begin(method, request, response);
-    return new JsonAnswer(response, this.budget, false).fail(method === undefined ? notFound : notPost);
+    return new JsonAnswer(response, this.budget).fail(method === undefined ? notFound : notPost);
   }
 
   /** Resolves once the calls that run now are answered, or their clients have gone. */
@@ -69,10 +71,11 @@ export class Gateway {
 
   private begin(method: GatewayMethod, request: IncomingMessage, response: ServerResponse): void {
     const { host, observe } = this.service.options;
-    const answer = new JsonAnswer(response, this.budget, method.hasManyResponses);
+    const answer = new JsonAnswer(response, this.budget);
     const timeoutMs = grpcTimeoutMs(oneOf(request.headers['grpc-timeout']));
     const timer =
       timeoutMs === Infinity ? undefined : host.at(host.monotonicMs() + timeoutMs, () => answer.fail(etcdErrors.deadline));
+    this.options.meter.started(method.path);
     this.running.add(response);
     response.on('close', () => {
       timer?.cancel();
@@ -99,7 +102,10 @@ export class Gateway {
     if (isStream) return service.streams.open(new GatewayStream(call, [request].values()));
     // Short answers are sent whatever the budget says, so their calls must not begin without it.
     if (answer.isFull) throw new RpcError(etcdErrors.tooManyRequests);
-    return service.options.observe(method.path, await answerUnary(service, call, request));
+    const { host, observe } = service.options;
+    const beganMs = host.monotonicMs();
+    observe(method.path, await answerUnary(service, call, request));
+    return this.options.meter.took(method.path, host.monotonicMs() - beganMs);
   }
 }
 

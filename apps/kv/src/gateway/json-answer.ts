@@ -14,16 +14,16 @@ export class JsonAnswer implements Spender {
   changed: () => void = () => undefined;
   /** The failure that the client was told. */
   failure: RpcStatus | undefined;
+  /** True once a stream has begun, whose failure is a line like its messages. */
+  isStream = false;
   private readonly response: ServerResponse;
   private readonly budget: StreamBudget;
-  private readonly isStream: boolean;
   private unreadBytes = 0;
   private wasFull = false;
 
-  constructor(response: ServerResponse, budget: StreamBudget, isStream: boolean) {
+  constructor(response: ServerResponse, budget: StreamBudget) {
     this.response = response;
     this.budget = budget;
-    this.isStream = isStream;
     response.setHeader('Content-Type', 'application/json');
     response.on('close', () => {
       budget.repay(this, Infinity);

@@ -1,20 +1,21 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { HttpAsked } from '@quorate/server';
 import type { Gateway } from '../gateway/gateway.ts';
+import { pageFile } from '../status/page-files.ts';
+import type { CheckName, HealthChecks } from './health-checks.ts';
 import { inOrder } from './in-order.ts';
-import { probeChecks, runProbe, type ProbeRead } from './probes.ts';
+import { probeChecks, runProbe } from './probes.ts';
 
 /** The pages that the port serves over plain HTTP. */
 export interface HttpPages {
   readonly gateway: Gateway;
   /** The text of `/version`. */
   readonly version: string;
-  /** Answers `/health`; `query` is the part after the question mark. */
-  readonly health: (query: URLSearchParams, answer: (healthy: boolean, reason: string) => void) => void;
+  readonly health: HealthChecks;
   /** The text of `/metrics`. */
   readonly metrics: () => string;
-  /** Makes the reads behind `/livez` and `/readyz`. */
-  readonly read: ProbeRead;
+  /** The text of `/status.json`. */
+  readonly status: () => string;
   /** Parses the target of a request, and sets the headers for web pages. */
   readonly front: (request: IncomingMessage, response: ServerResponse) => HttpAsked;
 }
@@ -60,6 +61,12 @@ function pageOf(pages: HttpPages, path: string, query: URLSearchParams): Page | 
   switch (path) {
     case '/version':
       return (response) => json(response, 200, pages.version);
+    case '/status.json':
+      return (response) => {
+        // It has the addresses of the members, which are not for any site that an operator visits.
+        if (response.getHeader('Access-Control-Allow-Origin') === '*') response.removeHeader('Access-Control-Allow-Origin');
+        json(response.setHeader('Cache-Control', 'no-store'), 200, pages.status());
+      };
     case '/metrics':
       return (response) => {
         response.setHeader('Content-Type', 'text/plain; version=0.0.4; charset=utf-8');
@@ -67,25 +74,27 @@ function pageOf(pages: HttpPages, path: string, query: URLSearchParams): Page | 
       };
     case '/health':
       return (response) =>
-        pages.health(query, (healthy, reason) =>
+        pages.health.overall(query, (healthy, reason) =>
           json(response, healthy ? 200 : 503, JSON.stringify({ health: String(healthy), reason })),
         );
     default: {
       const checks = probeChecks(path, query);
-      return checks === undefined ? undefined : (response) => probe(response, { pages, checks, verbose: query.has('verbose') });
+      return checks === undefined
+        ? pageFile(path)
+        : (response) => probe(response, { pages, checks, verbose: query.has('verbose') });
     }
   }
 }
 
 interface Probe {
   readonly pages: HttpPages;
-  readonly checks: readonly string[];
+  readonly checks: readonly CheckName[];
   readonly verbose: boolean;
 }
 
 /** As in etcd, a failed probe always reports its checks, and a successful one only on request. */
 function probe(response: ServerResponse, { pages, checks, verbose }: Probe): void {
-  runProbe(checks, pages.read, ({ ok, report }) => {
+  runProbe(checks, pages.health, ({ ok, report }) => {
     if (ok) text(response, 200, `${verbose ? report : ''}ok\n`);
     else text(response, 503, report);
   });

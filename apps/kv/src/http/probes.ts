@@ -1,7 +1,4 @@
-import type { Consistency } from '@quorate/interface';
-
-/** Makes a small read of the store and reports a problem as a text. */
-export type ProbeRead = (consistency: Consistency, done: (problem: string | undefined) => void) => void;
+import type { CheckName, HealthChecks } from './health-checks.ts';
 
 /** The result of a probe. */
 export interface ProbeResult {
@@ -10,30 +7,30 @@ export interface ProbeResult {
   readonly report: string;
 }
 
-// As in etcd 3.5, a member is live if it can read its own data, and ready if the cluster can also answer linearizable reads. The check
-// `data_corruption` never fails, because a member with corrupt data stops.
+// As in etcd, a member is live if it can read its own data, and ready if the cluster can also answer linearizable reads.
 const checks = {
   livez: ['serializable_read'],
   readyz: ['data_corruption', 'serializable_read', 'linearizable_read'],
 } as const;
 
-const reads: Readonly<Record<string, Consistency>> = { serializable_read: 'local', linearizable_read: 'linearizable' };
-
 /**
  * The checks for a path such as `/readyz` or `/readyz/serializable_read`, without those that `query` excludes; undefined: the path is no
  * probe.
  */
-export function probeChecks(path: string, query: URLSearchParams): readonly string[] | undefined {
+export function probeChecks(path: string, query: URLSearchParams): readonly CheckName[] | undefined {
   const [, probe = '', check, ...more] = path.split('/');
   if (!Object.hasOwn(checks, probe) || more.length > 0) return undefined;
-  const all: readonly string[] = checks[probe as keyof typeof checks];
-  if (check !== undefined) return all.includes(check) ? [check] : undefined;
+  const all: readonly CheckName[] = checks[probe as keyof typeof checks];
+  // Only on request: a learner serves clients here, and a rolling upgrade that waits for `/readyz` would stop at it for ever.
+  if (probe === 'readyz' && check === 'non_learner') return [check];
+  const named = all.find((one) => one === check);
+  if (check !== undefined) return named === undefined ? undefined : [named];
   const excluded = query.getAll('exclude');
   return all.filter((one) => !excluded.includes(one));
 }
 
 /** Runs checks one after the other. */
-export function runProbe(names: readonly string[], read: ProbeRead, done: (result: ProbeResult) => void): void {
+export function runProbe(names: readonly CheckName[], health: HealthChecks, done: (result: ProbeResult) => void): void {
   const lines: string[] = [];
   let ok = true;
   const next = (): void => {
@@ -47,9 +44,7 @@ export function runProbe(names: readonly string[], read: ProbeRead, done: (resul
       lines.push(problem === undefined ? `[+]${name} ok` : `[-]${name} failed: ${problem}`);
       next();
     };
-    const consistency = reads[name];
-    if (consistency === undefined) told(undefined);
-    else read(consistency, told);
+    health.check(name, told);
   };
   next();
 }
