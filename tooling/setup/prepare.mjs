@@ -39,11 +39,18 @@ export async function build(env, args = []) {
     };
     return runTurbo(['run', 'build', '--output-logs=new-only', ...args], env, { capture: true, onLine });
   });
-  if (built.code === 0) {
-    linkCommands(root, readJson('package.json').bin);
-    return;
-  }
-  process.stderr.write(built.output);
+  checkBuilt(built);
+  linkCommands(root, readJson('package.json').bin);
+}
+
+/** Builds some folders and what they import with one run of the compiler. Where turbo has nothing cached, that is much faster. */
+export async function compile(env, folders) {
+  checkBuilt(await during('building', () => runPnpm(['exec', 'tsc', '-b', ...folders], { cwd: root, env, capture: true })));
+}
+
+function checkBuilt({ code, output }) {
+  if (code === 0) return;
+  process.stderr.write(output);
   throw new Problem('The build failed.', "read the compiler's errors above, mend them and run the command again.");
 }
 

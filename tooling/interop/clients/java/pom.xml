@@ -1,0 +1,14 @@
+<!-- Names the libraries only. Checks.java is compiled by javac. -->
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>test.quorate</groupId>
+  <artifactId>interop</artifactId>
+  <version>0</version>
+  <dependencies>
+    <dependency>
+      <groupId>io.etcd</groupId>
+      <artifactId>jetcd-core</artifactId>
+      <version>0.8.7</version>
+    </dependency>
+  </dependencies>
+</project>

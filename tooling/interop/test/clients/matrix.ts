@@ -1,0 +1,52 @@
+import { fileURLToPath } from 'node:url';
+import { type MemberCluster, startCluster } from '@quorate/processes';
+import { afterAll, afterEach, beforeAll, expect, type TestContext, vi } from 'vitest';
+
+type Software = 'etcdctl' | 'go' | 'python' | 'java' | 'patroni' | 'patroniPython' | 'postgres' | 'kubeApiserver';
+
+interface Plan {
+  readonly protocols: readonly string[];
+  readonly paths: Readonly<Record<Software, string>>;
+  /** Empty where PostgreSQL can run as the user of this process. */
+  readonly databaseUser: { readonly uid?: number; readonly gid?: number };
+}
+
+const given = process.env['INTEROP_PLAN'];
+if (given === undefined) throw new Error('these tests are started by "npm run test:interop"');
+
+/** What `npm run test:interop` has chosen and installed. */
+export const { protocols, paths, databaseUser } = JSON.parse(given) as Plan;
+
+export const program = fileURLToPath(new URL('../../../../apps/kv/bin/quorate-kv.mjs', import.meta.url));
+
+/** Three members for the tests of the current suite. Those that a test kills run again before the next one. */
+export function useMembers(protocol: string, extraFlags: readonly string[] = []): () => MemberCluster {
+  let cluster: MemberCluster;
+  beforeAll(async () => {
+    cluster = await startCluster({ program, size: 3, protocol, extraFlags });
+    await cluster.untilHealthy();
+  });
+  afterEach(async () => {
+    for (const [place, member] of cluster.processes.entries()) {
+      if (!member.hasEnded()) continue;
+      expect(await member.ended, member.lastWords()).toBe('SIGKILL');
+      await cluster.restart(place);
+    }
+  });
+  afterAll(() => cluster.close());
+  return () => cluster;
+}
+
+/** Kills a member, and waits until the others serve. */
+export async function kill(cluster: MemberCluster, victim: number): Promise<void> {
+  await cluster.end(victim, 'SIGKILL');
+  for (const [place, connection] of cluster.connections.entries())
+    if (place !== victim) await vi.waitFor(() => connection.delete('absent', 2000), { timeout: 30_000 });
+}
+
+/** Notes for the table in docs/clients.md which version ran: the first one in a text. */
+export function noteVersion({ task }: Pick<TestContext, 'task'>, text: string): void {
+  const version = /\d+\.\d+\.\d+/.exec(text)?.[0];
+  expect(version, text).toBeDefined();
+  Object.assign(task.meta, { version });
+}

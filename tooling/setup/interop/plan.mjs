@@ -1,0 +1,59 @@
+import { parseArgs } from 'node:util';
+import { Problem } from '../problem.mjs';
+
+export const protocols = ['raft', 'multi-paxos', 'zab'];
+
+/**
+ * What can be run. `needs`: names in software.mjs. `quick`: its protocols under --quick. The tests of a client are in
+ * tooling/interop/test/clients/NAME*.interop.ts. Those with `tests` need a real etcd and choose their protocols themselves.
+ */
+export const clients = [
+  { name: 'etcdctl', title: 'etcdctl', needs: ['etcdctl'], quick: protocols },
+  { name: 'go', title: 'Go `clientv3` with `concurrency`', needs: ['go'], quick: ['raft'] },
+  { name: 'node', title: 'npm `etcd3`', needs: [], quick: ['multi-paxos'] },
+  { name: 'aetcd', title: 'Python `aetcd`', needs: ['python'], quick: ['zab'] },
+  { name: 'etcd3gw', title: 'Python `etcd3gw`', needs: ['python'], quick: ['multi-paxos'] },
+  { name: 'jetcd', title: 'Java `jetcd`', needs: ['java'], quick: ['zab'] },
+  { name: 'patroni', title: 'Patroni', needs: ['postgres', 'patroniPython', 'patroni'], quick: [] },
+  { name: 'kubernetes', title: 'kube-apiserver', needs: ['kubeApiserver'], quick: [] },
+  { name: 'oracle', needs: ['etcdctl', 'etcd'], quick: [], tests: { folder: 'tooling/interop', pattern: 'test/oracle/' } },
+  { name: 'migration', needs: ['etcdctl', 'etcd'], quick: [], tests: { folder: 'tooling/integration', pattern: 'migrat' } },
+];
+
+const options = {
+  clients: { type: 'string' },
+  protocols: { type: 'string' },
+  quick: { type: 'boolean' },
+  'install-only': { type: 'boolean' },
+  'update-table': { type: 'boolean' },
+};
+
+/** The clients that a command line asks for, each with its protocols. */
+export function readPlan(args) {
+  const flags = readFlags(args);
+  const names = choose('client', flags.clients, clients.map(({ name }) => name));
+  const wanted = choose('protocol', flags.protocols, protocols);
+  const runs = clients
+    .filter(({ name }) => names.includes(name))
+    .map((client) => ({ client, protocols: wanted.filter((name) => flags.quick !== true || client.quick.includes(name)) }))
+    .filter((run) => run.protocols.length > 0);
+  if (runs.length === 0) throw new Problem('These flags leave nothing to run.', 'leave out --quick.');
+  const updatesTable = flags['update-table'] === true;
+  if (updatesTable && args.length > 1) throw new Problem('The table needs all results.', 'give --update-table alone.');
+  return { runs, installsOnly: flags['install-only'] === true, updatesTable };
+}
+
+function readFlags(args) {
+  try {
+    return parseArgs({ args, options }).values;
+  } catch (error) {
+    throw new Problem(error.message, `choose among --${Object.keys(options).join(', --')}.`);
+  }
+}
+
+function choose(what, list, known) {
+  const names = list?.split(',') ?? known;
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined) throw new Problem(`There is no ${what} called "${unknown}".`, `name some of ${known.join(',')}.`);
+  return known.filter((name) => names.includes(name));
+}

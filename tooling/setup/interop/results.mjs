@@ -1,0 +1,38 @@
+import { protocols } from './plan.mjs';
+
+/**
+ * Counts vitest's report of one client. Whatever did not pass has failed: a skipped test, a protocol without tests, an error outside tests.
+ * The outermost title of a test is its protocol.
+ */
+export function countResults(report, wanted) {
+  const tests = report.testResults.flatMap((file) => file.assertionResults);
+  const cells = wanted.map((protocol) => count(tests.filter((test) => test.ancestorTitles[0] === protocol)));
+  const { passed, failed } = count(tests);
+  const ofCells = cells.reduce((sum, cell) => sum + cell.failed, 0);
+  const version = tests.find((test) => test.meta?.version !== undefined)?.meta.version;
+  return { passed, failed: Math.max(failed, ofCells, report.success ? 0 : 1), cells, version };
+}
+
+function count(tests) {
+  const passed = tests.filter(({ status }) => status === 'passed').length;
+  return { passed, failed: Math.max(tests.length, 1) - passed };
+}
+
+/** A page with its table of clients replaced, in the layout of the formatter. */
+export function withTable(page, results) {
+  const rows = [
+    ['Client', 'Version', ...protocols.map((name) => `\`${name}\``)],
+    ...results.map(({ title, version = '', cells }) => [
+      title,
+      version,
+      ...cells.map(({ passed, failed }) => `${passed} of ${passed + failed}`),
+    ]),
+  ];
+  const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)));
+  const lines = [rows[0], widths.map((width) => '-'.repeat(width)), ...rows.slice(1)].map(
+    (row) => `| ${row.map((cell, column) => cell.padEnd(widths[column])).join(' | ')} |\n`,
+  );
+  const table = /^\| Client .*\n(?:\|.*\n)*/m;
+  if (!table.test(page)) throw new Error('the page has no table whose first column is "Client"');
+  return page.replace(table, () => lines.join(''));
+}

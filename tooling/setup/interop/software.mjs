@@ -1,0 +1,116 @@
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import process from 'node:process';
+import { run } from '../child.mjs';
+import { Problem } from '../problem.mjs';
+import { during } from '../progress.mjs';
+import { cacheFolder, root } from '../repository.mjs';
+
+const sources = join(root, 'tooling', 'interop', 'clients');
+const kubernetesVersion = '1.34.3';
+/** PostgreSQL refuses to run as root, so root runs it and Patroni as "nobody". */
+export const databaseUser = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
+
+/** How to get each piece of software, at the version that tooling/interop/clients pins. Each resolves with its path. */
+export const software = {
+  etcdctl: () => own('QUORATE_TEST_ETCDCTL') ?? goProgram('etcdctl', 'go.etcd.io/etcd/etcdctl/v3'),
+  etcd: () => own('QUORATE_TEST_ETCD') ?? goProgram('etcd', 'go.etcd.io/etcd/server/v3'),
+  go: () => goProgram('go-checks', '.'),
+  python: () => pythonPackages('python', interpreter({})),
+  java: javaClasses,
+  patroni: () => pythonPackages('patroni', interpreter(databaseUser)),
+  patroniPython: () => interpreter(databaseUser),
+  postgres: () => own('QUORATE_TEST_POSTGRES') ?? systemPostgres(),
+  kubeApiserver: () => own('QUORATE_TEST_KUBE_APISERVER') ?? kubeApiserver(),
+};
+
+function own(variable) {
+  const path = process.env[variable];
+  if (path === undefined || path === '') return undefined;
+  if (!existsSync(path)) throw new Problem(`${variable} names ${path}, which does not exist.`, 'correct it or unset it.');
+  return resolve(path);
+}
+
+async function goProgram(name, target) {
+  // The same flags for all programs, so that packages compile once. Debugging data and the compiler's garbage collection only cost time.
+  const place = await install(name, {
+    source: 'go',
+    env: { CGO_ENABLED: '0', GOGC: '400' },
+    steps: (to) => [['go', 'build', '-buildvcs=false', '-gcflags=all=-dwarf=false', '-ldflags=-s', '-o', join(to, name), target]],
+    advice: 'install Go 1.26 or newer.',
+  });
+  return join(place, name);
+}
+
+/** The first Python on the PATH that a user may run. */
+function interpreter(user) {
+  const found = spawnSync('python3', ['-c', 'import sys; print(sys.executable)'], { ...user, cwd: tmpdir(), encoding: 'utf8' });
+  if (found.status !== 0) throw new Problem('python3 could not be started.', 'install Python 3.11 or newer for all users.');
+  return found.stdout.trim();
+}
+
+/** A plain folder for PYTHONPATH. Unlike a virtual environment, it can be copied to where another user may read it. */
+function pythonPackages(name, python) {
+  return install(name, {
+    source: name,
+    steps: (to) => [
+      ['python3', '-m', 'pip', '--python', python, 'install', '--no-deps', '--no-compile', '--target', to, '-r', 'requirements.txt'],
+    ],
+    advice: 'install Python 3.11 or newer with pip.',
+  });
+}
+
+function javaClasses() {
+  const copy = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies';
+  return install('java', {
+    source: 'java',
+    // Maven ends before the optimising compiler pays.
+    env: { MAVEN_OPTS: `${process.env.MAVEN_OPTS ?? ''} -XX:TieredStopAtLevel=1` },
+    steps: (to) => [
+      ['mvn', '--batch-mode', '--quiet', copy, `-DoutputDirectory=${to}`],
+      ['javac', '-proc:none', '-cp', join(to, '*'), '-d', to, 'Checks.java'],
+    ],
+    advice: 'install Maven and a JDK 17 or newer.',
+  });
+}
+
+function systemPostgres() {
+  const found = spawnSync('pg_config', ['--bindir'], { encoding: 'utf8' });
+  const path = found.status === 0 ? join(found.stdout.trim(), 'postgres') : '';
+  if (existsSync(path)) return path;
+  throw new Problem('pg_config shows no PostgreSQL server.', 'install one, or set QUORATE_TEST_POSTGRES to the program "postgres".');
+}
+
+async function kubeApiserver() {
+  const wanted = ['--override-channels', '--channel=conda-forge', '--no-deps', `kubernetes-server=${kubernetesVersion}`];
+  const place = await install('kubernetes', {
+    steps: (to) => [['micromamba', 'create', '--yes', '--prefix', join(to, 'env'), ...wanted]],
+    advice: 'install micromamba, or set QUORATE_TEST_KUBE_APISERVER to a kube-apiserver of your own.',
+  });
+  return join(place, 'env', 'bin', 'kube-apiserver');
+}
+
+/** Fills a folder of the cache, unless the same steps have filled it from the same sources. */
+async function install(name, { source = '', env = {}, steps, advice }) {
+  const place = join(cacheFolder, 'interop', name);
+  const cwd = join(sources, source);
+  const hash = createHash('sha256').update(JSON.stringify(steps(place)));
+  for (const entry of readdirSync(cwd, { withFileTypes: true })) if (entry.isFile()) hash.update(readFileSync(join(cwd, entry.name)));
+  const stamp = hash.digest('hex');
+  const stampFile = join(place, 'installed');
+  if (existsSync(stampFile) && readFileSync(stampFile, 'utf8') === stamp) return place;
+  rmSync(place, { recursive: true, force: true });
+  mkdirSync(place, { recursive: true });
+  await during(`installing ${name}`, async () => {
+    for (const [command, ...args] of steps(place)) {
+      const ran = run(command, args, { cwd, env: { ...process.env, ...env }, capture: true });
+      const { code, output } = await ran.catch((error) => ({ code: 1, output: error.message }));
+      if (code !== 0) throw new Problem(`${command} could not install ${name}:\n${output.trimEnd()}`, advice);
+    }
+  });
+  writeFileSync(stampFile, stamp);
+  return place;
+}

@@ -1,0 +1,42 @@
+// npm run test:interop: installs etcd's clients into .cache/interop and runs them against three members of each protocol.
+//   --clients etcdctl,go    those clients
+//   --protocols raft,zab    those protocols
+//   --quick                 what CI runs: etcdctl on all protocols, each library on one
+//   --install-only          installs and runs nothing; it needs no build, so that it can run beside one
+//   --update-table          writes the results into docs/clients.md
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import process from 'node:process';
+import { readPlan } from './interop/plan.mjs';
+import { withTable } from './interop/results.mjs';
+import { installClient, runClient } from './interop/run-client.mjs';
+import { compile, prepare } from './prepare.mjs';
+import { runMain } from './problem.mjs';
+import { say } from './progress.mjs';
+import { root } from './repository.mjs';
+import { totalLine } from './test-reports.mjs';
+
+await runMain(async () => {
+  const startedMs = performance.now();
+  const { runs, installsOnly, updatesTable } = readPlan(process.argv.slice(2));
+  const installed = [];
+  for (const { client } of runs) installed.push(await installClient(client));
+  if (installsOnly) return installed.includes(undefined) ? 1 : 0;
+  await compile(await prepare(), ['apps/kv']);
+  say('running clients');
+  const results = [];
+  // Two at a time, because they spend much of their time waiting for leases and elections.
+  const waiting = runs.entries();
+  const work = async () => {
+    for (const [place, run] of waiting) results[place] = await runClient(run, installed[place]);
+  };
+  await Promise.all([work(), work()]);
+  if (updatesTable) {
+    const page = join(root, 'docs', 'clients.md');
+    const rows = results.filter(({ title }) => title !== undefined);
+    writeFileSync(page, withTable(readFileSync(page, 'utf8'), rows));
+  }
+  const [passed, failed] = ['passed', 'failed'].map((key) => results.reduce((sum, result) => sum + result[key], 0));
+  process.stdout.write(`\nin ${((performance.now() - startedMs) / 1000).toFixed(1)} s\n${totalLine(passed, failed)}\n`);
+  return failed > 0 ? 1 : 0;
+});
