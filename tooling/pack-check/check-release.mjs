@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { inParallel } from './child.mjs';
 import { installConsumers, tryConsumers } from './consumers.mjs';
-import { tryOnePackage } from './one-package.mjs';
+import { tryGitUrl, tryOnePackage } from './one-package.mjs';
 import { publicPackages } from './public-packages.mjs';
 import { stageRelease } from './stage.mjs';
 import { inspectTarball, packAll, tarballOf } from './tarballs.mjs';
@@ -15,6 +15,11 @@ import { checkVersions } from './versions.mjs';
  * @returns {Promise<{ title: string, problems: readonly string[], files?: readonly string[], note?: string | undefined }[]>}
  */
 export async function checkRelease(root, place) {
+  // Side by side, because neither needs the other and most of their steps use one core.
+  return (await Promise.all([checkTarballs(root, place), tryGitUrl(root, join(place, 'git URL'))])).flat();
+}
+
+async function checkTarballs(root, place) {
   const stage = join(place, 'stage');
   const tarballs = join(place, 'tarballs');
   const packages = publicPackages(root);

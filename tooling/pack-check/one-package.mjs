@@ -14,7 +14,7 @@ const measure = ['compare', '--protocols=raft', '--transports=tcp', '--storages=
 const briefly = ['--repeats=1', '--seconds=1', '--warm-up=1', '--failover-trials=0', '--detector-seconds=0'];
 
 /**
- * Installs the root as the package `quorate` with npm alone, from its tarball and from a git URL, and uses it. Both need the registry.
+ * Installs the root as the package `quorate` with npm alone, from its tarball, and uses it. That needs the registry.
  *
  * @param {{ root: string, stage: string, tarballs: string, place: string }} setup
  * @returns {Promise<{ title: string, problem: string | undefined }[]>}
@@ -30,14 +30,23 @@ export async function tryOnePackage({ root, stage, tarballs, place }) {
   const packed = await npm(['pack', '--ignore-scripts', '--pack-destination', tarballs], stage);
   results.push({ title: `packs ${manifest.name}`, problem: packed.problem });
   if (packed.problem !== undefined) return results;
+  const problem = await tryInstalled(place, tarballOf(tarballs, manifest));
+  return [...results, { title: `${manifest.name} from its tarball, with npm alone`, problem }];
+}
+
+/**
+ * The same from a git URL of the last commit, which npm builds itself.
+ *
+ * @param {string} root
+ * @param {string} place
+ * @returns {Promise<{ title: string, problems: readonly string[] }[]>}
+ */
+export async function tryGitUrl(root, place) {
+  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  if (manifest.private === true) return [];
   const commit = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim();
-  const sources = { tarball: tarballOf(tarballs, manifest), 'git URL': `git+file://${root}#${commit}` };
-  for (const [name, source] of Object.entries(sources))
-    results.push({
-      title: `${manifest.name} from its ${name}, with npm alone`,
-      problem: await tryInstalled(join(place, name), source),
-    });
-  return results;
+  const problem = await tryInstalled(place, `git+file://${root}#${commit}`);
+  return [{ title: `${manifest.name} from its git URL, with npm alone`, problems: problem === undefined ? [] : [problem] }];
 }
 
 function exportsProblem({ exports }, expected) {
