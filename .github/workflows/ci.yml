@@ -1,4 +1,4 @@
-# What a change must pass. `.ci/run` is the whole of it; everything here only fetches the tree and Node.
+# What a change must pass. `.ci/run` is the whole of it; everything here only fetches the tree, Node and Go.
 name: CI
 on:
   pull_request:
@@ -25,4 +25,8 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: ${{ matrix.node }}
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: tooling/interop/clients/go/go.mod
+          cache-dependency-path: tooling/interop/clients/go/go.sum
       - run: .ci/run

@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { runTurbo } from './prepare.mjs';
+import { Problem } from './problem.mjs';
 import { say } from './progress.mjs';
 import { readJson, root, workspaceFolders } from './repository.mjs';
 import { describeCounts, readReport, removeReports, reportPath } from './test-reports.mjs';
@@ -23,8 +24,8 @@ export function splitArguments(args) {
   return { turbo, vitest };
 }
 
-/** Runs the tests, except for those in `*.full.test.ts`; with `full`, only those. */
-export async function runTests(env, args, { full = false } = {}) {
+/** Runs the tests, except for those in `*.full.test.ts`; with `full`, only those, and with `only` just one of their two phases. */
+export async function runTests(env, args, { full = false, only = '' } = {}) {
   const { turbo, vitest } = splitArguments(args);
   const folders = workspaceFolders().filter((folder) => readJson(folder, 'package.json').scripts?.test !== undefined);
   const progress = createProgress(folders);
@@ -33,7 +34,7 @@ export async function runTests(env, args, { full = false } = {}) {
   const mode = full ? ['--mode=full'] : [];
   const handedOn = [...mode, '--reporter=default', '--reporter=json', `--outputFile.json=${reportPath}`, ...vitest];
   let code = 0;
-  for (const phase of phases(turbo, folders, full)) {
+  for (const phase of phasesCalled(only, phases(turbo, folders, full))) {
     say(phase.title);
     const timer = setInterval(progress.look, pollMs);
     const common = ['run', 'test', '--continue=always', '--output-logs=errors-only', '--log-order=grouped', '--summarize'];
@@ -48,6 +49,12 @@ export async function runTests(env, args, { full = false } = {}) {
   return { passed, failed: code !== 0 && failed + silent === 0 ? 1 : failed + silent, code };
 }
 
+function phasesCalled(only, all) {
+  const chosen = all.filter(({ name }) => only === '' || name === only);
+  if (chosen.length > 0) return chosen;
+  throw new Problem(`This run has no phase "${only}".`, 'give test:full --phase=long or --phase=timed, without a filter.');
+}
+
 function phases(turbo, folders, full) {
   const chosen = turbo.some((flag) => /^(--filter|-F|--affected)/.test(flag));
   if (chosen) return [{ title: 'running tests', flags: ['--concurrency=1'] }];
@@ -56,10 +63,12 @@ function phases(turbo, folders, full) {
     folders.filter((folder) => hasFullTests(folder) && wanted(folder)).map((folder) => `--filter=./${folder}`);
   return [
     {
+      name: 'long',
       title: 'running the tests that take long',
       flags: ['--concurrency=2', ...filters((folder) => !startsProcesses(folder))],
     },
     {
+      name: 'timed',
       title: 'running those that start processes and measure time, one at a time',
       flags: ['--concurrency=1', ...filters(startsProcesses)],
     },

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { chmodSync, copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -41,14 +41,27 @@ function run(): Promise<readonly [number, string | undefined]> {
 test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
   'counts the tests, the checks, and what earlier releases promised where that lies beside the checkout',
   async () => {
-    // Both kinds of tests, and the checks.
-    expect(await run()).toEqual([0, '8 passed, 0 failed']);
+    // The quick tests, both phases of the full ones, the clients, and the checks.
+    expect(await run()).toEqual([0, '14 passed, 0 failed']);
     says('shared/compat/run.sh', '28 held, 0 broken');
-    expect(await run()).toEqual([0, '36 passed, 0 failed']);
+    expect(await run()).toEqual([0, '42 passed, 0 failed']);
     says('shared/compat/run.sh', '27 held, 1 broken', 1);
-    expect(await run()).toEqual([1, '35 passed, 1 failed']);
+    expect(await run()).toEqual([1, '41 passed, 1 failed']);
     // A missing last line counts as one failure.
     says('shared/compat/run.sh', 'etcdctl is missing', 1);
-    expect(await run()).toEqual([1, '8 passed, 1 failed']);
+    expect(await run()).toEqual([1, '14 passed, 1 failed']);
+  },
+);
+
+test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
+  'installs the clients beside the long tests, and is done with that before any time is measured',
+  async () => {
+    const note = 'echo "${!#}" >> ~/calls';
+    const slowly = '[ "${!#}" != --install-only ] || { until grep -q long ~/calls; do :; done; timeout 0.3 tail -f /dev/null; }';
+    writeFileSync(join(folder, 'bin/npm'), `#!/usr/bin/env bash\n${note}\n`);
+    writeFileSync(join(folder, 'bin/node'), `#!/usr/bin/env bash\n${slowly}\n${note}\n`);
+    await run();
+    const calls = readFileSync(join(folder, 'calls'), 'utf8').split('\n');
+    expect(calls.slice(1, 5)).toEqual(['--phase=long', '--install-only', '--phase=timed', '--quick']);
   },
 );
