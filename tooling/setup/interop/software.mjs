@@ -35,11 +35,11 @@ function own(variable) {
 }
 
 async function goProgram(name, target) {
-  // The same flags for all programs, so that packages compile once. Debugging data and the compiler's garbage collection only cost time.
+  // One module and the same flags for all programs, so that each package compiles once.
   const place = await install(name, {
     source: 'go',
-    env: { CGO_ENABLED: '0', GOGC: '400' },
-    steps: (to) => [['go', 'build', '-buildvcs=false', '-gcflags=all=-dwarf=false', '-ldflags=-s', '-o', join(to, name), target]],
+    env: { CGO_ENABLED: '0' },
+    steps: (to) => [['go', 'build', '-buildvcs=false', '-ldflags=-s', '-o', join(to, name), target]],
     advice: 'install Go 1.26 or newer.',
   });
   return join(place, name);

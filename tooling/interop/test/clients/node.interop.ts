@@ -45,10 +45,10 @@ describe.each(protocols)('%s', (protocol) => {
     const second = election.campaign('second');
     const won = second.wait();
     await expect.poll(() => client.getAll().prefix('election/office').count()).toBe(2);
-    expect(await election.getLeader()).toBe('first');
+    expect(await election.leader()).toBe('first');
     await first.resign();
     await won;
-    expect(await election.getLeader()).toBe('second');
+    expect(await election.leader()).toBe('second');
     await second.resign();
   });
 
