@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { Compare, RangeRequest, TxnRequest } from '@quorate/codec-protobuf/etcd';
 import { expect, test } from 'vitest';
-import { bytes, realMember, text } from './fixtures/real-member.ts';
+import { bytes, realMember, text, watching } from './fixtures/real-member.ts';
 
 const denied = '7 etcdserver: permission denied';
 const invalid = '16 etcdserver: invalid auth token';
@@ -100,4 +100,32 @@ test.each([
 
 test.each([{ tokenTtlMs: 0 }, { jwt: { ...jwt, ttlMs: -1000 } }])('a token ends with its time', async (settings) => {
   await expect((await guarded(settings)).ann.put('a')).rejects.toThrow(invalid);
+});
+
+test('status, members and alarms are for any user, but not for strangers', async () => {
+  const { ann, call } = await guarded();
+  for (const method of ['Maintenance/Status', 'Maintenance/Alarm', 'Cluster/MemberList']) {
+    await ann.call(method);
+    await expect(call(method), method).rejects.toThrow('3 etcdserver: user name is empty');
+  }
+});
+
+test('a change to the empty password locks a user out', async () => {
+  const { root, login } = await guarded();
+  await root.call('Auth/UserChangePassword', { name: 'ann' });
+  await expect(login('ann', '')).rejects.toThrow('authentication failed');
+});
+
+test('only root gets as far as the hashing of a new password', async () => {
+  const { ann } = await guarded();
+  for (const method of ['Auth/UserAdd', 'Auth/UserChangePassword'])
+    await expect(ann.call(method, { name: 'ann', hashedPassword: 'x' })).rejects.toThrow(denied);
+});
+
+test('the stream of a deleted user has an invalid token', async () => {
+  const { ann, root } = await guarded();
+  const stream = ann.watch('a');
+  await stream.next();
+  await root.call('Auth/UserDelete', { name: 'ann' });
+  expect((await stream.send(watching('a')).next()).cancelReason).toContain('invalid auth token');
 });

@@ -24,7 +24,7 @@ import { Method, withMethod } from '../store/method.ts';
 import { encoded } from '../store/operation.ts';
 import { replyStatus } from '../store/reply.ts';
 import { Status } from '../store/status.ts';
-import { commandRoute, queryRoute, unary } from './route.ts';
+import { commandRoute, forRoot, queryRoute, unary } from './route.ts';
 import type { Route } from './route.ts';
 
 export const authRoutes: Readonly<Record<string, Route>> = {
@@ -32,8 +32,9 @@ export const authRoutes: Readonly<Record<string, Route>> = {
   AuthDisable: commandRoute(Method.authDisable, AuthDisableRequest),
   AuthStatus: queryRoute(Method.authStatusQuery),
   Authenticate: unary(AuthenticateRequest, authenticate),
-  UserAdd: unary(AuthUserAddRequest, addUser),
-  UserChangePassword: unary(AuthUserChangePasswordRequest, changePassword),
+  // The store checks these two again. Here the check saves the hashing.
+  UserAdd: forRoot(unary(AuthUserAddRequest, addUser)),
+  UserChangePassword: forRoot(unary(AuthUserChangePasswordRequest, changePassword)),
   UserGet: queryRoute(Method.userQuery),
   UserList: queryRoute(Method.usersQuery),
   RoleGet: queryRoute(Method.roleQuery),
@@ -70,10 +71,9 @@ async function addUser(service: EtcdService, call: RpcCall, request: AuthUserAdd
 }
 
 async function changePassword(service: EtcdService, call: RpcCall, request: AuthUserChangePasswordRequest): Promise<void> {
-  service.submit(
-    call,
-    withMethod(Method.userChangePassword, AuthUserChangePasswordRequest.encode(await hashed(service, request))),
-  );
+  // As in etcd, a change to nothing leaves no hash, and so no password that fits.
+  const stored = request.password === '' && request.hashedPassword === '' ? request : await hashed(service, request);
+  service.submit(call, withMethod(Method.userChangePassword, AuthUserChangePasswordRequest.encode(stored)));
 }
 
 /** The request as it may stand in the log. */

@@ -2,6 +2,7 @@ import {
   Compare,
   CompareTarget,
   DeleteRangeRequest,
+  emptyBytes,
   LeaseGrantRequest,
   LeaseGrantResponse,
   PutRequest,
@@ -15,7 +16,7 @@ import {
   WatchFilter,
   WatchResponse,
 } from '@quorate/codec-protobuf/etcd';
-import type { CampaignRequest, Event, KeyValue, LeaderKey, MessageType } from '@quorate/codec-protobuf/etcd';
+import type { Event, KeyValue, LeaderKey, LockRequest, MessageType } from '@quorate/codec-protobuf/etcd';
 import { invariant } from '@quorate/interface';
 import { etcdErrors } from '../etcd/etcd-errors.ts';
 import type { EtcdService } from '../etcd/etcd-service.ts';
@@ -67,25 +68,26 @@ export async function firstCandidate(
   const found = await transact(service, caller, {
     success: [reading({ ...candidatesOf(name), sortTarget: SortTarget.CREATE, limit: 1 })],
   });
-  return { kv: keyIn(found, 0), revision: revisionOf(found) };
+  return { kv: keyIn(found), revision: revisionOf(found) };
 }
 
 /** Enters the queue and waits to be its first. The keys are those of the recipe that Go's clients run themselves, so both exclude each other. */
 export async function becomeFirst(
   { service, stream, signal }: Answering,
-  request: CampaignRequest,
-): Promise<{ readonly leader: LeaderKey; readonly revision: number }> {
+  request: LockRequest & { readonly value?: Uint8Array },
+): Promise<{ readonly leader: LeaderKey; readonly enteredRevision: number; readonly revision: number }> {
   const candidates = candidatesOf(request.name);
   const caller = await service.credentials.admit(stream, (rights) => rights.reads(candidates.key, candidates.rangeEnd));
   const lease = request.lease === 0n ? await grantLease(service, caller) : request.lease;
   const key = Buffer.concat([candidates.key, Buffer.from(lease.toString(16))]);
-  const { value } = request;
-  const entered = await transact(service, caller, {
-    compare: [Compare.create({ key, target: CompareTarget.VALUE_OF, value })],
-    success: [reading({ key })],
-    failure: [putting({ key, value, lease }), reading({ key })],
-  });
-  const rev = keyIn(entered, -1)?.createRevision ?? 0;
+  const { name, value } = request;
+  const put = putting({ key, value: value ?? emptyBytes, lease });
+  const entered = await transact(service, caller, { compare: createdAt(key, 0), success: [put], failure: [reading({ key })] });
+  const enteredRevision = revisionOf(entered);
+  const earlier = keyIn(entered);
+  const rev = earlier?.createRevision ?? enteredRevision;
+  if (earlier !== undefined && value !== undefined && Buffer.compare(earlier.value, value) !== 0)
+    await transact(service, caller, { compare: createdAt(key, rev), success: [put] });
   const before = reading({
     ...candidates,
     sortTarget: SortTarget.CREATE,
@@ -100,8 +102,8 @@ export async function becomeFirst(
       const found = await transact(service, caller, { compare: createdAt(key, rev), success: [before] });
       signal.throwIfAborted();
       if (!found.succeeded) throw new RpcError(sessionExpired);
-      const predecessor = keyIn(found, 0);
-      if (predecessor === undefined) return { leader: { name: candidates.key, key, rev, lease }, revision: revisionOf(found) };
+      const predecessor = keyIn(found);
+      if (predecessor === undefined) return { leader: { name, key, rev, lease }, enteredRevision, revision: revisionOf(found) };
       await nextEvents(
         service,
         [predecessor.key, key].map((one) => ({ key: one, startRevision: revisionOf(found) + 1, filters: [WatchFilter.NOPUT] })),
@@ -110,7 +112,7 @@ export async function becomeFirst(
     }
   } catch (error) {
     // A key that an earlier call created may be a lock that its client holds.
-    if (!entered.succeeded && rev === revisionOf(entered))
+    if (entered.succeeded)
       await transact(service, caller, { compare: createdAt(key, rev), success: [deleting(key)] });
     throw error;
   }
@@ -146,8 +148,8 @@ export function revisionOf({ header }: TxnResponse): number {
   return header?.revision ?? 0;
 }
 
-function keyIn({ responses }: TxnResponse, place: number): KeyValue | undefined {
-  return responses.at(place)?.responseRange?.kvs[0];
+function keyIn({ responses }: TxnResponse): KeyValue | undefined {
+  return responses[0]?.responseRange?.kvs[0];
 }
 
 async function grantLease(service: EtcdService, caller: LocalCaller): Promise<bigint> {

@@ -16,12 +16,12 @@ import { consensusFailure, etcdErrors } from '../etcd/etcd-errors.ts';
 import type { EtcdService } from '../etcd/etcd-service.ts';
 import type { RpcCall } from '../grpc/rpc-server.ts';
 import { Code, rpcStatus } from '../grpc/rpc-status.ts';
-import { forRoot } from './route.ts';
+import { forRoot, forUsers } from './route.ts';
 import type { Route } from './route.ts';
 
 /** As in etcd, these answers belong to the cluster and not to the store, so their headers have no revision. */
 export const clusterRoutes: Readonly<Record<string, Route>> = {
-  MemberList: memberList,
+  MemberList: forUsers(memberList),
   MemberAdd: forRoot(memberAdd),
   MemberRemove: forRoot(memberRemove),
   MemberUpdate: forRoot(memberUpdate),

@@ -49,8 +49,8 @@ export const electionRoutes: Readonly<Record<string, Route>> = {
 };
 
 export const campaign: StreamRoute = answering(CampaignRequest, async (call, request) => {
-  const { leader, revision } = await becomeFirst(call, request);
-  call.service.send(call.stream, revision, [encoded(CampaignResponse, { leader })]);
+  const { leader, enteredRevision } = await becomeFirst(call, request);
+  call.service.send(call.stream, enteredRevision, [encoded(CampaignResponse, { leader })]);
 });
 
 export const observe: StreamRoute = answering(LeaderRequest, async (call, { name }) => {

@@ -5,7 +5,7 @@ import { answering, unary } from './route.ts';
 import type { Route, StreamRoute } from './route.ts';
 
 export const lock: StreamRoute = answering(LockRequest, async (call, request) => {
-  const { leader, revision } = await becomeFirst(call, { ...request, value: emptyBytes });
+  const { leader, revision } = await becomeFirst(call, request);
   call.service.send(call.stream, revision, [encoded(LockResponse, { key: leader.key })]);
 });
 

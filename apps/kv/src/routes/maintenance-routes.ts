@@ -22,12 +22,12 @@ import { Method } from '../store/method.ts';
 import { encoded } from '../store/operation.ts';
 import { checkRevision } from '../store/range.ts';
 import { moveLeader } from './move-leader.ts';
-import { forRoot, unary } from './route.ts';
+import { forRoot, forUsers, unary } from './route.ts';
 import type { Route } from './route.ts';
 
 export const maintenanceRoutes: Readonly<Record<string, Route>> = {
-  Status: status,
-  Alarm: unary(AlarmRequest, alarm),
+  Status: forUsers(status),
+  Alarm: forUsers(unary(AlarmRequest, alarm)),
   Defragment: forRoot(defragment),
   Hash: forRoot(hash),
   HashKV: forRoot(unary(HashKVRequest, hashKv)),
@@ -103,11 +103,14 @@ function answerHash(service: EtcdService, call: RpcCall, upTo: number, encode: (
   );
 }
 
+const withTarget: ReadonlySet<number> = new Set([DowngradeAction.VALIDATE, DowngradeAction.ENABLE]);
+
 /** No older etcd can read a member's files, so every target is refused, in etcd's words. */
 function downgrade(service: EtcdService, call: RpcCall, { action, version }: DowngradeRequest): void {
   if (action === DowngradeAction.CANCEL)
     return service.fail(call, etcdError(Code.failedPrecondition, 'no inflight downgrade job'));
-  const isVersion = /^\d+\.\d+(?:\.\d+)?$/u.test(version);
+  if (!withTarget.has(action)) return service.fail(call, etcdError(Code.unknown, 'unknown method'));
+  const isVersion = /^\d+\.\d+(?:\.\d+(?:[+-][\d+.A-Za-z-]+)?)?$/u.test(version);
   return service.fail(
     call,
     etcdError(Code.invalidArgument, isVersion ? 'invalid downgrade target version' : 'wrong downgrade target version format'),

@@ -1,10 +1,11 @@
 import type { MessageType } from '@quorate/codec-protobuf/etcd';
-import { etcdErrors, storeFailure } from '../etcd/etcd-errors.ts';
+import { etcdErrors, storeErrors, storeFailure } from '../etcd/etcd-errors.ts';
 import type { EtcdService, UserCall } from '../etcd/etcd-service.ts';
 import type { RpcStream, StreamListener } from '../grpc/rpc-server.ts';
 import { RpcError, statusOf } from '../grpc/rpc-status.ts';
 import { checkRights, onlyRoot } from '../store/auth/rights.ts';
 import { Method, withMethod } from '../store/method.ts';
+import { Status } from '../store/status.ts';
 
 /** Answers one unary method. */
 export type Route = (service: EtcdService, call: UserCall) => void;
@@ -40,6 +41,12 @@ export function forRoot(route: Route): Route {
     const refusal = storeFailure(checkRights(service.store.auth, call.principal, onlyRoot));
     return refusal === undefined ? route(service, call) : service.fail(call, refusal);
   };
+}
+
+/** For what any caller with credentials may know. */
+export function forUsers(route: Route): Route {
+  return (service, call) =>
+    service.store.auth.enabled && call.principal === undefined ? service.fail(call, storeErrors[Status.userEmpty]) : route(service, call);
 }
 
 /** A stream with a single request. */

@@ -161,7 +161,7 @@ export class StoreMachine implements KvStateMachine {
   private put(command: Uint8Array, out: ApplySink): void {
     const { store, putRequest } = this;
     let status = putRequest.decode(command, 1);
-    // As in etcd, a missing lease comes before a missing key, but not within a txn.
+    // As in etcd, a missing lease comes before a missing key.
     if (status === Status.ok)
       status = store.leases.allows(putRequest.lease) ? checkPutState(store, putRequest) : Status.leaseNotFound;
     if (status !== Status.ok) return this.reply(out, status);
@@ -182,7 +182,7 @@ export class StoreMachine implements KvStateMachine {
 
   private txn(bytes: Uint8Array, out: ApplySink): void {
     const request = decodeTxn(bytes);
-    const status = request === undefined ? Status.malformed : checkTxn(request);
+    const status = request === undefined ? Status.malformed : checkTxn(request, this.store.version);
     if (request === undefined || status !== Status.ok) return this.reply(out, status);
     return carryOut(this.change(runTxn(this.store, request, { revision: undefined, isWanted: () => out.awaited }), out), out);
   }

@@ -11,13 +11,13 @@ export const maxTxnOperations = 128;
 // The limit for a whole txn. etcd has none, and may need seconds to check nested lists that multiply.
 const maxOperationsInAll = 2048;
 
-/** Checks a txn independently of any state. */
-export function checkTxn(request: TxnRequest): Status {
+/** Checks a txn independently of any keys, by the rules of a version of the state machine. Version 1 allows less. */
+export function checkTxn(request: TxnRequest, version = 2): Status {
   const status = checkShape(request, maxTxnOperations);
   if (status !== Status.ok) return status;
   if (countOperations(request) > maxOperationsInAll) return Status.tooManyOperations;
   for (const operations of [request.success, request.failure]) {
-    if (touched(operations) === undefined) return Status.duplicateKey;
+    if (touched(operations, version) === undefined) return Status.duplicateKey;
   }
   return Status.ok;
 }
@@ -83,11 +83,11 @@ interface Touched {
 // A key may be put only once in a txn, and must not be deleted in the same txn; only the two branches of one nested txn may put the same
 // key, because just one of them runs. Returns undefined where the rule is broken. Pairs are compared one by one, since there are at most 2
 // 048 operations.
-function touched(operations: readonly RequestOp[]): Touched | undefined {
+function touched(operations: readonly RequestOp[], version: number): Touched | undefined {
   const all: Touched = { puts: [], deletes: [] };
-  for (const { requestDeleteRange } of operations) if (requestDeleteRange !== undefined) all.deletes.push(requestDeleteRange);
+  for (const { requestDeleteRange } of operations) if (requestDeleteRange !== undefined && (version === 1 || !endsBeforeKey(requestDeleteRange))) all.deletes.push(requestDeleteRange);
   for (const { requestTxn } of operations) {
-    if (requestTxn !== undefined && !touchNested(all, requestTxn)) return undefined;
+    if (requestTxn !== undefined && !touchNested(all, requestTxn, version)) return undefined;
   }
   for (const { requestPut } of operations) {
     if (requestPut !== undefined && !touchPut(all, requestPut.key)) return undefined;
@@ -95,9 +95,9 @@ function touched(operations: readonly RequestOp[]): Touched | undefined {
   return all;
 }
 
-function touchNested(all: Touched, request: TxnRequest): boolean {
-  const success = touched(request.success);
-  const failure = touched(request.failure);
+function touchNested(all: Touched, request: TxnRequest, version: number): boolean {
+  const success = touched(request.success, version);
+  const failure = touched(request.failure, version);
   if (success === undefined || failure === undefined) return false;
   for (const key of success.puts) if (!touchPut(all, key)) return false;
   for (const key of failure.puts) if (!includes(success.puts, key) && !touchPut(all, key)) return false;
@@ -115,7 +115,11 @@ function includes(keys: readonly Uint8Array[], key: Uint8Array): boolean {
   return keys.some((other) => compareBytes(other, key) === 0);
 }
 
-// etcd takes the range end literally here: a deletion up to the end of the keyspace (`\0`) conflicts only with a put of its first key.
+// etcd takes the range end literally here: a deletion up to the end of the keyspace (`\0`) conflicts with no put.
+function endsBeforeKey({ key, rangeEnd }: DeleteRangeRequest): boolean {
+  return rangeEnd.length > 0 && compareBytes(rangeEnd, key) <= 0;
+}
+
 function deletes(range: DeleteRangeRequest, key: Uint8Array): boolean {
   const order = compareBytes(range.key, key);
   return order === 0 || (order < 0 && compareBytes(key, range.rangeEnd) < 0);

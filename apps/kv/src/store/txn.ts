@@ -58,12 +58,20 @@ function* planTxn(store: MvccStore, request: TxnRequest, newest: number): Steps<
 }
 
 function checkPlan(store: MvccStore, plan: PlannedTxn, newest: number): Status {
-  // Puts are checked before ranges, as in etcd, so that of two errors a client sees the same one.
+  if (store.version > 1) return firstFault(plan, (operation) => checkOperation(store, operation, newest));
+  // Version 1 checks puts before ranges, as etcd 3.4 does.
   const puts = firstFault(plan, ({ requestPut }) => (requestPut === undefined ? Status.ok : checkPutState(store, requestPut)));
   if (puts !== Status.ok) return puts;
   return firstFault(plan, ({ requestRange }) =>
     requestRange === undefined ? Status.ok : checkRevision(store, requestRange.revision, newest),
   );
+}
+
+function checkOperation(store: MvccStore, { requestPut, requestRange }: RequestOp, newest: number): Status {
+  if (requestPut !== undefined) return store.leases.allows(requestPut.lease) ? checkPutState(store, requestPut) : Status.leaseNotFound;
+  const revision = requestRange?.revision ?? 0;
+  // Only outside a txn does etcd take every negative revision for the newest.
+  return revision < 0 && revision < store.compacted ? Status.compacted : checkRevision(store, revision, newest);
 }
 
 // Each operation sees the changes of the earlier ones.

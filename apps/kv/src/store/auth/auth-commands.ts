@@ -11,7 +11,7 @@ import {
   defaultDecodeLimits,
   StoredToken,
 } from '@quorate/codec-protobuf/etcd';
-import type { Permission, StoredRole, StoredUser } from '@quorate/codec-protobuf/etcd';
+import type { StoredRole, StoredUser } from '@quorate/codec-protobuf/etcd';
 import { compareBytes } from '../compare-bytes.ts';
 import { intervalOf } from '../key-interval.ts';
 import type { RequestedKeys } from '../key-interval.ts';
@@ -22,6 +22,7 @@ import type { TableCommand } from '../operation.ts';
 import { Status } from '../status.ts';
 import { rootName } from './auth-table.ts';
 import type { AuthTable } from './auth-table.ts';
+import { sortNames } from './sort-names.ts';
 
 /** A further token replaces the oldest, whose client then authenticates again. */
 export const mostTokens = 65_536;
@@ -96,7 +97,7 @@ function grantRole({ auth }: MvccStore, { user: name, role }: AuthUserGrantRoleR
   if (user === undefined) return Status.userNotFound;
   if (role !== rootName && !auth.roles.has(role)) return Status.roleNotFound;
   if (user.roles.includes(role)) return Status.ok;
-  return user.roles.length >= longestList ? Status.noSpace : setUser(auth, { ...user, roles: [...user.roles, role].sort() });
+  return user.roles.length >= longestList ? Status.noSpace : setUser(auth, { ...user, roles: sortNames([...user.roles, role]) });
 }
 
 function revokeRole({ auth }: MvccStore, { name, role }: AuthUserRevokeRoleRequest): Status {
@@ -124,23 +125,22 @@ function grantPermission({ auth }: MvccStore, { name, perm }: AuthRoleGrantPermi
   if (start === '' || start >= end) return Status.invalidAuthChange;
   const role = auth.roles.get(name);
   if (role === undefined) return Status.roleNotFound;
-  if (role.permissions.length >= longestList) return Status.noSpace;
   const granted = { permType: perm.permType, key: perm.key.slice(), rangeEnd: perm.rangeEnd.slice() };
-  return setRole(auth, {
-    name,
-    permissions: [...otherPermissions(role, perm), granted].sort((a, b) => compareBytes(a.key, b.key)),
-  });
+  const permissions = role.permissions.map((one) => (hasSameKeys(one, perm) ? granted : one));
+  if (!permissions.includes(granted)) permissions.push(granted);
+  if (permissions.length > longestList) return Status.noSpace;
+  return setRole(auth, { name, permissions: permissions.sort((a, b) => compareBytes(a.key, b.key)) });
 }
 
 function revokePermission({ auth }: MvccStore, request: AuthRoleRevokePermissionRequest): Status {
   const role = auth.roles.get(request.role);
   if (role === undefined) return Status.roleNotFound;
-  const permissions = otherPermissions(role, request);
+  const permissions = role.permissions.filter((one) => !hasSameKeys(one, request));
   return permissions.length === role.permissions.length ? Status.permissionNotGranted : setRole(auth, { ...role, permissions });
 }
 
-function otherPermissions({ permissions }: StoredRole, { key, rangeEnd }: RequestedKeys): Permission[] {
-  return permissions.filter((one) => compareBytes(one.key, key) !== 0 || compareBytes(one.rangeEnd, rangeEnd) !== 0);
+function hasSameKeys(a: RequestedKeys, b: RequestedKeys): boolean {
+  return compareBytes(a.key, b.key) === 0 && compareBytes(a.rangeEnd, b.rangeEnd) === 0;
 }
 
 function without(user: StoredUser, role: string): StoredUser {

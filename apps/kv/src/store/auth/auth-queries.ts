@@ -14,13 +14,14 @@ import { decoding, encoded } from '../operation.ts';
 import type { TableQuery } from '../operation.ts';
 import { Status } from '../status.ts';
 import { rootName } from './auth-table.ts';
+import { sortNames } from './sort-names.ts';
 
 const everything: Permission = { permType: PermissionType.READWRITE, key: new Uint8Array(0), rangeEnd: Uint8Array.of(0) };
 
 export const authQueries: Readonly<Record<number, TableQuery>> = {
   [Method.authStatusQuery]: ({ auth }) => encoded(AuthStatusResponse, { enabled: auth.enabled, authRevision: auth.revision }),
-  [Method.usersQuery]: ({ auth }) => encoded(AuthUserListResponse, { users: [...auth.users.keys()].sort() }),
-  [Method.rolesQuery]: ({ auth }) => encoded(AuthRoleListResponse, { roles: [...auth.roles.keys()].sort() }),
+  [Method.usersQuery]: ({ auth }) => encoded(AuthUserListResponse, { users: sortNames(auth.users.keys()) }),
+  [Method.rolesQuery]: ({ auth }) => encoded(AuthRoleListResponse, { roles: sortNames(auth.roles.keys()) }),
   [Method.userQuery]: decoding(AuthUserGetRequest, ({ auth }, { name }) => {
     const user = auth.users.get(name);
     return user === undefined ? Status.userNotFound : encoded(AuthUserGetResponse, { roles: user.roles });

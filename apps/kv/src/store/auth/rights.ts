@@ -58,7 +58,8 @@ export function checkRights(auth: AuthTable, principal: Principal | undefined, r
   if (!auth.enabled) return Status.ok;
   if (principal === undefined) return Status.userEmpty;
   const user = auth.users.get(principal.name);
-  if (user === undefined) return Status.permissionDenied;
+  // A token has ended with its user. A certificate has no revision, and may name a user who never existed.
+  if (user === undefined) return principal.authRevision > auth.revision ? Status.permissionDenied : Status.invalidToken;
   if (!auth.isCurrent(principal)) return Status.invalidToken;
   if (user.roles.includes(rootName)) return Status.ok;
   let rights = computed.get(user);
