@@ -28,3 +28,4 @@ export type {
 
 // For implementers of servers and tools.
 export { memberName } from './member-name.ts';
+export { firstSnapshot } from './first-snapshot.ts';

@@ -6,6 +6,8 @@ const widest = 46;
 export interface HelpTexts {
   readonly name: string;
   readonly description: string;
+  /** The other ways to call the program, for `--help`: each is a line without the program's name. */
+  readonly otherUsages?: readonly string[];
   /** Lines after the table; by default the notes of a member process. */
   readonly notes?: readonly string[];
 }
@@ -27,6 +29,7 @@ export function flagHelp(command: HelpTexts, table: readonly FlagDefinition[]): 
     `${command.name}: ${command.description}`,
     '',
     `Usage: ${command.name} [flags]`,
+    ...(command.otherUsages ?? []).map((usage) => `       ${command.name} ${usage}`),
     '',
     line(['flag', 'default', 'meaning']),
     ...all.map(line),

@@ -54,3 +54,9 @@ export type {
   StateMachineContext,
 } from './service.ts';
 export { peerUrlsOf } from './url-flags.ts';
+export { examineDirectory } from './offline/examine-directory.ts';
+export type { ExaminedDirectory } from './offline/examine-directory.ts';
+export { firstFlags } from './offline/first-flags.ts';
+export type { ResolvedFlags } from './resolve-flags.ts';
+export { seedDirectory, seedRefusal } from './offline/seed-directory.ts';
+export type { Seed } from './offline/seed-directory.ts';

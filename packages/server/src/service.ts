@@ -14,6 +14,8 @@ export interface ServiceDefinition {
   readonly version: string;
   /** One line for `--help`. */
   readonly description: string;
+  /** The other ways to call the program, for `--help`: each is a line without the program's name. */
+  readonly otherUsages?: readonly string[];
   readonly defaults: ServiceDefaults;
   /** Flags beside the table that every member has; their values are in {@link MemberFlags.extra}. */
   readonly extraFlags?: readonly FlagDefinition[];

@@ -16,3 +16,4 @@ export type { SyncLimits } from './sync-mode.ts';
 export { createFileJournal } from './file-journal.ts';
 export type { JournalOwner } from './batch-format.ts';
 export type { JournalContext } from './segment.ts';
+export { overlayDisk } from './node/overlay-disk.ts';

@@ -6,7 +6,7 @@ import type { ReplicaOptions } from '@quorate/replica';
 import { clusterIdOf, genesisOf, memberId } from '../identity.ts';
 import type { ClusterMember } from '../member-flags.ts';
 import { askCluster } from './ask-cluster.ts';
-import { forcedMark, genesisIn, ownerOf, rememberGenesis } from './seat-file.ts';
+import { forcedMark, genesisIn, ownerOf, rememberGenesis, restoreMark, unfinishedRestore } from './seat-file.ts';
 
 /** The place of a process in a cluster, as options of its replica. */
 export type Seat = Required<Pick<ReplicaOptions<never>, 'self' | 'name' | 'clusterId' | 'genesis' | 'peerUrls' | 'addresses'>>;
@@ -25,6 +25,8 @@ export interface SeatRequest extends ClusterMember {
 /** A directory says who its member is. Only an empty one takes that from the flags, or from the cluster that it joins. */
 export async function findSeat(request: SeatRequest): Promise<Seat | Failure> {
   const { name, peerUrls, token, cluster, directory, asking } = request;
+  const unfinished = directory === undefined ? undefined : unfinishedRestore(directory);
+  if (unfinished !== undefined) return unfinished;
   const own = cluster.find((member) => member.name === name) ?? request;
   const fresh = {
     name,
@@ -47,13 +49,17 @@ function storedSeat(directory: string, fresh: Seat, { cluster, report }: SeatReq
   if (owner === undefined) return fresh;
   const { clusterId, member: self } = owner;
   const { name, peerUrls } = fresh;
+  // The id of a restored cluster depends on the backup too, but those of its members only on the flags.
+  const hasFirstFlags = existsSync(restoreMark(directory, 'restored'))
+    ? genesisIn(directory)?.voters.join() === fresh.genesis.voters.join()
+    : clusterId === fresh.clusterId;
   // The flags of another member of the same cluster: the storage refuses them before it writes anything.
-  if (clusterId === fresh.clusterId && name !== owner.name && fresh.genesis.voters.includes(fresh.self)) return fresh;
-  const candidates = [genesisIn(directory), clusterId === fresh.clusterId ? fresh.genesis : undefined];
+  if (hasFirstFlags && name !== owner.name && fresh.genesis.voters.includes(fresh.self)) return { ...fresh, clusterId };
+  const candidates = [genesisIn(directory), hasFirstFlags ? fresh.genesis : undefined];
   // Without either, the log has to tell: a configuration without voters can decide nothing.
   const unknown = { id: 0, voters: [], learners: [self], members: [{ id: self, name, peerUrls, diskId: '' }] };
   const genesis = candidates.find((config) => config?.members.some(({ id }) => id === self)) ?? unknown;
-  if (clusterId !== fresh.clusterId && genesis.id === 0)
+  if (!hasFirstFlags && genesis.id === 0)
     report(
       `${directory} was made for ${owner.name} with other names, addresses or another token: it stays member ${self.toString(16)} of cluster ${clusterId}`,
     );

@@ -90,7 +90,7 @@ async function rewrite(storage: Storage, seat: Seat): Promise<Seat | Failure> {
   if (recovered.damaged.length > 0)
     return failure(
       'E_DATA_DAMAGED',
-      'the journal has damaged entries. Force the new cluster from another directory, or from a backup.',
+      'the journal has damaged entries. Force the new cluster from another directory, or restore a backup.',
       65,
     );
   const batch = loneBatch(recovered, seat);

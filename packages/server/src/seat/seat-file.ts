@@ -1,4 +1,4 @@
-import { closeSync, fsyncSync, mkdirSync, openSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32, decodeConfig, decodeText, encodeConfig, encodeText, failure } from '@quorate/interface';
 import type { Config, Failure, Identity } from '@quorate/interface';
@@ -60,4 +60,16 @@ export function rememberGenesis(directory: string, genesis: Config): Failure | u
 /** The file that exists from a forced start to the next ordinary one. */
 export function forcedMark(directory: string): string {
   return join(directory, 'forced');
+}
+
+/** The file that a restore writes first, and its name once the restore is complete. */
+export function restoreMark(directory: string, stage: 'restoring' | 'restored'): string {
+  return join(directory, stage);
+}
+
+/** The refusal of a directory that holds only a part of a backup. */
+export function unfinishedRestore(directory: string): Failure | undefined {
+  if (!existsSync(restoreMark(directory, 'restoring'))) return undefined;
+  const text = `the restore into ${directory} has not finished. If it no longer runs, empty the directory and restore again.`;
+  return failure('E_RESTORE_UNFINISHED', text, 65);
 }

@@ -132,7 +132,8 @@ function lockedBy(file: string, holder: LockHolder): Failure {
   return locked(file, `process ${holder.pid}${isRunning(holder) ? '' : ' of another container or machine'}`);
 }
 
-function locked(file: string, got: string): Failure {
+/** The refusal of a directory whose lock `got` holds. */
+export function locked(file: string, got: string): Failure {
   const what = `the data directory is in use by a running process (${path.dirname(file)}, got ${got}, allowed none)`;
   return failure('E_DATA_LOCKED', `${what}. Stop that process; another member needs a directory of its own.`, 78);
 }

@@ -1,0 +1,24 @@
+import { isFailure } from '@quorate/interface';
+import type { ExitCode, Failure } from '@quorate/interface';
+import type { Problem } from '@quorate/server';
+
+/** Ends a command with a text for its user. */
+export class CommandError extends Error {
+  readonly exit: ExitCode;
+
+  constructor(code: string, text: string, exit: ExitCode) {
+    super(`${code}: ${text}`);
+    this.exit = exit;
+  }
+}
+
+export function orThrow<T>(result: T | Failure): T {
+  if (isFailure(result)) throw new CommandError(result.code, result.text, result.exit);
+  return result;
+}
+
+/** Throws all mistakes of a command line at once. */
+export function refuseProblems([first, ...others]: readonly Problem[]): void {
+  if (first === undefined) return;
+  throw new CommandError(first.code, [first.text, ...others.map(({ code, text }) => `${code}: ${text}`)].join('\n'), first.exit);
+}

@@ -1,0 +1,99 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
+import { at } from '@quorate/interface';
+import { Passwords } from '../../credentials/passwords.ts';
+import { Code, RpcError } from '../../grpc/rpc-status.ts';
+import { CommandError } from '../command-error.ts';
+import type { Content } from '../content.ts';
+import { KeyMirror } from './key-mirror.ts';
+import { SourceConnection } from './source-connection.ts';
+import type { SourceOptions } from './source-options.ts';
+import { readLeases, readTables } from './source-tables.ts';
+
+export interface Copy extends Content {
+  readonly clusterId: string;
+  readonly keyCount: number;
+}
+
+interface Migration {
+  readonly source: SourceOptions;
+  /** Undefined: the first copy counts, whatever etcd does afterwards. */
+  readonly cutOver: { readonly isAsked: () => boolean; readonly quietMs: number } | undefined;
+  /** Replaces the copy that was saved before. */
+  readonly save: (copy: Copy) => Promise<void>;
+  readonly say: (line: string) => void;
+}
+
+interface Outcome {
+  readonly copy: Copy;
+  /** True where etcd was still the same after the copy was saved. */
+  readonly isFinal: boolean;
+}
+
+const attemptsPerEndpoint = 4;
+const retryMs = 500;
+const lookMs = 100;
+
+/** Copies etcd. After a compaction ahead of the watch, or a lost connection, it begins again at the next endpoint. */
+export async function copySource(migration: Migration): Promise<Outcome> {
+  const { endpoints } = migration.source;
+  for (let attempt = 1; ; attempt++) {
+    const url = at(endpoints, (attempt - 1) % endpoints.length);
+    const connection = new SourceConnection(url, migration.source);
+    try {
+      return await copyFrom(connection, migration);
+    } catch (error) {
+      if (!(error instanceof RpcError)) throw error;
+      const what = `${url} cannot be copied (${error.message})`;
+      if (error.status.code === Code.permissionDenied || /authentication failed|user name is empty/u.test(error.message))
+        throw new CommandError('E_SOURCE_DENIED', `${what}. Give --user and --password-file of a user with the role root.`, 78);
+      if (attempt === attemptsPerEndpoint * endpoints.length)
+        throw new CommandError('E_SOURCE', `${what}. Nothing was saved. Check --endpoints, and for TLS --cacert, --cert and --key.`, 74);
+      migration.say(`${what}. Beginning again.`);
+    } finally {
+      connection.close();
+    }
+    await pause(retryMs * Math.floor(attempt / endpoints.length));
+  }
+}
+
+async function copyFrom(connection: SourceConnection, migration: Migration): Promise<Outcome> {
+  const { cutOver, say } = migration;
+  await connection.logIn();
+  // Missing rights must show before the clients are stopped.
+  await readTables(connection);
+  const mirror = new KeyMirror(connection);
+  await mirror.fill();
+  if (cutOver === undefined) return saveCopy(connection, mirror, migration);
+  say(`Following etcd from revision ${await mirror.catchUp()}. To cut over, stop its clients, then press Enter.`);
+  while (!cutOver.isAsked()) await Promise.all([mirror.catchUp(), pause(lookMs)]);
+  for (;;) {
+    const before = await mirror.catchUp();
+    await pause(cutOver.quietMs);
+    const revision = await mirror.catchUp();
+    const outcome = revision === before ? await saveCopy(connection, mirror, migration) : undefined;
+    if (outcome?.isFinal === true && outcome.copy.revision === revision) return outcome;
+    say(`etcd is still changing (revision ${revision}). The cut-over waits until its clients have stopped.`);
+  }
+}
+
+async function saveCopy(connection: SourceConnection, mirror: KeyMirror, { save }: Migration): Promise<Outcome> {
+  const frozen = await mirror.freeze();
+  const tables = await readTables(connection);
+  const leaseIds = new Set(tables.leaseIds);
+  for (const { lease } of frozen.keys) if (lease !== 0n) leaseIds.add(lease);
+  // The one password that is known stays, so that somebody can set the others.
+  await connection.logIn();
+  const login = connection.provenLogin;
+  const passwordHash = login === undefined ? '' : await new Passwords().hash(login.password);
+  const copy = {
+    ...frozen,
+    ...tables.access,
+    users: tables.access.users.map((user) => (user.name === login?.name ? { ...user, passwordHash } : user)),
+    leases: await readLeases(connection, leaseIds),
+    clusterId: (await mirror.header()).clusterId.toString(16).padStart(16, '0'),
+  };
+  await save(copy);
+  const hasSameTables = isDeepStrictEqual(tables, await readTables(connection));
+  return { copy, isFinal: hasSameTables && (await mirror.header()).revision === frozen.revision };
+}

@@ -1,0 +1,136 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { EventType, KeyValue, RangeRequest, RangeResponse } from '@quorate/codec-protobuf/etcd';
+import { WatchCreateRequest, WatchRequest, WatchResponse } from '@quorate/codec-protobuf/etcd';
+import type { ResponseHeader } from '@quorate/codec-protobuf/etcd';
+import { invariant } from '@quorate/interface';
+import { Code, RpcError, statusOf } from '../../grpc/rpc-status.ts';
+import { encoded } from '../../store/operation.ts';
+import { interruption, silenceMs } from './source-connection.ts';
+import type { SourceConnection } from './source-connection.ts';
+
+type Source = Pick<SourceConnection, 'call' | 'responses'>;
+
+/** All keys at one revision. */
+export interface FrozenKeys {
+  readonly revision: number;
+  readonly keyCount: number;
+  readonly keys: Iterable<KeyValue>;
+}
+
+const zero = Uint8Array.of(0);
+const everything = { key: zero, rangeEnd: zero };
+// etcd counts all remaining keys for every page, so pages grow while they are small.
+const page = { fewestKeys: 32, mostKeys: 8192, bytes: 8 * 1024 * 1024 };
+const lookMs = 5;
+
+/**
+ * The keys of etcd, kept up to date. The watch begins first, and each page is listed at the newest revision, so that no compaction can
+ * overtake the listing. A page only adds the keys that the watch has not mentioned: of the others the watch brings every change.
+ */
+export class KeyMirror {
+  private readonly source: Source;
+  /** Encoded KeyValues by their keys in Latin-1, which sorts as bytes do. */
+  private readonly keys = new Map<string, Uint8Array>();
+  private deletedWhileListing: Set<string> | undefined = new Set();
+  private revision = 0;
+  private failure: RpcError | undefined;
+
+  constructor(source: Source) {
+    this.source = source;
+  }
+
+  /** Lists all keys. The watch goes on until the connection is closed. */
+  async fill(): Promise<void> {
+    this.revision = (await this.header()).revision;
+    this.follow().catch((error: unknown) => (this.failure = new RpcError(statusOf(error))));
+    for (let key: Uint8Array = zero, limit = page.fewestKeys; ; ) {
+      const { kvs, more } = await this.range({ ...everything, key, limit });
+      let bytes = 0;
+      for (const kv of kvs) {
+        const name = nameOf(kv);
+        if (!this.keys.has(name) && this.deletedWhileListing?.has(name) !== true) this.keys.set(name, KeyValue.encode(kv));
+        bytes += kv.key.length + kv.value.length;
+      }
+      const last = kvs.at(-1);
+      if (!more || last === undefined) break;
+      key = Buffer.concat([last.key, zero]);
+      limit = bytes < page.bytes ? Math.min(limit * 2, page.mostKeys) : Math.max(limit / 2, page.fewestKeys);
+    }
+    this.deletedWhileListing = undefined;
+  }
+
+  /** Its revision includes every write that etcd acknowledged before the call. */
+  async header(): Promise<ResponseHeader> {
+    const { header } = await this.range({ key: zero, countOnly: true });
+    if (header === undefined) throw interruption('an answer has no header');
+    return header;
+  }
+
+  /** Waits until the watch has brought those writes, and returns its revision. Every revision has an event. */
+  async catchUp(): Promise<number> {
+    const { revision } = await this.header();
+    for (let silentMs = 0; this.revision < revision; ) {
+      const before = this.revision;
+      await pause(lookMs);
+      silentMs = this.revision === before ? silentMs + lookMs : 0;
+      if (this.failure !== undefined) throw this.failure;
+      if (silentMs > silenceMs) throw interruption(`the watch stands still at revision ${before} of ${revision}`);
+    }
+    return this.revision;
+  }
+
+  async freeze(): Promise<FrozenKeys> {
+    await this.catchUp();
+    const { revision } = this;
+    const entries = [...this.keys];
+    await this.compareCount(revision, entries.length);
+    entries.sort(([a], [b]) => (a < b ? -1 : 1));
+    return { revision, keyCount: entries.length, keys: { [Symbol.iterator]: () => decodeAll(entries) } };
+  }
+
+  /** Some versions of etcd drop a deletion from a watch when they compact at its revision (etcd-io/etcd#18089). */
+  private async compareCount(revision: number, own: number): Promise<void> {
+    const { count } = await this.range({ ...everything, revision, countOnly: true }).catch((error: unknown) => {
+      throw statusOf(error).code === Code.outOfRange ? interruption(`revision ${revision} was compacted before its check`) : error;
+    });
+    if (count !== own) throw interruption(`etcd has ${count} keys at revision ${revision}, but its watch led to ${own}`);
+  }
+
+  private range(request: Partial<RangeRequest>): Promise<RangeResponse> {
+    if (this.failure !== undefined) return Promise.reject(this.failure);
+    return this.source.call('KV/Range', RangeResponse, encoded(RangeRequest, request));
+  }
+
+  private async follow(): Promise<never> {
+    const createRequest = WatchCreateRequest.create({ ...everything, startRevision: this.revision + 1 });
+    // Without fragments a response holds whole revisions.
+    for await (const response of this.source.responses('Watch/Watch', WatchResponse, encoded(WatchRequest, { createRequest }))) {
+      const { compactRevision, canceled, cancelReason, events } = response;
+      if (compactRevision > 0) throw interruption(`etcd compacted at revision ${compactRevision}, ahead of the copy at ${this.revision}`);
+      if (canceled) throw interruption(`etcd canceled the watch: ${cancelReason}`);
+      for (const { type, kv } of events) {
+        if (kv === undefined) throw interruption('an event has no key');
+        this.revision = kv.modRevision;
+        // A copy, because a view would keep the replaced values around it in memory.
+        if (type === EventType.PUT) this.keys.set(nameOf(kv), KeyValue.encode(kv).slice());
+        else {
+          this.keys.delete(nameOf(kv));
+          this.deletedWhileListing?.add(nameOf(kv));
+        }
+      }
+    }
+    throw interruption('the watch ended');
+  }
+}
+
+function nameOf({ key }: KeyValue): string {
+  return Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1');
+}
+
+function* decodeAll(entries: readonly (readonly [string, Uint8Array])[]): Generator<KeyValue, void> {
+  for (const [, bytes] of entries) {
+    const kv = KeyValue.decode(bytes);
+    invariant(kv !== undefined, 'what was encoded here can be decoded');
+    yield kv;
+  }
+}

@@ -1,0 +1,123 @@
+import { connect } from 'node:http2';
+import type { ClientHttp2Session, ClientHttp2Stream, IncomingHttpHeaders } from 'node:http2';
+import { unescape } from 'node:querystring';
+import { AuthenticateRequest, AuthenticateResponse, defaultDecodeLimits, emptyBytes } from '@quorate/codec-protobuf/etcd';
+import type { MessageType } from '@quorate/codec-protobuf/etcd';
+import { frameHeadBytes, plainFrame } from '../../etcd/grpc-frame.ts';
+import { Code, RpcError, rpcStatus, statusOf } from '../../grpc/rpc-status.ts';
+import type { SourceOptions } from './source-options.ts';
+
+/** etcd counts as gone when it is silent for this long. */
+export const silenceMs = 30_000;
+
+// One answer lists all leases, and one revision may delete all keys.
+const limits = { ...defaultDecodeLimits, items: Number.MAX_SAFE_INTEGER };
+const windowBytes = 4 * 1024 * 1024;
+const authenticate = 'Auth/Authenticate';
+
+/** A failure after which another attempt may succeed. */
+export function interruption(text: string): RpcError {
+  return new RpcError(rpcStatus(Code.unavailable, text));
+}
+
+/** A gRPC connection to one member of etcd. All its failures are RpcErrors. */
+export class SourceConnection {
+  private readonly session: ClientHttp2Session;
+  private readonly login: SourceOptions['login'];
+  private token: string | undefined;
+  private broken: Error | undefined;
+
+  constructor(url: string, { secureContext, login }: SourceOptions) {
+    this.login = login;
+    this.session = connect(url, { secureContext, settings: { initialWindowSize: windowBytes } }, (session) => {
+      if (!session.destroyed) session.setLocalWindowSize(windowBytes);
+    });
+    this.session.on('error', (error: Error) => (this.broken = error));
+  }
+
+  /** The name and password that etcd has accepted. */
+  get provenLogin(): SourceOptions['login'] {
+    return this.token === undefined ? undefined : this.login;
+  }
+
+  async logIn(): Promise<void> {
+    if (this.login === undefined) return;
+    try {
+      this.token = (await this.once(authenticate, AuthenticateResponse, AuthenticateRequest.encode(this.login))).token;
+    } catch (error) {
+      if (!statusOf(error).text.includes('authentication is not enabled')) throw error;
+      this.token = undefined;
+    }
+  }
+
+  async call<Response>(method: string, type: MessageType<Response>, request: Uint8Array = emptyBytes): Promise<Response> {
+    try {
+      return await this.once(method, type, request);
+    } catch (error) {
+      if (!/invalid auth token|revision (?:of auth store|in header) is old|user name is empty/u.test(statusOf(error).text)) throw error;
+      await this.logIn();
+      return this.once(method, type, request);
+    }
+  }
+
+  async *responses<Response>(method: string, type: MessageType<Response>, request: Uint8Array): AsyncGenerator<Response, void> {
+    const fields: IncomingHttpHeaders = {};
+    try {
+      const stream = this.send(method, request);
+      for (const event of ['response', 'trailers']) stream.on(event, (more: object) => Object.assign(fields, more));
+      for await (const message of messagesOf(stream)) {
+        const response = type.decode(message, limits);
+        if (response === undefined) throw new Error(`the answer to ${method} is malformed`);
+        yield response;
+      }
+    } catch (error) {
+      throw interruption((this.broken ?? (error as Error)).message.trim());
+    }
+    const { 'grpc-status': code = Code.unavailable, 'grpc-message': text = 'the call ended without a status' } = fields;
+    if (code !== '0') throw new RpcError(rpcStatus(Number(code), unescape(String(text))));
+  }
+
+  close(): void {
+    this.session.destroy();
+  }
+
+  private async once<Response>(method: string, type: MessageType<Response>, request: Uint8Array): Promise<Response> {
+    let answer: Response | undefined;
+    for await (const response of this.responses(method, type, request)) answer = response;
+    if (answer === undefined) throw interruption(`${method} has no answer`);
+    return answer;
+  }
+
+  private send(method: string, request: Uint8Array): ClientHttp2Stream {
+    const { token, session } = this;
+    const stream = session.request({
+      ':method': 'POST',
+      ':path': `/etcdserverpb.${method}`,
+      'content-type': 'application/grpc',
+      te: 'trailers',
+      ...(token !== undefined && method !== authenticate && { token }),
+    });
+    if (method !== 'Watch/Watch') stream.setTimeout(silenceMs, () => session.destroy(new Error(`no answer in ${silenceMs} ms`)));
+    return stream.end(plainFrame(request));
+  }
+}
+
+async function* messagesOf(stream: AsyncIterable<Buffer>): AsyncGenerator<Uint8Array, void> {
+  let held: Buffer[] = [];
+  let heldBytes = 0;
+  let neededBytes = frameHeadBytes;
+  for await (const chunk of stream) {
+    held.push(chunk);
+    heldBytes += chunk.length;
+    if (heldBytes < neededBytes) continue;
+    let rest = Buffer.concat(held);
+    for (;;) {
+      neededBytes = frameHeadBytes + (rest.length < frameHeadBytes ? 0 : rest.readUInt32BE(1));
+      if (rest.length < neededBytes) break;
+      yield rest.subarray(frameHeadBytes, neededBytes);
+      rest = rest.subarray(neededBytes);
+    }
+    held = [rest];
+    heldBytes = rest.length;
+  }
+}

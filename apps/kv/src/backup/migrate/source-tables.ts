@@ -1,0 +1,61 @@
+import * as etcd from '@quorate/codec-protobuf/etcd';
+import { Code, statusOf } from '../../grpc/rpc-status.ts';
+import { encoded } from '../../store/operation.ts';
+import type { Access, Lease } from '../content.ts';
+import type { SourceConnection } from './source-connection.ts';
+
+/** What etcd keeps without revisions, so that no watch tells of it. */
+export interface SourceTables {
+  readonly access: Access;
+  readonly leaseIds: ReadonlySet<bigint>;
+}
+
+const callsAtOnce = 64;
+
+export async function readTables(source: SourceConnection): Promise<SourceTables> {
+  const users = await askForEach((await source.call('Auth/UserList', etcd.AuthUserListResponse)).users, async (name) => {
+    const { roles } = await source.call('Auth/UserGet', etcd.AuthUserGetResponse, encoded(etcd.AuthUserGetRequest, { name }));
+    // No password matches an empty hash.
+    return etcd.StoredUser.create({ name, roles });
+  });
+  const roles = await askForEach((await source.call('Auth/RoleList', etcd.AuthRoleListResponse)).roles, async (role) => {
+    const { perm } = await source.call('Auth/RoleGet', etcd.AuthRoleGetResponse, encoded(etcd.AuthRoleGetRequest, { role }));
+    return { name: role, permissions: perm };
+  });
+  const { leases } = await source.call('Lease/LeaseLeases', etcd.LeaseLeasesResponse);
+  return { access: { ...(await readAuthStatus(source)), users, roles }, leaseIds: new Set(leases.map(({ ID }) => ID)) };
+}
+
+/** A lease that has ended meanwhile gets one second, so that its keys end in the copy too. */
+export function readLeases(source: SourceConnection, ids: ReadonlySet<bigint>): Promise<Lease[]> {
+  return askForEach([...ids], async (id) => {
+    const request = encoded(etcd.LeaseTimeToLiveRequest, { ID: id });
+    const { grantedTTL } = await source.call('Lease/LeaseTimeToLive', etcd.LeaseTimeToLiveResponse, request);
+    return { id, ttlSeconds: Math.max(grantedTTL, 1) };
+  });
+}
+
+async function readAuthStatus(source: SourceConnection): Promise<Pick<Access, 'authEnabled' | 'authRevision'>> {
+  try {
+    const { enabled, authRevision } = await source.call('Auth/AuthStatus', etcd.AuthStatusResponse);
+    return { authEnabled: enabled, authRevision };
+  } catch (error) {
+    if (statusOf(error).code !== Code.unimplemented) throw error;
+  }
+  // Before 3.5 only the answer to a login tells, and one without a name will do.
+  try {
+    await source.call('Auth/Authenticate', etcd.AuthenticateResponse);
+  } catch (error) {
+    const { text } = statusOf(error);
+    if (text.includes('authentication is not enabled')) return { authEnabled: false, authRevision: 1 };
+    if (!text.includes('authentication failed')) throw error;
+  }
+  return { authEnabled: true, authRevision: 1 };
+}
+
+async function askForEach<Name, Row>(names: readonly Name[], ask: (name: Name) => Promise<Row>): Promise<Row[]> {
+  const rows: Row[] = [];
+  for (let from = 0; from < names.length; from += callsAtOnce)
+    rows.push(...(await Promise.all(names.slice(from, from + callsAtOnce).map((name) => ask(name)))));
+  return rows;
+}

@@ -1,0 +1,88 @@
+import { emptyBytes, StoredLease, StoredRole, StoredSettings, StoredUser } from '@quorate/codec-protobuf/etcd';
+import type { KeyValue, MessageType } from '@quorate/codec-protobuf/etcd';
+import { invariant } from '@quorate/interface';
+import { Item, snapshotMagic } from '../store/snapshot-format.ts';
+import type { Content } from './content.ts';
+
+/** Reads a snapshot that the state machine has made or accepted. Its keys are read only as they are asked for. */
+export function readContent(pieces: Iterator<Uint8Array, void>): Content & { readonly compacted: number } {
+  const input = new PieceReader(pieces);
+  input.take(snapshotMagic.length + 1);
+  const revision = input.number();
+  const compacted = input.number() - 1;
+  const users: StoredUser[] = [];
+  const roles: StoredRole[] = [];
+  const leases: StoredLease[] = [];
+  let settings = StoredSettings.create({ authRevision: 1 });
+  let kind = input.number();
+  for (; kind !== Item.key && kind !== Item.end; kind = input.number()) {
+    if (kind === Item.settings) settings = input.message(StoredSettings);
+    else if (kind === Item.user) users.push(input.message(StoredUser));
+    else if (kind === Item.role) roles.push(input.message(StoredRole));
+    else if (kind === Item.lease) leases.push(input.message(StoredLease));
+    else input.field();
+  }
+  const { authEnabled, authRevision } = settings;
+  return { revision, compacted, authEnabled, authRevision, users, roles, leases, keys: livingKeys(input, kind) };
+}
+
+function* livingKeys(input: PieceReader, firstKind: number): Generator<KeyValue, void> {
+  let kind = firstKind;
+  while (kind === Item.key) {
+    const key = input.field();
+    let newest: KeyValue | undefined;
+    for (kind = input.number(); kind === Item.version || kind === Item.leasedVersion; kind = input.number()) {
+      const lease = kind === Item.version ? 0n : BigInt.asIntN(64, (BigInt(input.number()) << 32n) | BigInt(input.number()));
+      const modRevision = input.number();
+      input.number(); // The place within its revision matters only to watchers.
+      newest = { key, lease, modRevision, createRevision: input.number(), version: input.number(), value: input.field() };
+    }
+    if (newest !== undefined && newest.version > 0) yield newest;
+  }
+  invariant(kind === Item.end, 'only the end follows the keys');
+}
+
+class PieceReader {
+  private readonly pieces: Iterator<Uint8Array, void>;
+  private bytes: Uint8Array = emptyBytes;
+  private pos = 0;
+
+  constructor(pieces: Iterator<Uint8Array, void>) {
+    this.pieces = pieces;
+  }
+
+  number(): number {
+    for (let value = 0, scale = 1; ; scale *= 128) {
+      this.need(1);
+      const byte = this.bytes[this.pos++] ?? 0;
+      value += (byte & 127) * scale;
+      if (byte < 128) return value;
+    }
+  }
+
+  take(count: number): Uint8Array {
+    this.need(count);
+    this.pos += count;
+    return this.bytes.subarray(this.pos - count, this.pos);
+  }
+
+  field(): Uint8Array {
+    return this.take(this.number());
+  }
+
+  message<Row>(type: MessageType<Row>): Row {
+    const row = type.decode(this.field());
+    invariant(row !== undefined, 'the snapshot is well-formed');
+    return row;
+  }
+
+  private need(count: number): void {
+    while (this.bytes.length - this.pos < count) {
+      const piece = this.pieces.next();
+      invariant(piece.done !== true, 'the snapshot is whole');
+      // A copy, so that fields stay valid although pieces are reused.
+      this.bytes = Buffer.concat([this.bytes.subarray(this.pos), piece.value]);
+      this.pos = 0;
+    }
+  }
+}

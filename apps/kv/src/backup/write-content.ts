@@ -1,0 +1,57 @@
+import { emptyBytes, StoredLease, StoredRole, StoredSettings, StoredUser } from '@quorate/codec-protobuf/etcd';
+import { encoded } from '../store/operation.ts';
+import { Item, snapshotMagic } from '../store/snapshot-format.ts';
+import { putVarint } from '../store/wire.ts';
+import type { Content } from './content.ts';
+
+/** The version of the state machine whose snapshots are written here. */
+export const contentVersion = 2;
+
+const pieceBytes = 512 * 1024;
+// An item has at most eight numbers, of at most eight bytes.
+const numbersBytes = 64;
+
+type Written = readonly [numbers: readonly number[], bytes: Uint8Array];
+
+/** Writes a snapshot of a store that is compacted at its revision. No key may have changed at `firstWatchable` or later. */
+export function* writeContent(content: Content, firstWatchable: number): Generator<Uint8Array, void> {
+  let piece = new Uint8Array(pieceBytes);
+  let filled = 0;
+  for (const [numbers, bytes] of itemsOf(content, firstWatchable)) {
+    if (filled + numbersBytes + bytes.length > piece.length) {
+      yield piece.subarray(0, filled);
+      piece = new Uint8Array(Math.max(pieceBytes, numbersBytes + bytes.length));
+      filled = 0;
+    }
+    for (const number of numbers) filled = putVarint(piece, filled, number);
+    piece.set(bytes, filled);
+    filled += bytes.length;
+  }
+  yield piece.subarray(0, filled);
+}
+
+function* itemsOf(content: Content, firstWatchable: number): Generator<Written, void> {
+  const { revision, authEnabled, authRevision } = content;
+  yield [[...snapshotMagic, contentVersion, revision, revision + 1], emptyBytes];
+  yield field(Item.settings, encoded(StoredSettings, { authEnabled, authRevision, firstWatchable }));
+  for (const user of content.users) yield field(Item.user, StoredUser.encode(user));
+  for (const role of content.roles) yield field(Item.role, StoredRole.encode(role));
+  // Renewed at ordinal 0 and time 0, where a new cluster begins to count.
+  for (const { id, ttlSeconds } of content.leases) yield field(Item.lease, encoded(StoredLease, { id, ttlSeconds }));
+  let count = 0;
+  for (const { key, value, lease, modRevision, createRevision, version } of content.keys) {
+    yield field(Item.key, key);
+    const kind = lease === 0n ? [Item.version] : [Item.leasedVersion, lowHalf(lease >> 32n), lowHalf(lease)];
+    yield [[...kind, modRevision, 0, createRevision, version, value.length], value];
+    count++;
+  }
+  yield [[Item.end, count], emptyBytes];
+}
+
+function field(kind: number, bytes: Uint8Array): Written {
+  return [[kind, bytes.length], bytes];
+}
+
+function lowHalf(id: bigint): number {
+  return Number(BigInt.asUintN(32, id));
+}

@@ -1,0 +1,90 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { runtimeCodec } from '@quorate/codec-protobuf';
+import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
+import type { Failure, Identity, StateMachine, Transport } from '@quorate/interface';
+import { createReplica } from '@quorate/replica';
+import type { ReplicaStatus } from '@quorate/replica';
+import { loadProtocol } from '../assembly.ts';
+import { newDiskId, newLifeId } from '../identity.ts';
+import { nodeHost } from '../node-host.ts';
+import { genesisIn, ownerOf, unfinishedRestore } from '../seat/seat-file.ts';
+
+/** What a start would find in a data directory. */
+export interface ExaminedDirectory extends Pick<Identity, 'clusterId' | 'member' | 'name' | 'protocol'> {
+  readonly status: ReplicaStatus;
+  /** What the start would repair, in the words of its log. */
+  readonly repairs: readonly string[];
+}
+
+/**
+ * Recovers a directory as a start does, but without a network and with all changes kept in memory. `look` is called while the state machine
+ * holds the entries that the directory knows to be committed.
+ */
+export async function examineDirectory<T>(
+  directory: string,
+  program: { readonly service: string; readonly stateMachine: StateMachine },
+  look: (found: ExaminedDirectory) => T,
+): Promise<T | Failure> {
+  const owner = unfinishedRestore(directory) ?? readOwner(directory);
+  if (isFailure(owner)) return owner;
+  const { clusterId, member: self, name, protocol } = owner;
+  const parts = await loadProtocol(protocol, { heartbeatMs: 100, electionTimeoutMs: 1000 });
+  if (isFailure(parts)) return parts;
+  const { fileStorage, overlayDisk } = await import('@quorate/storage-file');
+  const host = nodeHost();
+  const repairs: string[] = [];
+  const unknown = { id: 0, voters: [], learners: [self], members: [{ id: self, name, peerUrls: [], diskId: '' }] };
+  let fatal: Failure | undefined;
+  const replica = createReplica({
+    host,
+    ...parts,
+    ...program,
+    runtimeCodec,
+    transport: noNetwork,
+    storage: fileStorage({ directory, disk: overlayDisk(), host, report: (text) => repairs.push(text) }),
+    self,
+    name,
+    clusterId,
+    genesis: genesisIn(directory) ?? unknown,
+    newDiskId: newDiskId(),
+    newLifeId: newLifeId(),
+    snapshotCount: 1_000_000_000,
+    onEvent: (event) => {
+      if (event.type === 'fatal') fatal ??= event.failure;
+    },
+  });
+  const failed = await new Promise<Failure | undefined>((resolve) => replica.start(resolve));
+  if (failed !== undefined) return failed;
+  let result: T;
+  try {
+    result = look({ ...owner, status: replica.status(), repairs });
+  } finally {
+    await new Promise((resolve) => replica.stop({ handOver: false, deadlineMs: host.monotonicMs() }, resolve));
+  }
+  return fatal ?? result;
+}
+
+function readOwner(directory: string): Omit<ExaminedDirectory, 'status' | 'repairs'> | Failure {
+  const path = join(directory, 'identity');
+  try {
+    const protocol = /"protocol":"([^"]+)"/u.exec(readFileSync(path, 'utf8'))?.[1];
+    const owner = ownerOf(directory);
+    if (owner !== undefined && protocol !== undefined) return { ...owner, protocol };
+    return failure('E_IDENTITY_DAMAGED', `the identity is damaged (file ${path}). ${lostDataAdvice}`, 65);
+  } catch (error) {
+    const text = `${directory} has no identity that can be read (${(error as Error).message}). Name the --data-dir of a member.`;
+    return failure('E_IDENTITY_MISSING', text, 65);
+  }
+}
+
+const noNetwork: Transport = {
+  delivery: 'fifo',
+  start: (_handlers, done) => done(),
+  setPeers: () => undefined,
+  send: () => false,
+  flush: () => undefined,
+  queuedBytes: () => 0,
+  closeLink: () => undefined,
+  close: (done) => done(),
+};

@@ -1,0 +1,101 @@
+import { mkdirSync, readFileSync, readdirSync, rmSync, watch, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { allKeys, control, imageOf, kv, newCluster, post } from './fixtures/kv-commands.ts';
+import { lacksEtcdctl, patience, protocols } from './fixtures/operated-cluster.ts';
+
+/** A member with some history, and its backup at revision 6. */
+async function savedMember() {
+  const old = await newCluster('raft', 1);
+  await old.serve(1, [], { members: old.members });
+  const url = old.url(1);
+  await post(url, 'lease/grant', { ID: 7, TTL: 600 });
+  for (const key of ['twice', 'twice', 'gone']) await post(url, 'kv/put', { key: btoa(key), value: btoa('in the backup') });
+  await post(url, 'kv/put', { key: btoa('leased'), lease: 7 });
+  await post(url, 'kv/deleterange', { key: btoa('gone') });
+  const backup = old.file('backup');
+  await control(url, 'snapshot save', backup).output();
+  return { old, backup, before: await allKeys(url) };
+}
+
+function damage(path: string): void {
+  const bytes = readFileSync(path);
+  bytes.write('X', bytes.indexOf('in the backup'));
+  writeFileSync(path, bytes);
+}
+
+describe.skipIf(lacksEtcdctl)('backups', { timeout: 180_000 }, () => {
+  test('one backup begins a cluster of each protocol, which goes on above its revision and can grow', async () => {
+    const { backup, before } = await savedMember();
+    const restoreAs = async (protocol: string) => {
+      const { flags, serve, stop, url, tell, add, plan } = await newCluster(protocol, 3);
+      await Promise.all([1, 2, 3].map((n) => kv('restore', backup, ...flags(n)).output()));
+      // Leases work at once, although the third member has not told its version.
+      const [first] = await Promise.all([serve(1), serve(2)]);
+      expect(await tell('lease timetolive 7 --keys')).toMatch(/TTL\(600s\), remaining\((5\d\d|600)s\).*leased/u);
+      expect(first.lastWords()).not.toContain('with other names');
+      expect(await allKeys(url(2))).toMatchObject({ kvs: before.kvs, header: { revision: '1000000006' } });
+      expect(await control(url(1), 'watch twice --rev=7').refusal()).toContain('required revision has been compacted');
+      await tell('lease revoke 7');
+      await serve(3);
+      await tell(`${add(4)} --learner`);
+      await serve(4, ['--initial-cluster-state=existing']);
+      const after = { kvs: before.kvs.slice(1), header: { revision: '1000000007' } };
+      for (const n of [3, 4]) await expect.poll(() => allKeys(url(n), { serializable: true }), patience).toMatchObject(after);
+      await stop(2, 'SIGTERM');
+      const facts = JSON.parse(await kv('inspect', plan(2).directory, '--json').output());
+      expect(facts).toMatchObject({ protocol, name: 'n2', revision: 1_000_000_007, keys: 1, leases: 0 });
+      await Promise.all([1, 3, 4].map((n) => stop(n)));
+    };
+    for (const protocol of protocols) await restoreAs(protocol);
+  });
+
+  test('a restore overwrites nothing, a killed one never serves, and members of different backups refuse each other', async () => {
+    const { old, backup } = await savedMember();
+    const { flags, plan, start } = await newCluster('zab', 3);
+    const { directory } = plan(1);
+    mkdirSync(join(directory, 'lost+found'), { recursive: true });
+    const killed = kv('restore', backup, ...flags(1));
+    const watcher = watch(directory, () => killed.child.kill('SIGKILL'));
+    await killed.ended;
+    watcher.close();
+    const refused = start(1);
+    expect(`${await refused.ended} ${refused.lastWords()}`).toMatch(/65 .*E_RESTORE_UNFINISHED/su);
+    for (const name of readdirSync(directory)) rmSync(join(directory, name), { recursive: true });
+    await kv('restore', backup, ...flags(1)).output();
+    const image = imageOf(directory);
+    expect(await kv('restore', backup, ...flags(1)).refusal()).toMatch(/^78 E_DATA_DIR: .* is not empty/u);
+    expect(imageOf(directory)).toEqual(image);
+
+    await old.tell('put later write');
+    await control(old.url(1), 'snapshot save', old.file('later')).output();
+    await kv('restore', old.file('later'), ...flags(2)).output();
+    const members = [start(1), start(2)];
+    await expect.poll(() => members.map((one) => one.lastWords()).join(), patience).toContain('E_CLUSTER_ID');
+  });
+
+  test('verify changes nothing, even after a crash, and finds damage in a journal, a snapshot and a backup', async () => {
+    const { old, backup } = await savedMember();
+    const { directory } = old.plan(1);
+    expect(await kv('verify', directory).refusal()).toMatch(/^78 E_DATA_LOCKED/u);
+    await old.stop(1);
+    const image = imageOf(directory);
+    expect(await kv('verify', directory).output()).toContain('is a sound data directory');
+    expect(imageOf(directory)).toEqual(image);
+    damage(join(directory, 'journal/0000000000000001.seg'));
+    expect(await kv('verify', directory).refusal()).toMatch(/^65 E_JOURNAL_CORRUPT/u);
+
+    rmSync(directory, { recursive: true });
+    await kv('restore', backup, ...old.flags(1)).output();
+    for (const name of readdirSync(join(directory, 'snapshots'))) damage(join(directory, 'snapshots', name));
+    expect(await kv('verify', directory).refusal()).toMatch(/^65 E_SNAP_DAMAGED/u);
+
+    expect(await kv('inspect', backup).output()).toMatch(/^revision +6$.*^keys +2$/msu);
+    damage(backup);
+    expect(await kv('verify', backup).refusal()).toMatch(/^65 E_BACKUP_DAMAGED/u);
+  });
+
+  test('--help names the commands', async () => {
+    expect(await kv('--help').output()).toMatch(/restore FILE.*inspect PATH.*verify PATH.*migrate FILE/su);
+  });
+});
