@@ -29,7 +29,9 @@ test('a late page undoes neither a put nor a deletion', async () => {
 });
 
 test('a compaction ahead of the watch is reported', async () => {
-  await expect(overtakenBy({ canceled: true, compactRevision: 9 })).rejects.toThrow('compacted at revision 9, ahead of the copy at 5');
+  await expect(overtakenBy({ canceled: true, compactRevision: 9 })).rejects.toThrow(
+    'compacted at revision 9, ahead of the copy at 5',
+  );
 });
 
 test('a deletion that the watch drops is noticed', async () => {

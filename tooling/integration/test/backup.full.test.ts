@@ -1,7 +1,7 @@
-import { mkdirSync, readFileSync, readdirSync, rmSync, watch, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { allKeys, control, imageOf, kv, newCluster, post } from './fixtures/kv-commands.ts';
+import { allKeys, control, imageOf, kv, kvProgram, launch, newCluster, post } from './fixtures/kv-commands.ts';
 import { lacksEtcdctl, patience, protocols } from './fixtures/operated-cluster.ts';
 
 /** A member with some history, and its backup at revision 6. */
@@ -47,18 +47,17 @@ describe.skipIf(lacksEtcdctl)('backups', { timeout: 180_000 }, () => {
       expect(facts).toMatchObject({ protocol, name: 'n2', revision: 1_000_000_007, keys: 1, leases: 0 });
       await Promise.all([1, 3, 4].map((n) => stop(n)));
     };
-    for (const protocol of protocols) await restoreAs(protocol);
+    await Promise.all(protocols.map((protocol) => restoreAs(protocol)));
   });
 
-  test('a restore overwrites nothing, a killed one never serves, and members of different backups refuse each other', async () => {
+  test('a restore overwrites nothing, an unfinished one never serves, and members of different backups refuse each other', async () => {
     const { old, backup } = await savedMember();
     const { flags, plan, start } = await newCluster('zab', 3);
     const { directory } = plan(1);
     mkdirSync(join(directory, 'lost+found'), { recursive: true });
-    const killed = kv('restore', backup, ...flags(1));
-    const watcher = watch(directory, () => killed.child.kill('SIGKILL'));
-    await killed.ended;
-    watcher.close();
+    // A limit on the size of files ends it behind the identity and the snapshot, where a member would start with an empty store.
+    const limited = ['-c', 'ulimit -f 100; exec "$@"', 'sh', process.execPath, kvProgram];
+    expect(await launch('sh', [...limited, 'restore', backup, ...flags(1)]).refusal()).toMatch(/^74 E_DISK_FULL/u);
     const refused = start(1);
     expect(`${await refused.ended} ${refused.lastWords()}`).toMatch(/65 .*E_RESTORE_UNFINISHED/su);
     for (const name of readdirSync(directory)) rmSync(join(directory, name), { recursive: true });

@@ -33,9 +33,11 @@ describe.skipIf(lacksEtcd)('migration from etcd', { timeout: 120_000 }, () => {
     const { file, flags, serve, members, url, tell } = await newCluster('multi-paxos', 1);
     const etcd = await etcdIn(file('etcd'));
     const put = (key: string, more = {}) => post(etcd.url, 'kv/put', { key: btoa(key), value: btoa(key), ...more });
-    await post(etcd.url, 'kv/txn', { success: Array.from({ length: 120 }, (_, n) => ({ request_put: { key: btoa(`old${n}`) } })) });
+    await post(etcd.url, 'kv/txn', {
+      success: Array.from({ length: 120 }, (_, n) => ({ request_put: { key: btoa(`old${n}`) } })),
+    });
     await put('\u00FF\u0000', { value: btoa('x'.repeat(700_000)) });
-    const migration = kv('migrate', file('copy'), `--endpoints=${etcd.url}`, '--quiet-time=500', '--', ...flags(1));
+    const migration = kv('migrate', file('copy'), `--endpoints=${etcd.url}`, '--', ...flags(1));
     const said = (text: RegExp) => expect.poll(() => migration.seen.stdout, patience).toMatch(text);
     await said(/Following/u);
     await etcd.running.kill();
@@ -76,7 +78,13 @@ describe.skipIf(lacksEtcd)('migration from etcd', { timeout: 120_000 }, () => {
     const { certFile, keyFile, trustedCaFile } = createAuthority(file('.'), 'ca')('ann');
     const tls = [`--cert-file=${certFile}`, `--key-file=${keyFile}`, `--trusted-ca-file=${trustedCaFile}`, '--client-cert-auth'];
     const etcd = await etcdIn(file('etcd'), tls);
-    const setUp = ['user add root:secret', 'user add ann:old', 'role add r', 'role grant-permission r read a', 'user grant-role ann r'];
+    const setUp = [
+      'user add root:secret',
+      'user add ann:old',
+      'role add r',
+      'role grant-permission r read a',
+      'user grant-role ann r',
+    ];
     for (const line of [...setUp, 'put a 1', 'auth enable']) await control(etcd.url, line).output();
     const words = ['migrate', file('copy'), '--now', `--endpoints=${etcd.tlsUrl}`, `--cert=${certFile}`, `--key=${keyFile}`];
     const distrusting = kv(...words);
@@ -84,7 +92,9 @@ describe.skipIf(lacksEtcd)('migration from etcd', { timeout: 120_000 }, () => {
     expect(await kv(...words).refusal()).toMatch(/^78 E_SOURCE_DENIED/u);
     expect(await distrusting.refusal()).toMatch(/^74 E_SOURCE: .*certificate.*--cacert/u);
     writeFileSync(file('password'), 'secret\n');
-    expect(await kv(...words, '--user=root', `--password-file=${file('password')}`, '--', ...flags(1)).output()).toContain('sets one: ann\n');
+    expect(await kv(...words, '--user=root', `--password-file=${file('password')}`, '--', ...flags(1)).output()).toContain(
+      'sets one: ann\n',
+    );
     await serve(1, [], { members });
     for (const password of ['', 'old'])
       await expect(post(url(1), 'auth/authenticate', { name: 'ann', password })).rejects.toThrow('authentication failed');

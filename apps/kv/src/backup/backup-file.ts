@@ -30,7 +30,7 @@ export async function withBackup<T>(path: string, use: (backup: Backup) => T | P
 function check(path: string, file: number): Backup {
   const stats = fstatSync(file);
   const part = (from: number, bytes: number): Buffer => Buffer.concat([...piecesAt(file, from, bytes)], bytes);
-  const head = stats.isFile() ? part(0, blockBytes) : Buffer.alloc(blockBytes);
+  const head = stats.isFile() && stats.size > 0 ? part(0, blockBytes) : Buffer.alloc(blockBytes);
   checkKind(path, head);
   const end = stats.size - digestBytes;
   if (end < 2 * blockBytes || end % blockBytes !== 0) throw damaged(path, 'it is cut off');
@@ -67,7 +67,7 @@ function checkKind(path: string, head: Buffer): void {
 }
 
 function* piecesAt(file: number, from: number, bytes: number): Generator<Uint8Array, void> {
-  for (let done = 0; done < bytes; ) {
+  for (let done = 0; done < bytes;) {
     const piece = new Uint8Array(Math.min(readBytes, bytes - done));
     const count = readSync(file, piece, 0, piece.length, from + done);
     if (count === 0) return;

@@ -70,7 +70,8 @@ export async function seedDirectory(flags: MemberFlags, seed: Seed, report: (tex
     const unclosed = await new Promise<Failure | undefined>((resolve) => storage.close(resolve));
     problem ??= unclosed;
   }
-  return problem ?? rememberGenesis(directory, genesis) ?? (await markFinished(directory)) ?? identity;
+  problem ??= rememberGenesis(directory, genesis) ?? (await markFinished(directory));
+  return problem === undefined ? identity : { ...problem, text: `${problem.text} Empty ${directory} before the next restore.` };
 }
 
 async function writeSnapshot({ snapshots }: Storage, meta: SnapshotMeta, seed: Seed): Promise<SnapshotMeta | Failure> {

@@ -143,7 +143,7 @@ function attempt<T>(path: string, done: (result: NoInfer<T> | Failure) => void, 
 function readInto(target: Uint8Array, path: string, from: number): void {
   const fd = fs.openSync(path, 'r');
   try {
-    for (let filled = 0; filled < target.length; ) {
+    for (let filled = 0; filled < target.length;) {
       const count = fs.readSync(fd, target, filled, target.length - filled, from + filled);
       if (count === 0) throw new Error('a file that became shorter');
       filled += count;

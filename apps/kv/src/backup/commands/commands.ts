@@ -15,7 +15,9 @@ interface Command {
   readonly load: () => Promise<(path: string, argv: readonly string[], say: (line: string) => void) => Promise<void>>;
 }
 
-const readOnly = ['PATH is a backup, or the data directory of a stopped member. Nothing is changed. Exit code 65: it is damaged.'];
+const readOnly = [
+  'PATH is a backup, or the data directory of a stopped member. Nothing is changed. Exit code 65: it is damaged.',
+];
 
 const commands: Readonly<Record<CommandName, Command>> = {
   restore: {
@@ -68,7 +70,8 @@ export async function runCommand(name: CommandName, argv: readonly string[]): Pr
   // A reader such as `head` may leave early, which is no reason to stop halfway.
   process.stdout.on('error', () => undefined);
   try {
-    if (argv.includes('--help') || argv.includes('-h')) process.stdout.write(flagHelp({ name: usage, description, notes }, flags));
+    if (argv.includes('--help') || argv.includes('-h'))
+      process.stdout.write(flagHelp({ name: usage, description, notes }, flags));
     else if (/^(?:-|$)/u.test(path)) throw new CommandError('E_ARGUMENT', `${argument} is missing. Write ${usage} [flags].`, 64);
     else {
       const run = await load();

@@ -46,7 +46,11 @@ function watchInput(): () => boolean {
     .on('close', () => (heard ??= 'end'));
   return () => {
     if (heard === 'end')
-      throw new CommandError('E_FLAG_MISSING', 'the input ended before a line asked for the cut-over. Send one, or add --now.', 64);
+      throw new CommandError(
+        'E_FLAG_MISSING',
+        'the input ended before a line asked for the cut-over. Send one, or add --now.',
+        64,
+      );
     return heard === 'line';
   };
 }

@@ -30,13 +30,15 @@ interface Outcome {
   readonly isFinal: boolean;
 }
 
-const attemptsPerEndpoint = 4;
-const retryMs = 500;
+// With pauses that grow by `retryMs`, these outlast a restart of a minute.
+const attemptsPerEndpoint = 25;
+const retryMs = 200;
 const lookMs = 100;
 
 /** Copies etcd. After a compaction ahead of the watch, or a lost connection, it begins again at the next endpoint. */
 export async function copySource(migration: Migration): Promise<Outcome> {
   const { endpoints } = migration.source;
+  let wasReached = false;
   for (let attempt = 1; ; attempt++) {
     const url = at(endpoints, (attempt - 1) % endpoints.length);
     const connection = new SourceConnection(url, migration.source);
@@ -47,8 +49,13 @@ export async function copySource(migration: Migration): Promise<Outcome> {
       const what = `${url} cannot be copied (${error.message})`;
       if (error.status.code === Code.permissionDenied || /authentication failed|user name is empty/u.test(error.message))
         throw new CommandError('E_SOURCE_DENIED', `${what}. Give --user and --password-file of a user with the role root.`, 78);
-      if (attempt === attemptsPerEndpoint * endpoints.length)
-        throw new CommandError('E_SOURCE', `${what}. Nothing was saved. Check --endpoints, and for TLS --cacert, --cert and --key.`, 74);
+      wasReached ||= connection.hasAnswered;
+      if (attempt === (wasReached ? attemptsPerEndpoint : 1) * endpoints.length)
+        throw new CommandError(
+          'E_SOURCE',
+          `${what}. Nothing was saved. Check --endpoints, and for TLS --cacert, --cert and --key.`,
+          74,
+        );
       migration.say(`${what}. Beginning again.`);
     } finally {
       connection.close();

@@ -43,7 +43,7 @@ export class KeyMirror {
   async fill(): Promise<void> {
     this.revision = (await this.header()).revision;
     this.follow().catch((error: unknown) => (this.failure = new RpcError(statusOf(error))));
-    for (let key: Uint8Array = zero, limit = page.fewestKeys; ; ) {
+    for (let key: Uint8Array = zero, limit = page.fewestKeys; ;) {
       const { kvs, more } = await this.range({ ...everything, key, limit });
       let bytes = 0;
       for (const kv of kvs) {
@@ -69,7 +69,7 @@ export class KeyMirror {
   /** Waits until the watch has brought those writes, and returns its revision. Every revision has an event. */
   async catchUp(): Promise<number> {
     const { revision } = await this.header();
-    for (let silentMs = 0; this.revision < revision; ) {
+    for (let silentMs = 0; this.revision < revision;) {
       const before = this.revision;
       await pause(lookMs);
       silentMs = this.revision === before ? silentMs + lookMs : 0;
@@ -91,7 +91,9 @@ export class KeyMirror {
   /** Some versions of etcd drop a deletion from a watch when they compact at its revision (etcd-io/etcd#18089). */
   private async compareCount(revision: number, own: number): Promise<void> {
     const { count } = await this.range({ ...everything, revision, countOnly: true }).catch((error: unknown) => {
-      throw statusOf(error).code === Code.outOfRange ? interruption(`revision ${revision} was compacted before its check`) : error;
+      throw statusOf(error).code === Code.outOfRange
+        ? interruption(`revision ${revision} was compacted before its check`)
+        : error;
     });
     if (count !== own) throw interruption(`etcd has ${count} keys at revision ${revision}, but its watch led to ${own}`);
   }
@@ -106,7 +108,8 @@ export class KeyMirror {
     // Without fragments a response holds whole revisions.
     for await (const response of this.source.responses('Watch/Watch', WatchResponse, encoded(WatchRequest, { createRequest }))) {
       const { compactRevision, canceled, cancelReason, events } = response;
-      if (compactRevision > 0) throw interruption(`etcd compacted at revision ${compactRevision}, ahead of the copy at ${this.revision}`);
+      if (compactRevision > 0)
+        throw interruption(`etcd compacted at revision ${compactRevision}, ahead of the copy at ${this.revision}`);
       if (canceled) throw interruption(`etcd canceled the watch: ${cancelReason}`);
       for (const { type, kv } of events) {
         if (kv === undefined) throw interruption('an event has no key');

@@ -22,6 +22,7 @@ export function interruption(text: string): RpcError {
 
 /** A gRPC connection to one member of etcd. All its failures are RpcErrors. */
 export class SourceConnection {
+  hasAnswered = false;
   private readonly session: ClientHttp2Session;
   private readonly login: SourceOptions['login'];
   private token: string | undefined;
@@ -54,7 +55,8 @@ export class SourceConnection {
     try {
       return await this.once(method, type, request);
     } catch (error) {
-      if (!/invalid auth token|revision (?:of auth store|in header) is old|user name is empty/u.test(statusOf(error).text)) throw error;
+      if (!/invalid auth token|revision (?:of auth store|in header) is old|user name is empty/u.test(statusOf(error).text))
+        throw error;
       await this.logIn();
       return this.once(method, type, request);
     }
@@ -68,6 +70,7 @@ export class SourceConnection {
       for await (const message of messagesOf(stream)) {
         const response = type.decode(message, limits);
         if (response === undefined) throw new Error(`the answer to ${method} is malformed`);
+        this.hasAnswered = true;
         yield response;
       }
     } catch (error) {

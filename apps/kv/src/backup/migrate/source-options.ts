@@ -45,6 +45,10 @@ function contextOf(files: SecureContextOptions): SecureContext {
   try {
     return createSecureContext(files);
   } catch (error) {
-    throw new CommandError('E_TLS', `--cert and --key cannot be used (${(error as Error).message}). Give a pair in PEM format.`, 78);
+    throw new CommandError(
+      'E_TLS',
+      `--cert and --key cannot be used (${(error as Error).message}). Give a pair in PEM format.`,
+      78,
+    );
   }
 }
