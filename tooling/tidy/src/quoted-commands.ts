@@ -67,7 +67,8 @@ function flagsOf(files: readonly SourceFile[]): ReadonlyMap<string, ReadonlySet<
     const app = /^apps\/(?<app>[^/]+)\/bin\/quorate-\k<app>\.mjs$/u.exec(path)?.groups?.['app'];
     if (app === undefined) continue;
     const own = files.filter((file) => file.path.startsWith(`apps/${app}/src/cli/`)).flatMap(namesIn);
-    tables.set(app, new Set([...common, ...(own.length > 0 ? own : member)]));
+    const further = files.filter((file) => file.path.startsWith(`apps/${app}/src/`) && file.path.endsWith('-flags.ts'));
+    tables.set(app, new Set([...common, ...further.flatMap(namesIn), ...(own.length > 0 ? own : member)]));
   }
   return tables;
 }

@@ -96,10 +96,10 @@ class OverlayDisk implements Disk {
   }
 
   /** Takes no lock, but respects one: files that change while they are read would look damaged. */
-  lock(path: string, done: Done): void {
+  lock(path: string, answer: Done): void {
     isHeld(path).then(
-      (held) => done(held ? locked(path, 'a member') : undefined),
-      (error: unknown) => done(diskFailure('read', path, error as Error)),
+      (held) => answer(held ? locked(path, 'a member') : undefined),
+      (error: unknown) => answer(diskFailure('read', path, error as Error)),
     );
   }
 
