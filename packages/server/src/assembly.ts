@@ -95,12 +95,13 @@ export async function loadStorage(
     readonly host: Host;
     /** Writes one line to the operator's log. */
     readonly report: (text: string) => void;
+    readonly onSync?: ((durationMs: number) => void) | undefined;
   },
 ): Promise<Storage> {
   if (kind === 'memory') return (await import('@quorate/storage-memory')).memoryStorage({ host: options.host });
   const { fileStorage, nodeDisk } = await import('@quorate/storage-file');
-  const { directory, host, report } = options;
-  return fileStorage({ directory, disk: nodeDisk({ report }), host, report });
+  const { directory, host, report, onSync } = options;
+  return fileStorage({ directory, disk: nodeDisk({ report }), host, report, ...(onSync && { onSync }) });
 }
 
 function erased<M>(core: CoreKind<M>): CoreKind<never> {

@@ -194,7 +194,8 @@ class MemberProcess {
     const clientTransport = native.length === 0 ? undefined : await loadTransport('tcp', forClients);
     if (isFailure(clientTransport)) return clientTransport;
     const report = (text: string): void => this.#output.logger.warn(text);
-    const storage = await loadStorage(flags.storage, { directory: dataDir, host: this.#host, report });
+    const onSync = this.#definition.observeSyncs?.(context);
+    const storage = await loadStorage(flags.storage, { directory: dataDir, host: this.#host, report, onSync });
     return createReplica({
       host: this.#host,
       ...parts,

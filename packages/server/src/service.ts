@@ -28,6 +28,8 @@ export interface ServiceDefinition {
    * rejection stops the member.
    */
   openDoors(context: ServiceContext): Promise<readonly Door[]>;
+  /** Returns a function that hears how long each sync of the journal took, for a metric of the service. */
+  observeSyncs?(context: StateMachineContext): (durationMs: number) => void;
 }
 
 /** The defaults of flags that differ from service to service. */

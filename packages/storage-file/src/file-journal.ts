@@ -331,6 +331,7 @@ class FileJournal implements Journal {
     counts.bytes += encoded.bytes;
     counts.lastSyncMs = syncMs;
     if (syncMs > counts.maxSyncMs) counts.maxSyncMs = syncMs;
+    this.#context.onSync?.(syncMs);
   }
 
   /** Recycles segments once a durable batch records that they are no longer needed, and prepares the next segment in time. */

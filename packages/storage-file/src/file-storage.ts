@@ -206,7 +206,7 @@ class FileStorage implements Storage {
   }
 
   #assemble(identity: Identity): void {
-    const { directory, disk, host, group, segmentBytes, report } = this.#options;
+    const { directory, disk, host, group, segmentBytes, report, onSync } = this.#options;
     // Batches of another disk's journal have another salt.
     const owner = { group, salt: disk.crc32(encodeText(identity.diskId), 0) };
     const { incarnation } = identity;
@@ -218,6 +218,7 @@ class FileStorage implements Storage {
       incarnation,
       segmentBytes,
       report,
+      onSync,
     });
     this.#snapshots = createFileSnapshots({ disk, directory: `${directory}/snapshots` });
   }

@@ -17,6 +17,8 @@ export interface FileStorageOptions {
   readonly segmentBytes?: number;
   /** Writes one line to the operator's log at a start, such as "a batch that was never acknowledged was cut off". */
   readonly report?: (text: string) => void;
+  /** Hears how long each sync of the journal took, for metrics. It must not throw. */
+  readonly onSync?: (durationMs: number) => void;
 }
 
 /** The defaults of {@link FileStorageOptions}. */
@@ -35,7 +37,7 @@ const largest = 1_073_741_824;
 
 const table: OptionTable<Required<FileStorageOptions>> = {
   of: 'fileStorage',
-  defaults: { ...defaultFileStorageOptions, report: () => undefined },
+  defaults: { ...defaultFileStorageOptions, report: () => undefined, onSync: () => undefined },
   rules: {
     directory: { words: 'a path', accepts: (value) => typeof value === 'string' && value !== '' },
     disk: { having: ['open', 'write', 'read', 'sync', 'lock'] },
@@ -43,6 +45,7 @@ const table: OptionTable<Required<FileStorageOptions>> = {
     group: { wholeFrom: 0, upTo: 0xffff_ffff },
     segmentBytes: { words: `a multiple of 4096 from ${smallest} to ${largest}`, accepts: isSegmentSize },
     report: { type: 'function' },
+    onSync: { type: 'function' },
   },
 };
 

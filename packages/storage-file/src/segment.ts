@@ -27,6 +27,7 @@ export interface JournalContext {
   readonly segmentBytes: number;
   /** Writes one line to the operator's log: a finding at the start, and what was done about it. */
   readonly report: (text: string) => void;
+  readonly onSync?: (durationMs: number) => void;
 }
 
 /** The file name of a generation's segment. */
