@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { KeyHistory } from '../src/store/key-history.ts';
 import { KeyTree } from '../src/store/key-tree.ts';
 import { RecordArena } from '../src/store/record-arena.ts';
 import { Version } from '../src/store/version.ts';
@@ -31,10 +32,10 @@ function scan(tree: KeyTree, start: number, end: number | undefined, limit = Inf
 // Every third key has only old versions: it is in the tree, but does not exist.
 function insert(tree: KeyTree, number: number): void {
   const key = keyOf(number);
-  const history = tree.findOrInsert(key);
-  if (history.length > 0 || number % 3 === 0) return;
-  history.append(new Version(arena, history, { modRevision: 2, sub: 0, createRevision: 2, version: 1 }, key));
-  tree.adjustLive(key, 1);
+  if (tree.find(key) !== undefined) return;
+  const history = new KeyHistory(key);
+  if (number % 3 > 0) history.append(new Version(arena, history, { modRevision: 2, sub: 0, createRevision: 2, version: 1 }, key));
+  tree.insert(history);
 }
 
 function remove(tree: KeyTree, number: number): void {
@@ -68,7 +69,7 @@ describe('the tree of keys', () => {
     fc.assert(
       fc.property(fc.array(anyKey, { maxLength: 400, size: 'max' }), anyKey, anyKey, (keys, start, end) => {
         const tree = new KeyTree();
-        for (const key of keys) tree.findOrInsert(key);
+        for (const key of keys) if (tree.find(key) === undefined) tree.insert(new KeyHistory(key));
         const sorted = [...new Set(keys.map((key) => key.toString('hex')))]
           .map((hex) => Buffer.from(hex, 'hex'))
           .sort(Buffer.compare);

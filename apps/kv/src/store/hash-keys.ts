@@ -1,8 +1,6 @@
-import { KeyValue } from '@quorate/codec-protobuf/etcd';
 import { crc32 } from '@quorate/interface';
 import { KeyCursor } from './key-cursor.ts';
 import type { MvccStore } from './mvcc-store.ts';
-import { encoded } from './operation.ts';
 import type { Steps } from './pace.ts';
 
 /** CRC-32 of all versions up to a revision. Members with the same compaction get the same hash, however much they have freed. */
@@ -16,10 +14,7 @@ export function* hashKeys(store: MvccStore, revision: number): Steps<number> {
     for (let keys = cursor.next(Infinity); keys.length > 0; keys = cursor.next(Infinity)) {
       for (const version of keys.flatMap((history) => history.from(history.obsolete(compacted)))) {
         if (version.modRevision > revision) continue;
-        const record =
-          version.type === 'put'
-            ? version.record(version.recordBytes)
-            : encoded(KeyValue, { key: version.key, modRevision: version.modRevision });
+        const record = version.record(version.recordBytes);
         hash = crc32(record, hash);
         bytes += record.length;
         if (bytes < store.pace.bytes) continue;

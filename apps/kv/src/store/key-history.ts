@@ -1,49 +1,59 @@
 import { invariant } from '@quorate/interface';
 import type { Version } from './version.ts';
+import { bytesFieldBytes } from './wire.ts';
 
-// Shared, because a growing array has room for 17 items, while most keys have only one or two versions.
 const none: Version[] = [];
 
-// V8 stores arrays up to this size within the object; longer ones need a separate buffer.
-const ownKeyBytes = 64;
+// `push` makes room for 16 more items, which most keys never need. So a shorter array is copied instead.
+const longHistory = 16;
 
 /** All versions of one key that are not compacted, oldest first. */
 export class KeyHistory {
-  /** A long key is a view of the oldest version's record, and needs no memory of its own. */
-  key: Uint8Array;
-  private oldest: Version | undefined;
-  private newer: Version[] = none;
+  /** The key lies in the oldest version's record: `keyBytes` bytes of `keySource` at `keyStart`. A view would cost 100 bytes per key. */
+  keySource: Uint8Array;
+  keyStart = 0;
+  readonly keyBytes: number;
+  private newest: Version | undefined;
+  /** Most keys have one or two versions, and need no array of their own. */
+  private older: Version | Version[] = none;
 
   /** The history refers to `key` until the first version is added, which must happen before these bytes change. */
   constructor(key: Uint8Array) {
-    this.key = key;
+    this.keySource = key;
+    this.keyBytes = key.length;
+  }
+
+  get key(): Uint8Array {
+    const { keySource, keyStart, keyBytes } = this;
+    return keyBytes === keySource.length ? keySource : keySource.subarray(keyStart, keyStart + keyBytes);
   }
 
   get length(): number {
-    return this.oldest === undefined ? 0 : 1 + this.newer.length;
+    if (this.newest === undefined) return 0;
+    return Array.isArray(this.older) ? this.older.length + 1 : 2;
   }
 
   /** The version at a position; 0 is the oldest. */
   at(place: number): Version {
-    const found = place === 0 ? this.oldest : this.newer[place - 1];
-    invariant(found !== undefined, 'a version is looked up where there is one');
-    return found;
+    const { older, length } = this;
+    invariant(place >= 0 && place < length, 'a version is looked up where there is one');
+    return (place === length - 1 ? this.newest : Array.isArray(older) ? older[place] : older) as Version;
   }
 
   /** The versions from a position on. */
   from(place: number): Version[] {
-    return this.oldest === undefined ? [] : [this.oldest, ...this.newer].slice(place);
+    return this.newest === undefined ? [] : none.concat(this.older, this.newest).slice(place);
   }
 
   /** The newest version, or undefined where the key does not exist now. */
   current(): Version | undefined {
-    const newest = this.newest();
+    const { newest } = this;
     return newest !== undefined && newest.version > 0 ? newest : undefined;
   }
 
   /** The version that was current at `revision`, or undefined where the key did not exist then. */
   asOf(revision: number): Version | undefined {
-    const newest = this.newest();
+    const { newest } = this;
     if (newest !== undefined && newest.modRevision <= revision) return newest.version > 0 ? newest : undefined;
     const place = this.placeAsOf(revision);
     if (place < 0) return undefined;
@@ -52,19 +62,21 @@ export class KeyHistory {
   }
 
   append(version: Version): void {
-    const newest = this.newest();
+    const { newest, older } = this;
     invariant(newest === undefined || newest.modRevision <= version.modRevision, 'versions of a key rise');
-    if (newest === undefined) {
-      this.oldest = version;
-      if (this.key.length <= ownKeyBytes) this.key = this.key.slice();
-      this.moved(version);
-    } else if (this.newer === none) this.newer = [version];
-    else this.newer.push(version);
+    this.newest = version;
+    if (newest === undefined) this.moved(version);
+    else if (older === none) this.older = newest;
+    else if (!Array.isArray(older)) this.older = [older, newest];
+    else if (older.length < longHistory) this.older = older.concat([newest]);
+    else older.push(newest);
   }
 
   /** Must be called when the record of one of its versions has moved. */
   moved(version: Version): void {
-    if (version === this.oldest && this.key.length > ownKeyBytes) this.key = version.recordKey();
+    if (this.newest === undefined || version !== this.at(0)) return;
+    this.keySource = version.chunk.bytes;
+    this.keyStart = version.start + bytesFieldBytes(this.keyBytes) - this.keyBytes;
   }
 
   /** The version that `version` replaced, if the key existed then. */
@@ -88,19 +100,14 @@ export class KeyHistory {
 
   /** Removes and returns the oldest `count` versions. */
   drop(count: number): readonly Version[] {
-    const { oldest, newer } = this;
-    if (oldest === undefined || count === 0) return none;
-    const dropped = [oldest, ...newer.slice(0, count - 1)];
-    this.oldest = newer[count - 1];
-    this.newer = newer.length > count ? newer.slice(count) : none;
-    if (this.oldest !== undefined) this.moved(this.oldest);
+    const { older, newest, length } = this;
+    const dropped: Version[] = [];
+    for (let place = 0; place < count; place++) dropped.push(this.at(place));
+    const left = length - count;
+    this.older = left < 2 ? none : left > 2 && Array.isArray(older) ? older.slice(count) : this.at(count);
+    this.newest = left > 0 ? newest : undefined;
+    if (left > 0) this.moved(this.at(0));
     return dropped;
-  }
-
-  private newest(): Version | undefined {
-    const { newer } = this;
-    // Reading index −1 of an empty array would make this lookup slow for all keys.
-    return newer.length === 0 ? this.oldest : newer[newer.length - 1];
   }
 
   // The position of the last version whose revision is not above `revision`; -1 where there is none.

@@ -21,7 +21,8 @@ export class KeySearch {
     let high = bounds.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if (this.isBelow(bounds[middle] as Uint8Array)) high = middle;
+      const bound = bounds[middle] as Uint8Array;
+      if (this.compare(bound, 0, bound.length) < 0) high = middle;
       else low = middle + 1;
     }
     return low;
@@ -33,38 +34,23 @@ export class KeySearch {
     let high = entries.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if (this.isAbove((entries[middle] as KeyHistory).key)) low = middle + 1;
+      const { keySource, keyStart, keyBytes } = entries[middle] as KeyHistory;
+      if (this.compare(keySource, keyStart, keyBytes) > 0) low = middle + 1;
       else high = middle;
     }
     return low;
   }
 
-  private isBelow(other: Uint8Array): boolean {
+  // Negative, zero or positive as the key is below, equal to or above the `bytes` of `other` at `start`.
+  private compare(other: Uint8Array, start: number, bytes: number): number {
     const { key } = this;
-    const shared = this.sharedWith(other);
-    const below =
-      shared < key.length ? shared < other.length && byteAt(key, shared) < byteAt(other, shared) : shared < other.length;
-    if (below) this.sharedAbove = shared;
-    else this.sharedBelow = shared;
-    return below;
-  }
-
-  private isAbove(other: Uint8Array): boolean {
-    const { key } = this;
-    const shared = this.sharedWith(other);
-    const above =
-      shared < other.length ? shared < key.length && byteAt(other, shared) < byteAt(key, shared) : shared < key.length;
-    if (above) this.sharedBelow = shared;
-    else this.sharedAbove = shared;
-    return above;
-  }
-
-  private sharedWith(other: Uint8Array): number {
-    const { key } = this;
-    const end = Math.min(key.length, other.length);
-    let place = Math.min(this.sharedBelow, this.sharedAbove, end);
-    while (place < end && key[place] === other[place]) place++;
-    return place;
+    const end = Math.min(key.length, bytes);
+    let shared = Math.min(this.sharedBelow, this.sharedAbove, end);
+    while (shared < end && key[shared] === other[start + shared]) shared++;
+    const order = shared < end ? byteAt(key, shared) - byteAt(other, start + shared) : key.length - bytes;
+    if (order < 0) this.sharedAbove = shared;
+    else if (order > 0) this.sharedBelow = shared;
+    return order;
   }
 }
 

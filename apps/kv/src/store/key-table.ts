@@ -14,20 +14,20 @@ export class KeyTable {
   private readonly parts: (TablePart | undefined)[] = Array.from({ length: parts }, () => undefined);
 
   find(key: Uint8Array): KeyHistory | undefined {
-    const hash = hashOf(key);
+    const hash = hashOf(key, 0, key.length);
     return this.parts[hash & (parts - 1)]?.find(key, hash);
   }
 
   /** Adds a key, which must not be in the table. */
   add(history: KeyHistory): void {
-    const hash = hashOf(history.key);
+    const hash = hashOf(history.keySource, history.keyStart, history.keyBytes);
     const part = (this.parts[hash & (parts - 1)] ??= new TablePart());
     part.add(history, hash);
   }
 
   /** Removes a key, which must be in the table. */
   remove(history: KeyHistory): void {
-    const hash = hashOf(history.key);
+    const hash = hashOf(history.keySource, history.keyStart, history.keyBytes);
     at(this.parts as readonly TablePart[], hash & (parts - 1)).remove(history, hash);
   }
 }
@@ -43,7 +43,7 @@ class TablePart {
     for (let slot = home(hash, mask); ; slot = (slot + 1) & mask) {
       const history = slots[slot];
       if (history === undefined) return undefined;
-      if (hashes[slot] === hash && equalBytes(history.key, key)) return history;
+      if (hashes[slot] === hash && hasKey(history, key)) return history;
     }
   }
 
@@ -60,10 +60,10 @@ class TablePart {
     while (slots[gap] !== history) gap = (gap + 1) & mask;
     // Entries after the gap that belong further forward move back, so that no search stops too early (Knuth, vol. 3, §6.4, algorithm R).
     for (let slot = (gap + 1) & mask; slots[slot] !== undefined; slot = (slot + 1) & mask) {
-      const wanted = home(at(hashes, slot), mask);
+      const wanted = home(hashes[slot] as number, mask);
       if (((slot - wanted) & mask) < ((slot - gap) & mask)) continue;
       slots[gap] = slots[slot];
-      hashes[gap] = at(hashes, slot);
+      hashes[gap] = hashes[slot] as number;
       gap = slot;
     }
     slots[gap] = undefined;
@@ -76,7 +76,7 @@ class TablePart {
     this.slots = emptySlots(slots.length * 2);
     for (let slot = 0; slot < slots.length; slot++) {
       const history = slots[slot];
-      if (history !== undefined) this.place(history, at(hashes, slot));
+      if (history !== undefined) this.place(history, hashes[slot] as number);
     }
   }
 
@@ -90,7 +90,7 @@ class TablePart {
 }
 
 function emptySlots(length: number): (KeyHistory | undefined)[] {
-  return Array.from({ length }, () => undefined);
+  return new Array<KeyHistory | undefined>(length).fill(undefined);
 }
 
 // The low bits of the hash select the part.
@@ -99,16 +99,16 @@ function home(hash: number, mask: number): number {
 }
 
 // FNV-1a with the final mix of Murmur3, because the high bits of FNV-1a are badly distributed.
-function hashOf(key: Uint8Array): number {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ (key[i] as number), 0x01000193);
+export function hashOf(source: Uint8Array, start: number, bytes: number): number {
+  let hash = 0x811c9dc5 | 0;
+  for (let i = start; i < start + bytes; i++) hash = Math.imul(hash ^ (source[i] as number), 0x01000193);
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
   return hash ^ (hash >>> 16);
 }
 
-function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
-  if (a.length !== b.length) return false;
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
+function hasKey({ keySource, keyStart, keyBytes }: KeyHistory, key: Uint8Array): boolean {
+  if (keyBytes !== key.length) return false;
+  for (let i = 0; i < keyBytes; i++) if (keySource[keyStart + i] !== key[i]) return false;
   return true;
 }

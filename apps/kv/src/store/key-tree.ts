@@ -1,6 +1,6 @@
 import { at, invariant } from '@quorate/interface';
 import { compareBytes } from './compare-bytes.ts';
-import { KeyHistory } from './key-history.ts';
+import type { KeyHistory } from './key-history.ts';
 import { KeySearch } from './key-search.ts';
 import { KeyTable } from './key-table.ts';
 
@@ -49,19 +49,14 @@ export class KeyTree {
     return this.table.find(key);
   }
 
-  /**
-   * Returns the history of `key`, or creates it. A new history refers to `key` itself until its first version is added, which must happen
-   * before these bytes change.
-   */
-  findOrInsert(key: Uint8Array): KeyHistory {
-    const found = this.table.find(key);
-    if (found !== undefined) return found;
-    const history = new KeyHistory(key);
-    const split = insertInto(this.root, history, new KeySearch(key));
-    if (split !== undefined) this.root = innerNode([split.bound], [this.root, split.right]);
-    this.table.add(history);
-    this.count++;
-    return history;
+  /** Adds a key, which must not be in the tree. */
+  insert(history: KeyHistory): void {
+    this.add(history, new KeySearch(history.key));
+  }
+
+  /** Adds a key that is above all keys that the tree ever had, without a search. */
+  append(history: KeyHistory): void {
+    this.add(history, undefined);
   }
 
   /** Removes a key, which must be in the tree. */
@@ -72,7 +67,7 @@ export class KeyTree {
     this.count--;
   }
 
-  /** Must be called whenever a key begins to exist (1) or stops existing (−1). */
+  /** Must be called whenever a key in the tree begins to exist (1) or stops existing (−1). */
   adjustLive(key: Uint8Array, change: 1 | -1): void {
     const search = new KeySearch(key);
     let node = this.root;
@@ -96,6 +91,13 @@ export class KeyTree {
    */
   scan(start: Uint8Array, end: Uint8Array | undefined, visit: (history: KeyHistory) => boolean): void {
     scanNode(this.root, { search: new KeySearch(start), end, visit });
+  }
+
+  private add(history: KeyHistory, search: KeySearch | undefined): void {
+    const split = insertInto(this.root, history, search);
+    if (split !== undefined) this.root = innerNode([split.bound], [this.root, split.right]);
+    this.table.add(history);
+    this.count++;
   }
 
   private liveBelow(key: Uint8Array): number {
@@ -126,13 +128,16 @@ function recount(leaf: Leaf): number {
   return leaf.live;
 }
 
-function insertInto(node: Node, history: KeyHistory, search: KeySearch): Split | undefined {
+// Without a search, the key goes to the end.
+function insertInto(node: Node, history: KeyHistory, search: KeySearch | undefined): Split | undefined {
+  if (history.current() !== undefined) node.live++;
   if (node.leaf) {
-    node.entries.splice(search.lowerBound(node.entries), 0, history);
+    if (search === undefined) node.entries.push(history);
+    else node.entries.splice(search.lowerBound(node.entries), 0, history);
     return node.entries.length > fanout ? splitLeaf(node, history) : undefined;
   }
-  const place = search.childPlace(node.bounds);
-  const split = insertInto(at(node.children, place), history, search);
+  const place = search?.childPlace(node.bounds) ?? node.bounds.length;
+  const split = insertInto(node.children[place] as Node, history, search);
   if (split === undefined) return undefined;
   node.bounds.splice(place, 0, split.bound);
   node.children.splice(place + 1, 0, split.right);
@@ -195,7 +200,7 @@ function scanLeaf(entries: readonly KeyHistory[], scan: Scan, fromStart: boolean
   const last = entries[entries.length - 1];
   const check = end !== undefined && last !== undefined && compareBytes(last.key, end) >= 0;
   for (let place = fromStart ? search.lowerBound(entries) : 0; place < entries.length; place++) {
-    const history = at(entries, place);
+    const history = entries[place] as KeyHistory;
     if (check && compareBytes(history.key, end) >= 0) return false;
     if (!visit(history)) return false;
   }

@@ -2,7 +2,7 @@ import type { AlarmMember } from '@quorate/codec-protobuf/etcd';
 import { invariant } from '@quorate/interface';
 import { AuthTable } from './auth/auth-table.ts';
 import { ChangeLog } from './change-log.ts';
-import type { KeyHistory } from './key-history.ts';
+import { KeyHistory } from './key-history.ts';
 import { KeyTree } from './key-tree.ts';
 import { LeaseTable } from './leases/lease-table.ts';
 import { defaultPace, type Pace } from './pace.ts';
@@ -16,8 +16,8 @@ const sweepPerCommand = 64;
 // The number of changes examined between commands, when no client waits.
 const sweepAtRest = 512;
 
-// The memory that a key, a change or a lease needs beside its record, roughly.
-const overheadBytes = 64;
+// What the objects for each of these take on a 64-bit V8, with their places in trees, tables and lists. A test compares them with the heap.
+const objectBytes = { key: 96, version: 112, lease: 450, leasedKey: 40 } as const;
 // etcdctl divides by the size of a store.
 const emptyStoreBytes = 4096;
 
@@ -74,6 +74,8 @@ export class MvccStore {
   /** The number of changes of the running command, which are the newest in `changes`. */
   pending = 0;
   private recordBytes = 0;
+  private versions = 0;
+  private leasedKeys = 0;
   /** The total bytes of all versions that were replaced or deleted since the start. */
   private replacedBytes = 0;
   private readonly holds = new Set<Hold>();
@@ -100,9 +102,15 @@ export class MvccStore {
     return this.recordBytes;
   }
 
-  /** The size that operators see, and that counts against the quota. */
+  /** The memory of the store, without the holes between records. Operators see it, and it counts against the quota. */
   get footprintBytes(): number {
-    return emptyStoreBytes + this.recordBytes + overheadBytes * (this.tree.size + this.changes.length + this.leases.size);
+    return emptyStoreBytes + this.recordBytes + this.heapBytes;
+  }
+
+  /** The part of the footprint that counts against V8's heap limit: all but the records. */
+  get heapBytes(): number {
+    const { key, version, lease, leasedKey } = objectBytes;
+    return key * this.tree.size + version * this.versions + lease * this.leases.size + leasedKey * this.leasedKeys;
   }
 
   hasAlarm(type: AlarmMember['alarm']): boolean {
@@ -122,15 +130,17 @@ export class MvccStore {
 
   /** Sets the value of a key. The value is copied. */
   put(key: Uint8Array, value: Uint8Array, lease = 0n): Version {
-    const history = this.tree.findOrInsert(key);
+    const known = this.tree.find(key);
+    const history = known ?? new KeyHistory(key);
     const old = history.current();
     const modRevision = this.committed + 1;
     const createRevision = old === undefined ? modRevision : old.createRevision;
     const version = old === undefined ? 1 : old.version + 1;
     const added = new Version(this.arena, history, { modRevision, sub: this.pending, createRevision, version, lease }, value);
     history.append(added);
-    this.leases.move(history, old?.lease ?? 0n, lease);
-    if (old === undefined) this.tree.adjustLive(key, 1);
+    this.moveLease(history, old?.lease ?? 0n, lease);
+    if (known === undefined) this.tree.insert(history);
+    else if (old === undefined) this.tree.adjustLive(key, 1);
     else this.replacedBytes += old.recordBytes;
     this.pending++;
     this.admit(added);
@@ -145,7 +155,7 @@ export class MvccStore {
     const place = { modRevision: this.committed + 1, sub: this.pending, createRevision: 0, version: 0 };
     const tombstone = new Version(this.arena, history, place, noBytes);
     history.append(tombstone);
-    this.leases.move(history, current.lease, 0n);
+    this.moveLease(history, current.lease, 0n);
     this.tree.adjustLive(history.key, -1);
     this.pending++;
     this.admit(tombstone);
@@ -186,14 +196,13 @@ export class MvccStore {
   restoreVersion(version: Version): void {
     version.owner.append(version);
     this.recordBytes += version.recordBytes;
+    this.versions++;
   }
 
-  /** Called when all versions of a key have been restored. */
+  /** Adds a key once all its versions have been restored. */
   restoredKey(history: KeyHistory): void {
-    const current = history.current();
-    if (current === undefined) return;
-    this.tree.adjustLive(history.key, 1);
-    this.leases.move(history, 0n, current.lease);
+    this.tree.append(history);
+    this.moveLease(history, 0n, history.current()?.lease ?? 0n);
   }
 
   /** Ends a restore. `changes`: all restored versions from `firstWatchable` on, in the order of the log. */
@@ -203,9 +212,16 @@ export class MvccStore {
     this.changes.fill(changes);
   }
 
+  private moveLease(history: KeyHistory, from: bigint, to: bigint): void {
+    if (from === to) return;
+    this.leases.move(history, from, to);
+    this.leasedKeys += Number(to !== 0n) - Number(from !== 0n);
+  }
+
   private admit(version: Version): void {
     this.changes.push(version);
     this.recordBytes += version.recordBytes;
+    this.versions++;
   }
 
   private nextToSweep(revision: number, firstWatchable: number): Version | undefined {
@@ -239,6 +255,7 @@ export class MvccStore {
       if (obsolete === 0) continue;
       for (const version of history.drop(obsolete)) {
         this.recordBytes -= version.recordBytes;
+        this.versions--;
         this.arena.drop(version);
       }
       if (history.length === 0) this.tree.remove(history);

@@ -14,16 +14,22 @@ export class RecordChunk {
   live = 0;
   /** True once no more records are written into this chunk. */
   full = false;
-  /** The versions whose records were written here, in order. Some may have been dropped or moved since. */
-  residents: Version[] = [];
+  /** The versions whose records lie here, in order; undefined in the place of a dropped one. */
+  residents: (Version | undefined)[] = [];
+  private readonly buffer: ArrayBuffer;
 
   constructor(bytes: number) {
-    this.bytes = new Uint8Array(bytes);
+    this.buffer = new ArrayBuffer(bytes);
+    this.bytes = new Uint8Array(this.buffer);
+  }
+
+  /** The same as `bytes.subarray`, which is slower, because it looks up the buffer and the constructor. */
+  view(start: number, end: number): Uint8Array {
+    return new Uint8Array(this.buffer, start, end - start);
   }
 }
 
-/** The chunk of versions without a record. */
-export const noChunk: RecordChunk = new RecordChunk(0);
+const noChunk = new RecordChunk(0);
 
 /**
  * The memory for the records of all versions. An array for each record would cost the garbage collector more than the store needs for the
@@ -49,7 +55,6 @@ export class RecordArena {
   /** Registers `version`, whose record was written after the used part of its chunk. */
   admit(version: Version): void {
     const { chunk, recordBytes } = version;
-    if (recordBytes === 0) return;
     invariant(version.start === chunk.used, 'records lie one behind the other');
     chunk.used += recordBytes;
     chunk.live += recordBytes;
@@ -59,9 +64,9 @@ export class RecordArena {
   /** Drops a version. A reader that still refers to it can read its record. */
   drop(version: Version): void {
     const { chunk, recordBytes } = version;
-    invariant(version.kept && chunk.live >= recordBytes, 'a version is dropped once');
-    version.kept = false;
-    if (recordBytes === 0) return;
+    const place = chunk.residents.indexOf(version);
+    invariant(place >= 0, 'a version is dropped once');
+    chunk.residents[place] = undefined;
     const wasSparse = isSparse(chunk);
     chunk.live -= recordBytes;
     // A chunk is listed only once, when it becomes half empty. An empty chunk needs no tidying.
@@ -79,7 +84,7 @@ export class RecordArena {
     // Some of the chunks may have become empty since they were listed.
     while (chunk !== undefined && chunk.live === 0) chunk = this.sparse.pop();
     if (chunk === undefined) return;
-    for (const version of chunk.residents) if (version.kept && version.chunk === chunk) this.move(version);
+    for (const version of chunk.residents) if (version !== undefined) this.move(version);
     invariant(chunk.live === 0, 'the residents of a chunk are all that it holds');
     chunk.residents = [];
   }
@@ -87,7 +92,7 @@ export class RecordArena {
   private move(version: Version): void {
     const { chunk, start, recordBytes } = version;
     const target = this.roomFor(recordBytes);
-    target.bytes.set(chunk.bytes.subarray(start, start + recordBytes), target.used);
+    target.bytes.set(chunk.view(start, start + recordBytes), target.used);
     version.moveTo(target, target.used);
     chunk.live -= recordBytes;
     this.admit(version);
@@ -95,6 +100,8 @@ export class RecordArena {
 
   private close(chunk: RecordChunk): void {
     chunk.full = true;
+    // A copy has no spare room.
+    chunk.residents = chunk.residents.slice();
     if (chunk.live > 0 && isSparse(chunk)) this.sparse.push(chunk);
   }
 }

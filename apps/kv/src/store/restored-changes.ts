@@ -46,8 +46,15 @@ export class RestoredChanges {
       const [first, more] = [firsts[place], others[place]];
       if (first === undefined) continue;
       if (more === undefined) changes.push(first);
-      else for (const version of [first, ...more].sort((a, b) => a.sub - b.sub)) changes.push(version);
+      else for (const version of bySub([first, ...more])) changes.push(version);
     }
     return changes;
   }
+}
+
+// The changes of a revision are numbered from 0, so each knows its place. Only where some are missing must they be sorted.
+function bySub(changes: Version[]): Version[] {
+  const placed = changes.slice();
+  for (const change of changes) if (change.sub < placed.length) placed[change.sub] = change;
+  return placed.every(({ sub }, place) => sub === place) ? placed : changes.sort((a, b) => a.sub - b.sub);
 }

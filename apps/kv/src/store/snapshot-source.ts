@@ -90,7 +90,7 @@ class ItemStream {
     const version = this.takeVersion();
     if (version !== undefined) {
       this.versions++;
-      return this.item(version.valueBytes, () => this.version(version));
+      return this.item(version.recordBytes, () => this.version(version));
     }
     const history = this.takeKey();
     if (history === undefined) {

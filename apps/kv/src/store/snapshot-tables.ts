@@ -34,7 +34,7 @@ function* itemsOf<Row>(kind: number, rows: readonly Row[], type: Pick<MessageTyp
   for (const row of rows) yield [kind, type.encode(row)];
 }
 
-/** Restores such an item. Returns false where it is malformed or unknown. */
+/** Restores such an item, and may keep views of its bytes. Returns false where it is malformed or unknown. */
 export function restoreTableItem(store: MvccStore, [kind, message]: TableItem): boolean {
   const { auth, leases } = store;
   switch (kind) {
@@ -42,9 +42,8 @@ export function restoreTableItem(store: MvccStore, [kind, message]: TableItem): 
       return take(decodeMember(message), ({ id, attributes }) => store.members.set(id, attributes));
     case Item.user:
       return take(StoredUser.decode(message), (user) => auth.users.set(user.name, user));
-    // A copy, because the keys of permissions are views.
     case Item.role:
-      return take(StoredRole.decode(message.slice()), (role) => auth.roles.set(role.name, role));
+      return take(StoredRole.decode(message), (role) => auth.roles.set(role.name, role));
     case Item.token:
       return take(StoredToken.decode(message), (token) => auth.tokens.set(token.hash, token));
     case Item.lease:

@@ -1,6 +1,6 @@
 import type { SnapshotSink } from '@quorate/interface';
 import { compareBytes } from './compare-bytes.ts';
-import type { KeyHistory } from './key-history.ts';
+import { KeyHistory } from './key-history.ts';
 import { MvccStore } from './mvcc-store.ts';
 import type { Pace } from './pace.ts';
 import { Item, snapshotMagic } from './snapshot-format.ts';
@@ -27,6 +27,8 @@ class ItemParser {
   private history: KeyHistory | undefined;
   private versions = 0;
   private ended = false;
+  /** The unread rest of the last chunk, and the present one. The buffer is reused, so that a restore leaves little garbage. */
+  private buffer = new ArrayBuffer(0);
   private bytes: Uint8Array = new Uint8Array(0);
   private pos = 0;
 
@@ -36,7 +38,8 @@ class ItemParser {
 
   write(chunk: Uint8Array): void {
     const rest = this.bytes.length - this.pos;
-    const joined = new Uint8Array(rest + chunk.length);
+    if (rest + chunk.length > this.buffer.byteLength) this.buffer = new ArrayBuffer(2 * (rest + chunk.length));
+    const joined = new Uint8Array(this.buffer, 0, rest + chunk.length);
     joined.set(this.bytes.subarray(this.pos));
     joined.set(chunk, rest);
     this.bytes = joined;
@@ -63,18 +66,17 @@ class ItemParser {
     const kind = this.number();
     switch (kind) {
       case Item.key:
-        return this.key();
+        return this.key(this.marks);
       case Item.version:
-        return this.version(this.marks, 0n);
       case Item.leasedVersion:
-        return this.version(this.marks, BigInt.asIntN(64, (BigInt(this.number()) << 32n) | BigInt(this.number())));
+        return this.version(kind, this.history, this.marks);
       case Item.end:
         if (this.number() !== this.versions) throw malformed('versions are missing');
         this.ended = true;
         return undefined;
       default:
         if (kind > Item.leasedVersion) throw malformed('it holds an unknown item');
-        if (!restoreTableItem(this.store, [kind, this.field()])) throw malformed('an item in it is malformed');
+        if (!restoreTableItem(this.store, [kind, this.field().slice()])) throw malformed('an item in it is malformed');
         return undefined;
     }
   }
@@ -90,26 +92,31 @@ class ItemParser {
     this.store.firstWatchable = compacted + 1;
   }
 
-  private key(): void {
+  // A key is read together with its first version, whose record keeps its bytes.
+  private key(marks: { readonly revision: number }): void {
     const key = this.field();
     if (key.length === 0) throw malformed('a key in it is empty');
     if (this.history !== undefined && compareBytes(this.history.key, key) >= 0) throw malformed('its keys are out of order');
-    this.endKey();
     if (this.history === undefined) this.changes = new RestoredChanges(this.store.firstWatchable - 1);
-    this.history = this.store.tree.findOrInsert(key);
+    const kind = this.number();
+    if (kind !== Item.version && kind !== Item.leasedVersion) throw malformed('a key in it has no version');
+    const history = new KeyHistory(key);
+    this.version(kind, history, marks);
+    this.endKey();
+    this.history = history;
   }
 
   private endKey(): void {
     if (this.history !== undefined) this.store.restoredKey(this.history);
   }
 
-  private version(marks: { readonly revision: number }, lease: bigint): void {
+  private version(kind: number, history: KeyHistory | undefined, marks: { readonly revision: number }): void {
+    const lease = kind === Item.version ? 0n : BigInt.asIntN(64, (BigInt(this.number()) << 32n) | BigInt(this.number()));
     const modRevision = this.number();
     const sub = this.number();
     const createRevision = this.number();
     const count = this.number();
     const value = this.field();
-    const { history } = this;
     if (history === undefined || modRevision > marks.revision) throw malformed('a version in it is out of place');
     const version = new Version(this.store.arena, history, { modRevision, sub, createRevision, version: count, lease }, value);
     this.store.restoreVersion(version);
@@ -120,8 +127,8 @@ class ItemParser {
   private number(): number {
     let value = 0;
     for (let scale = 1; ; scale *= 128) {
-      const byte = this.bytes[this.pos++];
-      if (byte === undefined) throw incomplete;
+      if (this.pos === this.bytes.length) throw incomplete;
+      const byte = this.bytes[this.pos++] as number;
       value += (byte & 127) * scale;
       if (!Number.isSafeInteger(value)) throw malformed('a number in it is too large');
       if (byte < 128) return value;
@@ -132,7 +139,7 @@ class ItemParser {
   private field(): Uint8Array {
     const end = this.number() + this.pos;
     if (end > this.bytes.length) throw incomplete;
-    const field = this.bytes.subarray(this.pos, end);
+    const field = new Uint8Array(this.buffer, this.pos, end - this.pos);
     this.pos = end;
     return field;
   }

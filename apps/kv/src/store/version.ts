@@ -1,6 +1,7 @@
 import type { KeyHistory } from './key-history.ts';
-import { noChunk, type RecordArena, type RecordChunk } from './record-arena.ts';
-import { bigField, bytesFieldBytes, copyBytes, numberFieldBytes, putBytesField, putFieldHead, putNumberField } from './wire.ts';
+import type { RecordArena, RecordChunk } from './record-arena.ts';
+import { findField, recordBytesOf, RecordTag, writeRecord, type Place } from './record.ts';
+import { bigVarintAt, copyBytes, varintAt, varintEnd } from './wire.ts';
 
 const noBytes = new Uint8Array(0);
 
@@ -26,37 +27,29 @@ export interface KvEvent {
 
 /**
  * One version of one key, stored as the encoded bytes of its `mvccpb.KeyValue`, so that a range copies them instead of encoding. A deletion
- * is a version with `version` 0 and no bytes.
+ * is a version with `version` 0. Each field of this class costs 8 bytes per version, so what a range does not need is read from the record.
  */
 export class Version implements KvEvent {
   readonly owner: KeyHistory;
   readonly modRevision: number;
   readonly sub: number;
-  readonly createRevision: number;
   readonly version: number;
-  readonly lease: bigint;
-  /** The position of the record: `recordBytes` bytes at `start`. The value field of the encoded KeyValue comes last. */
+  /** The position of the record: `recordBytes` bytes at `start`. */
   chunk: RecordChunk;
   start: number;
   readonly recordBytes: number;
-  readonly valueBytes: number;
-  /** False once a compaction has made the version obsolete. */
-  kept = true;
 
   /** Writes the record into the arena, and copies `value`. */
   constructor(arena: RecordArena, owner: KeyHistory, place: Place, value: Uint8Array) {
-    const { modRevision, sub, createRevision, version } = place;
+    const fields = { key: owner.key, place, value };
     this.owner = owner;
-    this.modRevision = modRevision;
-    this.sub = sub;
-    this.createRevision = createRevision;
-    this.version = version;
-    this.lease = place.lease ?? 0n;
-    this.valueBytes = value.length;
-    this.recordBytes = version === 0 ? 0 : recordBytesOf(owner.key, place, value);
-    this.chunk = this.recordBytes === 0 ? noChunk : arena.roomFor(this.recordBytes);
+    this.modRevision = place.modRevision;
+    this.sub = place.sub;
+    this.version = place.version;
+    this.recordBytes = recordBytesOf(fields);
+    this.chunk = arena.roomFor(this.recordBytes);
     this.start = this.chunk.used;
-    if (this.recordBytes > 0) writeRecord(this.chunk.bytes, this.start, { key: owner.key, place, value });
+    writeRecord(this.chunk.bytes, this.start, fields);
     arena.admit(this);
   }
 
@@ -68,25 +61,29 @@ export class Version implements KvEvent {
     return this.owner.key;
   }
 
+  get createRevision(): number {
+    const offset = this.offsetOf(RecordTag.createRevision);
+    return offset === this.end ? 0 : varintAt(this.chunk.bytes, offset + 1);
+  }
+
+  get lease(): bigint {
+    const offset = this.offsetOf(RecordTag.lease);
+    return offset === this.end ? 0n : bigVarintAt(this.chunk.bytes, offset + 1);
+  }
+
   /** The value, as a view of the record. */
   get value(): Uint8Array {
-    const end = this.start + this.recordBytes;
-    return this.valueBytes === 0 ? noBytes : this.chunk.bytes.subarray(end - this.valueBytes, end);
+    const offset = this.offsetOf(RecordTag.value);
+    return offset === this.end ? noBytes : this.chunk.view(varintEnd(this.chunk.bytes, offset + 1), this.end);
   }
 
   /** The size of the record before the value field: the part that a `keys_only` range copies. */
   get keyOnlyBytes(): number {
-    return this.valueBytes === 0 ? this.recordBytes : this.recordBytes - bytesFieldBytes(this.valueBytes);
+    return this.offsetOf(RecordTag.value) - this.start;
   }
 
-  /**
-   * The key at the start of the record, as a view that stays valid after the version is dropped. A deletion has no record, and gets a copy.
-   */
-  recordKey(): Uint8Array {
-    if (this.recordBytes === 0) return this.owner.key.slice();
-    const { length } = this.owner.key;
-    const start = this.start + bytesFieldBytes(length) - length;
-    return this.chunk.bytes.subarray(start, start + length);
+  private get end(): number {
+    return this.start + this.recordBytes;
   }
 
   /** Records that the record has moved. */
@@ -98,7 +95,7 @@ export class Version implements KvEvent {
 
   /** A view of the first `bytes` of the record, which never change. */
   record(bytes: number): Uint8Array {
-    return this.chunk.bytes.subarray(this.start, this.start + bytes);
+    return this.chunk.view(this.start, this.start + bytes);
   }
 
   /** Copies the first `bytes` of the record. */
@@ -109,39 +106,8 @@ export class Version implements KvEvent {
   previous(): Version | undefined {
     return this.owner.before(this);
   }
-}
 
-/** The position of a version among all changes, and its lease. */
-export interface Place {
-  readonly lease?: bigint;
-  readonly modRevision: number;
-  readonly sub: number;
-  readonly createRevision: number;
-  readonly version: number;
-}
-
-function recordBytesOf(key: Uint8Array, place: Place, value: Uint8Array): number {
-  const numbers = numberFieldBytes(place.createRevision) + numberFieldBytes(place.modRevision) + numberFieldBytes(place.version);
-  return (
-    bytesFieldBytes(key.length) + numbers + leaseField(place).length + (value.length === 0 ? 0 : bytesFieldBytes(value.length))
-  );
-}
-
-function writeRecord(
-  target: Uint8Array,
-  offset: number,
-  { key, place, value }: { readonly key: Uint8Array; readonly place: Place; readonly value: Uint8Array },
-): void {
-  let end = putBytesField(target, offset, 0x0a, key);
-  end = putNumberField(target, end, 0x10, place.createRevision);
-  end = putNumberField(target, end, 0x18, place.modRevision);
-  end = putNumberField(target, end, 0x20, place.version);
-  for (const byte of leaseField(place)) target[end++] = byte;
-  if (value.length > 0) copyBytes(target, putFieldHead(target, end, 0x2a, value.length), value);
-}
-
-const noField: readonly number[] = [];
-
-function leaseField({ lease = 0n }: Place): readonly number[] {
-  return lease === 0n ? noField : bigField(0x30, lease);
+  private offsetOf(tag: number): number {
+    return findField(this.chunk.bytes, this.start, this.end, tag);
+  }
 }

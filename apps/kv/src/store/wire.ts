@@ -63,3 +63,24 @@ export function bigField(tag: number, value: bigint): number[] {
   bytes.push(Number(rest));
   return bytes;
 }
+
+/** The offset after a varint. Like the next two functions, it is only for bytes that the store wrote itself. */
+export function varintEnd(bytes: Uint8Array, offset: number): number {
+  let last = offset;
+  while ((bytes[last] as number) > 127) last++;
+  return last + 1;
+}
+
+/** Reads a varint. */
+export function varintAt(bytes: Uint8Array, offset: number): number {
+  let value = 0;
+  for (let i = varintEnd(bytes, offset) - 1; i >= offset; i--) value = value * 128 + ((bytes[i] as number) & 127);
+  return value;
+}
+
+/** Reads a signed varint that uses all 64 bits. */
+export function bigVarintAt(bytes: Uint8Array, offset: number): bigint {
+  let value = 0n;
+  for (let i = varintEnd(bytes, offset) - 1; i >= offset; i--) value = (value << 7n) | BigInt((bytes[i] as number) & 127);
+  return BigInt.asIntN(64, value);
+}
