@@ -15,7 +15,11 @@ import { StoreDriver } from './fixtures/store-driver.ts';
 
 function fill(store: StoreDriver, from: number, to: number): void {
   for (let i = from; i < to; i++) {
-    store.put({ key: `k${(i * 37) % 1000}`, value: `v${i}`, prevKv: false, ignoreValue: false });
+    // Each lease gets ten keys, and ends 500 puts later.
+    const lease = store.version > 1 && i % 100 < 10 ? BigInt(1 + Math.floor(i / 100)) : 0n;
+    if (lease > 0n) store.grant(lease);
+    if (lease > 5n) store.revoke(lease - 5n);
+    store.put({ key: `k${(i * 37) % 1000}`, value: `v${i}`, lease, prevKv: false, ignoreValue: false });
     if (i % 5 === 0) store.remove({ key: `k${(i * 11) % 1000}`, rangeEnd: '', prevKv: false });
   }
 }
@@ -41,9 +45,9 @@ function drain(machine: KvStateMachine): Uint8Array[] {
   return chunks;
 }
 
-describe('a snapshot', () => {
+describe.each([1, 2])('a snapshot of version %i', (version) => {
   test('is of the moment it was begun, while writes, deletions and compactions go on', () => {
-    const store = new StoreDriver();
+    const store = new StoreDriver(undefined, version);
     fill(store, 0, 1500);
     store.compact(500);
     const hash = store.machine.stateHash();
@@ -63,7 +67,7 @@ describe('a snapshot', () => {
   });
 
   test('lets compaction go on once it is closed, also before its end', () => {
-    const store = new StoreDriver();
+    const store = new StoreDriver(undefined, version);
     fill(store, 0, 3000);
     const reader = store.machine.snapshot();
     reader.next(10);
@@ -79,7 +83,7 @@ describe('a snapshot', () => {
 
   test('holds what a later compaction has to look at: a restored member frees what the others free', () => {
     const sizes = [false, true].map((isRestored) => {
-      const store = new StoreDriver();
+      const store = new StoreDriver(undefined, version);
       fill(store, 0, 3000);
       if (isRestored) store.restart(1000);
       const full = sizeOf(store);
@@ -92,11 +96,11 @@ describe('a snapshot', () => {
   });
 
   test('keeps the revision, also where a compaction removed the newest change', () => {
-    const store = new StoreDriver();
+    const store = new StoreDriver(undefined, version);
     store.put({ key: 'a', value: '1', prevKv: false, ignoreValue: false });
     store.remove({ key: 'a', rangeEnd: '', prevKv: false });
     store.compact(3);
-    // This command carries the compaction out, after which neither change is left.
+    // This command carries the compaction out.
     store.remove({ key: 'nothing', rangeEnd: '', prevKv: false });
     store.restart(7);
     expect(replyRevision(store.machine.query(Uint8Array.of(Method.sizeQuery)))).toBe(3);
@@ -104,7 +108,7 @@ describe('a snapshot', () => {
   });
 
   test('holds what members published', () => {
-    const store = new StoreDriver();
+    const store = new StoreDriver(undefined, version);
     store.apply(Method.memberAttributes, memberAttributesCommand(7, { name: 'n7', clientUrls: ['http://a:1'] }).subarray(1));
     const copy = restored(drain(store.machine));
     const ask = Uint8Array.of(Method.membersQuery);
@@ -113,7 +117,7 @@ describe('a snapshot', () => {
   });
 
   test('that is cut off, changed or not one at all is refused, and the state stays', () => {
-    const store = new StoreDriver();
+    const store = new StoreDriver(undefined, version);
     fill(store, 0, 50);
     const bytes = Uint8Array.from(drain(store.machine).flatMap((chunk) => Array.from(chunk)));
     expect(() => restored([])).toThrow(/^E_SNAPSHOT_MALFORMED/);
@@ -134,8 +138,34 @@ describe('a snapshot', () => {
   });
 });
 
-test('no bytes make a command or a query throw, and what is refused changes nothing', () => {
+test('a compaction of version 1 has lost the changes of its revision also after an upgrade; one of version 2 keeps them', () => {
   const store = new StoreDriver();
+  const keptAfter = (key: string): string[] => {
+    store.put({ key, value: '1', prevKv: false, ignoreValue: false });
+    store.remove({ key, rangeEnd: '', prevKv: false });
+    store.compact(store.machine.store.revision);
+    store.version = 2;
+    store.remove({ key: 'nothing', rangeEnd: '', prevKv: false });
+    store.restart(3);
+    return store.watchable().map((event) => `${event.type} ${String.fromCharCode(...event.key)}`);
+  };
+  expect(keptAfter('a')).toEqual([]);
+  expect(keptAfter('b')).toEqual(['delete b']);
+});
+
+test('revisions above 32 bits outlive a snapshot', () => {
+  const store = new StoreDriver(undefined, 2);
+  store.machine.store.finishRestore({ revision: 2 ** 40, compacted: -1 }, []);
+  store.compact(2 ** 40);
+  const put = { key: 'a', value: '1', prevKv: true, ignoreValue: false };
+  store.put(put);
+  store.put(put);
+  store.restart(5);
+  expect(store.put(put)).toMatchObject({ previous: { create: 2 ** 40 + 1, mod: 2 ** 40 + 2, value: '1' } });
+});
+
+test.each([1, 2])('no bytes make a command or a query of version %i throw, and what is refused changes nothing', (version) => {
+  const store = new StoreDriver(undefined, version);
   fill(store, 0, 20);
   let hash = store.machine.stateHash();
   const methods = fc.constantFrom(...Object.values(Method), 0, 99);

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import type { KvEvent } from '../src/store/index.ts';
 import { NaiveModel, type ModelAnswer, type ModelOp, type ModelTxn } from './fixtures/naive-model.ts';
 import { StoreDriver } from './fixtures/store-driver.ts';
 
@@ -13,7 +14,9 @@ const rangeEnd = fc.oneof(
 const value = fc.constantFrom('', '0', '1', '10', '\0', 'x'.repeat(200));
 const smallRevision = fc.integer({ min: -1, max: 60 });
 
-const put = fc.record({ key, value, prevKv: fc.boolean(), ignoreValue: fc.integer({ min: 0, max: 5 }).map((n) => n === 0) });
+const leaseId = fc.constantFrom(1n, 2n ** 63n - 1n, -5n);
+const lease = fc.oneof({ weight: 6, arbitrary: fc.constant(0n) }, { weight: 3, arbitrary: leaseId }, fc.constant('keep' as const));
+const put = fc.record({ key, value, lease, prevKv: fc.boolean(), ignoreValue: fc.integer({ min: 0, max: 5 }).map((n) => n === 0) });
 const remove = fc.record({ key, rangeEnd, prevKv: fc.boolean() });
 const filter = fc.oneof({ weight: 9, arbitrary: fc.constant(0) }, { weight: 1, arbitrary: fc.integer({ min: 1, max: 40 }) });
 const range = fc.record({
@@ -59,6 +62,8 @@ interface Subject {
   remove(request: typeof remove extends fc.Arbitrary<infer T> ? T : never): ModelAnswer;
   txn(request: ModelTxn): ModelAnswer;
   compact(revision: number): ModelAnswer;
+  grant(id: bigint): ModelAnswer;
+  revoke(id: bigint): ModelAnswer;
 }
 
 type Step = { readonly run: (subject: Subject) => ModelAnswer; readonly text: string } | { readonly restart: number };
@@ -68,11 +73,17 @@ function step<T>(
   name: string,
   run: (subject: Subject, request: T) => ModelAnswer,
 ): fc.Arbitrary<Step> {
-  return arbitrary.map((request) => ({ run: (subject) => run(subject, request), text: `${name} ${JSON.stringify(request)}` }));
+  return arbitrary.map((request) => ({ run: (subject) => run(subject, request), text: `${name} ${fc.stringify(request)}` }));
 }
 
-const steps = fc.array(
+const leaseSteps = [
+  { weight: 3, arbitrary: step(leaseId, 'grant', (subject, id) => subject.grant(id)) },
+  { weight: 1, arbitrary: step(leaseId, 'revoke', (subject, id) => subject.revoke(id)) },
+];
+
+const stepsOf = (version: number): fc.Arbitrary<Step[]> => fc.array(
   fc.oneof(
+    ...(version > 1 ? leaseSteps : []),
     { weight: 5, arbitrary: step(put, 'put', (subject, request) => subject.put(request)) },
     { weight: 2, arbitrary: step(remove, 'remove', (subject, request) => subject.remove(request)) },
     { weight: 4, arbitrary: step(range, 'range', (subject, request) => subject.range(request)) },
@@ -84,14 +95,20 @@ const steps = fc.array(
   { maxLength: 80, size: 'max' },
 );
 
-describe('the store against a naive model', () => {
+function textOf(event: KvEvent): string {
+  return [event.modRevision, event.sub, event.createRevision, event.version, event.lease, event.key, event.value].join(' ');
+}
+
+describe.each([1, 2])('version %i of the store against a naive model', (version) => {
+  const steps = stepsOf(version);
+
   test('answers any commands alike, through snapshots and restores', () => {
     fc.assert(
       fc.property(steps, (all) => {
-        const store = new StoreDriver();
+        const store = new StoreDriver(undefined, version);
         const answers: object[] = [];
         const expected: object[] = [];
-        const twin = new StoreDriver();
+        const twin = new StoreDriver(undefined, version);
         const model = new NaiveModel();
         for (const each of all) {
           if ('restart' in each) store.restart(each.restart);
@@ -102,6 +119,9 @@ describe('the store against a naive model', () => {
           }
         }
         expect(answers).toEqual(expected);
+        // From version 2 on, a compaction keeps the changes of its own revision.
+        const kept = twin.events.filter(({ modRevision }) => modRevision >= model.compacted + (version > 1 ? 0 : 1));
+        for (const one of [store, twin]) expect(one.watchable().map(textOf)).toEqual(kept.map(textOf));
         // A restored member and one that was not restored must have the same state.
         expect(store.machine.stateHash()).toBe(twin.machine.stateHash());
       }),
@@ -114,7 +134,7 @@ describe('the store against a naive model', () => {
     const pace = fc.record({ keys: fc.integer({ min: 1, max: 3 }), bytes: fc.constantFrom(1, 60, 300) });
     fc.assert(
       fc.property(pace, steps, (slow, all) => {
-        const store = new StoreDriver(slow);
+        const store = new StoreDriver(slow, version);
         const model = new NaiveModel();
         const everything = { ...emptyRange, key: '\0', rangeEnd: '\0' };
         for (const each of all) {
@@ -141,7 +161,7 @@ describe('the store against a naive model', () => {
   });
 
   test('shows a large range within a txn as it was before the operations behind it', () => {
-    const [store, model] = [new StoreDriver(), new NaiveModel()];
+    const [store, model] = [new StoreDriver(undefined, version), new NaiveModel()];
     const all = { ...emptyRange, key: '\0', rangeEnd: '\0' };
     const write = { key: 'k5', value: 'new', prevKv: false, ignoreValue: false };
     const success = [
@@ -163,7 +183,7 @@ describe('the store against a naive model', () => {
   test('emits one event per changed key, in order, and replaying them gives the newest contents', () => {
     fc.assert(
       fc.property(steps, (all) => {
-        const store = new StoreDriver();
+        const store = new StoreDriver(undefined, version);
         const replayed = new Map<string, string>();
         let before = { revision: 0, sub: 0 };
         for (const each of all) if (!('restart' in each)) each.run(store);

@@ -73,6 +73,7 @@ export class MvccStore {
   private compactedAt = -1;
   /** The number of changes of the running command, which are the newest in `changes`. */
   pending = 0;
+  private pendingBytes = 0;
   private recordBytes = 0;
   private versions = 0;
   private leasedKeys = 0;
@@ -97,9 +98,9 @@ export class MvccStore {
     return this.pending > 0 ? this.committed + 1 : this.committed;
   }
 
-  /** The size of all stored records in bytes. It differs between members, because each frees the space of a compaction at its own pace. */
+  /** The size of all committed records. It differs between members, because each frees the space of a compaction at its own pace. */
   get bytes(): number {
-    return this.recordBytes;
+    return this.recordBytes - this.pendingBytes;
   }
 
   /** The memory of the store, without the holes between records. Operators see it, and it counts against the quota. */
@@ -125,6 +126,7 @@ export class MvccStore {
   commit(): void {
     if (this.pending > 0) this.committed++;
     this.pending = 0;
+    this.pendingBytes = 0;
     if (this.compactedAt >= 0) this.sweep(sweepPerCommand);
   }
 
@@ -220,6 +222,7 @@ export class MvccStore {
 
   private admit(version: Version): void {
     this.changes.push(version);
+    this.pendingBytes += version.recordBytes;
     this.recordBytes += version.recordBytes;
     this.versions++;
   }

@@ -1,0 +1,53 @@
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import type { Tenure } from '@quorate/interface';
+import { expect, test } from 'vitest';
+import { LeaseExpiry } from '../src/store/leases/lease-expiry.ts';
+import { MvccStore } from '../src/store/mvcc-store.ts';
+
+const count = 25_000;
+const value = new Uint8Array(1);
+
+function usedBytes(): number {
+  setFlagsFromString('--expose-gc');
+  const collect = runInNewContext('gc') as () => void;
+  // The second collection waits until the first has freed its buffers.
+  collect();
+  collect();
+  const { heapUsed, arrayBuffers } = process.memoryUsage();
+  return heapUsed + arrayBuffers;
+}
+
+function put(store: MvccStore, key: number, lease = 0n): void {
+  store.begin();
+  store.put(Buffer.from(String(key)), value, lease);
+  store.commit();
+}
+
+const fillings: Record<string, (store: MvccStore, i: number) => void> = {
+  'tiny keys': (store, i) => put(store, i),
+  'keys with four versions': (store, i) => [i, i, i, i].forEach((key) => put(store, key)),
+  'compacted keys': (store, i) => {
+    for (const key of [i, i]) put(store, key);
+    store.compact(store.revision);
+  },
+  'keys with a lease each, at a leader': (store, i) => {
+    store.leases.set({ id: BigInt(i + 1), ttlSeconds: 60, renewal: i, renewedMs: i + 0.5 });
+    put(store, i, BigInt(i + 1));
+  },
+};
+
+// They stay, so that none is freed while another one is measured.
+const measured: object[] = [];
+
+test.each(Object.entries(fillings))('the size of a store of %s is its memory, within a quarter', (_name, add) => {
+  const store = new MvccStore();
+  const tenure = { now: () => 0.5, at: () => ({ cancel: () => undefined }) };
+  measured.push(store, new LeaseExpiry(tenure as unknown as Tenure, store.leases));
+  const before = usedBytes();
+  for (let i = 0; i < count; i++) add(store, i);
+  const ratio = (usedBytes() - before) / store.footprintBytes;
+console.log(_name, ratio);
+  expect(ratio).toBeGreaterThan(0.75);
+  expect(ratio).toBeLessThan(1.25);
+});
