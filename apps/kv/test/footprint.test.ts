@@ -47,7 +47,6 @@ test.each(Object.entries(fillings))('the size of a store of %s is its memory, wi
   const before = usedBytes();
   for (let i = 0; i < count; i++) add(store, i);
   const ratio = (usedBytes() - before) / store.footprintBytes;
-console.log(_name, ratio);
   expect(ratio).toBeGreaterThan(0.75);
   expect(ratio).toBeLessThan(1.25);
 });

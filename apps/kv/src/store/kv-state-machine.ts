@@ -12,6 +12,7 @@ import type { Tenure } from '@quorate/interface';
 import { checkAlarms } from './alarms.ts';
 import { authorize } from './auth/authorize.ts';
 import { decodeTxn } from './decode-txn.ts';
+import { isOwnCommand } from './is-own-command.ts';
 import { deleteLeasedKeys, leaseToEnd } from './leases/lease-commands.ts';
 import { LeaseExpiry } from './leases/lease-expiry.ts';
 import { LongAnswer, type Finding } from './long-answer.ts';
@@ -95,8 +96,7 @@ export class StoreMachine implements KvStateMachine {
   }
 
   recognizes(command: Uint8Array): boolean {
-    const method = command[0] ?? 0;
-    return method >= Method.put && method <= Method.memberAttributes;
+    return isOwnCommand(command);
   }
 
   query(request: Uint8Array): Uint8Array {

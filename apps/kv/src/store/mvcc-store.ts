@@ -17,7 +17,7 @@ const sweepPerCommand = 64;
 const sweepAtRest = 512;
 
 // What the objects for each of these take on a 64-bit V8, with their places in trees, tables and lists. A test compares them with the heap.
-const objectBytes = { key: 96, version: 112, lease: 450, leasedKey: 40 } as const;
+const objectBytes = { key: 96, version: 112, lease: 720, leasedKey: 40 } as const;
 // etcdctl divides by the size of a store.
 const emptyStoreBytes = 4096;
 
