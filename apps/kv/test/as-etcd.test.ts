@@ -42,10 +42,17 @@ test('a campaign answers with its name and the revision at which it entered, and
   expect([text(leader.name), header.revision, text((await get(text(leader.key))).value)]).toEqual(['k', 2, 'new']);
 });
 
-test('a downgrade tells an unknown action from a wrong target', async () => {
+test('a downgrade tells an unknown action from a wrong target, and can always be cancelled', async () => {
   const { call } = await realMember();
+  expect((await call('Maintenance/Downgrade', { action: 2 })).version).toBe('3.7');
   await expect(call('Maintenance/Downgrade', { action: 3 })).rejects.toThrow('2 etcdserver: unknown method');
   await expect(call('Maintenance/Downgrade', { version: '4.0.0-rc.1' })).rejects.toThrow('invalid downgrade target');
+});
+
+test('the status names the member of an alarm where it has one', async () => {
+  const { call } = await realMember();
+  for (const memberID of [0n, 7n]) await call('Maintenance/Alarm', { action: 1, alarm: 1, memberID });
+  expect((await call('Maintenance/Status')).errors).toEqual(['alarm:NOSPACE', 'memberID:7 alarm:NOSPACE']);
 });
 
 test('names are listed by their bytes, and a permission that is granted again keeps its place', async () => {

@@ -69,6 +69,7 @@ test('everything that a request could reveal or change needs its permission', as
   expect((await ann.watch('a', { rangeEnd: bytes('\0') }).next()).cancelReason).toBe(
     'rpc error: code = PermissionDenied desc = etcdserver: permission denied',
   );
+  expect((await ann.watch('x', { startRevision: -1 }).next()).cancelReason).toContain('compacted');
   expect((await ann.watch('a').next()).canceled).toBe(false);
   await root.call('Auth/RoleRevokePermission', { role: 'ann', ...range('w') });
   await expect(ann.put('w')).rejects.toThrow(denied);

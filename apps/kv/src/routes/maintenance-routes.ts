@@ -5,6 +5,7 @@ import {
   DowngradeAction,
   DowngradeInfo,
   DowngradeRequest,
+  DowngradeResponse,
   emptyBytes,
   HashKVRequest,
   HashKVResponse,
@@ -107,8 +108,10 @@ const withTarget: ReadonlySet<number> = new Set([DowngradeAction.VALIDATE, Downg
 
 /** No older etcd can read a member's files, so every target is refused, in etcd's words. */
 function downgrade(service: EtcdService, call: RpcCall, { action, version }: DowngradeRequest): void {
-  if (action === DowngradeAction.CANCEL)
-    return service.fail(call, etcdError(Code.failedPrecondition, 'no inflight downgrade job'));
+  if (action === DowngradeAction.CANCEL) {
+    const running = service.options.version.replace(/\.\d+$/u, '');
+    return service.succeed(call, service.store.revision, encoded(DowngradeResponse, { version: running }));
+  }
   if (!withTarget.has(action)) return service.fail(call, etcdError(Code.unknown, 'unknown method'));
   const isVersion = /^\d+\.\d+(?:\.\d+(?:[+-][\d+.A-Za-z-]+)?)?$/u.test(version);
   return service.fail(
@@ -118,5 +121,5 @@ function downgrade(service: EtcdService, call: RpcCall, { action, version }: Dow
 }
 
 function alarmText({ memberID, alarm: type }: AlarmMember): string {
-  return `memberID:${memberID} alarm:${type === AlarmType.NOSPACE ? 'NOSPACE' : 'CORRUPT'}`;
+  return `${memberID === 0n ? '' : `memberID:${memberID} `}alarm:${type === AlarmType.NOSPACE ? 'NOSPACE' : 'CORRUPT'}`;
 }

@@ -1,8 +1,9 @@
 import { WatchRequest } from '@quorate/codec-protobuf/etcd';
 import type { WatchCreateRequest } from '@quorate/codec-protobuf/etcd';
 import { streamCheck } from '../credentials/stream-user.ts';
-import { etcdErrors } from '../etcd/etcd-errors.ts';
+import { etcdErrors, storeErrors } from '../etcd/etcd-errors.ts';
 import { Code, codeName } from '../grpc/rpc-status.ts';
+import { Status } from '../store/status.ts';
 import { watchedKeys } from '../store/watch/watcher.ts';
 import type { StreamRoute } from './route.ts';
 
@@ -17,8 +18,10 @@ export const watch: StreamRoute = (service, stream) => {
   const check = streamCheck(service, stream);
   let isOpen = true;
   const create = (request: WatchCreateRequest): void => {
+    // As in etcd, this comes before the permission.
+    if (request.startRevision < 0) return watchers.refuse(storeErrors[Status.compacted].text);
     const { key, rangeEnd } = watchedKeys(request);
-    check(
+    return check(
       (rights) => rights.reads(key, rangeEnd),
       (refusal) => {
         if (!isOpen) return;

@@ -1,0 +1,27 @@
+import { createHash } from 'node:crypto';
+
+/** Choices that depend only on a seed. */
+export class Dice {
+  private readonly seed: string;
+  private throws = 0;
+
+  constructor(seed: string) {
+    this.seed = seed;
+  }
+
+  below(limit: number): number {
+    return createHash('sha256').update(`${this.seed} ${this.throws++}`).digest().readUInt32BE() % limit;
+  }
+
+  oneIn(count: number): boolean {
+    return this.below(count) === 0;
+  }
+
+  pick<Value>(...values: Value[]): Value {
+    return values[this.below(values.length)];
+  }
+
+  upTo<Value>(most: number, make: () => Value): Value[] {
+    return Array.from({ length: this.below(most + 1) }, make);
+  }
+}

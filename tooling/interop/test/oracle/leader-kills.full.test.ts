@@ -1,0 +1,64 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import type { MemberCluster } from '@quorate/processes';
+import { describe, expect, test } from 'vitest';
+import type { KeyRequests } from './key-requests.ts';
+import { passLog } from './pair.ts';
+import { randomCall } from './random-calls.ts';
+import { playRound } from './rounds.ts';
+import { Side, until } from './side.ts';
+import { lacksEtcd, seeds, skipNote, startStores } from './stores.ts';
+
+const kills = Number(process.env['ORACLE_KILLS'] ?? 4);
+// The answer to MoveLeader depends on who is asked, and etcd's only member always leads.
+const atAnyMember = /^(?!Maintenance\/MoveLeader)/u;
+
+describe.skipIf(lacksEtcd).each(['raft', 'multi-paxos', 'zab'])(`three members with %s beside etcd${skipNote}`, (protocol) => {
+  test.each(seeds)('answer alike while leaders are killed, seed %s', { timeout: 60_000 * (1 + kills) }, async (seed) => {
+    const { cluster, make, pair } = await startStores(`${protocol} ${seed}`, { size: 3, protocol });
+    const moveTo = async (place: number) => {
+      pair.ours.moveTo(cluster.endpoints[place % 3]);
+      await passLog(pair.ours);
+    };
+    for (let round = 0; round < kills; round++) {
+      const leader = await leaderOf(cluster);
+      const kill = async (afterwards: () => Promise<unknown>) => {
+        await writeDuring(make, async () => {
+          await cluster.end(leader, 'SIGKILL');
+          await afterwards();
+        });
+        await cluster.restart(leader);
+      };
+      // In turns the client loses its own member, or has watchers at one that survives.
+      if (round % 2 === 0) {
+        await moveTo(leader);
+        await kill(() => moveTo(leader + 1));
+        await moveTo(leader);
+        await playRound(make, atAnyMember);
+      } else {
+        await moveTo(leader + 1);
+        await playRound(make, atAnyMember, () => kill(() => passLog(pair.ours)));
+      }
+    }
+    for (const place of [0, 1, 2]) {
+      await moveTo(place);
+      await expect(pair.compareStates()).resolves.toBeUndefined();
+    }
+  });
+});
+
+async function writeDuring(make: KeyRequests, kill: () => Promise<void>): Promise<void> {
+  const call = await randomCall(make, /Put|Txn|LeaseGrant|LeaseRevoke|Compact|RoleAdd/u);
+  // The kill meets the call at different steps of its way.
+  await make.pair.call({ ...call, user: 'root' }, () => pause(make.dice.below(4)).then(kill));
+}
+
+function leaderOf({ endpoints }: MemberCluster): Promise<number> {
+  return until('a leader', async () => {
+    for (const [place, endpoint] of endpoints.entries()) {
+      const side = new Side(endpoint);
+      const { leader, header } = await side.inspect('Maintenance/Status').finally(() => side.close());
+      if (leader === header.memberId) return place;
+    }
+    return false;
+  });
+}

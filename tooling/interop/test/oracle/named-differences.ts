@@ -1,0 +1,94 @@
+import { show } from './messages.ts';
+
+/**
+ * The differences that random calls meet, by their words in the README of `@quorate/kv`. `ask` changes the request to etcd into the one that
+ * we answer alike; `expect` changes etcd's answer into ours. Both return nothing for a call that they do not concern.
+ */
+export const namedDifferences = [
+  {
+    words: 'A limit applies after sorting',
+    ask: (call) => ({ ...call, request: eachMessage(call.request, withOrder) }),
+  },
+  {
+    words: '`RangeStream` also sorts and filters',
+    ask(call) {
+      const { sortOrder, sortTarget, ...rest } = call.request;
+      const isPlain = !(sortOrder === 2 || sortTarget > 0 || Object.keys(rest).some((name) => /^m(?:in|ax)/u.test(name)));
+      return call.method === 'KV/RangeStream' && !isPlain ? { ...call, method: 'KV/Range' } : undefined;
+    },
+  },
+  {
+    words: '`keys_only` shows the lease',
+    expect: ({ request }, theirs, ours) => withLeases(request, theirs, ours),
+  },
+  {
+    words: 'Locks and elections keep the code of an error',
+    expect: ({ method }, theirs, ours) =>
+      /^(?:Lock|Election)/u.test(method) && ours.error?.replace(/^\d+ etcdserver/u, '2 etcdserver') === theirs.error && 'error' in ours ? ours : undefined,
+  },
+  {
+    words: 'A campaign needs the permissions of a lock',
+    ask: (call, ours) => (call.method === 'Election/Campaign' && /permission denied/u.test(ours.error) ? { ...call, method: 'Lock/Lock' } : undefined),
+  },
+  {
+    words: 'Every response has a header',
+    expect: ({ method }, theirs, { header }) => (method === 'Maintenance/Defragment' && !('error' in theirs) ? { header } : undefined),
+  },
+  {
+    words: '`HashKV` keeps no hashes of earlier compactions',
+    expect({ method, request: { revision } }, theirs, _ours, compacted) {
+      if (method !== 'Maintenance/HashKV' || 'error' in theirs) return;
+      if (revision > 0 && revision < compacted) return { error: '11 etcdserver: mvcc: required revision has been compacted' };
+      return { ...theirs, compactRevision: compacted, hashRevision: revision > 0 ? theirs.hashRevision : theirs.header.revision };
+    },
+  },
+  {
+    words: 'A user without a password fails like any other',
+    expect: (_call, theirs) =>
+      /no password user/u.test(theirs.error) ? { error: '3 etcdserver: authentication failed, invalid user ID or password' } : undefined,
+  },
+  {
+    words: 'also where it names no key or user',
+    expect({ method, request }, _theirs, ours) {
+      const namesNothing = method === 'KV/Txn' ? !show(request).includes('"key"') : method === 'Auth/UserGet' && request.name === '';
+      return namesNothing && /user name is empty/u.test(ours.error) ? ours : undefined;
+    },
+  },
+  {
+    words: 'Credentials are checked first',
+    expect(_call, theirs, ours) {
+      const isAlarmOrUrl = /space exceeded|corrupt cluster|URLs are invalid/u.test(theirs.error);
+      const isInvalid = /provided|duplicate key|too many operations|invalid sort|key not found|URLs are invalid/u.test(theirs.error);
+      if (/invalid auth token/u.test(ours.error)) return isInvalid ? ours : undefined;
+      return isAlarmOrUrl && /permission denied|user name is empty/u.test(ours.error) ? ours : undefined;
+    },
+  },
+];
+
+function withOrder(range) {
+  return range.sortTarget > 0 && range.sortOrder === 0 && range.limit > 0 ? { ...range, sortOrder: 1 } : range;
+}
+
+function withLeases(request, theirs, ours) {
+  if (request.keysOnly === true && theirs.kvs !== undefined)
+    return { ...theirs, kvs: theirs.kvs.map((kv, place) => ({ ...kv, lease: kv.lease || ours?.kvs?.[place]?.lease })) };
+  if (theirs.responses === undefined) return theirs;
+  const operations = theirs.succeeded ? request.success : request.failure;
+  const responses = theirs.responses.map((response, place) => {
+    const [[kind, inner]] = Object.entries(response);
+    return { [kind]: withLeases(Object.values(operations[place])[0], inner, ours?.responses?.[place]?.[kind]) };
+  });
+  return { ...theirs, responses };
+}
+
+/** Whether etcd permits a range that ends before its key depends on the shape of a tree. So users with permissions ask for none. */
+export function withoutEmptyRanges(user: string, request: object): object {
+  if (user !== 'ann' && user !== 'bob') return request;
+  return eachMessage(request, (one) => (one.rangeEnd !== '\0' && one.rangeEnd <= one.key ? { ...one, rangeEnd: '' } : one));
+}
+
+function eachMessage(value, change) {
+  if (Array.isArray(value)) return value.map((one) => eachMessage(one, change));
+  if (typeof value !== 'object') return value;
+  return change(Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, eachMessage(inner, change)])));
+}

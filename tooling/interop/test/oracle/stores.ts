@@ -1,0 +1,37 @@
+import { fileURLToPath } from 'node:url';
+import { startCluster, startEtcd } from '@quorate/processes';
+import { onTestFinished, vi } from 'vitest';
+import { Dice } from './dice.ts';
+import { KeyRequests } from './key-requests.ts';
+import { Pair } from './pair.ts';
+import { Side, until } from './side.ts';
+
+const program = fileURLToPath(new URL('../../../../apps/kv/bin/quorate-kv.mjs', import.meta.url));
+const etcdProgram = process.env['QUORATE_TEST_ETCD'] ?? '';
+/** No token ends during a run. */
+const tokenTtlSeconds = '1000000';
+
+export const lacksEtcd = etcdProgram === '';
+export const skipNote = lacksEtcd ? ' — skipped: QUORATE_TEST_ETCD does not name the program of etcd 3.7' : '';
+export const seeds = (process.env['ORACLE_SEEDS'] ?? '1').split(',');
+
+/** A new etcd and a new cluster of ours, which end with the test. */
+export async function startStores(seed: string, { size = 1, protocol = 'raft' } = {}) {
+  vi.stubEnv('QUORATE_TEST_ETCD', undefined).stubEnv('QUORATE_TEST_ETCDCTL', undefined);
+  // etcd is never killed, and need not be slow.
+  vi.stubEnv('ETCD_UNSAFE_NO_FSYNC', 'true').stubEnv('ETCD_BCRYPT_COST', '4').stubEnv('ETCD_AUTH_TOKEN_TTL', tokenTtlSeconds);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const cluster = await startCluster({ program, size, protocol, extraFlags: ['--auth-token-ttl', tokenTtlSeconds] });
+  onTestFinished(() => cluster.close());
+  const etcd = await startEtcd({ program: etcdProgram });
+  onTestFinished(() => etcd.close());
+  await cluster.untilHealthy();
+  const pair = new Pair(new Side(etcd.endpoint), new Side(cluster.endpoints[0]));
+  onTestFinished(() => {
+    pair.etcd.close();
+    pair.ours.close();
+    if (process.env['ORACLE_COUNTS'] !== undefined) console.log([...pair.counts].map((entry) => entry.join(': ')).sort().join('\n'));
+  });
+  await until('etcd to know its version', async () => (await pair.etcd.inspect('Maintenance/Status')).storageVersion !== '', 20);
+  return { cluster, pair, make: new KeyRequests(new Dice(seed), pair) };
+}

@@ -1,0 +1,109 @@
+import type { KeyRequests } from './key-requests.ts';
+import { show } from './messages.ts';
+import { withoutEmptyRanges } from './named-differences.ts';
+import type { Pair } from './pair.ts';
+import { until } from './side.ts';
+
+/** Random watchers on one stream of each store, which are created and cancelled between the calls that `write` makes. */
+export async function watchEpisode(make: KeyRequests, write: () => Promise<void>): Promise<void> {
+  const { dice, pair } = make;
+  const user = make.user();
+  const watches = new Watches(pair, user);
+  pair.revision = (await pair.etcd.inspect('Maintenance/Status')).header.revision;
+  for (let left = 6; left > 0; left--) {
+    await watches.create({
+      ...withoutEmptyRanges(user, make.keys()),
+      startRevision: dice.pick(0, pair.revision + 3, make.revision(), make.revision(), make.revision()),
+      filters: dice.oneIn(3) ? dice.upTo(2, () => dice.below(3)) : [],
+      prevKv: dice.oneIn(2),
+      fragment: dice.oneIn(4),
+      watchId: dice.pick(0, 0, 0, 1, 2, 70, -5),
+    });
+    await write();
+  }
+  await watches.compareEvents();
+  await watches.cancel(dice.below(4));
+  for (let left = 6; left > 0; left--) await write();
+  await watches.compareEvents();
+  watches.close();
+}
+
+class Watches {
+  private readonly pair: Pair;
+  /** etcd's, and ours. */
+  private readonly streams;
+  /** The requests of the living watchers, by id. */
+  private readonly living = new Map();
+
+  constructor(pair: Pair, user: string) {
+    this.pair = pair;
+    this.streams = [pair.etcd, pair.ours].map((side) => side.open('Watch/Watch', user));
+  }
+
+  async create(createRequest): Promise<void> {
+    for (const stream of this.streams) stream.send({ createRequest });
+    const { watchId, canceled, cancelReason } = await this.next(`the watcher ${show(createRequest)}`, (one) => one.created);
+    this.pair.count(`Watch/Watch ${cancelReason || 'ok'}`);
+    if (canceled) return;
+    if (createRequest.startRevision === 0 || createRequest.startRevision >= this.pair.compacted) {
+      this.living.set(watchId, createRequest);
+      return;
+    }
+    await this.next('the end of a compacted watcher', (one) => one.canceled);
+    this.pair.count('Watch/Watch compacted');
+    // The README names this difference: etcd keeps the id until the client cancels too.
+    this.streams[0].send({ cancelRequest: { watchId } });
+    await until('etcd to cancel', () => take(this.streams[0], (one) => one.canceled));
+  }
+
+  async cancel(watchId: number): Promise<void> {
+    for (const stream of this.streams) stream.send({ cancelRequest: { watchId } });
+    if (this.living.delete(watchId)) await this.next('the answer to a cancellation', (one) => one.canceled);
+  }
+
+  /** An answer about progress promises that all events are there. */
+  async compareEvents(): Promise<void> {
+    const { pair, living, streams: [theirs, ours] } = this;
+    // A watcher of the future would hold that answer back.
+    for (const [id, { startRevision }] of living) if (startRevision > pair.revision) await this.cancel(id);
+    if (living.size > 0) {
+      const isNewest = (one) => isProgress(one) && one.header.revision >= pair.revision;
+      ours.send({ progressRequest: {} });
+      // etcd drops a request that comes too early.
+      await until('progress of etcd', () => theirs.messages.some(isNewest) || theirs.send({ progressRequest: {} }), 10);
+      await this.next('the progress', isNewest);
+    }
+    const [expected, got] = this.streams.map(({ messages }) => byWatcher(messages.splice(0)));
+    for (const id of new Set([...expected.keys(), ...got.keys()])) {
+      pair.compare(`what the watcher ${show(living.get(id))} got`, expected.get(id), got.get(id));
+      pair.count('events', got.get(id).length);
+    }
+  }
+
+  close(): void {
+    for (const stream of this.streams) stream.cancel();
+  }
+
+  private async next(what: string, matches) {
+    const [theirs, ours] = await Promise.all(this.streams.map((stream) => until(what, () => take(stream, matches))));
+    this.pair.compare(what, theirs, ours);
+    return theirs;
+  }
+}
+
+function isProgress({ watchId, created }): boolean {
+  return watchId === -1 && !created;
+}
+
+function take({ messages }, matches) {
+  const place = messages.findIndex(matches);
+  return place < 0 ? undefined : messages.splice(place, 1)[0];
+}
+
+// How many revisions share a response is a matter of timing. A response without events was not asked for, and is compared as it is.
+function byWatcher(messages) {
+  const found = new Map();
+  for (const one of messages.filter((message) => !isProgress(message)))
+    found.set(one.watchId, [...(found.get(one.watchId) ?? []), ...(one.events.length > 0 ? one.events : [one])]);
+  return found;
+}
