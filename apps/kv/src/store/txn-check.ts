@@ -1,5 +1,6 @@
 import type { DeleteRangeRequest, PutRequest, RequestOp, TxnRequest } from '@quorate/codec-protobuf/etcd';
 import { compareBytes } from './compare-bytes.ts';
+import { KeySet } from './key-set.ts';
 import { checkRange } from './range.ts';
 import { Status } from './status.ts';
 
@@ -76,7 +77,7 @@ function countOperations(request: TxnRequest): number {
 
 /** The keys that a list of operations puts, and the ranges that it deletes. */
 interface Touched {
-  readonly puts: Uint8Array[];
+  readonly puts: KeySet;
   readonly deletes: DeleteRangeRequest[];
 }
 
@@ -84,7 +85,7 @@ interface Touched {
 // key, because just one of them runs. Returns undefined where the rule is broken. Pairs are compared one by one, since there are at most 2
 // 048 operations.
 function touched(operations: readonly RequestOp[], version: number): Touched | undefined {
-  const all: Touched = { puts: [], deletes: [] };
+  const all: Touched = { puts: new KeySet(), deletes: [] };
   for (const { requestDeleteRange } of operations) if (requestDeleteRange !== undefined && (version === 1 || !endsBeforeKey(requestDeleteRange))) all.deletes.push(requestDeleteRange);
   for (const { requestTxn } of operations) {
     if (requestTxn !== undefined && !touchNested(all, requestTxn, version)) return undefined;
@@ -99,20 +100,14 @@ function touchNested(all: Touched, request: TxnRequest, version: number): boolea
   const success = touched(request.success, version);
   const failure = touched(request.failure, version);
   if (success === undefined || failure === undefined) return false;
-  for (const key of success.puts) if (!touchPut(all, key)) return false;
-  for (const key of failure.puts) if (!includes(success.puts, key) && !touchPut(all, key)) return false;
+  for (const key of success.puts.keys) if (!touchPut(all, key)) return false;
+  for (const key of failure.puts.keys) if (!success.puts.has(key) && !touchPut(all, key)) return false;
   all.deletes.push(...success.deletes, ...failure.deletes);
   return true;
 }
 
 function touchPut(all: Touched, key: Uint8Array): boolean {
-  if (includes(all.puts, key) || all.deletes.some((range) => deletes(range, key))) return false;
-  all.puts.push(key);
-  return true;
-}
-
-function includes(keys: readonly Uint8Array[], key: Uint8Array): boolean {
-  return keys.some((other) => compareBytes(other, key) === 0);
+  return all.puts.add(key) && !all.deletes.some((range) => deletes(range, key));
 }
 
 // etcd takes the range end literally here: a deletion up to the end of the keyspace (`\0`) conflicts with no put.

@@ -48,8 +48,13 @@ describe.skipIf(lacksEtcd).each(['raft', 'multi-paxos', 'zab'])(`three members w
 
 async function writeDuring(make: KeyRequests, kill: () => Promise<void>): Promise<void> {
   const call = await randomCall(make, /Put|Txn|LeaseGrant|LeaseRevoke|Compact|RoleAdd/u);
-  // The kill meets the call at different steps of its way.
-  await make.pair.call({ ...call, user: 'root' }, () => pause(make.dice.below(4)).then(kill));
+  // This gives the inspector a valid token.
+  await passLog(make.pair.etcd);
+  // The kill meets the call at different steps of its way, however fast the machine is.
+  const startMs = performance.now();
+  await passLog(make.pair.ours);
+  const delayMs = ((performance.now() - startMs) * make.dice.below(100)) / 100;
+  await make.pair.call({ ...call, user: 'inspector' }, () => pause(delayMs).then(kill));
 }
 
 function leaderOf({ endpoints }: MemberCluster): Promise<number> {

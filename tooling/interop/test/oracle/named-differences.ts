@@ -87,6 +87,14 @@ export function withoutEmptyRanges(user: string, request: object): object {
   return eachMessage(request, (one) => (one.rangeEnd !== '\0' && one.rangeEnd <= one.key ? { ...one, rangeEnd: '' } : one));
 }
 
+/** etcd's events as ours: the deletion of a key that the same txn has put shows that put as its previous value. */
+export function withPreviousPuts(theirs = [], ours = []) {
+  return theirs.map((event, place) => {
+    const prevKv = ours[place]?.prevKv;
+    return event.type === 1 && prevKv?.modRevision === event.kv.modRevision ? { ...event, prevKv } : event;
+  });
+}
+
 function eachMessage(value, change) {
   if (Array.isArray(value)) return value.map((one) => eachMessage(one, change));
   if (typeof value !== 'object') return value;

@@ -63,7 +63,7 @@ export class Pair {
     const theirs = await this.askEtcd(call, ours);
     const expected = namedDifferences.reduce((answer, { expect }) => expect?.(call, answer, ours, this.compacted) ?? answer, theirs);
     this.compare(call.method, expected, ours);
-    this.count(`${call.method} ${ours.error ?? 'ok'}`);
+    this.count(`${call.method} ${ours.error || 'ok'}`);
     return theirs;
   }
 

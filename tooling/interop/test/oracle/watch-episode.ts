@@ -1,6 +1,6 @@
 import type { KeyRequests } from './key-requests.ts';
 import { show } from './messages.ts';
-import { withoutEmptyRanges } from './named-differences.ts';
+import { withoutEmptyRanges, withPreviousPuts } from './named-differences.ts';
 import type { Pair } from './pair.ts';
 import { until } from './side.ts';
 
@@ -75,7 +75,7 @@ class Watches {
     }
     const [expected, got] = this.streams.map(({ messages }) => byWatcher(messages.splice(0)));
     for (const id of new Set([...expected.keys(), ...got.keys()])) {
-      pair.compare(`what the watcher ${show(living.get(id))} got`, expected.get(id), got.get(id));
+      pair.compare(`what the watcher ${show(living.get(id))} got`, withPreviousPuts(expected.get(id), got.get(id)), got.get(id));
       pair.count('events', got.get(id).length);
     }
   }
