@@ -40,7 +40,7 @@ test('a long range waits for its reader, and is given up when that leaves', asyn
 test('a body that is too large is refused', async () => {
   const { post } = await member();
   expect((await post('kv/put', { key, value: value.repeat(6) })).json.message).toBe('etcdserver: request is too large');
-  expect((await post('kv/put', { key, value: value.repeat(8) }, { Connection: 'keep-alive' })).status).toBe(429);
+  expect((await post('kv/put', { key, value: value.repeat(8) })).status).toBe(429);
 });
 
 test('all bodies together are bounded, until their responses are over', async () => {

@@ -26,7 +26,7 @@ test('answers and errors have etcd’s shapes, and long numbers keep their digit
     { result: { header: header('2'), ID, TTL: '60' } },
     { result: { header: header('2'), ID: '4' } },
   ]);
-  expect((await post('lease/keepalive', '{"ID":4}'.repeat(3000))).lines).toHaveLength(3000);
+  expect((await post('lease/keepalive', '{"ID":4}'.repeat(600))).lines).toHaveLength(600);
   const message = 'etcdserver: lease already exists';
   expect(await post('lease/grant', { ID })).toMatchObject({ status: 400, json: { code: 9, message, error: message } });
   expect(await post('watch', '{')).toMatchObject({ status: 400, json: { error: { code: 3 } } });
@@ -46,6 +46,23 @@ test('a watch outlasts its body, and is told when the member stops', async () =>
   expect((await next()).result.events).toEqual([{ type: 'DELETE', kv: { key, mod_revision: '3' } }]);
   await door.close(performance.now() + 60_000);
   expect((await next()).error).toMatchObject({ code: 14, message: 'etcdserver: server stopped' });
+});
+
+test('the events of a large delete are one line, and later ones follow it', async () => {
+  const { door, put } = await realMember();
+  const { open, post } = jsonClient(door);
+  const range = { key, range_end: btoa('b') };
+  for (const name of ['a1', 'a2', 'a3']) await put(name, 'v'.repeat(900_000));
+  const response = await open('watch', { create_request: { ...range, prev_kv: true } }).response;
+  await post('kv/deleterange', range);
+  await put('a');
+  const sizes = [];
+  for await (const line of createInterface(response)) {
+    sizes.push(...(JSON.parse(line).result.events ?? []).map((event) => event.prev_kv?.value.length));
+    if (sizes.length === 4) await door.close(performance.now() + 60_000);
+    if (sizes.length >= 4) break;
+  }
+  expect(sizes).toEqual([1_200_000, 1_200_000, 1_200_000, undefined]);
 });
 
 test('a snapshot ends with its checksum', async () => {

@@ -4,8 +4,7 @@ import { startCluster } from '@quorate/processes';
 import type { Browser } from 'playwright-core';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 
-// The command of the package `quorate`, which has no sources to read the page from.
-const program = fileURLToPath(new URL('../../../dist/kv/bin/quorate-kv.mjs', import.meta.url));
+const program = fileURLToPath(new URL('../../../apps/kv/bin/quorate-kv.mjs', import.meta.url));
 const installed = chromiumPath !== undefined || process.env['CI'] === 'true';
 const soon = { timeout: 30_000, interval: 20 };
 

@@ -4,6 +4,7 @@ import { Code, statusOf } from '../grpc/rpc-status.ts';
 import type { RpcStatus } from '../grpc/rpc-status.ts';
 import type { GatewayCall } from './gateway-call.ts';
 import { JsonPrinter } from './json-printer.ts';
+import { ResultLines } from './result-lines.ts';
 
 const requestsPerTurn = 256;
 
@@ -14,6 +15,8 @@ export class GatewayStream implements RpcStream {
   readonly commonName: string | undefined;
   readonly requiresLeader: boolean;
   private readonly call: GatewayCall;
+  private readonly lines: ResultLines;
+  private failure: RpcStatus | undefined;
   private requests: Iterator<Uint8Array, void> | undefined;
   private listener: StreamListener | undefined;
   /** The only response of Lock or Campaign. */
@@ -29,16 +32,19 @@ export class GatewayStream implements RpcStream {
     this.requiresLeader = caller.requiresLeader;
     this.call = call;
     this.requests = requests;
+    this.lines = new ResultLines(answer, method.response, () => answer.changed());
     answer.isStream = method.hasManyResponses;
     answer.changed = () => {
       if (answer.isOver) return this.close(answer.failure?.code ?? Code.canceled);
+      if (this.isOver) return this.finish();
+      if (this.isFull) return;
       this.read();
       return this.listener?.drained?.();
     };
   }
 
   get isFull(): boolean {
-    return this.call.answer.isFull;
+    return this.isOver || this.lines.isBusy || this.call.answer.isFull;
   }
 
   listen(listener: StreamListener): void {
@@ -48,12 +54,11 @@ export class GatewayStream implements RpcStream {
 
   send(pieces: readonly Uint8Array[]): void {
     const { method, answer } = this.call;
-    if (answer.isOver) return;
+    if (this.isOver || answer.isOver) return;
+    const frame = Buffer.concat(pieces);
+    if (method.hasManyResponses) return this.lines.send(frame);
     const printer = new JsonPrinter(method.response);
-    const text = printer.push(Buffer.concat(pieces).subarray(frameHeadBytes)) + printer.end();
-    // One chunk for each message, because some clients parse chunks and not lines.
-    if (method.hasManyResponses) answer.write(`{"result":${text}}\n`);
-    else this.response = text;
+    this.response = printer.push(frame.subarray(frameHeadBytes)) + printer.end();
   }
 
   pause(): void {
@@ -66,7 +71,15 @@ export class GatewayStream implements RpcStream {
   }
 
   end(failure?: RpcStatus): void {
+    if (this.isOver) return;
+    this.failure = failure;
     this.close(failure?.code ?? Code.ok);
+    this.finish();
+  }
+
+  private finish(): void {
+    const { failure, lines } = this;
+    if (lines.isBusy) return;
     if (failure === undefined) this.call.answer.end(this.response);
     else this.call.answer.fail(failure);
   }

@@ -41,8 +41,17 @@ export class JsonAnswer implements Spender {
     return isFull;
   }
 
-  /** Sends one chunk. */
-  write(text: string): void {
+  /** Counts bytes that wait to be converted. */
+  hold(bytes: number): void {
+    this.budget.spend(this, bytes);
+  }
+
+  release(bytes: number): void {
+    this.budget.repay(this, bytes);
+  }
+
+  /** Sends one chunk, and calls `taken` once the connection has it. */
+  write(text: string, taken?: () => void): void {
     if (this.isOver) return;
     const { length } = text;
     this.unreadBytes += length;
@@ -51,6 +60,7 @@ export class JsonAnswer implements Spender {
       this.unreadBytes -= length;
       this.budget.repay(this, length);
       this.wake();
+      taken?.();
     });
   }
 

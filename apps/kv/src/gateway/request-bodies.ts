@@ -22,11 +22,12 @@ export class RequestBodies {
     return new Promise((resolve, reject) => {
       const pieces: Buffer[] = [];
       let bytes = 0;
+      let refusal: RpcStatus | undefined;
       // The rest is read and dropped: many clients look at the answer only once they have sent everything.
       const refuse = (failure: RpcStatus): void => {
         request.off('data', take);
         pieces.length = 0;
-        reject(new RpcError(failure));
+        refusal = failure;
       };
       const take = (piece: Buffer): void => {
         if (bytes + piece.length > this.maxBodyBytes) return refuse(this.tooLarge);
@@ -36,10 +37,13 @@ export class RequestBodies {
         pieces.push(piece);
       };
       request.on('data', take);
-      request.on('end', () => resolve(Buffer.concat(pieces.splice(0)).toString()));
+      request.on('end', () =>
+        refusal === undefined ? resolve(Buffer.concat(pieces.splice(0)).toString()) : reject(new RpcError(refusal)),
+      );
       response.on('close', () => {
         this.freeBytes += bytes;
-        if (!request.readableEnded) refuse(etcdErrors.canceled);
+        refuse(etcdErrors.canceled);
+        if (!request.readableEnded) reject(new RpcError(etcdErrors.canceled));
       });
     });
   }
