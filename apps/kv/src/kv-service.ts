@@ -4,6 +4,7 @@ import { callMetrics } from './metrics/call-metrics.ts';
 import { openEtcdDoor } from './etcd/etcd-door.ts';
 import { publishMember } from './etcd/member-publisher.ts';
 import { kvFlags, readKvFlags } from './flags/kv-flags.ts';
+import { syncDurations } from './metrics/sync-durations.ts';
 import { kvStateMachine } from './store/kv-state-machine.ts';
 import type { KvStateMachine } from './store/kv-state-machine.ts';
 
@@ -38,6 +39,7 @@ export function kvService(): ServiceDefinition {
       if (context !== undefined) machines.set(context.metrics, machine);
       return machine;
     },
+    observeSyncs: ({ metrics }) => syncDurations(metrics),
     openDoors: (context) => openDoors(context, machines.get(context.metrics)),
   };
 }

@@ -35,7 +35,7 @@ test('a response is the same text wherever its bytes are cut', () => {
 });
 
 test('braces, quotes and digits in strings are only text', () => {
-  const values = [{ a: '}{ 12345678901234567890 "', b: '\\' }, { c: [0.123_456_789_012_345_67] }];
+  const values = [{ a: '}{ 12345678901234567890 "', b: '\\' }, { c: [1 / 3] }];
   expect([...jsonValues(values.map((value) => JSON.stringify(value)).join('\n'))]).toEqual(values);
 });
 

@@ -115,6 +115,7 @@ export function onHeartbeatResponse(state: MultiPaxosState, peer: Peer, message:
   if (message.readRound > state.reads.round) return 'it confirms a round of reads that never began';
   if (message.readRound > peer.readAck) peer.readAck = message.readRound;
   if (message.grant !== undefined) noteGrant(state, peer.id, { round: message.readRound, ms: message.grant.ms });
+  peer.reportedUpTo = message.chosenUpTo;
   noteBeyondOffer(peer, message.chosenUpTo);
   if (!peer.isVoter) noteLearned(peer, message.chosenUpTo);
   else if (message.lastSlot >= state.nextSlot) closeGap(state, message.lastSlot);

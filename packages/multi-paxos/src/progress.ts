@@ -35,6 +35,8 @@ export interface Peer {
   readAck: number;
   /** A learner: known to have learned up to here; -1: not heard yet. */
   learnedUpTo: Index;
+  /** How far it called everything chosen when it last answered a heartbeat. For the status only. */
+  reportedUpTo: Index;
 
   // ── As candidate ──
   /** A prepare is yet to be sent to it. */
@@ -92,6 +94,7 @@ export function createPeer(id: MemberId, link: LinkId, windowMessages: number, n
     checkDue: false,
     readAck: 0,
     learnedUpTo: -1,
+    reportedUpTo: 0,
     prepareOwed: false,
     prepareAgainAt: 0,
     prepareWaitMs: 0,

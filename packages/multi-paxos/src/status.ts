@@ -50,6 +50,7 @@ export function readStatus(state: MultiPaxosState): CoreStatus {
         inflightMessages: peer.inflight.count,
         inflightBytes: peer.inflight.bytes,
         learnedUpTo: peer.learnedUpTo,
+        reportedUpTo: peer.reportedUpTo,
         heardAt: peer.heardAt,
       })),
     },

@@ -40,8 +40,8 @@ describe.skipIf(!installed)(`the store’s status page${installed ? '' : ` — s
   });
 
   test('shows writes, a member that falls behind, and an alarm', async () => {
-    const { cluster, leader, url, page, trouble, shows, post } = await openStatus('raft', 3);
-    await shows('#state', /Term\d+Voted forn\d/u);
+    const { cluster, leader, url, page, trouble, shows, post } = await openStatus('multi-paxos', 3);
+    await shows('#state', /Promised ballot\d+ · n\d/u);
     await post('lease/grant', { TTL: 600 });
     await shows('#members', /voterup0.*voterup0/u);
     await cluster.end((leader + 1) % 3, 'SIGKILL');
@@ -54,6 +54,8 @@ describe.skipIf(!installed)(`the store’s status page${installed ? '' : ` — s
     expect(trouble).toEqual([]);
     const metrics = await (await fetch(`${url}/metrics`)).text();
     expect(metrics).toMatch(/^etcd_network_peer_received_bytes_total [1-9]/mu);
+    const syncs = /^quorate_journal_syncs (\d+)/mu.exec(metrics)?.[1];
+    expect(metrics).toContain(`etcd_disk_wal_fsync_duration_seconds_count ${syncs}\n`);
   });
 
   test('says that its member is gone, and goes on when it is back', async () => {
@@ -68,8 +70,8 @@ describe.skipIf(!installed)(`the store’s status page${installed ? '' : ` — s
   });
 
   test('shows any name as text, on a phone and a desktop, dark and light', async () => {
-    const { url, page, trouble, shows } = await openStatus('multi-paxos', 1);
-    await shows('#state', /Promised ballot\d+ · n1/u);
+    const { url, page, trouble, shows } = await openStatus('raft', 1);
+    await shows('#state', /Term\d+Voted forn1/u);
     const report = await (await fetch(`${url}/status.json`)).text();
     const body = report
       .replaceAll('n1', `<b>${'long'.repeat(30)}</b>`)

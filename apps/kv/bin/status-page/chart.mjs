@@ -23,6 +23,7 @@ export function liveChart(section, unit) {
 
 /** The coordinates of each stretch without a gap. */
 function runsOf(points, now, top) {
+  /** @type {number[][][]} */
   const runs = [[]];
   for (const { atMs, value } of points) {
     if (Number.isFinite(value)) runs.at(-1).push([width * (1 - (now - atMs) / spanMs), height * (1 - value / top)]);

@@ -41,12 +41,12 @@ export function protocolState(detail: object, nameOf: (id: MemberId) => string):
 interface PeerPosition {
   readonly id: MemberId;
   readonly match?: number;
-  readonly learnedUpTo?: number;
+  readonly reportedUpTo?: number;
   readonly acked?: number;
 }
 
 /** The index up to which each other member has confirmed the leader's log. Those that have confirmed nothing to it are missing. */
 export function peerPositions({ peers = [] }: { readonly peers?: readonly PeerPosition[] }): ReadonlyMap<MemberId, number> {
-  const positions = peers.map(({ id, match, learnedUpTo, acked }) => [id, match ?? learnedUpTo ?? acked ?? 0] as const);
+  const positions = peers.map(({ id, match, reportedUpTo, acked }) => [id, match ?? reportedUpTo ?? acked ?? 0] as const);
   return new Map(positions.filter(([, position]) => position > 0));
 }
