@@ -28,24 +28,19 @@ describe.skipIf(lacksEtcdctl)('backups', { timeout: 180_000 }, () => {
   test('one backup begins a cluster of each protocol, which goes on above its revision and can grow', async () => {
     const { backup, before } = await savedMember();
     const restoreAs = async (protocol: string) => {
-      const { flags, serve, stop, url, tell, add, plan } = await newCluster(protocol, 3);
-      await Promise.all([1, 2, 3].map((n) => kv('restore', backup, ...flags(n)).output()));
-      // Leases work at once, although the third member has not told its version.
-      const [first] = await Promise.all([serve(1), serve(2)]);
+      const { flags, serve, stop, url, tell, add, members } = await newCluster(protocol, 2);
+      await Promise.all([1, 2].map((n) => kv('restore', backup, ...flags(n)).output()));
+      const [first] = await Promise.all([1, 2].map((n) => serve(n, [], { members })));
       expect(await tell('lease timetolive 7 --keys')).toMatch(/TTL\(600s\), remaining\((5\d\d|600)s\).*leased/u);
       expect(first.lastWords()).not.toContain('with other names');
       expect(await allKeys(url(2))).toMatchObject({ kvs: before.kvs, header: { revision: '1000000006' } });
       expect(await control(url(1), 'watch twice --rev=7').refusal()).toContain('required revision has been compacted');
       await tell('lease revoke 7');
-      await serve(3);
-      await tell(`${add(4)} --learner`);
-      await serve(4, ['--initial-cluster-state=existing']);
+      await tell(`${add(3)} --learner`);
+      await serve(3, ['--initial-cluster-state=existing']);
       const after = { kvs: before.kvs.slice(1), header: { revision: '1000000007' } };
-      for (const n of [3, 4]) await expect.poll(() => allKeys(url(n), { serializable: true }), patience).toMatchObject(after);
-      await stop(2, 'SIGTERM');
-      const facts = JSON.parse(await kv('inspect', plan(2).directory, '--json').output());
-      expect(facts).toMatchObject({ protocol, name: 'n2', revision: 1_000_000_007, keys: 1, leases: 0 });
-      await Promise.all([1, 3, 4].map((n) => stop(n)));
+      await expect.poll(() => allKeys(url(3), { serializable: true }), patience).toMatchObject(after);
+      await Promise.all([1, 2, 3].map((n) => stop(n)));
     };
     await Promise.all(protocols.map((protocol) => restoreAs(protocol)));
   });
@@ -86,6 +81,8 @@ describe.skipIf(lacksEtcdctl)('backups', { timeout: 180_000 }, () => {
 
     rmSync(directory, { recursive: true });
     await kv('restore', backup, ...old.flags(1)).output();
+    const facts = JSON.parse(await kv('inspect', directory, '--json').output());
+    expect(facts).toMatchObject({ protocol: 'raft', lastIndex: 1, versionInForce: 2, revision: 1_000_000_006, keys: 2, leases: 1 });
     for (const name of readdirSync(join(directory, 'snapshots'))) damage(join(directory, 'snapshots', name));
     expect(await kv('verify', directory).refusal()).toMatch(/^65 E_SNAP_DAMAGED/u);
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runtimeCodec } from '@quorate/codec-protobuf';
-import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
+import { at, failure, isFailure, lostDataAdvice } from '@quorate/interface';
 import type { Failure, Identity, StateMachine, Transport } from '@quorate/interface';
 import { createReplica } from '@quorate/replica';
 import type { ReplicaStatus } from '@quorate/replica';
@@ -36,12 +36,18 @@ export async function examineDirectory<T>(
   const repairs: string[] = [];
   const unknown = { id: 0, voters: [], learners: [self], members: [{ id: self, name, peerUrls: [], diskId: '' }] };
   let fatal: Failure | undefined;
+  const results: T[] = [];
+  // The transport starts when the recovery is complete, and before a lone voter elects itself and adds entries.
+  const start: Transport['start'] = (_handlers, done) => {
+    results.push(look({ ...owner, status: replica.status(), repairs }));
+    done();
+  };
   const replica = createReplica({
     host,
     ...parts,
     ...program,
     runtimeCodec,
-    transport: noNetwork,
+    transport: { ...noNetwork, start },
     storage: fileStorage({ directory, disk: overlayDisk(), host, report: (text) => repairs.push(text) }),
     self,
     name,
@@ -56,13 +62,8 @@ export async function examineDirectory<T>(
   });
   const failed = await new Promise<Failure | undefined>((resolve) => replica.start(resolve));
   if (failed !== undefined) return failed;
-  let result: T;
-  try {
-    result = look({ ...owner, status: replica.status(), repairs });
-  } finally {
-    await new Promise((resolve) => replica.stop({ handOver: false, deadlineMs: host.monotonicMs() }, resolve));
-  }
-  return fatal ?? result;
+  await new Promise((resolve) => replica.stop({ handOver: false, deadlineMs: host.monotonicMs() }, resolve));
+  return fatal ?? at(results, 0);
 }
 
 function readOwner(directory: string): Omit<ExaminedDirectory, 'status' | 'repairs'> | Failure {
@@ -78,9 +79,8 @@ function readOwner(directory: string): Omit<ExaminedDirectory, 'status' | 'repai
   }
 }
 
-const noNetwork: Transport = {
+const noNetwork: Omit<Transport, 'start'> = {
   delivery: 'fifo',
-  start: (_handlers, done) => done(),
   setPeers: () => undefined,
   send: () => false,
   flush: () => undefined,
