@@ -1,5 +1,5 @@
 import { generateKeyPairSync } from 'node:crypto';
-import { Compare, RangeRequest, TxnRequest } from '@quorate/codec-protobuf/etcd';
+import { Compare, PutRequest, RangeRequest, TxnRequest } from '@quorate/codec-protobuf/etcd';
 import { expect, test } from 'vitest';
 import { bytes, realMember, text, watching } from './fixtures/real-member.ts';
 
@@ -52,6 +52,7 @@ test('everything that a request could reveal or change needs its permission', as
     ['KV/DeleteRange', { ...range('w'), prevKv: true }],
     ['KV/Txn', { failure: [hidden] }],
     ['KV/Txn', { compare: [Compare.create(range('a', 'z'))] }],
+    ['KV/Txn', { failure: [{ requestPut: PutRequest.create({ ...range('a'), lease }) }] }],
     ['KV/Compact', { revision: 1 }],
     ['Lease/LeaseRevoke', { ID: lease }],
     ['Lease/LeaseKeepAlive', { ID: lease }],

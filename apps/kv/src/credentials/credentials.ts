@@ -39,17 +39,17 @@ export class Credentials {
     this.service = service;
   }
 
-  /** Calls `done` within this call unless the token is new to this member. */
-  identify({ token, commonName }: RpcCaller, done: Identified): void {
+  /** Calls `identified` within this call unless the token is new to this member. */
+  identify({ token, commonName }: RpcCaller, identified: Identified): void {
     const { auth } = this.service.store;
-    if (!auth.enabled) return done(undefined);
+    if (!auth.enabled) return identified(undefined);
     if (token === undefined)
-      return done(undefined, commonName === undefined ? undefined : { name: commonName, authRevision: Number.MAX_SAFE_INTEGER });
+      return identified(undefined, commonName === undefined ? undefined : { name: commonName, authRevision: Number.MAX_SAFE_INTEGER });
     const known = this.known.get(token);
-    if (known !== undefined) return this.use(known, done);
+    if (known !== undefined) return this.use(known, identified);
     this.learn(token).then(
-      (learned) => this.use(learned, done),
-      (error: unknown) => done(statusOf(error)),
+      (learned) => this.use(learned, identified),
+      (error: unknown) => identified(statusOf(error)),
     );
   }
 

@@ -112,8 +112,7 @@ export async function becomeFirst(
     }
   } catch (error) {
     // A key that an earlier call created may be a lock that its client holds.
-    if (entered.succeeded)
-      await transact(service, caller, { compare: createdAt(key, rev), success: [deleting(key)] });
+    if (entered.succeeded) await transact(service, caller, { compare: createdAt(key, rev), success: [deleting(key)] });
     throw error;
   }
 }

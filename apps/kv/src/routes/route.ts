@@ -46,7 +46,9 @@ export function forRoot(route: Route): Route {
 /** For what any caller with credentials may know. */
 export function forUsers(route: Route): Route {
   return (service, call) =>
-    service.store.auth.enabled && call.principal === undefined ? service.fail(call, storeErrors[Status.userEmpty]) : route(service, call);
+    service.store.auth.enabled && call.principal === undefined
+      ? service.fail(call, storeErrors[Status.userEmpty])
+      : route(service, call);
 }
 
 /** A stream with a single request. */

@@ -86,7 +86,9 @@ interface Touched {
 // 048 operations.
 function touched(operations: readonly RequestOp[], version: number): Touched | undefined {
   const all: Touched = { puts: new KeySet(), deletes: [] };
-  for (const { requestDeleteRange } of operations) if (requestDeleteRange !== undefined && (version === 1 || !endsBeforeKey(requestDeleteRange))) all.deletes.push(requestDeleteRange);
+  for (const { requestDeleteRange } of operations)
+    if (requestDeleteRange !== undefined && (version === 1 || !endsBeforeKey(requestDeleteRange)))
+      all.deletes.push(requestDeleteRange);
   for (const { requestTxn } of operations) {
     if (requestTxn !== undefined && !touchNested(all, requestTxn, version)) return undefined;
   }

@@ -68,7 +68,8 @@ function checkPlan(store: MvccStore, plan: PlannedTxn, newest: number): Status {
 }
 
 function checkOperation(store: MvccStore, { requestPut, requestRange }: RequestOp, newest: number): Status {
-  if (requestPut !== undefined) return store.leases.allows(requestPut.lease) ? checkPutState(store, requestPut) : Status.leaseNotFound;
+  if (requestPut !== undefined)
+    return store.leases.allows(requestPut.lease) ? checkPutState(store, requestPut) : Status.leaseNotFound;
   const revision = requestRange?.revision ?? 0;
   // Only outside a txn does etcd take every negative revision for the newest.
   return revision < 0 && revision < store.compacted ? Status.compacted : checkRevision(store, revision, newest);

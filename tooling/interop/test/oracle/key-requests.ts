@@ -84,8 +84,19 @@ export class KeyRequests {
 
   private comparison() {
     const { dice } = this;
-    const operands = [{ version: dice.below(3) }, { createRevision: this.revision() }, { modRevision: this.revision() }, { value: this.value() }, { lease: dice.pick(0n, this.lease()) }];
+    const operands = [
+      { version: dice.below(3) },
+      { createRevision: this.revision() },
+      { modRevision: this.revision() },
+      { value: this.value() },
+      { lease: dice.pick(0n, this.lease()) },
+    ];
     const target = dice.oneIn(40) ? 7 : dice.below(5);
-    return { ...this.keys(), target, result: dice.oneIn(40) ? 7 : dice.below(4), ...operands[dice.oneIn(10) ? dice.below(6) : target] };
+    return {
+      ...this.keys(),
+      target,
+      result: dice.oneIn(40) ? 7 : dice.below(4),
+      ...operands[dice.oneIn(10) ? dice.below(6) : target],
+    };
   }
 }

@@ -50,7 +50,7 @@ function readable(value) {
 export function show(value: unknown): string {
   return JSON.stringify(value, (name, inner) => {
     if (/^\d+$/u.test(name)) return inner;
-    if (inner === 0n || inner === 0 || inner === false || inner?.length === 0) return;
+    if (inner === 0n || inner === 0 || inner === false || inner?.length === 0) return undefined;
     return typeof inner === 'bigint' ? String(inner) : inner;
   });
 }

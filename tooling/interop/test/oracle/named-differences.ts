@@ -24,20 +24,26 @@ export const namedDifferences = [
   {
     words: 'Locks and elections keep the code of an error',
     expect: ({ method }, theirs, ours) =>
-      /^(?:Lock|Election)/u.test(method) && ours.error?.replace(/^\d+ etcdserver/u, '2 etcdserver') === theirs.error && 'error' in ours ? ours : undefined,
+      /^(?:Lock|Election)/u.test(method) &&
+      ours.error?.replace(/^\d+ etcdserver/u, '2 etcdserver') === theirs.error &&
+      'error' in ours
+        ? ours
+        : undefined,
   },
   {
     words: 'A campaign needs the permissions of a lock',
-    ask: (call, ours) => (call.method === 'Election/Campaign' && /permission denied/u.test(ours.error) ? { ...call, method: 'Lock/Lock' } : undefined),
+    ask: (call, ours) =>
+      call.method === 'Election/Campaign' && /permission denied/u.test(ours.error) ? { ...call, method: 'Lock/Lock' } : undefined,
   },
   {
     words: 'Every response has a header',
-    expect: ({ method }, theirs, { header }) => (method === 'Maintenance/Defragment' && !('error' in theirs) ? { header } : undefined),
+    expect: ({ method }, theirs, { header }) =>
+      method === 'Maintenance/Defragment' && !('error' in theirs) ? { header } : undefined,
   },
   {
     words: '`HashKV` keeps no hashes of earlier compactions',
     expect({ method, request: { revision } }, theirs, _ours, compacted) {
-      if (method !== 'Maintenance/HashKV' || 'error' in theirs) return;
+      if (method !== 'Maintenance/HashKV' || 'error' in theirs) return theirs;
       if (revision > 0 && revision < compacted) return { error: '11 etcdserver: mvcc: required revision has been compacted' };
       return { ...theirs, compactRevision: compacted, hashRevision: revision > 0 ? theirs.hashRevision : theirs.header.revision };
     },
@@ -45,12 +51,15 @@ export const namedDifferences = [
   {
     words: 'A user without a password fails like any other',
     expect: (_call, theirs) =>
-      /no password user/u.test(theirs.error) ? { error: '3 etcdserver: authentication failed, invalid user ID or password' } : undefined,
+      /no password user/u.test(theirs.error)
+        ? { error: '3 etcdserver: authentication failed, invalid user ID or password' }
+        : undefined,
   },
   {
     words: 'also where it names no key or user',
     expect({ method, request }, _theirs, ours) {
-      const namesNothing = method === 'KV/Txn' ? !show(request).includes('"key"') : method === 'Auth/UserGet' && request.name === '';
+      const namesNothing =
+        method === 'KV/Txn' ? !show(request).includes('"key"') : method === 'Auth/UserGet' && request.name === '';
       return namesNothing && /user name is empty/u.test(ours.error) ? ours : undefined;
     },
   },
@@ -58,7 +67,9 @@ export const namedDifferences = [
     words: 'Credentials are checked first',
     expect(_call, theirs, ours) {
       const isAlarmOrUrl = /space exceeded|corrupt cluster|URLs are invalid/u.test(theirs.error);
-      const isInvalid = /provided|duplicate key|too many operations|invalid sort|key not found|URLs are invalid/u.test(theirs.error);
+      const isInvalid = /provided|duplicate key|too many operations|invalid sort|key not found|URLs are invalid/u.test(
+        theirs.error,
+      );
       if (/invalid auth token/u.test(ours.error)) return isInvalid ? ours : undefined;
       return isAlarmOrUrl && /permission denied|user name is empty/u.test(ours.error) ? ours : undefined;
     },

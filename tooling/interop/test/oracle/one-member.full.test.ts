@@ -42,7 +42,11 @@ describe.skipIf(lacksEtcd)(`one member beside etcd${skipNote}`, () => {
 
   test.each([
     ['KV/Txn', (request) => ({ ...request, compare: request.compare?.slice(0, 1) ?? [] }), /KV\/Txn differs/u],
-    ['Watch/Watch', ({ createRequest, ...rest }) => (createRequest ? { createRequest: { ...createRequest, prevKv: false } } : rest), /got differs/u],
+    [
+      'Watch/Watch',
+      ({ createRequest, ...rest }) => (createRequest ? { createRequest: { ...createRequest, prevKv: false } } : rest),
+      /got differs/u,
+    ],
   ])('a difference that is planted in %s is found', async (planted, spoil, finding) => {
     const { make, pair } = await startStores('planted');
     const open = pair.ours.open.bind(pair.ours);

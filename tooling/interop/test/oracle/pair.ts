@@ -61,7 +61,10 @@ export class Pair {
 
   private async check(call: Call, ours) {
     const theirs = await this.askEtcd(call, ours);
-    const expected = namedDifferences.reduce((answer, { expect }) => expect?.(call, answer, ours, this.compacted) ?? answer, theirs);
+    const expected = namedDifferences.reduce(
+      (answer, { expect }) => expect?.(call, answer, ours, this.compacted) ?? answer,
+      theirs,
+    );
     this.compare(call.method, expected, ours);
     this.count(`${call.method} ${ours.error || 'ok'}`);
     return theirs;

@@ -11,7 +11,7 @@ const roleName = ({ dice }) => dice.pick('red', 'red', 'blue', 'blue', 'root', '
 const lockName = ({ dice }) => dice.pick('b', 'd');
 
 /** For each method, its weight and how its request is made. */
-const methods: Record<string, [number, (make: KeyRequests) => object]> = {
+const methods: Record<string, [number, (make: KeyRequests) => object | Promise<object>]> = {
   'KV/Put': [40, (make) => make.put()],
   'KV/Range': [25, (make) => make.range()],
   'KV/RangeStream': [8, (make) => make.range()],
@@ -51,7 +51,10 @@ const methods: Record<string, [number, (make: KeyRequests) => object]> = {
   'Maintenance/HashKV': [2, (make) => ({ revision: make.revision() })],
   'Maintenance/Defragment': [1, none],
   'Maintenance/MoveLeader': [1, () => ({ targetID: 999n })],
-  'Maintenance/Downgrade': [2, ({ dice }) => ({ action: dice.below(4), version: dice.pick('', 'x', '3', '3.4', '3.7.1', '4.0.0-rc.1') })],
+  'Maintenance/Downgrade': [
+    2,
+    ({ dice }) => ({ action: dice.below(4), version: dice.pick('', 'x', '3', '3.4', '3.7.1', '4.0.0-rc.1') }),
+  ],
   'Lock/Lock': [4, candidacy],
   'Lock/Unlock': [3, async (make) => ({ key: (await candidate(make, lockName(make)))?.key ?? make.key() })],
   'Election/Campaign': [4, candidacy],
@@ -87,7 +90,10 @@ async function grant(make: KeyRequests) {
   const perm = { ...make.keys(), permType: make.dice.pick(0, 1, 2, 2, 7) };
   const granted = await permissionsOf(make, name);
   // The README names this difference: etcd replaces only the first permission that begins with a key.
-  const wouldDouble = granted.filter(({ key }) => key === perm.key).slice(1).some(({ rangeEnd }) => rangeEnd === perm.rangeEnd);
+  const wouldDouble = granted
+    .filter(({ key }) => key === perm.key)
+    .slice(1)
+    .some(({ rangeEnd }) => rangeEnd === perm.rangeEnd);
   return wouldDouble || granted.length >= 10 || make.dice.oneIn(20) ? { name } : { name, perm };
 }
 

@@ -17,7 +17,8 @@ export async function playRound(make: KeyRequests, among: RegExp, disturb?: () =
     await pair.call(await randomCall(make, among));
     // Under an alarm few calls get far.
     if (left % 30 === 0)
-      for (const alarm of (await pair.etcd.inspect('Maintenance/Alarm')).alarms) await repair(pair, 'Maintenance/Alarm', { ...alarm, action: 2 });
+      for (const alarm of (await pair.etcd.inspect('Maintenance/Alarm')).alarms)
+        await repair(pair, 'Maintenance/Alarm', { ...alarm, action: 2 });
   }
   let writes = 0;
   await watchEpisode(make, async () => {
@@ -39,7 +40,8 @@ async function repair(pair: Pair, method: string, request = {}) {
 export async function enableUsers(pair: Pair): Promise<void> {
   const roles = { root: 'root', ann: 'red', bob: 'blue' };
   for (const [name, role] of Object.entries(roles)) {
-    if ((await repair(pair, 'Auth/UserGet', { name })).error !== undefined) await pair.asRoot('Auth/UserAdd', { name, password: 'secret' });
+    if ((await repair(pair, 'Auth/UserGet', { name })).error !== undefined)
+      await pair.asRoot('Auth/UserAdd', { name, password: 'secret' });
     await pair.asRoot('Auth/RoleAdd', { name: role });
     await pair.asRoot('Auth/UserGrantRole', { user: name, role });
   }

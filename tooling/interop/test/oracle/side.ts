@@ -39,7 +39,13 @@ export class Side {
   open(method: string, user: string) {
     const { path, encode, decode } = methodOf(method);
     const token = this.tokens.get(user);
-    const raw = this.session.request({ ':path': path, ':method': 'POST', 'content-type': 'application/grpc', te: 'trailers', token });
+    const raw = this.session.request({
+      ':path': path,
+      ':method': 'POST',
+      'content-type': 'application/grpc',
+      te: 'trailers',
+      token,
+    });
     const messages = [];
     const seen = { 'grpc-status': '14', 'grpc-message': 'the connection broke' };
     let rest = Buffer.alloc(0);
@@ -49,7 +55,10 @@ export class Side {
       for (; rest.length >= 5 && rest.length >= 5 + rest.readUInt32BE(1); rest = rest.subarray(5 + rest.readUInt32BE(1)))
         messages.push(decode(rest.subarray(5, 5 + rest.readUInt32BE(1))));
     });
-    const result = () => seen['grpc-status'] === '0' ? joined(messages) : { error: `${seen['grpc-status']} ${decodeURIComponent(seen['grpc-message'])}` };
+    const result = () =>
+      seen['grpc-status'] === '0'
+        ? joined(messages)
+        : { error: `${seen['grpc-status']} ${decodeURIComponent(seen['grpc-message'])}` };
     const closed = new Promise((resolve) => raw.on('close', resolve));
     const send = (request: object): void => {
       const frame = Buffer.concat([Buffer.alloc(5), encode(request)]);

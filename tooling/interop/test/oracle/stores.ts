@@ -30,7 +30,13 @@ export async function startStores(seed: string, { size = 1, protocol = 'raft' } 
   onTestFinished(() => {
     pair.etcd.close();
     pair.ours.close();
-    if (process.env['ORACLE_COUNTS'] !== undefined) console.log([...pair.counts].map((entry) => entry.join(': ')).sort().join('\n'));
+    if (process.env['ORACLE_COUNTS'] !== undefined)
+      console.log(
+        [...pair.counts]
+          .map((entry) => entry.join(': '))
+          .sort()
+          .join('\n'),
+      );
   });
   await until('etcd to know its version', async () => (await pair.etcd.inspect('Maintenance/Status')).storageVersion !== '', 20);
   return { cluster, pair, make: new KeyRequests(new Dice(seed), pair) };

@@ -32,7 +32,11 @@ export const stories: Record<string, (side: Side) => Promise<unknown>> = {
     await side.call('KV/DeleteRange', queue);
     await until('the last fragment', () => watch.messages.some(({ created, fragment }) => !created && !fragment));
     watch.cancel();
-    return [seen, watch.messages[1].fragment, watch.messages.flatMap(({ events }) => events.map(({ prevKv }) => prevKv.value.length))];
+    return [
+      seen,
+      watch.messages[1].fragment,
+      watch.messages.flatMap(({ events }) => events.map(({ prevKv }) => prevKv.value.length)),
+    ];
   },
 };
 
@@ -45,7 +49,8 @@ async function watching(side: Side, createRequest: object) {
 
 // Of three candidates the second gives up, and the first loses its lease.
 async function contest(side: Side, method: string) {
-  const untilQueued = (count: number) => until(`${count} candidates`, async () => (await side.call('KV/Range', queue)).count === count);
+  const untilQueued = (count: number) =>
+    until(`${count} candidates`, async () => (await side.call('KV/Range', queue)).count === count);
   const candidates = [];
   for (const lease of [101n, 102n, 103n]) {
     await side.call('Lease/LeaseGrant', { ID: lease, TTL: longTtlSeconds });

@@ -63,7 +63,11 @@ class Watches {
 
   /** An answer about progress promises that all events are there. */
   async compareEvents(): Promise<void> {
-    const { pair, living, streams: [theirs, ours] } = this;
+    const {
+      pair,
+      living,
+      streams: [theirs, ours],
+    } = this;
     // A watcher of the future would hold that answer back.
     for (const [id, { startRevision }] of living) if (startRevision > pair.revision) await this.cancel(id);
     if (living.size > 0) {

@@ -60,7 +60,11 @@ function permits(store: MvccStore, rights: Rights, request: Uint8Array): boolean
     const decoded = type.decode(message);
     return decoded !== undefined && rule(decoded);
   };
-  const may = (operation: Partial<RequestOp>): boolean => permitsOperation(store, rights, operation);
+  const may = (operation: Partial<RequestOp>): boolean => {
+    // A lease may have very many keys, and a txn may name it in each put.
+    const leases = new Set<bigint>();
+    return permitsOperation(rights, operation, leases) && [...leases].every((id) => writesLease(store, rights, id));
+  };
   switch (request[0] ?? 0) {
     case Method.put:
       return holds(PutRequest, (requestPut) => may({ requestPut }));
@@ -88,13 +92,14 @@ function permits(store: MvccStore, rights: Rights, request: Uint8Array): boolean
   }
 }
 
-// Everything that an operation could reveal or change counts: both branches, comparisons, previous values, the keys of a lease.
-function permitsOperation(store: MvccStore, rights: Rights, operation: Partial<RequestOp>): boolean {
+// Everything that an operation could reveal or change counts: both branches, comparisons, previous values. Its leases go to `leases`.
+function permitsOperation(rights: Rights, operation: Partial<RequestOp>, leases: Set<bigint>): boolean {
   const { requestRange, requestPut, requestDeleteRange, requestTxn } = operation;
   if (requestRange !== undefined && !rights.reads(requestRange.key, requestRange.rangeEnd)) return false;
   if (requestPut !== undefined) {
     const { key, prevKv, lease } = requestPut;
-    if (!rights.writes(key) || (prevKv && !rights.reads(key)) || !writesLease(store, rights, lease)) return false;
+    if (!rights.writes(key) || (prevKv && !rights.reads(key))) return false;
+    leases.add(lease);
   }
   if (requestDeleteRange !== undefined) {
     const { key, rangeEnd, prevKv } = requestDeleteRange;
@@ -104,6 +109,6 @@ function permitsOperation(store: MvccStore, rights: Rights, operation: Partial<R
   const { compare, success, failure } = requestTxn;
   return (
     compare.every(({ key, rangeEnd }) => rights.reads(key, rangeEnd)) &&
-    [...success, ...failure].every((inner) => permitsOperation(store, rights, inner))
+    [...success, ...failure].every((inner) => permitsOperation(rights, inner, leases))
   );
 }
