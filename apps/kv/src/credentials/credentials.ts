@@ -44,7 +44,10 @@ export class Credentials {
     const { auth } = this.service.store;
     if (!auth.enabled) return identified(undefined);
     if (token === undefined)
-      return identified(undefined, commonName === undefined ? undefined : { name: commonName, authRevision: Number.MAX_SAFE_INTEGER });
+      return identified(
+        undefined,
+        commonName === undefined ? undefined : { name: commonName, authRevision: Number.MAX_SAFE_INTEGER },
+      );
     const known = this.known.get(token);
     if (known !== undefined) return this.use(known, identified);
     this.learn(token).then(
