@@ -174,7 +174,7 @@ describe.each([1, 2])('version %i of the store against a naive model', (version)
       { range: all },
     ];
     const answers = [store, model].map((subject) => {
-      for (let i = 0; i < 10; i++) subject.put({ ...write, key: `k${i}`, value: String(i).repeat(20_000) });
+      for (let i = 0; i < 10; i++) subject.put({ ...write, key: `k${i}`, value: String(i).repeat(80_000) });
       return subject.txn({ compare: [], success, failure: [] });
     });
     expect(answers[0]).toEqual(answers[1]);

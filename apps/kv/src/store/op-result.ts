@@ -1,4 +1,4 @@
-import { at, invariant } from '@quorate/interface';
+import { invariant } from '@quorate/interface';
 import type { RangeWalk } from './range-walk.ts';
 import type { Version } from './version.ts';
 import { bytesFieldBytes, numberFieldBytes, putFieldHead, putNumberField } from './wire.ts';
@@ -9,7 +9,7 @@ export type OpResult = RangeResult | PutResult | DeleteResult | TxnResult;
 /** The result of a range. */
 export interface RangeResult {
   readonly kind: 'range';
-  /** The versions, or, where they are too large to be written at once, a walk that finds them again while the answer is written. */
+  /** The versions, or, where they are too large to be kept, a walk that finds them again while the answer is written. */
   readonly versions: readonly Version[] | RangeWalk;
   readonly keysOnly: boolean;
   /** The largest number of versions in the answer; Infinity: all. */
@@ -85,8 +85,7 @@ export function putResultBody(target: Uint8Array, offset: number, result: OpResu
 function putRangeBody(target: Uint8Array, offset: number, result: RangeResult): number {
   let end = offset;
   const versions = versionsAtHand(result);
-  for (let i = 0; i < versions.length; i++) {
-    const version = at(versions, i);
+  for (const version of versions) {
     const length = result.keysOnly ? version.keyOnlyBytes : version.recordBytes;
     end = putFieldHead(target, end, recordTags.range, length);
     version.copyRecord(target, end, length);
@@ -145,8 +144,7 @@ const responseTags: Readonly<Record<OpResult['kind'], number>> = { range: 0x0a, 
 /** The encoded size of versions in an answer. */
 export function fieldBytesOfAll(versions: readonly Version[], keysOnly: boolean): number {
   let bytes = 0;
-  for (let i = 0; i < versions.length; i++) {
-    const version = at(versions, i);
+  for (const version of versions) {
     bytes += bytesFieldBytes(keysOnly ? version.keyOnlyBytes : version.recordBytes);
   }
   return bytes;

@@ -1,5 +1,4 @@
 import type { RangeRequest } from '@quorate/codec-protobuf/etcd';
-import { at } from '@quorate/interface';
 import { KeyCursor } from './key-cursor.ts';
 import type { KeyRange, MvccStore } from './mvcc-store.ts';
 import type { Version } from './version.ts';
@@ -44,8 +43,8 @@ export class RangeWalk {
     const keys = this.cursor.next(most);
     if (keys.length === 0) return undefined;
     const found: Version[] = [];
-    for (let i = 0; i < keys.length; i++) {
-      const version = at(keys, i).asOf(revision);
+    for (const history of keys) {
+      const version = history.asOf(revision);
       if (version === undefined) continue;
       this.count++;
       if (!this.isFiltered || passes(version, request)) found.push(version);

@@ -10,6 +10,9 @@ import { Status } from './status.ts';
 import type { Version } from './version.ts';
 import { numberFieldBytes } from './wire.ts';
 
+// An answer of up to this many pieces, such as a page of a list, needs only one walk through the keys.
+const keptPieces = 8;
+
 /** The range of keys that a request names; undefined for the single key `start`. */
 export function keyRange(start: Uint8Array, rangeEnd: Uint8Array): KeyRange | undefined {
   if (rangeEnd.length === 0) return undefined;
@@ -98,20 +101,21 @@ function* find(store: MvccStore, walk: RangeWalk, request: RangeRequest): Steps<
   const enough = walk.isNewest ? limit + 1 : Infinity;
   let next = walk.next(enough);
   const known = enough < Infinity ? walk.countNow() : undefined;
-  let versions: Version[] = [];
+  const mostKeptBytes = keptPieces * store.pace.bytes;
+  const versions: Version[] = [];
   let bytes = 0;
   let passed = 0;
   while (next !== undefined) {
     const taken = passed + next.length > limit ? next.slice(0, Math.max(limit - passed, 0)) : next;
     passed += next.length;
     bytes += fieldBytesOfAll(taken, request.keysOnly);
-    // Versions that are too large to be written at once are not stored, but read again when the answer is written.
-    versions = bytes > store.pace.bytes ? [] : versions.length === 0 ? taken : versions.concat(taken);
+    // The versions of a very large answer are not stored, but read again when it is written.
+    if (bytes <= mostKeptBytes) versions.push(...taken);
     if (passed >= enough) break;
     yield;
     next = walk.next(enough - passed);
   }
-  return { versions: bytes > store.pace.bytes ? walk : versions, bytes, more: passed > limit, count: known ?? walk.count };
+  return { versions: bytes > mostKeptBytes ? walk : versions, bytes, more: passed > limit, count: known ?? walk.count };
 }
 
 function* findSorted(store: MvccStore, walk: RangeWalk, request: RangeRequest): Steps<Found> {

@@ -1,4 +1,3 @@
-import { at } from '@quorate/interface';
 import { putInnerHead, putRangeEnd, putResultBody, recordTags, type OpResult, type RangeResult } from './op-result.ts';
 import type { Pace, Steps } from './pace.ts';
 import type { Version } from './version.ts';
@@ -80,7 +79,7 @@ export class ResultWriter {
 
   private *records(versions: readonly Version[], field: RecordField): Steps<void> {
     for (let i = 0; i < versions.length; i++) {
-      if (!this.record(at(versions, i), field) || i % this.pace.keys === 0) yield;
+      if (!this.record(versions[i] as Version, field) || i % this.pace.keys === 0) yield;
     }
   }
 
