@@ -15,8 +15,18 @@ const value = fc.constantFrom('', '0', '1', '10', '\0', 'x'.repeat(200));
 const smallRevision = fc.integer({ min: -1, max: 60 });
 
 const leaseId = fc.constantFrom(1n, 2n ** 63n - 1n, -5n);
-const lease = fc.oneof({ weight: 6, arbitrary: fc.constant(0n) }, { weight: 3, arbitrary: leaseId }, fc.constant('keep' as const));
-const put = fc.record({ key, value, lease, prevKv: fc.boolean(), ignoreValue: fc.integer({ min: 0, max: 5 }).map((n) => n === 0) });
+const lease = fc.oneof(
+  { weight: 6, arbitrary: fc.constant(0n) },
+  { weight: 3, arbitrary: leaseId },
+  fc.constant('keep' as const),
+);
+const put = fc.record({
+  key,
+  value,
+  lease,
+  prevKv: fc.boolean(),
+  ignoreValue: fc.integer({ min: 0, max: 5 }).map((n) => n === 0),
+});
 const remove = fc.record({ key, rangeEnd, prevKv: fc.boolean() });
 const filter = fc.oneof({ weight: 9, arbitrary: fc.constant(0) }, { weight: 1, arbitrary: fc.integer({ min: 1, max: 40 }) });
 const range = fc.record({
@@ -81,19 +91,20 @@ const leaseSteps = [
   { weight: 1, arbitrary: step(leaseId, 'revoke', (subject, id) => subject.revoke(id)) },
 ];
 
-const stepsOf = (version: number): fc.Arbitrary<Step[]> => fc.array(
-  fc.oneof(
-    ...(version > 1 ? leaseSteps : []),
-    { weight: 5, arbitrary: step(put, 'put', (subject, request) => subject.put(request)) },
-    { weight: 2, arbitrary: step(remove, 'remove', (subject, request) => subject.remove(request)) },
-    { weight: 4, arbitrary: step(range, 'range', (subject, request) => subject.range(request)) },
-    { weight: 4, arbitrary: step(txn, 'txn', (subject, request) => subject.txn(request)) },
-    { weight: 1, arbitrary: step(smallRevision, 'compact', (subject, revision) => subject.compact(revision)) },
-    { weight: 1, arbitrary: fc.integer({ min: 1, max: 100 }).map((restart) => ({ restart })) },
-  ),
-  // Without this size fast-check generates arrays of about ten items.
-  { maxLength: 80, size: 'max' },
-);
+const stepsOf = (version: number): fc.Arbitrary<Step[]> =>
+  fc.array(
+    fc.oneof(
+      ...(version > 1 ? leaseSteps : []),
+      { weight: 5, arbitrary: step(put, 'put', (subject, request) => subject.put(request)) },
+      { weight: 2, arbitrary: step(remove, 'remove', (subject, request) => subject.remove(request)) },
+      { weight: 4, arbitrary: step(range, 'range', (subject, request) => subject.range(request)) },
+      { weight: 4, arbitrary: step(txn, 'txn', (subject, request) => subject.txn(request)) },
+      { weight: 1, arbitrary: step(smallRevision, 'compact', (subject, revision) => subject.compact(revision)) },
+      { weight: 1, arbitrary: fc.integer({ min: 1, max: 100 }).map((restart) => ({ restart })) },
+    ),
+    // Without this size fast-check generates arrays of about ten items.
+    { maxLength: 80, size: 'max' },
+  );
 
 function textOf(event: KvEvent): string {
   return [event.modRevision, event.sub, event.createRevision, event.version, event.lease, event.key, event.value].join(' ');

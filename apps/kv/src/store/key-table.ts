@@ -90,7 +90,10 @@ class TablePart {
 }
 
 function emptySlots(length: number): (KeyHistory | undefined)[] {
-  return new Array<KeyHistory | undefined>(length).fill(undefined);
+  // `Array.from` would call a function for each slot.
+  const slots: (KeyHistory | undefined)[] = [];
+  slots.length = length;
+  return slots.fill(undefined);
 }
 
 // The low bits of the hash select the part.

@@ -25,7 +25,9 @@ const noField: readonly number[] = [];
 
 export function recordBytesOf({ key, place, value }: RecordFields): number {
   const numbers = numberFieldBytes(place.createRevision) + numberFieldBytes(place.modRevision) + numberFieldBytes(place.version);
-  return bytesFieldBytes(key.length) + numbers + leaseField(place).length + (value.length === 0 ? 0 : bytesFieldBytes(value.length));
+  return (
+    bytesFieldBytes(key.length) + numbers + leaseField(place).length + (value.length === 0 ? 0 : bytesFieldBytes(value.length))
+  );
 }
 
 export function writeRecord(target: Uint8Array, offset: number, { key, place, value }: RecordFields): void {

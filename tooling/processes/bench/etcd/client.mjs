@@ -42,7 +42,12 @@ class Stream {
 
   constructor(url, method) {
     this.#session = connect(url);
-    this.#stream = this.#session.request({ ':method': 'POST', ':path': `/etcdserverpb.${method}`, 'content-type': 'application/grpc', te: 'trailers' });
+    this.#stream = this.#session.request({
+      ':method': 'POST',
+      ':path': `/etcdserverpb.${method}`,
+      'content-type': 'application/grpc',
+      te: 'trailers',
+    });
     this.#stream.setTimeout(timeoutMs, () => this.#stream.destroy(new Error(`${method} fell silent`)));
     this.#chunks = this.#stream[Symbol.asyncIterator]();
   }
@@ -58,7 +63,7 @@ class Stream {
 
   /** Reads messages until the numbers that `take` returns for them add up to `count`. */
   async receive(count, take) {
-    for (let left = count; left > 0; ) {
+    for (let left = count; left > 0;) {
       const end = this.#rest.length < prefixBytes ? Infinity : prefixBytes + this.#rest.readUInt32BE(1);
       if (end <= this.#rest.length) {
         left -= take(this.#rest.subarray(prefixBytes, end));

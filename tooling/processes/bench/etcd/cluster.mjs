@@ -32,7 +32,13 @@ export class Cluster {
     const ports = await freePorts(6);
     this.members = [0, 1, 2].map((place) => {
       const url = `http://127.0.0.1:${ports[place]}`;
-      return { system: this.#system, name: `n${place + 1}`, url, peer: `${this.#peerScheme}://127.0.0.1:${ports[place + 3]}`, connection: connectEtcd(url) };
+      return {
+        system: this.#system,
+        name: `n${place + 1}`,
+        url,
+        peer: `${this.#peerScheme}://127.0.0.1:${ports[place + 3]}`,
+        connection: connectEtcd(url),
+      };
     });
     await Promise.all(this.members.map((member) => this.launch(member, 'any')));
   }
@@ -57,7 +63,8 @@ export class Cluster {
       try {
         return await member.connection.get(key, { serializable: false, timeoutMs });
       } catch (cause) {
-        if (member.child.exitCode !== null || performance.now() > deadlineMs) throw new Error(`${member.name} does not answer: ${lastWords}`, { cause });
+        if (member.child.exitCode !== null || performance.now() > deadlineMs)
+          throw new Error(`${member.name} does not answer: ${lastWords}`, { cause });
       }
     }
   }

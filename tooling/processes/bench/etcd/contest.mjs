@@ -33,8 +33,22 @@ export class Contest {
       for (const side of [round % 2, 1 - (round % 2)]) results[side].push(await measure(this.#clusters[side], round));
     }
     const names = Object.keys(results[0][0]);
-    const medians = results.map((all) => Object.fromEntries(names.map((name) => [name, quantile(all.map((one) => one[name]), 0.5)])));
-    for (const name of names) this.print(`${title}: ${name}`, medians.map((figures) => figures[name]));
+    const medians = results.map((all) =>
+      Object.fromEntries(
+        names.map((name) => [
+          name,
+          quantile(
+            all.map((one) => one[name]),
+            0.5,
+          ),
+        ]),
+      ),
+    );
+    for (const name of names)
+      this.print(
+        `${title}: ${name}`,
+        medians.map((figures) => figures[name]),
+      );
     return medians;
   }
 

@@ -27,7 +27,8 @@ export async function keys(contest, count) {
 
 async function fill(cluster, count, version) {
   const value = Buffer.from(valueOf(version));
-  const putOf = (place) => RequestOp.create({ requestPut: PutRequest.create({ key: Buffer.from(keyOf((place * stride) % count)), value }) });
+  const putOf = (place) =>
+    RequestOp.create({ requestPut: PutRequest.create({ key: Buffer.from(keyOf((place * stride) % count)), value }) });
   const requestOf = (txn) => {
     const first = txn * putsPerTxn;
     const success = Array.from({ length: Math.min(putsPerTxn, count - first) }, (_, i) => putOf(first + i));
@@ -41,7 +42,10 @@ async function fill(cluster, count, version) {
   return {
     'seconds to write': seconds,
     'CPU µs per key': cpuUs / count,
-    'resident MiB': quantile(cluster.members.map((member) => residentMiB(member)), 0.5),
+    'resident MiB': quantile(
+      cluster.members.map((member) => residentMiB(member)),
+      0.5,
+    ),
     'resident MiB of the leader': residentMiB(leader),
   };
 }
@@ -49,7 +53,9 @@ async function fill(cluster, count, version) {
 function readRanges(cluster, count, round) {
   const requestOf = (call) => {
     const first = (((round + 1) * rangesPerRound + call) * stride) % (count - rangeKeys + 1);
-    return RangeRequest.encode(RangeRequest.create({ key: Buffer.from(keyOf(first)), rangeEnd: Buffer.from(keyOf(first + rangeKeys)) }));
+    return RangeRequest.encode(
+      RangeRequest.create({ key: Buffer.from(keyOf(first)), rangeEnd: Buffer.from(keyOf(first + rangeKeys)) }),
+    );
   };
   const check = (answer) => assert.equal(RangeResponse.decode(answer).kvs.length, rangeKeys);
   return measureCalls(cluster, { method: 'KV/Range', count: rangesPerRound, atOnce: 1, requestOf, check });

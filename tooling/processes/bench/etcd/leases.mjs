@@ -1,5 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { LeaseGrantRequest, LeaseKeepAliveRequest, LeaseKeepAliveResponse, LeaseLeasesResponse } from '@quorate/codec-protobuf/etcd';
+import {
+  LeaseGrantRequest,
+  LeaseKeepAliveRequest,
+  LeaseKeepAliveResponse,
+  LeaseLeasesResponse,
+} from '@quorate/codec-protobuf/etcd';
 import { callMany, openStreams } from './client.mjs';
 import { residentMiB } from './cluster.mjs';
 import { quantile } from './contest.mjs';
@@ -47,7 +52,10 @@ async function grantAndWait(cluster, leader, count, run) {
   const before = run.renewals;
   const { seconds, cpuUs } = await cluster.cost(() => pause(keptMs));
   const renewals = run.renewals - before;
-  const memoryMiB = quantile(cluster.members.map((member) => residentMiB(member)), 0.5);
+  const memoryMiB = quantile(
+    cluster.members.map((member) => residentMiB(member)),
+    0.5,
+  );
   let alive;
   const check = (answer) => (alive = LeaseLeasesResponse.decode(answer, { depth: 4, items: 4 * count }).leases.length);
   await callMany(leader, { method: 'Lease/LeaseLeases', count: 1, atOnce: 1, requestOf: () => Buffer.alloc(0), check });

@@ -8,12 +8,16 @@ const kinds = {
   put: { method: 'KV/Put', requestOf: (place) => PutRequest.encode(PutRequest.create({ key: keyOf(place), value })) },
   get: { method: 'KV/Range', requestOf: (place) => RangeRequest.encode(RangeRequest.create({ key: keyOf(place) })) },
 };
-const loads = [{ atOnce: 64, count: 5000 }, { atOnce: 1, count: 700 }];
+const loads = [
+  { atOnce: 64, count: 5000 },
+  { atOnce: 1, count: 700 },
+];
 
 /** Latency and processor time of puts and of linearizable gets at the leader. */
 export async function requests(contest) {
   for (const [name, kind] of Object.entries(kinds)) {
-    for (const load of loads) await contest.warm(`${name}, ${load.atOnce} at a time`, (cluster) => measureCalls(cluster, { ...kind, ...load }));
+    for (const load of loads)
+      await contest.warm(`${name}, ${load.atOnce} at a time`, (cluster) => measureCalls(cluster, { ...kind, ...load }));
   }
 }
 

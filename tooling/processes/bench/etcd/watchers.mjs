@@ -25,7 +25,11 @@ export async function watchers(contest, count) {
         }
       });
       const events = puts * each * streams.length;
-      return { 'ms from a put to its last event': quantile(waitsMs, 0.5), 'events per second': events / seconds, 'CPU µs per event': cpuUs / events };
+      return {
+        'ms from a put to its last event': quantile(waitsMs, 0.5),
+        'events per second': events / seconds,
+        'CPU µs per event': cpuUs / events,
+      };
     } finally {
       for (const stream of streams) stream.close();
     }
