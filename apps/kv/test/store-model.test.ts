@@ -120,7 +120,7 @@ describe.each([1, 2])('version %i of the store against a naive model', (version)
         const answers: object[] = [];
         const expected: object[] = [];
         const twin = new StoreDriver(undefined, version);
-        const model = new NaiveModel();
+        const model = new NaiveModel(version);
         for (const each of all) {
           if ('restart' in each) store.restart(each.restart);
           else {
@@ -146,7 +146,9 @@ describe.each([1, 2])('version %i of the store against a naive model', (version)
     fc.assert(
       fc.property(pace, steps, (slow, all) => {
         const store = new StoreDriver(slow, version);
-        const model = new NaiveModel();
+        // The first command of a version changes the format of snapshots, and so the hash, as it begins.
+        store.remove({ key: 'nothing', rangeEnd: '', prevKv: false });
+        const model = new NaiveModel(version);
         const everything = { ...emptyRange, key: '\0', rangeEnd: '\0' };
         for (const each of all) {
           if ('restart' in each) store.restart(each.restart);
@@ -172,7 +174,7 @@ describe.each([1, 2])('version %i of the store against a naive model', (version)
   });
 
   test('shows a large range within a txn as it was before the operations behind it', () => {
-    const [store, model] = [new StoreDriver(undefined, version), new NaiveModel()];
+    const [store, model] = [new StoreDriver(undefined, version), new NaiveModel(version)];
     const all = { ...emptyRange, key: '\0', rangeEnd: '\0' };
     const write = { key: 'k5', value: 'new', prevKv: false, ignoreValue: false };
     const success = [
