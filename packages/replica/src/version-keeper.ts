@@ -86,6 +86,8 @@ export class VersionKeeper<M> implements ReplySink {
     const unlinked: string[] = [];
     for (const { id } of desk.config.members) {
       if (id === member.options.self) continue;
+      // Then nobody holds the version back: this member has yet to apply the entry.
+      if ((desk.machineOf(id)?.versionInForce ?? 0) >= version) return {};
       if (links.linkOf(id) === undefined) unlinked.push(memberName(desk.config, id));
       else if ((desk.machineOf(id)?.version ?? 0) < version) older.push(memberName(desk.config, id));
     }

@@ -14,6 +14,7 @@ import { Status } from '../store/status.ts';
 import { consensusFailure, etcdErrors, storeErrors, storeFailure } from './etcd-errors.ts';
 import { defaultEtcdSettings } from './etcd-settings.ts';
 import type { EtcdSettings } from './etcd-settings.ts';
+import { FirstCatchUp } from './first-catch-up.ts';
 import { HeaderWriter } from './grpc-frame.ts';
 import type { KvReplica } from './kv-replica.ts';
 import { changing, needsMachine, routes, streamRoutes, withoutCredentials } from '../routes/routes.ts';
@@ -64,6 +65,7 @@ export class EtcdService {
   readonly streams: OpenStreams;
   readonly watches: Watches;
   readonly renewals: Renewals;
+  readonly firstCatchUp: FirstCatchUp;
   readonly upkeep: Upkeep;
   readonly versionGate: VersionGate;
   /** True while the member stops: health checks report it. */
@@ -82,6 +84,7 @@ export class EtcdService {
     this.streams = new OpenStreams(this);
     this.watches = new Watches(this);
     this.renewals = new Renewals(this);
+    this.firstCatchUp = new FirstCatchUp(options);
     this.upkeep = new Upkeep(this);
     this.versionGate = new VersionGate(options.replica, options.host);
   }
@@ -143,6 +146,10 @@ export class EtcdService {
 
   /** Sends a long answer in pieces. The first piece begins like any reply; the others are sent as fast as the client takes them. */
   private stream(call: RpcCall, answer: AnswerStream): void {
+    if (call.canceled) {
+      answer.close();
+      return this.fail(call, etcdErrors.canceled);
+    }
     let isTold = false;
     call.whenOver?.(() => {
       answer.close();
@@ -225,6 +232,11 @@ export class EtcdService {
     const route = routes.get(call.path);
     if (route === undefined || !this.serves(call.path)) return this.fail(call, unknownMethod(call.path));
     if (call.requiresLeader && this.options.replica.status().leader === undefined) return this.fail(call, etcdErrors.noLeader);
+    if (this.firstCatchUp.holds(call.path))
+      return this.firstCatchUp.wait(
+        (failure) => (failure === undefined ? this.handle(call) : this.fail(call, failure)),
+        call.deadlineMs,
+      );
     if (!this.store.auth.enabled || call.principal !== undefined || withoutCredentials.has(call.path)) return route(this, call);
     return this.credentials.identify(call, (failure, principal) => {
       if (failure !== undefined) return this.fail(call, failure);

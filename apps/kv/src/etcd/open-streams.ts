@@ -34,6 +34,8 @@ export class OpenStreams {
     }
     const listener = route(service, stream);
     streams.set(stream, listener);
+    const isHeld = service.firstCatchUp.holds(stream.path);
+    if (isHeld) stream.pause();
     stream.listen({
       ...listener,
       closed(code) {
@@ -42,6 +44,7 @@ export class OpenStreams {
         listener.closed?.(code);
       },
     });
+    if (isHeld) service.firstCatchUp.wait((failure) => (failure === undefined ? stream.resume() : stream.end(failure)));
   }
 
   /** A member that is cut off would keep its watchers waiting, while others have news. */

@@ -16,7 +16,7 @@ export type Renewed = (result: number | RpcStatus, id: bigint, revision: number)
 
 /**
  * Renews leases through the log, many in one command. So a renewal that was answered holds under every later leader, and a deposed leader
- * can answer none. One command is on its way at a time, which keeps the answers in order.
+ * can answer none. One batch is on its way at a time, which keeps the answers in order.
  */
 export class Renewals {
   /** Since the start. */
@@ -59,20 +59,38 @@ export class Renewals {
     );
   };
 
-  // A renewal can be repeated, so one that was lost with a leader goes to the next before the shortest lease is over.
+  // A renewal can be repeated, so one that was lost with a leader goes to the next before the shortest lease is over. The earlier
+  // attempts go on, because they may only be slow, and the first answer counts.
   private submit(deadlineMs: number): void {
     const {
       options: { replica, host },
       settings,
     } = this.service;
-    const ids = this.ids.slice(0, mostInCommand);
-    const done: Done = (error, reply = emptyBytes) => {
-      const now = host.monotonicMs();
-      if (error === undefined) this.answer(ids.length, storeFailure(replyStatus(reply)) ?? reply);
-      else if (now >= deadlineMs || this.service.stopping) this.answer(this.ids.length, etcdErrors.timedOut);
-      else host.at(now + gatherMs, () => this.submit(deadlineMs));
+    let isAnswered = false;
+    let timer: { cancel(): void } | undefined;
+    const finish = (count: number, result: Uint8Array | RpcStatus): void => {
+      isAnswered = true;
+      timer?.cancel();
+      this.answer(count, result);
     };
-    replica.submit(renewCommand(ids), Math.min(deadlineMs, host.monotonicMs() + settings.electionTimeoutMs), done, true);
+    const repeatIn = (delayMs: number): void => {
+      const dueMs = host.monotonicMs() + delayMs;
+      timer?.cancel();
+      timer = dueMs < deadlineMs ? host.at(dueMs, attempt) : host.at(deadlineMs, giveUp);
+    };
+    const giveUp = (): void => finish(this.ids.length, etcdErrors.timedOut);
+    const attempt = (): void => {
+      const ids = this.ids.slice(0, mostInCommand);
+      const done: Done = (error, reply = emptyBytes) => {
+        if (isAnswered) return;
+        if (error === undefined) finish(ids.length, storeFailure(replyStatus(reply)) ?? reply);
+        else if (this.service.stopping) giveUp();
+        else repeatIn(gatherMs);
+      };
+      repeatIn(settings.electionTimeoutMs);
+      replica.submit(renewCommand(ids), deadlineMs, done, true);
+    };
+    attempt();
   }
 
   private answer(count: number, result: Uint8Array | RpcStatus): void {

@@ -44,6 +44,7 @@ export class Upkeep {
 
   private look(now: number): void {
     const { store, streams, watches, options } = this.service;
+    this.service.firstCatchUp.look();
     const revision = this.retention.due(now, store);
     if (streams.size === 0 && revision === undefined) return streams.look(now, true);
     const { leader } = options.replica.status();

@@ -1,5 +1,6 @@
 import { constants } from 'node:http2';
 import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
+import type { Host } from '@quorate/interface';
 import { etcdErrors } from '../etcd/etcd-errors.ts';
 import { fail, grpcHeaders, okTrailers, oneOf, tokenOf, withTrailers } from './grpc-headers.ts';
 import { RequestAssembler } from './request-assembler.ts';
@@ -12,9 +13,12 @@ import type { Spender, StreamBudget } from './stream-budget.ts';
 const fullBytes = 1 << 20;
 /** Shorter pieces are joined, which costs less than writing each. Longer ones stay shared between streams. */
 const longestCopyBytes = 16_384;
+/** The time that a client has to read the rest of a stream that has ended, which the limit on streams no longer counts. */
+const lingerMs = 60_000;
 
 /** What the streams of a server share. */
 export interface StreamOwner {
+  readonly host: Pick<Host, 'monotonicMs' | 'at'>;
   readonly limits: RpcLimits;
   readonly budget: StreamBudget;
   /** Counts bytes of incomplete messages, or fewer of them. Returns false where there are too many. */
@@ -106,6 +110,9 @@ export class NodeRpcStream implements RpcStream, Spender {
     stream.resume();
     if (stream.destroyed || stream.closed) return;
     if (!stream.headersSent) return fail(stream, failure ?? rpcStatus(Code.ok, ''));
+    const { host } = this.owner;
+    const late = host.at(host.monotonicMs() + lingerMs, () => this.destroy());
+    stream.on('close', () => late.cancel());
     stream.on('wantTrailers', () => {
       stream.sendTrailers(failure?.trailers ?? okTrailers);
       // Node hands trailers over in the next turn, and a reset before that would replace them.

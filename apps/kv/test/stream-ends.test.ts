@@ -1,0 +1,28 @@
+import { once } from 'node:events';
+import { nodeHost } from '@quorate/server';
+import { expect, test } from 'vitest';
+import { realMember, soon } from './fixtures/real-member.ts';
+
+test('a stream whose client does not read its end is dropped', async () => {
+  const real = nodeHost();
+  // Long waits pass at once.
+  const at = (dueMs, run) => real.at(dueMs - real.monotonicMs() > 30_000 ? 0 : dueMs, run);
+  const { grpc, open, grant } = await realMember({}, { host: { ...real, at } });
+  const ID = await grant();
+  grpc.session.settings({ initialWindowSize: 0 });
+  await once(grpc.session, 'localSettings');
+  const { raw } = open('Lease/LeaseKeepAlive', { ID });
+  raw.end();
+  await expect.poll(() => raw.closed, soon).toBe(true);
+});
+
+test('a reset after the last request frees the stream', async () => {
+  const codes = [];
+  const { watch } = await realMember({ maxStreams: 1 }, { observe: (_path, code) => codes.push(code) });
+  const first = watch('k');
+  first.raw.end();
+  await first.next();
+  first.cancel();
+  await expect.poll(() => codes, soon).toEqual([1]);
+  expect(await watch('k').next()).toMatchObject({ created: true });
+});

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { VersionKeeper } from '../src/version-keeper.ts';
+
+test.each([
+  [1, ['n3']],
+  [2, undefined],
+])('with version %i in force at a peer, a member that catches up waits for the absent %j', (versionInForce, unlinked) => {
+  const keeper = new VersionKeeper({
+    member: { versionInForce: 1, options: { self: 1, stateMachine: { version: 2 } } },
+    desk: {
+      config: { members: [1, 2, 3].map((id) => ({ id, name: `n${id}` })) },
+      machineOf: (id) => (id === 2 ? { version: 2, versionInForce } : undefined),
+    },
+    links: { linkOf: (id) => (id === 2 ? 7 : undefined) },
+  });
+  expect(keeper.status().behind?.unlinked).toEqual(unlinked);
+});
