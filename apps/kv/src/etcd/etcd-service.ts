@@ -1,3 +1,4 @@
+import { getHeapStatistics } from 'node:v8';
 import type { ConsensusError, Config, Consistency, Host, MemberId } from '@quorate/interface';
 import type { AnswerStream, Done } from '@quorate/replica';
 import { Credentials } from '../credentials/credentials.ts';
@@ -29,6 +30,8 @@ import { Watches } from './watches.ts';
 
 /** The largest age of the term in response headers, in milliseconds: reading the replica's status costs more than answering a put. */
 const termAgeMs = 20;
+/** The part of V8's heap that the store may fill. It needs twice as much to delete all keys, or to install a snapshot. */
+const heapShare = 0.35;
 
 /** The options of the service that answers etcd's gRPC calls. */
 export interface EtcdServiceOptions {
@@ -71,6 +74,7 @@ export class EtcdService {
   /** True while the member stops: health checks report it. */
   stopping = false;
   private readonly server: RpcServer;
+  private readonly mostHeapBytes = heapShare * getHeapStatistics().heap_size_limit;
   private completed: RpcCall[] = [];
   private termReadMs = -Infinity;
 
@@ -121,8 +125,9 @@ export class EtcdService {
   /** Replicates a command, whose first byte is its {@link Method}. The answer is the store's reply with a header in front. */
   submit(call: UserCall, command: Uint8Array, done: Done = (error, reply) => this.finish(call, error, reply)): void {
     if (command.length - 1 > this.options.maxRequestBytes) return this.fail(call, etcdErrors.requestTooLarge);
-    const isFull = this.store.footprintBytes + command.length > this.settings.quotaBytes && takesSpace(command);
-    if (isFull) return this.upkeep.raiseNoSpace(() => this.fail(call, storeErrors[Status.noSpace]));
+    const isFull =
+      this.store.footprintBytes + command.length > this.settings.quotaBytes || this.store.heapBytes > this.mostHeapBytes;
+    if (isFull && takesSpace(command)) return this.upkeep.raiseNoSpace(() => this.fail(call, storeErrors[Status.noSpace]));
     const { replica } = this.options;
     const deadlineMs = this.deadlineOf(call);
     const urgent = !changing.has(call.path);

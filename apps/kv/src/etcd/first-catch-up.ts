@@ -25,7 +25,7 @@ export class FirstCatchUp {
   }
 
   /** Every failure is a timeout, after which clients try again. */
-  wait(done: (failure?: RpcStatus) => void, deadlineMs = Infinity): void {
+  wait(done: (failure?: RpcStatus) => void, deadlineMs: number = Infinity): void {
     const { replica, host, requestTimeoutMs } = this.options;
     const untilMs = Math.min(deadlineMs, host.monotonicMs() + requestTimeoutMs);
     replica.query(Uint8Array.of(Method.sizeQuery), 'linearizable', untilMs, (error) => {
