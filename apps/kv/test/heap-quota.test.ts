@@ -2,10 +2,10 @@ import { getHeapStatistics } from 'node:v8';
 import { expect, test, vi } from 'vitest';
 import { realMember } from './fixtures/real-member.ts';
 
-vi.mock('node:v8', async (original) => ({ ...(await original()), getHeapStatistics: vi.fn() }));
+vi.mock('node:v8', async (original) => ({ ...(await original<object>()), getHeapStatistics: vi.fn<typeof getHeapStatistics>() }));
 
 async function fill(heapBytes: number) {
-  vi.mocked(getHeapStatistics).mockReturnValue({ heap_size_limit: heapBytes });
+  vi.mocked(getHeapStatistics).mockReturnValue({ heap_size_limit: heapBytes } as ReturnType<typeof getHeapStatistics>);
   const { put } = await realMember();
   for (let i = 0; i < 50; i++) await put(`k${i}`);
 }

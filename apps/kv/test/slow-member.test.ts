@@ -1,17 +1,23 @@
 import { ConsensusError } from '@quorate/interface';
 import { expect, test } from 'vitest';
+import type { KvReplica } from '../src/etcd/kv-replica.ts';
 import { Method } from '../src/store/method.ts';
 import { bytes, realMember, soon } from './fixtures/real-member.ts';
 
+type Member = Awaited<ReturnType<typeof realMember>>;
+
 /** A second port of a member, which reaches it through the given methods. */
-function portOf({ replica, machine }, methods: object, settings = {}, options = {}) {
-  const own = ['submit', 'takesMore', 'query', 'status', 'changeMembers'].map((name) => [name, replica[name].bind(replica)]);
+function portOf({ replica, machine }: Member, methods: Partial<KvReplica>, settings = {}, options = {}) {
+  const own = (['submit', 'takesMore', 'query', 'status', 'changeMembers'] as const).map((name) => [
+    name,
+    replica[name].bind(replica),
+  ]);
   return realMember(settings, { ...options, machine, replica: { ...Object.fromEntries(own), ...methods } });
 }
 
 /** Like a member that joins: its reads wait, and what `member` is told meanwhile is the past that it has yet to apply. */
-async function joiner(member, options = {}) {
-  const held = [];
+async function joiner(member: Member, options = {}) {
+  const held: Parameters<KvReplica['query']>[] = [];
   const port = await portOf(
     member,
     {
@@ -56,7 +62,7 @@ test('a watch from now does not begin in the past that a new member has yet to a
 
 test('a member that cannot catch up ends a watch in a way that makes clients try again', async () => {
   const error = new ConsensusError('E_OVERLOADED', 'too many reads', 'not-applied');
-  const port = await portOf(await realMember(), { query: (...given) => given[3](error) });
+  const port = await portOf(await realMember(), { query: (...given) => given[3](error, undefined) });
   const watcher = port.watch('k');
   watcher.raw.once('data', watcher.cancel);
   expect(await watcher.ended).toBe('14 etcdserver: request timed out');
@@ -71,14 +77,14 @@ test('a member catches up unasked, so that it takes watchers when it is cut off 
 
 test.each([
   ['every commit takes longer than an election timeout', () => 120],
-  ['the first is lost with a leader', (count) => (count === 0 ? Infinity : 0)],
+  ['the first is lost with a leader', (count: number) => (count === 0 ? Infinity : 0)],
 ])('renewals are answered once and in order where %s', async (_what, delayMsOf) => {
   const member = await realMember();
   let count = 0;
-  const submit = (command, deadlineMs, done) => {
+  const submit: KvReplica['submit'] = (command, deadlineMs, done) => {
     const delayMs = command[0] === Method.leaseRenew ? delayMsOf(count++) : 0;
     const leftMs = deadlineMs - performance.now();
-    if (delayMs > leftMs) setTimeout(() => done(new ConsensusError('E_TIMEOUT', 'late', 'unknown')), leftMs).unref();
+    if (delayMs > leftMs) setTimeout(() => done(new ConsensusError('E_TIMEOUT', 'late', 'unknown'), undefined), leftMs).unref();
     else member.replica.submit(command, deadlineMs, (...result) => setTimeout(done, delayMs, ...result));
   };
   const port = await portOf(member, { submit }, { electionTimeoutMs: 50 });
@@ -92,8 +98,8 @@ test.each([
 test('a call that was cancelled before its long answer began is counted once', async () => {
   const member = await realMember();
   await member.put('k', 'x'.repeat(1_000_000));
-  const codes = [];
-  const observe = (path, code) => path.endsWith('/Range') && codes.push(code);
+  const codes: number[] = [];
+  const observe = (path: string, code: number) => path.endsWith('/Range') && codes.push(code);
   const { port, held, catchUp, arrived } = await joiner(member, { observe });
   const call = port.open('KV/Range', { key: bytes('k') });
   call.raw.end();

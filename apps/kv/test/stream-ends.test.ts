@@ -6,7 +6,7 @@ import { realMember, soon } from './fixtures/real-member.ts';
 test('a stream whose client does not read its end is dropped', async () => {
   const real = nodeHost();
   // Long waits pass at once.
-  const at = (dueMs, run) => real.at(dueMs - real.monotonicMs() > 30_000 ? 0 : dueMs, run);
+  const at = (dueMs: number, run: () => void) => real.at(dueMs - real.monotonicMs() > 30_000 ? 0 : dueMs, run);
   const { grpc, open, grant } = await realMember({}, { host: { ...real, at } });
   const ID = await grant();
   grpc.session.settings({ initialWindowSize: 0 });
@@ -17,7 +17,7 @@ test('a stream whose client does not read its end is dropped', async () => {
 });
 
 test('a reset after the last request frees the stream', async () => {
-  const codes = [];
+  const codes: number[] = [];
   const { watch } = await realMember({ maxStreams: 1 }, { observe: (_path, code) => codes.push(code) });
   const first = watch('k');
   first.raw.end();

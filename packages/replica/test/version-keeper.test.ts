@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { VersionKeeper } from '../src/version-keeper.ts';
+import { VersionKeeper, type VersionParts } from '../src/version-keeper.ts';
 
 test.each([
   [1, ['n3']],
@@ -9,9 +9,9 @@ test.each([
     member: { versionInForce: 1, options: { self: 1, stateMachine: { version: 2 } } },
     desk: {
       config: { members: [1, 2, 3].map((id) => ({ id, name: `n${id}` })) },
-      machineOf: (id) => (id === 2 ? { version: 2, versionInForce } : undefined),
+      machineOf: (id: number) => (id === 2 ? { version: 2, versionInForce } : undefined),
     },
-    links: { linkOf: (id) => (id === 2 ? 7 : undefined) },
-  });
+    links: { linkOf: (id: number) => (id === 2 ? 7 : undefined) },
+  } as unknown as VersionParts<unknown>);
   expect(keeper.status().behind?.unlinked).toEqual(unlinked);
 });
