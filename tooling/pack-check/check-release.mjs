@@ -45,7 +45,7 @@ async function checkTarballs(root, place) {
   if (!(await step('installs into empty consumers', installed))) return results;
   const tried = await tryConsumers({ root, stage, place: consumers, packages });
   for (const { title, problem, note } of tried) results.push({ title, note, problems: problem === undefined ? [] : [problem] });
-  const one = await tryOnePackage({ root, stage, tarballs, place: join(place, 'npm') });
+  const one = await tryOnePackage({ stage, tarballs, place: join(place, 'npm') });
   for (const { title, problem } of one) results.push({ title, problems: problem === undefined ? [] : [problem] });
   return results;
 }

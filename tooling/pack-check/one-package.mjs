@@ -16,10 +16,10 @@ const briefly = ['--repeats=1', '--seconds=1', '--warm-up=1', '--failover-trials
 /**
  * Installs the root as the package `quorate` with npm alone, from its tarball, and uses it. That needs the registry.
  *
- * @param {{ root: string, stage: string, tarballs: string, place: string }} setup
+ * @param {{ stage: string, tarballs: string, place: string }} setup
  * @returns {Promise<{ title: string, problem: string | undefined }[]>}
  */
-export async function tryOnePackage({ root, stage, tarballs, place }) {
+export async function tryOnePackage({ stage, tarballs, place }) {
   const manifest = JSON.parse(readFileSync(join(stage, 'package.json'), 'utf8'));
   if (manifest.private === true) return [];
   const folders = publicPackages(stage).map(({ folder }) => folder);

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
-import { runTurbo } from './prepare.mjs';
+import { compile, runTurbo } from './prepare.mjs';
 import { Problem } from './problem.mjs';
 import { say } from './progress.mjs';
 import { readJson, root, workspaceFolders } from './repository.mjs';
@@ -34,7 +34,9 @@ export async function runTests(env, args, { full = false, only = '' } = {}) {
   const mode = full ? ['--mode=full'] : [];
   const handedOn = [...mode, '--reporter=default', '--reporter=json', `--outputFile.json=${reportPath}`, ...vitest];
   let code = 0;
-  for (const phase of phasesCalled(only, phases(turbo, folders, full))) {
+  const chosen = phasesCalled(only, phases(turbo, folders, full));
+  if (only !== '') turbo.push(...(await compileAhead(env)));
+  for (const phase of chosen) {
     say(phase.title);
     const timer = setInterval(progress.look, pollMs);
     const common = ['run', 'test', '--continue=always', '--output-logs=errors-only', '--log-order=grouped', '--summarize'];
@@ -47,6 +49,16 @@ export async function runTests(env, args, { full = false, only = '' } = {}) {
   const { passed, failed } = progress.total();
   // A failed run must show at least one failure, even where no test failed.
   return { passed, failed: code !== 0 && failed + silent === 0 ? 1 : failed + silent, code };
+}
+
+/**
+ * vitest's arguments are part of the hash of every task, so turbo would repeat each build of `npm test`. Returns the flags with which it
+ * runs the tests alone. Their hashes then know nothing of other packages, so no cached result may be used.
+ */
+async function compileAhead(env) {
+  const folders = workspaceFolders().filter((folder) => readJson(folder, 'package.json').scripts?.build !== undefined);
+  await compile(env, folders);
+  return ['--only', '--force'];
 }
 
 function phasesCalled(only, all) {

@@ -31,7 +31,11 @@ const options = {
 /** The clients that a command line asks for, each with its protocols. */
 export function readPlan(args) {
   const flags = readFlags(args);
-  const names = choose('client', flags.clients, clients.map(({ name }) => name));
+  const names = choose(
+    'client',
+    flags.clients,
+    clients.map(({ name }) => name),
+  );
   const wanted = choose('protocol', flags.protocols, protocols);
   const runs = clients
     .filter(({ name }) => names.includes(name))

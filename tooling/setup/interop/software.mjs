@@ -57,7 +57,20 @@ function pythonPackages(name, python) {
   return install(name, {
     source: name,
     steps: (to) => [
-      ['python3', '-m', 'pip', '--python', python, 'install', '--no-deps', '--no-compile', '--target', to, '-r', 'requirements.txt'],
+      [
+        'python3',
+        '-m',
+        'pip',
+        '--python',
+        python,
+        'install',
+        '--no-deps',
+        '--no-compile',
+        '--target',
+        to,
+        '-r',
+        'requirements.txt',
+      ],
     ],
     advice: 'install Python 3.11 or newer with pip.',
   });
@@ -81,7 +94,10 @@ function systemPostgres() {
   const found = spawnSync('pg_config', ['--bindir'], { encoding: 'utf8' });
   const path = found.status === 0 ? join(found.stdout.trim(), 'postgres') : '';
   if (existsSync(path)) return path;
-  throw new Problem('pg_config shows no PostgreSQL server.', 'install one, or set QUORATE_TEST_POSTGRES to the program "postgres".');
+  throw new Problem(
+    'pg_config shows no PostgreSQL server.',
+    'install one, or set QUORATE_TEST_POSTGRES to the program "postgres".',
+  );
 }
 
 async function kubeApiserver() {
@@ -98,7 +114,8 @@ async function install(name, { source = '', env = {}, steps, advice }) {
   const place = join(cacheFolder, 'interop', name);
   const cwd = join(sources, source);
   const hash = createHash('sha256').update(JSON.stringify(steps(place)));
-  for (const entry of readdirSync(cwd, { withFileTypes: true })) if (entry.isFile()) hash.update(readFileSync(join(cwd, entry.name)));
+  for (const entry of readdirSync(cwd, { withFileTypes: true }))
+    if (entry.isFile()) hash.update(readFileSync(join(cwd, entry.name)));
   const stamp = hash.digest('hex');
   const stampFile = join(place, 'installed');
   if (existsSync(stampFile) && readFileSync(stampFile, 'utf8') === stamp) return place;

@@ -5,7 +5,8 @@ import { readPlan } from '../interop/plan.mjs';
 import { countResults, withTable } from '../interop/results.mjs';
 import { runClient } from '../interop/run-client.mjs';
 
-const planned = (line: string) => readPlan(line.split(' ')).runs.map(({ client, protocols }) => `${client.name} ${protocols.join(',')}`);
+const planned = (line: string) =>
+  readPlan(line.split(' ')).runs.map(({ client, protocols }) => `${client.name} ${protocols.join(',')}`);
 
 function reportOf(states: Readonly<Record<string, string>>, success = true): object {
   const assertionResults = Object.entries(states).map(([protocol, status]) => ({ ancestorTitles: [protocol], status }));
@@ -39,7 +40,8 @@ test('a client that is not installed fails on each protocol', async ({ onTestFin
 
 test('a variable names a program of your own, which must exist', () => {
   const args = [fileURLToPath(new URL('../test-interop.mjs', import.meta.url)), '--install-only', '--clients=kubernetes'];
-  const install = (path: string) => spawnSync(process.execPath, args, { env: { PATH: '', QUORATE_TEST_KUBE_APISERVER: path } }).status;
+  const install = (path: string) =>
+    spawnSync(process.execPath, args, { env: { PATH: '', QUORATE_TEST_KUBE_APISERVER: path } }).status;
   expect([install('absent'), install(process.execPath)]).toEqual([1, 0]);
 });
 

@@ -14,7 +14,13 @@ export interface CommandLine {
 export function etcdctlAt(endpoints: readonly string[], ...flags: string[]): CommandLine {
   const begin: CommandLine['begin'] = (line, ...more) => {
     const patience = ['--dial-timeout=15s', '--command-timeout=15s'];
-    const running = start(paths.etcdctl, [`--endpoints=${endpoints.join(',')}`, ...patience, ...flags, ...line.split(' '), ...more]);
+    const running = start(paths.etcdctl, [
+      `--endpoints=${endpoints.join(',')}`,
+      ...patience,
+      ...flags,
+      ...line.split(' '),
+      ...more,
+    ]);
     onTestFinished(running.stop);
     return running;
   };

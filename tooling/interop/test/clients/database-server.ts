@@ -34,7 +34,12 @@ export async function planServer(home: string, name: string, endpoints: readonly
   const file = `${data}.yml`;
   const etcd3 = { hosts: endpoints.map((url) => new URL(url).host) };
   writeFileSync(file, JSON.stringify({ scope: 'shop', name, etcd3, ...settings(api, database, data) }));
-  const env = { PATH: process.env['PATH'], HOME: home, PYTHONPATH: join(home, 'packages'), PYTHONPYCACHEPREFIX: join(home, 'compiled') };
+  const env = {
+    PATH: process.env['PATH'],
+    HOME: home,
+    PYTHONPATH: join(home, 'packages'),
+    PYTHONPYCACHEPREFIX: join(home, 'compiled'),
+  };
   const python = (script: string, args: readonly string[]) =>
     start(paths.patroniPython, [join(home, 'packages', 'bin', script), ...args], { ...databaseUser, cwd: home, env });
   const psql = [`postgresql://postgres:secret@${database}/postgres?connect_timeout=10`, '-XAtc'];

@@ -136,8 +136,18 @@ describe.each(protocols)('%s', (protocol) => {
     const [clientPort = 0, peerPort = 0] = await freePorts(2);
     const [, id = ''] = (await run(`member add n4 --learner --peer-urls http://127.0.0.1:${peerPort}`)).split(/\s+/);
     await expect(run(`member promote ${id}`)).rejects.toThrow('in sync with leader');
-    const fourth = { name: 'n4', clientPort, peerPort, nativePort: undefined, zooKeeperPort: undefined, directory: join(directory, 'n4') };
-    const joiner = startMember({ ...plan, members: [...plan.members, fourth], extraFlags: ['--initial-cluster-state=existing'] }, fourth);
+    const fourth = {
+      name: 'n4',
+      clientPort,
+      peerPort,
+      nativePort: undefined,
+      zooKeeperPort: undefined,
+      directory: join(directory, 'n4'),
+    };
+    const joiner = startMember(
+      { ...plan, members: [...plan.members, fourth], extraFlags: ['--initial-cluster-state=existing'] },
+      fourth,
+    );
     onTestFinished(() => joiner.kill('SIGKILL'));
     await expect.poll(() => run('member list')).toMatch(/ started, n4, .*, true/);
     await expect.poll(() => run(`member promote ${id}`)).toContain('promoted');

@@ -27,7 +27,8 @@ describe.each(protocols)('%s', { timeout: 120_000 }, (protocol) => {
   });
   afterAll(() => server.running.stop());
 
-  const call = async (method: string, path: string, body?: object) => JSON.parse(await server.send(method, path, body)) as Resource;
+  const call = async (method: string, path: string, body?: object) =>
+    JSON.parse(await server.send(method, path, body)) as Resource;
   const namesIn = ({ items = [] }: Resource) => items.map(({ metadata }) => metadata.name);
   const untilServed = (path: string) => vi.waitFor(() => server.send('GET', path), { timeout: 90_000, interval: 500 });
 

@@ -34,7 +34,9 @@ describe.concurrent.each(protocols)('%s', (protocol) => {
         const recovering = await Promise.all(alive.map((server) => server.sql('select pg_is_in_recovery()')));
         const [primary, second] = alive.filter((_, place) => recovering[place] === 'f');
         if (primary === undefined || second !== undefined) throw new Error(`in recovery: ${recovering.join(', ')}`);
-        expect(await primary.sql("select count(*) from pg_stat_replication where state = 'streaming'")).toBe(`${alive.length - 1}`);
+        expect(await primary.sql("select count(*) from pg_stat_replication where state = 'streaming'")).toBe(
+          `${alive.length - 1}`,
+        );
         return primary;
       }, patience);
 
