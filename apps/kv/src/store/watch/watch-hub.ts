@@ -185,7 +185,10 @@ export class WatchHub {
     // Watchers that were created since the round began must not miss the batch: a compaction may already cover it.
     for (const watcher of this.behind) if (watcher.next > dispatched) this.move(watcher, 'live');
     if (dispatched === store.revision) return;
-    if (live.size === 0) return this.reach(store.revision);
+    if (live.size === 0) {
+      this.reach(store.revision);
+      return;
+    }
     const matches = yield* matchChanges(store, live, dispatched + 1, store.revision);
     yield* this.deliver(matches, 'live', dispatched);
     this.reach(matches.last);
