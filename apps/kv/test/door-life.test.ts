@@ -175,7 +175,12 @@ test('requests that never end cannot fill the memory', async () => {
     host: door.host,
     limits: { maxMessageBytes: 1000, maxConcurrentCalls: 10, maxIncompleteBytes: 250, maxUnreadBytes: 250 },
   });
-  server.start({ refuse: () => undefined, isStream: () => false, handle: (calls) => server.complete(calls) });
+  server.start({
+    refuse: () => undefined,
+    isStream: () => false,
+    open: (stream) => stream.end(),
+    handle: (calls) => server.complete(calls),
+  });
   const port = createServer((socket) => server.adopt(socket));
   await new Promise<void>((resolve) => {
     port.listen(0, '127.0.0.1', resolve);

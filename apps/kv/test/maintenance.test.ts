@@ -19,14 +19,14 @@ test('a full store takes puts again after delete, compact, defrag and disarm', a
 });
 
 test('the leader compacts by itself, and hashes follow the content', async () => {
-  const { put, call } = await realMember({ retention: { revisions: 3 } });
+  const { put, call } = await realMember({ retention: { revisions: 8 } });
   await put('k');
   const { hash } = await call('Maintenance/HashKV');
   await put('k');
   expect((await call('Maintenance/HashKV', { revision: 2 })).hash).toBe(hash);
   expect((await call('Maintenance/Hash')).hash).not.toBe(hash);
   for (let i = 0; i < 7; i++) await put('k');
-  await expect.poll(() => call('Maintenance/HashKV'), soon).toMatchObject({ compactRevision: 7, hashRevision: 10 });
+  await expect.poll(() => call('Maintenance/HashKV'), soon).toMatchObject({ compactRevision: 2, hashRevision: 10 });
 });
 
 test('a periodic compaction keeps the whole period', () => {
@@ -39,6 +39,12 @@ test('a periodic compaction keeps the whole period', () => {
     10,
     510,
   ]);
+});
+
+test('compactions by revision are five minutes apart', () => {
+  const retention = new Retention({ revisions: 10 });
+  expect(retention.due(0, { revision: 20, compacted: -1 })).toBe(10);
+  expect([299_999, 300_000].map((now) => retention.due(now, { revision: 90, compacted: 10 }))).toEqual([undefined, 80]);
 });
 
 test('a streamed range has the keys of the range, and its count at the end', async () => {

@@ -82,7 +82,14 @@ describe.skipIf(lacksEtcdctl)('backups', { timeout: 180_000 }, () => {
     rmSync(directory, { recursive: true });
     await kv('restore', backup, ...old.flags(1)).output();
     const facts = JSON.parse(await kv('inspect', directory, '--json').output());
-    expect(facts).toMatchObject({ protocol: 'raft', lastIndex: 1, versionInForce: 2, revision: 1_000_000_006, keys: 2, leases: 1 });
+    expect(facts).toMatchObject({
+      protocol: 'raft',
+      lastIndex: 1,
+      versionInForce: 2,
+      revision: 1_000_000_006,
+      keys: 2,
+      leases: 1,
+    });
     for (const name of readdirSync(join(directory, 'snapshots'))) damage(join(directory, 'snapshots', name));
     expect(await kv('verify', directory).refusal()).toMatch(/^65 E_SNAP_DAMAGED/u);
 
