@@ -12,7 +12,7 @@ import type { Tenure } from '@quorate/interface';
 import { checkAlarms } from './alarms.ts';
 import { authorize } from './auth/authorize.ts';
 import { decodeTxn } from './decode-txn.ts';
-import { isOwnCommand } from './is-own-command.ts';
+import { isOwnCommand } from './own-command.ts';
 import { deleteLeasedKeys, leaseToEnd } from './leases/lease-commands.ts';
 import { LeaseExpiry } from './leases/lease-expiry.ts';
 import { LongAnswer, type Finding } from './long-answer.ts';
