@@ -65,7 +65,7 @@ function pythonPackages(name, python) {
         python,
         'install',
         '--no-deps',
-        '--no-compile',
+
         '--target',
         to,
         '-r',

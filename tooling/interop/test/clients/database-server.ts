@@ -22,7 +22,8 @@ export interface DatabaseServer {
 /** A temporary folder with a copy of Patroni, because the user of the databases may have no way into the checkout. */
 export function createHome(): string {
   const home = mkdtempSync(join(tmpdir(), 'quorate-patroni-'));
-  cpSync(paths.patroni, join(home, 'packages'), { recursive: true });
+  // With other times on the files, each start of Python would compile them again.
+  cpSync(paths.patroni, join(home, 'packages'), { recursive: true, preserveTimestamps: true });
   chownSync(home, databaseUser.uid ?? -1, databaseUser.gid ?? -1);
   return home;
 }
@@ -38,7 +39,6 @@ export async function planServer(home: string, name: string, endpoints: readonly
     PATH: process.env['PATH'],
     HOME: home,
     PYTHONPATH: join(home, 'packages'),
-    PYTHONPYCACHEPREFIX: join(home, 'compiled'),
   };
   const python = (script: string, args: readonly string[]) =>
     start(paths.patroniPython, [join(home, 'packages', 'bin', script), ...args], { ...databaseUser, cwd: home, env });

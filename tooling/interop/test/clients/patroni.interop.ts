@@ -78,10 +78,20 @@ describe.concurrent.each(protocols)('%s', (protocol) => {
       // A demotion restarts the server, and a promotion begins a new timeline.
       const reign = 'select pg_postmaster_start_time(), left(pg_walfile_name(pg_current_wal_lsn()), 8)';
       const before = await primary.sql(reign);
-      await kill(members(), await members().leaderPlace());
+      const victim = await members().leaderPlace();
+      // A primary that loses its key often takes it again before the others do. Only the key's revision shows that.
+      const leaderKey = async (): Promise<unknown> => {
+        const body = JSON.stringify({ key: btoa('/service/shop/leader') });
+        const response = await fetch(`${members().endpoints[(victim + 1) % 3]}/v3/kv/range`, { method: 'POST', body });
+        return ((await response.json()) as { kvs?: unknown }).kvs;
+      };
+      const held = await leaderKey();
+      expect(held).toMatchObject([{ value: btoa(primary.name) }]);
+      await kill(members(), victim);
       // Longer than the lease, which the new leader has started anew.
       for (const endMs = performance.now() + (ttlSeconds + 5) * 1000; performance.now() < endMs; await pause(patience.interval))
         expect(await primary.sql(reign)).toBe(before);
+      expect(await leaderKey()).toEqual(held);
       await expectReplication(servers);
       expect(await primaryOf(servers)).toBe(primary);
     });
