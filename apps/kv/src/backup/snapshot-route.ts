@@ -13,7 +13,7 @@ const patienceMs = 60_000;
 const stalled = rpcStatus(Code.deadlineExceeded, 'the backup was not read for a minute');
 
 /** Streams a backup of one revision, while writes go on. */
-export const snapshot: StreamRoute = answering(SnapshotRequest, async (call) => {
+export const snapshotRoute: StreamRoute = answering(SnapshotRequest, async (call) => {
   const { service, stream } = call;
   const { replica, clusterId } = service.options;
   // A member that has lost the others still gives what it has: that is when a backup is needed most.

@@ -1,4 +1,4 @@
-import { snapshot } from '../backup/snapshot-route.ts';
+import { snapshotRoute } from '../backup/snapshot-route.ts';
 import { authRoutes } from './auth-routes.ts';
 import { clusterRoutes } from './cluster-routes.ts';
 import { campaign, electionRoutes, observe } from './election-routes.ts';
@@ -28,7 +28,7 @@ export const streamRoutes: ReadonlyMap<string, StreamRoute> = new Map<string, St
   ['/etcdserverpb.KV/RangeStream', rangeStream],
   ['/etcdserverpb.Watch/Watch', watch],
   ['/etcdserverpb.Lease/LeaseKeepAlive', keepAlive],
-  ['/etcdserverpb.Maintenance/Snapshot', snapshot],
+  ['/etcdserverpb.Maintenance/Snapshot', snapshotRoute],
   ['/v3lockpb.Lock/Lock', lock],
   ['/v3electionpb.Election/Campaign', campaign],
   ['/v3electionpb.Election/Observe', observe],
