@@ -35,3 +35,10 @@ test('a backup waits for its reader, and lets go of the store when the reader le
   stream.cancel();
   await expect.poll(() => close.mock.calls.length, soon).toBe(1);
 });
+
+test('a joiner gives no backup', async () => {
+  const { open, replica } = await realMember();
+  const status = { ...replica.status(), leader: undefined, joining: true };
+  vi.spyOn(replica, 'status').mockReturnValue(status);
+  expect(await open('Maintenance/Snapshot', {}).ended).toMatch(/^9 this member is still joining/u);
+});

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { SnapshotRequest, SnapshotResponse } from '@quorate/codec-protobuf/etcd';
 import { catchUp } from '../etcd/local-call.ts';
-import { Code, rpcStatus } from '../grpc/rpc-status.ts';
+import { Code, RpcError, rpcStatus } from '../grpc/rpc-status.ts';
 import { answering } from '../routes/route.ts';
 import type { Answering, StreamRoute } from '../routes/route.ts';
 import { onlyRoot } from '../store/auth/rights.ts';
@@ -11,11 +11,13 @@ import { backupPieces, piecesOf } from './backup-format.ts';
 /** The store frees no compacted versions while a backup is under way, so a client may not stand still for longer. */
 const patienceMs = 60_000;
 const stalled = rpcStatus(Code.deadlineExceeded, 'the backup was not read for a minute');
+const joining = rpcStatus(Code.failedPrecondition, 'this member is still joining, and lacks data for a backup');
 
 /** Streams a backup of one revision, while writes go on. */
 export const snapshotRoute: StreamRoute = answering(SnapshotRequest, async (call) => {
   const { service, stream } = call;
   const { replica, clusterId } = service.options;
+  if (replica.status().joining === true) throw new RpcError(joining);
   // A member that has lost the others still gives what it has: that is when a backup is needed most.
   if (replica.status().leader !== undefined) await catchUp(service);
   await service.credentials.admit(stream, onlyRoot);

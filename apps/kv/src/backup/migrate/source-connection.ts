@@ -81,7 +81,8 @@ export class SourceConnection {
   }
 
   close(): void {
-    this.session.destroy();
+    // Node 20 can loop for ever where a session ends in the turn that reports the reset of a stream.
+    setImmediate(() => this.session.destroy());
   }
 
   private async once<Response>(method: string, type: MessageType<Response>, request: Uint8Array): Promise<Response> {
