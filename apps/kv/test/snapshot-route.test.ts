@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { realMember, soon } from './fixtures/real-member.ts';
 
@@ -32,6 +33,8 @@ test('a backup waits for its reader, and lets go of the store when the reader le
   await open('Maintenance/Snapshot', {}).ended;
   expect(next.mock.calls.length).toBeLessThan(50);
   expect(close).not.toHaveBeenCalled();
+  // Node's client can spin where it resets a stream in the turn that reports the reset of another.
+  await nextTurn();
   stream.cancel();
   await expect.poll(() => close.mock.calls.length, soon).toBe(1);
 });
