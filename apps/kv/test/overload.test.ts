@@ -75,6 +75,8 @@ test('what nobody waits for any more, and what came with too many others, is nev
     },
     deadlineMs: Infinity,
     requiresLeader: false,
+    token: undefined,
+    commonName: undefined,
     canceled,
     failure: undefined,
     response: undefined,

@@ -220,7 +220,9 @@ class MemberProcess {
     const { logger } = this.#output;
     switch (event.type) {
       case 'fatal':
-        this.fail(event.failure);
+        // A removed member has nothing to hide, and may still owe the answer to the call that removed it.
+        if (event.failure.code === 'E_REMOVED') void this.#closeDoors().then(() => this.fail(event.failure));
+        else this.fail(event.failure);
         break;
       case 'log':
         logger[event.level](event.text, event.peer === undefined ? {} : { member: this.#nameOf(event.peer) });
@@ -292,10 +294,14 @@ class MemberProcess {
     );
   }
 
+  #closeDoors(): Promise<unknown> {
+    return Promise.allSettled(this.#doors.map((door) => door.close(this.#host.monotonicMs() + doorsMs)));
+  }
+
   async #stopInOrder(): Promise<void> {
     const deadlineMs = this.#host.monotonicMs() + stopMs;
     // Listeners close first: running requests still get their answers while this member leads.
-    await Promise.allSettled(this.#doors.map((door) => door.close(this.#host.monotonicMs() + doorsMs)));
+    await this.#closeDoors();
     const replica = this.#replica;
     if (replica === undefined || this.#finished) return this.#end(0);
     replica.stop({ handOver: true, deadlineMs }, (failed) => {

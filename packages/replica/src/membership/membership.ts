@@ -132,7 +132,10 @@ export class Membership<M> {
     if (member.role !== this.role) this.healing = undefined;
     this.role = member.role;
     this.hasNews = false;
+    const hadCalls = this.calls.length > 0;
     this.advanceCalls(now);
+    // On a busy machine the turn that answers may itself be later than that time.
+    if (this.removedAtMs !== undefined && hadCalls && this.calls.length === 0) this.removedAtMs = now;
     if (this.removedAtMs !== undefined && now >= this.removedAtMs + farewellMs) throw new MemberStop(removedFailure);
     const isJoining = this.joining.proceed(now);
     const isBusy = this.lead(now) || isJoining || this.calls.length > 0 || this.removedAtMs !== undefined;
