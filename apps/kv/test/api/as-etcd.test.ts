@@ -1,10 +1,10 @@
 import { CompactionRequest, DeleteRangeRequest, PutRequest, RangeRequest, TxnRequest } from '@quorate/codec-protobuf/etcd';
 import { expect, test } from 'vitest';
-import { kvStateMachine } from '../src/store/index.ts';
-import { Method, withMethod } from '../src/store/method.ts';
-import { encoded } from '../src/store/operation.ts';
-import { Status } from '../src/store/status.ts';
-import { bytes, realMember, text } from './fixtures/real-member.ts';
+import { kvStateMachine } from '../../src/store/index.ts';
+import { Method, withMethod } from '../../src/store/method.ts';
+import { encoded } from '../../src/store/operation.ts';
+import { Status } from '../../src/store/status.ts';
+import { bytes, realMember, text } from './real-member.ts';
 
 // The answers of etcd 3.7 at edges where the oracle in tooling/interop compares the two stores.
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bytes, realMember, text } from './fixtures/real-member.ts';
+import { bytes, realMember, text } from './real-member.ts';
 
 test('a lease takes its keys with it, in one revision and in their order', async () => {
   const { put, get, watch, call } = await realMember();

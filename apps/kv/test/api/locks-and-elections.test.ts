@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bytes, realMember, soon, text } from './fixtures/real-member.ts';
+import { bytes, realMember, soon, text } from './real-member.ts';
 
 const name = bytes('name');
 

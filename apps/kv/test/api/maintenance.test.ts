@@ -1,6 +1,6 @@
-import { Retention } from '../src/etcd/retention.ts';
+import { Retention } from '../../src/etcd/retention.ts';
 import { expect, test } from 'vitest';
-import { bytes, realMember, soon, text } from './fixtures/real-member.ts';
+import { bytes, realMember, soon, text } from './real-member.ts';
 
 const everything = { key: bytes('\0'), rangeEnd: bytes('\0') };
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { realMember, soon } from './fixtures/real-member.ts';
+import { realMember, soon } from './real-member.ts';
 
 test('a backup has the shape that etcdctl demands, and only root gets one', async () => {
   const { call, open, as } = await realMember();

@@ -3,12 +3,12 @@ import { connect } from 'node:net';
 import { Writable } from 'node:stream';
 import { ConsensusError } from '@quorate/interface';
 import { expect, onTestFinished, test } from 'vitest';
-import { JsonAnswer } from '../src/gateway/json-answer.ts';
-import { RequestBodies } from '../src/gateway/request-bodies.ts';
-import { StreamBudget } from '../src/grpc/stream-budget.ts';
-import { jsonClient } from './fixtures/json-client.ts';
-import { soon } from './fixtures/real-member.ts';
-import { openTestDoor } from './fixtures/test-door.ts';
+import { JsonAnswer } from '../../src/gateway/json-answer.ts';
+import { RequestBodies } from '../../src/gateway/request-bodies.ts';
+import { StreamBudget } from '../../src/grpc/stream-budget.ts';
+import { jsonClient } from './json-client.ts';
+import { soon } from './real-member.ts';
+import { openTestDoor } from '../fixtures/test-door.ts';
 
 const key = btoa('a');
 const value = btoa('v'.repeat(300_000));

@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { Compare, PutRequest, RangeRequest, TxnRequest } from '@quorate/codec-protobuf/etcd';
 import { expect, test } from 'vitest';
-import { bytes, realMember, text, watching } from './fixtures/real-member.ts';
+import { bytes, realMember, text, watching } from './real-member.ts';
 
 const denied = '7 etcdserver: permission denied';
 const invalid = '16 etcdserver: invalid auth token';

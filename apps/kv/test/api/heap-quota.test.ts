@@ -1,6 +1,6 @@
 import { getHeapStatistics } from 'node:v8';
 import { expect, test, vi } from 'vitest';
-import { realMember } from './fixtures/real-member.ts';
+import { realMember } from './real-member.ts';
 
 vi.mock('node:v8', async (original) => ({ ...(await original<object>()), getHeapStatistics: vi.fn<typeof getHeapStatistics>() }));
 

@@ -1,10 +1,10 @@
 import * as etcd from '@quorate/codec-protobuf/etcd';
 import { expect, test } from 'vitest';
-import { fromJson } from '../src/gateway/from-json.ts';
-import { gatewayMethods } from '../src/gateway/gateway-methods.ts';
-import { JsonPrinter } from '../src/gateway/json-printer.ts';
-import { jsonValues } from '../src/gateway/json-values.ts';
-import { routes, streamRoutes } from '../src/routes/routes.ts';
+import { fromJson } from '../../src/gateway/from-json.ts';
+import { gatewayMethods } from '../../src/gateway/gateway-methods.ts';
+import { JsonPrinter } from '../../src/gateway/json-printer.ts';
+import { jsonValues } from '../../src/gateway/json-values.ts';
+import { routes, streamRoutes } from '../../src/routes/routes.ts';
 
 const read = (message: string, body: string) => [...jsonValues(body)].map((value) => fromJson(message, value));
 

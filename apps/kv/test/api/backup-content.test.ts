@@ -2,14 +2,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { withBackup } from '../src/backup/backup-file.ts';
-import { backupPieces, piecesOf } from '../src/backup/backup-format.ts';
-import { migrate } from '../src/backup/commands/migrate.ts';
-import { renewed } from '../src/backup/content.ts';
-import { readContent } from '../src/backup/read-content.ts';
-import { writeContent } from '../src/backup/write-content.ts';
-import { kvStateMachine, memberAttributesCommand } from '../src/store/index.ts';
-import { realMember } from './fixtures/real-member.ts';
+import { withBackup } from '../../src/backup/backup-file.ts';
+import { backupPieces, piecesOf } from '../../src/backup/backup-format.ts';
+import { migrate } from '../../src/backup/commands/migrate.ts';
+import { renewed } from '../../src/backup/content.ts';
+import { readContent } from '../../src/backup/read-content.ts';
+import { writeContent } from '../../src/backup/write-content.ts';
+import { kvStateMachine, memberAttributesCommand } from '../../src/store/index.ts';
+import { realMember } from './real-member.ts';
 
 function fileWith(bytes: Uint8Array): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-backup-'));

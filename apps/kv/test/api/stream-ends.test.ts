@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { nodeHost } from '@quorate/server';
 import { expect, test } from 'vitest';
-import { realMember, soon } from './fixtures/real-member.ts';
+import { realMember, soon } from './real-member.ts';
 
 test('a stream whose client does not read its end is dropped', async () => {
   const real = nodeHost();

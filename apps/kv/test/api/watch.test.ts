@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bytes, realMember, soon, text, watching } from './fixtures/real-member.ts';
+import { bytes, realMember, soon, text, watching } from './real-member.ts';
 
 const lines = ({ events }) =>
   events.map(

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { expect, test } from 'vitest';
-import { jsonClient } from './fixtures/json-client.ts';
-import { realMember, soon } from './fixtures/real-member.ts';
+import { jsonClient } from './json-client.ts';
+import { realMember, soon } from './real-member.ts';
 
 const key = btoa('a');
 const header = (revision: string) => ({

@@ -1,7 +1,7 @@
 import { createMetrics } from '@quorate/server';
 import { expect, test, vi } from 'vitest';
-import { jsonClient } from './fixtures/json-client.ts';
-import { realMember, soon } from './fixtures/real-member.ts';
+import { jsonClient } from './json-client.ts';
+import { realMember, soon } from './real-member.ts';
 
 test('etcd’s metrics follow the calls over gRPC and JSON', async () => {
   const registry = createMetrics();
