@@ -219,6 +219,6 @@ test('E_DATA_DAMAGED: a new cluster is forced from a backup', async () => {
   copy('n1', 'backup');
   const forced = { name: 'n1', members: { n1 }, existing: false, forceNewCluster: true };
   spoilNextStorage(damaged);
-  await expect(open('n1', forced)).rejects.toThrow(/^E_DATA_DAMAGED: .*from another directory, or from a backup/u);
+  await expect(open('n1', forced)).rejects.toThrow(/^E_DATA_DAMAGED: .*from another directory, or restore a backup/u);
   expect(await (await open('backup', forced)).execute('add')).toBe(2);
 });

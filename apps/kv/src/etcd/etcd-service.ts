@@ -1,4 +1,4 @@
-import { getHeapStatistics } from 'node:v8';
+import v8 from 'node:v8';
 import type { ConsensusError, Config, Consistency, Host, MemberId } from '@quorate/interface';
 import type { AnswerStream, Done } from '@quorate/replica';
 import { Credentials } from '../credentials/credentials.ts';
@@ -74,7 +74,7 @@ export class EtcdService {
   /** True while the member stops: health checks report it. */
   stopping = false;
   private readonly server: RpcServer;
-  private readonly mostHeapBytes = heapShare * getHeapStatistics().heap_size_limit;
+  private readonly mostHeapBytes = heapShare * v8.getHeapStatistics().heap_size_limit;
   private completed: RpcCall[] = [];
   private termReadMs = -Infinity;
 

@@ -1,12 +1,10 @@
-import { getHeapStatistics } from 'node:v8';
+import v8 from 'node:v8';
 import { expect, test, vi } from 'vitest';
 import { realMember } from './real-member.ts';
 
-vi.mock('node:v8', async (original) => ({ ...(await original<object>()), getHeapStatistics: vi.fn<typeof getHeapStatistics>() }));
-
 async function fill(heapBytes: number) {
-  vi.mocked(getHeapStatistics).mockReturnValue({ heap_size_limit: heapBytes } as ReturnType<typeof getHeapStatistics>);
-  const { put } = await realMember();
+  const heap = vi.spyOn(v8, 'getHeapStatistics').mockReturnValue({ heap_size_limit: heapBytes });
+  const { put } = await realMember().finally(() => heap.mockRestore());
   for (let i = 0; i < 50; i++) await put(`k${i}`);
 }
 
