@@ -75,7 +75,7 @@ export class StoreMachine implements KvStateMachine {
 
   apply(bytes: Uint8Array, stamp: Stamp, out: ApplySink): void {
     const { store } = this;
-    store.version = Math.max(store.version, stamp.version ?? 1);
+    if ((stamp.version ?? 1) > 1) store.version = 2;
     const command = store.version === 1 && needsVersion2(bytes) ? Status.unknownMethod : authorize(store, bytes);
     if (typeof command === 'number') return this.reply(out, command);
     const status = checkAlarms(store, command);

@@ -30,7 +30,8 @@ export const keptTail: Plant = {
         },
       })),
   }),
-  seeds: [4, 5, 6, 7, 8, 9],
+  // Under ZAB about one seed in ten shows it; the first two do.
+  seeds: [13, 18, 4, 5, 6, 7],
   seconds: 12,
   // Multi-Paxos never truncates a journal: a newer vote replaces an older one.
   harmlessUnder: ['multi-paxos'],

@@ -1,6 +1,8 @@
 import type { Plan } from '@quorate/simulator';
 import { reducedPlans } from './reductions.ts';
 
+const firstCutMs = 1000;
+
 /** The options of {@link shrinkPlan}. */
 export interface ShrinkOptions {
   /** Returns true where this plan still violates the same invariant. */
@@ -37,6 +39,9 @@ export interface Shrunk {
 export async function shrinkPlan(plan: Plan, options: ShrinkOptions): Promise<Shrunk> {
   const search = new Search(plan, options);
   await search.tryPlan(cutAfter(plan, options.failedAtMs), 'cut after the failure');
+  // What is checked at the end may have gone wrong early, and a short plan makes all further runs cheap.
+  const { best } = search;
+  for (let ms = firstCutMs; ms < search.best.chaosMs; ms *= 2) await search.tryPlan(cutAfter(best, ms), `cut after ${ms} ms`);
   for (let before: Plan | undefined; before !== search.best && !search.isOver;) {
     before = search.best;
     await shrinkActions(search);
