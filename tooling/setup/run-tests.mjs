@@ -35,7 +35,9 @@ export async function runTests(env, args, { full = false, only = '' } = {}) {
   const handedOn = [...mode, '--reporter=default', '--reporter=json', `--outputFile.json=${reportPath}`, ...vitest];
   let code = 0;
   const chosen = phasesCalled(only, phases(turbo, folders, full));
-  if (only !== '') turbo.push(...(await compileAhead(env)));
+  // In a tree that was never built turbo has nothing cached, and one run of the compiler is much faster than one per package.
+  const isFirstRun = turbo.length === 0 && !existsSync(join(root, 'packages', 'interface', 'dist'));
+  if (only !== '' || isFirstRun) turbo.push(...(await compileAhead(env)));
   for (const phase of chosen) {
     say(phase.title);
     const timer = setInterval(progress.look, pollMs);
