@@ -65,6 +65,8 @@ export class OpenStreams {
     const { stopping, settings, options } = this.service;
     if (stopping) return etcdErrors.stopped;
     if (this.size >= settings.maxStreams) return etcdErrors.tooManyRequests;
-    return requiresLeader && options.replica.status().leader === undefined ? etcdErrors.noLeader : undefined;
+    // Members miss a dead leader at once, just when its watchers come to them. etcd admits those, because it notices an election timeout later.
+    const isLongAgo = options.host.monotonicMs() - this.leaderlessSinceMs >= settings.electionTimeoutMs;
+    return requiresLeader && isLongAgo && options.replica.status().leader === undefined ? etcdErrors.noLeader : undefined;
   }
 }

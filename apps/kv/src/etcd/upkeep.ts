@@ -46,7 +46,6 @@ export class Upkeep {
     const { store, streams, watches, options } = this.service;
     this.service.firstCatchUp.look();
     const revision = this.retention.due(now, store);
-    if (streams.size === 0 && revision === undefined) return streams.look(now, true);
     const { leader } = options.replica.status();
     streams.look(now, leader !== undefined);
     watches.look(now);

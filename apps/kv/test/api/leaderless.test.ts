@@ -1,0 +1,12 @@
+import { expect, test, vi } from 'vitest';
+import { realMember } from './real-member.ts';
+
+test('a watch that needs a leader is admitted during an election, and not when that takes long', async () => {
+  const { replica, put, needingLeader } = await realMember({ electionTimeoutMs: 300 });
+  await put('k');
+  vi.spyOn(replica, 'status').mockReturnValue({ ...replica.status(), leader: undefined });
+  const early = needingLeader.watch('k');
+  expect([await early.ended, early.messages.length]).toEqual(['14 etcdserver: no leader', 1]);
+  const late = needingLeader.watch('k');
+  expect([await late.ended, late.messages.length]).toEqual(['14 etcdserver: no leader', 0]);
+});
