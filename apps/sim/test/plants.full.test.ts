@@ -1,4 +1,4 @@
 import { isQuickPlant, testPlantedBugs } from './fixtures/planted.ts';
 
-// The quick bug is tested in plants.test.ts.
-testPlantedBugs((plant) => !isQuickPlant(plant));
+// The quick bug is tested in plants.test.ts, the other protocols in plants.nightly.ts.
+testPlantedBugs((plant) => !isQuickPlant(plant), ['raft']);
