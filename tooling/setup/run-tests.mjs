@@ -32,6 +32,8 @@ export async function runTests(env, args, { full = false, only = '' } = {}) {
   removeReports(root, folders);
   removeTurboSummaries(root);
   const mode = full ? ['--mode=full'] : [];
+  // vitest leaves one core free, which is half of a small machine while the simulator's tests run alone.
+  if (only === 'long') mode.push('--maxWorkers=2');
   const handedOn = [...mode, '--reporter=default', '--reporter=json', `--outputFile.json=${reportPath}`, ...vitest];
   let code = 0;
   const chosen = phasesCalled(only, phases(turbo, folders, full));
