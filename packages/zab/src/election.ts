@@ -168,7 +168,8 @@ export function onNotification(state: ZabState, peer: Peer, message: Notificatio
   }
   // A looking member is told our vote and state, so that it can join. Members that do not vote are only told.
   if (state.role !== 'looking' || !elects(state, peer.id, vote)) {
-    if (isLooking) peer.voteOwed = true;
+    // Two observers that look have nothing to tell each other, and would answer each other for ever.
+    if (isLooking && (state.role !== 'looking' || elects(state, state.self, vote))) peer.voteOwed = true;
     return;
   }
   if (!isVoter(quorumFor(state, vote), leader)) return;
