@@ -30,8 +30,9 @@ function headOf(message: RuntimeMessage): RuntimeHead {
       return { ...message, role: message.role === 'member' ? 1 : 2, keepsLives: message.keepsLives === true };
     case 'forward':
       return { ...message, hearsUnprepared: message.hearsUnprepared === true };
-    case 'change-refused':
     case 'forward-refused':
+      return { ...message, code: numberOf(message.code), forGood: message.forGood === true };
+    case 'change-refused':
     case 'session-opened':
       return { ...message, code: numberOf(message.code) };
     case 'client-queries': {
@@ -60,8 +61,12 @@ function messageOf(head: RuntimeHead): RuntimeMessage | undefined {
       const { hearsUnprepared, ...forward } = head;
       return hearsUnprepared ? head : forward;
     }
-    case 'change-refused':
     case 'forward-refused': {
+      const { forGood, ...refusal } = head;
+      const code = nameOf(head.code);
+      return code === undefined ? undefined : { ...refusal, code, ...(forGood ? { forGood } : {}) };
+    }
+    case 'change-refused': {
       const code = nameOf(head.code);
       return code === undefined ? undefined : { ...head, code };
     }

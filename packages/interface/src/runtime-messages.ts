@@ -101,6 +101,8 @@ export interface ForwardRefused {
   readonly token: number;
   readonly code: ConsensusErrorCode;
   readonly leader: MemberId | undefined;
+  /** The sender stops, and takes no batch with this token or a higher one, also of those that have not reached it yet. */
+  readonly forGood?: boolean;
 }
 
 /** Asks for a part of a snapshot. */

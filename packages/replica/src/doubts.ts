@@ -1,4 +1,5 @@
 import { at } from '@quorate/interface';
+import type { LinkId } from '@quorate/interface';
 import type { Member } from './member.ts';
 import { waiterFlags, waiterStates } from './waiters.ts';
 import type { Waiters } from './waiters.ts';
@@ -17,6 +18,10 @@ export class Doubts<M> {
    */
   private witness = 0;
   private count = 0;
+  /** True once no doubtful command can be applied any more. */
+  private isClear = false;
+  /** The link to a former leader whose refusals may still be on their way, and the end of the wait for them. */
+  private awaited: { readonly link: LinkId; readonly untilMs: number } | undefined;
 
   constructor(member: Member<M>, waiters: Waiters) {
     this.member = member;
@@ -36,11 +41,31 @@ export class Doubts<M> {
       this.open = true;
     }
     this.witness = 0;
+    this.isClear = false;
     const count = ++this.count;
     if (!this.open) return;
     confirm?.(() => {
-      if (count === this.count) this.end();
+      if (count !== this.count) return;
+      this.isClear = true;
+      this.look(this.member.now());
     });
+  }
+
+  /**
+   * Gives a former leader time to refuse what was forwarded to it. After a hand-over its successor can be quicker than those refusals, and
+   * a refused command is sent again, while a doubtful one fails.
+   */
+  awaitRefusals(link: LinkId, untilMs: number): void {
+    this.awaited = { link, untilMs };
+  }
+
+  linkDown(link: LinkId): void {
+    if (link === this.awaited?.link) this.awaited = undefined;
+  }
+
+  /** The time at which doubtful commands are answered without further news. */
+  get deadlineMs(): number {
+    return this.open && this.isClear ? (this.awaited?.untilMs ?? 0) : Number.POSITIVE_INFINITY;
   }
 
   /** Called when commands are handed over; `newest` is the last of them. */
@@ -57,9 +82,10 @@ export class Doubts<M> {
     if (sequence === this.witness) this.witness = 0;
   }
 
-  /** Checks once per turn whether the witness was applied. */
-  look(): void {
-    if (this.witness !== 0 && !this.waiters.has(this.witness)) this.end();
+  /** Answers the doubtful commands if it is time. Called once per turn. */
+  look(now: number): void {
+    if (this.witness !== 0 && !this.waiters.has(this.witness)) this.isClear = true;
+    if (now >= this.deadlineMs) this.end();
   }
 
   private end(): void {

@@ -36,17 +36,20 @@ export class Forwarding<M> {
   private nextToken = 1;
   /** The token of the newest batch from each link. */
   private readonly newest = new Map<LinkId, number>();
+  /** The links whose other ends stop, and have refused all further batches. */
+  private readonly refusing = new Set<LinkId>();
 
   constructor(member: Member<M>, links: Links<M>) {
     this.member = member;
     this.links = links;
   }
 
-  /** The link to the leader, where another member leads. */
+  /** The link to the leader, where another member leads and takes commands. */
   leaderLink(): LinkId | undefined {
     const leader = this.member.role?.leader;
     if (leader === undefined || leader === this.member.options.self) return undefined;
-    return this.links.linkOf(leader);
+    const link = this.links.linkOf(leader);
+    return link === undefined || this.refusing.has(link) ? undefined : link;
   }
 
   /**
@@ -70,13 +73,33 @@ export class Forwarding<M> {
     if (done > 16 || done === this.handed.length) this.handed.splice(0, done);
   }
 
-  /** Returns the batch that a refusal names, if its commands still wait for answers. */
-  takeRefused(link: LinkId, refusal: ForwardRefused): KeptSequences | undefined {
-    const place = this.handed.findIndex(({ token }) => token === refusal.token);
-    const found = place < 0 ? undefined : this.handed[place];
-    if (found === undefined || found.link !== link) return undefined;
-    this.handed.splice(place, 1);
-    return found.sequences;
+  /** Returns the batches that a refusal covers, if their commands still wait for answers. */
+  takeRefused(link: LinkId, { token, forGood }: ForwardRefused): readonly KeptSequences[] {
+    if (forGood === true) this.refusing.add(link);
+    const isRefused = (batch: Handed): boolean =>
+      batch.link === link && (forGood === true ? batch.token >= token : batch.token === token);
+    const refused = this.handed.filter(isRefused);
+    this.handed = this.handed.filter((batch) => !isRefused(batch));
+    return refused.map(({ sequences }) => sequences);
+  }
+
+  /**
+   * Refuses in advance all batches that have not arrived yet. A member that stops is not there to refuse a late one, whose sender could
+   * then not tell it from one that was appended.
+   */
+  refuseForGood(): void {
+    const { links, member } = this;
+    for (const peer of links.peers()) {
+      const link = links.linkOf(peer);
+      if (link === undefined) continue;
+      const token = (this.newest.get(link) ?? 0) + 1;
+      links.sendRuntime(
+        link,
+        'log',
+        { kind: 'forward-refused', token, code: 'E_TRANSFERRING', leader: member.role?.leader, forGood: true },
+        [],
+      );
+    }
   }
 
   refuse(link: LinkId, token: number, code: ConsensusErrorCode): void {
@@ -127,6 +150,7 @@ export class Forwarding<M> {
 
   linkDown(link: LinkId): void {
     this.newest.delete(link);
+    this.refusing.delete(link);
   }
 
   /** Returns false for a batch that no correct member sends. */

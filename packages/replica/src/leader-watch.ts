@@ -8,6 +8,8 @@ import type { Member } from './member.ts';
 const silentTimeouts = 1.25;
 /** A deadline that is seen later than this share of the silence means that this process stood still, and may not have read its sockets. */
 const lateShare = 0.1;
+/** The share of the silence for which an answer of the leader is worth waiting for: half an election timeout. */
+const answerShare = 0.4;
 
 /**
  * Tells the core when its leader is lost. The end of a link is not enough for that, because a proxy may have restarted: the next dial has
@@ -28,6 +30,11 @@ export class LeaderWatch<M> {
   constructor(member: Member<M>) {
     this.member = member;
     this.silenceMs = silentTimeouts * (member.options.core.electionTimeoutMs ?? Number.POSITIVE_INFINITY);
+  }
+
+  /** Until when the leader, judged by its last frame, is taken to be able to answer. A silent one has passed this before any election. */
+  get answersUntilMs(): number {
+    return Number.isFinite(this.deadlineMs) ? this.deadlineMs - (1 - answerShare) * this.silenceMs : 0;
   }
 
   /** Called for each frame, so the clock is read later, once per turn. */

@@ -41,6 +41,7 @@ export interface LinkListener {
  */
 export class Links<M> {
   readonly outbox: Outbox;
+  readonly watch: LeaderWatch<M>;
   /** Set by the assembly. */
   listener: LinkListener | undefined;
   private readonly member: Member<M>;
@@ -48,7 +49,6 @@ export class Links<M> {
   private readonly book: LifeBook<M>;
   private readonly introductions: Introductions<M>;
   private readonly gossip: LivesGossip<M>;
-  private readonly watch: LeaderWatch<M>;
   private readonly exclusion: Exclusion<M>;
   private mark: Uint8Array = new Uint8Array(0);
   private marked = 0;

@@ -79,7 +79,7 @@ export class MemberRuntime<M> implements Replica {
     const startup = new Startup({ member, desk, owner, book, links, apply, snapshots, door, listenToJournal, receive });
     const membership = new Membership({ member, roster: member.roster, book, links, apply, reads });
     const parts = { member, book, links, apply, proposals, tenures, reads, snapshots, pull, door, startup, membership };
-    const shutdown = new Shutdown(parts);
+    const shutdown = new Shutdown({ ...parts, forwarding });
     const pace = new CopyPace(member, apply);
     const turn = new Turn({ ...parts, pace, clock, versions, shutdown });
     apply.waiters = proposals.waiters;
@@ -121,6 +121,7 @@ export class MemberRuntime<M> implements Replica {
       down: (peer, link) => {
         pull.linkDown(link);
         forwarding.linkDown(link);
+        proposals.doubts.linkDown(link);
         if (peer === member.role?.leader) proposals.lost();
       },
     };
@@ -139,11 +140,9 @@ export class MemberRuntime<M> implements Replica {
         else forwarding.refuse(link, message.token, refusal);
         return true;
       }
-      case 'forward-refused': {
-        const sequences = forwarding.takeRefused(link, message);
-        if (sequences !== undefined) proposals.refused(link, sequences, message.code);
+      case 'forward-refused':
+        for (const sequences of forwarding.takeRefused(link, message)) proposals.refused(link, sequences, message.code);
         return true;
-      }
       case 'unprepared':
         return proposals.unprepared(link, message, raw);
       case 'snapshot-read':

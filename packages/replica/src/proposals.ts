@@ -62,8 +62,8 @@ const refusalCodes: Record<RejectReason, ConsensusErrorCode> = {
 export class Proposals<M> {
   readonly waiters: Waiters;
   readonly refusals: Refusals<M>;
+  readonly doubts: Doubts<M>;
   private readonly parts: ProposalParts<M>;
-  private readonly doubts: Doubts<M>;
   private readonly slab = new CommandSlab();
   private readonly stamper = new EnvelopeStamper();
   private readonly builder: RunBuilder;
@@ -121,7 +121,7 @@ export class Proposals<M> {
 
   /** Updates what is known about lost commands and about the load. Called once per turn. */
   observe(now: number): void {
-    this.doubts.look();
+    this.doubts.look(now);
     this.refusals.observe(now);
   }
 
@@ -355,7 +355,7 @@ export class Proposals<M> {
 
   /** The time at which proposals need the next turn. */
   nextDeadlineMs(now: number): number {
-    const { earliestDeadlineMs } = this.waiters;
+    const earliestDeadlineMs = Math.min(this.waiters.earliestDeadlineMs, this.doubts.deadlineMs);
     const holding = this.waiters.someWait && this.holdUntilMs > now;
     return holding ? Math.min(this.holdUntilMs, earliestDeadlineMs) : earliestDeadlineMs;
   }

@@ -1,6 +1,7 @@
 import type { Failure, MemberId } from '@quorate/interface';
 import type { Apply } from './apply.ts';
 import type { ClientDoor } from './client-door.ts';
+import type { Forwarding } from './forwarding.ts';
 import type { LifeBook } from './life-book.ts';
 import type { Links } from './links.ts';
 import type { Member } from './member.ts';
@@ -19,6 +20,7 @@ export interface ShutdownParts<M> {
   readonly book: LifeBook<M>;
   readonly links: Links<M>;
   readonly apply: Apply<M>;
+  readonly forwarding: Forwarding<M>;
   readonly proposals: Proposals<M>;
   readonly tenures: TenureKeeper<M>;
   readonly reads: Reads<M>;
@@ -72,6 +74,7 @@ export class Shutdown<M> {
     member.post(() => {
       if (!wasRunning) return;
       proposals.refusals.giveUpWaiting('this member stops');
+      this.parts.forwarding.refuseForGood();
       if (options.handOver) this.appoint();
     });
   }
@@ -98,7 +101,7 @@ export class Shutdown<M> {
     // Where all members are stopped together, the chosen member may be gone before it leads: then another one is chosen, if there is one.
     if (this.heir !== undefined && links.linkOf(this.heir) === undefined) this.appoint();
     if (this.heir !== undefined && !member.leading) this.successorDueMs ??= now + successorPatienceMs;
-    // Members that have not heard of the election still forward commands here. Only a refusal lets them send those again.
+    // Members of older versions forward commands here until they hear of the election. Only a refusal lets them send those again.
     this.awaitsSuccessor = member.role?.leader === undefined && now < (this.successorDueMs ?? now);
     const handedOver = this.heir === undefined || !(member.leading || this.awaitsSuccessor);
     const finished = proposals.waiters.pending === 0 && reads.pending === 0 && apply.unapplied === 0;

@@ -308,8 +308,10 @@ export class Turn<M> {
   }
 
   private roleChanged(change: RoleChange): void {
-    const { member, clock, apply, proposals, tenures, reads } = this.parts;
+    const { member, links, clock, apply, proposals, tenures, reads } = this.parts;
     const before = member.role;
+    const toLeader = before?.leader === undefined ? undefined : links.linkOf(before.leader);
+    if (toLeader !== undefined) proposals.doubts.awaitRefusals(toLeader, links.watch.answersUntilMs);
     const role = { ...change };
     member.role = role;
     const wasSettled = before?.role === 'leader' && before.settled;

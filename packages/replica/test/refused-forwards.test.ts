@@ -2,10 +2,13 @@ import { frameHead, frameTypes, parseFrame } from '@quorate/interface';
 import type { ConsensusErrorCode } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from './fixtures/cluster.ts';
+import type { Answer } from './fixtures/cluster.ts';
 import { runtimeCodec } from './fixtures/json-codec.ts';
 import { slotKind } from './fixtures/slot-core.ts';
 
 const retryMs = 500;
+const electionTimeoutMs = 1000;
+const timedKind = { ...slotKind, electionTimeoutMs };
 
 // This core keeps its link to a former leader, so that a refusal can still arrive.
 describe('a forwarded command', () => {
@@ -63,4 +66,47 @@ test('a leader that stops is there to refuse commands until it has heard of its 
   cluster.world.until(() => replica.status().state === 'stopped', 'the stop');
   const leader = events.findLast((event) => event.type === 'role')?.role.leader;
   expect([id, undefined]).not.toContain(leader);
+});
+
+describe('a command that is on its way when the leader hands its office over', () => {
+  /** Keeps a follower's command back until the successor has committed a later one. `deliver` lets it reach the former leader. */
+  function overtaken(how: 'stop' | 'transfer'): { late: Answer; cluster: Cluster; deliver: () => void } {
+    const cluster = new Cluster(timedKind).start();
+    const { world, network } = cluster;
+    const leader = cluster.elected();
+    const follower = cluster.follower();
+    const heir = cluster.nodes.find((node) => node !== leader && node !== follower)?.id ?? 0;
+    const transport = network.nodes.get(`m${leader.id}`);
+    const link = [...(transport?.ends.values() ?? [])].find(({ peer }) => peer === follower.id)?.link ?? 0;
+    let kept: Uint8Array = new Uint8Array(0);
+    network.copies = (bytes) => {
+      const frame = parseFrame(bytes);
+      if (kept.length > 0 || frame?.type !== frameTypes.runtime || runtimeCodec.decode(frame.head)?.kind !== 'forward') return 1;
+      kept = bytes.slice();
+      return 0;
+    };
+    const late = cluster.submit(follower, 'set a 1');
+    world.until(() => kept.length > 0, 'a batch');
+    if (how === 'stop') leader.replica.stop({ handOver: true, deadlineMs: world.nowMs + 5000 }, () => {});
+    else leader.replica.transfer(heir);
+    world.until(() => ![leader.id, undefined].includes(follower.replica.status().leader), 'the successor');
+    cluster.wait(cluster.submit(follower, 'set b 2'));
+    return { late, cluster, deliver: () => transport?.handlers?.frame(link, kept) };
+  }
+
+  test('succeeds although it never reaches a leader that stops', () => {
+    const { cluster, late } = overtaken('stop');
+    expect(cluster.wait(late).error).toBeUndefined();
+  });
+
+  test('succeeds although the successor is quicker than the refusal', () => {
+    const { cluster, late, deliver } = overtaken('transfer');
+    deliver();
+    expect(cluster.wait(late).error).toBeUndefined();
+  });
+
+  test('has an unknown outcome within an election timeout where no refusal comes', () => {
+    const { cluster, late } = overtaken('transfer');
+    expect(cluster.wait(late, electionTimeoutMs).error).toMatchObject({ code: 'E_NOT_LEADER', outcome: 'unknown' });
+  });
 });

@@ -17,7 +17,9 @@ const { values } = parseArgs({
 });
 const program = fileURLToPath(new URL('../../../apps/kv/bin/quorate-kv.mjs', import.meta.url));
 // Links that are younger than a second are dialled again after a pause, and a new process still compiles its code.
-const warmUpMs = 1200;
+const warmUpMs = 1000;
+// About as long as a planned change with its 20 puts: what the machine alone does to puts in that time is part of every figure.
+const calmMs = 200;
 
 const losses = {
   kill: (cluster, leader) => cluster.end(leader, 'SIGKILL'),
@@ -30,7 +32,7 @@ const losses = {
   },
 };
 
-/** Returns the longest time between two successful puts around one loss, and the number of puts that failed. */
+/** Returns the longest time between two successful puts around one loss and shortly before it, and the number of puts that failed. */
 async function trial(cluster, loss) {
   const leader = await cluster.leaderPlace();
   const seen = { lastMs: 0, gapMs: 0, failed: 0, left: Infinity };
@@ -47,6 +49,9 @@ async function trial(cluster, loss) {
   };
   const writers = cluster.connections.filter((_, place) => place !== leader).map(write);
   await sleep(warmUpMs);
+  seen.gapMs = 0;
+  await sleep(calmMs);
+  seen.calmGapMs = seen.gapMs;
   seen.gapMs = 0;
   await losses[loss](cluster, leader);
   seen.left = 20;
@@ -66,7 +71,8 @@ for (const protocol of values.protocols.split(',')) {
       const gaps = trials.map(({ gapMs }) => gapMs);
       const failed = trials.reduce((sum, one) => sum + one.failed, 0);
       const times = `median ${median(gaps).toFixed(0)} ms, longest ${Math.max(...gaps).toFixed(0)} ms`;
-      console.log(`${protocol.padEnd(11)} ${loss.padEnd(6)} ${times}, ${failed} puts failed in ${trials.length} trials`);
+      const calm = `without a loss ${median(trials.map(({ calmGapMs }) => calmGapMs)).toFixed(0)} ms`;
+      console.log(`${protocol.padEnd(11)} ${loss.padEnd(6)} ${times}, ${calm}, ${failed} puts failed in ${trials.length} trials`);
     }
   } finally {
     await cluster.close();
