@@ -222,3 +222,60 @@ test('E_DATA_DAMAGED: a new cluster is forced from a backup', async () => {
   await expect(open('n1', forced)).rejects.toThrow(/^E_DATA_DAMAGED: .*from another directory, or restore a backup/u);
   expect(await (await open('backup', forced)).execute('add')).toBe(2);
 });
+
+test('E_NOT_CAUGHT_UP: a removed joiner leaves the old voters; a started one ends the change that others wait for', async () => {
+  const { one, n2, n3, open } = await founded();
+  const { voters } = await one.listMembers();
+  const stalled = async (name: string, url: string) => {
+    const change = one.reconfigure({ voters: [{ name, peerUrls: [url] }] }, { timeoutMs: 1000 });
+    await expect(change).rejects.toThrow(/^E_NOT_CAUGHT_UP: .*Start each of them; if you remove one, the old voters stay/u);
+    return (await one.listMembers()).learners[0] ?? 0;
+  };
+  await one.removeMember(await stalled('n3', n3));
+  expect(await one.listMembers()).toMatchObject({ voters, learners: [] });
+  expect(await one.execute('add')).toBe(1);
+
+  const wanted = { voters: [await stalled('n2', n2)] };
+  await expect(one.reconfigure(wanted)).rejects.toThrow(/^E_CHANGE_IN_PROGRESS: .*Wait for it/u);
+  const two = await open('n2');
+  await expect.poll(() => two.status().config.members, { timeout: 10_000 }).toHaveLength(1);
+  expect(await two.reconfigure(wanted)).toMatchObject(wanted);
+});
+
+test('a joiner gets the name of another member once that one is removed, by the id from the list', async () => {
+  const { one, n2, n3, open } = await founded();
+  await one.addMember({ name: 'n2', peerUrls: [n3], learner: true });
+  await one.addMember({ peerUrls: [n2], learner: true });
+  await expect(open('n2')).rejects.toThrow(/^E_MEMBER_ID: the cluster has a member n2 already\. Remove that one/u);
+  await expect(one.removeMember(7)).rejects.toThrow(/^E_NOT_MEMBER: .*List the members to find its id/u);
+  await one.removeMember((await one.listMembers()).members.find(({ name }) => name === 'n2')?.id ?? 0);
+  // The refused directory still lists the removed member.
+  expect(await (await open('empty')).execute('add')).toBe(1);
+});
+
+test('E_MEMBER_ID: a member with a new name and address moves once it names the others', async () => {
+  const { n1, n3, open, add } = await founded();
+  await add();
+  const before = await open('n2');
+  await before.execute('add');
+  await before.close();
+  const moved = { name: 'moved', existing: false };
+  await expect(open('n2', { ...moved, members: { moved: n3 } })).rejects.toThrow(/^E_MEMBER_ID: .*name the others/u);
+  expect(await (await open('n2', { ...moved, members: { n1, moved: n3 } })).execute('add')).toBe(2);
+});
+
+test('another new cluster is forced after one start without the flag', async () => {
+  const { one, n1, open, log } = await founded();
+  await one.execute('add');
+  await one.close();
+  const clusterAfterStart = async (forceNewCluster: boolean) => {
+    const member = await open('n1', { name: 'n1', members: { n1 }, existing: false, forceNewCluster });
+    await member.close();
+    return member.status().identity?.clusterId;
+  };
+  const first = await clusterAfterStart(true);
+  expect(await clusterAfterStart(true)).toBe(first);
+  expect(log.join('\n')).toContain('To force another new cluster, start once without it.');
+  expect(await clusterAfterStart(false)).toBe(first);
+  expect(await clusterAfterStart(true)).not.toBe(first);
+});

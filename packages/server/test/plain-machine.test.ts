@@ -190,6 +190,14 @@ describe('a read', () => {
     expect([JSON.stringify(state), Object.isFrozen(state.items)]).toEqual([before, false]);
   });
 
+  test('may change a copy, as the refusal says', () => {
+    expect(() => view.items.push({ id: 3 })).toThrow(/Change a copy/u);
+    const copy = view.items.map((item) => ({ ...item }));
+    for (const item of copy) item.id += 10;
+    copy.push({ id: 3 });
+    expect([copy, state.items]).toEqual([[11, 12, 3].map((id) => ({ id })), [{ id: 1 }, { id: 2 }]]);
+  });
+
   test('finds objects again, and gives out copies', () => {
     expect(view.items.findIndex((item) => item === view.items[1])).toBe(1);
     const found = copyOfAnswer(view.items.filter(({ id }) => id > 1));

@@ -105,6 +105,16 @@ describe.each([raft(times), multiPaxos(times), zab(times)])('$protocol', (core) 
   });
 });
 
+test('a dead voter keeps its place until a standby has caught up', async () => {
+  const { one, three, open, joiner, log } = await cluster(raft(times), () => ({ standbys: ['n4'], healAfterMs: 500 }));
+  await one.addMember({ ...joiner(4), learner: true });
+  await three.close();
+  await expect.poll(() => log, patience).toContain('self-healing: n3 is due for replacement, but no standby has caught up');
+  expect(partsOf(await one.listMembers())).toBe('(n4) n1 n2 n3');
+  const four = await open(4);
+  await expect.poll(async () => partsOf(await four.listMembers()), patience).toBe('n1 n2 n4');
+});
+
 test('refusals are named, and their advice works, over TLS', async () => {
   let issue: ReturnType<typeof createAuthority> | undefined;
   const { one, two, three, open, id, joiner, url } = await cluster(raft(times), (name, folder) => ({

@@ -88,9 +88,13 @@ describe.skipIf(lacksEtcd)('migration from etcd', { timeout: 120_000 }, () => {
     for (const line of [...setUp, 'put a 1', 'auth enable']) await control(etcd.url, line).output();
     const words = ['migrate', file('copy'), '--now', `--endpoints=${etcd.tlsUrl}`, `--cert=${certFile}`, `--key=${keyFile}`];
     const distrusting = kv(...words);
+    const plain = kv(...words.with(3, `--endpoints=${etcd.url}`));
+    const unpaired = kv(...words.with(5, `--key=${certFile}`));
     words.push(`--cacert=${trustedCaFile}`);
     expect(await kv(...words).refusal()).toMatch(/^78 E_SOURCE_DENIED/u);
     expect(await distrusting.refusal()).toMatch(/^74 E_SOURCE: .*certificate.*--cacert/u);
+    expect(await plain.refusal()).toMatch(/^64 E_FLAG_CONFLICT: .*Write https/u);
+    expect(await unpaired.refusal()).toMatch(/^78 E_TLS: .*Give a pair in PEM format/u);
     writeFileSync(file('password'), 'secret\n');
     expect(await kv(...words, '--user=root', `--password-file=${file('password')}`, '--', ...flags(1)).output()).toContain(
       'sets one: ann\n',

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { get as httpGet } from 'node:http';
 import { createInterface } from 'node:readline';
 import { expect, test } from 'vitest';
 import { jsonClient } from './json-client.ts';
@@ -120,4 +121,13 @@ test('only web pages whose origin is named reach the store, while * opens the ha
   expect((await fetch(`${url}/v3/auth/disable`)).status).toBe(501);
   expect(await get('a')).toBeUndefined();
   expect((await post('kv/put', { key }, { origin: 'https://app.example' })).status).toBe(200);
+});
+
+test('E_HOST: a name is served once it is on the whitelist', async () => {
+  const statusWith = async (hosts) => {
+    const { door } = await realMember({}, { hosts });
+    const options = { headers: { host: 'store.example' }, agent: false };
+    return new Promise((resolve) => httpGet(`${door.urls[0]}/version`, options, (page) => resolve(page.resume().statusCode)));
+  };
+  expect([await statusWith([]), await statusWith(['store.example'])]).toEqual([421, 200]);
 });
