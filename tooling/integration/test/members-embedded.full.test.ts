@@ -16,7 +16,7 @@ const state = { name: 'counter', initial: { total: 0 }, apply: (counter: { total
 async function cluster(core: unknown, shared: (name: string, folder: string) => object = () => ({})) {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-members-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const ports = await freePorts(6);
+  const ports = await freePorts(7);
   const url = (n: number) => `tcp://127.0.0.1:${ports[n - 1]}`;
   const log: string[] = [];
   const open = async (n: number, other: object = {}) => {
@@ -113,6 +113,36 @@ test('a dead voter keeps its place until a standby has caught up', async () => {
   expect(partsOf(await one.listMembers())).toBe('(n4) n1 n2 n3');
   const four = await open(4);
   await expect.poll(async () => partsOf(await four.listMembers()), patience).toBe('n1 n2 n4');
+});
+
+test('two dead voters of five are replaced one after the other, and no step has fewer than five', async () => {
+  const steps = new Set<string>();
+  const onEvent = (event: { type: string; config: Config }) =>
+    event.type === 'config' && steps.add(event.config.voters.toSorted((a, b) => a - b).join());
+  const { one, two, three, open, id, joiner } = await cluster(raft(times), () => ({
+    standbys: ['n6', 'n7'],
+    healAfterMs: 500,
+    onEvent,
+  }));
+  const change = one.reconfigure({ voters: [id(1), id(2), id(3), joiner(4), joiner(5)], learners: [joiner(6), joiner(7)] });
+  await Promise.all([change, ...[4, 5, 6, 7].map((n) => open(n))]);
+  const dead = [id(2), id(3)].map(String);
+  await Promise.all([two.close(), three.close()]);
+  await expect.poll(async () => partsOf(await one.listMembers()), patience).toBe('n1 n4 n5 n6 n7');
+  const all = [...steps].map((step) => step.split(','));
+  const sinceFive = all.slice(all.findIndex(({ length }) => length === 5));
+  expect(sinceFive.map((voters) => [voters.length, voters.filter((voter) => dead.includes(voter)).length])).toEqual([
+    [5, 2],
+    [5, 1],
+    [5, 0],
+  ]);
+});
+
+test('a learner that removes itself gets its answer', async () => {
+  const { one, open, id, joiner } = await cluster(raft(times));
+  await one.addMember({ ...joiner(4), learner: true });
+  const four = await open(4);
+  expect(partsOf(await four.removeMember(id(4)))).toBe('n1 n2 n3');
 });
 
 test('refusals are named, and their advice works, over TLS', async () => {

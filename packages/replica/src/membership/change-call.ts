@@ -61,6 +61,13 @@ export class ChangeCall {
     return undefined;
   }
 
+  /** This member was told that it is removed. A learner leaves in one step, which it may never see committed. */
+  removed(self: MemberId): void {
+    const { request, plan } = this;
+    if (request.do === 'remove' && request.id === self && plan !== undefined && partOf(plan.first, self) === 'gone')
+      this.succeed(plan.first);
+  }
+
   private isShownBy(config: Config): boolean {
     const { plan, request } = this;
     if (plan === undefined) return false;

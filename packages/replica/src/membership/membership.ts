@@ -160,8 +160,9 @@ export class Membership<M> {
     const config = (isGone ? nextStep(roster.config, () => false) : undefined) ?? roster.config;
     for (const call of this.calls.filter(({ isOver }) => !isOver)) {
       const step = call.advance(config, newMemberId);
+      if (this.removedAtMs !== undefined) call.removed(self);
       if (now >= call.deadlineMs) call.fail();
-      else if (step !== undefined && !isGone && call.open.size < mostCalls) this.ask(call, step);
+      else if (step !== undefined && this.removedAtMs === undefined && call.open.size < mostCalls) this.ask(call, step);
     }
     this.calls = this.calls.filter(({ isOver }) => !isOver);
     this.confirm();

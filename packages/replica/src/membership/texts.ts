@@ -42,7 +42,11 @@ export const unknownGenesis: Failure = failure(
 /** The end of a start under the name of another member: the directories are probably mixed up. */
 export function nameTaken(name: string, owner: string): Failure {
   if (owner === '')
-    return failure('E_MEMBER_ID', `the cluster has a member ${name} already. Remove that one, or choose another --name.`, 78);
+    return failure(
+      'E_MEMBER_ID',
+      `the cluster has a member ${name} already. Remove that one and empty this directory, or choose another --name.`,
+      78,
+    );
   return failure(
     'E_MEMBER_ID',
     `the data directory belongs to ${owner}, and ${name} is another member. Correct --data-dir or --name.`,
