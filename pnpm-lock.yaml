@@ -885,6 +885,9 @@ importers:
       '@quorate/kv':
         specifier: workspace:^
         version: link:../../apps/kv
+      '@quorate/lock':
+        specifier: workspace:^
+        version: link:../../apps/lock
       '@quorate/processes':
         specifier: workspace:^
         version: link:../processes
@@ -972,6 +975,9 @@ importers:
       '@quorate/kv':
         specifier: workspace:^
         version: link:../../apps/kv
+      '@quorate/lock':
+        specifier: workspace:^
+        version: link:../../apps/lock
       '@quorate/server':
         specifier: workspace:^
         version: link:../../packages/server

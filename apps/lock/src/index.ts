@@ -6,3 +6,7 @@
 
 // For users: the service for `runService` of `@quorate/server`.
 export { lockService } from './lock-service.ts';
+
+// For implementers of tools and tests: one plain connection to a server of ZooKeeper's protocol.
+export { connectZooKeeper } from './zookeeper/node/connect-zookeeper.ts';
+export type { ZooKeeperLink, ZooKeeperLinkOptions } from './zookeeper/node/connect-zookeeper.ts';

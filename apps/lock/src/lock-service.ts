@@ -1,49 +1,63 @@
 import { readFileSync } from 'node:fs';
-import type { StateMachine } from '@quorate/interface';
+import { invariant } from '@quorate/interface';
 import type { Door, Metrics, ServiceContext, ServiceDefinition } from '@quorate/server';
 import { openLockDoor, type LockDoor } from './door/lock-door.ts';
 import { requestMetrics } from './door/request-metrics.ts';
 import { decodeLockReply, lockQueries } from './machine/lock-commands.ts';
-import { lockStateMachine } from './machine/lock-state-machine.ts';
+import { lockStateMachine, type LockStateMachine } from './machine/lock-state-machine.ts';
+import { openZooKeeperDoor, type ZooKeeperDoor } from './zookeeper/node/zookeeper-door.ts';
+import { checkZooKeeperFlags, zooKeeperFlags } from './zookeeper/node/zookeeper-flags.ts';
 
 // The same as in the key-value store: 5 s plus two election timeouts.
 const baseTimeoutMs = 5000;
 
 const bounds = { maxBodyBytes: 65_536, requestArrivesMs: 10_000, maxConnections: 20_000, maxWaits: 16_384, maxObservers: 4096 };
 
-/** The lock service: an HTTP/JSON listener in front of the replicated locks. The command is just `runService(lockService())`. */
+/**
+ * The lock service: listeners for HTTP/JSON and for ZooKeeper's clients, in front of the replicated locks and nodes. The command is
+ * `runService(lockService())`.
+ */
 export function lockService(): ServiceDefinition {
-  let machine: StateMachine | undefined;
+  let machine: LockStateMachine | undefined;
   let door: LockDoor | undefined;
   return {
     name: 'quorate-lock',
     version: packageVersion(),
-    description: 'A member of a replicated lock service.',
+    description: "A member of a replicated lock service that also speaks ZooKeeper's protocol.",
     defaults: {
       listenClientUrls: 'zk://127.0.0.1:2181',
       listenApiUrls: 'http://127.0.0.1:2281',
       listenPeerUrls: 'tcp://127.0.0.1:2888',
-      clientSchemes: ['zk'],
-      clientDoor: false,
+      clientSchemes: ['zk', 'zks'],
     },
-    createStateMachine: () => (machine = tellingRestores(lockStateMachine(), () => door?.restored())),
+    extraFlags: zooKeeperFlags,
+    checkFlags: checkZooKeeperFlags,
+    largestRequestBytes: ({ extra }) => Number(extra.get('jute-maxbuffer')),
+    createStateMachine: ({ flags }) => {
+      const reapMs = Number(flags.extra.get('container-check-interval'));
+      return (machine = tellingRestores(lockStateMachine({ reapMs }), () => door?.restored()));
+    },
     openDoors: async (context) => {
-      door = await openDoor(context);
-      if (machine !== undefined) measure(context.metrics, { machine, door });
-      return [door];
+      invariant(machine !== undefined, 'the state machine is created before the doors open');
+      const requestTimeoutMs = baseTimeoutMs + 2 * context.flags.electionTimeoutMs;
+      // This one first, so that a member that reports itself ready over HTTP takes ZooKeeper's clients too.
+      const zooKeeper = await openZooKeeperDoor(context, machine, requestTimeoutMs);
+      door = await openDoor(context, requestTimeoutMs);
+      context.logger.info('serving clients', { urls: [...door.urls, ...zooKeeper.clientUrls].join(',') });
+      measure(context.metrics, { machine, door, zooKeeper });
+      return [door, zooKeeper];
     },
   };
 }
 
-async function openDoor(context: ServiceContext): Promise<LockDoor & Door> {
+function openDoor(context: ServiceContext, requestTimeoutMs: number): Promise<LockDoor & Door> {
   const { replica, host, flags, logger, metrics } = context;
-  logger.info("ZooKeeper's protocol is not served yet: nothing listens there", { urls: flags.listenClientUrls.join(',') });
-  const door = await openLockDoor({
+  return openLockDoor({
     replica,
     host,
     logger,
     ...bounds,
-    requestTimeoutMs: baseTimeoutMs + 2 * flags.electionTimeoutMs,
+    requestTimeoutMs,
     version: packageVersion(),
     listenUrls: flags.listenApiUrls,
     tls: flags.clientTls,
@@ -53,12 +67,10 @@ async function openDoor(context: ServiceContext): Promise<LockDoor & Door> {
     health: () => context.health(),
     metrics: () => metrics.render(),
   });
-  logger.info('serving clients', { urls: door.urls.join(',') });
-  return door;
 }
 
 /** Wraps a state machine so that `restored` is called when a snapshot has replaced its state. */
-function tellingRestores(machine: StateMachine, restored: () => void): StateMachine {
+function tellingRestores(machine: LockStateMachine, restored: () => void): LockStateMachine {
   const restore = machine.restore.bind(machine);
   return Object.assign(machine, {
     restore: () => {
@@ -74,15 +86,27 @@ function tellingRestores(machine: StateMachine, restored: () => void): StateMach
   });
 }
 
-function measure(metrics: Metrics, { machine, door }: { readonly machine: StateMachine; readonly door: LockDoor }): void {
+interface Measured {
+  readonly machine: LockStateMachine;
+  readonly door: LockDoor;
+  readonly zooKeeper: ZooKeeperDoor;
+}
+
+function measure(metrics: Metrics, { machine, door, zooKeeper }: Measured): void {
   metrics.collect(() => {
     const totals = decodeLockReply(machine.query(lockQueries.totals()));
     const { waits, observers } = door.waiting();
+    const { connections, requests, watches } = zooKeeper.load();
     const gauge = (name: string, help: string, value: number) =>
       ({ kind: 'gauge', name: `quorate_lock_${name}`, help, value }) as const;
     const here = [
       gauge('waiting_requests', 'Requests that wait for locks at this member.', waits),
       gauge('observers', 'Observers of elections at this member.', observers),
+      gauge('zookeeper_connections', "Connections of ZooKeeper's clients at this member.", connections),
+      gauge('zookeeper_requests', 'Unanswered requests of these connections.', requests),
+      gauge('watches', 'Watches of these connections.', watches),
+      gauge('nodes', 'Nodes of the tree.', machine.tree.size),
+      gauge('tree_bytes', 'The size of the tree, as its limit counts it.', machine.tree.bytes),
     ];
     if (totals.kind !== 'totals') return here;
     return [

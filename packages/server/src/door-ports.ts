@@ -5,6 +5,7 @@ import { createTroubleLog, listenFailure, openPorts, resolveWith } from '@quorat
 import type { PortOpener, TcpAddress } from '@quorate/links';
 import { acceptTls, Certificates } from '@quorate/transport-tcp';
 import type { TlsOptions } from '@quorate/transport-tcp';
+import { isSecure } from './member-url.ts';
 
 /** The open ports of a service's listener. */
 export interface DoorPorts<S extends Server = Server> {
@@ -18,7 +19,7 @@ export interface DoorPorts<S extends Server = Server> {
 export interface DoorPortOptions<S extends Server = Server> {
   /** Called for each address. */
   readonly createServer: () => S;
-  /** The files for URLs with the scheme `https`. */
+  /** The files for URLs with the scheme `https` or `zks`. */
   readonly tls?: TlsOptions | undefined;
   /** The protocols that TLS offers by ALPN, the preferred one first. Default `http/1.1`. */
   readonly protocols?: readonly string[];
@@ -38,11 +39,11 @@ export async function openDoorPorts<S extends Server>(
   urls: readonly string[],
   options: DoorPortOptions<S>,
 ): Promise<DoorPorts<S>> {
-  if (!urls.some(isHttps)) return openAll(urls, options);
-  const secure = await openAll(urls.filter(isHttps), withTls(options));
-  if (urls.every(isHttps)) return secure;
+  if (!urls.some(hasTls)) return openAll(urls, options);
+  const secure = await openAll(urls.filter(hasTls), withTls(options));
+  if (urls.every(hasTls)) return secure;
   const plain = await openAll(
-    urls.filter((url) => !isHttps(url)),
+    urls.filter((url) => !hasTls(url)),
     options,
   ).catch((error: unknown) => {
     for (const server of secure.servers) server.close();
@@ -50,13 +51,13 @@ export async function openDoorPorts<S extends Server>(
   });
   const bound = { secure: [...secure.urls], plain: [...plain.urls] };
   return {
-    urls: urls.map((url) => (isHttps(url) ? bound.secure : bound.plain).shift() ?? url),
+    urls: urls.map((url) => (hasTls(url) ? bound.secure : bound.plain).shift() ?? url),
     servers: [...secure.servers, ...plain.servers],
   };
 }
 
-function isHttps(url: string): boolean {
-  return new URL(url).protocol === 'https:';
+function hasTls(url: string): boolean {
+  return isSecure(new URL(url).protocol.slice(0, -1));
 }
 
 function withTls<S extends Server>(options: DoorPortOptions<S>): DoorPortOptions<S> {

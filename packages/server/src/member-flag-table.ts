@@ -76,7 +76,7 @@ export function memberFlagTable(defaults: ServiceDefaults, names: AvailableNames
 }
 
 const tlsFlags: readonly FlagDefinition[] = [
-  file('cert-file', 'certificate for https URLs and for native clients; read again when it changes'),
+  file('cert-file', 'certificate for client URLs with TLS and for native clients; read again when it changes'),
   file('key-file', 'private key of --cert-file'),
   file('trusted-ca-file', 'clients need a certificate of one of these authorities'),
   flagSwitch('client-cert-auth', 'refuse to start without --trusted-ca-file'),

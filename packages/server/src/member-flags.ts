@@ -42,6 +42,8 @@ export interface MemberFlags {
   readonly peerTls?: TlsOptions | undefined;
   /** Between members over ZeroMQ. Absent: no CURVE. */
   readonly peerCurve?: CurveOptions | undefined;
+  /** The names of the flags that were given, on the command line or as variables. */
+  readonly given?: ReadonlySet<string>;
   /** The service's own flags, by name without dashes. */
   readonly extra: ReadonlyMap<string, FlagValue>;
 }

@@ -181,7 +181,7 @@ class MemberProcess {
     const { dataDir } = flags;
     const limits = {
       // A command is a request with some overhead.
-      commandBytes: flags.maxRequestBytes + 524_288,
+      commandBytes: Math.max(flags.maxRequestBytes, this.#definition.largestRequestBytes?.(flags) ?? 0) + 524_288,
       // Members that are far from each other need a longer wait even without load.
       waitMs: Math.max(defaultReplicaLimits.waitMs, Math.round(flags.electionTimeoutMs / 2)),
     };
@@ -263,7 +263,8 @@ class MemberProcess {
   #announce({ self, clusterId }: StateMachineContext): void {
     const { listenApiUrls, listenPeerUrls, listenNativeUrls, protocol, dataDir, storage, logFormat } = this.#flags;
     const { name: service, defaults } = this.#definition;
-    const listenClientUrls = defaults.clientDoor === false ? [] : this.#flags.listenClientUrls;
+    const served = this.#doors.find((door) => door.clientUrls !== undefined)?.clientUrls;
+    const listenClientUrls = served ?? (defaults.clientDoor === false ? [] : this.#flags.listenClientUrls);
     const id = self.id.toString(16);
     if (logFormat === 'json') {
       const line = {

@@ -47,6 +47,11 @@ function isHostWithPort(text: string): boolean {
   return port >= 1 && port <= 65_535;
 }
 
+/** True for the schemes of clients' URLs that mean TLS: that of HTTP, and that of ZooKeeper's protocol. */
+export function isSecure(scheme: string): boolean {
+  return scheme === 'https' || scheme === 'zks';
+}
+
 /** True where only this machine can connect. A host name counts only if it must mean this machine. */
 export function isLoopback({ host }: Pick<MemberUrl, 'host'>): boolean {
   return host === 'localhost' || host.endsWith('.localhost') || host === '::1' || /^127\.\d+\.\d+\.\d+$/u.test(host);

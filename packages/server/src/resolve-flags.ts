@@ -66,6 +66,7 @@ export function resolveFlags(given: GivenFlags, { table, extra, clientSchemes }:
     cors: readOrigins(list('cors'), problems),
     hostWhitelist: [...list('host-whitelist'), ...doors.advertiseClient.map(({ host }) => host)],
     insecure: values.get('insecure') === true,
+    given: new Set(given.values.keys()),
     extra: new Map(extra.map((flag): [string, FlagValue] => [flag.name, values.get(flag.name) ?? ''])),
   };
   checkName(name, problems);

@@ -2,7 +2,7 @@ import { Certificates } from '@quorate/transport-tcp';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { FlagValue } from './flag-table.ts';
 import type { CurveOptions } from './member-flags.ts';
-import { isLoopback } from './member-url.ts';
+import { isLoopback, isSecure } from './member-url.ts';
 import type { MemberUrl } from './member-url.ts';
 import { configProblem } from './problem.ts';
 import type { Problem } from './problem.ts';
@@ -25,7 +25,7 @@ export function readSecurity(values: Values, doors: DoorUrls, problems: Problem[
   const peerTls = readTls(values, 'peer-', refuse);
   const peerCurve = readCurve(values, problems);
   const forClients = [...doors.listenClient, ...doors.listenApi];
-  const https = forClients.filter(({ scheme }) => scheme === 'https');
+  const https = forClients.filter(({ scheme }) => isSecure(scheme));
   const secureForClients = clientTls === undefined ? https : [...https, ...doors.listenNative];
   if (clientTls === undefined)
     for (const { href } of https) refuse(`${href} has no certificate. Give --cert-file and --key-file.`);

@@ -21,6 +21,8 @@ export interface ServiceDefinition {
   readonly extraFlags?: readonly FlagDefinition[];
   /** Adds mistakes in them that their table cannot see. Called before the member opens or creates anything. */
   checkFlags?(flags: MemberFlags, problems: Problem[]): void;
+  /** The largest request that the service's own flags allow, where that can be above `--max-request-bytes`. */
+  largestRequestBytes?(flags: MemberFlags): number;
   /** Called once, before the replica is created. The service owns the state: its listeners may read it between turns. */
   createStateMachine(context: StateMachineContext): StateMachine;
   /**
@@ -82,6 +84,8 @@ export interface Health {
 
 /** An open listener for clients. */
 export interface Door {
+  /** Where it listens for `--listen-client-urls`, if that can differ from the flag: the ready line names these. */
+  readonly clientUrls?: readonly string[];
   /** Refuses new requests, lets running ones finish until the monotonic deadline, then closes the remaining connections. Never rejects. */
   close(deadlineMs: number): Promise<void>;
 }

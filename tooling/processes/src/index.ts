@@ -32,3 +32,7 @@ export type {
 } from '@quorate/bench/processes';
 export { createAuthority } from './authority.ts';
 export type { Authority, IssuedFiles } from './authority.ts';
+export { fourLetterWord, startLockEnsemble } from './ensemble.ts';
+export type { Ensemble, LockEnsembleOptions } from './ensemble.ts';
+export { startZooKeeper } from './zookeeper-servers.ts';
+export type { ZooKeeperOptions } from './zookeeper-servers.ts';

@@ -41,7 +41,12 @@ async function runVitest({ name, tests }, protocols, paths) {
   // Members, etcd's programs and Patroni read variables as settings. Those of a real installation must not reach the tests.
   const env = Object.fromEntries(Object.entries(process.env).filter(([key]) => !/^(QUORATE_|ETCD|PATRONI|PG)/.test(key)));
   if (tests === undefined) env.INTEROP_PLAN = JSON.stringify({ protocols, paths, databaseUser });
-  else Object.assign(env, { QUORATE_TEST_ETCD: paths.etcd, QUORATE_TEST_ETCDCTL: paths.etcdctl });
+  else
+    Object.assign(env, {
+      QUORATE_TEST_ETCD: paths.etcd,
+      QUORATE_TEST_ETCDCTL: paths.etcdctl,
+      QUORATE_TEST_ZOOKEEPER: paths.zookeeper,
+    });
   const chosen =
     tests === undefined
       ? ['--config=../vitest/interop.config.ts', `test/clients/${name}`]

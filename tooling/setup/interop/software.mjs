@@ -20,7 +20,8 @@ export const software = {
   etcd: () => own('QUORATE_TEST_ETCD') ?? goProgram('etcd', 'go.etcd.io/etcd/server/v3'),
   go: () => goProgram('go-checks', '.'),
   python: () => pythonPackages('python', interpreter({})),
-  java: javaClasses,
+  java: () => javaClasses('java'),
+  zookeeper: () => own('QUORATE_TEST_ZOOKEEPER') ?? javaClasses('zookeeper'),
   patroni: () => pythonPackages('patroni', interpreter(databaseUser)),
   patroniPython: () => interpreter(databaseUser),
   postgres: () => own('QUORATE_TEST_POSTGRES') ?? systemPostgres(),
@@ -76,15 +77,17 @@ function pythonPackages(name, python) {
   });
 }
 
-function javaClasses() {
+/** A folder with the jars that a pom.xml names, and the classes of the Java files beside it. */
+function javaClasses(name) {
   const copy = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies';
-  return install('java', {
-    source: 'java',
+  const files = readdirSync(join(sources, name)).filter((file) => file.endsWith('.java'));
+  return install(name, {
+    source: name,
     // Maven ends before the optimising compiler pays.
     env: { MAVEN_OPTS: `${process.env.MAVEN_OPTS ?? ''} -XX:TieredStopAtLevel=1` },
     steps: (to) => [
       ['mvn', '--batch-mode', '--quiet', copy, `-DoutputDirectory=${to}`],
-      ['javac', '-proc:none', '-cp', join(to, '*'), '-d', to, 'Checks.java'],
+      ...(files.length === 0 ? [] : [['javac', '-proc:none', '-cp', join(to, '*'), '-d', to, ...files]]),
     ],
     advice: 'install Maven and a JDK 17 or newer.',
   });

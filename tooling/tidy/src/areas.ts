@@ -71,6 +71,7 @@ export const bindingFiles: Readonly<Record<string, 'node' | 'promises'>> = {
   'packages/transport-tcp/src/node-network.ts': 'node',
   'packages/transport-tcp/src/tls/': 'node',
   'packages/transport-zeromq/src/sockets/': 'node',
+  'apps/lock/src/zookeeper/node/': 'node',
   'packages/replica/src/membership/member-calls.ts': 'promises',
   'packages/replica/src/replica-facade.ts': 'promises',
   'packages/client/src/client.ts': 'promises',
@@ -88,8 +89,9 @@ export function mayPromise(path: string): boolean {
   return bindingOf(path) === 'promises' || promisingFolders.some((folder) => path.startsWith(folder));
 }
 
-/** State machines, and the bench's calculations and pages. They work without Node, and equal seeds give equal results. */
-const pureAppFolders = /^apps\/(?:[^/]+\/src\/(?:store|machine)|bench\/src\/(?:report|result|simulated|statistics))\//;
+/** State machines, ZooKeeper's protocol, and the bench's calculations and pages. They work without Node, and equal seeds give equal results. */
+const pureAppFolders =
+  /^apps\/(?:[^/]+\/src\/(?:store|machine)|lock\/src\/(?:jute|zookeeper)|bench\/src\/(?:report|result|simulated|statistics))\//;
 
 /** True for code that must not use the clock, chance or Node. */
 export function isPure(path: string): boolean {

@@ -21,6 +21,8 @@ export type {
 } from './lock-event.ts';
 export { lockLimits } from './lock-limits.ts';
 export { lockStateMachine } from './lock-state-machine.ts';
-export type { LockStateMachine } from './lock-state-machine.ts';
+export type { LockMachineOptions, LockStateMachine } from './lock-state-machine.ts';
+export type { AttachedEvent, NodeEvent, QuotaEvent, TreeEvent } from './nodes/tree-event.ts';
+export { treeLimits } from './nodes/tree-limits.ts';
 export { refusalOf, refusalTexts } from './refusal.ts';
 export type { RefusalCode } from './refusal.ts';

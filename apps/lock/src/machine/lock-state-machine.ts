@@ -9,15 +9,23 @@ import {
   type Tenure,
 } from '@quorate/interface';
 import { LockDuties } from './duties/lock-duties.ts';
+import { defaultReapMs, startReaper } from './duties/reaper.ts';
 import { LockState } from './lock-state.ts';
 import { describeLeader, describeLock, describeSession, listLocks, pageOf } from './locks/describe-locks.ts';
 import type { Outcome } from './locks/lock-desk.ts';
 import { waitGraph } from './locks/wait-graph.ts';
+import type { Attachment } from './nodes/attachment.ts';
+import type { NodeTree } from './nodes/node-tree.ts';
+import { isTreeCommand, treeVersion } from './nodes/tree-commands.ts';
 import { refusalNumber, type RefusalCode } from './refusal.ts';
 import { snapshotSink } from './snapshot-sink.ts';
 
 /** The lock service as a state machine. Its commands, queries and answers are those of `@quorate/codec-protobuf/lock`. */
 export interface LockStateMachine extends StateMachine {
+  /** The nodes, for reading between commands. A restored snapshot replaces this object. */
+  readonly tree: NodeTree;
+  /** The connections of ZooKeeper's clients, by session. */
+  readonly attachments: ReadonlyMap<number, Attachment>;
   duties(tenure: Tenure | undefined): void;
   /**
    * CRC-32 of the whole state: equal on all members that applied the same commands. It reads the whole state, and is meant for tests and
@@ -26,22 +34,47 @@ export interface LockStateMachine extends StateMachine {
   stateHash(): number;
 }
 
+/** The options of the state machine. They do not change what a command does, so members may differ in them. */
+export interface LockMachineOptions {
+  /** How often the leader has empty containers and expired nodes removed, in milliseconds. Default 60 000. */
+  readonly reapMs?: number;
+}
+
 /**
- * Creates the state machine of sessions and locks with fencing tokens. Its events are `LockEvent`s. It never throws on a command or query,
+ * Creates the state machine of sessions, nodes and locks with fencing tokens. Its events are `LockEvent`s. It never throws on a command or query,
  * whatever its bytes.
  */
-export function lockStateMachine(): LockStateMachine {
-  return new LockMachine();
+export function lockStateMachine(options: LockMachineOptions = {}): LockStateMachine {
+  return new LockMachine(options.reapMs ?? defaultReapMs);
 }
 
 class LockMachine implements LockStateMachine {
   readonly name = 'lock';
-  readonly version = 1;
+  readonly version = treeVersion;
+  private readonly reapMs: number;
   private state = new LockState();
   private tenure: Tenure | undefined;
   private running: LockDuties | undefined;
+  private stopReaper: (() => void) | undefined;
+
+  constructor(reapMs: number) {
+    this.reapMs = reapMs;
+  }
+
+  get tree(): NodeTree {
+    return this.state.tree;
+  }
+
+  get attachments(): ReadonlyMap<number, Attachment> {
+    return this.state.treeDesk.attachments;
+  }
 
   apply(command: Uint8Array, stamp: Stamp, out: ApplySink): void {
+    const { tree, treeDesk, desk } = this.state;
+    tree.begin(stamp, out);
+    desk.begin(stamp);
+    // Under the first version a command of the tree is malformed, as it is for the members that know no other.
+    if (isTreeCommand(command) && (stamp.version ?? treeVersion) >= treeVersion && treeDesk.apply(command, out)) return;
     const decoded = lockCommandCodec.decode(command);
     const outcome = decoded === undefined ? 'E_MALFORMED' : this.run(decoded, stamp, out);
     if (out.awaited) out.reply(encodeOutcome(outcome));
@@ -49,7 +82,6 @@ class LockMachine implements LockStateMachine {
 
   private run(command: LockCommand, stamp: Stamp, out: ApplySink): Outcome {
     const { sessions, desk } = this.state;
-    desk.begin(stamp);
     switch (command.kind) {
       case 'open-session': {
         const session = sessions.open(command, stamp, out);
@@ -79,7 +111,7 @@ class LockMachine implements LockStateMachine {
   }
 
   recognizes(command: Uint8Array): boolean {
-    return lockCommandCodec.decode(command) !== undefined;
+    return isTreeCommand(command) || lockCommandCodec.decode(command) !== undefined;
   }
 
   query(request: Uint8Array): Uint8Array {
@@ -113,6 +145,8 @@ class LockMachine implements LockStateMachine {
 
   duties(tenure: Tenure | undefined): void {
     this.running?.stop();
+    this.stopReaper?.();
+    this.stopReaper = tenure && startReaper(tenure, this.state.tree, this.reapMs);
     this.tenure = tenure;
     this.running = tenure === undefined ? undefined : new LockDuties(tenure, this.state);
   }

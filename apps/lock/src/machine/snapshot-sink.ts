@@ -1,6 +1,8 @@
 import { lockRecordCodec, type LockRecord } from '@quorate/codec-protobuf/lock';
 import type { SnapshotSink } from '@quorate/interface';
-import { LockState, snapshotVersion } from './lock-state.ts';
+import { LockState } from './lock-state.ts';
+import { specialPaths } from './nodes/node-path.ts';
+import { treeVersion } from './nodes/tree-commands.ts';
 
 /** Larger than any record: a lock with all its holders, waiters and their metadata. */
 const recordBytes = 0x8000000;
@@ -61,14 +63,15 @@ class StateBuilder {
     const record = lockRecordCodec.decode(bytes);
     if (record === undefined) throw malformed('a record in it cannot be read');
     if (this.records < 0) {
-      if (record.kind !== 'head' || record.version !== snapshotVersion) throw malformed('it is not a snapshot of this version');
+      if (record.kind !== 'head' || record.version < 1 || record.version > treeVersion)
+        throw malformed('it is not a snapshot of this version');
       this.state.table.token = record.token;
     } else this.add(record);
     if (!this.ended) this.records += 1;
   }
 
   private add(record: LockRecord): void {
-    const { sessions, table } = this.state;
+    const { sessions, table, tree, treeDesk } = this.state;
     switch (record.kind) {
       case 'session':
         if (!sessions.restore(record)) throw malformed('a session is in it twice');
@@ -79,6 +82,16 @@ class StateBuilder {
       case 'finished':
         // Locks come first in a snapshot, so that their sessions' data exists already.
         if (!table.restoreFinished(record)) throw malformed('requests of a session are in it twice');
+        break;
+      case 'tree':
+        if (tree.zxid !== 0 || record.zxid === 0) throw malformed('a record in it is out of place');
+        tree.restoreHead(record);
+        break;
+      case 'node':
+        if (tree.zxid === 0 || !tree.restoreNode(record)) throw malformed('a node in it is impossible');
+        break;
+      case 'attachment':
+        if (!treeDesk.restore(record)) throw malformed('a connection in it is impossible');
         break;
       case 'end':
         if (record.records !== this.records) throw malformed('records are missing');
@@ -91,8 +104,9 @@ class StateBuilder {
 
   finish(): LockState {
     if (!this.ended || this.heldBytes > 0) throw malformed('it is cut off');
-    const { sessions, table } = this.state;
-    for (const session of table.owners()) {
+    const { sessions, table, tree } = this.state;
+    if (Object.values(specialPaths).some((path) => tree.get(path) === undefined)) throw malformed('a node is missing');
+    for (const session of [...table.owners(), ...tree.owners()]) {
       if (sessions.get(session) === undefined) throw malformed('a session that holds something is missing');
     }
     return this.state;

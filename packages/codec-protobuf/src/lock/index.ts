@@ -53,6 +53,8 @@ export type { UnionCodec } from './lock-codecs.ts';
 
 // For implementers of the state machine: the records of a snapshot.
 export type {
+  AclRecord,
+  AttachmentRecord,
   EndRecord,
   FinishedRecord,
   FinishedRequest,
@@ -60,7 +62,9 @@ export type {
   HoldRecord,
   LockRecord,
   NameRecord,
+  NodeRecord,
   SessionRecord,
   ShareRecord,
+  TreeRecord,
   WaitRecord,
 } from '../generated/lock.ts';

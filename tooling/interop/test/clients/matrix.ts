@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { type MemberCluster, startCluster } from '@quorate/processes';
 import { afterAll, afterEach, beforeAll, expect, type TestContext, vi } from 'vitest';
 
-type Software = 'etcdctl' | 'go' | 'python' | 'java' | 'patroni' | 'patroniPython' | 'postgres' | 'kubeApiserver';
+type Software = 'etcdctl' | 'go' | 'python' | 'java' | 'patroni' | 'patroniPython' | 'postgres' | 'kubeApiserver' | 'zookeeper';
 
 interface Plan {
   readonly protocols: readonly string[];

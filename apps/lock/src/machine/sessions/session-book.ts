@@ -9,7 +9,7 @@ import { Session } from './session.ts';
 /** The reason for the end of a session: its client ended it, or was silent for too long. */
 export type SessionEnd = SessionEndedEvent['cause'];
 
-/** Something that belongs to sessions and ends with them. Today these are the locks. */
+/** Something that belongs to sessions and ends with them: locks, and ephemeral nodes. */
 export interface SessionOwner {
   /** Ends everything that belongs to a session that has ended; `out` gets the events. */
   sessionEnded(session: number, cause: SessionEnd, out: ApplySink): void;
@@ -80,6 +80,18 @@ export class SessionBook {
       this.clock?.renewed(session);
     }
     return gone;
+  }
+
+  /** Renews a session with another time to live. Returns false where it does not exist, or the time is out of bounds. */
+  renewWith(id: number, ttlMs: number, stamp: Stamp): boolean {
+    const session = this.sessions.get(id);
+    if (session === undefined || ttlMs < lockLimits.minTtlMs || ttlMs > lockLimits.maxTtlMs) return false;
+    this.moments.touch(session);
+    session.ttlMs = ttlMs;
+    // The clock learns a session's time only when it begins to watch the session.
+    this.clock?.ended(id);
+    this.renew([id], stamp);
+    return true;
   }
 
   /** Ends a session at its client's request. Returns false where it does not exist. */

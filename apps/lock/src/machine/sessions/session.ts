@@ -6,7 +6,7 @@ export class Session implements Recorded {
   readonly born: number;
   /** The ordinal of the command that opened it. */
   readonly id: number;
-  readonly ttlMs: number;
+  ttlMs: number;
   readonly name: string;
   readonly metadata: Uint8Array;
   /** The ordinal of the command that renewed it last. */

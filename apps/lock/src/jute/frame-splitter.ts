@@ -1,0 +1,50 @@
+import { intAt } from './jute-reader.ts';
+
+const noBytes = new Uint8Array(0);
+
+/** Cuts a stream into frames, each of which begins with its length. Memory is taken as bytes arrive, not as a length announces them. */
+export class FrameSplitter {
+  /** The longest frame that is taken. It may change from one frame to the next. */
+  mostBytes: number;
+  /** The bytes of an incomplete frame. */
+  heldBytes = 0;
+  private held: Uint8Array = noBytes;
+  private readonly take: (frame: Uint8Array) => void;
+
+  /** `take` gets each frame without its length, as a view that stays valid. */
+  constructor(mostBytes: number, take: (frame: Uint8Array) => void) {
+    this.mostBytes = mostBytes;
+    this.take = take;
+  }
+
+  /** Takes bytes that the caller never changes again. Returns a length that is out of bounds, after which the stream is useless. */
+  push(chunk: Uint8Array): number | undefined {
+    const wasHolding = this.heldBytes > 0;
+    const bytes = wasHolding ? this.hold(chunk) : chunk;
+    let at = 0;
+    while (bytes.length - at >= 4) {
+      const length = intAt(bytes, at);
+      if (length < 0 || length > this.mostBytes) return length;
+      if (bytes.length - at - 4 < length) break;
+      at += 4 + length;
+      this.take(bytes.subarray(at - length, at));
+    }
+    if (wasHolding && at === 0) return undefined;
+    this.held = noBytes;
+    this.heldBytes = 0;
+    if (at < bytes.length) this.hold(bytes.subarray(at));
+    return undefined;
+  }
+
+  private hold(chunk: Uint8Array): Uint8Array {
+    const bytes = this.heldBytes + chunk.length;
+    if (bytes > this.held.length) {
+      const larger = new Uint8Array(bytes + this.heldBytes);
+      larger.set(this.held.subarray(0, this.heldBytes));
+      this.held = larger;
+    }
+    this.held.set(chunk, this.heldBytes);
+    this.heldBytes = bytes;
+    return this.held.subarray(0, bytes);
+  }
+}

@@ -1,0 +1,115 @@
+import { encodeText } from '@quorate/interface';
+
+/** Messages share slabs of this size, because a buffer of its own costs a message more than its encoding. */
+const slabBytes = 16_384;
+
+/** Writes Jute, one message after the other. The bytes of a message that was taken never change. */
+export class JuteWriter {
+  private slab = new Uint8Array(0);
+  private view = new DataView(this.slab.buffer);
+  private start = 0;
+  private at = 0;
+
+  /** The size of the present message. */
+  get length(): number {
+    return this.at - this.start;
+  }
+
+  byte(value: number): this {
+    this.reserve(1);
+    this.slab[this.at++] = value;
+    return this;
+  }
+
+  bool(value: boolean): this {
+    return this.byte(value ? 1 : 0);
+  }
+
+  int(value: number): this {
+    this.reserve(4);
+    this.view.setInt32(this.at, value);
+    this.at += 4;
+    return this;
+  }
+
+  long(value: number): this {
+    return this.int(Math.floor(value / 0x1_0000_0000)).int(value | 0);
+  }
+
+  bigLong(value: bigint): this {
+    return this.int(Number(BigInt.asIntN(32, value >> 32n))).int(Number(BigInt.asIntN(32, value)));
+  }
+
+  /** Bytes without a length. */
+  raw(bytes: Uint8Array): this {
+    this.reserve(bytes.length);
+    this.slab.set(bytes, this.at);
+    this.at += bytes.length;
+    return this;
+  }
+
+  /** Undefined stands for null. */
+  buffer(bytes: Uint8Array | undefined): this {
+    return bytes === undefined ? this.int(-1) : this.int(bytes.length).raw(bytes);
+  }
+
+  /** The text from the UTF-16 unit `from` on. */
+  text(text: string, from = 0): this {
+    const count = text.length - from;
+    this.reserve(4 + count);
+    const { slab } = this;
+    const first = this.at + 4 - from;
+    for (let place = from; place < text.length; place++) {
+      const code = text.charCodeAt(place);
+      if (code > 0x7f) return this.buffer(encodeText(text.slice(from)));
+      slab[first + place] = code;
+    }
+    this.int(count);
+    this.at += count;
+    return this;
+  }
+
+  texts(texts: readonly string[]): this {
+    this.int(texts.length);
+    for (const text of texts) this.text(text);
+    return this;
+  }
+
+  /** Overwrites an integer of the present message. */
+  setInt(offset: number, value: number): void {
+    this.view.setInt32(this.start + offset, value);
+  }
+
+  /** Drops what was written behind the first `length` bytes of the present message. */
+  cut(length: number): void {
+    this.at = this.start + length;
+  }
+
+  /** Ends the present message and returns it. */
+  take(): Uint8Array {
+    const message = this.slab.subarray(this.start, this.at);
+    this.start = this.at;
+    // The slab of one large message must not stay.
+    if (this.slab.length > slabBytes) this.move(slabBytes);
+    return message;
+  }
+
+  /** Like `take`, for a message whose first integer is to hold the length of the rest. */
+  takeFrame(): Uint8Array {
+    this.setInt(0, this.length - 4);
+    return this.take();
+  }
+
+  private reserve(count: number): void {
+    if (this.at + count > this.slab.length) this.move(Math.max(slabBytes, 2 * this.length + count + 256));
+  }
+
+  private move(bytes: number): void {
+    const slab = new Uint8Array(bytes);
+    slab.set(this.slab.subarray(this.start, this.at));
+    this.slab = slab;
+    this.view = new DataView(slab.buffer);
+    this.at = this.length;
+    this.start = 0;
+  }
+}

@@ -1,0 +1,81 @@
+import { permissions } from '../../jute/codes.ts';
+import type { AclEntry, Identity } from '../../jute/records.ts';
+import { isInIpRange, isIpRange } from './ip-range.ts';
+
+/** An access control list. It never changes, so that nodes can share it. */
+export type Acl = readonly AclEntry[];
+
+/** Everyone may do everything. Nearly all nodes share this list. */
+export const openAcl: Acl = [{ permissions: permissions.all, scheme: 'world', id: 'anyone' }];
+
+/** The identity that passes every check. No list can name it. */
+export const superuser: Identity = { scheme: 'super', id: '' };
+
+/** A client as the checks see it. A getter may decode the identities late, because open nodes never ask for them. */
+export interface Caller {
+  readonly identities: readonly Identity[];
+}
+
+/** True where the list gives the caller one of the permissions. */
+export function allows(acl: Acl, caller: Caller, wanted: number): boolean {
+  if (acl === openAcl) return true;
+  const { identities } = caller;
+  if (identities.some(({ scheme }) => scheme === superuser.scheme)) return true;
+  return acl.some(
+    (entry) => (entry.permissions & wanted) !== 0 && (entry.scheme === 'world' || identities.some((one) => means(entry, one))),
+  );
+}
+
+function means(entry: Identity, { scheme, id }: Identity): boolean {
+  return entry.scheme === scheme && (scheme === 'ip' ? isInIpRange(id, entry.id) : entry.id === id);
+}
+
+/** The schemes in which a client has proved who it is. An address proves nothing. */
+const proven = new Set(['digest', 'sasl', 'x509']);
+
+/** The list that is stored for a requested one: without repetitions, and with the caller in place of `auth`. Undefined: it is invalid. */
+export function resolveAcl(requested: Acl, caller: Caller): Acl | undefined {
+  if (isSameAcl(requested, openAcl)) return openAcl;
+  const unique = new Map(requested.map((entry) => [`${entry.permissions} ${entry.scheme} ${entry.id}`, entry]));
+  const acl: AclEntry[] = [];
+  for (const entry of unique.values()) {
+    const meant = entry.scheme === 'auth' ? caller.identities.filter(({ scheme }) => proven.has(scheme)) : [entry];
+    if (meant.length === 0 || !meant.every(isValid) || acl.length > mostEntries) return undefined;
+    for (const { scheme, id } of meant) acl.push({ permissions: entry.permissions, scheme, id });
+  }
+  return acl.length === 0 ? undefined : shared(acl, openAcl);
+}
+
+/** `auth` multiplies entries by identities, so the size of a request does not bound a list. */
+const mostEntries = 16_384;
+
+function isValid({ scheme, id }: Identity): boolean {
+  switch (scheme) {
+    case 'world':
+      return id === 'anyone';
+    case 'digest':
+      return /^[^:]*:[^:]+:*$/u.test(id);
+    case 'ip':
+      return isIpRange(id);
+    case 'x509':
+      return id.includes('=');
+    default:
+      return scheme === 'sasl' && id !== '';
+  }
+}
+
+/** Returns `other` where it equals `acl`, so that a node needs no copy of its parent's list. */
+export function shared(acl: Acl, other: Acl): Acl {
+  return acl === openAcl || !isSameAcl(acl, other) ? acl : other;
+}
+
+function isSameAcl(one: Acl, other: Acl): boolean {
+  const isSame = (entry: AclEntry, place: number): boolean =>
+    entry.permissions === other[place]?.permissions && entry.scheme === other[place].scheme && entry.id === other[place].id;
+  return one.length === other.length && one.every(isSame);
+}
+
+/** The list for a caller that may not change it: the hashes of passwords are hidden. */
+export function withoutHashes(acl: Acl): Acl {
+  return acl.map((entry) => (entry.scheme === 'digest' ? { ...entry, id: `${entry.id.split(':')[0]}:x` } : entry));
+}

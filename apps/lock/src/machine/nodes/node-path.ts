@@ -1,0 +1,28 @@
+/** The nodes that every tree has, and that nobody can delete. */
+export const specialPaths = { root: '/', own: '/zookeeper', quota: '/zookeeper/quota', config: '/zookeeper/config' } as const;
+
+const special = new Set<string>(Object.values(specialPaths));
+
+export function isSpecial(path: string): boolean {
+  return special.has(path);
+}
+
+/** The path up to the last slash. */
+export function parentOf(path: string): string {
+  const slash = path.lastIndexOf('/');
+  return slash <= 0 ? specialPaths.root : path.slice(0, slash);
+}
+
+// Without the flag u the expression sees UTF-16 units, as Java does: so characters beyond U+FFFF are refused by their surrogates.
+// oxlint-disable-next-line no-control-regex
+const forbidden = /[\u0000-\u001F\u007F-\u009F\uD800-\uF8FF\uFFF0-\uFFFF]|\/\.{0,2}(?:\/|$)/;
+
+/** True for a path that ZooKeeper takes: absolute, without empty parts, `.`, `..` and control characters. */
+export function isValidPath(path: string): boolean {
+  return path === specialPaths.root || (path.startsWith('/') && !forbidden.test(path));
+}
+
+/** The end of a sequential node's name. The counter has 32 bits and a sign, as in ZooKeeper. */
+export function sequenceSuffix(counter: number): string {
+  return counter < 0 ? `-${String(-counter).padStart(9, '0')}` : String(counter).padStart(10, '0');
+}

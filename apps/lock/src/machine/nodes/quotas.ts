@@ -1,0 +1,96 @@
+import { decodeText, encodeText } from '@quorate/interface';
+import { parentOf, specialPaths } from './node-path.ts';
+import type { NodeTree } from './node-tree.ts';
+import type { TreeNode } from './tree-node.ts';
+
+const limitsName = '/zookeeper_limits';
+const usageName = '/zookeeper_stats';
+
+/** The number of nodes of a subtree, and the size of their data; or a change of both. */
+export interface Usage {
+  readonly count: number;
+  readonly bytes: number;
+}
+
+interface Quota {
+  readonly path: string;
+  readonly limits: TreeNode;
+  readonly usage: TreeNode;
+}
+
+/**
+ * Quotas have no state of their own. Clients write the limits of `/a` into `/zookeeper/quota/a/zookeeper_limits` and create
+ * `zookeeper_stats` beside it, in which the usage is kept from then on.
+ */
+export class Quotas {
+  private readonly tree: NodeTree;
+
+  constructor(tree: NodeTree) {
+    this.tree = tree;
+  }
+
+  /** Counts a change at a path. Returns false, and counts nothing, where it goes beyond a hard limit. */
+  admit(path: string, change: Usage): boolean {
+    const quota = this.above(path);
+    if (quota === undefined) return true;
+    const count = Math.max(numberIn(quota.usage, 'count'), 0) + change.count;
+    const bytes = Math.max(numberIn(quota.usage, 'bytes'), 0) + change.bytes;
+    const exceeds = (countName: string, bytesName: string): boolean =>
+      (change.count > 0 && isBeyond(count, numberIn(quota.limits, countName))) ||
+      (change.bytes > 0 && isBeyond(bytes, numberIn(quota.limits, bytesName)));
+    if (exceeds('countHardLimit', 'byteHardLimit')) return false;
+    if (exceeds('count', 'bytes')) this.tree.emit({ type: 'quota-exceeded', path: quota.path, count, bytes });
+    this.note(quota, { count, bytes });
+    return true;
+  }
+
+  /** Called for each new node. One that completes a quota has its subtree measured. */
+  created({ path }: TreeNode): void {
+    if (!path.startsWith(specialPaths.quota) || !(path.endsWith(limitsName) || path.endsWith(usageName))) return;
+    const quota = this.of(parentOf(path).slice(specialPaths.quota.length));
+    if (quota !== undefined) this.note(quota, usageOf(this.tree.get(quota.path)));
+  }
+
+  private note({ usage }: Quota, { count, bytes }: Usage): void {
+    this.tree.rewrite(usage, encodeText(`count=${count},bytes=${bytes}`));
+  }
+
+  /** The nearest quota at or above a path. */
+  private above(path: string): Quota | undefined {
+    if (this.tree.get(specialPaths.quota)?.children === undefined) return undefined;
+    for (let at = path; at !== specialPaths.root; at = parentOf(at)) {
+      const quota = this.of(at);
+      if (quota !== undefined) return quota;
+    }
+    return undefined;
+  }
+
+  private of(path: string): Quota | undefined {
+    const limits = this.tree.get(specialPaths.quota + path + limitsName);
+    const usage = limits && this.tree.get(specialPaths.quota + path + usageName);
+    return limits && usage && { path, limits, usage };
+  }
+}
+
+/** Measures a node with all its descendants. */
+export function usageOf(top: TreeNode | undefined): Usage {
+  const usage = { count: 0, bytes: 0 };
+  const open: TreeNode[] = [];
+  for (let node = top; node !== undefined; node = open.pop()) {
+    usage.count += 1;
+    usage.bytes += node.dataBytes;
+    for (const child of node.children ?? []) open.push(child);
+  }
+  return usage;
+}
+
+function isBeyond(value: number, limit: number): boolean {
+  return limit >= 0 && value > limit;
+}
+
+/** A number of a text such as `count=5,bytes=-1=;countHardLimit=9`; -1 where it is not there. */
+function numberIn({ data }: TreeNode, name: string): number {
+  const parts = (data && decodeText(data.subarray(0, 256)))?.split(/[,;]/u) ?? [];
+  const value = Number.parseInt(parts.find((part) => part.startsWith(`${name}=`))?.slice(name.length + 1) ?? '', 10);
+  return Number.isSafeInteger(value) ? value : -1;
+}

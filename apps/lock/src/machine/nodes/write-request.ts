@@ -1,0 +1,50 @@
+import { opCodes } from '../../jute/codes.ts';
+import type { JuteReader } from '../../jute/jute-reader.ts';
+import { readAcl, readMultiHeader } from '../../jute/records.ts';
+import type { Acl } from './acl.ts';
+
+/** One write of a client. All kinds have one shape, so that the code that runs them sees no other; unused fields are empty. */
+export interface WriteRequest {
+  readonly type: number;
+  readonly path: string;
+  /** A view of the request's bytes. */
+  readonly data: Uint8Array | undefined;
+  readonly acl: Acl;
+  /** The expected version; for a create its flags. */
+  readonly number: number;
+  readonly ttlMs: number;
+}
+
+const noAcl: Acl = [];
+
+export function isCreate(type: number): boolean {
+  return type === opCodes.create || type === opCodes.create2 || type === opCodes.createContainer || type === opCodes.createTtl;
+}
+
+/** Reads the body of a write; undefined where it is malformed, or no write. */
+export function readWrite(type: number, reader: JuteReader): WriteRequest | undefined {
+  const creates = isCreate(type);
+  const hasData = creates || type === opCodes.setData;
+  const hasAcl = creates || type === opCodes.setAcl;
+  if (!hasData && !hasAcl && type !== opCodes.delete && type !== opCodes.check) return undefined;
+  const request = {
+    type,
+    path: reader.text(),
+    data: hasData ? reader.buffer() : undefined,
+    acl: hasAcl ? readAcl(reader) : noAcl,
+    number: reader.int(),
+    ttlMs: type === opCodes.createTtl ? reader.long() : -1,
+  };
+  return reader.failed ? undefined : request;
+}
+
+/** Reads the body of a multi; undefined where it is malformed. */
+export function readMulti(reader: JuteReader): readonly WriteRequest[] | undefined {
+  const requests: WriteRequest[] = [];
+  for (let type = readMultiHeader(reader); type !== undefined; type = readMultiHeader(reader)) {
+    const request = type === opCodes.setAcl ? undefined : readWrite(type, reader);
+    if (request === undefined) return undefined;
+    requests.push(request);
+  }
+  return reader.failed ? undefined : requests;
+}

@@ -1,0 +1,139 @@
+import { errorCodes, opCodes, specialXids } from '../../jute/codes.ts';
+import { FrameSplitter } from '../../jute/frame-splitter.ts';
+import { JuteReader } from '../../jute/jute-reader.ts';
+import { JuteWriter } from '../../jute/jute-writer.ts';
+import { encodeRequest } from './operations.ts';
+import type { Operation } from './operations.ts';
+import { readResult } from './results.ts';
+import type { Result } from './results.ts';
+
+/** The error of a call whose connection ended. It may have taken effect. */
+export const connectionLoss = -4;
+
+/** What resumes a session on another connection. */
+export interface SessionKey {
+  readonly id: bigint;
+  readonly password: Uint8Array;
+}
+
+/** A server's answer to a connect. */
+export interface Welcome extends SessionKey {
+  /** 0: the session has expired. */
+  readonly timeoutMs: number;
+  readonly isReadOnly: boolean;
+}
+
+/** The event of a watch. */
+export interface WatchEvent {
+  /** One of `eventTypes`. */
+  readonly type: number;
+  readonly path: string;
+  readonly zxid: number;
+}
+
+/** What a client asks for when it connects. */
+export interface ConnectWish {
+  readonly timeoutMs: number;
+  /** Absent: a new session. */
+  readonly session?: SessionKey | undefined;
+  readonly lastZxid?: number;
+  readonly takesReadOnly?: boolean;
+}
+
+/** The network below a conversation, and the client above it. */
+export interface ConversationParts {
+  send(frame: Uint8Array): void;
+  welcomed(welcome: Welcome): void;
+  notified(event: WatchEvent): void;
+}
+
+/** Gets the outcome of a call, and the zxid of its reply. */
+export type Answered = (result: Result, zxid: number) => void;
+
+const fixedXids: Readonly<Partial<Record<Operation['op'], number>>> = { ...specialXids, setWatches2: specialXids.setWatches };
+const writer = new JuteWriter();
+
+/**
+ * The client's side of one connection, with ZooKeeper or with this service. It has no socket and no timer, never reconnects and keeps no
+ * watches, so that migration, simulator and tests see exactly what a server sends.
+ */
+export class Conversation {
+  /** The highest zxid of a reply. */
+  lastZxid: number;
+  private readonly parts: ConversationParts;
+  private readonly splitter = new FrameSplitter(2 ** 30, (frame) => this.take(frame));
+  private calls: { readonly xid: number; readonly type: number; readonly done: Answered }[] = [];
+  private answered = 0;
+  private nextXid = 1;
+  private stage: 'connecting' | 'open' | 'ended' = 'connecting';
+
+  /** Sends the connect request. Calls may follow at once. */
+  constructor(parts: ConversationParts, { timeoutMs, session, lastZxid = 0, takesReadOnly = false }: ConnectWish) {
+    this.parts = parts;
+    this.lastZxid = lastZxid;
+    writer
+      .int(0)
+      .int(0)
+      .long(lastZxid)
+      .int(timeoutMs)
+      .bigLong(session?.id ?? 0n);
+    parts.send(
+      writer
+        .buffer(session?.password ?? new Uint8Array(16))
+        .bool(takesReadOnly)
+        .takeFrame(),
+    );
+  }
+
+  call(operation: Operation, done: Answered): void {
+    if (this.stage === 'ended') return done({ error: connectionLoss }, 0);
+    const xid = fixedXids[operation.op] ?? this.nextXid++;
+    this.calls.push({ xid, type: opCodes[operation.op], done });
+    return this.parts.send(encodeRequest(writer, xid, operation));
+  }
+
+  /** Takes bytes from the server. Throws where they break the protocol. */
+  received(chunk: Uint8Array): void {
+    if (this.splitter.push(chunk) !== undefined) throw broken('a frame has an impossible length');
+  }
+
+  /** Called when the connection has ended: the open calls fail. */
+  ended(): void {
+    this.stage = 'ended';
+    for (const { done } of this.calls.splice(0).slice(this.answered)) done({ error: connectionLoss }, 0);
+  }
+
+  private take(frame: Uint8Array): void {
+    const reader = new JuteReader(frame);
+    if (this.stage === 'ended') return undefined;
+    if (this.stage === 'connecting') return this.welcome(reader);
+    const xid = reader.int();
+    const zxid = reader.long();
+    const error = reader.int();
+    if (xid === specialXids.notification) {
+      const [type, , path] = [reader.int(), reader.int(), reader.text()];
+      return this.parts.notified({ type, path, zxid });
+    }
+    // ZooKeeper answers an auth packet at once, ahead of earlier requests.
+    const place = xid === specialXids.auth ? this.calls.findIndex((one, at) => at >= this.answered && one.xid === xid) : -1;
+    const call = place >= 0 ? this.calls.splice(place, 1)[0] : this.calls[this.answered++];
+    if (call?.xid !== xid) throw broken(`reply ${xid} came where ${call?.xid ?? 'none'} was due`);
+    if (this.answered >= 1024 || this.answered === this.calls.length)
+      [this.calls, this.answered] = [this.calls.slice(this.answered), 0];
+    const result = error === errorCodes.ok ? readResult(call.type, reader) : { error };
+    if (reader.failed) throw broken(`reply ${xid} is cut off`);
+    this.lastZxid = Math.max(this.lastZxid, zxid);
+    return call.done(result, zxid);
+  }
+
+  private welcome(reader: JuteReader): void {
+    const [, timeoutMs, id, password] = [reader.int(), reader.int(), reader.bigLong(), reader.buffer()];
+    if (password === undefined) throw broken('the answer to the connect is cut off');
+    this.stage = 'open';
+    this.parts.welcomed({ timeoutMs, id, password: new Uint8Array(password), isReadOnly: reader.bool() });
+  }
+}
+
+function broken(what: string): Error {
+  return new Error(`E_REPLY: the server does not speak ZooKeeper's protocol: ${what}. Check its address.`);
+}

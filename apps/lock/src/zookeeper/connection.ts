@@ -1,0 +1,209 @@
+import { errorCodes, permissions, specialXids } from '../jute/codes.ts';
+import type { ErrorCode } from '../jute/codes.ts';
+import { FrameSplitter } from '../jute/frame-splitter.ts';
+import type { JuteWriter } from '../jute/jute-writer.ts';
+import { beginReply, endReply, writeIdentities } from '../jute/records.ts';
+import type { Identity } from '../jute/records.ts';
+import { allows } from '../machine/nodes/acl.ts';
+import type { TreeNode } from '../machine/nodes/tree-node.ts';
+import { deskLimits } from './desk-options.ts';
+import type { SaslExchange, Wire, WireListener } from './desk-options.ts';
+import type { Desk } from './desk.ts';
+import { answerWord } from './four-letter-words.ts';
+import { greet } from './greeting.ts';
+import { RequestLine } from './request-line.ts';
+import { requestHeadBytes } from './requests.ts';
+import type { Watcher } from './watch-table.ts';
+
+/** The state that every event names: connected. */
+const syncConnected = 3;
+
+/** One connection of a client: its frames in both directions, and who it is. */
+export class Connection implements WireListener, Watcher {
+  readonly desk: Desk;
+  readonly wire: Wire;
+  readonly line: RequestLine = new RequestLine(this);
+  readonly openedMs: number;
+  stage: 'new' | 'greeted' | 'attached' | 'closed' = 'new';
+  session = 0;
+  /** The ordinal of the command that attached it; 0: it only reads. */
+  attachment = 0;
+  timeoutMs = 0;
+  identities: readonly Identity[] = [];
+  encodedIdentities: Uint8Array = new Uint8Array(0);
+  sasl: SaslExchange | undefined = undefined;
+  lacksSasl: boolean;
+  /** True once the client's own end of the session is on its way: the reply closes the connection, not the event before it. */
+  isEnding = false;
+  watched: Set<string> | undefined = undefined;
+  /** True where the client has shown life since its session's last renewal was submitted. */
+  isHeard = false;
+  isRenewing = false;
+  /** The time at which the last confirmed renewal was submitted. */
+  renewedMs = 0;
+  /** The time of the oldest renewal that the cluster has not confirmed. */
+  unconfirmedMs: number = Number.POSITIVE_INFINITY;
+  receivedFrames = 0;
+  sentFrames = 0;
+  private readonly splitter = new FrameSplitter(deskLimits.greetingBytes, (frame) => this.take(frame));
+  private output: Uint8Array[] | undefined = undefined;
+  private outputBytes = 0;
+  private isReading = true;
+  /** The arrival of the request whose latency is being measured; 0: there is none. */
+  private askedMs = 0;
+
+  constructor(desk: Desk, wire: Wire) {
+    this.desk = desk;
+    this.wire = wire;
+    this.openedMs = desk.options.host.monotonicMs();
+    this.lacksSasl = desk.options.settings.requiresSasl;
+    this.identify({ scheme: 'ip', id: wire.address });
+    if (wire.subject !== undefined) this.identify({ scheme: 'x509', id: wire.subject });
+  }
+
+  get isAttached(): boolean {
+    return this.stage === 'attached';
+  }
+
+  get isReadOnly(): boolean {
+    return this.attachment === 0;
+  }
+
+  get mayWrite(): boolean {
+    return this.attachment !== 0 && !this.lacksSasl;
+  }
+
+  /** True while the client is behind with reading. */
+  get isBackedUp(): boolean {
+    return this.outputBytes + this.wire.unsentBytes > deskLimits.backlogBytes;
+  }
+
+  get heldBytes(): number {
+    return this.splitter.heldBytes + this.line.bytes + this.outputBytes + this.wire.unsentBytes;
+  }
+
+  /** True while the client's pings may wait unread behind requests that this member is slow with. */
+  get isHeldUp(): boolean {
+    return !this.isReading && !this.isBackedUp;
+  }
+
+  received(chunk: Uint8Array): void {
+    if (this.stage === 'closed') return;
+    const { host, settings } = this.desk.options;
+    this.isHeard = true;
+    if (this.line.length === 0 && this.isAttached) this.askedMs = host.monotonicMs();
+    const length = this.splitter.push(chunk);
+    if (length !== undefined) {
+      if (this.stage === 'new') return answerWord(this, length);
+      return this.close(
+        `E_TOO_LARGE: a request has ${length >>> 0} bytes, allowed are ${settings.maxRequestBytes}. Send less, or raise --jute-maxbuffer.`,
+      );
+    }
+    this.line.proceed();
+    return this.flush();
+  }
+
+  drained(): void {
+    this.line.proceed();
+    this.flush();
+  }
+
+  closed(): void {
+    if (this.stage === 'closed') return;
+    this.stage = 'closed';
+    this.output = undefined;
+    this.desk.forget(this);
+  }
+
+  /** Closes the connection behind the frames that were sent. A reason is logged. */
+  close(reason?: string): void {
+    if (this.stage === 'closed') return;
+    if (reason !== undefined) this.desk.warn(`${reason} (client ${this.wire.address})`);
+    this.write();
+    this.closed();
+    this.wire.end();
+  }
+
+  /** Adds an identity. Returns false where the connection has too many. */
+  identify(identity: Identity): boolean {
+    if (this.identities.some(({ scheme, id }) => scheme === identity.scheme && id === identity.id)) return true;
+    if (this.identities.length >= deskLimits.identities) return false;
+    this.identities = [...this.identities, identity];
+    this.encodedIdentities = this.desk.encode((writer) => writeIdentities(writer, this.identities));
+    this.lacksSasl &&= identity.scheme !== 'sasl';
+    return true;
+  }
+
+  watch(path: string, kind: number): void {
+    if (this.stage !== 'closed' && !this.desk.watches.add(this, path, kind))
+      this.close('E_TOO_MANY_WATCHES: this member has no room for more watches. Spread the clients over the members.');
+  }
+
+  notify(type: number, node: TreeNode, zxid: number = this.desk.tree.zxid): void {
+    if (allows(node.acl, this, permissions.read)) this.sendEvent(type, node.path, zxid);
+  }
+
+  sendEvent(type: number, path: string, zxid: number): void {
+    this.send(beginReply(this.desk.writer, specialXids.notification, zxid).int(type).int(syncConnected).text(path).takeFrame());
+    if (this.outputBytes + this.wire.unsentBytes > deskLimits.unsentBytes)
+      this.close('E_SLOW: a client does not read the events of its watches. It has to connect again.');
+  }
+
+  reply(xid: number, error: ErrorCode, body?: (reply: JuteWriter) => void): void {
+    const reply = beginReply(this.desk.writer, xid, this.desk.tree.zxid);
+    if (error === errorCodes.ok) body?.(reply);
+    this.send(endReply(reply, error));
+  }
+
+  /** Queues a frame. All frames of a turn leave in one write. */
+  send(frame: Uint8Array): void {
+    if (this.stage === 'closed') return;
+    if (this.output === undefined) {
+      this.output = [frame];
+      this.desk.flushLater(this);
+    } else this.output.push(frame);
+    this.outputBytes += frame.length;
+    this.sentFrames += 1;
+    this.desk.traffic.sent += 1;
+  }
+
+  /** Called for each request that leaves the line. */
+  answered(): void {
+    if (this.askedMs === 0) return;
+    this.desk.traffic.measured(this.desk.options.host.monotonicMs() - this.askedMs);
+    this.askedMs = 0;
+  }
+
+  flush(): void {
+    const wasBackedUp = this.isBackedUp;
+    this.write();
+    if (this.stage === 'closed') return;
+    // The network may take all at once, and then no `drained` follows.
+    if (wasBackedUp && !this.isBackedUp) this.line.proceed();
+    const hasRoom = this.line.length < deskLimits.queuedRequests && this.line.bytes < deskLimits.queuedBytes;
+    if (hasRoom === this.isReading) return;
+    this.isReading = hasRoom;
+    if (hasRoom) this.wire.resume();
+    else this.wire.pause();
+  }
+
+  private write(): void {
+    const { output, outputBytes } = this;
+    if (output === undefined) return;
+    this.output = undefined;
+    this.outputBytes = 0;
+    this.wire.write(output, outputBytes);
+  }
+
+  private take(frame: Uint8Array): void {
+    if (this.stage === 'closed') return;
+    this.receivedFrames += 1;
+    this.desk.traffic.received += 1;
+    if (this.stage === 'new') {
+      this.stage = 'greeted';
+      this.splitter.mostBytes = this.desk.options.settings.maxRequestBytes;
+      greet(this, frame);
+    } else if (frame.length < requestHeadBytes) this.close();
+    else this.line.add(frame);
+  }
+}

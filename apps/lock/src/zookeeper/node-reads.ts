@@ -1,0 +1,66 @@
+import { errorCodes, opCodes, permissions } from '../jute/codes.ts';
+import type { ErrorCode } from '../jute/codes.ts';
+import type { JuteReader } from '../jute/jute-reader.ts';
+import type { JuteWriter } from '../jute/jute-writer.ts';
+import { readMultiHeader, writeAcl, writeMultiEnd, writeMultiError, writeMultiHeader } from '../jute/records.ts';
+import { allows, withoutHashes } from '../machine/nodes/acl.ts';
+import { usageOf } from '../machine/nodes/quotas.ts';
+import type { TreeNode } from '../machine/nodes/tree-node.ts';
+import type { Connection } from './connection.ts';
+import { deskLimits } from './desk-options.ts';
+import { watchKinds } from './watch-table.ts';
+
+/** Serves the reads of one node, from this member's own tree. The body of the reply is added to `reply`. */
+export function readNode(connection: Connection, type: number, reader: JuteReader, reply: JuteWriter): ErrorCode {
+  const path = reader.text();
+  const watches = type !== opCodes.getAcl && type !== opCodes.getAllChildrenNumber && reader.bool();
+  if (reader.failed) return errorCodes.marshalling;
+  const node = connection.desk.tree.get(path);
+  if (node === undefined) {
+    if (type !== opCodes.exists) return errorCodes.noNode;
+    if (path.includes('\0')) return errorCodes.badArguments;
+    if (watches) connection.watch(path, watchKinds.data);
+    return errorCodes.noNode;
+  }
+  const wanted = type === opCodes.getAcl ? permissions.read | permissions.admin : permissions.read;
+  if (!allows(node.acl, connection, wanted)) return errorCodes.noAuth;
+  const isOfChildren = type === opCodes.getChildren || type === opCodes.getChildren2;
+  if (watches) connection.watch(node.path, isOfChildren ? watchKinds.children : watchKinds.data);
+  if (isOfChildren) writeChildren(reply, node);
+  else if (type === opCodes.getData) reply.buffer(node.data);
+  else if (type === opCodes.getAcl)
+    writeAcl(reply, allows(node.acl, connection, permissions.admin) ? node.acl : withoutHashes(node.acl));
+  if (type === opCodes.getAllChildrenNumber) reply.int(usageOf(node).count - 1);
+  else if (type !== opCodes.getChildren) node.writeStat(reply);
+  return errorCodes.ok;
+}
+
+function writeChildren(reply: JuteWriter, { path, parent, children, childCount }: TreeNode): void {
+  const nameAt = parent === undefined ? 1 : path.length + 1;
+  reply.int(childCount);
+  for (const child of children ?? []) reply.text(child.path, nameAt);
+}
+
+/** Serves several reads from one state. Each has its own result. */
+export function multiRead(connection: Connection, reader: JuteReader, reply: JuteWriter): ErrorCode {
+  for (let type = readMultiHeader(reader); type !== undefined; type = readMultiHeader(reader)) {
+    const before = reply.length;
+    if ((type !== opCodes.getData && type !== opCodes.getChildren) || before > deskLimits.replyBytes)
+      return errorCodes.marshalling;
+    const error = readNode(connection, type, reader, writeMultiHeader(reply, type));
+    if (error === errorCodes.ok) continue;
+    reply.cut(before);
+    writeMultiError(reply, error);
+  }
+  writeMultiEnd(reply);
+  return reader.failed ? errorCodes.marshalling : errorCodes.ok;
+}
+
+/** Lists the ephemeral nodes of the connection's session whose paths begin with a text. */
+export function getEphemerals(connection: Connection, reader: JuteReader, reply: JuteWriter): ErrorCode {
+  const prefix = reader.text();
+  if (reader.failed) return errorCodes.marshalling;
+  const paths = Array.from(connection.desk.tree.ephemeralsOf(connection.session), ({ path }) => path);
+  reply.texts(prefix.trim() === '' ? paths : paths.filter((path) => path.startsWith(prefix)));
+  return errorCodes.ok;
+}

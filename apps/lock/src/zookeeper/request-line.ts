@@ -1,0 +1,160 @@
+import type { Done } from '@quorate/replica';
+import { opCodes } from '../jute/codes.ts';
+import { intAt, JuteReader } from '../jute/jute-reader.ts';
+import { replyAt, treeCommands, verdicts } from '../machine/nodes/tree-commands.ts';
+import type { Connection } from './connection.ts';
+import { kindOf, serve, typeOf } from './requests.ts';
+
+/** A read between two writes that are on their way cannot wait for a slow client, so only this many of them may pile up. */
+const mostPassedReads = 32;
+/** The pause of a connection's writes while the member is overloaded. */
+const pauseMs = 5;
+
+/**
+ * The requests of one connection, from their arrival to their replies, in order. Writes are submitted without waiting for each other. A
+ * read is answered right behind the write before it, while that write's entry is the last one applied, so it never sees a later write of
+ * its client. Where a leader is lost, the unanswered writes are sent again: their numbers let each take effect once.
+ */
+export class RequestLine {
+  /** The size of the unanswered requests. */
+  bytes = 0;
+  private readonly connection: Connection;
+  private requests: Uint8Array[] = [];
+  /** The place of the oldest unanswered request. */
+  private head = 0;
+  /** The place of the next request to look at for submitting, and the highest that it has been. */
+  private cursor = 0;
+  private reach = 0;
+  /** The numbers of the oldest unanswered write, and of the write at the cursor. */
+  private answered = 0;
+  private sequence = 0;
+  /** Submitted commands whose callbacks have not come. */
+  private underWay = 0;
+  /** True after a write that did not take effect: the later ones cannot either, and all are sent again once they are back. */
+  private mustRewind = false;
+  /** The time of the first failure since a write was last answered. */
+  private failingSinceMs = Number.POSITIVE_INFINITY;
+  private isServing = false;
+  private isProceeding = false;
+  private isPaused = false;
+
+  constructor(connection: Connection) {
+    this.connection = connection;
+  }
+
+  get length(): number {
+    return this.requests.length - this.head;
+  }
+
+  add(request: Uint8Array): void {
+    this.requests.push(request);
+    this.bytes += request.length;
+  }
+
+  /** Answers and submits what can be now. */
+  proceed(): void {
+    if (this.isProceeding || !this.connection.isAttached) return;
+    this.isProceeding = true;
+    this.answerReads();
+    this.submitWrites();
+    this.isProceeding = false;
+    if (this.length === 0 || this.head >= 1024) this.forgetAnswered();
+  }
+
+  private answerReads(): void {
+    const { connection } = this;
+    for (let request = this.requests[this.head]; request !== undefined; request = this.requests[this.head]) {
+      if (this.isServing || !connection.isAttached || (connection.mayWrite && kindOf(typeOf(request)) === 'write')) return;
+      if (this.head >= this.reach && connection.isBackedUp) return;
+      this.isServing = true;
+      serve(connection, request, this.served);
+    }
+  }
+
+  private readonly served = (): void => {
+    this.isServing = false;
+    this.shift();
+    this.proceed();
+  };
+
+  private submitWrites(): void {
+    const { connection } = this;
+    const first = this.requests[this.head];
+    if (first === undefined || !connection.isAttached || this.isPaused || !connection.mayWrite) return;
+    if (kindOf(typeOf(first)) !== 'write' || (this.mustRewind && this.underWay > 0)) return;
+    if (this.mustRewind || this.cursor <= this.head)
+      [this.cursor, this.sequence, this.mustRewind] = [this.head, this.answered, false];
+    const { replica } = connection.desk.options;
+    let deadlineMs: number | undefined;
+    for (let request = this.requests[this.cursor]; request !== undefined; request = this.requests[++this.cursor]) {
+      const type = typeOf(request);
+      const kind = kindOf(type);
+      const passedReads = this.cursor - this.head - (this.sequence - this.answered);
+      if (this.mustRewind || kind === 'barrier' || (kind === 'read' && passedReads >= mostPassedReads)) return;
+      if (kind === 'read') continue;
+      if (connection.isBackedUp || !connection.isAttached) return;
+      const endsSession = type === opCodes.closeSession;
+      if (!endsSession && !replica.takesMore()) return this.pause();
+      connection.isEnding ||= endsSession;
+      this.reach = Math.max(this.reach, this.cursor + 1);
+      this.underWay += 1;
+      deadlineMs ??= connection.desk.deadlineMs;
+      replica.submit(treeCommands.write(connection, this.sequence++, request), deadlineMs, this.written, endsSession);
+    }
+  }
+
+  // One callback serves all writes of the connection: an answer names its write, and any failure has all unanswered ones sent again.
+  private readonly written: Done = (error, answer) => {
+    const { connection } = this;
+    this.underWay -= 1;
+    connection.desk.noticeRestore();
+    if (!connection.isAttached) return undefined;
+    if (answer === undefined)
+      return error?.code === 'E_NOT_LEADER' || error?.code === 'E_OVERLOADED' ? this.failed() : connection.close();
+    const verdict = intAt(answer, 0);
+    if (verdict === verdicts.early) return this.failed();
+    // The reply to a write that took effect is lost, or the session has another connection: the client has to hear of a lost connection.
+    if (verdict !== verdicts.applied || new JuteReader(answer, 4).long() !== this.answered) return connection.close();
+    this.answered += 1;
+    this.failingSinceMs = Number.POSITIVE_INFINITY;
+    connection.send(answer.subarray(replyAt));
+    return typeOf(this.shift()) === opCodes.closeSession ? connection.close() : this.proceed();
+  };
+
+  private failed(): void {
+    const { host, settings } = this.connection.desk.options;
+    const now = host.monotonicMs();
+    this.mustRewind = true;
+    this.failingSinceMs = Math.min(this.failingSinceMs, now);
+    if (now - this.failingSinceMs > settings.requestTimeoutMs) this.connection.close();
+    // The first attempt after a lost leader need not wait. A refusal within `submit` must, or this would be a loop.
+    else if (this.isProceeding || now - this.failingSinceMs > pauseMs) this.pause();
+    else this.proceed();
+  }
+
+  private pause(): void {
+    if (this.isPaused) return;
+    const { host } = this.connection.desk.options;
+    this.isPaused = true;
+    host.at(host.monotonicMs() + pauseMs, () => {
+      this.isPaused = false;
+      this.proceed();
+    });
+  }
+
+  private shift(): Uint8Array {
+    const request = this.requests[this.head++] as Uint8Array;
+    this.bytes -= request.length;
+    this.connection.answered();
+    return request;
+  }
+
+  private forgetAnswered(): void {
+    const { head } = this;
+    if (head === 0) return;
+    this.requests = this.requests.slice(head);
+    this.head = 0;
+    this.cursor = Math.max(this.cursor - head, 0);
+    this.reach = Math.max(this.reach - head, 0);
+  }
+}

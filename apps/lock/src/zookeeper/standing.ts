@@ -1,0 +1,27 @@
+import type { ReplicaStatus } from '@quorate/replica';
+import { treeVersion } from '../machine/nodes/tree-commands.ts';
+import type { ZooKeeperDeskOptions } from './desk-options.ts';
+
+/** Whether this member can serve ZooKeeper's clients. An election does not count against it: their requests just wait. */
+export class Standing {
+  /** True once the member has been without a leader for too long, so that its clients had better try another one. */
+  isCutOff = false;
+  private readonly options: ZooKeeperDeskOptions;
+  private ledMs: number;
+  private hadTree = false;
+
+  constructor(options: ZooKeeperDeskOptions) {
+    this.options = options;
+    this.ledMs = options.host.monotonicMs();
+  }
+
+  /** True once every member can apply the commands of the tree. */
+  hasTree(): boolean {
+    return (this.hadTree ||= this.options.replica.status().machine.versionInForce >= treeVersion);
+  }
+
+  look({ leader }: ReplicaStatus, now: number): void {
+    if (leader !== undefined) this.ledMs = now;
+    this.isCutOff = now - this.ledMs > this.options.settings.leaderlessMs;
+  }
+}

@@ -1,0 +1,95 @@
+import { spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { freePorts } from '@quorate/bench/processes';
+import { atPorts, untilMode } from './ensemble.ts';
+import type { Ensemble } from './ensemble.ts';
+
+/** Options of ZooKeeper's own servers. */
+export interface ZooKeeperOptions {
+  /** The folder with ZooKeeper's jars. */
+  readonly jars: string;
+  /** Default 1. */
+  readonly size?: number;
+  /** Lines of `zoo.cfg`, beside or in place of the usual ones. */
+  readonly settings?: Readonly<Record<string, string | number | boolean>>;
+  readonly javaFlags?: readonly string[];
+}
+
+interface Server {
+  readonly child: ChildProcess;
+  /** Resolves with its last words. */
+  readonly ended: Promise<string>;
+}
+
+const usualSettings = {
+  tickTime: 2000,
+  initLimit: 10,
+  syncLimit: 5,
+  maxClientCnxns: 0,
+  'admin.enableServer': false,
+  '4lw.commands.whitelist': '*',
+};
+// Without a file of settings its log has every packet.
+const logSettings = `<configuration><appender name="out" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%msg%n</pattern></encoder></appender><root level="WARN"><appender-ref ref="out"/></root></configuration>`;
+
+/** Starts a stock ZooKeeper with temporary data, and resolves once all its servers serve. */
+export async function startZooKeeper({ jars, size = 1, settings = {}, javaFlags = [] }: ZooKeeperOptions): Promise<Ensemble> {
+  const directory = mkdtempSync(join(tmpdir(), 'quorate-zookeeper-'));
+  const free = await freePorts(3 * size);
+  const ports = free.slice(0, size);
+  const peers = ports.map((_, place) => `server.${place + 1}=127.0.0.1:${free[size + place]}:${free[2 * size + place]}`);
+  writeFileSync(join(directory, 'logback.xml'), logSettings);
+  for (const [place, clientPort] of ports.entries()) {
+    const dataDir = join(directory, String(place));
+    const lines = Object.entries({ ...usualSettings, ...settings, dataDir, clientPort, clientPortAddress: '127.0.0.1' }).map(
+      (pair) => pair.join('='),
+    );
+    mkdirSync(dataDir);
+    writeFileSync(join(dataDir, 'myid'), String(place + 1));
+    writeFileSync(`${dataDir}.cfg`, [...lines, ...(size > 1 ? peers : [])].join('\n'));
+  }
+  const java = [
+    ...javaFlags,
+    `-Dlogback.configurationFile=${join(directory, 'logback.xml')}`,
+    '-Dzookeeper.jmx.log4j.disable=true',
+    '-cp',
+    join(jars, '*'),
+  ];
+  const launch = (place: number): Server =>
+    run([...java, 'org.apache.zookeeper.server.quorum.QuorumPeerMain', join(directory, `${place}.cfg`)]);
+  const servers = ports.map((_, place) => launch(place));
+  const untilServing = async (place: number): Promise<void> => {
+    const words = await Promise.race([untilMode(ports.slice(place, place + 1), /^Mode: /mu), servers[place]?.ended]);
+    if (typeof words === 'string') throw new Error(`ZooKeeper has ended: ${words}`);
+  };
+  const kill = async (place: number): Promise<void> => {
+    servers[place]?.child.kill('SIGKILL');
+    await servers[place]?.ended;
+  };
+  const close = async (): Promise<void> => {
+    await Promise.all(ports.map((_, place) => kill(place)));
+    rmSync(directory, { recursive: true, force: true });
+  };
+  await Promise.all(ports.map((_, place) => untilServing(place))).catch(async (error: unknown) => {
+    await close();
+    throw error;
+  });
+  const restart = (place: number): Promise<void> => {
+    servers[place] = launch(place);
+    return untilServing(place);
+  };
+  return { ...atPorts(ports), pids: () => servers.map(({ child }) => child.pid ?? 0), kill, restart, close };
+}
+
+function run(args: readonly string[]): Server {
+  const child = spawn('java', args, { stdio: ['ignore', 'pipe', 'pipe'] });
+  let words = '';
+  const hear = (text: unknown): void => void (words = (words + String(text)).slice(-4096));
+  child.stdout.on('data', hear);
+  child.stderr.on('data', hear);
+  child.on('error', hear);
+  return { child, ended: new Promise((resolve) => child.once('close', () => resolve(words))) };
+}
