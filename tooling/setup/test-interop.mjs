@@ -1,9 +1,10 @@
-// npm run test:interop: installs etcd's clients into .cache/interop and runs them against three members of each protocol.
+// npm run test:interop: installs clients of etcd and ZooKeeper into .cache/interop and runs them against three members of each protocol.
+//   --service lock          the clients of that service: kv or lock
 //   --clients etcdctl,go    those clients
 //   --protocols raft,zab    those protocols
 //   --quick                 what CI runs: etcdctl on all protocols, each library on one
 //   --install-only          installs and runs nothing; it needs no build, so that it can run beside one
-//   --update-table          writes the results into docs/clients.md
+//   --update-table          writes the results into docs/clients.md; with --service, into the table of that service
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
@@ -18,7 +19,7 @@ import { totalLine } from './test-reports.mjs';
 
 await runMain(async () => {
   const startedMs = performance.now();
-  const { runs, installsOnly, updatesTable } = readPlan(process.argv.slice(2));
+  const { runs, installsOnly, tables } = readPlan(process.argv.slice(2));
   const installed = [];
   for (const { client } of runs) installed.push(await installClient(client));
   if (installsOnly) return installed.includes(undefined) ? 1 : 0;
@@ -31,10 +32,10 @@ await runMain(async () => {
     for (const [place, run] of waiting) results[place] = await runClient(run, installed[place]);
   };
   await Promise.all([work(), work()]);
-  if (updatesTable) {
+  for (const service of tables) {
     const page = join(root, 'docs', 'clients.md');
-    const rows = results.filter(({ title }) => title !== undefined);
-    writeFileSync(page, withTable(readFileSync(page, 'utf8'), rows));
+    const rows = results.filter((result) => result.title !== undefined && result.service === service);
+    writeFileSync(page, withTable(readFileSync(page, 'utf8'), service, rows));
   }
   const [passed, failed] = ['passed', 'failed'].map((key) => results.reduce((sum, result) => sum + result[key], 0));
   process.stdout.write(`\nin ${((performance.now() - startedMs) / 1000).toFixed(1)} s\n${totalLine(passed, failed)}\n`);

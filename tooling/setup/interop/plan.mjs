@@ -2,13 +2,15 @@ import { parseArgs } from 'node:util';
 import { Problem } from '../problem.mjs';
 
 export const protocols = ['raft', 'multi-paxos', 'zab'];
+export const services = ['kv', 'lock'];
 
 /**
- * What can be run. `needs`: names in software.mjs. `quick`: its protocols under --quick. The tests of a client are in
- * tooling/interop/test/clients/NAME*.interop.ts. Those with `tests` need a real etcd and choose their protocols themselves.
+ * What can be run. `service`: 'kv' unless given. `needs`: names in software.mjs. `quick`: its protocols under --quick. The tests of a
+ * client are in tooling/interop/test/clients/NAME.interop.ts, or under the names of its `files`. Those with `tests` need a real etcd or
+ * ZooKeeper and choose their protocols themselves.
  */
 export const clients = [
-  { name: 'etcdctl', title: 'etcdctl', needs: ['etcdctl'], quick: protocols },
+  { name: 'etcdctl', title: 'etcdctl', needs: ['etcdctl'], quick: protocols, files: ['etcdctl', 'etcdctl-secured'] },
   { name: 'go', title: 'Go `clientv3` with `concurrency`', needs: ['go'], quick: ['raft'] },
   { name: 'node', title: 'npm `etcd3`', needs: [], quick: ['multi-paxos'] },
   { name: 'aetcd', title: 'Python `aetcd`', needs: ['python'], quick: ['zab'] },
@@ -21,6 +23,7 @@ export const clients = [
 ];
 
 const options = {
+  service: { type: 'string' },
   clients: { type: 'string' },
   protocols: { type: 'string' },
   quick: { type: 'boolean' },
@@ -28,23 +31,28 @@ const options = {
   'update-table': { type: 'boolean' },
 };
 
+export const serviceOf = (client) => client.service ?? 'kv';
+
 /** The clients that a command line asks for, each with its protocols. */
 export function readPlan(args) {
   const flags = readFlags(args);
+  const chosenServices = choose('service', flags.service, services);
+  const offered = clients.filter((client) => chosenServices.includes(serviceOf(client)));
   const names = choose(
-    'client',
+    flags.service === undefined ? 'client' : `client of ${flags.service}`,
     flags.clients,
-    clients.map(({ name }) => name),
+    offered.map(({ name }) => name),
   );
   const wanted = choose('protocol', flags.protocols, protocols);
-  const runs = clients
+  const runs = offered
     .filter(({ name }) => names.includes(name))
     .map((client) => ({ client, protocols: wanted.filter((name) => flags.quick !== true || client.quick.includes(name)) }))
     .filter((run) => run.protocols.length > 0);
   if (runs.length === 0) throw new Problem('These flags leave nothing to run.', 'leave out --quick.');
   const updatesTable = flags['update-table'] === true;
-  if (updatesTable && args.length > 1) throw new Problem('The table needs all results.', 'give --update-table alone.');
-  return { runs, installsOnly: flags['install-only'] === true, updatesTable };
+  if (updatesTable && Object.keys(flags).some((flag) => flag !== 'update-table' && flag !== 'service'))
+    throw new Problem('A table needs all results.', 'give --update-table alone, or with --service.');
+  return { runs, installsOnly: flags['install-only'] === true, tables: updatesTable ? chosenServices : [] };
 }
 
 function readFlags(args) {

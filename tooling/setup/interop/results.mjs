@@ -18,10 +18,13 @@ function count(tests) {
   return { passed, failed: Math.max(tests.length, 1) - passed };
 }
 
-/** A page with its table of clients replaced, in the layout of the formatter. */
-export function withTable(page, results) {
+/** The title of the first column, by which the table of a service is found. */
+const firstColumns = { kv: 'Client of etcd', lock: 'Client of ZooKeeper' };
+
+/** A page with the table of one service's clients replaced, in the layout of the formatter. */
+export function withTable(page, service, results) {
   const rows = [
-    ['Client', 'Version', ...protocols.map((name) => `\`${name}\``)],
+    [firstColumns[service], 'Version', ...protocols.map((name) => `\`${name}\``)],
     ...results.map(({ title, version = '', cells }) => [
       title,
       version,
@@ -32,7 +35,7 @@ export function withTable(page, results) {
   const lines = [rows[0], widths.map((width) => '-'.repeat(width)), ...rows.slice(1)].map(
     (row) => `| ${row.map((cell, column) => cell.padEnd(widths[column])).join(' | ')} |\n`,
   );
-  const table = /^\| Client .*\n(?:\|.*\n)*/m;
-  if (!table.test(page)) throw new Error('the page has no table whose first column is "Client"');
+  const table = new RegExp(String.raw`^\| ${firstColumns[service]} .*\n(?:\|.*\n)*`, 'm');
+  if (!table.test(page)) throw new Error(`the page has no table whose first column is "${firstColumns[service]}"`);
   return page.replace(table, () => lines.join(''));
 }

@@ -5,6 +5,7 @@ import { run } from '../child.mjs';
 import { Problem } from '../problem.mjs';
 import { cacheFolder, root } from '../repository.mjs';
 import { describeCounts } from '../test-reports.mjs';
+import { serviceOf } from './plan.mjs';
 import { countResults } from './results.mjs';
 import { databaseUser, software } from './software.mjs';
 
@@ -32,10 +33,16 @@ export async function runClient({ client, protocols }, paths) {
   if (result.failed > 0) process.stdout.write(output);
   const seconds = (performance.now() - startedMs) / 1000;
   process.stdout.write(`${describeCounts(`${client.name} ${columns.join(',')}`, { ...result, skipped: 0, seconds })}\n`);
-  return { ...result, title: client.title };
+  return { ...result, title: client.title, service: serviceOf(client) };
 }
 
-async function runVitest({ name, tests }, protocols, paths) {
+/** vitest runs each file whose path contains one of these, so both ends of a name are given. */
+export function testFiles({ name, files = [name] }) {
+  return files.map((file) => `test/clients/${file}.interop.ts`);
+}
+
+async function runVitest(client, protocols, paths) {
+  const { name, tests } = client;
   const file = join(cacheFolder, 'interop', `${name}.json`);
   rmSync(file, { force: true });
   // Members, etcd's programs and Patroni read variables as settings. Those of a real installation must not reach the tests.
@@ -49,7 +56,7 @@ async function runVitest({ name, tests }, protocols, paths) {
     });
   const chosen =
     tests === undefined
-      ? ['--config=../vitest/interop.config.ts', `test/clients/${name}`]
+      ? ['--config=../vitest/interop.config.ts', ...testFiles(client)]
       : ['--config=../vitest/process.config.ts', '--mode=all', tests.pattern];
   const vitest = join(root, 'node_modules', 'vitest', 'vitest.mjs');
   const args = [vitest, 'run', ...chosen, '--reporter=verbose', '--reporter=json', `--outputFile.json=${file}`];

@@ -1,9 +1,10 @@
 import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test, vi } from 'vitest';
-import { readPlan } from '../interop/plan.mjs';
+import { clients, readPlan, services } from '../interop/plan.mjs';
 import { countResults, withTable } from '../interop/results.mjs';
-import { runClient } from '../interop/run-client.mjs';
+import { runClient, testFiles } from '../interop/run-client.mjs';
 
 const planned = (line: string) =>
   readPlan(line.split(' ')).runs.map(({ client, protocols }) => `${client.name} ${protocols.join(',')}`);
@@ -20,6 +21,24 @@ test('flags choose clients and protocols, and never nothing', () => {
   expect(() => planned('--protocols paxos')).toThrow('no protocol called "paxos"');
   expect(() => planned('--update-table --quick')).toThrow('needs all results');
   expect(planned('--update-table')).toContain('kubernetes raft,multi-paxos,zab');
+});
+
+test('--service chooses the clients and the table of one service', () => {
+  expect(planned('--service kv')).toContain('go raft,multi-paxos,zab');
+  expect(() => planned('--service lock --clients go')).toThrow('no client of lock called "go"');
+  expect(() => planned('--service queue')).toThrow('no service called "queue"');
+  expect(readPlan(['--service', 'kv', '--update-table']).tables).toEqual(['kv']);
+  expect(readPlan(['--update-table']).tables).toEqual(['kv', 'lock']);
+  expect(readPlan(['--service', 'kv']).tables).toEqual([]);
+  expect(() => planned('--service kv --update-table --protocols zab')).toThrow('needs all results');
+});
+
+test('each file of tests is run by exactly one client', () => {
+  const files = readdirSync(new URL('../../interop/test/clients', import.meta.url))
+    .filter((file) => file.endsWith('.interop.ts'))
+    .map((file) => `test/clients/${file}`);
+  const filters = clients.filter((client) => client.tests === undefined).flatMap((client) => testFiles(client));
+  expect(filters.flatMap((filter) => files.filter((file) => file.includes(filter))).toSorted()).toEqual(files.toSorted());
 });
 
 test.each([
@@ -47,11 +66,20 @@ test('a variable names a program of your own, which must exist', () => {
 
 test('the table shows failures, and leaves the rest of the page alone', () => {
   const cells = [0, 1, 2].map((failed) => ({ passed: 2 - failed, failed }));
-  expect(withTable('| Client | old |\n| - | - |\n\n| Other |', [{ title: 'one', version: '1.2.3', cells }]).split('\n')).toEqual([
-    '| Client | Version | `raft` | `multi-paxos` | `zab`  |',
-    '| ------ | ------- | ------ | ------------- | ------ |',
-    '| one    | 1.2.3   | 2 of 2 | 1 of 2        | 0 of 2 |',
+  const page = '| Client of etcd | old |\n\n| Client of ZooKeeper | old |\n| - | - |\n\n| Other |';
+  expect(withTable(page, 'lock', [{ title: 'one', version: '1.2.3', cells }]).split('\n')).toEqual([
+    '| Client of etcd | old |',
+    '',
+    '| Client of ZooKeeper | Version | `raft` | `multi-paxos` | `zab`  |',
+    '| ------------------- | ------- | ------ | ------------- | ------ |',
+    '| one                 | 1.2.3   | 2 of 2 | 1 of 2        | 0 of 2 |',
     '',
     '| Other |',
   ]);
+});
+
+test.each(services)('docs/clients.md has a table for %s', (service) => {
+  const page = readFileSync(new URL('../../../docs/clients.md', import.meta.url), 'utf8');
+  const cells = [1, 2, 3].map((passed) => ({ passed, failed: 0 }));
+  expect(withTable(page, service, [{ title: 'a new row', cells }])).toContain('| a new row');
 });

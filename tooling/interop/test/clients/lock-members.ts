@@ -1,0 +1,21 @@
+import { startLockEnsemble } from '@quorate/processes';
+import { afterAll, afterEach, beforeAll, expect } from 'vitest';
+
+export type LockMembers = Awaited<ReturnType<typeof startLockEnsemble>>;
+
+/** Three members of the lock service for the tests of the current suite. Those that a test kills run again before the next one. */
+export function useLockMembers(protocol: string, flags: readonly string[] = []): () => LockMembers {
+  let members: LockMembers;
+  beforeAll(async () => {
+    members = await startLockEnsemble({ protocol, flags });
+  });
+  afterEach(async () => {
+    for (const [place, member] of members.cluster.processes.entries()) {
+      if (!member.hasEnded()) continue;
+      expect(await member.ended, member.lastWords()).toBe('SIGKILL');
+      await members.restart(place);
+    }
+  });
+  afterAll(() => members.close());
+  return () => members;
+}
