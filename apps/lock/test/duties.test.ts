@@ -102,7 +102,8 @@ describe('the leader’s clock', () => {
     driver.run(again);
     desk.pass(60_000);
     expect(desk.take()).toEqual([]);
-    expect(desk.armed).toBe(0);
+    // What is left is the timer for containers.
+    expect(desk.armed).toBe(1);
     expect(again).toEqual({ kind: 'expire-session', session: a, renewal: a });
   });
 

@@ -12,13 +12,11 @@ describe('one member', () => {
   });
   afterAll(() => cluster.close());
 
-  test('accepts zk:// with one line, and says where it serves', async () => {
+  test('says where it serves', async () => {
     await eventually(async () => (/is ready/u.test(cluster.members[0]?.words() ?? '') ? true : undefined));
     const words = cluster.members[0]?.words() ?? '';
-    expect(words.split('\n').filter((line) => line.includes('zk://') && line.includes('info'))).toEqual([
-      expect.stringContaining("ZooKeeper's protocol is not served yet: nothing listens there urls=zk://127.0.0.1:2181"),
-    ]);
-    expect(words).toContain(`quorate-lock n1 is ready: raft, API ${url}, peers tcp://127.0.0.1:`);
+    const clients = `zk://127.0.0.1:${cluster.zooKeeperPorts[0]}`;
+    expect(words).toContain(`quorate-lock n1 is ready: raft, clients ${clients}, API ${url}, peers tcp://127.0.0.1:`);
     expect(await ask(url, 'GET', '/readyz')).toMatchObject({ status: 200, body: { ready: true } });
     expect((await (await fetch(`${url}/metrics`)).text()).split('\n')).toContain('quorate_lock_sessions 0');
   });

@@ -3,7 +3,9 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { beforeAll, expect, test } from 'vitest';
+import { connectZooKeeper } from '@quorate/lock';
+import { startCluster, startMember } from '@quorate/processes';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { lacksEtcdctl, operatedCluster, patience, protocols, writerLoop } from './fixtures/operated-cluster.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -11,8 +13,9 @@ const release = '7f80c0f';
 // A shallow clone or an archive has no history.
 const lacksRelease = spawnSync('git', ['cat-file', '-e', release], { cwd: root }).status !== 0;
 const released = { program: '' };
+let releasedLock = '';
 
-// Builds the released store from history, with the tools that this checkout has installed.
+// Builds the released services from history, with the tools that this checkout has installed.
 beforeAll(() => {
   const cwd = mkdtempSync(join(tmpdir(), 'quorate-release-'));
   execFileSync('tar', ['-x'], { cwd, input: execFileSync('git', ['archive', release], { cwd: root, maxBuffer: 2 ** 27 }) });
@@ -22,8 +25,9 @@ beforeAll(() => {
   link('@types', join(root, 'node_modules/@types'));
   link('protobufjs', join(root, 'packages/codec-protobuf/node_modules/protobufjs'));
   execFileSync(process.execPath, ['scripts/generate.mjs'], { cwd: join(cwd, 'packages/codec-protobuf') });
-  execFileSync(join(root, 'node_modules/.bin/tsc'), ['-b', '--noCheck', 'apps/kv'], { cwd });
+  execFileSync(join(root, 'node_modules/.bin/tsc'), ['-b', '--noCheck', 'apps/kv', 'apps/lock'], { cwd });
   released.program = join(cwd, 'apps/kv/bin/quorate-kv.mjs');
+  releasedLock = join(cwd, 'apps/lock/bin/quorate-lock.mjs');
   return () => rmSync(cwd, { recursive: true });
 }, 120_000);
 
@@ -58,5 +62,41 @@ test.skipIf(lacksEtcdctl || lacksRelease).each(protocols)(
     await stop(2);
     expect(await start(2, [], released).ended).toMatch(/^exit code (65|78)/u);
     await serve(2);
+  },
+);
+
+test.skipIf(lacksRelease)(
+  "the lock service keeps its sessions, and takes ZooKeeper's clients once no member is older",
+  async () => {
+    const cluster = await startCluster({ program: releasedLock, service: 'lock', size: 3 });
+    onTestFinished(() => cluster.close());
+    await cluster.untilHealthy();
+    const upgrade = async (place: number) => {
+      await cluster.end(place, 'SIGTERM');
+      const member = startMember(
+        { ...cluster.plan, program: join(root, 'apps/lock/bin/quorate-lock.mjs') },
+        cluster.plan.members[place]!,
+      );
+      (cluster.processes as unknown[])[place] = member;
+      await member.untilHealthy(patience.timeout);
+    };
+    const sessions = `${cluster.endpoints[0]}/v1/sessions`;
+    const opened = await fetch(sessions, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: '{"ttlMs":600000}',
+    });
+    const { session } = (await opened.json()) as { session: number };
+    const port = cluster.plan.members[0]?.zooKeeperPort ?? 0;
+    await upgrade(0);
+    await upgrade(1);
+    await expect(connectZooKeeper({ port })).rejects.toThrow('without an answer');
+    await expect.poll(() => cluster.processes[0]?.lastWords(), patience).toMatch(/E_VERSION: .* older program: n3\. Upgrade it/u);
+    await upgrade(2);
+    const link = await connectZooKeeper({ port });
+    expect([(await link.call({ op: 'create', path: '/a' })).error, (await fetch(`${sessions}/${session}`)).status]).toEqual([
+      0, 200,
+    ]);
+    await link.close();
   },
 );

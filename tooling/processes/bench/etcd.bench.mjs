@@ -6,7 +6,7 @@ import { availableParallelism, loadavg } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { Cluster } from './etcd/cluster.mjs';
-import { Contest } from './etcd/contest.mjs';
+import { Contest } from './contest.mjs';
 import { keys } from './etcd/keys.mjs';
 import { leases } from './etcd/leases.mjs';
 import { requests } from './etcd/requests.mjs';

@@ -1,11 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { connectEtcd, freePorts } from '@quorate/processes';
 import { timeoutMs } from './client.mjs';
+import { cpuUsOf, mebibytesOf } from '../process-usage.mjs';
 
 const pollMs = 20;
 
@@ -87,9 +88,13 @@ export class Cluster {
     return ordered;
   }
 
+  pids() {
+    return this.members.map(({ child }) => child.pid);
+  }
+
   /** Runs `work`, and returns how long it took and the processor time of all members meanwhile. */
   async cost(work) {
-    const cpuUs = () => this.members.reduce((sum, { child }) => sum + cpuUsOf(child.pid), 0);
+    const cpuUs = () => this.pids().reduce((sum, pid) => sum + cpuUsOf(pid), 0);
     const [startMs, startUs] = [performance.now(), cpuUs()];
     await work();
     return { seconds: (performance.now() - startMs) / 1000, cpuUs: cpuUs() - startUs };
@@ -104,11 +109,5 @@ export class Cluster {
 
 /** A member's resident memory: `VmRSS` is all of it, `RssAnon` leaves out mapped files, such as etcd's database. */
 export function residentMiB({ child }, field = 'VmRSS') {
-  return Number(new RegExp(`${field}:\\s+(\\d+)`, 'u').exec(readFileSync(`/proc/${child.pid}/status`, 'utf8'))[1]) / 1024;
-}
-
-/** The processor time of a process and of its children that have ended: fields 14 to 17 of proc(5), in hundredths of a second. */
-export function cpuUsOf(pid) {
-  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1).split(' ');
-  return fields.slice(11, 15).reduce((sum, ticks) => sum + ticks * 10_000, 0);
+  return mebibytesOf(child.pid, field);
 }

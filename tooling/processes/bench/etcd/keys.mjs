@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { PutRequest, RangeRequest, RangeResponse, RequestOp, TxnRequest } from '@quorate/codec-protobuf/etcd';
 import { callMany } from './client.mjs';
-import { cpuUsOf, residentMiB } from './cluster.mjs';
-import { quantile } from './contest.mjs';
+import { cpuUsOf } from '../process-usage.mjs';
+import { residentMiB } from './cluster.mjs';
+import { quantile } from '../contest.mjs';
 import { measureCalls } from './requests.mjs';
 
 const putsPerTxn = 128;

@@ -7,7 +7,7 @@ import {
 } from '@quorate/codec-protobuf/etcd';
 import { callMany, openStreams } from './client.mjs';
 import { residentMiB } from './cluster.mjs';
-import { quantile } from './contest.mjs';
+import { quantile } from '../contest.mjs';
 
 const ttlSeconds = 30;
 // As etcd's Go client does.

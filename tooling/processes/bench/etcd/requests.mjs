@@ -1,6 +1,6 @@
 import { PutRequest, RangeRequest } from '@quorate/codec-protobuf/etcd';
 import { callMany } from './client.mjs';
-import { quantile } from './contest.mjs';
+import { quantile } from '../contest.mjs';
 
 const value = Buffer.alloc(256, 'v');
 const keyOf = (place) => Buffer.from(String(place % 1000).padEnd(64, '.'));

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { WatchCreateRequest, WatchRequest, WatchResponse } from '@quorate/codec-protobuf/etcd';
 import { openStreams, timeoutMs } from './client.mjs';
-import { quantile } from './contest.mjs';
+import { quantile } from '../contest.mjs';
 
 const puts = 20;
 const createRequest = WatchCreateRequest.create({ key: Buffer.from('watched/'), rangeEnd: Buffer.from('watched0') });

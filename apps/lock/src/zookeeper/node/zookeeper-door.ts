@@ -7,7 +7,7 @@ import type { LockStateMachine } from '../../machine/lock-state-machine.ts';
 import { zooKeeperDesk } from '../desk.ts';
 import type { ZooKeeperDesk } from '../desk.ts';
 import { nodeSecrets } from './node-secrets.ts';
-import { serveSocket } from './socket-wire.ts';
+import { serveSocket } from './serve-socket.ts';
 import { saslUsers, zooKeeperSettings } from './zookeeper-flags.ts';
 
 /** The open ports for ZooKeeper's clients. */

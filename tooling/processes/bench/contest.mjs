@@ -1,18 +1,18 @@
 import { cpus } from 'node:os';
-import { cpuUsOf } from './cluster.mjs';
+import { cpuUsOf } from './process-usage.mjs';
 
-/** Measures the store's cluster and etcd's in turns, and prints a table. A measurement resolves with figures by their names. */
+/** Measures our cluster and another one in turns, and prints a table. A measurement resolves with figures by their names. */
 export class Contest {
   #clusters;
   #rounds;
   #startMs = performance.now();
   #othersUs;
 
-  constructor(name, clusters, rounds) {
+  constructor(name, clusters, rounds, other = 'etcd') {
     this.#clusters = clusters;
     this.#rounds = rounds;
     this.#othersUs = this.#cpuUsOfOthers();
-    printRow(`\n${name}`.padEnd(71), ['Quorate', 'etcd', 'ratio']);
+    printRow(`\n${name}`.padEnd(71), ['Quorate', other, 'ratio']);
   }
 
   /** For what cannot be repeated on the same cluster. */
@@ -63,7 +63,7 @@ export class Contest {
   }
 
   #cpuUsOfOthers() {
-    const pids = [process.pid, ...this.#clusters.flatMap(({ members }) => members.map(({ child }) => child.pid))];
+    const pids = [process.pid, ...this.#clusters.flatMap((cluster) => cluster.pids())];
     const allUs = cpus().reduce((sum, { times }) => sum + 1000 * (times.user + times.nice + times.sys), 0);
     return pids.reduce((rest, pid) => rest - cpuUsOf(pid), allUs);
   }

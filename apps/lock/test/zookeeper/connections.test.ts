@@ -1,0 +1,202 @@
+import { createHash } from 'node:crypto';
+import { describe, expect, test } from 'vitest';
+import { lockCommands } from '../../src/machine/index.ts';
+import { createFlags, errorCodes, eventTypes } from '../../src/zookeeper/index.ts';
+import { bytes, HeldMember, restore, textOf } from './held-member.ts';
+
+const ping = { op: 'ping' };
+const create = { op: 'create', path: '/a' };
+
+describe('a connect', () => {
+  test('of an old client, which arrives byte by byte, is answered without the field for reading only', () => {
+    const member = new HeldMember();
+    const wire = member.wire();
+    const frame = Buffer.alloc(48);
+    frame.writeInt32BE(44);
+    frame.writeInt32BE(16, 28);
+    for (const byte of frame) wire.listener.received(Uint8Array.of(byte));
+    member.settle();
+    expect([wire.output.length, wire.output.readInt32BE(8)]).toEqual([4 + 36, 4000]);
+  });
+
+  test('with a wrong password hears that the session has expired, and does it no harm', () => {
+    const member = new HeldMember();
+    const owner = member.connect();
+    const thief = member.connect({ session: { id: owner.welcome.id, password: new Uint8Array(16) } });
+    expect([thief.welcome.timeoutMs, thief.wire.isEnded, owner.send(create).error]).toEqual([0, true, errorCodes.ok]);
+  });
+
+  test('of a client of another cluster is refused, and works once the client has restarted', () => {
+    const member = new HeldMember();
+    expect(member.connect({ lastZxid: 2 ** 32 })).toMatchObject({ welcome: undefined, wire: { isEnded: true } });
+    expect(member.warnings).toEqual([expect.stringMatching(/^E_ZXID: .* Restart the client/u)]);
+    expect(member.connect().welcome).toBeDefined();
+  });
+
+  test.each([
+    [{ older: ['n3'], unlinked: [] }, /^E_VERSION: .* older program: n3\. Upgrade it/u],
+    [{ older: [], unlinked: ['n2'] }, /^E_VERSION: .* n2\. Start or remove it/u],
+  ])('writes nothing while a member is behind, and names it: %j', (behind, text) => {
+    const member = new HeldMember();
+    Object.assign(member.status, { machine: { versionInForce: 1 }, behind });
+    const { wire } = member.connect();
+    member.pass(3100);
+    expect([wire.isEnded, member.ordinal, member.warnings]).toEqual([true, 0, [expect.stringMatching(text)]]);
+    member.status.machine.versionInForce = 2;
+    expect(member.connect().welcome).toBeDefined();
+  });
+
+  test('that never comes, or is too long, ends its connection', () => {
+    const member = new HeldMember();
+    const [silent, long] = [member.wire(), member.wire()];
+    long.listener.received(Uint8Array.of(0, 1, 0, 0));
+    member.pass(9000);
+    expect([silent.isEnded, long.isEnded]).toEqual([false, true]);
+    member.pass(1200);
+    expect([silent.isEnded, member.desk.load().connections]).toEqual([true, 0]);
+  });
+
+  test('beyond the limit of its address is refused until another one is closed', () => {
+    const member = new HeldMember({ maxConnectionsPerAddress: 1 });
+    const first = member.wire();
+    expect(member.wire().listener).toBeUndefined();
+    first.listener.closed();
+    expect(member.wire().listener).toBeDefined();
+  });
+});
+
+describe('a connection', () => {
+  const renewalOf = (member) => member.machine.stateHash();
+
+  test('renews its session for a ping, and not without one', () => {
+    const member = new HeldMember();
+    const client = member.connect();
+    member.pass(2000);
+    const before = renewalOf(member);
+    member.pass(2000);
+    expect(renewalOf(member)).toBe(before);
+    client.send(ping);
+    member.pass(100);
+    expect(renewalOf(member)).not.toBe(before);
+  });
+
+  test('ends before its session can where the renewals are not confirmed', () => {
+    const member = new HeldMember();
+    const client = member.connect();
+    member.commits = false;
+    member.pass(2000);
+    client.send(ping);
+    expect(client.wire.isEnded).toBe(false);
+    member.pass(3000);
+    expect(client.wire.isEnded).toBe(true);
+  });
+
+  test('ends with its session, whose ephemeral nodes go', () => {
+    const member = new HeldMember();
+    const [owner, other] = [member.connect(), member.connect()];
+    owner.send({ ...create, flags: createFlags.ephemeral });
+    other.send({ op: 'exists', path: '/a', watch: true });
+    member.apply({ command: lockCommands.closeSession(Number(owner.welcome.id)) });
+    member.settle();
+    expect([owner.wire.isEnded, other.heard.at(-1)]).toMatchObject([true, { type: eventTypes.deleted, path: '/a' }]);
+  });
+
+  test('shows nothing of a restored snapshot, whose changes its watches have missed', () => {
+    const member = new HeldMember();
+    const client = member.connect();
+    restore(member.machine, member.snapshot());
+    client.send({ op: 'exists', path: '/' });
+    expect([client.wire.isEnded, client.heard]).toEqual([true, []]);
+    expect(member.connect({ session: client.welcome }).send(create).error).toBe(errorCodes.ok);
+  });
+
+  test('outlasts an election, and ends where the member stays without a leader', () => {
+    const member = new HeldMember();
+    const { wire } = member.connect({ timeoutMs: 40_000 });
+    member.status.leader = undefined;
+    member.pass(1500);
+    expect(wire.isEnded).toBe(false);
+    member.pass(700);
+    expect([wire.isEnded, member.connect({ takesReadOnly: true }).wire.isEnded]).toEqual([true, true]);
+  });
+
+  test('only reads at a member that is cut off, until a leader is back', () => {
+    const member = new HeldMember({ allowsReadOnly: true });
+    member.connect().send(create);
+    member.status.leader = undefined;
+    member.pass(2200);
+    const reader = member.connect({ takesReadOnly: true });
+    reader.send({ op: 'exists', path: '/a' }, { op: 'delete', path: '/a' }, { op: 'sync', path: '/' });
+    expect(reader.heard.map(({ error }) => error)).toEqual([errorCodes.ok, errorCodes.notReadOnly, errorCodes.notReadOnly]);
+    expect([reader.welcome.isReadOnly, member.connect().wire.isEnded]).toEqual([true, true]);
+    member.status.leader = 1;
+    member.pass(200);
+    expect(reader.wire.isEnded).toBe(true);
+  });
+
+  test('ends where its client leaves the events of its watches unread', () => {
+    const member = new HeldMember();
+    const slow = member.connect();
+    slow.send({ op: 'addWatch', path: '/', mode: 1 });
+    slow.wire.unsentBytes = 2 ** 27;
+    member.connect().send(create);
+    expect([slow.wire.isEnded, member.desk.load().watches]).toEqual([true, 0]);
+  });
+
+  test('that holds most ends where all hold too much', () => {
+    const member = new HeldMember();
+    const wires = [0.5, 0.7, 0.1].map((share) => Object.assign(member.connect().wire, { unsentBytes: share * 2 ** 30 }));
+    member.pass(200);
+    expect(wires.map(({ isEnded }) => isEnded)).toEqual([false, true, false]);
+  });
+});
+
+describe('SASL', () => {
+  const md5 = (...parts) => parts.reduce((hash, part) => hash.update(part), createHash('md5'));
+
+  function logIn(client, password) {
+    const nonce = /nonce="([^"]+)"/u.exec(textOf(client.send({ op: 'sasl', token: bytes('') }).data))[1];
+    const first = md5(md5(`ann:zk-sasl-md5:${password}`).digest(), `:${nonce}:c`).digest('hex');
+    const response = md5(`${first}:${nonce}:00000001:c:auth:${md5('AUTHENTICATE:zookeeper/h').digest('hex')}`).digest('hex');
+    const token = `username="ann",realm="zk-sasl-md5",nonce="${nonce}",nc=00000001,cnonce="c",digest-uri="zookeeper/h",response=${response}`;
+    return client.send({ op: 'sasl', token: bytes(token) }).error;
+  }
+
+  test('lets in who knows the password, and nobody else where it is required', () => {
+    const member = new HeldMember({ requiresSasl: true }, new Map([['ann', 'secret']]));
+    const [ann, guesser, stranger] = [member.connect(), member.connect(), member.connect()];
+    expect([logIn(ann, 'secret'), ann.send(create).error]).toEqual([errorCodes.ok, errorCodes.ok]);
+    expect([logIn(guesser, 'guess'), guesser.wire.isEnded]).toEqual([errorCodes.authFailed, true]);
+    expect([stranger.send({ op: 'delete', path: '/a' }).error, stranger.wire.isEnded]).toEqual([errorCodes.saslRequired, true]);
+    expect(ann.send({ op: 'exists', path: '/a' }).error).toBe(errorCodes.ok);
+  });
+});
+
+describe('a four-letter word', () => {
+  const ask = (member, word) => {
+    const wire = member.wire();
+    wire.listener.received(bytes(`${word}\n`));
+    expect(wire.isEnded).toBe(true);
+    return wire.output.toString();
+  };
+
+  test('tells of sessions, nodes and watches', () => {
+    const member = new HeldMember({ words: ['*'] });
+    const client = member.connect();
+    client.send({ ...create, flags: createFlags.ephemeral }, { op: 'exists', path: '/a', watch: true });
+    const session = `0x${client.welcome.id.toString(16)}`;
+    expect(ask(member, 'srvr')).toMatch(/^Zookeeper version: 3\.9\.0-.*\nZxid: 0x3\nMode: standalone\nNode count: 5\n$/su);
+    expect(ask(member, 'mntr')).toContain('zk_watch_count\t1\nzk_ephemerals_count\t1\n');
+    expect(ask(member, 'cons')).toContain(`sid=${session},`);
+    expect(ask(member, 'dump')).toContain(`${session}:\n\t/a\n`);
+    expect([ask(member, 'wchc'), ask(member, 'wchp')]).toEqual([`${session}\n\t/a\n\n`, `/a\n\t${session}\n\n`]);
+    expect([ask(member, 'ruok'), ask(member, 'isro'), ask(member, 'what')]).toEqual(['imok', 'rw', '']);
+  });
+
+  test('that shows paths is off by default, and none claims service without a leader', () => {
+    const member = new HeldMember();
+    expect(ask(member, 'dump')).toBe('dump is not executed because it is not in the whitelist.\n');
+    member.status.leader = undefined;
+    expect(ask(member, 'srvr')).toMatch(/not currently serving/u);
+  });
+});

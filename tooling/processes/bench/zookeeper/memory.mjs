@@ -1,0 +1,35 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { connectZooKeeper } from '@quorate/lock';
+import { mebibytesOf } from '../process-usage.mjs';
+import { data, must } from './requests.mjs';
+
+const sessions = 10_000;
+const nodesEach = 10;
+/** More at once would overflow the queue of ZooKeeper's port. */
+const connecting = 40;
+const restMs = 10_000;
+
+/** Resident memory with 10 000 sessions spread over the members, 100 000 nodes of 100 bytes, and a watch for each session. */
+export function memory(contest) {
+  return contest.once(`${sessions} sessions, ${sessions * nodesEach} nodes, ${sessions} watches`, async (cluster) => {
+    const links = [];
+    let next = 0;
+    const open = async () => {
+      for (let place = next++; place < sessions; place = next++) {
+        const link = await connectZooKeeper({ port: cluster.ports[place % 3] });
+        links.push(link);
+        const paths = Array.from({ length: nodesEach }, (_, node) =>
+          node === 0 ? `/client-${place}` : `/client-${place}/node-${node}`,
+        );
+        await Promise.all(paths.map((path) => must(link, { op: 'create', path, data })));
+        await must(link, { op: 'getData', path: paths[0], watch: true });
+      }
+    };
+    await Promise.all(Array.from({ length: connecting }, open));
+    await sleep(restMs);
+    const sizes = cluster.pids().map((pid) => mebibytesOf(pid));
+    await Promise.all(links.map((link) => must(link, { op: 'ping' })));
+    for (const link of links) link.drop();
+    return { 'MiB of a member': sizes.reduce((sum, size) => sum + size) / sizes.length };
+  });
+}
