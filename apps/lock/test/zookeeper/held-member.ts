@@ -91,7 +91,7 @@ export class HeldMember {
   pass(ms) {
     for (const untilMs = this.nowMs + ms; this.nowMs < untilMs; this.settle()) {
       this.nowMs += 5;
-      for (const timer of [...this.#timers]) if (timer.atMs <= this.nowMs && this.#timers.delete(timer)) timer.run();
+      for (const timer of this.#timers) if (timer.atMs <= this.nowMs && this.#timers.delete(timer)) timer.run();
     }
   }
 

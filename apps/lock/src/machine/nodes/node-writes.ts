@@ -49,8 +49,9 @@ export class NodeWrites {
         if (reply !== undefined) writeMultiHeader(reply, isCreate(type) && type !== opCodes.create ? opCodes.create2 : type);
         const error = this.run(request, client, reply);
         if (error === errorCodes.ok) continue;
-        reply?.cut(before);
-        for (let place = 0; reply !== undefined && place < requests.length; place++)
+        if (reply === undefined) return false;
+        reply.cut(before);
+        for (let place = 0; place < requests.length; place++)
           writeMultiError(reply, place < failed ? errorCodes.ok : place === failed ? error : errorCodes.runtimeInconsistency);
         return false;
       }
