@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { invariant } from '@quorate/interface';
-import type { Door, Metrics, ServiceContext, ServiceDefinition } from '@quorate/server';
+import type { Door, MemberFlags, Metrics, ServiceContext, ServiceDefinition } from '@quorate/server';
 import { openLockDoor, type LockDoor } from './door/lock-door.ts';
 import { requestMetrics } from './door/request-metrics.ts';
 import { decodeLockReply, lockQueries } from './machine/lock-commands.ts';
@@ -42,7 +42,7 @@ export function lockService(): ServiceDefinition {
       const requestTimeoutMs = baseTimeoutMs + 2 * context.flags.electionTimeoutMs;
       // This one first, so that a member that reports itself ready over HTTP takes ZooKeeper's clients too.
       const zooKeeper = await openZooKeeperDoor(context, machine, requestTimeoutMs);
-      door = await openDoor(context, requestTimeoutMs);
+      door = await openDoor(context, machine, requestTimeoutMs);
       context.logger.info('serving clients', { urls: [...door.urls, ...zooKeeper.clientUrls].join(',') });
       measure(context.metrics, { machine, door, zooKeeper });
       return [door, zooKeeper];
@@ -50,10 +50,12 @@ export function lockService(): ServiceDefinition {
   };
 }
 
-function openDoor(context: ServiceContext, requestTimeoutMs: number): Promise<LockDoor & Door> {
+function openDoor(context: ServiceContext, machine: LockStateMachine, requestTimeoutMs: number): Promise<LockDoor & Door> {
   const { replica, host, flags, logger, metrics } = context;
   return openLockDoor({
     replica,
+    machine,
+    hidesTree: hidesTree(flags),
     host,
     logger,
     ...bounds,
@@ -67,6 +69,12 @@ function openDoor(context: ServiceContext, requestTimeoutMs: number): Promise<Lo
     health: () => context.health(),
     metrics: () => metrics.render(),
   });
+}
+
+/** True where every client of ZooKeeper's protocol must pass a test that callers of the HTTP API need not pass. */
+function hidesTree({ extra, clientTls, listenClientUrls, listenApiUrls }: MemberFlags): boolean {
+  const needsCertificate = clientTls?.trustedCaFile !== undefined && listenClientUrls.every((url) => url.startsWith('zks:'));
+  return extra.get('require-sasl') === true || (needsCertificate && listenApiUrls.some((url) => url.startsWith('http:')));
 }
 
 /** Wraps a state machine so that `restored` is called when a snapshot has replaced its state. */

@@ -69,6 +69,7 @@ test('every route answers as it is described', async () => {
   ]);
   expect((await ask(url, 'POST', '/v1/locks/c/force-release', { by: 'root', reason: 'again' })).status).toBe(409);
   await elections(session);
+  await nodeLocks(session);
   await ask(url, 'DELETE', `/v1/sessions/${other}`);
   expect((await ask(url, 'DELETE', `/v1/sessions/${other}`)).status).toBe(410);
   for (const path of ['/livez', '/readyz', '/health', '/version', '/metrics', '/openapi.json']) await ask(url, 'GET', path);
@@ -78,6 +79,13 @@ test('every route answers as it is described', async () => {
   const succeeded = new Set([...seen].filter((one) => / 2\d\d$/u.test(one)).map((one) => one.split(' ')[0]));
   expect(lockApiRoutes.map(({ id }) => id).filter((id) => !succeeded.has(id))).toEqual(['observeLeader']);
 });
+
+async function nodeLocks(session: number): Promise<void> {
+  const { token } = (await ask(url, 'POST', '/v1/node-locks/a/acquire', { session, request: 20 })).body;
+  for (const path of ['', '/a', '/a/check?token=1']) await ask(url, 'GET', `/v1/node-locks${path}`);
+  await ask(url, 'POST', '/v1/node-locks/a/cancel', { session, request: 20 });
+  await ask(url, 'POST', '/v1/node-locks/a/release', { session, request: 20, token });
+}
 
 async function members(): Promise<void> {
   expect((await ask(url, 'GET', '/v1/members')).body).toMatchObject({ configId: 1, members: [{ id: 'a', learner: false }] });

@@ -7,6 +7,7 @@ import type { Route } from '../src/door/route.ts';
 import { ask, description } from './fixtures/checked-fetch.ts';
 import { sendRaw } from './fixtures/raw-http.ts';
 import { openTestDoors, type TestDoors } from './fixtures/test-door.ts';
+import { openTreeClient } from './fixtures/tree-client.ts';
 
 // Tests that every described status occurs, and that every status that occurs is described.
 
@@ -75,7 +76,7 @@ describe('what the server answers before a route sees the request', () => {
     expect(await got(`${headOf(route)}Expect: a miracle\r\n${end}`)).toBe('417 E_EXPECTATION');
     expect(await got(`${headOf(route)}X: ${'x'.repeat(20_000)}\r\n${end}`)).toBe('431 E_TOO_LARGE');
     if (route.path.includes('{')) {
-      const empty = pathOf(route, { name: '', session: '', member: '' });
+      const empty = pathOf(route, { name: '', session: '', member: '', path: '' });
       expect(await got(`${route.method} ${empty}${queryOf(route)} HTTP/1.1\r\nHost: a\r\n${end}`)).toBe('404 E_ROUTE');
     }
     if (route.body === undefined) return;
@@ -145,6 +146,33 @@ test('what the state machine answers', async () => {
   for (let i = 0; i < 2; i++) await call('forceRelease', { name: 'taken' });
   for (let i = 0; i < 2; i++) await call('closeSession', { session: b });
   for (const { id } of lockApiRoutes.filter(({ forProbes }) => forProbes === true)) await call(id, {});
+});
+
+test('what the tree answers', async () => {
+  const { member } = doors.doors[0] ?? expect.unreachable();
+  const zk = await openTreeClient(member);
+  await zk.write({ op: 'create', path: '/closed' });
+  await zk.contend('/closed/x-lock-');
+  await zk.write({ op: 'setAcl', path: '/closed', acl: [{ permissions: 31, scheme: 'digest', id: 'me:hash' }] });
+  const routes = lockApiRoutes.filter(({ answers }) => 403 in answers);
+  const callAll = async (at: string, path: string, fields: object, some = routes): Promise<void> => {
+    for (const route of some) {
+      const body = route.body && { ...bodyOf(route), session: zk.session, ...fields };
+      saw(route, (await ask(at, route.method, pathOf(route, { path, session: zk.session }) + queryOf(route), body)).status);
+    }
+  };
+  const only = (id: string): Route[] => routes.filter((route) => route.id === id);
+  await callAll(url, 'open', {});
+  await callAll(url, 'open', { request: 2, waitMs: 0 }, only('acquireNodeLock'));
+  await callAll(url, 'open', { token: [...member.machine.tree.ephemeralsOf(zk.session)][1]?.czxid }, only('releaseNodeLock'));
+  await callAll(url, 'open', { session: 999 });
+  await callAll(url, 'closed', {});
+  member.behind = { older: ['n2'], unlinked: [] };
+  await callAll(url, 'open', {});
+  member.behind = undefined;
+  const hiding = await openTestDoors(1, { hidesTree: true });
+  await callAll(hiding.urls[0] ?? '', 'open', {});
+  await hiding.close();
 });
 
 test('an observer is answered with a stream', async () => {

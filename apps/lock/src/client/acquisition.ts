@@ -21,7 +21,7 @@ export interface Wish {
   readonly kind: DoorPart;
   readonly name: string;
   readonly shared: boolean;
-  /** True: callers of one client wait for each other. Not needed for a semaphore, whose permits are separate even within one session. */
+  /** True: callers of one client wait for each other. Not needed for permits and lock nodes, which are separate even within one session. */
   readonly gated: boolean;
   readonly tryOnly: boolean;
   readonly timeoutMs: number;
@@ -119,7 +119,7 @@ async function poll(
   caller: EndpointCaller,
   { wish, session, request, signal }: Asked & { readonly signal: AbortSignal },
 ): Promise<number> {
-  const path = pathOf(wish.kind, wish.name, wish.kind === 'locks' ? 'acquire' : 'campaign');
+  const path = pathOf(wish.kind, wish.name, wish.kind === 'elections' ? 'campaign' : 'acquire');
   const body = { session: session.id, request, waitMs: pollMs, ...wish.body };
   for (;;) {
     const untilMs = (): number => session.deadlineMs;
@@ -142,7 +142,7 @@ async function giveUp(caller: EndpointCaller, { wish, session, request }: Asked)
     const cancel = { path: pathOf(wish.kind, wish.name, 'cancel'), body: { session: session.id, request } };
     const { body } = await caller.call({ ...plan, ...cancel });
     if (body['status'] !== 'granted') return;
-    const release = pathOf(wish.kind, wish.name, wish.kind === 'locks' ? 'release' : 'resign');
+    const release = pathOf(wish.kind, wish.name, wish.kind === 'elections' ? 'resign' : 'release');
     await caller.call({ ...plan, path: release, body: { session: session.id, request, token: body['token'] } });
   } catch {
     // The session is over, or no member answered until its end: nothing is left to cancel.

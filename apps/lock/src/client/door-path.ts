@@ -1,7 +1,7 @@
 import { LockClientError } from './lock-client-error.ts';
 
 /** The parts of the API whose paths contain names. */
-export type DoorPart = 'locks' | 'elections';
+export type DoorPart = 'locks' | 'node-locks' | 'elections';
 
 /** The time limit for an answer, in addition to the time for which the member holds the request. */
 export const answerMs = 10_000;

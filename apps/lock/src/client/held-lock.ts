@@ -94,7 +94,7 @@ export class ClientLock implements HeldLock {
     // The signal fires first, so that work under the lock stops before another client can get it.
     this.controller.abort(new LockClientError('E_RELEASED', 'the lock was released.', 'not-applied'));
     try {
-      await this.call(kind === 'locks' ? 'release' : 'resign', { request });
+      await this.call(kind === 'elections' ? 'resign' : 'release', { request });
       return true;
     } catch (error) {
       if (session.signal.aborted) return false;

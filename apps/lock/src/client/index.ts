@@ -10,4 +10,11 @@ export type { HeldLock } from './held-lock.ts';
 export { LockClientError } from './lock-client-error.ts';
 export { lockClient } from './lock-client.ts';
 export type { Leadership, LockClient, TokenCheck } from './lock-client.ts';
-export type { AcquireOptions, CampaignOptions, LockClientEvent, LockClientOptions, ObserveOptions } from './options.ts';
+export type {
+  AcquireOptions,
+  CampaignOptions,
+  LockClientEvent,
+  LockClientOptions,
+  NodeLockOptions,
+  ObserveOptions,
+} from './options.ts';

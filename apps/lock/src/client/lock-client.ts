@@ -1,5 +1,5 @@
 import { acquireLock, type Wish } from './acquisition.ts';
-import { answerMs, pathOf } from './door-path.ts';
+import { answerMs, pathOf, type DoorPart } from './door-path.ts';
 import { observeLeaders, type Leader } from './election-stream.ts';
 import { EndpointCaller } from './endpoint-caller.ts';
 import type { ClientLock, HeldLock } from './held-lock.ts';
@@ -9,6 +9,7 @@ import {
   type AcquireOptions,
   type CampaignOptions,
   type LockClientOptions,
+  type NodeLockOptions,
   type ObserveOptions,
   type ResolvedOptions,
 } from './options.ts';
@@ -38,6 +39,11 @@ export interface LockClient {
    * `LockClientError`. Within one client, callers that want the same name wait for each other, in order.
    */
   acquire(name: string, options?: AcquireOptions): Promise<HeldLock>;
+  /**
+   * Like `acquire`, in the queue of nodes that Curator's and kazoo's locks make below a path such as `/locks/a`. It has no lock delay, and
+   * its tokens are comparable only with those of node locks.
+   */
+  acquireNodeLock(path: string, options?: NodeLockOptions): Promise<HeldLock>;
   /** Becomes a candidate in an election, and resolves once elected. */
   campaign(name: string, options?: CampaignOptions): Promise<Leadership>;
   /**
@@ -47,6 +53,8 @@ export interface LockClient {
   observe(name: string, options?: ObserveOptions): AsyncIterable<Leader | undefined>;
   /** Checks whether a token belongs to a present grant. Linearizable. */
   check(name: string, token: number): Promise<TokenCheck>;
+  /** Like `check`, for a node lock. The token of any client's lock node is its `czxid`. */
+  checkNodeLock(path: string, token: number): Promise<TokenCheck>;
   /**
    * Ends the session, and with it all locks and waiting requests of the client. Idempotent; afterwards no code of the client runs any more.
    */
@@ -88,6 +96,20 @@ class FetchLockClient implements LockClient {
     });
   }
 
+  acquireNodeLock(path: string, options: NodeLockOptions = {}): Promise<HeldLock> {
+    const { mode = 'exclusive', metadata = '', tryOnly = false } = options;
+    const body = { mode, wait: !tryOnly, metadata };
+    return this.hold({
+      ...waitOf(options),
+      kind: 'node-locks',
+      name: path,
+      shared: mode === 'shared',
+      gated: false,
+      tryOnly,
+      body,
+    });
+  }
+
   async campaign(name: string, options: CampaignOptions = {}): Promise<Leadership> {
     const body = { value: options.value ?? '', delayMs: options.lockDelayMs ?? 0 };
     const lock = await this.hold({
@@ -120,11 +142,19 @@ class FetchLockClient implements LockClient {
     }
   }
 
-  async check(name: string, token: number): Promise<TokenCheck> {
+  check(name: string, token: number): Promise<TokenCheck> {
+    return this.checkAt('locks', name, token);
+  }
+
+  checkNodeLock(path: string, token: number): Promise<TokenCheck> {
+    return this.checkAt('node-locks', path, token);
+  }
+
+  private async checkAt(kind: DoorPart, name: string, token: number): Promise<TokenCheck> {
     const untilMs = monotonicMs() + answerMs;
     const { body } = await this.caller.call({
       method: 'GET',
-      path: `${pathOf('locks', name, 'check')}?token=${token}`,
+      path: `${pathOf(kind, name, 'check')}?token=${token}`,
       signal: this.sessions.signal,
       attemptMs: answerMs,
       untilMs: () => untilMs,

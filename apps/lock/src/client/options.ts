@@ -47,6 +47,12 @@ export interface AcquireOptions {
   readonly signal?: AbortSignal;
 }
 
+/** The options of a node lock. */
+export interface NodeLockOptions extends Pick<AcquireOptions, 'timeoutMs' | 'tryOnly' | 'metadata' | 'signal'> {
+  /** Default `exclusive`. */
+  readonly mode?: 'exclusive' | 'shared';
+}
+
 /** The options of a candidate. */
 export interface CampaignOptions extends Pick<AcquireOptions, 'timeoutMs' | 'lockDelayMs' | 'signal'> {
   /** The text that observers get once this candidate leads, for example its address. */

@@ -49,6 +49,9 @@ const refusalStatus: Readonly<Record<RefusalCode, number>> = {
   E_ALREADY_WAITING: 409,
   E_REQUEST_OVER: 409,
   E_NOT_HELD: 409,
+  E_PATH: 400,
+  E_ACL: 403,
+  E_QUOTA: 409,
 };
 
 /** The error for a refusal by the state machine; `number` is the one in its reply. */

@@ -5,18 +5,26 @@ import { HeldRefusals } from '@quorate/server';
 import type { Health, Logger } from '@quorate/server';
 import { decodeLockReply } from '../machine/lock-commands.ts';
 import type { LockEvent } from '../machine/lock-event.ts';
+import type { LockStateMachine } from '../machine/lock-state-machine.ts';
+import type { TreeEvent } from '../machine/nodes/tree-event.ts';
 import type { Call } from './call.ts';
 import { consensusError, doorError, refusalError, type DoorError } from './door-error.ts';
 import { ElectionObservers } from './election-observers.ts';
 import { KeepAlives } from './keep-alives.ts';
+import { NodeLockWaits } from './node-lock-waits.ts';
 import { WaitDesk } from './wait-desk.ts';
 
 /** The part of a replica that the API uses, so that tests can replace it. */
-export type LockReplica = Pick<Replica, 'submit' | 'takesMore' | 'query' | 'subscribe'> & Partial<Pick<Replica, 'changeMembers'>>;
+export type LockReplica = Pick<Replica, 'submit' | 'takesMore' | 'query' | 'subscribe' | 'status'> &
+  Partial<Pick<Replica, 'changeMembers'>>;
 
 /** The parts and limits that the API's routes use. */
 export interface LockApiOptions {
   readonly replica: LockReplica;
+  /** The replica's state machine, from which nodes and lists of sessions are read. */
+  readonly machine: Pick<LockStateMachine, 'tree' | 'attachments' | 'sessions' | 'suspicion' | 'query'>;
+  /** True: ZooKeeper's clients must prove who they are, so the callers of this API get no node. */
+  readonly hidesTree?: boolean;
   readonly host: Pick<Host, 'monotonicMs' | 'endOfTurn' | 'at'>;
   readonly logger: Pick<Logger, 'warn'>;
   /** The timeout of a command or read, without the time for which a request waits for a lock. */
@@ -43,6 +51,7 @@ const overloaded = doorError(429, 'E_OVERLOADED', 'this member is overloaded. As
 export class LockApi {
   readonly options: LockApiOptions;
   readonly waits: WaitDesk;
+  readonly nodeLocks: NodeLockWaits;
   readonly observers: ElectionObservers;
   readonly keepAlives: KeepAlives;
   /** True while the member stops. */
@@ -53,10 +62,11 @@ export class LockApi {
   constructor(options: LockApiOptions) {
     this.options = options;
     this.waits = new WaitDesk(this);
+    this.nodeLocks = new NodeLockWaits(this);
     this.observers = new ElectionObservers(this);
     this.keepAlives = new KeepAlives(this);
     this.refusals = new HeldRefusals(options.host);
-    this.unsubscribe = options.replica.subscribe((events) => this.told(events as readonly LockEvent[]));
+    this.unsubscribe = options.replica.subscribe((events) => this.told(events as readonly (LockEvent | TreeEvent)[]));
   }
 
   get deadlineMs(): number {
@@ -111,11 +121,12 @@ export class LockApi {
 
   // Events arrive in log order, each before the reply of its own command. So a request that was answered with "queued" is already
   // registered when its grant arrives.
-  private told(events: readonly LockEvent[]): void {
+  private told(events: readonly (LockEvent | TreeEvent)[]): void {
     for (const event of events) {
       if (event.type === 'granted') {
         if (event.waited) this.waits.granted(event);
       } else if (event.type === 'wait-ended') this.waits.ended(event);
+      else if (event.type === 'node-deleted') this.nodeLocks.deleted(event.node);
       else if (event.type === 'election') this.observers.changed(event);
       else if (event.type === 'force-released') {
         const { lock, by, reason, holders } = event;

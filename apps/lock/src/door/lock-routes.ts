@@ -1,4 +1,4 @@
-import type { HolderInfo, LockInfo, WaiterInfo } from '@quorate/codec-protobuf/lock';
+import type { HolderInfo, LockInfo, LockReply, WaiterInfo } from '@quorate/codec-protobuf/lock';
 import { encodeText } from '@quorate/interface';
 import { acquireModeOf, lockCommands, lockQueries, type AcquireMode } from '../machine/lock-commands.ts';
 import { lockLimits } from '../machine/lock-limits.ts';
@@ -22,6 +22,7 @@ import {
   requestId,
   sessionId,
   token,
+  wait,
   waitGraphSchema,
   waitingSchema,
   waitMs,
@@ -60,6 +61,19 @@ export const releaseAnswers: Readonly<Record<number, RouteAnswer>> = {
   ...replicaErrors,
 };
 
+/** The possible answers to the check of a token. */
+export const checkAnswers: Readonly<Record<number, RouteAnswer>> = {
+  200: {
+    description: 'whether the grant holds the lock',
+    schema: record({
+      valid: { type: 'boolean' },
+      session: { type: 'integer', minimum: 0, description: 'the session that holds the lock with this token; 0: none' },
+      newest: { type: 'integer', minimum: 0, description: 'the highest token of the holders; 0: none' },
+    }),
+  },
+  ...replicaErrors,
+};
+
 /** The fields of a release. */
 export const releaseForm: JsonSchema = form(['session', 'token'], {
   session: sessionId,
@@ -84,7 +98,7 @@ export const lockRoutes: readonly Route[] = [
         maximum: lockLimits.holders,
         description: 'how many permits the semaphore has; with mode permit only',
       },
-      wait: { type: 'boolean', default: true, description: 'false: refused with E_LOCK_HELD where it would have to wait' },
+      wait,
       waitMs,
       delayMs,
       metadata,
@@ -148,17 +162,7 @@ export const lockRoutes: readonly Route[] = [
     summary: 'Tells whether the grant with this token still holds the lock.',
     query: { token, consistency: consistencySchema },
     queryRequired: ['token'],
-    answers: {
-      200: {
-        description: 'whether the grant holds the lock',
-        schema: record({
-          valid: { type: 'boolean' },
-          session: { type: 'integer', minimum: 0, description: 'the session that holds the lock with this token; 0: none' },
-          newest: { type: 'integer', minimum: 0, description: 'the highest token of the holders; 0: none' },
-        }),
-      },
-      ...replicaErrors,
-    },
+    answers: checkAnswers,
     serve: (api, call) =>
       api.query(call, lockQueries.check(call.text('name'), call.number('token')), (_call, reply) => {
         if (reply.kind === 'checked') call.json(200, { valid: reply.valid, session: reply.session, newest: reply.newest });
@@ -224,15 +228,17 @@ export function acquire(api: LockApi, call: Call, mode: AcquireMode): void {
     delayMs: call.number('delayMs'),
     metadata: encodeText(mode === 'campaign' ? call.text('value') : call.text('metadata')),
   });
-  const cancelWhenGone = call.flag('cancelOnDisconnect');
-  api.waits.acquire(call, { session, lock, request, command, waitMs: call.number('waitMs', 10_000), cancelWhenGone });
+  const whenGone = call.flag('cancelOnDisconnect') ? lockCommands.cancel(session, lock, request) : undefined;
+  api.waits.acquire(call, { session, lock, isOfNodes: false, request, command, waitMs: call.number('waitMs', 10_000), whenGone });
 }
 
 /** Cancels a waiting request or candidacy. */
 export function cancel(api: LockApi, call: Call): void {
-  api.submit(call, lockCommands.cancel(call.number('session'), call.text('name'), call.number('request')), (_call, reply) => {
-    call.json(200, reply.kind === 'granted' ? { status: 'granted', token: reply.token } : { status: 'cancelled' });
-  });
+  api.submit(call, lockCommands.cancel(call.number('session'), call.text('name'), call.number('request')), answerCancel);
+}
+
+export function answerCancel(call: Call, reply: LockReply): void {
+  call.json(200, reply.kind === 'granted' ? { status: 'granted', token: reply.token } : { status: 'cancelled' });
 }
 
 /** Releases a lock, or ends a leadership. */

@@ -4,6 +4,8 @@ import { electionRoutes } from './election-routes.ts';
 import type { JsonSchema } from './json-schema.ts';
 import { lockRoutes } from './lock-routes.ts';
 import { memberRoutes } from './member-routes.ts';
+import { nodeLockRoutes } from './node-lock-routes.ts';
+import { contenderSchema, nodeLockSchema } from './node-lock-view.ts';
 import { answersOf, pathSchemas, type Route, type RouteAnswer } from './route.ts';
 import { grantSchema, holderSchema, leaderSchema, lockSchema, sessionSchema, waiterSchema, waitingSchema } from './schemas.ts';
 import { sessionRoutes } from './session-routes.ts';
@@ -12,6 +14,7 @@ import { sessionRoutes } from './session-routes.ts';
 export const lockApiRoutes: readonly Route[] = [
   ...sessionRoutes,
   ...lockRoutes,
+  ...nodeLockRoutes,
   ...electionRoutes,
   ...clusterRoutes,
   ...memberRoutes,
@@ -25,6 +28,8 @@ const named: ReadonlyMap<unknown, string> = new Map<unknown, string>([
   [holderSchema, 'Holder'],
   [waiterSchema, 'Waiter'],
   [lockSchema, 'Lock'],
+  [contenderSchema, 'Contender'],
+  [nodeLockSchema, 'NodeLock'],
   [sessionSchema, 'Session'],
   [leaderSchema, 'Leader'],
 ]);

@@ -48,6 +48,12 @@ export const pathSchemas: Readonly<Record<string, JsonSchema>> = {
     maxLength: 512,
     description: 'a name; / in it is written %2F, and . and .. cannot be asked for',
   },
+  path: {
+    type: 'string',
+    minLength: 1,
+    maxLength: 512,
+    description: 'the path of a node; / in it is written %2F, and the first one may be left out',
+  },
   member: { type: 'string', minLength: 1, maxLength: 12, description: 'the id of a member, in hexadecimal' },
   session: { type: 'integer', minimum: 1, maximum: Number.MAX_SAFE_INTEGER },
 };

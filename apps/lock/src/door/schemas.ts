@@ -2,9 +2,9 @@ import { lockLimits } from '../machine/lock-limits.ts';
 import type { JsonSchema } from './json-schema.ts';
 
 const largest = Number.MAX_SAFE_INTEGER;
-const text = (description: string): JsonSchema => ({ type: 'string', description });
-const count = (description: string): JsonSchema => ({ type: 'integer', minimum: 0, maximum: largest, description });
-const list = (items: JsonSchema): JsonSchema => ({ type: 'array', items });
+export const text = (description: string): JsonSchema => ({ type: 'string', description });
+export const count = (description: string): JsonSchema => ({ type: 'integer', minimum: 0, maximum: largest, description });
+export const list = (items: JsonSchema): JsonSchema => ({ type: 'array', items });
 
 /** The schema of an object in an answer. All of these fields are present; later versions may add others. */
 export function record(properties: Readonly<Record<string, JsonSchema>>): JsonSchema {
@@ -47,6 +47,11 @@ export const metadata: JsonSchema = {
   description: `shown to other clients; at most ${lockLimits.metadataBytes} bytes in UTF-8`,
 };
 export const longestWaitMs = 60_000;
+export const wait: JsonSchema = {
+  type: 'boolean',
+  default: true,
+  description: 'false: refused with E_LOCK_HELD where it would have to wait',
+};
 export const waitMs: JsonSchema = {
   type: 'integer',
   minimum: 0,
@@ -73,6 +78,8 @@ export const limit: JsonSchema = {
   default: lockLimits.listed,
   description: 'entries in the answer at most',
 };
+export const afterPath: JsonSchema = { type: 'string', description: 'the last path of the page before' };
+export const more: JsonSchema = { type: 'boolean', description: 'the limit cut the list: ask again with "after"' };
 
 const mode: JsonSchema = { type: 'string', enum: ['exclusive', 'shared', 'permit', 'campaign'] };
 const sinceMs = count('cluster time in milliseconds: for comparison with others like it');
@@ -114,7 +121,7 @@ export const lockSchema: JsonSchema = record({
 });
 export const lockListSchema: JsonSchema = record({
   locks: list(lockSchema),
-  more: { type: 'boolean', description: 'the limit cut the list: ask again with "after"' },
+  more,
 });
 export const sessionSchema: JsonSchema = record({
   session: sessionId,

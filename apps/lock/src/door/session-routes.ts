@@ -1,7 +1,11 @@
 import { encodeText } from '@quorate/interface';
 import { lockCommands, lockQueries } from '../machine/lock-commands.ts';
+import { nodeLockCommand } from '../machine/nodes/node-lock-commands.ts';
+import type { Call } from './call.ts';
+import type { LockApi } from './lock-api.ts';
 import { consistencySchema, replicaErrors, sessionErrors, type Route } from './route.ts';
 import { doneSchema, form, metadata, nameText, record, sessionId, sessionSchema, ttlMs } from './schemas.ts';
+import { aclErrors, addressOf, hasTree } from './tree-access.ts';
 
 const utf8 = new TextDecoder();
 
@@ -53,7 +57,15 @@ export const sessionRoutes: readonly Route[] = [
     path: '/v1/sessions/{session}',
     id: 'closeSession',
     summary: 'Ends a session. What it holds is released at once, without any delay.',
-    answers: { 200: { description: 'it is over', schema: doneSchema }, ...sessionErrors, ...replicaErrors },
-    serve: (api, call) => api.submit(call, lockCommands.closeSession(call.number('session')), () => call.json(200, {})),
+    answers: { 200: { description: 'it is over', schema: doneSchema }, ...aclErrors, ...sessionErrors, ...replicaErrors },
+    serve: (api, call) => api.submit(call, closeCommand(api, call), () => call.json(200, {})),
   },
 ];
+
+/** Once sessions can own nodes, the command names the caller, who must be allowed to delete them. */
+function closeCommand(api: LockApi, call: Call): Uint8Array {
+  const session = call.number('session');
+  return hasTree(api)
+    ? nodeLockCommand('closeSession', { session, address: addressOf(api, call) })
+    : lockCommands.closeSession(session);
+}

@@ -1,5 +1,5 @@
 import type { LockReply } from '@quorate/codec-protobuf/lock';
-import { decodeLockReply, lockCommands } from '../machine/lock-commands.ts';
+import { decodeLockReply } from '../machine/lock-commands.ts';
 import type { GrantedEvent, WaitEndedEvent } from '../machine/lock-event.ts';
 import type { Call } from './call.ts';
 import { doorError, refusalError } from './door-error.ts';
@@ -8,25 +8,24 @@ import type { LockApi } from './lock-api.ts';
 /** One request that waits for its lock. */
 interface Wait {
   readonly call: Call;
-  readonly session: number;
-  readonly lock: string;
-  readonly request: number;
   /** The acquire command, to repeat it after a restored snapshot. */
   readonly command: Uint8Array;
   readonly ahead: number;
   timer: { cancel(): void } | undefined;
 }
 
+/** What names a request. */
+type Claim = Pick<GrantedEvent, 'session' | 'lock' | 'request'>;
+
 /** The waiting options of an acquire. */
-export interface WaitRequest {
-  readonly session: number;
-  readonly lock: string;
-  readonly request: number;
+export interface WaitRequest extends Claim {
+  /** True: `lock` is the path of a node lock. */
+  readonly isOfNodes: boolean;
   readonly command: Uint8Array;
   /** The longest time to wait; 0: the request is answered at once. */
   readonly waitMs: number;
-  /** True: the request is cancelled when the client disconnects. */
-  readonly cancelWhenGone: boolean;
+  /** The command that cancels the request when the client disconnects; undefined: it keeps its place. */
+  readonly whenGone: Uint8Array | undefined;
 }
 
 const overSession = doorError(410, 'E_NO_SESSION', 'the session ended while the request waited. Open a new session.');
@@ -57,21 +56,23 @@ export class WaitDesk {
     }
     this.taken += 1;
     const untilMs = options.host.monotonicMs() + request.waitMs;
+    if (request.isOfNodes) this.api.nodeLocks.count(request.lock, 1);
     call.onClosed = () => {
       this.taken -= 1;
+      if (request.isOfNodes) this.api.nodeLocks.count(request.lock, -1);
       this.leave(call, request);
     };
     this.api.submit(call, request.command, (_call, reply) => this.place(call, { ...request, untilMs, reply }));
   }
 
-  granted({ session, lock, request, token }: GrantedEvent): void {
-    const wait = this.waits.get(keyOf(session, lock, request));
-    if (wait !== undefined) wait.call.json(200, { status: 'granted', token });
+  granted(claim: Claim & Pick<GrantedEvent, 'token'>, isOfNodes = false): void {
+    const wait = this.waits.get(keyOf(claim, isOfNodes));
+    if (wait !== undefined) wait.call.json(200, { status: 'granted', token: claim.token });
   }
 
-  ended({ session, lock, request, cause }: WaitEndedEvent): void {
-    const wait = this.waits.get(keyOf(session, lock, request));
-    if (wait !== undefined) wait.call.fail(cause === 'cancelled' ? cancelled : overSession);
+  ended(claim: Claim & Pick<WaitEndedEvent, 'cause'>, isOfNodes = false): void {
+    const wait = this.waits.get(keyOf(claim, isOfNodes));
+    if (wait !== undefined) wait.call.fail(claim.cause === 'cancelled' ? cancelled : overSession);
   }
 
   /**
@@ -95,14 +96,14 @@ export class WaitDesk {
   }
 
   private place(call: Call, request: WaitRequest & { readonly untilMs: number; readonly reply: LockReply }): void {
-    const { reply, session, lock, untilMs } = request;
+    const { reply, untilMs } = request;
     if (reply.kind === 'granted') return call.json(200, { status: 'granted', token: reply.token });
     const ahead = reply.kind === 'queued' ? reply.ahead : 0;
     if (call.over) return this.leave(call, request);
     const { host } = this.api.options;
-    const wait: Wait = { call, session, lock, request: request.request, command: request.command, ahead, timer: undefined };
+    const wait: Wait = { call, command: request.command, ahead, timer: undefined };
     if (request.waitMs === 0 || host.monotonicMs() >= untilMs || this.api.stopping) return answerWaiting(wait);
-    const key = keyOf(session, lock, request.request);
+    const key = keyOf(request, request.isOfNodes);
     // A second poll for the same request: most probably the client of the first one has gone.
     const earlier = this.waits.get(key);
     if (earlier !== undefined) answerWaiting(earlier);
@@ -112,16 +113,16 @@ export class WaitDesk {
   }
 
   /** Called when the answer is complete, or the client has gone. */
-  private leave(call: Call, { session, lock, request, cancelWhenGone }: WaitRequest): void {
-    const key = keyOf(session, lock, request);
+  private leave(call: Call, request: WaitRequest): void {
+    const key = keyOf(request, request.isOfNodes);
     const wait = this.waits.get(key);
     if (wait?.call === call) {
       this.waits.delete(key);
       wait.timer?.cancel();
     }
-    if (!cancelWhenGone || call.response.writableFinished) return;
+    if (request.whenGone === undefined || call.response.writableFinished) return;
     // If this fails, the request waits until its session ends.
-    this.api.options.replica.submit(lockCommands.cancel(session, lock, request), this.api.deadlineMs, () => undefined, true);
+    this.api.options.replica.submit(request.whenGone, this.api.deadlineMs, () => undefined, true);
   }
 }
 
@@ -131,6 +132,6 @@ function answerWaiting({ call, ahead, timer }: Wait): void {
   call.json(202, { status: 'waiting', ahead, next: 'Ask again with the same session and request, here or at another member.' });
 }
 
-function keyOf(session: number, lock: string, request: number): string {
-  return `${session} ${request} ${lock}`;
+function keyOf({ session, lock, request }: Claim, isOfNodes: boolean): string {
+  return `${session} ${request} ${isOfNodes} ${lock}`;
 }

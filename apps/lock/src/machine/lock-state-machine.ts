@@ -18,6 +18,7 @@ import type { Attachment } from './nodes/attachment.ts';
 import type { NodeTree } from './nodes/node-tree.ts';
 import { isTreeCommand, treeVersion } from './nodes/tree-commands.ts';
 import { refusalNumber, type RefusalCode } from './refusal.ts';
+import type { SessionBook } from './sessions/session-book.ts';
 import { snapshotSink } from './snapshot-sink.ts';
 
 /** The lock service as a state machine. Its commands, queries and answers are those of `@quorate/codec-protobuf/lock`. */
@@ -26,6 +27,10 @@ export interface LockStateMachine extends StateMachine {
   readonly tree: NodeTree;
   /** The connections of ZooKeeper's clients, by session. */
   readonly attachments: ReadonlyMap<number, Attachment>;
+  /** The open sessions, for reading between commands. A restored snapshot replaces this object. */
+  readonly sessions: Pick<SessionBook, 'get' | 'all' | 'size'>;
+  /** The part of a session's time that has passed in silence: at 1 its end is proposed. Undefined unless this member leads. */
+  suspicion(session: number): number | undefined;
   duties(tenure: Tenure | undefined): void;
   /**
    * CRC-32 of the whole state: equal on all members that applied the same commands. It reads the whole state, and is meant for tests and
@@ -69,18 +74,27 @@ class LockMachine implements LockStateMachine {
     return this.state.treeDesk.attachments;
   }
 
+  get sessions(): SessionBook {
+    return this.state.sessions;
+  }
+
+  suspicion(session: number): number | undefined {
+    return this.running?.suspicion(session);
+  }
+
   apply(command: Uint8Array, stamp: Stamp, out: ApplySink): void {
-    const { tree, treeDesk, desk } = this.state;
+    const { tree, treeDesk, desk, nodeLocks } = this.state;
     tree.begin(stamp, out);
     desk.begin(stamp);
     // Under the first version a command of the tree is malformed, as it is for the members that know no other.
-    if (isTreeCommand(command) && (stamp.version ?? treeVersion) >= treeVersion && treeDesk.apply(command, out)) return;
-    const decoded = lockCommandCodec.decode(command);
-    const outcome = decoded === undefined ? 'E_MALFORMED' : this.run(decoded, stamp, out);
+    const isOfTree = isTreeCommand(command) && (stamp.version ?? treeVersion) >= treeVersion;
+    if (isOfTree && treeDesk.apply(command, out)) return;
+    const outcome = isOfTree ? nodeLocks.apply(command, out) : this.run(lockCommandCodec.decode(command), stamp, out);
     if (out.awaited) out.reply(encodeOutcome(outcome));
   }
 
-  private run(command: LockCommand, stamp: Stamp, out: ApplySink): Outcome {
+  private run(command: LockCommand | undefined, stamp: Stamp, out: ApplySink): Outcome {
+    if (command === undefined) return 'E_MALFORMED';
     const { sessions, desk } = this.state;
     switch (command.kind) {
       case 'open-session': {

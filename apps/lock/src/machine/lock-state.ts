@@ -2,6 +2,7 @@ import type { SnapshotReader } from '@quorate/interface';
 import { LockDesk } from './locks/lock-desk.ts';
 import { LockTable } from './locks/lock-table.ts';
 import { Moments, type Recorded } from './moments.ts';
+import { NodeLockDesk } from './nodes/node-lock-desk.ts';
 import { NodeTree } from './nodes/node-tree.ts';
 import { treeVersion } from './nodes/tree-commands.ts';
 import { TreeDesk } from './nodes/tree-desk.ts';
@@ -15,6 +16,12 @@ export class LockState {
   readonly desk: LockDesk = new LockDesk(this.table, this.sessions);
   readonly tree: NodeTree = new NodeTree(this.moments);
   readonly treeDesk: TreeDesk = new TreeDesk(this.tree, this.sessions, this.moments);
+  readonly nodeLocks: NodeLockDesk = new NodeLockDesk({
+    tree: this.tree,
+    writes: this.treeDesk.writes,
+    sessions: this.sessions,
+    table: this.table,
+  });
 
   /** Reads sessions, names in use, ended requests, nodes and connections. Each kind is in an order that a restored member keeps. */
   snapshot(): SnapshotReader {

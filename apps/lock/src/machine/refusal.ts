@@ -24,6 +24,9 @@ export const refusalCodes = [
   'E_ALREADY_WAITING',
   'E_REQUEST_OVER',
   'E_NOT_HELD',
+  'E_PATH',
+  'E_ACL',
+  'E_QUOTA',
 ] as const;
 
 /** One of {@link refusalCodes}. */
@@ -61,4 +64,8 @@ export const refusalTexts: Readonly<Record<RefusalCode, string>> = {
   E_ALREADY_WAITING: 'the session waits for this lock already, with another request. Wait for that one.',
   E_REQUEST_OVER: 'this request number, or many higher ones, were released or cancelled before. Choose a higher number.',
   E_NOT_HELD: 'the session does not hold the lock with this token. It was lost or released: acquire it again.',
+  E_PATH: 'no lock node can be made below this path. Use one such as /locks/a, outside of /zookeeper and of ephemeral nodes.',
+  E_ACL:
+    'an access control list keeps anonymous callers out. Use a ZooKeeper client, or add world:anyone or your ip to the list.',
+  E_QUOTA: 'a quota, or the size of the tree, allows no further node. Delete some nodes.',
 };

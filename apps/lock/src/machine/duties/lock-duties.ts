@@ -79,6 +79,12 @@ export class LockDuties implements SessionClock, DelayClock {
     this.arm();
   }
 
+  /** The part of a session's time that has passed in silence; undefined: it is not watched yet. */
+  suspicion(id: number): number | undefined {
+    // After the proposal the detector times its repetition, not the session.
+    return this.asked.has(id) ? 1 : this.silence.suspicion(id, this.tenure.now());
+  }
+
   ended(id: number): void {
     this.asked.delete(id);
     this.silence.forget(id);

@@ -9,7 +9,16 @@ export const treeVersion = 2;
 const mark = 0x07;
 
 /** The second byte. The rest is Jute, so that a client's request enters the log as it arrived. */
-export const treeCommandKinds = { connect: 1, write: 2, reap: 3, listMembers: 4 } as const;
+export const treeCommandKinds = {
+  connect: 1,
+  write: 2,
+  reap: 3,
+  listMembers: 4,
+  acquireNodeLock: 5,
+  cancelNodeLock: 6,
+  releaseNodeLock: 7,
+  closeSession: 8,
+} as const;
 
 /** The first integer of each answer. */
 export const verdicts = {

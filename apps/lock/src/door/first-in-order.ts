@@ -1,0 +1,23 @@
+/** One page of a list. */
+export interface Page<T> {
+  readonly items: readonly T[];
+  readonly more: boolean;
+}
+
+/** The first of the items that are `wanted`. It keeps only a few pages at a time, because sorting all would delay other work. */
+export function firstInOrder<T>(
+  all: Iterable<T>,
+  limit: number,
+  { wanted, compare }: { readonly wanted: (item: T) => boolean; readonly compare: (one: T, other: T) => number },
+): Page<T> {
+  let kept: T[] = [];
+  let last: T | undefined;
+  for (const item of all) {
+    if ((last !== undefined && compare(item, last) >= 0) || !wanted(item)) continue;
+    if (kept.push(item) < 4 * (limit + 1)) continue;
+    // One above the limit shows whether there are more.
+    kept = kept.sort(compare).slice(0, limit + 1);
+    last = kept.at(-1);
+  }
+  return { items: kept.sort(compare).slice(0, limit), more: kept.length > limit };
+}

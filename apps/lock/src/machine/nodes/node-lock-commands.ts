@@ -1,0 +1,43 @@
+import type { JuteReader } from '../../jute/jute-reader.ts';
+import type { Caller } from './acl.ts';
+import type { NodeLockRequest } from './lock-queue.ts';
+import { beginCommand, treeCommandKinds } from './tree-commands.ts';
+
+/** The fields of a command about a node lock. All kinds have one shape; unused fields are empty. */
+export interface NodeLockFields extends NodeLockRequest {
+  /** The caller's IP address; empty: the caller may not change the tree at all. */
+  readonly address: string;
+  readonly token: number;
+  readonly isShared: boolean;
+  readonly waits: boolean;
+  readonly metadata: Uint8Array;
+}
+
+/** The commands of the tree that come from the HTTP API. They are answered like those of the locks. */
+export type NodeLockKind = Extract<keyof typeof treeCommandKinds, `${string}NodeLock` | 'closeSession'>;
+
+export function nodeLockCommand(kind: NodeLockKind, fields: Partial<NodeLockFields>): Uint8Array {
+  const { session = 0, path = '', request = 0, address = '', token = 0, isShared = false, waits = false, metadata } = fields;
+  const writer = beginCommand(treeCommandKinds[kind]).long(session).text(path).long(request).text(address).long(token);
+  return writer.bool(isShared).bool(waits).buffer(metadata).take();
+}
+
+/** Undefined: the fields are malformed. */
+export function readNodeLockFields(reader: JuteReader): NodeLockFields | undefined {
+  const fields = {
+    session: reader.long(),
+    path: reader.text(),
+    request: reader.long(),
+    address: reader.text(),
+    token: reader.long(),
+    isShared: reader.bool(),
+    waits: reader.bool(),
+    metadata: reader.buffer() ?? new Uint8Array(0),
+  };
+  return reader.failed || !Number.isSafeInteger(fields.request) ? undefined : fields;
+}
+
+/** A caller of the HTTP API has proved nothing: it is `world:anyone` with an address. */
+export function anonymousAt(address: string): Caller {
+  return { identities: [{ scheme: 'ip', id: address }] };
+}
