@@ -52,6 +52,13 @@ export function endReply(writer: JuteWriter, error: ErrorCode, offset = 0): Uint
   return writer.take();
 }
 
+/** Ends a refusal of SASL, the one error that has a body: a null token. */
+export function endRefusalWithToken(writer: JuteWriter, error: ErrorCode): Uint8Array {
+  writer.cut(replyHeadBytes);
+  writer.setInt(replyHeadBytes - 4, error);
+  return endReply(writer.buffer(undefined), errorCodes.ok);
+}
+
 /** The type of the next operation of a multi; undefined at its end. */
 export function readMultiHeader(reader: JuteReader): number | undefined {
   const type = reader.int();

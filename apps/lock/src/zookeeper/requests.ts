@@ -2,7 +2,7 @@ import { errorCodes, opCodes } from '../jute/codes.ts';
 import type { ErrorCode } from '../jute/codes.ts';
 import { intAt, JuteReader } from '../jute/jute-reader.ts';
 import type { JuteWriter } from '../jute/jute-writer.ts';
-import { beginReply, endReply } from '../jute/records.ts';
+import { beginReply, endRefusalWithToken, endReply } from '../jute/records.ts';
 import { lockQueries } from '../machine/lock-commands.ts';
 import { authenticate, continueSasl, whoAmI } from './authentication.ts';
 import type { Connection } from './connection.ts';
@@ -81,7 +81,9 @@ function answer(connection: Connection, xid: number, type: number, reader: JuteR
   const { writer, tree } = connection.desk;
   const reply = beginReply(writer, xid, type === opCodes.auth ? 0 : tree.zxid);
   const error = writeBody(connection, type, reader, reply);
-  connection.send(endReply(reply, error));
+  // Java's client reads a token from each reply to SASL. Without one it would reconnect for ever, and never report the refusal.
+  const refusesSasl = type === opCodes.sasl && error !== errorCodes.ok;
+  connection.send(refusesSasl ? endRefusalWithToken(reply, error) : endReply(reply, error));
   if (error === errorCodes.authFailed || error === errorCodes.unimplemented) connection.close();
 }
 

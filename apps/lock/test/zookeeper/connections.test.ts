@@ -170,6 +170,12 @@ describe('SASL', () => {
     expect([stranger.send({ op: 'delete', path: '/a' }).error, stranger.wire.isEnded]).toEqual([errorCodes.saslRequired, true]);
     expect(ann.send({ op: 'exists', path: '/a' }).error).toBe(errorCodes.ok);
   });
+
+  test("refuses with a null token, without which Java's client takes the refusal for a lost connection", () => {
+    const guesser = new HeldMember({}, new Map([['ann', 'secret']])).connect();
+    expect(logIn(guesser, 'guess')).toBe(errorCodes.authFailed);
+    expect([guesser.wire.output.readInt32BE(0), guesser.wire.output.subarray(20).toString('hex')]).toEqual([20, 'ffffffff']);
+  });
 });
 
 describe('a four-letter word', () => {
