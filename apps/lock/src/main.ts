@@ -1,7 +1,6 @@
-import { runService } from '@quorate/server';
-import { lockService } from './lock-service.ts';
+import { runCommand } from './migration/commands.ts';
 
-/** The command `quorate-lock`: runs a member and ends the process with its exit code. */
+/** The command `quorate-lock`: runs a member, or one of the commands for a migration, and ends the process with its exit code. */
 export function main(): void {
-  void runService(lockService()).then((code) => process.exit(code));
+  void runCommand(process.argv.slice(2)).then((code) => process.exit(code));
 }

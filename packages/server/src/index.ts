@@ -60,3 +60,8 @@ export { firstFlags } from './offline/first-flags.ts';
 export type { ResolvedFlags } from './resolve-flags.ts';
 export { seedDirectory, seedRefusal } from './offline/seed-directory.ts';
 export type { Seed } from './offline/seed-directory.ts';
+export { CommandError, orThrow } from './offline/command-error.ts';
+export { listenForCutOver, readSourceAccess, withNewFile } from './offline/migration-parts.ts';
+export type { CutOver, SourceAccess } from './offline/migration-parts.ts';
+export { readCommandFlags, readRestoreFlags, runProgram } from './offline/offline-commands.ts';
+export type { OfflineCommand } from './offline/offline-commands.ts';

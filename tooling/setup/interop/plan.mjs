@@ -20,6 +20,13 @@ export const clients = [
   { name: 'kubernetes', title: 'kube-apiserver', needs: ['kubeApiserver'], quick: [] },
   { name: 'oracle', needs: ['etcdctl', 'etcd'], quick: [], tests: { folder: 'tooling/interop', pattern: 'test/oracle/' } },
   { name: 'migration', needs: ['etcdctl', 'etcd'], quick: [], tests: { folder: 'tooling/integration', pattern: 'migrat' } },
+  {
+    name: 'zookeeper-migration',
+    service: 'lock',
+    needs: ['zookeeper'],
+    quick: [],
+    tests: { folder: 'tooling/interop', pattern: 'test/zookeeper-migration' },
+  },
 ];
 
 const options = {

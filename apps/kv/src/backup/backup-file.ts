@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { CommandError } from '@quorate/server';
 import { kvStateMachine } from '../store/kv-state-machine.ts';
 import { snapshotMagic } from '../store/snapshot-format.ts';
 import { backupMagic, blockBytes, digestBytes, sizeFieldBytes } from './backup-format.ts';
 import type { BackupHead } from './backup-format.ts';
-import { CommandError } from './command-error.ts';
 import { contentVersion } from './write-content.ts';
 
 /** A backup that has passed all checks. */

@@ -18,7 +18,7 @@ async function kv(name, ...words) {
   const spies = [process.stdout, process.stderr].map((output) => vi.spyOn(output, 'write').mockImplementation(write));
   // Each command adds a listener that is meant for a process of its own.
   spies.push(vi.spyOn(process.stdout, 'on').mockReturnThis());
-  await runCommand(name, words).finally(() => spies.forEach((spy) => spy.mockRestore()));
+  await runCommand([name, ...words]).finally(() => spies.forEach((spy) => spy.mockRestore()));
   return printed;
 }
 

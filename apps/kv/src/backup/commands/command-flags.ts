@@ -1,6 +1,4 @@
-import { flagValues, parseFlags } from '@quorate/server';
-import type { FlagDefinition, FlagValues } from '@quorate/server';
-import { refuseProblems } from '../command-error.ts';
+import type { FlagDefinition } from '@quorate/server';
 
 export const restoreFlags: readonly FlagDefinition[] = [
   {
@@ -33,14 +31,6 @@ export const migrateFlags: readonly FlagDefinition[] = [
   file('cert', 'a client certificate'),
   file('key', 'its private key'),
 ];
-
-/** Ignores the environment, whose variables are those of a member. */
-export function readFlags(table: readonly FlagDefinition[], argv: readonly string[]): FlagValues['values'] {
-  const given = parseFlags(table, { argv, env: {} });
-  const { values, problems } = flagValues(table, given);
-  refuseProblems([...given.problems, ...problems]);
-  return values;
-}
 
 function file(name: string, help: string): FlagDefinition {
   return { name, kind: 'text', default: '', placeholder: 'FILE', help };

@@ -1,19 +1,18 @@
 import { statSync } from 'node:fs';
-import { examineDirectory } from '@quorate/server';
+import { examineDirectory, orThrow, readCommandFlags } from '@quorate/server';
 import type { ExaminedDirectory } from '@quorate/server';
 import { kvService } from '../../kv-service.ts';
 import { kvStateMachine } from '../../store/kv-state-machine.ts';
 import { withBackup } from '../backup-file.ts';
 import { piecesOf } from '../backup-format.ts';
-import { orThrow } from '../command-error.ts';
 import { lackingPasswords } from '../content.ts';
 import { readContent } from '../read-content.ts';
-import { inspectFlags, readFlags } from './command-flags.ts';
+import { inspectFlags } from './command-flags.ts';
 
 type Facts = Readonly<Record<string, string | number | boolean | readonly string[]>>;
 
 export async function inspect(path: string, argv: readonly string[], say: (line: string) => void): Promise<void> {
-  const asJson = readFlags(inspectFlags, argv).get('json') === true;
+  const asJson = readCommandFlags(inspectFlags, argv).get('json') === true;
   const facts = await factsOf(path);
   const lines = Object.entries(facts).map(([name, value]) => {
     const label = name.replaceAll(/[A-Z]/gu, ' $&').toLowerCase();
@@ -23,7 +22,7 @@ export async function inspect(path: string, argv: readonly string[], say: (line:
 }
 
 export async function verify(path: string, argv: readonly string[], say: (line: string) => void): Promise<void> {
-  readFlags([], argv);
+  readCommandFlags([], argv);
   const { kind, revision, keys, repairsAtStart = [] } = await factsOf(path);
   say(`${path} is a sound ${String(kind)} (revision: ${String(revision)}, keys: ${String(keys)}).`);
   for (const repair of [repairsAtStart].flat()) say(`The next start will report: ${repair}`);

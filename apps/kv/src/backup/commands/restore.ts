@@ -1,9 +1,8 @@
-import { firstFlags, seedDirectory, seedRefusal } from '@quorate/server';
+import { orThrow, readRestoreFlags, seedDirectory } from '@quorate/server';
 import type { MemberFlags } from '@quorate/server';
 import { kvService } from '../../kv-service.ts';
 import { kvStateMachine } from '../../store/kv-state-machine.ts';
 import { withBackup } from '../backup-file.ts';
-import { orThrow, refuseProblems } from '../command-error.ts';
 import { renewed } from '../content.ts';
 import { readContent } from '../read-content.ts';
 import { contentVersion, writeContent } from '../write-content.ts';
@@ -28,8 +27,5 @@ export async function restore(path: string, argv: readonly string[], say: (line:
 
 /** The flags of a restore. Throws where they are wrong, or where the directory is taken. */
 export function checkRestore(argv: readonly string[]): MemberFlags {
-  const { defaults, extraFlags = [] } = kvService();
-  const { flags, problems } = firstFlags({ defaults, extraFlags: [...extraFlags, ...restoreFlags] }, { argv, env: process.env });
-  refuseProblems(problems);
-  return orThrow(seedRefusal(flags) ?? flags);
+  return readRestoreFlags(kvService(), argv, restoreFlags);
 }

@@ -1,9 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { at } from '@quorate/interface';
+import { CommandError } from '@quorate/server';
+import type { CutOver } from '@quorate/server';
 import { Passwords } from '../../credentials/passwords.ts';
 import { Code, RpcError } from '../../grpc/rpc-status.ts';
-import { CommandError } from '../command-error.ts';
 import type { Content } from '../content.ts';
 import { KeyMirror } from './key-mirror.ts';
 import { SourceConnection } from './source-connection.ts';
@@ -18,7 +19,7 @@ export interface Copy extends Content {
 interface Migration {
   readonly source: SourceOptions;
   /** Undefined: the first copy counts, whatever etcd does afterwards. */
-  readonly cutOver: { readonly isAsked: () => boolean; readonly quietMs: number } | undefined;
+  readonly cutOver: CutOver | undefined;
   /** Replaces the copy that was saved before. */
   readonly save: (copy: Copy) => Promise<void>;
   readonly say: (line: string) => void;

@@ -1,6 +1,6 @@
 import { isFailure } from '@quorate/interface';
 import type { ExitCode, Failure } from '@quorate/interface';
-import type { Problem } from '@quorate/server';
+import type { Problem } from '../problem.ts';
 
 /** Ends a command with a text for its user. */
 export class CommandError extends Error {
@@ -12,6 +12,7 @@ export class CommandError extends Error {
   }
 }
 
+/** Turns a failure into a {@link CommandError}. */
 export function orThrow<T>(result: T | Failure): T {
   if (isFailure(result)) throw new CommandError(result.code, result.text, result.exit);
   return result;

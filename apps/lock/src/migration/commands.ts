@@ -1,0 +1,29 @@
+import { runProgram } from '@quorate/server';
+import type { OfflineCommand } from '@quorate/server';
+import { lockService } from '../lock-service.ts';
+import { migrateFlags } from './migrate-flags.ts';
+
+const commands: Readonly<Record<string, OfflineCommand>> = {
+  migrate: {
+    argument: 'FILE',
+    description: 'copies a running ZooKeeper into a file, and into a member',
+    flags: migrateFlags,
+    notes: [
+      "It follows ZooKeeper's writes until you have stopped its clients and press Enter.",
+      'Flags behind a lone -- are those of a member, which is then restored from FILE.',
+    ],
+    load: async () => (await import('./migrate.ts')).migrate,
+  },
+  restore: {
+    argument: 'FILE',
+    description: 'makes a member of a new cluster from the file of a migration',
+    flags: [],
+    notes: ['Add the flags or variables with which the member will start. Restore every member from the same file.'],
+    load: async () => (await import('./restore.ts')).restore,
+  },
+};
+
+/** Runs the command that the first word names, or else a member. Resolves with the exit code. */
+export function runCommand(argv: readonly string[]): Promise<number> {
+  return runProgram(lockService(), commands, argv);
+}

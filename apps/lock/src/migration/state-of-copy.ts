@@ -1,0 +1,66 @@
+import type { NodeRecord } from '@quorate/codec-protobuf/lock';
+import { invariant } from '@quorate/interface';
+import { LockState } from '../machine/lock-state.ts';
+import { parentOf, specialPaths } from '../machine/nodes/node-path.ts';
+import { Quotas } from '../machine/nodes/quotas.ts';
+import type { Copy } from './copy-source.ts';
+import type { SourceNode } from './tree-mirror.ts';
+import { baseAbove } from './zxids.ts';
+
+const noBytes = new Uint8Array(0);
+
+/** The state with which the new cluster begins: the copy, as if all of the source's sessions had ended at the first zxid. */
+export function stateOfCopy({ nodes, lastZxid }: Copy): { readonly state: LockState; readonly ephemeralCount: number } {
+  const state = new LockState();
+  const { tree } = state;
+  const base = baseAbove(lastZxid);
+  const records = new Map<string, NodeRecord>();
+  // Old servers lack some of the nodes that every tree here has.
+  for (const path of Object.values(specialPaths)) records.set(path, present(tree.get(path)).record());
+  const ephemerals: string[] = [];
+  for (const [path, node] of nodes) {
+    if (node.stat.ephemeralOwner === 0n) records.set(path, recordOf(path, node));
+    else ephemerals.push(path);
+  }
+  for (const parent of new Set(ephemerals.map((path) => parentOf(path))))
+    records.set(parent, { ...present(records.get(parent)), pzxid: base });
+  tree.restoreHead({ kind: 'tree', zxid: base, base });
+  // Parents come before their children, and children are in the order of their creation.
+  const ordered = Array.from(records.values(), (record) => ({ record, above: record.path.lastIndexOf('/') }))
+    .toSorted((one, other) => one.above - other.above || one.record.czxid - other.record.czxid)
+    .map(({ record }) => record);
+  for (const record of ordered) invariant(tree.restoreNode(record), () => `${record.path} has a parent and a valid path`);
+  const quotas = new Quotas(tree);
+  for (const { path } of ordered) if (path.endsWith('/zookeeper_stats')) quotas.created(present(tree.get(path)));
+  return { state, ephemeralCount: ephemerals.length };
+}
+
+function recordOf(path: string, { data, acl, stat }: SourceNode): NodeRecord {
+  const { czxid, mzxid, pzxid, ctime, mtime, version, aversion, cversion, numChildren } = stat;
+  return {
+    kind: 'node',
+    path,
+    // The source's list of members would lead clients back to it. The new members write their own.
+    data: path === specialPaths.config ? noBytes : (data ?? noBytes),
+    isNull: data === undefined,
+    acl,
+    owner: 0,
+    isContainer: false,
+    ttlMs: 0,
+    // Each child that was ever created counts twice in cversion, unless it is still there. That sum overflows before the counter does.
+    created: (cversion + numChildren) >>> 1,
+    version,
+    aversion,
+    czxid,
+    mzxid,
+    pzxid,
+    ctime,
+    mtime,
+    changedMs: 0,
+  };
+}
+
+function present<T>(value: T | undefined): T {
+  invariant(value !== undefined, 'the copy is a whole tree');
+  return value;
+}

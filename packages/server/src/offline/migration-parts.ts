@@ -1,0 +1,90 @@
+import { accessSync, constants, existsSync, promises as files, readFileSync, renameSync, rmSync } from 'node:fs';
+import { dirname } from 'node:path';
+import type { SecureContext } from 'node:tls';
+import type { FlagValues } from '../flag-values.ts';
+import { CommandError } from './command-error.ts';
+
+/** What a migration shows to its source. */
+export interface SourceAccess {
+  readonly login: { readonly name: string; readonly password: string } | undefined;
+  readonly secureContext: SecureContext;
+  readonly hasCertificates: boolean;
+}
+
+/** The operator's signal that the source's clients are stopped. */
+export interface CutOver {
+  /** Throws where the input has ended without a line. */
+  readonly isAsked: () => boolean;
+  readonly quietMs: number;
+}
+
+/** Reads `--user`, `--password-file`, `--cacert`, `--cert` and `--key`. No error repeats a value, which may hold a password. */
+export async function readSourceAccess(flags: FlagValues['values']): Promise<SourceAccess> {
+  const has = (flag: string): boolean => String(flags.get(flag)) !== '';
+  const read = (flag: string): string | undefined => (has(flag) ? readFileSync(String(flags.get(flag)), 'utf8') : undefined);
+  const needBoth = (one: string, other: string): void => {
+    if (has(one) !== has(other)) throw new CommandError('E_FLAG_MISSING', `--${one} and --${other} go together. Give both.`, 64);
+  };
+  const name = String(flags.get('user'));
+  if (name.includes(':') && !has('password-file'))
+    throw new CommandError('E_FLAG_VALUE', '--user takes only a name: others can see a command line. Use --password-file.', 64);
+  needBoth('user', 'password-file');
+  needBoth('cert', 'key');
+  const password = read('password-file')?.replace(/^\uFEFF|\r?\n$/gu, '');
+  const login = password === undefined ? undefined : { name, password };
+  const certificates = { ca: read('cacert'), cert: read('cert'), key: read('key') };
+  // Members load this file too, and most of them need neither TLS nor a terminal.
+  const { createSecureContext } = await import('node:tls');
+  try {
+    return { login, secureContext: createSecureContext(certificates), hasCertificates: has('cacert') || has('cert') };
+  } catch (error) {
+    const text = `--cert and --key cannot be used (${(error as Error).message}). Give a pair in PEM format.`;
+    throw new CommandError('E_TLS', text, 78);
+  }
+}
+
+/** Reads `--quiet-time`, and begins to listen for a line on the standard input. Undefined under `--now`. */
+export async function listenForCutOver(flags: FlagValues['values']): Promise<CutOver | undefined> {
+  if (flags.get('now') === true) return undefined;
+  const { createInterface } = await import('node:readline');
+  let heard: 'line' | 'end' | undefined;
+  createInterface({ input: process.stdin })
+    .on('line', () => (heard = 'line'))
+    .on('close', () => (heard ??= 'end'));
+  const isAsked = (): boolean => {
+    const text = 'the input ended before a line asked for the cut-over. Send one, or add --now.';
+    if (heard === 'end') throw new CommandError('E_FLAG_MISSING', text, 64);
+    return heard === 'line';
+  };
+  return { isAsked, quietMs: Number(flags.get('quiet-time')) };
+}
+
+/**
+ * Makes a file that only its owner can read. Each call of `save` replaces the content; the file gets its name once `fill` has succeeded.
+ * A name that is taken or cannot be written is refused before `fill` begins.
+ */
+export async function withNewFile<T>(
+  path: string,
+  fill: (save: (pieces: Iterable<Uint8Array>) => Promise<void>) => Promise<T>,
+): Promise<T> {
+  if (existsSync(path)) throw new CommandError('E_BACKUP_FILE', `${path} exists, and is not overwritten. Name a new file.`, 74);
+  accessSync(dirname(path), constants.W_OK);
+  const partial = `${path}.${process.pid}.part`;
+  try {
+    const result = await fill((pieces) => {
+      rmSync(partial, { force: true });
+      return files.writeFile(partial, pieces, { flag: 'wx', mode: 0o600, flush: true });
+    });
+    renameSync(partial, path);
+    await syncDirectory(dirname(path));
+    return result;
+  } finally {
+    rmSync(partial, { force: true });
+  }
+}
+
+async function syncDirectory(path: string): Promise<void> {
+  if (process.platform === 'win32') return;
+  const directory = await files.open(path);
+  await directory.sync().finally(() => directory.close());
+}
