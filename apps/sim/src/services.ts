@@ -60,7 +60,8 @@ export const kvUnderTest: ServiceUnderTest = {
 /** The tag of an acquire. Sessions give each acquire a different number, so that no two are equal. */
 const acquireTag = 42;
 
-const lockUnderTest: ServiceUnderTest = {
+/** The lock service, with its nodes. */
+export const lockUnderTest: ServiceUnderTest = {
   name: 'lock',
   stateMachine: lockStateMachine,
   isUnique: (command) => command[0] === acquireTag,

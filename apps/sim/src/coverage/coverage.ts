@@ -90,6 +90,28 @@ const lockMarks = [
   'stale token refused by the resource',
 ] as const;
 
+const nodeMarks = [
+  'multi applied',
+  'multi undone',
+  'read answered between two writes',
+  'sync behind writes of others',
+  'write sent again to a leader',
+  'write behind a gap refused',
+  'copy of a write refused',
+  'write of a former connection refused',
+  'write applied and its reply lost',
+  'writes held back for load',
+  'requests waited for a slow reader',
+  'one-shot watch fired',
+  'persistent watch fired',
+  'watch fired by setWatches',
+  'snapshot restored under watches',
+  'session resumed on a new connection',
+  'client told that its session is over',
+  'ephemerals ended by a close',
+  'ephemerals ended by an expiry',
+] as const;
+
 /** A situation that runs should reach. */
 export type Mark =
   | (typeof commonMarks)[number]
@@ -97,13 +119,17 @@ export type Mark =
   | (typeof multiPaxosMarks)[number]
   | (typeof zabMarks)[number]
   | (typeof kvMarks)[number]
-  | LockMark;
+  | LockMark
+  | NodeMark;
 
 /** Counts a situation that only the clients of the key-value store observe. */
 export type CountKvMark = (mark: (typeof kvMarks)[number]) => void;
 
 /** A situation that only the clients of the lock service observe. */
 export type LockMark = (typeof lockMarks)[number];
+
+/** A situation that only ZooKeeper's clients observe. */
+export type NodeMark = (typeof nodeMarks)[number];
 
 const ownMarks: Readonly<Record<string, readonly Mark[]>> = {
   raft: raftMarks,
@@ -112,13 +138,13 @@ const ownMarks: Readonly<Record<string, readonly Mark[]>> = {
 };
 
 /** All situations, each once. */
-export const marks: readonly Mark[] = [...new Set([...commonMarks, ...Object.values(ownMarks).flat(), ...kvMarks, ...lockMarks])];
+export const marks: readonly Mark[] = [...new Set([...commonMarks, ...Object.values(ownMarks).flat(), ...kvMarks, ...lockMarks, ...nodeMarks])];
 
 /**
  * The situations that a campaign of a protocol and a service has to reach. Without them, its result says nothing about those situations.
  */
 export function marksOf(protocol: string, workload: string): readonly Mark[] {
-  return [...commonMarks, ...(ownMarks[protocol] ?? []), ...(workload === 'lock' ? lockMarks : kvMarks)];
+  return [...commonMarks, ...(ownMarks[protocol] ?? []), ...(workload === 'lock' ? [...lockMarks, ...nodeMarks] : kvMarks)];
 }
 
 /** The number of times that each situation was reached. */

@@ -1,6 +1,7 @@
 import { lockCommandCodec } from '@quorate/codec-protobuf/lock';
 import type { Acquire, Cancel, LockCommand, Release } from '@quorate/codec-protobuf/lock';
 import type { Index, Stamp } from '@quorate/interface';
+import { isOfTree } from '../nodes/logged-command.ts';
 import { FinishedRequests } from './finished-requests.ts';
 import { admits, holdOf, isAlone, isExclusive, useOf } from './replayed-lock.ts';
 import type { ReplayedHold, ReplayedLock } from './replayed-lock.ts';
@@ -60,7 +61,7 @@ export class LockReplay {
 
   /** Called when a member delivers an entry. Only the first delivery of an entry has an effect. */
   delivered(bytes: Uint8Array, { index, ordinal }: Stamp): void {
-    if (index <= this.applied) return;
+    if (index <= this.applied || isOfTree(bytes)) return;
     this.applied = index;
     this.ordinal = ordinal;
     const command = lockCommandCodec.decode(bytes);

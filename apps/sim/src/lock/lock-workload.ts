@@ -2,10 +2,12 @@ import { createClient } from '@quorate/client';
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import type { MessageCodec } from '@quorate/interface';
 import { checkHistory, fencingProblems, lockModel } from '@quorate/linearizability';
+import { zooKeeperDesk } from '@quorate/lock/zookeeper';
 import { chanceKinds, clientUrl } from '@quorate/simulator';
 import type { Observer, Scene, SimClientProcess } from '@quorate/simulator';
 import type { HistoryJudgement, JudgedWorkload, UnknownCall } from '../services.ts';
 import type { LockMark, MarkCounts } from '../coverage/coverage.ts';
+import { NodeTraffic } from '../nodes/node-traffic.ts';
 import { FencedResource } from './fenced-resource.ts';
 import type { LaneBook, LockUnderTest } from './lane-setup.ts';
 import { LockHistory } from './lock-history.ts';
@@ -21,7 +23,10 @@ const lanes = 2;
 /** An errand uses other commands beside its acquire and its release. This factor keeps the total at the plan's operations per second. */
 const errandCommands = 1.5;
 
-/** Clients that take locks, write to a resource outside the cluster while they hold them, and are paused in between. */
+/**
+ * Clients that take locks, write to a resource outside the cluster while they hold them, and are paused in between. Beside them,
+ * ZooKeeper's clients work on the nodes.
+ */
 export class LockWorkload implements JudgedWorkload {
   readonly clients: SimClientProcess[] = [];
   private readonly counts: Partial<Record<LockMark, number>> = {};
@@ -34,9 +39,10 @@ export class LockWorkload implements JudgedWorkload {
   private readonly book: LaneBook;
   private readonly resources = new Map<string, FencedResource>();
   private readonly lanes: LockLane[] = [];
+  private readonly nodes: NodeTraffic;
   private resting = false;
 
-  constructor(scene: Scene) {
+  constructor(scene: Scene, makeDesk: typeof zooKeeperDesk = zooKeeperDesk) {
     this.scene = scene;
     const { world, plan } = scene;
     this.patience = new Patience(plan, () => world.time.nowMs);
@@ -65,7 +71,6 @@ export class LockWorkload implements JudgedWorkload {
       },
       delayEnded: (lock, token) => this.patience.delayEnded(`${lock} ${token}`),
     });
-    this.observer = { applied: (_member, command, stamp) => this.replay.delivered(command, stamp) };
     this.book = {
       pending: 0,
       successes: [],
@@ -78,16 +83,26 @@ export class LockWorkload implements JudgedWorkload {
       nowMs: () => world.time.nowMs,
     };
     for (let count = 0; count < plan.workload.clients; count++) this.clients.push(world.client());
+    this.nodes = new NodeTraffic(scene, makeDesk);
+    this.clients.push(...this.nodes.processes);
+    this.observer = {
+      ...this.nodes.observer,
+      applied: (member, command, stamp) => {
+        this.replay.delivered(command, stamp);
+        this.nodes.observer.applied(member, command, stamp);
+      },
+    };
   }
 
   /** After the clients have stopped, the leader has to end all sessions and delays before the cluster is idle. */
   get pending(): number {
-    return this.book.pending + (this.resting ? this.replay.lasting : 0);
+    return this.book.pending + (this.resting ? this.replay.lasting + this.nodes.lasting : 0);
   }
 
   begin(): void {
     const endpoints = this.scene.cluster.members.map(({ id }) => clientUrl(id));
-    for (const [place, { process, transport }] of this.clients.entries()) {
+    this.nodes.begin();
+    for (const [place, { process, transport }] of this.clients.slice(0, this.scene.plan.workload.clients).entries()) {
       process.input(() => {
         const codec = runtimeCodec as MessageCodec<never>;
         const order = [...endpoints.slice(place % endpoints.length), ...endpoints.slice(0, place % endpoints.length)];
@@ -107,7 +122,7 @@ export class LockWorkload implements JudgedWorkload {
       host,
       random: world.chance.stream(chanceKinds.workload, number),
       locks: locksFor(keys),
-      meanThinkMs: (errandCommands * clients * lanes * 1000) / operationsPerSecond,
+      meanThinkMs: (errandCommands * clients * lanes * 1000) / (operationsPerSecond * (1 - this.nodes.share)),
       history: this.history,
       resource: (lock) => this.resourceOf(lock),
       holds: (lock, { session, token, shared }) =>
@@ -131,6 +146,7 @@ export class LockWorkload implements JudgedWorkload {
 
   rest(): void {
     this.resting = true;
+    this.nodes.rest();
     for (const lane of this.lanes) lane.rest();
   }
 
@@ -142,6 +158,7 @@ export class LockWorkload implements JudgedWorkload {
     const writes = [...this.resources.values()].flatMap(({ deliveries }) => deliveries);
     return {
       ...this.counts,
+      ...this.nodes.counts,
       'unknown outcome asked again': this.book.askedAgain,
       'leader of an election observed': this.book.observed,
       'client wrote without the lock': writes.filter(({ held }) => !held).length,
@@ -164,6 +181,7 @@ export class LockWorkload implements JudgedWorkload {
     this.patience.problems.forEach(violate);
     this.book.problems.forEach(violate);
     this.checkTold(violate);
+    this.nodes.check();
     for (const [lock, resource] of this.resources) {
       for (const problem of [...resource.problems(), ...fencingProblems(resource.deliveries)]) violate(`${lock}: ${problem}`);
     }

@@ -3,6 +3,11 @@ import type { Plan } from '@quorate/simulator';
 /** Faults that change the speed of a clock or make it jump. Under them, the time that a member measured is unknown. */
 const restless: ReadonlySet<string> = new Set(['clock-rate', 'clock-jump']);
 
+/** True where all clocks of a run go like the world's. */
+export function hasTrueClocks({ actions }: Plan): boolean {
+  return !actions.some(({ kind }) => restless.has(kind));
+}
+
 /** One millisecond of rounding, because a turn may handle deadlines that are due within it. */
 const toleranceMs = 2;
 
@@ -19,7 +24,7 @@ export class Patience {
   private readonly delays = new Map<string, { readonly delayMs: number; readonly sinceMs: number }>();
 
   constructor(plan: Plan, nowMs: () => number) {
-    this.asked = !plan.actions.some(({ kind }) => restless.has(kind));
+    this.asked = hasTrueClocks(plan);
     this.nowMs = nowMs;
   }
 

@@ -9,6 +9,7 @@ import { livesNotCompared } from './lives-not-compared.ts';
 import { lockModePlants } from './lock-mode-plants.ts';
 import { lockPlants } from './lock-plants.ts';
 import { lostFrame } from './lost-frame.ts';
+import { nodePlants } from './node-plants.ts';
 import type { Plant } from './plant.ts';
 import { readPlants } from './read-plants.ts';
 import { sendGates } from './send-gates.ts';
@@ -33,6 +34,7 @@ export const plantedBugs: readonly Plant[] = [
   ...kvPlants,
   ...lockPlants,
   ...lockModePlants,
+  ...nodePlants,
 ];
 
 /** The planted bugs that apply to a service under a protocol. */

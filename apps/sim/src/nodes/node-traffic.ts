@@ -1,0 +1,100 @@
+import type { LockStateMachine } from '@quorate/lock/state-machine';
+import type { Secrets } from '@quorate/lock/zookeeper';
+import { chanceKinds } from '@quorate/simulator';
+import type { Observer, Scene, SimClientProcess, SimProcess } from '@quorate/simulator';
+import type { NodeMark } from '../coverage/coverage.ts';
+import { MemberDesk } from './member-desk.ts';
+import type { DeskSetup } from './member-desk.ts';
+import { NodeClient } from './node-client.ts';
+import type { Commons } from './node-client.ts';
+import { NodeReplay } from './node-replay.ts';
+import type { Findings } from './node-replay.ts';
+import { pick } from './pick.ts';
+import { SessionWatch } from './session-watch.ts';
+
+const clientCount = 3;
+/** The lanes of locks have the streams of chance below this one. */
+const firstStream = 1000;
+
+/** Clients of ZooKeeper's protocol at the desks of all members, also of those that lag or are cut off. */
+export class NodeTraffic {
+  readonly processes: readonly SimClientProcess[];
+  readonly counts: Partial<Record<NodeMark, number>> = {};
+  /** The share of the plan's operations that are writes of nodes. */
+  readonly share: number;
+  private readonly scene: Scene;
+  private readonly commons: Commons;
+  private readonly clients: readonly NodeClient[];
+  private readonly deskSetup: DeskSetup;
+  private readonly desks = new WeakMap<SimProcess, MemberDesk>();
+
+  constructor(scene: Scene, makeDesk: DeskSetup['makeDesk']) {
+    const { world, plan } = scene;
+    const { time, chance, ledger } = world;
+    const findings: Findings = {
+      violate: (claim, text) => ledger.violate(claim, text),
+      count: (mark) => void (this.counts[mark] = (this.counts[mark] ?? 0) + 1),
+    };
+    const sessions = new SessionWatch(plan, () => time.nowMs);
+    const replay = new NodeReplay(findings, sessions);
+    this.scene = scene;
+    this.share = pick([0.2, 0.4, 0.6], chance.draw(chanceKinds.workload, firstStream));
+    this.commons = { replay, sessions, findings, told: 0, ports: 0, deskAt: (draw) => this.deskAt(draw) };
+    this.deskSetup = { time, findings, makeDesk, secrets: secretsOf(chance.stream(chanceKinds.workload, firstStream)) };
+    this.processes = Array.from({ length: clientCount }, () => world.client());
+    const writesPerSecond = (this.share * plan.workload.operationsPerSecond) / clientCount;
+    this.clients = this.processes.map(({ process }, place) => {
+      const random = chance.stream(chanceKinds.workload, firstStream + 1 + place);
+      return new NodeClient({ commons: this.commons, time, random, process, writesPerSecond });
+    });
+  }
+
+  readonly observer: Required<Pick<Observer, 'applied' | 'restored' | 'ended'>> = {
+    applied: ({ id }, command, stamp) => {
+      const { tree } = this.scene.cluster.member(id).parts?.stateMachine as LockStateMachine;
+      this.commons.replay.delivered(command, stamp, tree);
+    },
+    restored: ({ id }) => {
+      const { process } = this.scene.cluster.member(id);
+      if (process && this.desks.get(process)?.hasWatches === true) this.commons.findings.count('snapshot restored under watches');
+    },
+    ended: (_member, { how }) => {
+      for (const client of this.clients) client.memberEnded(how === 'power-lost');
+    },
+  };
+
+  /** The number of sessions that have not ended. */
+  get lasting(): number {
+    return this.commons.replay.sessions.size;
+  }
+
+  begin(): void {
+    for (const client of this.clients) client.goOn();
+  }
+
+  rest(): void {
+    for (const client of this.clients) client.rest();
+  }
+
+  check(): void {
+    for (const problem of this.commons.sessions.problems) this.commons.findings.violate('lasting-sessions', problem);
+  }
+
+  private deskAt(draw: number): MemberDesk | undefined {
+    const { process, replica, parts } = pick(this.scene.cluster.members, draw);
+    if (process === undefined || replica === undefined) return undefined;
+    const machine = parts?.stateMachine as LockStateMachine;
+    const desk = this.desks.get(process) ?? new MemberDesk({ process, replica, machine }, this.deskSetup);
+    this.desks.set(process, desk);
+    return desk;
+  }
+}
+
+/** Nobody guesses in a simulation, so a password can be its own fingerprint. */
+function secretsOf(random: () => number): Secrets {
+  return {
+    password: () => Uint8Array.from({ length: 16 }, () => random() * 256),
+    fingerprint: (password) => password.slice(),
+    digest: (credentials) => credentials.join('.'),
+  };
+}
