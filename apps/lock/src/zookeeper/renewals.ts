@@ -6,6 +6,11 @@ import type { Desk } from './desk.ts';
 /** A session is renewed at most this often, as a share of its timeout. It therefore ends 1 to 1.25 timeouts after its client's last frame. */
 const renewalShare = 0.25;
 /**
+ * The longest pause between renewals. A member that loses power takes the frames since the last one with it, and its clients notice only
+ * after two thirds of their timeout: a long pause would use up most of the time in which they can move.
+ */
+const longestPauseMs = 1000;
+/**
  * A connection is closed when a renewal stays unconfirmed for this share of the timeout. An idle client pings after a third, so it hears
  * of the trouble before the others can end its session, and gives up its locks in time.
  */
@@ -18,8 +23,9 @@ export function renewSessions(desk: Desk, now: number): void {
   for (const connection of desk.bySession.values()) {
     const { timeoutMs } = connection;
     const isAlive = connection.isHeard || connection.isHeldUp;
+    const pauseMs = Math.min(renewalShare * timeoutMs, longestPauseMs);
     if (now - connection.unconfirmedMs > unconfirmedShare * timeoutMs) connection.close();
-    else if (isAlive && !connection.isRenewing && now - connection.renewedMs >= renewalShare * timeoutMs) due.push(connection);
+    else if (isAlive && !connection.isRenewing && now - connection.renewedMs >= pauseMs) due.push(connection);
   }
   for (let from = 0; from < due.length; from += mostSessions) renew(desk, due.slice(from, from + mostSessions), now);
 }

@@ -80,6 +80,17 @@ describe('a connection', () => {
     expect(renewalOf(member)).not.toBe(before);
   });
 
+  test('renews a long session each second, so that a crash of its member leaves the client time to move', () => {
+    const member = new HeldMember();
+    const client = member.connect({ timeoutMs: 30_000 });
+    for (let second = 0; second < 3; second++) {
+      const before = renewalOf(member);
+      client.send(ping);
+      member.pass(1100);
+      expect(renewalOf(member)).not.toBe(before);
+    }
+  });
+
   test('ends before its session can where the renewals are not confirmed', () => {
     const member = new HeldMember();
     const client = member.connect();

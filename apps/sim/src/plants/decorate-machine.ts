@@ -2,7 +2,6 @@ import { lockCommandCodec, lockReplyCodec } from '@quorate/codec-protobuf/lock';
 import type { LockCommand, LockReply } from '@quorate/codec-protobuf/lock';
 import type { ApplySink, Stamp, StateMachine, Tenure } from '@quorate/interface';
 import { decodeLockReply, lockStateMachine } from '@quorate/lock/state-machine';
-import { isOfTree } from '../nodes/logged-command.ts';
 import type { Plant } from './plant.ts';
 import { steady } from './steady.ts';
 
@@ -34,14 +33,14 @@ export function quicker(tenure: Tenure, rate: number): Tenure {
   };
 }
 
-/** A lock service whose replies about locks are changed. */
+/** A lock service whose replies are changed. */
 export function decorateReplies(machine: StateMachine, change: (reply: LockReply, stamp: Stamp) => LockReply): StateMachine {
   return decorateMachine(machine, {
     apply: (command, stamp, out) =>
       machine.apply(command, stamp, {
         awaited: out.awaited,
         emit: (event) => out.emit(event),
-        reply: (bytes) => out.reply(isOfTree(command) ? bytes : lockReplyCodec.encode(change(decodeLockReply(bytes), stamp))),
+        reply: (bytes) => out.reply(lockReplyCodec.encode(change(decodeLockReply(bytes), stamp))),
       }),
   });
 }
