@@ -138,7 +138,9 @@ const ownMarks: Readonly<Record<string, readonly Mark[]>> = {
 };
 
 /** All situations, each once. */
-export const marks: readonly Mark[] = [...new Set([...commonMarks, ...Object.values(ownMarks).flat(), ...kvMarks, ...lockMarks, ...nodeMarks])];
+export const marks: readonly Mark[] = [
+  ...new Set([...commonMarks, ...Object.values(ownMarks).flat(), ...kvMarks, ...lockMarks, ...nodeMarks]),
+];
 
 /**
  * The situations that a campaign of a protocol and a service has to reach. Without them, its result says nothing about those situations.

@@ -35,12 +35,17 @@ export class RequestDraw {
     return burst;
   }
 
-  private read(): Operation {
+  /** The requests of a client that never writes. */
+  look(): readonly Operation[] {
+    return this.random() < 0.3 ? [{ op: 'sync', path: '/' }, this.read()] : [this.read(0.4), this.read()];
+  }
+
+  private read(lastingShare = 0.04): Operation {
     const { random } = this;
     const path = pick(paths, random());
     const dice = random();
-    if (dice < 0.04) return { op: 'addWatch', path, mode: pick([0, 1], random()) };
-    if (dice < 0.1) return { op: 'getEphemerals', path: '/' };
+    if (dice < lastingShare) return { op: 'addWatch', path, mode: pick([0, 1], random()) };
+    if (dice > 0.94) return { op: 'getEphemerals', path: '/' };
     return { op: pick(['exists', 'getData', 'getChildren2'] as const, random()), path, watch: random() < 0.6 };
   }
 
@@ -50,7 +55,14 @@ export class RequestDraw {
     if (random() < 0.4) {
       const path = pick(['/a/d', '/ab'], random());
       const data = Uint8Array.of(random() * 256);
-      return { op: 'multi', operations: [{ op: 'create', path }, { op: 'setData', path, data }, { op: 'delete', path }] };
+      return {
+        op: 'multi',
+        operations: [
+          { op: 'create', path },
+          { op: 'setData', path, data },
+          { op: 'delete', path },
+        ],
+      };
     }
     const operations = Array.from({ length: pick([2, 2, 3], random()) }, (): Operation => {
       return random() < 0.15 ? { op: 'check', path: pick(paths, random()), version: 0 } : this.write(false);
@@ -67,7 +79,8 @@ export class RequestDraw {
     const dice = random();
     if (dice < 0.35) return { op: 'setData', path, data, ...version };
     if (dice < 0.5) return { op: 'delete', path, ...version };
-    if (dice < 0.8) return { op, path, data, flags: random() < 0.3 && path !== '/q' ? createFlags.ephemeral : createFlags.persistent };
+    if (dice < 0.8)
+      return { op, path, data, flags: random() < 0.3 && path !== '/q' ? createFlags.ephemeral : createFlags.persistent };
     const oldest = isAlone && made.length > 1 ? made.shift() : undefined;
     if (oldest !== undefined) return { op: 'delete', path: oldest };
     const flags = isAlone && random() < 0.3 ? createFlags.sequential : createFlags.ephemeralSequential;

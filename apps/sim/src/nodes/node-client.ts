@@ -15,6 +15,7 @@ import { WatchBook } from './watch-book.ts';
 
 /** The longest mean pause between two steps. Twice as much is still a third of the shortest timeout, as between the pings of real clients. */
 const longestPauseMs = 250;
+const readerPauseMs = 120;
 /** A sound member that leaves a request unanswered for this long is stuck. */
 const stuckMs = 400;
 
@@ -35,6 +36,7 @@ export interface Commons {
 export interface NodeClientSetup extends WireWorld {
   readonly commons: Commons;
   readonly process: SimProcess;
+  /** 0: the client only reads and watches. */
   readonly writesPerSecond: number;
 }
 
@@ -74,7 +76,7 @@ export class NodeClient {
     this.judge = new ReplyJudge(commons.replay, commons.findings);
     this.watches = new WatchBook(commons.replay, commons.findings);
     this.timeoutMs = pick([minSessionMs, minSessionMs, 2400], random());
-    this.pauseMs = Math.min((1000 * burstWrites) / writesPerSecond, longestPauseMs);
+    this.pauseMs = writesPerSecond === 0 ? readerPauseMs : Math.min((1000 * burstWrites) / writesPerSecond, longestPauseMs);
   }
 
   goOn(): void {
@@ -100,7 +102,7 @@ export class NodeClient {
 
   private step(): void {
     const { link, pauseMs } = this;
-    const { time, random, writesPerSecond } = this.setup;
+    const { time, random } = this.setup;
     if (link === undefined) return this.connect();
     if (link.stage === 'connecting' || link.calls.length > 0) {
       this.checkStuck(link);
@@ -108,12 +110,17 @@ export class NodeClient {
     }
     if (link.stage !== 'open') return undefined;
     const isIdle = time.nowMs < this.idleUntilMs;
-    const isBusy = !isIdle && random() * burstWrites * 1000 <= writesPerSecond * pauseMs;
-    if (isBusy) for (const operation of this.draw.burst()) this.call(link, operation);
-    else if (link.calls.length === 0) this.call(link, { op: 'ping' });
+    for (const operation of isIdle ? [] : this.nextRequests()) this.call(link, operation);
+    if (link.calls.length === 0) this.call(link, { op: 'ping' });
     // About once a second, and with requests on their way.
     if (!isIdle && random() * 1000 < pauseMs) this.later(random() * 5, () => this.misbehave(link));
     return undefined;
+  }
+
+  private nextRequests(): readonly Operation[] {
+    const { random, writesPerSecond } = this.setup;
+    if (writesPerSecond === 0) return this.draw.look();
+    return random() * burstWrites * 1000 < writesPerSecond * this.pauseMs ? this.draw.burst() : [];
   }
 
   private misbehave(link: Link): void {

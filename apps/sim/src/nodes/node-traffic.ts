@@ -12,7 +12,8 @@ import type { Findings } from './node-replay.ts';
 import { pick } from './pick.ts';
 import { SessionWatch } from './session-watch.ts';
 
-const clientCount = 3;
+/** One more client only reads: a writer's connection rarely lasts until its lagging member restores a snapshot. */
+const writers = 3;
 /** The lanes of locks have the streams of chance below this one. */
 const firstStream = 1000;
 
@@ -38,21 +39,27 @@ export class NodeTraffic {
     const sessions = new SessionWatch(plan, () => time.nowMs);
     const replay = new NodeReplay(findings, sessions);
     this.scene = scene;
-    this.share = pick([0.2, 0.4, 0.6], chance.draw(chanceKinds.workload, firstStream));
+    this.share = plan.nodeShare ?? pick([0.2, 0.4, 0.6], chance.draw(chanceKinds.workload, firstStream));
     this.commons = { replay, sessions, findings, told: 0, ports: 0, deskAt: (draw) => this.deskAt(draw) };
     this.deskSetup = { time, findings, makeDesk, secrets: secretsOf(chance.stream(chanceKinds.workload, firstStream)) };
-    this.processes = Array.from({ length: clientCount }, () => world.client());
-    const writesPerSecond = (this.share * plan.workload.operationsPerSecond) / clientCount;
+    this.processes = Array.from({ length: this.share === 0 ? 0 : writers + 1 }, () => world.client());
+    const writesPerSecond = (this.share * plan.workload.operationsPerSecond) / writers;
     this.clients = this.processes.map(({ process }, place) => {
       const random = chance.stream(chanceKinds.workload, firstStream + 1 + place);
-      return new NodeClient({ commons: this.commons, time, random, process, writesPerSecond });
+      return new NodeClient({
+        commons: this.commons,
+        time,
+        random,
+        process,
+        writesPerSecond: place < writers ? writesPerSecond : 0,
+      });
     });
   }
 
   readonly observer: Required<Pick<Observer, 'applied' | 'restored' | 'ended'>> = {
     applied: ({ id }, command, stamp) => {
-      const { tree } = this.scene.cluster.member(id).parts?.stateMachine as LockStateMachine;
-      this.commons.replay.delivered(command, stamp, tree);
+      const machine = this.scene.cluster.member(id).parts?.stateMachine as LockStateMachine;
+      this.commons.replay.delivered(command, stamp, machine.tree);
     },
     restored: ({ id }) => {
       const { process } = this.scene.cluster.member(id);

@@ -39,7 +39,10 @@ export class ReplyJudge {
     if (call.operation.op === 'sync') this.synced = call.toldBefore;
     const problem = this.ofOrder(reply) ?? (call.isWrite ? this.ofWrite(reply) : this.ofRead(reply));
     if (problem !== undefined)
-      this.findings.violate(problem[0], `session ${session}: the reply of zxid ${zxid} to ${textOf(call.operation)} ${problem[1]}`);
+      this.findings.violate(
+        problem[0],
+        `session ${session}: the reply of zxid ${zxid} to ${textOf(call.operation)} ${problem[1]}`,
+      );
     this.lastZxid = zxid;
   }
 

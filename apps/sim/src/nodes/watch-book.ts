@@ -89,7 +89,8 @@ export class WatchBook {
       return type === undefined;
     });
     const [told, expected] = [events.map(textOf), due].map((texts) => texts.toSorted().join(', '));
-    if (told !== expected) this.findings.violate('ordered-events', `setWatches at zxid ${zxid} told [${told}], not [${expected}]`);
+    if (told !== expected)
+      this.findings.violate('ordered-events', `setWatches at zxid ${zxid} told [${told}], not [${expected}]`);
     if (due.length > 0) this.findings.count('watch fired by setWatches');
     this.early = undefined;
     this.place = this.replay.steps.findLastIndex((step) => step.zxid <= zxid);
@@ -113,7 +114,9 @@ function lasts({ kind }: Watch): boolean {
 }
 
 function reports({ kind, path }: Watch, change: Change): boolean {
-  return reported[kind].includes(change.type) && (change.path === path || (kind === 'recursive' && change.path.startsWith(`${path}/`)));
+  return (
+    reported[kind].includes(change.type) && (change.path === path || (kind === 'recursive' && change.path.startsWith(`${path}/`)))
+  );
 }
 
 function kindSetBy(operation: Operation, error: number): Watch['kind'] | undefined {

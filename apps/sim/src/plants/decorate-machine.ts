@@ -7,7 +7,7 @@ import { steady } from './steady.ts';
 
 /** Clients take locks all the time, and there are no faults: any violation comes from the service. */
 export const busyLocks: Plant['change'] = (plan) =>
-  steady(plan, { workload: { clients: 6, operationsPerSecond: 200, keys: 6 }, actions: [] });
+  steady(plan, { workload: { clients: 6, operationsPerSecond: 200, keys: 6 }, nodeShare: 0, actions: [] });
 
 /** Returns the state machine with some of its methods replaced. */
 export function decorateMachine(machine: StateMachine, change: Partial<StateMachine>): StateMachine {

@@ -9,23 +9,30 @@ import type { ServiceUnderTest } from '../services.ts';
 import type { Plant } from './plant.ts';
 import { steady } from './steady.ts';
 
-const workload = { clients: 1, operationsPerSecond: 100, keys: 3 };
+const busyNodes = { workload: { clients: 1, operationsPerSecond: 50, keys: 3 }, nodeShare: 0.8 };
 
 const runs: Omit<Plant, 'name' | 'text'> = {
   workload: 'lock',
   plants: () => ({}),
   seeds: [1, 2, 3, 4, 5, 6],
   seconds: 3,
-  change: (plan) => steady(plan, { workload }),
+  change: (plan) => steady(plan, busyNodes),
 };
 
 /** One member after the other is cut off, briefly enough that its clients stay, and then needs a snapshot. */
 function lagging(plan: Plan): Plan {
-  const actions = [1, 2, 3].map((member) => {
-    return { atMs: member * 700, kind: 'isolate', member, peer: 0, forMs: 400, amount: 0 } as const;
+  const actions = [0, 1, 2, 3].map((turn) => {
+    return { atMs: 800 + turn * 550, kind: 'isolate', member: 1 + (turn % 3), peer: 0, forMs: 450, amount: 0 } as const;
   });
-  const core = { uncommittedBytes: 65_536, windowBytes: 8192, windowMessages: 4, memoryBytes: 0, messageBytes: 2048, tailBytes: 0 };
-  return steady(plan, { workload, actions, snapshotCount: 5, limits: { snapshotGrowthBytes: 0, core } });
+  const core = {
+    uncommittedBytes: 65_536,
+    windowBytes: 8192,
+    windowMessages: 4,
+    memoryBytes: 0,
+    messageBytes: 2048,
+    tailBytes: 0,
+  };
+  return steady(plan, { ...busyNodes, actions, snapshotCount: 5, segmentBytes: 4096, limits: { snapshotGrowthBytes: 0, core } });
 }
 
 type Change<T> = (options: ZooKeeperDeskOptions) => Partial<T>;

@@ -2,7 +2,7 @@ import { faultKinds, referencePlan } from '@quorate/simulator';
 import type { Plan } from '@quorate/simulator';
 
 /** The optional fields of a plan. */
-const optionalFields: Readonly<Record<OptionalKey<Plan>, true>> = { distancesMs: true, spares: true };
+const optionalFields: Readonly<Record<OptionalKey<Plan>, true>> = { distancesMs: true, nodeShare: true, spares: true };
 
 type OptionalKey<T> = { [K in keyof T]-?: undefined extends T[K] ? K : never }[keyof T];
 

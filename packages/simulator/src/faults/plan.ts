@@ -41,6 +41,8 @@ export interface Plan {
   readonly queueBytes: number;
   readonly disk: DiskPlan;
   readonly workload: WorkloadPlan;
+  /** For the lock service: the share of the operations that are writes of ZooKeeper's clients, below 1. Default: the seed chooses. */
+  readonly nodeShare?: number;
   /** The time at which the faults end. After it the cluster must answer requests again. */
   readonly chaosMs: number;
   /** Members whose disks may be damaged permanently. At least a majority stays undamaged. */
