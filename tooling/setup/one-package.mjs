@@ -18,7 +18,7 @@ export function assemble(tree, folders) {
     const { name, version, type } = manifest;
     mkdirSync(place, { recursive: true });
     writeFileSync(join(place, 'package.json'), `${JSON.stringify({ name, version, private: true, type })}\n`);
-    for (const part of ['dist', 'bin'])
+    for (const part of ['dist', 'bin', 'page'])
       if (existsSync(join(tree, folder, part)))
         cpSync(join(tree, folder, part), join(place, part), { recursive: true, filter: isForUsers });
     for (const file of textsBelow(place)) writeFileSync(file, linked(readFileSync(file, 'utf8'), file, files));

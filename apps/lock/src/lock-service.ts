@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { invariant } from '@quorate/interface';
-import type { Door, MemberFlags, Metrics, ServiceContext, ServiceDefinition } from '@quorate/server';
+import type { Door, Metrics, ServiceContext, ServiceDefinition } from '@quorate/server';
 import { openLockDoor, type LockDoor } from './door/lock-door.ts';
 import { requestMetrics } from './door/request-metrics.ts';
+import { hidesTree } from './door/tree-access.ts';
 import { decodeLockReply, lockQueries } from './machine/lock-commands.ts';
 import { lockStateMachine, type LockStateMachine } from './machine/lock-state-machine.ts';
 import { openZooKeeperDoor, type ZooKeeperDoor } from './zookeeper/node/zookeeper-door.ts';
@@ -69,12 +70,6 @@ function openDoor(context: ServiceContext, machine: LockStateMachine, requestTim
     health: () => context.health(),
     metrics: () => metrics.render(),
   });
-}
-
-/** True where every client of ZooKeeper's protocol must pass a test that callers of the HTTP API need not pass. */
-function hidesTree({ extra, clientTls, listenClientUrls, listenApiUrls }: MemberFlags): boolean {
-  const needsCertificate = clientTls?.trustedCaFile !== undefined && listenClientUrls.every((url) => url.startsWith('zks:'));
-  return extra.get('require-sasl') === true || (needsCertificate && listenApiUrls.some((url) => url.startsWith('http:')));
 }
 
 /** Wraps a state machine so that `restored` is called when a snapshot has replaced its state. */

@@ -59,7 +59,7 @@ describe('is answered with the right status', () => {
   });
 
   test('404 and 405: no such path, no such method', async () => {
-    for (const path of ['/', '/v1', '/v1/locks/', '/v1/locks//acquire', '/v1/locks/a/steal', '/v2/locks']) {
+    for (const path of ['/status/nothing.mjs', '/v1', '/v1/locks/', '/v1/locks//acquire', '/v1/locks/a/steal', '/v2/locks']) {
       const response = await fetch(`${url}${path}`);
       expect([path, response.status, await response.json()]).toMatchObject([path, 404, { code: 'E_ROUTE' }]);
     }

@@ -141,7 +141,8 @@ test('what the state machine answers', async () => {
     await call(cancel, { name: kind }, { session: b, request });
     for (const session of [a, a, 999]) await call(leave, { name: kind }, { session, token });
   }
-  for (const id of ['listLocks', 'getWaitGraph', 'listMembers', 'addMember', 'removeMember', 'promoteMember']) await call(id, {});
+  for (const id of ['listSessions', 'listLocks', 'getWaitGraph', 'listMembers', 'addMember', 'removeMember', 'promoteMember'])
+    await call(id, {});
   await call('acquireLock', { name: 'taken' }, { session: a, request: 21 });
   for (let i = 0; i < 2; i++) await call('forceRelease', { name: 'taken' });
   for (let i = 0; i < 2; i++) await call('closeSession', { session: b });
@@ -170,6 +171,7 @@ test('what the tree answers', async () => {
   member.behind = { older: ['n2'], unlinked: [] };
   await callAll(url, 'open', {});
   member.behind = undefined;
+  for (const route of only('getNode')) saw(route, (await ask(url, 'GET', `${route.path}?path=/missing`)).status);
   const hiding = await openTestDoors(1, { hidesTree: true });
   await callAll(hiding.urls[0] ?? '', 'open', {});
   await hiding.close();

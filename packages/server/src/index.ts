@@ -53,6 +53,8 @@ export type {
   ServiceDefinition,
   StateMachineContext,
 } from './service.ts';
+export { peerProgress, protocolState } from './status-page/protocol-state.ts';
+export { statusPageFiles } from './status-page/status-page-files.ts';
 export { peerUrlsOf } from './url-flags.ts';
 export { examineDirectory } from './offline/examine-directory.ts';
 export type { ExaminedDirectory } from './offline/examine-directory.ts';

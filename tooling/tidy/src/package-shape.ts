@@ -83,11 +83,11 @@ function hasEntryShape(target: unknown): boolean {
   return stem !== undefined && conditions['types'] === `./dist/${stem}.d.ts` && conditions['default'] === `./dist/${stem}.js`;
 }
 
-/** `dist` and `src` are always published; `bin` and `proto` where they exist. */
+/** `dist` and `src` are always published; `bin`, `page` and `proto` where they exist. */
 function published({ folder, manifest }: WorkspacePackage, files: readonly SourceFile[]): string[] {
   const wrong: string[] = [];
   const has = (name: string): boolean => files.some(({ path }) => path.startsWith(`${folder}/${name}/`));
-  const expected = ['dist', 'src', ...['bin', 'proto'].filter(has)];
+  const expected = ['dist', 'src', ...['bin', 'page', 'proto'].filter(has)];
   if ((manifest.files ?? []).toSorted().join() !== expected.toSorted().join())
     wrong.push(`files: write ${JSON.stringify(expected)}`);
   if (manifest.publishConfig?.['access'] !== 'public' || manifest.publishConfig['provenance'] !== true) {

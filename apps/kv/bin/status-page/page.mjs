@@ -1,9 +1,8 @@
 import { liveChart } from './chart.mjs';
+import { count, element, fetchJson, fill, protocols, showSilence, showVerdict, size, tile } from './view.mjs';
 
 const pauseMs = 1000;
-const patienceMs = 4000;
 
-const protocols = { raft: 'Raft', 'multi-paxos': 'Multi-Paxos', zab: 'ZAB' };
 const alarmTexts = {
   NOSPACE: 'Alarm NOSPACE: the store is full and refuses puts. Delete keys and compact, then run “etcdctl alarm disarm”.',
   CORRUPT: 'Alarm CORRUPT: the store refuses all changes until the alarm is disarmed.',
@@ -18,29 +17,19 @@ let answeredAt;
 await refresh();
 
 async function refresh() {
-  const report = await fetchReport();
+  const answer = await fetchJson('status.json');
+  const report = answer?.ok === true ? answer.body : undefined;
   setTimeout(refresh, pauseMs);
   main.classList.toggle('stale', report === undefined);
   showRates(report);
   previous = report;
   if (report === undefined) {
-    const age = answeredAt === undefined ? '' : ` The figures below are from ${answeredAt.toLocaleString()}.`;
-    showVerdict('No answer', [`This member does not answer.${age} The page keeps asking.`]);
+    showSilence(answeredAt);
     return;
   }
   answeredAt = new Date();
   main.hidden = false;
   showReport(report);
-}
-
-/** Undefined where the member is gone, or a proxy answers in its place. */
-async function fetchReport() {
-  try {
-    const response = await fetch('status.json', { signal: AbortSignal.timeout(patienceMs) });
-    return response.ok ? await response.json() : undefined;
-  } catch {
-    return undefined;
-  }
 }
 
 function showRates(report) {
@@ -86,16 +75,6 @@ function showHealth({ health, alarms, leader, members }) {
   else showVerdict(missing.length > 0 ? 'Degraded' : 'Healthy', problems);
 }
 
-function showVerdict(verdict, problems) {
-  document.title = `${verdict} · ${document.querySelector('#name').textContent} · Quorate`;
-  document.querySelector('#verdict').className = problems.length === 0 ? 'good' : 'bad';
-  fill('verdict', [verdict]);
-  fill(
-    'problems',
-    problems.map((problem) => element('p', '', problem)),
-  );
-}
-
 function showTiles({ leader, members, store, alarms }) {
   fill('tiles', [
     tile('Leader', leader ?? 'none', `${members.filter(({ isLinked }) => isLinked).length} of ${members.length} connected`),
@@ -105,10 +84,6 @@ function showTiles({ leader, members, store, alarms }) {
     tile('Leases', count(store.leases), 'in the cluster'),
     tile('Alarms', count(alarms.length), alarms.join(', ') || 'none raised'),
   ]);
-}
-
-function tile(label, value, note) {
-  return element('div', '', element('dt', '', label), element('dd', 'value', value), element('dd', 'note', note));
 }
 
 function memberRow({ name, id, role, isSelf, isLinked, lag, clientUrls }) {
@@ -130,37 +105,4 @@ function showFacts(id, facts) {
     id,
     facts.map(([label, value]) => element('div', '', element('dt', '', label), element('dd', '', value))),
   );
-}
-
-/** Strings become text and never markup, whatever a member is called. */
-function element(tag, className, ...children) {
-  const made = Object.assign(document.createElement(tag), { className });
-  made.append(...children);
-  return made;
-}
-
-function fill(id, children) {
-  update(document.querySelector(`#${id}`), element('div', '', ...children));
-}
-
-/** Replaces only what differs, so that focus and selections stay, and screen readers do not repeat themselves. */
-function update(shown, wanted) {
-  const children = [...wanted.childNodes];
-  if (children.length !== shown.childNodes.length) shown.replaceChildren(...children);
-  else
-    for (const [place, child] of children.entries()) {
-      const old = shown.childNodes[place];
-      if (old.cloneNode().isEqualNode(child.cloneNode())) update(old, child);
-      else old.replaceWith(child);
-    }
-}
-
-function count(value) {
-  return Number.isFinite(value) ? value.toLocaleString('en') : '–';
-}
-
-function size(bytes) {
-  if (bytes === undefined) return '–';
-  const power = Math.min(4, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
-  return `${count(Number((bytes / 1024 ** power).toFixed(1)))} ${['B', 'KiB', 'MiB', 'GiB', 'TiB'][power]}`;
 }

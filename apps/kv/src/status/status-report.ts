@@ -2,11 +2,11 @@ import { emptyBytes } from '@quorate/codec-protobuf/etcd';
 import type { Config, MemberId } from '@quorate/interface';
 import { memberName } from '@quorate/replica';
 import type { ReplicaStatus } from '@quorate/replica';
+import { peerProgress, protocolState } from '@quorate/server';
 import type { Health } from '@quorate/server';
 import type { EtcdService } from '../etcd/etcd-service.ts';
 import { raisedAlarms } from '../http/health-checks.ts';
 import type { CallMeter } from '../metrics/call-meter.ts';
-import { peerPositions, protocolState } from './protocol-state.ts';
 
 /** What the status page shows. It needs no credentials, so it has no key, value, user or id of a lease. */
 export function statusReport(service: EtcdService, { writes }: CallMeter, health: Health): object {
@@ -55,9 +55,9 @@ function membersOf(
   nameOf: (id: MemberId) => string,
 ): readonly object[] {
   // Only a leader hears how far the others are.
-  const positions = peerPositions(leader === self ? (core?.detail ?? {}) : {});
+  const peers = peerProgress(leader === self ? (core?.detail ?? {}) : {});
   return config.members.map(({ id }) => {
-    const position = positions.get(id);
+    const position = peers.get(id)?.position;
     const role = config.learners.includes(id) ? 'learner' : 'voter';
     return {
       name: nameOf(id),

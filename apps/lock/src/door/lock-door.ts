@@ -4,6 +4,7 @@ import { httpFront, openDoorPorts, type HttpFrontOptions, type TlsOptions } from
 import { LockApi, type LockApiOptions } from './lock-api.ts';
 import { lockServer } from './lock-server.ts';
 import { lockApiRoutes, openApiText } from './open-api.ts';
+import { pageRoutes } from './status-routes.ts';
 
 /** The options of the HTTP/JSON listener. */
 export interface LockDoorOptions extends Omit<LockApiOptions, 'openApi'>, Pick<HttpFrontOptions, 'hosts' | 'origins'> {
@@ -39,7 +40,7 @@ export async function openLockDoor(options: LockDoorOptions): Promise<LockDoor> 
   const api = new LockApi({ ...options, openApi: openApiText(options.version) });
   const front = httpFront(options);
   const ports = openDoorPorts(options.listenUrls, {
-    createServer: () => lockServer({ ...options, api, routes: lockApiRoutes, front }),
+    createServer: () => lockServer({ ...options, api, routes: [...lockApiRoutes, ...pageRoutes], front }),
     tls: options.tls,
     trouble: (text) => options.logger.warn(text),
   });

@@ -6,18 +6,22 @@ import { lockRoutes } from './lock-routes.ts';
 import { memberRoutes } from './member-routes.ts';
 import { nodeLockRoutes } from './node-lock-routes.ts';
 import { contenderSchema, nodeLockSchema } from './node-lock-view.ts';
+import { nodeRoutes, statSchema } from './node-routes.ts';
 import { answersOf, pathSchemas, type Route, type RouteAnswer } from './route.ts';
 import { grantSchema, holderSchema, leaderSchema, lockSchema, sessionSchema, waiterSchema, waitingSchema } from './schemas.ts';
 import { sessionRoutes } from './session-routes.ts';
+import { statusRoutes } from './status-routes.ts';
 
 /** All routes of the API. */
 export const lockApiRoutes: readonly Route[] = [
   ...sessionRoutes,
   ...lockRoutes,
   ...nodeLockRoutes,
+  ...nodeRoutes,
   ...electionRoutes,
   ...clusterRoutes,
   ...memberRoutes,
+  ...statusRoutes,
 ];
 
 /** Schemas that the description defines once and refers to by name. */
@@ -30,6 +34,7 @@ const named: ReadonlyMap<unknown, string> = new Map<unknown, string>([
   [lockSchema, 'Lock'],
   [contenderSchema, 'Contender'],
   [nodeLockSchema, 'NodeLock'],
+  [statSchema, 'Stat'],
   [sessionSchema, 'Session'],
   [leaderSchema, 'Leader'],
 ]);

@@ -6,6 +6,11 @@ export const text = (description: string): JsonSchema => ({ type: 'string', desc
 export const count = (description: string): JsonSchema => ({ type: 'integer', minimum: 0, maximum: largest, description });
 export const list = (items: JsonSchema): JsonSchema => ({ type: 'array', items });
 
+/** The schema of a value that is null in the described case. */
+export function orNull(schema: JsonSchema, description: string): JsonSchema {
+  return { oneOf: [schema, { type: 'null', description }] };
+}
+
 /** The schema of an object in an answer. All of these fields are present; later versions may add others. */
 export function record(properties: Readonly<Record<string, JsonSchema>>): JsonSchema {
   return { type: 'object', properties, required: Object.keys(properties) };

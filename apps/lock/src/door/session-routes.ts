@@ -4,7 +4,8 @@ import { nodeLockCommand } from '../machine/nodes/node-lock-commands.ts';
 import type { Call } from './call.ts';
 import type { LockApi } from './lock-api.ts';
 import { consistencySchema, replicaErrors, sessionErrors, type Route } from './route.ts';
-import { doneSchema, form, metadata, nameText, record, sessionId, sessionSchema, ttlMs } from './schemas.ts';
+import { doneSchema, form, limit, metadata, nameText, record, sessionId, sessionSchema, ttlMs } from './schemas.ts';
+import { listSessions, sessionListSchema } from './session-list.ts';
 import { aclErrors, addressOf, hasTree } from './tree-access.ts';
 
 const utf8 = new TextDecoder();
@@ -25,6 +26,25 @@ export const sessionRoutes: readonly Route[] = [
         if (reply.kind === 'session-opened') call.json(201, { session: reply.session, ttlMs: reply.ttlMs });
       });
     },
+  },
+  {
+    method: 'GET',
+    path: '/v1/sessions',
+    id: 'listSessions',
+    summary: 'Lists the sessions of both protocols. The leader also tells how near each is to expiry.',
+    query: {
+      order: {
+        type: 'string',
+        enum: ['session', 'suspicion'],
+        default: 'session',
+        description: 'suspicion: nearest to expiry first',
+      },
+      after: { ...sessionId, description: 'only higher numbers: the last one of the page before, in the order session' },
+      limit,
+      consistency: consistencySchema,
+    },
+    answers: { 200: { description: 'the sessions', schema: sessionListSchema }, ...replicaErrors },
+    serve: (api, call) => api.query(call, lockQueries.totals(), () => call.json(200, listSessions(api.options.machine, call))),
   },
   {
     method: 'POST',

@@ -1,3 +1,4 @@
+import type { MemberFlags } from '@quorate/server';
 import { permissions } from '../jute/codes.ts';
 import { allows } from '../machine/nodes/acl.ts';
 import { anonymousAt } from '../machine/nodes/node-lock-commands.ts';
@@ -24,6 +25,13 @@ const hidden = doorError(
   'this member shows nodes only to clients that have proved who they are, which HTTP callers cannot. Use a ZooKeeper client.',
 );
 
+/** True where every client of ZooKeeper's protocol must pass a test that callers of the HTTP API need not pass. */
+export function hidesTree(flags: Pick<MemberFlags, 'extra' | 'clientTls' | 'listenClientUrls' | 'listenApiUrls'>): boolean {
+  const { extra, clientTls, listenClientUrls, listenApiUrls } = flags;
+  const needsCertificate = clientTls?.trustedCaFile !== undefined && listenClientUrls.every((url) => url.startsWith('zks:'));
+  return extra.get('require-sasl') === true || (needsCertificate && listenApiUrls.some((url) => url.startsWith('http:')));
+}
+
 /** The caller's address as lists of the scheme `ip` name it; empty where the caller may not use the tree. */
 export function addressOf({ options }: LockApi, { request }: Call): string {
   return options.hidesTree === true ? '' : (request.socket.remoteAddress ?? '').replace(/^::ffff:(?=\d+\.)|%.*$/gu, '');
@@ -32,15 +40,15 @@ export function addressOf({ options }: LockApi, { request }: Call): string {
 /** The tree as one caller may see it. Valid until the next command. */
 export interface TreeView {
   readonly tree: NodeTree;
-  /** Tests for the permission to read, unless another one is given. */
-  readonly may: (node: TreeNode, permission?: number) => boolean;
+  /** True where the caller may read the node. */
+  readonly may: (node: TreeNode) => boolean;
 }
 
 /** Calls `use` once this member's tree is as new as the call's consistency demands. */
 export function readTree(api: LockApi, call: Call, use: (view: TreeView) => void): void {
   if (api.options.hidesTree === true) return call.fail(hidden);
   const caller = anonymousAt(addressOf(api, call));
-  const may: TreeView['may'] = (node, permission = permissions.read) => allows(node.acl, caller, permission);
+  const may: TreeView['may'] = (node) => allows(node.acl, caller, permissions.read);
   const read: UseReply = () => use({ tree: api.options.machine.tree, may });
   return api.query(call, lockQueries.totals(), read);
 }

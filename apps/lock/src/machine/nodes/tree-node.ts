@@ -83,6 +83,11 @@ export class TreeNode implements Recorded {
     return this.children?.size ?? 0;
   }
 
+  /** Creations and deletions of children together. */
+  get cversion(): number {
+    return (2 * this.created - this.childCount) | 0;
+  }
+
   get dataBytes(): number {
     return this.data?.length ?? 0;
   }
@@ -96,8 +101,7 @@ export class TreeNode implements Recorded {
   writeStat(writer: JuteWriter): void {
     const { childCount } = this;
     writer.long(this.czxid).long(this.mzxid).long(this.ctime).long(this.mtime).int(this.version);
-    // Creations and deletions of children together.
-    writer.int((2 * this.created - childCount) | 0);
+    writer.int(this.cversion);
     writer.int(this.aversion).long(this.owner).int(this.dataBytes).int(childCount).long(this.pzxid);
   }
 

@@ -43,10 +43,18 @@ interface PeerPosition {
   readonly match?: number;
   readonly reportedUpTo?: number;
   readonly acked?: number;
+  readonly heardAt?: number;
 }
 
-/** The index up to which each other member has confirmed the leader's log. Those that have confirmed nothing to it are missing. */
-export function peerPositions({ peers = [] }: { readonly peers?: readonly PeerPosition[] }): ReadonlyMap<MemberId, number> {
-  const positions = peers.map(({ id, match, reportedUpTo, acked }) => [id, match ?? reportedUpTo ?? acked ?? 0] as const);
-  return new Map(positions.filter(([, position]) => position > 0));
+/**
+ * From the `detail` of a leader's core: the index up to which each other member has confirmed the log, and the monotonic time of its last
+ * message. Those that have confirmed nothing to this leader are missing.
+ */
+export function peerProgress(detail: object): ReadonlyMap<MemberId, { readonly position: number; readonly heardAtMs: number }> {
+  const { peers = [] }: { readonly peers?: readonly PeerPosition[] } = detail;
+  const progress = peers.map(
+    ({ id, match, reportedUpTo, acked, heardAt = 0 }) =>
+      [id, { position: match ?? reportedUpTo ?? acked ?? 0, heardAtMs: heardAt }] as const,
+  );
+  return new Map(progress.filter(([, { position }]) => position > 0));
 }

@@ -1,0 +1,106 @@
+import { link, pager, place } from './place.mjs';
+import { count, element } from './view.mjs';
+
+/** A table whose cells are texts, elements, or lists of them. */
+export function table(titles, rows) {
+  const row = (tag, cells) => element('tr', '', ...cells.map((cell) => element(tag, '', ...[cell].flat())));
+  return element(
+    'table',
+    '',
+    element('thead', '', row('th', titles)),
+    element('tbody', '', ...rows.map((cells) => row('td', cells))),
+  );
+}
+
+export function note(text) {
+  return element('p', 'note', text.length > 80 ? `${text.slice(0, 80)}…` : text);
+}
+
+export function empty(text) {
+  return element('p', 'empty', text);
+}
+
+export function duration(ms) {
+  if (ms === null) return '–';
+  return ms < 1000 ? `${ms} ms` : `${count(Number((ms / 1000).toFixed(1)))} s`;
+}
+
+function bar(share, isBad, label) {
+  return Object.assign(element('progress', isBad ? 'bad' : 'good'), { value: share, ariaLabel: label });
+}
+
+export function membersView({ members }) {
+  const linkOf = ({ isSelf, isLinked, trouble }) => {
+    if (isSelf) return 'this one';
+    return isLinked ? element('span', 'good', 'up') : [element('span', 'bad', 'down'), note(trouble)];
+  };
+  const rows = members
+    .toSorted((one, other) => one.name.localeCompare(other.name))
+    .map((one) => [one.name, element('span', one.role, one.role), linkOf(one), duration(one.silentMs), count(one.lag)]);
+  return [table(['Name', 'Role', 'Link', 'Silent', 'Lag'], rows)];
+}
+
+export function suspicionView({ suspicion, sessions, leader }) {
+  if (leader === null) return [empty('Without a leader no session expires.')];
+  if (suspicion === null)
+    return [empty(`Only the leader times the sessions. The page of ${leader} shows how near they are to expiry.`)];
+  const rows = suspicion.map((number, quarter) => {
+    const label = `${25 * quarter} to ${25 * quarter + 25} %`;
+    return [label, bar(number / Math.max(sessions, 1), quarter >= 2, label), count(number)];
+  });
+  return [
+    table(['Time used without a renewal', '', 'Sessions'], rows),
+    note('Clients renew after a third of their time. At 100 % a session expires.'),
+  ];
+}
+
+export function sessionsView({ sessions, more }) {
+  const isByNumber = place().order === 'session';
+  const rows = sessions.map(({ session, name, protocol, holding, waiting, nodes, silentMs, ttlMs }) => [
+    [`${session} `, element('span', 'note', protocol === 'http' ? 'HTTP' : `ZooKeeper 0x${session.toString(16)}`), note(name)],
+    waiting > 0 ? [count(holding), note(`+${count(waiting)} wait`)] : count(holding),
+    count(nodes),
+    silentMs === null
+      ? `– of ${duration(ttlMs)}`
+      : [bar(silentMs / ttlMs, silentMs >= ttlMs / 2, 'Silence'), note(`${duration(silentMs)} of ${duration(ttlMs)}`)],
+  ]);
+  const other = isByNumber
+    ? link('Nearest to expiry first', { order: '', session: '' })
+    : link('All, by number', { order: 'session' });
+  return [
+    rows.length === 0 ? empty('No sessions.') : table(['Session', 'Locks', 'Nodes', 'Silent'], rows),
+    pager('session', more && isByNumber ? sessions.at(-1).session : undefined, other),
+  ];
+}
+
+export function locksView({ locks, more }) {
+  const views = locks.flatMap((lock) => {
+    const title = lock.permits > 0 ? `${lock.name} (${count(lock.permits)} permits)` : lock.name;
+    const delays = lock.delays.map((delay) =>
+      row({ ...delay, mode: '', metadata: `gone; delay ${duration(delay.delayMs)}` }, 'delay', 'bad'),
+    );
+    return queueView(title, lock, delays);
+  });
+  return [...(views.length === 0 ? [empty('No locks are in use.')] : views), pager('lock', more ? locks.at(-1).name : undefined)];
+}
+
+export function nodeLocksView({ locks, more }) {
+  const views = locks.flatMap((lock) => queueView(link(lock.path, { path: lock.path, child: '' }), lock, []));
+  const none = empty('No lock nodes that anonymous callers may see.');
+  return [...(views.length === 0 ? [none] : views), pager('nodeLock', more ? locks.at(-1).path : undefined)];
+}
+
+function queueView(title, { holders, waiters, holding, waiting }, delays) {
+  const rows = [
+    ...holders.map((holder) => row(holder, 'holds', 'good')),
+    ...delays,
+    ...waiters.map((waiter, ahead) => row(waiter, `waits #${ahead + 1}`, '')),
+  ];
+  const isCut = holders.length < holding || waiters.length < waiting;
+  const rest = isCut ? [note(`${count(holding)} hold and ${count(waiting)} wait in all.`)] : [];
+  return [element('h3', '', title), table(['Session', 'State', 'Mode', 'Token'], rows), ...rest];
+}
+
+function row({ session, metadata, mode, token }, state, className) {
+  return [[String(session || '–'), note(metadata)], element('span', className, state), mode, String(token || '–')];
+}
