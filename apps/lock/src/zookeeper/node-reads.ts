@@ -10,11 +10,20 @@ import type { Connection } from './connection.ts';
 import { deskLimits } from './desk-options.ts';
 import { watchKinds } from './watch-table.ts';
 
+interface Read {
+  readonly type: number;
+  readonly path: string;
+  readonly watches: boolean;
+}
+
 /** Serves the reads of one node, from this member's own tree. The body of the reply is added to `reply`. */
 export function readNode(connection: Connection, type: number, reader: JuteReader, reply: JuteWriter): ErrorCode {
   const path = reader.text();
   const watches = type !== opCodes.getAcl && type !== opCodes.getAllChildrenNumber && reader.bool();
-  if (reader.failed) return errorCodes.marshalling;
+  return reader.failed ? errorCodes.marshalling : answerRead(connection, { type, path, watches }, reply);
+}
+
+function answerRead(connection: Connection, { type, path, watches }: Read, reply: JuteWriter): ErrorCode {
   const node = connection.desk.tree.get(path);
   if (node === undefined) {
     if (type !== opCodes.exists) return errorCodes.noNode;
@@ -41,13 +50,15 @@ function writeChildren(reply: JuteWriter, { path, parent, children, childCount }
   for (const child of children ?? []) reply.text(child.path, nameAt);
 }
 
-/** Serves several reads from one state. Each has its own result. */
+/** Serves several reads from one state. Each has its own result. As in ZooKeeper they set no watches, even where they ask to. */
 export function multiRead(connection: Connection, reader: JuteReader, reply: JuteWriter): ErrorCode {
   for (let type = readMultiHeader(reader); type !== undefined; type = readMultiHeader(reader)) {
     const before = reply.length;
     if ((type !== opCodes.getData && type !== opCodes.getChildren) || before > deskLimits.replyBytes)
       return errorCodes.marshalling;
-    const error = readNode(connection, type, reader, writeMultiHeader(reply, type));
+    const path = reader.text();
+    reader.bool();
+    const error = answerRead(connection, { type, path, watches: false }, writeMultiHeader(reply, type));
     if (error === errorCodes.ok) continue;
     reply.cut(before);
     writeMultiError(reply, error);
@@ -61,6 +72,6 @@ export function getEphemerals(connection: Connection, reader: JuteReader, reply:
   const prefix = reader.text();
   if (reader.failed) return errorCodes.marshalling;
   const paths = Array.from(connection.desk.tree.ephemeralsOf(connection.session), ({ path }) => path);
-  reply.texts(prefix.trim() === '' ? paths : paths.filter((path) => path.startsWith(prefix)));
+  reply.texts(['', '/'].includes(prefix.trim()) ? paths : paths.filter((path) => path.startsWith(prefix)));
   return errorCodes.ok;
 }

@@ -1,7 +1,6 @@
 import { errorCodes, eventTypes, opCodes } from '../jute/codes.ts';
 import type { ErrorCode } from '../jute/codes.ts';
 import type { JuteReader } from '../jute/jute-reader.ts';
-import { isValidPath } from '../machine/nodes/node-path.ts';
 import type { Connection } from './connection.ts';
 import { watchKinds } from './watch-table.ts';
 
@@ -14,7 +13,6 @@ export function addWatch(connection: Connection, reader: JuteReader): ErrorCode 
   const path = reader.text();
   const kind = addedKinds[reader.int()];
   if (reader.failed || kind === undefined) return errorCodes.marshalling;
-  if (!isValidPath(path)) return errorCodes.badArguments;
   connection.watch(path, kind);
   return errorCodes.ok;
 }

@@ -60,7 +60,8 @@ function isValid({ scheme, id }: Identity): boolean {
     case 'x509':
       return id.includes('=');
     default:
-      return scheme === 'sasl' && id !== '';
+      // A name alone, or a principal of Kerberos with its realm.
+      return scheme === 'sasl' && /^(?:[^@]*|[^/@]*(?:\/[^/@]*)?@[^/@]*)$/u.test(id);
   }
 }
 

@@ -9,7 +9,7 @@ import type { NodeTree } from './node-tree.ts';
 import { Quotas } from './quotas.ts';
 import { treeLimits } from './tree-limits.ts';
 import type { NodeFields, TreeNode } from './tree-node.ts';
-import { isCreate } from './write-request.ts';
+import { hasTtl, isCreate } from './write-request.ts';
 import type { WriteRequest } from './write-request.ts';
 
 /** The client of a write. */
@@ -79,10 +79,13 @@ export class NodeWrites {
     this.tree.delete(node);
   }
 
-  private create({ path, data, acl: requested, number: flags, ttlMs }: WriteRequest, client: Writer): TreeNode | ErrorCode {
-    const hasTtl = flags === createFlags.ttl || flags === createFlags.sequentialTtl;
+  private create({ type, path, data, acl: requested, number: flags, ttlMs }: WriteRequest, client: Writer): TreeNode | ErrorCode {
+    const isTimed = type === opCodes.createTtl;
+    // As in ZooKeeper the type makes a container, whatever the flags say.
+    const isContainer = type === opCodes.createContainer;
+    const isEphemeral = !isContainer && (flags === createFlags.ephemeral || flags === createFlags.ephemeralSequential);
     if (flags < 0 || flags > createFlags.sequentialTtl || !hasParent(path)) return errorCodes.badArguments;
-    if (hasTtl ? ttlMs < 1 || ttlMs > treeLimits.maxTtlMs : ttlMs >= 0) return errorCodes.badArguments;
+    if (isTimed !== hasTtl(flags) || (isTimed && (ttlMs < 1 || ttlMs > treeLimits.maxTtlMs))) return errorCodes.badArguments;
     const acl = resolveAcl(requested, client);
     if (acl === undefined) return errorCodes.invalidAcl;
     const parent = this.tree.get(parentOf(path));
@@ -92,9 +95,9 @@ export class NodeWrites {
       path: sequentialFlags.has(flags) ? path + sequenceSuffix(parent.created) : path,
       data,
       acl,
-      owner: flags === createFlags.ephemeral || flags === createFlags.ephemeralSequential ? client.session : 0,
-      isContainer: flags === createFlags.container,
-      ttlMs: hasTtl ? ttlMs : 0,
+      owner: isEphemeral ? client.session : 0,
+      isContainer,
+      ttlMs: isTimed ? ttlMs : 0,
     });
   }
 
@@ -107,12 +110,15 @@ export class NodeWrites {
     if (node === undefined) return errorCodes.noNode;
     const isCheck = request.type === opCodes.check;
     if (!allows(node.acl, client, isCheck ? permissions.read : permissions.write)) return errorCodes.noAuth;
-    if (!matches(request, node.version)) return errorCodes.badVersion;
-    return isCheck ? node : this.setData(node, request.data);
+    if (!isCheck) return this.setData(node, request);
+    return matches(request, node.version) ? node : errorCodes.badVersion;
   }
 
-  private setData(node: TreeNode, data: Uint8Array | undefined): TreeNode | ErrorCode {
+  private setData(node: TreeNode, request: WriteRequest): TreeNode | ErrorCode {
+    const { data } = request;
     const bytes = (data?.length ?? 0) - node.dataBytes;
+    if (!matches(request, node.version))
+      return this.quotas.refuses(node.path, { count: 0, bytes }) ? errorCodes.quotaExceeded : errorCodes.badVersion;
     if (bytes > 0 && this.tree.bytes > treeLimits.bytes) return errorCodes.quotaExceeded;
     if (bytes !== 0 && !this.quotas.admit(node.path, { count: 0, bytes })) return errorCodes.quotaExceeded;
     this.tree.setData(node, data);

@@ -5,6 +5,9 @@ import type { TreeNode } from './tree-node.ts';
 
 const limitsName = '/zookeeper_limits';
 const usageName = '/zookeeper_stats';
+/** The names of the limits in the data of `zookeeper_limits`. */
+const softLimits = { count: 'count', bytes: 'bytes' };
+const hardLimits = { count: 'countHardLimit', bytes: 'byteHardLimit' };
 
 /** The number of nodes of a subtree, and the size of their data; or a change of both. */
 export interface Usage {
@@ -33,15 +36,17 @@ export class Quotas {
   admit(path: string, change: Usage): boolean {
     const quota = this.above(path);
     if (quota === undefined) return true;
-    const count = Math.max(numberIn(quota.usage, 'count'), 0) + change.count;
-    const bytes = Math.max(numberIn(quota.usage, 'bytes'), 0) + change.bytes;
-    const exceeds = (countName: string, bytesName: string): boolean =>
-      (change.count > 0 && isBeyond(count, numberIn(quota.limits, countName))) ||
-      (change.bytes > 0 && isBeyond(bytes, numberIn(quota.limits, bytesName)));
-    if (exceeds('countHardLimit', 'byteHardLimit')) return false;
-    if (exceeds('count', 'bytes')) this.tree.emit({ type: 'quota-exceeded', path: quota.path, count, bytes });
-    this.note(quota, { count, bytes });
+    if (exceeds(quota, change, hardLimits)) return false;
+    const usage = usageAfter(quota, change);
+    if (exceeds(quota, change, softLimits)) this.tree.emit({ type: 'quota-exceeded', path: quota.path, ...usage });
+    this.note(quota, usage);
     return true;
+  }
+
+  /** True where a change at a path would go beyond a hard limit. */
+  refuses(path: string, change: Usage): boolean {
+    const quota = this.above(path);
+    return quota !== undefined && exceeds(quota, change, hardLimits);
   }
 
   /** Called for each new node. One that completes a quota has its subtree measured. */
@@ -82,6 +87,19 @@ export function usageOf(top: TreeNode | undefined): Usage {
     for (const child of node.children ?? []) open.push(child);
   }
   return usage;
+}
+
+function usageAfter({ usage }: Quota, { count, bytes }: Usage): Usage {
+  return { count: Math.max(numberIn(usage, 'count'), 0) + count, bytes: Math.max(numberIn(usage, 'bytes'), 0) + bytes };
+}
+
+/** Only growth exceeds a limit, so that a subtree which is beyond it can always shrink. */
+function exceeds(quota: Quota, change: Usage, names: typeof softLimits): boolean {
+  const { count, bytes } = usageAfter(quota, change);
+  return (
+    (change.count > 0 && isBeyond(count, numberIn(quota.limits, names.count))) ||
+    (change.bytes > 0 && isBeyond(bytes, numberIn(quota.limits, names.bytes)))
+  );
 }
 
 function isBeyond(value: number, limit: number): boolean {

@@ -1,4 +1,4 @@
-import { opCodes } from '../../jute/codes.ts';
+import { createFlags, opCodes } from '../../jute/codes.ts';
 import type { JuteReader } from '../../jute/jute-reader.ts';
 import { readAcl, readMultiHeader } from '../../jute/records.ts';
 import type { Acl } from './acl.ts';
@@ -19,6 +19,10 @@ const noAcl: Acl = [];
 
 export function isCreate(type: number): boolean {
   return type === opCodes.create || type === opCodes.create2 || type === opCodes.createContainer || type === opCodes.createTtl;
+}
+
+export function hasTtl(flags: number): boolean {
+  return flags === createFlags.ttl || flags === createFlags.sequentialTtl;
 }
 
 /** Reads the body of a write; undefined where it is malformed, or no write. */
@@ -42,9 +46,18 @@ export function readWrite(type: number, reader: JuteReader): WriteRequest | unde
 export function readMulti(reader: JuteReader): readonly WriteRequest[] | undefined {
   const requests: WriteRequest[] = [];
   for (let type = readMultiHeader(reader); type !== undefined; type = readMultiHeader(reader)) {
-    const request = type === opCodes.setAcl ? undefined : readWrite(type, reader);
+    const read = type === opCodes.setAcl ? undefined : readWrite(type, reader);
+    const request = read !== undefined && isCreate(type) ? createInMulti(read) : read;
     if (request === undefined) return undefined;
     requests.push(request);
   }
   return reader.failed ? undefined : requests;
+}
+
+/** Inside a multi ZooKeeper goes by the flags of a create where its type says otherwise, or takes the whole request for malformed. */
+function createInMulti(request: WriteRequest): WriteRequest | undefined {
+  const { type, number: flags } = request;
+  if (flags === createFlags.container) return { ...request, type: opCodes.createContainer, ttlMs: -1 };
+  if (type === opCodes.createTtl) return hasTtl(flags) ? request : { ...request, type: opCodes.create, ttlMs: -1 };
+  return flags < 0 || flags > createFlags.container ? undefined : request;
 }
