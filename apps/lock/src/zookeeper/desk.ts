@@ -175,7 +175,7 @@ export class Desk implements ZooKeeperDesk {
     const connection = this.bySession.get(session);
     if (connection === undefined) return;
     this.bySession.delete(session);
-    this.watches.removeAll(connection);
+    // A client that ends its session keeps its watches until the reply, and hears of the end of its own nodes.
     if (cause === 'attached' || !connection.isEnding) connection.close();
   }
 

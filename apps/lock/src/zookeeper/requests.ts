@@ -81,6 +81,8 @@ function answer(connection: Connection, xid: number, type: number, reader: JuteR
   const { writer, tree } = connection.desk;
   const reply = beginReply(writer, xid, type === opCodes.auth ? 0 : tree.zxid);
   const error = writeBody(connection, type, reader, reply);
+  // ZooKeeper gives an unknown request the zxid -1: both halves of it, behind length and xid.
+  if (error === errorCodes.unimplemented) for (const at of [8, 12]) reply.setInt(at, -1);
   // Java's client reads a token from each reply to SASL. Without one it would reconnect for ever, and never report the refusal.
   const refusesSasl = type === opCodes.sasl && error !== errorCodes.ok;
   connection.send(refusesSasl ? endRefusalWithToken(reply, error) : endReply(reply, error));

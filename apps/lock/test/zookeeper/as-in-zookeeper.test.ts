@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { treeCommands } from '../../src/machine/nodes/tree-commands.ts';
-import { createFlags, errorCodes, permissions } from '../../src/zookeeper/index.ts';
+import { createFlags, errorCodes, eventTypes, permissions } from '../../src/zookeeper/index.ts';
 import { bytes, HeldMember } from './held-member.ts';
 
 // The values are ZooKeeper 3.9.6's. tooling/interop/test/zookeeper-oracle compares with a running one.
@@ -58,6 +58,15 @@ describe('as in ZooKeeper', () => {
     expect(names).toEqual(['/a']);
   });
 
+  test('a client that closes its session hears of the end of its nodes before the reply', () => {
+    const member = new HeldMember();
+    const client = member.connect();
+    client.send(create('/a', { flags: createFlags.ephemeral }), { op: 'exists', path: '/a', watch: true });
+    client.send({ op: 'addWatch', path: '/b', mode: 0 }, { op: 'closeSession' });
+    expect(client.heard.slice(3)).toMatchObject([{ type: eventTypes.deleted, path: '/a' }, { error: errorCodes.ok }]);
+    expect(member.desk.load().watches).toBe(0);
+  });
+
   test('a hard quota is checked before the version', () => {
     const client = underQuota('byteHardLimit=5');
     const errorOf = (text) => client.send({ op: 'setData', path: '/q', data: bytes(text), version: 7 }).error;
@@ -71,6 +80,12 @@ describe('as in ZooKeeper', () => {
     ['a/b/c@REALM', errorCodes.invalidAcl],
   ])('the name "%s" in the scheme sasl gets %i', (id, error) => {
     expect(connect().send(create('/a', { acl: [{ permissions: permissions.all, scheme: 'sasl', id }] })).error).toBe(error);
+  });
+
+  test('the refusal of an unknown request has the zxid -1', () => {
+    const { wire, send } = connect();
+    expect(send({ op: 'check', path: '/' }).error).toBe(errorCodes.unimplemented);
+    expect(wire.output.readBigInt64BE(8)).toBe(-1n);
   });
 });
 
