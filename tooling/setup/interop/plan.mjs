@@ -27,6 +27,13 @@ export const clients = [
     quick: [],
     tests: { folder: 'tooling/interop', pattern: 'test/zookeeper-migration' },
   },
+  {
+    name: 'zookeeper-oracle',
+    service: 'lock',
+    needs: ['zookeeper'],
+    quick: [],
+    tests: { folder: 'tooling/interop', pattern: 'test/zookeeper-oracle/' },
+  },
 ];
 
 const options = {

@@ -1,0 +1,155 @@
+import { createFlags, permissions } from '@quorate/lock/zookeeper';
+import type { AclEntry, Identity, Operation, Result } from '@quorate/lock/zookeeper';
+import type { Dice } from '../oracle/dice.ts';
+import { digestOf } from './servers.ts';
+
+const validPaths = ['/', '/zookeeper', '/a/ü', '/a b', '/a/...', '/.a', '/ab', '/a/\u00A0', '/\uF900'];
+const malformedPaths = ['a', 'a/b', '/a/', '//', '//a', '/a//b', '/.', '/a/..', '/a/./b', ' /'];
+const forbiddenCharacters = ['/a\0', '/a/\u0001', '/\u007F', '/\uE000', '/\uFFF0'];
+export const oddPaths = [...validPaths, ...malformedPaths, ...forbiddenCharacters];
+const anyone: Identity = { scheme: 'world', id: 'anyone' };
+const identities = (scheme: string, ...ids: string[]): Identity[] => ids.map((id) => ({ scheme, id }));
+const usualIdentities = [
+  anyone,
+  ...identities('auth', '', 'whoever'),
+  ...identities('digest', digestOf('ann'), digestOf('bob')),
+  ...identities('ip', '127.0.0.1', '127.0.0.0/8', '127.0.0.2/31', '127.0.0.2/30', '10.0.0.0/8', '0.0.0.0/0'),
+];
+export const oddIdentities = [
+  ...identities('world', 'someone', ''),
+  ...identities('digest', 'ann', 'ann:', ':x', 'a:b:c', 'a:b:', 'a::b', ''),
+  ...identities(
+    'ip',
+    '127.0.0',
+    '127.0.0.256',
+    '127.0.0.1/33',
+    '127.0.0.1/',
+    '127.0.0.1/-1',
+    '127.0.0.01',
+    'host',
+    '',
+    '1.2.3.4/8/8',
+  ),
+  ...identities('ip', '::1', '::/0', '1:2:3:4:5:6:7:8/128', '::1/129', '1::2::3', '1:2:3', '::g'),
+  ...identities('x509', 'CN=ann', 'ann'),
+  ...identities('sasl', 'ann', 'ann/host@REALM', 'a@b@c', 'a/b/c@R', 'a/b/c', ''),
+  ...identities('super', ''),
+  ...identities('nothing', 'ann'),
+  ...identities('', ''),
+];
+
+/** Operations on so few paths that they meet each other. */
+export class RandomOperations {
+  readonly dice: Dice;
+  /** The paths of the newest nodes, among them sequential ones, which chance would not guess. */
+  private created: string[] = [];
+  private newestEphemeral = '/a';
+
+  constructor(dice: Dice) {
+    this.dice = dice;
+  }
+
+  learn(operations: readonly Operation[], results: readonly Result[]): void {
+    const paths = results.flatMap((result) => result.results ?? [result]).flatMap(({ path }) => path ?? []);
+    this.created = [...this.created, ...paths].slice(-6);
+    for (const [place, operation] of operations.entries())
+      if ('flags' in operation && [1, 3].includes(operation.flags ?? 0))
+        this.newestEphemeral = results[place].path ?? this.newestEphemeral;
+  }
+
+  /** Any operation that leaves its connection open and keeps its place in a burst. */
+  any(): Operation {
+    const { dice } = this;
+    return dice.pick<() => Operation>(
+      () => this.create(),
+      () => this.create(),
+      () => this.change(),
+      () => this.change(),
+      () => ({ op: 'setAcl', path: this.path(), acl: this.acl(), version: this.version() }),
+      () => ({ op: 'multi', operations: dice.upTo(4, () => this.partOfMulti()) }),
+      () => this.read(),
+      () => this.read(),
+      () => this.ofWatches(),
+      () => this.other(),
+    )();
+  }
+
+  path(): string {
+    const { dice, created } = this;
+    if (dice.oneIn(10)) return dice.pick(...oddPaths);
+    if (created.length > 0 && dice.oneIn(3)) return dice.pick(...created);
+    return Array.from({ length: dice.pick(1, 1, 2, 2, 3) }, () => dice.pick('/a', '/a', '/b')).join('');
+  }
+
+  data(): Uint8Array | undefined {
+    const { dice } = this;
+    return dice.oneIn(6) ? undefined : Uint8Array.from(dice.upTo(6, () => dice.pick(0, 97, 98, 255)));
+  }
+
+  version(): number {
+    return this.dice.pick(-1, -1, -1, -1, -1, 0, 0, 1, 2, -2);
+  }
+
+  private create(): Operation {
+    const { dice } = this;
+    const op = dice.pick('create', 'create', 'create2', 'create2', 'createContainer', 'createTtl');
+    const path = dice.oneIn(8) ? `${this.newestEphemeral}/a` : this.path() + (dice.oneIn(5) ? dice.pick('/', '/a', '/b') : '');
+    const node = { op, path, data: this.data(), ...(dice.oneIn(3) && { acl: this.acl() }) };
+    const oddFlags = dice.oneIn(6) ? dice.below(9) - 1 : undefined;
+    // ZooKeeper takes a container with the flags 1 or 3 for ephemeral until it is committed, so that a burst has no fixed outcome.
+    if (op === 'createContainer')
+      return { ...node, flags: oddFlags === undefined ? createFlags.container : dice.pick(-1, 0, 2, 5, 7) };
+    if (op !== 'createTtl') return { ...node, flags: oddFlags ?? dice.pick(0, 0, 0, 0, 1, 1, 2, 3) };
+    const flags = oddFlags ?? dice.pick(createFlags.ttl, createFlags.sequentialTtl);
+    const ttlMs = dice.oneIn(4) ? dice.pick(0, -1, 2 ** 40, 2 ** 40 - 1) : 60_000;
+    // See "createTTL without a time to live" among the named differences.
+    return { ...node, flags, ttlMs: flags < createFlags.ttl ? Math.abs(ttlMs) : ttlMs };
+  }
+
+  private change(): Operation {
+    const target = { path: this.path(), version: this.version() };
+    return this.dice.oneIn(2) ? { op: 'delete', ...target } : { op: 'setData', ...target, data: this.data() };
+  }
+
+  private partOfMulti(): Operation {
+    const { dice } = this;
+    if (dice.oneIn(5)) return { op: 'check', path: this.path(), version: this.version() };
+    return dice.oneIn(2) ? this.create() : this.change();
+  }
+
+  private read(): Operation {
+    const { dice } = this;
+    if (dice.oneIn(3)) return { op: dice.pick('getAcl', 'getAllChildrenNumber'), path: this.path() };
+    return { op: dice.pick('exists', 'getData', 'getChildren', 'getChildren2'), path: this.path(), watch: !dice.oneIn(3) };
+  }
+
+  private ofWatches(): Operation {
+    const { dice } = this;
+    const path = dice.oneIn(8) ? '/' : this.path();
+    if (dice.oneIn(3)) return { op: 'addWatch', path, mode: dice.oneIn(8) ? 2 : dice.below(2) };
+    return { op: dice.pick('checkWatches', 'removeWatches'), path, mode: dice.pick(0, 1, 2, 3, 3, 3, 4, 5, 6) };
+  }
+
+  private other(): Operation {
+    const { dice } = this;
+    const part = (): Operation => ({ op: dice.pick('getData', 'getChildren'), path: this.path(), watch: dice.oneIn(3) });
+    return dice.pick<() => Operation>(
+      () => ({ op: 'multiRead', operations: dice.upTo(4, part) }),
+      () => ({ op: 'multiRead', operations: dice.upTo(4, part) }),
+      () => ({ op: 'getEphemerals', path: dice.oneIn(2) ? this.path() : dice.pick('', ' ', '/', ' / ') }),
+      () => ({ op: 'sync', path: this.path() }),
+      () => dice.pick<Operation>({ op: 'whoAmI' }, { op: 'ping' }, { op: 'reconfig', leaving: '9' }),
+    )();
+  }
+
+  private acl(): AclEntry[] {
+    const { dice } = this;
+    const entry = (): AclEntry => ({
+      permissions: dice.oneIn(20) ? dice.pick(0, 32, -1) : dice.pick(permissions.all, dice.below(32)),
+      ...dice.pick(...(dice.oneIn(6) ? oddIdentities : usualIdentities)),
+    });
+    if (dice.oneIn(20)) return [];
+    const entries = [entry(), ...dice.upTo(2, entry)];
+    return dice.oneIn(6) ? [...entries, entries[0]] : entries;
+  }
+}

@@ -1,0 +1,58 @@
+import { createHash } from 'node:crypto';
+import { startLockEnsemble, startZooKeeper } from '@quorate/processes';
+import { Pair } from './pair.ts';
+import { Side } from './side.ts';
+
+const jars = process.env['QUORATE_TEST_ZOOKEEPER'] ?? '';
+
+export const lacksZooKeeper = jars === '';
+export const skipNote = lacksZooKeeper
+  ? " — skipped: QUORATE_TEST_ZOOKEEPER does not name a folder with ZooKeeper 3.9's jars"
+  : '';
+
+/** The identity of a user in the scheme `digest`. */
+export function digestOf(user: string): string {
+  return `${user}:${createHash('sha1').update(`${user}:secret`).digest('base64')}`;
+}
+
+/** By default no container or TTL node is removed during a run, because two servers would do so between different calls. */
+export async function startServers({ size = 1, protocol = 'raft', reapMs = 86_400_000 } = {}) {
+  const properties = {
+    'znode.container.checkIntervalMs': reapMs,
+    'zookeeper.DigestAuthenticationProvider.superDigest': digestOf('root'),
+    'zookeeper.forceSync': 'no',
+    // What we always have, ZooKeeper has on request.
+    'zookeeper.extendedTypesEnabled': true,
+    'zookeeper.enforceQuota': true,
+    'zookeeper.authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
+    'zookeeper.authProvider.2': 'org.apache.zookeeper.server.auth.X509AuthenticationProvider',
+    // Its cache of replies goes by the Stat, which the statistics of a quota do not change.
+    'zookeeper.maxResponseCacheSize': 0,
+  };
+  const zooKeeper = await startZooKeeper({
+    jars,
+    settings: { tickTime: 500, maxSessionTimeout: 120_000 },
+    javaFlags: [
+      '-XX:TieredStopAtLevel=1',
+      '-XX:+UseSerialGC',
+      '-Xshare:auto',
+      ...Object.entries(properties).map(([name, value]) => `-D${name}=${value}`),
+    ],
+  });
+  const flags = [
+    // No election may cut the connections on a busy machine.
+    `--election-timeout=${size === 1 ? 1000 : 3000}`,
+    '--tick-time=500',
+    '--max-session-timeout=120000',
+    `--container-check-interval=${reapMs}`,
+    `--super-digest=${digestOf('root')}`,
+  ];
+  const ours = await startLockEnsemble({ size, protocol, flags }).catch(async (error: unknown) => {
+    await zooKeeper.close();
+    throw error;
+  });
+  return {
+    pair: new Pair(new Side(zooKeeper.ports), new Side(ours.ports)),
+    close: async () => void (await Promise.all([zooKeeper.close(), ours.close()])),
+  };
+}

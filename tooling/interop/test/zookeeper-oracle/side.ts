@@ -1,0 +1,105 @@
+import { connectZooKeeper } from '@quorate/lock';
+import type { ZooKeeperLink } from '@quorate/lock';
+import { connectionLoss } from '@quorate/lock/zookeeper';
+import type { Operation, Result, SessionKey } from '@quorate/lock/zookeeper';
+import { vi } from 'vitest';
+import { Normaliser } from './normaliser.ts';
+
+/** How a client connects. */
+export interface Arrival {
+  /** Absent: it opens a new session. */
+  readonly resumes?: 'with its password' | 'with a wrong password';
+  /** The client whose session it resumes; by default its own. */
+  readonly of?: string;
+  /** Chooses the member, where there are several. */
+  readonly place?: number;
+  readonly timeoutMs?: number;
+  readonly pings?: boolean;
+}
+
+/** By client: replies, events and the end of its connection, in the order of their arrival. */
+export type Transcripts = Record<string, Record<string, unknown>[]>;
+
+const writes = /^(?:create.*|delete|setData|setAcl|multi|closeSession)$/u;
+
+/** The clients of one service, ZooKeeper or ours, by their names. */
+export class Side {
+  readonly ports: readonly number[];
+  readonly normaliser = new Normaliser();
+  private readonly links = new Map<string, ZooKeeperLink>();
+  private readonly keys = new Map<string, SessionKey>();
+  /** Normalised late, because an event comes before the reply that gives its zxid a number. */
+  private heard: { readonly who: string; readonly normal: () => Record<string, unknown> }[] = [];
+
+  constructor(ports: readonly number[]) {
+    this.ports = ports;
+  }
+
+  async connect(who: string, { resumes, of = who, place = 0, timeoutMs = 120_000, pings = true }: Arrival = {}): Promise<void> {
+    const key = resumes && this.keys.get(of);
+    const session = key && resumes === 'with a wrong password' ? { ...key, password: key.password.map((byte) => byte ^ 1) } : key;
+    const link = await connectZooKeeper({
+      port: this.ports[place % this.ports.length],
+      timeoutMs,
+      session,
+      pings,
+      notified: (event) => this.heard.push({ who, normal: () => this.normaliser.event(event) }),
+    });
+    const { id, password, timeoutMs: grantedMs, isReadOnly } = link.welcome;
+    const welcome = grantedMs === 0 ? 'expired' : session === undefined ? 'opened' : 'resumed';
+    const knowsPassword = Buffer.compare(password, session?.password ?? new Uint8Array(16)) === 0;
+    const normal = { welcome, session: this.normaliser.session(id), grantedMs, isReadOnly, knowsPassword };
+    this.heard.push({ who, normal: () => normal });
+    if (welcome === 'expired') return void (await link.ended);
+    this.keys.set(who, link.welcome);
+    return void this.links.set(who, link);
+  }
+
+  /** Sends all operations at once. The zxid of a `setWatches` is given as the number of a write. */
+  send(who: string, operations: readonly Operation[]): Promise<Result[]> {
+    const link = this.links.get(who);
+    if (link === undefined) throw new Error(`${who} has no connection`);
+    const sentMs = Date.now();
+    const ask = (operation: Operation, resolve: (result: Result) => void): void => {
+      const asked = 'zxid' in operation ? { ...operation, zxid: this.normaliser.zxidOf(operation.zxid) } : operation;
+      // A promise would hide the order of a reply and the events around it.
+      link.conversation.call(asked, (result, zxid) => {
+        if (writes.test(operation.op)) this.normaliser.written(zxid, sentMs);
+        this.heard.push({ who, normal: () => this.normaliser.reply(operation, result, zxid) });
+        resolve(result);
+      });
+    };
+    return Promise.all(operations.map((operation) => new Promise<Result>((resolve) => ask(operation, resolve))));
+  }
+
+  /** Ends a connection and leaves its session open. */
+  async drop(who: string): Promise<void> {
+    const link = this.links.get(who);
+    this.links.delete(who);
+    link?.drop();
+    await link?.ended;
+  }
+
+  /** Waits for the event of a deletion that the server makes by itself. */
+  async untilDeleted(path: string): Promise<void> {
+    const hasCome = (): boolean =>
+      this.heard.map(({ normal }) => normal()).some((frame) => frame['event'] === 'deleted' && frame['path'] === path);
+    await vi.waitUntil(hasCome, { timeout: 30_000 });
+  }
+
+  /** All that the clients have heard since the last call. A sync brings each its outstanding events, or shows that it was sent away. */
+  async transcripts(): Promise<Transcripts> {
+    await Promise.all(
+      [...this.links].map(async ([who, link]) => {
+        if ((await link.call({ op: 'sync', path: '/' })).error !== connectionLoss) return;
+        this.links.delete(who);
+        const failure = await link.ended;
+        if (failure?.message.startsWith('E_REPLY') === true) throw failure;
+        this.heard.push({ who, normal: () => ({ connection: 'closed' }) });
+      }),
+    );
+    const transcripts: Transcripts = {};
+    for (const { who, normal } of this.heard.splice(0)) (transcripts[who] ??= []).push(normal());
+    return transcripts;
+  }
+}
