@@ -16,15 +16,16 @@ export function serverNumbers({ members }: Config): ReadonlyMap<MemberId, number
 }
 
 /**
- * The members as `/zookeeper/config` lists them. Elections have no port of their own, so that of the peers stands twice. Addresses for
- * clients are left out: no member knows those of the others, and Curator would replace its own by them.
+ * The members as `/zookeeper/config` lists them. Elections have no port of their own, so theirs is 0: ZooKeeper's parser, which Curator
+ * uses, refuses the same port twice. Addresses for clients are left out: no member knows those of the others, and Curator would replace
+ * its own by them.
  */
 export function memberListText(config: Config): string {
   const numbers = serverNumbers(config);
   const lines = config.members.map(({ id, peerUrls: [url = ''] }) => {
     const address = url.replace(/^\w+:\/\//u, '');
     const role = config.voters.includes(id) ? 'participant' : 'observer';
-    return `server.${numbers.get(id) ?? id}=${address}${address.slice(address.lastIndexOf(':'))}:${role}`;
+    return `server.${numbers.get(id) ?? id}=${address}:0:${role}`;
   });
   return [...lines.toSorted(), `version=${config.id.toString(16)}`].join('\n');
 }

@@ -55,7 +55,7 @@ test('reconfig adds a member and removes it, for a client that may', async () =>
   expect(events).toEqual(['/zookeeper/config']);
   await link.call({ op: 'reconfig', leaving: '2' });
   expect(textOf((await link.call({ op: 'getData', path: '/zookeeper/config' })).data)).toMatch(
-    /^server\.1=\S+:participant\nversion=\w+$/u,
+    /^server\.1=127\.0\.0\.1:\d+:0:participant\nversion=\w+$/u,
   );
   await link.close();
 });
