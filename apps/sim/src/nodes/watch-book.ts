@@ -65,8 +65,7 @@ export class WatchBook {
   /** A reply shows the tree at its zxid, so all events up to there must have come. */
   replied(operation: Operation, { error }: Result, zxid: number): void {
     if (this.early !== undefined) return this.resumed(this.early, zxid);
-    // A session's watches end before its ephemeral nodes.
-    const [missed] = this.dueUpTo(operation.op === 'closeSession' ? zxid - 1 : zxid);
+    const [missed] = this.dueUpTo(zxid);
     if (missed !== undefined) {
       const text = `a reply of zxid ${zxid} came before ${textOf(missed)} of zxid ${this.replay.steps[this.place]?.zxid}`;
       return this.findings.violate('ordered-events', text);
