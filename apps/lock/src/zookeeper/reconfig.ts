@@ -53,12 +53,13 @@ export function reconfig(connection: Connection, xid: number, reader: JuteReader
   };
   if (reader.failed) return answer(errorCodes.marshalling);
   if (!settings.allowsReconfig) return answer(errorCodes.reconfigDisabled);
-  if (!allows(desk.tree.get(specialPaths.config)?.acl ?? [], connection, permissions.write)) return answer(errorCodes.noAuth);
   return replica.changeMembers({ do: 'list' }, desk.deadlineMs, (error, before) => {
     if (before === undefined) return fail(error);
     if (wish.version !== -1 && wish.version !== before.id) return answer(errorCodes.badVersion);
     const request = requestOf(wish, before);
     if (request === undefined) return answer(errorCodes.badArguments);
+    // ZooKeeper asks for the right last, so its clients expect the two errors above without it.
+    if (!allows(desk.tree.get(specialPaths.config)?.acl ?? [], connection, permissions.write)) return answer(errorCodes.noAuth);
     return replica.changeMembers(request, desk.deadlineMs, (refusal, after) =>
       after === undefined ? fail(refusal) : desk.memberList.write(after, () => answer(errorCodes.ok, after)),
     );

@@ -47,6 +47,7 @@ test('reconfig adds a member and removes it, for a client that may', async () =>
   const errorOf = async (fields) => (await link.call({ op: 'reconfig', ...fields })).error;
   await link.call({ op: 'getData', path: '/zookeeper/config', watch: true });
   expect(await errorOf({ joining })).toBe(errorCodes.noAuth);
+  expect(await errorOf({ joining: 'no member' })).toBe(errorCodes.badArguments);
   await link.call({ op: 'auth', scheme: 'digest', credentials: bytes('u:p') });
   expect(await errorOf({ joining, version: 77 })).toBe(errorCodes.badVersion);
   for (const wrong of [{}, { joining: 'server.2=nowhere' }, { leaving: '1' }])
