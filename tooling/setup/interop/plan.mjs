@@ -18,6 +18,18 @@ export const clients = [
   { name: 'jetcd', title: 'Java `jetcd`', needs: ['java'], quick: ['zab'] },
   { name: 'patroni', title: 'Patroni', needs: ['postgres', 'patroniPython', 'patroni'], quick: [] },
   { name: 'kubernetes', title: 'kube-apiserver', needs: ['kubeApiserver'], quick: [] },
+  { name: 'kazoo', service: 'lock', title: 'Python `kazoo`', needs: ['kazoo'], quick: ['zab'] },
+  { name: 'kazoo-suite', service: 'lock', title: "kazoo's own tests", needs: ['kazoo', 'kazooSuite'], quick: [] },
+  {
+    name: 'node-zookeeper-client',
+    service: 'lock',
+    title: 'npm `node-zookeeper-client`',
+    needs: ['nodeZooKeeperClient'],
+    quick: ['raft'],
+  },
+  { name: 'npm-zookeeper', service: 'lock', title: 'npm `zookeeper` (the C client)', needs: ['npmZooKeeper'], quick: [] },
+  { name: 'clickhouse', service: 'lock', title: 'ClickHouse', needs: ['clickhouse'], quick: [] },
+  { name: 'patroni-zookeeper', service: 'lock', title: 'Patroni', needs: ['postgres', 'patroniPython', 'patroni'], quick: [] },
   { name: 'oracle', needs: ['etcdctl', 'etcd'], quick: [], tests: { folder: 'tooling/interop', pattern: 'test/oracle/' } },
   { name: 'migration', needs: ['etcdctl', 'etcd'], quick: [], tests: { folder: 'tooling/integration', pattern: 'migrat' } },
   {
@@ -53,7 +65,7 @@ export function readPlan(args) {
   const chosenServices = choose('service', flags.service, services);
   const offered = clients.filter((client) => chosenServices.includes(serviceOf(client)));
   const names = choose(
-    flags.service === undefined ? 'client' : `client of ${flags.service}`,
+    flags.service === undefined ? 'client' : `client of ${chosenServices.join(',')}`,
     flags.clients,
     offered.map(({ name }) => name),
   );

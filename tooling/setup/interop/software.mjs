@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import process from 'node:process';
 import { run } from '../child.mjs';
 import { Problem } from '../problem.mjs';
@@ -23,6 +23,11 @@ export const software = {
   java: () => javaClasses('java'),
   zookeeper: () => own('QUORATE_TEST_ZOOKEEPER') ?? javaClasses('zookeeper'),
   patroni: () => pythonPackages('patroni', interpreter(databaseUser)),
+  kazoo: () => pythonPackages('kazoo', interpreter({})),
+  kazooSuite: () => pythonPackages('kazoo-suite', interpreter({})),
+  nodeZooKeeperClient: () => npmPackages('node-zookeeper-client'),
+  npmZooKeeper: () => npmPackages('npm-zookeeper'),
+  clickhouse: () => own('QUORATE_TEST_CLICKHOUSE') ?? debianClickHouse(),
   patroniPython: () => interpreter(databaseUser),
   postgres: () => own('QUORATE_TEST_POSTGRES') ?? systemPostgres(),
   kubeApiserver: () => own('QUORATE_TEST_KUBE_APISERVER') ?? kubeApiserver(),
@@ -91,6 +96,34 @@ function javaClasses(name) {
     ],
     advice: 'install Maven and a JDK 17 or newer.',
   });
+}
+
+/** A folder with the packages of a lockfile. They stay out of the workspace, where each install would compile their native code. */
+function npmPackages(name) {
+  // Native code fits one version of Node only.
+  return install(`${name}-abi${process.versions.modules}`, {
+    source: name,
+    // The headers that came with this Node spare node-gyp a download.
+    env: { npm_config_nodedir: dirname(dirname(process.execPath)) },
+    steps: (to) => [
+      ['cp', 'package.json', 'package-lock.json', to],
+      ['npm', 'ci', '--no-audit', '--no-fund', '--prefix', to],
+    ],
+    advice: 'install make, a C++ compiler and the headers of OpenSSL, and use a Node that has its folder "include".',
+  });
+}
+
+/** Unpacks Debian's package, and the libraries that the machine lacks. An installation would need root, and start a service. */
+async function debianClickHouse() {
+  const download = ['install', '--download-only', '--reinstall', '--yes', '--no-install-recommends', '-oDebug::NoLocking=1'];
+  const place = await install('clickhouse', {
+    steps: (to) => [
+      ['apt-get', ...download, `-oDir::Cache::Archives=${to}`, 'clickhouse-server', 'clickhouse-common'],
+      ['find', to, '-maxdepth', '1', '-name', '*.deb', '-exec', 'dpkg-deb', '--extract', '{}', to, ';', '-delete'],
+    ],
+    advice: 'on Debian 12 run "apt-get update"; elsewhere set QUORATE_TEST_CLICKHOUSE to a clickhouse-server of your own.',
+  });
+  return join(place, 'usr', 'sbin', 'clickhouse-server');
 }
 
 function systemPostgres() {

@@ -29,12 +29,11 @@ export function createHome(): string {
 }
 
 /** Writes the settings of a server, without starting it. */
-export async function planServer(home: string, name: string, endpoints: readonly string[]): Promise<DatabaseServer> {
+export async function planServer(home: string, name: string, service: object): Promise<DatabaseServer> {
   const [api = '', database = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
   const data = join(home, name);
   const file = `${data}.yml`;
-  const etcd3 = { hosts: endpoints.map((url) => new URL(url).host) };
-  writeFileSync(file, JSON.stringify({ scope: 'shop', name, etcd3, ...settings(api, database, data) }));
+  writeFileSync(file, JSON.stringify({ scope: 'shop', name, ...service, ...settings(api, database, data) }));
   const env = {
     PATH: process.env['PATH'],
     HOME: home,

@@ -4,9 +4,11 @@ import { afterAll, afterEach, beforeAll, expect, type TestContext, vi } from 'vi
 
 type Software = 'etcdctl' | 'go' | 'python' | 'java' | 'patroni' | 'patroniPython' | 'postgres' | 'kubeApiserver' | 'zookeeper';
 
+type LockSoftware = 'kazoo' | 'kazooSuite' | 'nodeZooKeeperClient' | 'npmZooKeeper' | 'clickhouse';
+
 interface Plan {
   readonly protocols: readonly string[];
-  readonly paths: Readonly<Record<Software, string>>;
+  readonly paths: Readonly<Record<Software | LockSoftware, string>>;
   /** Empty where PostgreSQL can run as the user of this process. */
   readonly databaseUser: { readonly uid?: number; readonly gid?: number };
 }

@@ -1,0 +1,113 @@
+import { rmSync } from 'node:fs';
+import { setTimeout as pause } from 'node:timers/promises';
+import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
+import { createHome, type DatabaseServer, planServer, ttlSeconds } from './database-server.ts';
+import { noteVersion, protocols } from './matrix.ts';
+
+const patience = { timeout: 90_000, interval: 1000 };
+
+/** The key or node of the primary. */
+export const leaderPath = '/service/shop/leader';
+
+/** Three members of the store or of the lock service. */
+export interface Service {
+  /** The section of Patroni's settings that names the members. */
+  settings(): object;
+  leaderPlace(): Promise<number>;
+  kill(place: number): Promise<void>;
+  /** Reads `leaderPath` at one member. Its `revision` changes when it is taken anew. */
+  claim(place: number): Promise<{ readonly holder: string; readonly revision: unknown }>;
+}
+
+/** Runs Patroni on each protocol. They run side by side, because Patroni mostly waits. */
+export function describePatroni(useService: (protocol: string) => Service): void {
+  describe.concurrent.each(protocols)('%s', (protocol) => {
+    describe('three PostgreSQL servers', { concurrent: false, timeout: 200_000 }, () => {
+      testSteps(protocol, useService(protocol));
+    });
+  });
+}
+
+/** The steps build on each other. */
+function testSteps(protocol: string, service: Service): void {
+  let home: string;
+  let servers: DatabaseServer[] = [];
+  let crashed: DatabaseServer;
+  let rows = 0;
+
+  beforeAll(async () => {
+    home = createHome();
+    servers = await Promise.all(['a', 'b', 'c'].map((name) => planServer(home, name, service.settings())));
+  });
+  afterEach(({ task }) => {
+    if (task.result?.state !== 'fail') return;
+    for (const server of servers) process.stderr.write(`${protocol}, ${server.name}:\n${server.log().slice(-3000)}\n`);
+  });
+  afterAll(async () => {
+    await Promise.all(servers.map((server) => server.crash()));
+    rmSync(home, { recursive: true, force: true });
+  });
+
+  const expectReplication = async (alive: readonly DatabaseServer[]): Promise<void> => {
+    await (await primaryOf(alive)).sql(`insert into orders values (${++rows})`);
+    for (const server of alive)
+      await vi.waitFor(async () => expect(await server.sql('select count(*) from orders')).toBe(`${rows}`), patience);
+  };
+
+  test('choose one primary', async ({ task }) => {
+    for (const server of servers) server.launch();
+    const primary = await primaryOf(servers);
+    noteVersion({ task }, await primary.patronictl('version'));
+    await primary.sql('create table orders (id int)');
+    await expectReplication(servers);
+  });
+
+  test('replace a primary that is killed', async () => {
+    crashed = await primaryOf(servers);
+    await crashed.crash();
+    await expectReplication(servers.filter((server) => server !== crashed));
+  });
+
+  test('take the old primary back as a replica', async () => {
+    crashed.launch();
+    await expectReplication(servers);
+    expect(await primaryOf(servers)).not.toBe(crashed);
+  });
+
+  test('switch over on request', async () => {
+    await vi.waitFor(async () => expect((await crashed.patronictl('list')).match(/streaming/g)).toHaveLength(2), patience);
+    expect(await crashed.patronictl(`switchover --force --candidate ${crashed.name}`)).toContain('Successfully switched over');
+    await expectReplication(servers);
+    expect(await primaryOf(servers)).toBe(crashed);
+  });
+
+  test('keep their primary when the leader of the members is killed', async () => {
+    const primary = await primaryOf(servers);
+    // A demotion restarts the server, and a promotion begins a new timeline.
+    const reign = 'select pg_postmaster_start_time(), left(pg_walfile_name(pg_current_wal_lsn()), 8)';
+    const before = await primary.sql(reign);
+    const victim = await service.leaderPlace();
+    const witness = (victim + 1) % 3;
+    // A primary that loses its key often takes it again before the others do. Only the key's revision shows that.
+    const held = await service.claim(witness);
+    expect(held.holder).toBe(primary.name);
+    await service.kill(victim);
+    // Longer than the lease or session, which the new leader has started anew.
+    for (const endMs = performance.now() + (ttlSeconds + 5) * 1000; performance.now() < endMs; await pause(patience.interval))
+      expect(await primary.sql(reign)).toBe(before);
+    expect(await service.claim(witness)).toEqual(held);
+    await expectReplication(servers);
+    expect(await primaryOf(servers)).toBe(primary);
+  });
+}
+
+/** Waits until exactly one server takes writes, and the others stream from it. */
+function primaryOf(alive: readonly DatabaseServer[]): Promise<DatabaseServer> {
+  return vi.waitFor(async () => {
+    const recovering = await Promise.all(alive.map((server) => server.sql('select pg_is_in_recovery()')));
+    const [primary, second] = alive.filter((_, place) => recovering[place] === 'f');
+    if (primary === undefined || second !== undefined) throw new Error(`in recovery: ${recovering.join(', ')}`);
+    expect(await primary.sql("select count(*) from pg_stat_replication where state = 'streaming'")).toBe(`${alive.length - 1}`);
+    return primary;
+  }, patience);
+}
