@@ -157,6 +157,8 @@ export interface CoreStatus {
   readonly first: Index;
   readonly last: Index;
   readonly config: Config;
+  /** True where `role` names a leader that has not been known to reach a quorum for an election timeout. Absent where such a leader resigns. */
+  readonly isCutOff?: boolean;
   /** The protocol's own status; plain data. */
   readonly detail: object;
 }

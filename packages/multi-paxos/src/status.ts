@@ -15,6 +15,7 @@ export function readStatus(state: MultiPaxosState): CoreStatus {
     first: log.base + 1,
     last: log.last,
     config: governing(state),
+    isCutOff: steady ? !isInContact(state) : state.now - state.canvass.leaderHeardAt >= state.options.electionTimeoutMs,
     detail: {
       phase,
       promised: state.promised,

@@ -263,13 +263,14 @@ export class MemberRuntime<M> implements Replica {
     const { member, apply, snapshots, pull } = this;
     const { role, identity } = member;
     const current = snapshots.current;
+    const core = member.core?.status();
     return {
       state: member.state,
       identity,
-      core: member.core?.status(),
+      core,
       config: member.roster.config,
       role,
-      leader: role?.leader,
+      leader: core?.isCutOff === true ? undefined : role?.leader,
       joining: member.joining,
       ready: member.leading,
       settled: member.leading && role?.settled === true,

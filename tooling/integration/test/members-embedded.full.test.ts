@@ -88,6 +88,15 @@ describe.each([raft(times), multiPaxos(times), zab(times)])('$protocol', (core) 
     await expect.poll(places, patience).toEqual([`n1 ${id(1)} ${url(4)}`, `n2 ${id(2)} ${url(5)}`, `third ${id(3)} ${url(6)}`]);
   });
 
+  test.each([true, false])('a member that is left alone reports no leader, whether it led (%s) or not', async (led) => {
+    const { one, two, three } = await cluster(core);
+    const alone = [one, two, three].find((member) => member.status().ready === led);
+    // One after the other, so that a leader is the last to go, and finds no successor.
+    const others = [one, two, three].filter((member) => member !== alone);
+    for (const member of others.toSorted((a, b) => Number(a.status().ready) - Number(b.status().ready))) await member.close();
+    await expect.poll(() => alone?.status(), patience).toMatchObject({ state: 'running', leader: undefined });
+  });
+
   test('a standby replaces a dead voter, which stops when it returns', async () => {
     const { one, three, open, joiner, log } = await cluster(core, () => ({ standbys: ['n4'], healAfterMs: 500 }));
     await one.addMember({ ...joiner(4), learner: true });

@@ -1,4 +1,3 @@
-import type { MemberId } from '@quorate/interface';
 import type { ReplicaStatus } from '@quorate/replica';
 import { treeVersion } from '../machine/nodes/tree-commands.ts';
 import type { ZooKeeperDeskOptions } from './desk-options.ts';
@@ -21,15 +20,8 @@ export class Standing {
     return (this.hadTree ||= this.options.replica.status().machine.versionInForce >= treeVersion);
   }
 
-  look(status: ReplicaStatus, now: number): void {
-    if (isLed(status)) this.ledMs = now;
+  look({ leader }: ReplicaStatus, now: number): void {
+    if (leader !== undefined) this.ledMs = now;
     this.isCutOff = now - this.ledMs > this.options.settings.leaderlessMs;
   }
-}
-
-/** In Multi-Paxos a member that is alone goes on naming its last leader, which may be itself. So the links must confirm the name. */
-function isLed({ leader, identity, links, config: { voters } }: ReplicaStatus): boolean {
-  const reaches = (member: MemberId): boolean => member === identity?.member || links.some(({ peer }) => peer === member);
-  if (leader === undefined || !reaches(leader)) return false;
-  return leader !== identity?.member || 2 * voters.filter(reaches).length > voters.length;
 }

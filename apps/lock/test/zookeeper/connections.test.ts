@@ -145,21 +145,6 @@ describe('a connection', () => {
     expect(reader.wire.isEnded).toBe(true);
   });
 
-  test.each([
-    ['a leader without a majority', 1, [], true],
-    ['a leader that reaches a learner only', 1, [4], true],
-    ['a leader with a majority', 1, [3], false],
-    ['a follower without a link to its leader', 2, [3], true],
-    ['a follower that reaches its leader only', 2, [2], false],
-  ])('judges by its links whether the member is cut off: %s', (_, leader, peers, isCutOff) => {
-    const member = new HeldMember();
-    const { wire } = member.connect();
-    const config = { ...member.status.config, voters: [1, 2, 3], learners: [4] };
-    Object.assign(member.status, { leader, config, links: peers.map((peer) => ({ peer })) });
-    member.pass(2200);
-    expect(wire.isEnded).toBe(isCutOff);
-  });
-
   test('ends where its client leaves the events of its watches unread', () => {
     const member = new HeldMember();
     const slow = member.connect();
