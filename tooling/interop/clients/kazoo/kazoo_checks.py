@@ -116,6 +116,19 @@ def read_write_locks(a, b, c):
     equal(readers[0].acquire(blocking=False), False)
 
 
+def node_locks(a, *_):
+    for recipe, mode in [(a.Lock, "exclusive"), (a.WriteLock, "shared"), (a.ReadLock, "exclusive")]:
+        lock, path = recipe("/lock"), a.chroot + "/lock"
+        equal(lock.acquire(timeout=patience_s), True)
+        token = a.exists("/lock/" + lock.node).czxid
+        equal([ask("http join", path, mode), ask("http check", path, token)], ["waiting", "true"])
+        lock.release()
+        equal([int(ask("http await")) > token, ask("http check", path, token)], [True, "false"])
+        equal(lock.acquire(blocking=False), False)
+        ask("http leave")
+    equal([ask("http join", path, "shared") != "waiting", a.ReadLock("/lock").acquire(blocking=False)], [True, True])
+
+
 def semaphore(*clients):
     first, second, third = [client.Semaphore("/pool", max_leases=2) for client in clients]
     equal([each.acquire(blocking=False) for each in (first, second, third)], [True, True, False])

@@ -12,6 +12,7 @@ describe.each(protocols)('%s', (protocol) => {
     reconfig: 'may not change the members without the right to',
     lock: 'loses no update under a Lock',
     read_write_locks: 'lets readers share what a writer has alone',
+    node_locks: 'shares its locks with a session of the HTTP API, and has fencing tokens',
     semaphore: 'gives out no more leases than a Semaphore has',
     election: 'elects the next candidate when the first resigns',
     barriers: 'waits at a Barrier and at a DoubleBarrier',

@@ -3,6 +3,7 @@ import { delimiter } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { httpContender } from './http-contender.ts';
 import type { LockMembers } from './lock-members.ts';
 import { noteVersion, paths } from './matrix.ts';
 import { type Running, start } from './running.ts';
@@ -18,7 +19,8 @@ export function startPython(script: string, args: readonly string[], folders: re
 
 /**
  * Makes a test of each check of a program. It reads the name of a check as a line, and answers "ok" or "failed REASON". In between it may
- * write "leader", "kill PLACE" or "restart PLACE", and then gets a line: the leader's place, or word that it is done.
+ * write "leader", "kill PLACE" or "restart PLACE", and then gets a line: the leader's place, or word that it is done. Words
+ * behind "http" go to a session of the HTTP API.
  */
 export function testChecks(members: () => LockMembers, launch: () => Running, titles: Readonly<Record<string, string>>): void {
   let running: Running;
@@ -29,6 +31,9 @@ export function testChecks(members: () => LockMembers, launch: () => Running, ti
   });
   afterAll(() => running.stop());
 
+  const http = httpContender(members);
+  const favour = (request: string): Promise<string> =>
+    request.startsWith('http ') ? http(...request.split(' ').slice(1)) : serve(members(), request);
   const tell = async (line: string): Promise<string> => {
     running.child.stdin.write(`${line}\n`);
     return (await lines.next()).value ?? 'the program ended';
@@ -38,7 +43,7 @@ export function testChecks(members: () => LockMembers, launch: () => Running, ti
     test(title, { timeout: 120_000 }, async ({ task }) => {
       noteVersion({ task }, readdirSync(paths.kazoo).find((file) => file.startsWith('kazoo-')) ?? '');
       let answer = await tell(name);
-      while (/^(?:leader|kill|restart)\b/.test(answer)) answer = await tell(await serve(members(), answer));
+      while (/^(?:leader|kill|restart|http)\b/.test(answer)) answer = await tell(await favour(answer));
       expect(answer, running.stderr().slice(-2000)).toBe('ok');
     });
 }
