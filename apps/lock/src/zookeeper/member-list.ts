@@ -1,6 +1,6 @@
 import { decodeText } from '@quorate/interface';
 import type { Config, MemberId } from '@quorate/interface';
-import type { ReplicaStatus } from '@quorate/replica';
+import type { Done, ReplicaStatus } from '@quorate/replica';
 import { specialPaths } from '../machine/nodes/node-path.ts';
 import { treeCommands } from '../machine/nodes/tree-commands.ts';
 import type { Desk } from './desk.ts';
@@ -30,6 +30,10 @@ export function memberListText(config: Config): string {
   return [...lines.toSorted(), `version=${config.id.toString(16)}`].join('\n');
 }
 
+function configIdOf(listed: string): number {
+  return Number.parseInt(/^version=([\da-f]+)$/mu.exec(listed)?.[1] ?? '-1', 16);
+}
+
 /** Keeps `/zookeeper/config` in step with the members. It is written through the log, so that its Stat and watches are like any other's. */
 export class MemberList {
   private readonly desk: Desk;
@@ -47,8 +51,7 @@ export class MemberList {
     const { settled } = this;
     if (this.isUnderWay || (settled?.config === config && settled.version === version && settled.leads === leads)) return;
     const listed = (data && decodeText(data)) ?? '';
-    const listedId = Number.parseInt(/^version=([\da-f]+)$/mu.exec(listed)?.[1] ?? '-1', 16);
-    if (listed === memberListText(config) || (listedId >= config.id && !leads)) {
+    if (listed === memberListText(config) || (configIdOf(listed) >= config.id && !leads)) {
       this.settled = { config, version, leads };
       return;
     }
@@ -57,7 +60,14 @@ export class MemberList {
     this.write(config, () => (this.isUnderWay = false));
   }
 
-  write(config: Config, done: () => void): void {
+  /** Calls back once the list shows this configuration or a newer one, or the log fails. A write can lose to one of an older list. */
+  catchUp(config: Config, done: () => void): void {
+    const { data } = this.desk.tree.get(specialPaths.config) ?? {};
+    if (configIdOf((data && decodeText(data)) ?? '') >= config.id) done();
+    else this.write(config, (error) => (error === undefined ? this.catchUp(config, done) : done()));
+  }
+
+  private write(config: Config, done: Done): void {
     const { desk } = this;
     const { version = 0 } = desk.tree.get(specialPaths.config) ?? {};
     desk.options.replica.submit(treeCommands.listMembers(version, memberListText(config)), desk.deadlineMs, done, true);

@@ -61,7 +61,7 @@ export function reconfig(connection: Connection, xid: number, reader: JuteReader
     // ZooKeeper asks for the right last, so its clients expect the two errors above without it.
     if (!allows(desk.tree.get(specialPaths.config)?.acl ?? [], connection, permissions.write)) return answer(errorCodes.noAuth);
     return replica.changeMembers(request, desk.deadlineMs, (refusal, after) =>
-      after === undefined ? fail(refusal) : desk.memberList.write(after, () => answer(errorCodes.ok, after)),
+      after === undefined ? fail(refusal) : desk.memberList.catchUp(after, () => answer(errorCodes.ok, after)),
     );
   });
 }
