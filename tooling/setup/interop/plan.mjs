@@ -18,6 +18,11 @@ export const clients = [
   { name: 'jetcd', title: 'Java `jetcd`', needs: ['java'], quick: ['zab'] },
   { name: 'patroni', title: 'Patroni', needs: ['postgres', 'patroniPython', 'patroni'], quick: [] },
   { name: 'kubernetes', title: 'kube-apiserver', needs: ['kubeApiserver'], quick: [] },
+  { name: 'zookeeper-java', service: 'lock', title: "ZooKeeper's Java client", needs: ['zookeeperChecks'], quick: ['zab'] },
+  { name: 'zkcli', service: 'lock', title: 'zkCli', needs: ['zookeeper'], quick: [] },
+  { name: 'curator', service: 'lock', title: "Curator's recipes", needs: ['curatorChecks'], quick: [] },
+  { name: 'curator-suite', service: 'lock', title: "Curator's own tests", needs: ['curatorChecks'], quick: [] },
+  { name: 'kafka', service: 'lock', title: 'Kafka', needs: ['kafkaChecks'], quick: [] },
   { name: 'kazoo', service: 'lock', title: 'Python `kazoo`', needs: ['kazoo'], quick: ['zab'] },
   { name: 'kazoo-suite', service: 'lock', title: "kazoo's own tests", needs: ['kazoo', 'kazooSuite'], quick: [] },
   {

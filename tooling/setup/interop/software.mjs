@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { delimiter, dirname, join, resolve } from 'node:path';
 import process from 'node:process';
 import { run } from '../child.mjs';
 import { Problem } from '../problem.mjs';
@@ -22,6 +22,10 @@ export const software = {
   python: () => pythonPackages('python', interpreter({})),
   java: () => javaClasses('java'),
   zookeeper: () => own('QUORATE_TEST_ZOOKEEPER') ?? javaClasses('zookeeper'),
+  zookeeperChecks: async () => lockChecks('zookeeper', await software.zookeeper(), ['ZooKeeperChecks.java']),
+  curatorChecks: async () =>
+    lockChecks('curator', await javaClasses('curator'), ['CuratorChecks.java', 'CuratorSuite.java', 'TestingServer.java']),
+  kafkaChecks: async () => lockChecks('kafka', await javaClasses('kafka'), ['KafkaChecks.java']),
   patroni: () => pythonPackages('patroni', interpreter(databaseUser)),
   kazoo: () => pythonPackages('kazoo', interpreter({})),
   kazooSuite: () => pythonPackages('kazoo-suite', interpreter({})),
@@ -96,6 +100,21 @@ function javaClasses(name) {
     ],
     advice: 'install Maven and a JDK 17 or newer.',
   });
+}
+
+/** Compiles some files of clients/lock-checks against a folder of jars. Resolves with a class path, on which they come before the jars. */
+async function lockChecks(name, folder, files) {
+  const jars = readdirSync(folder)
+    .filter((file) => file.endsWith('.jar'))
+    .map((file) => join(folder, file));
+  const classes = await install(`${name}-checks`, {
+    source: 'lock-checks',
+    steps: (to) => [
+      ['javac', '-J-XX:TieredStopAtLevel=1', '-proc:none', '-cp', jars.join(delimiter), '-d', to, 'Checks.java', ...files],
+    ],
+    advice: 'install a JDK 17 or newer.',
+  });
+  return [classes, ...jars].join(delimiter);
 }
 
 /** A folder with the packages of a lockfile. They stay out of the workspace, where each install would compile their native code. */

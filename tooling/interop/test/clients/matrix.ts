@@ -2,7 +2,19 @@ import { fileURLToPath } from 'node:url';
 import { type MemberCluster, startCluster } from '@quorate/processes';
 import { afterAll, afterEach, beforeAll, expect, type TestContext, vi } from 'vitest';
 
-type Software = 'etcdctl' | 'go' | 'python' | 'java' | 'patroni' | 'patroniPython' | 'postgres' | 'kubeApiserver' | 'zookeeper';
+type Software =
+  | 'etcdctl'
+  | 'go'
+  | 'python'
+  | 'java'
+  | 'patroni'
+  | 'patroniPython'
+  | 'postgres'
+  | 'kubeApiserver'
+  | 'zookeeper'
+  | 'zookeeperChecks'
+  | 'curatorChecks'
+  | 'kafkaChecks';
 
 type LockSoftware = 'kazoo' | 'kazooSuite' | 'nodeZooKeeperClient' | 'npmZooKeeper' | 'clickhouse';
 

@@ -1,0 +1,19 @@
+<!-- Names the libraries only: Kafka's broker and clients, with the ZooKeeper client that Kafka chooses. -->
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>test.quorate</groupId>
+  <artifactId>kafka</artifactId>
+  <version>0</version>
+  <dependencies>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka_2.13</artifactId>
+      <version>3.9.1</version>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
+      <version>1.7.36</version>
+    </dependency>
+  </dependencies>
+</project>

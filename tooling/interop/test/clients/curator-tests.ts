@@ -1,0 +1,61 @@
+/**
+ * The classes of curator-framework and curator-recipes 5.9.0 that are run, by their packages below `org.apache.curator`. The others start
+ * a cluster or a changed server of ZooKeeper's own (Reconfiguration, ReadOnly, LeaderSelectorEdges, those with Cluster in their names),
+ * test the client alone (retries, connection states, schemas, FrameworkEdges), failed on a busy machine (TtlNodes, LeaderAcls), or are
+ * simulations that take minutes (most queues, InterProcessSemaphore, the random trees and orders of events of the caches).
+ */
+const chosen = {
+  'framework.imps': `Compression CompressionInTransactionNew CompressionInTransactionOld Create CreateReturningStat Delete EnsureContainers
+    ExistsBuilder Framework FrameworkBackground MultiClient NamespaceFacade SetData TempFramework TransactionsNew TransactionsOld
+    WatcherIdentity WatcherRemovalManager WatchesBuilder`,
+  'framework.recipes.atomic': 'CachedAtomicCounter DistributedAtomicLong',
+  'framework.recipes.barriers': 'DistributedBarrier DistributedDoubleBarrier',
+  'framework.recipes.cache': 'CuratorCache CuratorCacheWrappers NodeCache PathChildrenCache TreeCache WrappedNodeCache',
+  'framework.recipes.leader': 'LeaderLatch LeaderSelector LeaderSelectorParticipants LeaderSelectorWithExecutor',
+  'framework.recipes.locks':
+    'InterProcessMultiMutex InterProcessMutex InterProcessReadWriteLock InterProcessSemaphoreMutex LockACLs',
+  'framework.recipes.nodes':
+    'GroupMember PersistentEphemeralNode PersistentEphemeralNodeListener PersistentNode PersistentTtlNode',
+  'framework.recipes.queue': 'SimpleDistributedQueue',
+  'framework.recipes.shared': 'SharedCount',
+  'framework.recipes.watch': 'PersistentWatcher',
+};
+
+/** Patterns for tests of those classes that are not run, by the reason. */
+const leftOut = {
+  'start a second server on the port or the files of the first': `PathChildrenCache#testWithBadConnect LeaderLatch#testGetChildrenHitsNoNode
+    LeaderLatch#testNoServerAtStart LeaderSelector#testKillServerThenCloseShouldElectNewLeader`,
+  'cannot work below a chroot': `Framework#testBackgroundConfigPathWithNamespace TransactionsNew#testBackground TransactionsNew#testBasic
+    TransactionsOld#testBasic WatcherRemovalManager#testEnsembleTracker`,
+  'are disabled by Curator': `InterProcessSemaphoreMutex#testReentrant InterProcessSemaphoreMutex#testReentrantSingleLock
+    InterProcessSemaphoreMutex#testReentrant2Threads`,
+  'take long, or leave the others no processor': `CuratorCache#testGreaterThan64kZNodes DistributedAtomicLong#testSimulation
+    LeaderLatch#testWaiting LeaderLatch#testErrorPolicies LeaderSelector#testErrorPolicies
+    PersistentEphemeralNode#testRecreatesNodeWhenSessionReconnectsMultipleTimes InterProcessReadWriteLock#testBasic
+    SimpleDistributedQueue#testRemove3 SimpleDistributedQueue#testElement3 SimpleDistributedQueue#testElement4
+    LeaderLatch#testWithCircuitBreaker`,
+  "may never end behind the relay, also with ZooKeeper's own server": 'Framework#testBackground.*WithConcurrentClose',
+  'have short limits or one quick retry, which a busy machine misses': `Create#testCreateWithParents.*InBackground
+    ExistsBuilder#testExistsWithParentsWithAclApplyToParentsInBackground InterProcessMutex#testPersistentLock
+    PersistentTtlNode#testTouchNodeNotCreated`,
+};
+
+/** Matches the tests that wait for empty containers or expired nodes to go. Others count on those to stay. */
+export const needsRemovals =
+  /TestPersistentTtlNode#|#testCreateParentContainers|#testOverrideCreateParentContainers|#testContainerCleanup|#testHangFromContainerLoss/;
+
+const wordsOf = (text: string): string[] => text.split(/\s+/);
+
+export const curatorClasses = Object.entries(chosen).flatMap(([folder, names]) =>
+  wordsOf(names).map((name) => `org.apache.curator.${folder}.Test${name}`),
+);
+
+/** They match what `shortName` returns. */
+export const curatorTestsLeftOut = Object.values(leftOut)
+  .flatMap(wordsOf)
+  .map((pattern) => new RegExp(`^${pattern}$`));
+
+/** A test's name without its package and the prefix of its class. */
+export function shortName(test: string): string {
+  return test.replace(/^[a-z.]+Test/, '');
+}
