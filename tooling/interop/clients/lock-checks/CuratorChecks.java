@@ -82,6 +82,29 @@ final class CuratorChecks extends Checks {
     writer.release();
   }
 
+  void nodeLocks() throws Exception {
+    var both = new InterProcessReadWriteLock(first, "/http-rw");
+    contendWithHttp("/http-mutex", new InterProcessMutex(first, "/http-mutex"), "exclusive");
+    contendWithHttp("/http-mutex", new InterProcessMutex(first, "/http-mutex"), "shared");
+    contendWithHttp("/http-rw", both.writeLock(), "shared");
+    contendWithHttp("/http-rw", both.readLock(), "exclusive");
+    equal(ask("http join /http-rw shared").equals("waiting"), false);
+    equal(both.readLock().acquire(patienceSeconds, SECONDS), true);
+  }
+
+  /** The recipe and a session of the HTTP API each wait for the other. */
+  private void contendWithHttp(String path, InterProcessMutex lock, String mode) throws Exception {
+    equal(lock.acquire(patienceSeconds, SECONDS), true);
+    var token = first.checkExists().forPath(lock.getParticipantNodes().iterator().next()).getCzxid();
+    equal(ask("http join " + path + " " + mode), "waiting");
+    equal(ask("http check " + path + " " + token), "true");
+    lock.release();
+    equal(Long.parseLong(ask("http await")) > token, true);
+    equal(ask("http check " + path + " " + token), "false");
+    equal(lock.acquire(100, MILLISECONDS), false);
+    ask("http leave");
+  }
+
   void semaphore() throws Exception {
     var semaphores = clients.stream().map(client -> new InterProcessSemaphoreV2(client, "/semaphore", 2)).toList();
     var lease = semaphores.get(0).acquire();

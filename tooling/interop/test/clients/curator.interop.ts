@@ -1,4 +1,5 @@
 import { describe, test } from 'vitest';
+import { httpContender } from './http-contender.ts';
 import { jarOf, java, memberFavours, useChecks } from './java-checks.ts';
 import { useLockMembers } from './lock-members.ts';
 import { noteVersion, paths, protocols } from './matrix.ts';
@@ -7,6 +8,7 @@ const checks = {
   memberList: 'understands the list of members, and keeps its connect string',
   mutex: 'loses no increment under a mutex',
   readWriteLock: 'admits readers together and a writer alone',
+  nodeLocks: 'shares its locks with a session of the HTTP API, and has fencing tokens',
   semaphore: 'gives out two leases and no third',
   leaderLatch: 'passes a leader latch on',
   leaderSelector: 'selects each leader in turn',
@@ -28,6 +30,6 @@ describe.each(protocols)('%s', { timeout: 120_000 }, (protocol) => {
   for (const [name, title] of Object.entries(checks))
     test(title, async ({ task }) => {
       noteVersion({ task }, jarOf(paths.curatorChecks, 'curator-recipes'));
-      await check(name, memberFavours(members()));
+      await check(name, { ...memberFavours(members()), http: httpContender(members) });
     });
 });
