@@ -75,7 +75,7 @@ test('a page of an allowed origin may call, after it has asked', async () => {
   const asked = await fetch(`${url}/v1/sessions`, { method: 'OPTIONS', headers });
   expect(asked.status).toBe(204);
   expect(asked.headers.get('access-control-allow-origin')).toBe(page);
-  expect(asked.headers.get('allow')).toBe('POST, OPTIONS');
+  expect(asked.headers.get('allow')).toBe('POST, GET, HEAD, OPTIONS');
   const body = JSON.stringify({ ttlMs: 1000 });
   const called = await fetch(`${url}/v1/sessions`, {
     method: 'POST',

@@ -10,8 +10,8 @@ export interface SourceOptions extends SourceAccess {
 export async function readSourceOptions(flags: FlagValues['values']): Promise<SourceOptions> {
   const endpoints = flags.get('endpoints') as readonly string[];
   if (endpoints.length === 0) throw new CommandError('E_FLAG_MISSING', "--endpoints is missing. Give etcd's client URLs.", 64);
-  const access = await readSourceAccess(flags);
-  return { ...access, endpoints: endpoints.map((text) => originOf(text, access.hasCertificates)) };
+  const origins = endpoints.map((text) => originOf(text, flags.get('cacert') !== '' || flags.get('cert') !== ''));
+  return { ...(await readSourceAccess(flags)), endpoints: origins };
 }
 
 function originOf(text: string, hasTls: boolean): string {
