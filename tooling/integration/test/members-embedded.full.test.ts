@@ -135,12 +135,12 @@ test('two dead voters of five are replaced one after the other, and no step has 
   }));
   const change = one.reconfigure({ voters: [id(1), id(2), id(3), joiner(4), joiner(5)], learners: [joiner(6), joiner(7)] });
   await Promise.all([change, ...[4, 5, 6, 7].map((n) => open(n))]);
-  const dead = [id(2), id(3)].map(String);
+  const dead = new Set([id(2), id(3)].map(String));
   await Promise.all([two.close(), three.close()]);
   await expect.poll(async () => partsOf(await one.listMembers()), patience).toBe('n1 n4 n5 n6 n7');
   const all = [...steps].map((step) => step.split(','));
   const sinceFive = all.slice(all.findIndex(({ length }) => length === 5));
-  expect(sinceFive.map((voters) => [voters.length, voters.filter((voter) => dead.includes(voter)).length])).toEqual([
+  expect(sinceFive.map((voters) => [voters.length, voters.filter((voter) => dead.has(voter)).length])).toEqual([
     [5, 2],
     [5, 1],
     [5, 0],

@@ -75,7 +75,7 @@ test.skipIf(lacksRelease)(
       await cluster.end(place, 'SIGTERM');
       const member = startMember(
         { ...cluster.plan, program: join(root, 'apps/lock/bin/quorate-lock.mjs') },
-        cluster.plan.members[place]!,
+        cluster.plan.members[place],
       );
       (cluster.processes as unknown[])[place] = member;
       await member.untilHealthy(patience.timeout);

@@ -4,9 +4,9 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
 import { startLockEnsemble, startZooKeeper } from '@quorate/processes';
-import { software } from '../../setup/interop/software.mjs';
 import { Contest } from './contest.mjs';
 import { failover } from './zookeeper/failover.mjs';
+import { installed } from './zookeeper/installed.mjs';
 import { lock } from './zookeeper/lock.mjs';
 import { memory } from './zookeeper/memory.mjs';
 import { requests, writes } from './zookeeper/requests.mjs';
@@ -22,7 +22,7 @@ const { values } = parseArgs({
 });
 const chosen = values.parts.split(',');
 if (!chosen.every((name) => name in parts)) throw new Error(`--parts takes ${Object.keys(parts).join(', ')}`);
-const jars = await software.zookeeper();
+const jars = installed('zookeeper');
 console.log(`Node ${process.version}; ${availableParallelism()} cores, load ${loadavg()[0]}`);
 
 async function withClusters(names, warmUpMs) {

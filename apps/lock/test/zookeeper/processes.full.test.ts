@@ -43,7 +43,7 @@ test('reconfig adds a member and removes it, for a client that may', async () =>
   const events = [];
   const link = await connectZooKeeper({ port: cluster.zooKeeperPorts[0], notified: (event) => events.push(event.path) });
   const [port] = await freePorts(1);
-  const joining = `server.2=127.0.0.1:${port}:${port}:observer`;
+  const joining = `server.2=127.0.0.1:${port}:0:observer`;
   const errorOf = async (fields) => (await link.call({ op: 'reconfig', ...fields })).error;
   await link.call({ op: 'getData', path: '/zookeeper/config', watch: true });
   expect(await errorOf({ joining })).toBe(errorCodes.noAuth);
