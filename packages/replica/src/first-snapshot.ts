@@ -2,11 +2,16 @@ import type { Crc32 } from '@quorate/interface';
 import { encodeReplicaState, snapshotTrailerBytes } from './replica-snapshot.ts';
 
 /**
- * The bytes of a snapshot with which a new cluster begins, around those of its state machine. `version` is in force; ordinal and cluster
+ * The bytes of a snapshot with which a new cluster begins, around those of its state machine. `version` is in force; by default ordinal and cluster
  * time are 0, and there are no sessions.
  */
-export function* firstSnapshot(version: number, state: Iterable<Uint8Array>, crc32: Crc32): Generator<Uint8Array, void> {
-  const head = encodeReplicaState({ ordinal: 0, clusterMs: 0, wallMs: 0, tenure: 0, version, sessions: [] });
+export function* firstSnapshot(
+  version: number,
+  state: Iterable<Uint8Array>,
+  crc32: Crc32,
+  ordinal = 0,
+): Generator<Uint8Array, void> {
+  const head = encodeReplicaState({ ordinal, clusterMs: 0, wallMs: 0, tenure: 0, version, sessions: [] });
   let checksum = crc32(head, 0);
   yield head;
   for (const piece of state) {

@@ -12,6 +12,8 @@ export async function restore(path: string, argv: readonly string[], say: (line:
   const seed = {
     machine: { service: service.name, name: lockStateMachine().name },
     version: treeVersion,
+    // It stands for the entry that brings this version into force, which the numbers of sessions and tokens leave out.
+    ordinal: 1,
     state: piecesOf(state.snapshot()),
     fingerprint: sha256,
   };

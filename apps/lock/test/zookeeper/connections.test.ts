@@ -41,7 +41,7 @@ describe('a connect', () => {
     Object.assign(member.status, { machine: { versionInForce: 1 }, behind });
     const { wire } = member.connect();
     member.pass(3100);
-    expect([wire.isEnded, member.ordinal, member.warnings]).toEqual([true, 0, [expect.stringMatching(text)]]);
+    expect([wire.isEnded, member.ordinal, member.warnings]).toEqual([true, 1, [expect.stringMatching(text)]]);
     member.status.machine.versionInForce = 2;
     expect(member.connect().welcome).toBeDefined();
   });
@@ -202,7 +202,7 @@ describe('a four-letter word', () => {
     const client = member.connect();
     client.send({ ...create, flags: createFlags.ephemeral }, { op: 'exists', path: '/a', watch: true });
     const session = `0x${client.welcome.id.toString(16)}`;
-    expect(ask(member, 'srvr')).toMatch(/^Zookeeper version: 3\.9\.0-.*\nZxid: 0x3\nMode: standalone\nNode count: 5\n$/su);
+    expect(ask(member, 'srvr')).toMatch(/^Zookeeper version: 3\.9\.0-.*\nZxid: 0x4\nMode: standalone\nNode count: 5\n$/su);
     expect(ask(member, 'mntr')).toContain('zk_watch_count\t1\nzk_ephemerals_count\t1\n');
     expect(ask(member, 'cons')).toContain(`sid=${session},`);
     expect(ask(member, 'dump')).toContain(`${session}:\n\t/a\n`);

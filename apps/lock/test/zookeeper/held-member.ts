@@ -10,7 +10,8 @@ export const textOf = (data) => new TextDecoder().decode(data);
 export class HeldMember {
   machine = lockStateMachine();
   nowMs = 1;
-  ordinal = 0;
+  /** The entry that brought version 2 into force is the first. */
+  ordinal = 1;
   /** Commands that were submitted and have no answer yet. */
   submitted = [];
   /** False: `settle` leaves them there. */

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { lockStateMachine } from '../../src/machine/index.ts';
+import { decodeLockReply, lockCommands, lockStateMachine } from '../../src/machine/index.ts';
 import { treeCommands } from '../../src/machine/nodes/tree-commands.ts';
 import { createFlags, errorCodes } from '../../src/zookeeper/index.ts';
 import { bytes, HeldMember, restore } from './held-member.ts';
@@ -129,4 +129,14 @@ describe('the tree', () => {
     client.send(create, create, { op: 'delete', path: '/a0000000000' }, create);
     expect(client.heard.map(({ error }) => error)).toEqual([0, errorCodes.quotaExceeded, 0, 0]);
   });
+});
+
+test.each([1, 2])('the first session of a new cluster is 2 and its first token 3, under version %i', (version) => {
+  const member = new HeldMember();
+  member.status.machine.versionInForce = version;
+  // The beginning of a tenure, and the change of the version.
+  member.ordinal = version;
+  const run = (command) => decodeLockReply(member.apply({ command, done: () => {} }));
+  expect(run(lockCommands.openSession(1000))).toMatchObject({ session: 2 });
+  expect(run(lockCommands.acquire({ session: 2, lock: 'a', request: 1 }))).toMatchObject({ token: 3 });
 });

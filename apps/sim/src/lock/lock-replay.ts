@@ -53,6 +53,8 @@ export class LockReplay {
   private readonly listener: ReplayListener;
   private token = 0;
   private ordinal = 0;
+  /** What the present command gives to a session or a grant: the ordinal, without the entry that changed the version. */
+  private number = 0;
   private applied: Index = 0;
 
   constructor(listener: ReplayListener) {
@@ -60,10 +62,11 @@ export class LockReplay {
   }
 
   /** Called when a member delivers an entry. Only the first delivery of an entry has an effect. */
-  delivered(bytes: Uint8Array, { index, ordinal }: Stamp): void {
+  delivered(bytes: Uint8Array, { index, ordinal, version = 1 }: Stamp): void {
     if (index <= this.applied || isOfTree(bytes)) return;
     this.applied = index;
     this.ordinal = ordinal;
+    this.number = ordinal - (version - 1);
     const command = lockCommandCodec.decode(bytes);
     if (command === undefined) this.problems.push(`entry ${index} is no command of a lock service`);
     else this.run(command);
@@ -96,8 +99,8 @@ export class LockReplay {
   private run(command: LockCommand): void {
     switch (command.kind) {
       case 'open-session':
-        this.sessions.set(this.ordinal, { renewal: this.ordinal, finished: new FinishedRequests() });
-        return this.listener.sessionOpened(this.ordinal, command.ttlMs);
+        this.sessions.set(this.number, { renewal: this.ordinal, finished: new FinishedRequests() });
+        return this.listener.sessionOpened(this.number, command.ttlMs);
       case 'keep-alive':
         for (const session of command.sessions) this.renew(session);
         return;
@@ -184,9 +187,9 @@ export class LockReplay {
     return hold;
   }
 
-  // Returns the next fencing token: higher than all earlier ones, and at least the ordinal of the entry that grants the lock.
+  // Returns the next fencing token: higher than all earlier ones, and at least the number of the entry that grants the lock.
   private mint(): number {
-    this.token = Math.max(this.token + 1, this.ordinal);
+    this.token = Math.max(this.token + 1, this.number);
     return this.token;
   }
 

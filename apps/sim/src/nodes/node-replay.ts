@@ -82,8 +82,10 @@ export class NodeReplay {
   private connect({ session: asked, timeoutMs, port }: LoggedCommand & { kind: 'connect' }): void {
     const { ordinal } = this;
     if (asked !== 0 && !this.sessions.has(asked)) return;
-    this.sessions.set(asked || ordinal, { timeoutMs, port, attachment: ordinal, renewal: ordinal });
-    this.listener.connected(asked || ordinal, timeoutMs);
+    // The entry that brought the tree into force has an ordinal, and does not count for the numbers of sessions.
+    const session = asked || ordinal - 1;
+    this.sessions.set(session, { timeoutMs, port, attachment: ordinal, renewal: ordinal });
+    this.listener.connected(session, timeoutMs);
   }
 
   private write({ session, attachment, xid }: LoggedCommand & { kind: 'write' }, tree: Tree): void {

@@ -15,8 +15,10 @@ export interface Seed {
   readonly machine: MachineName;
   /** The version of the state machine that wrote `state`; it is in force from the start. */
   readonly version: number;
-  /** The bytes of the state machine's snapshot. Ordinals and cluster time begin at 0 behind it. */
+  /** The bytes of the state machine's snapshot. The cluster's time begins at 0 behind it. */
   readonly state: Iterable<Uint8Array>;
+  /** The number of commands that it stands for. Default 0. */
+  readonly ordinal?: number;
   /** Equal only for equal states. It goes into the cluster id, so that members with different states refuse each other. */
   readonly fingerprint: string;
 }
@@ -62,7 +64,7 @@ export async function seedDirectory(flags: MemberFlags, seed: Seed, report: (tex
   if (isFailure(identity)) return identity;
   let problem: Failure | undefined;
   try {
-    const meta = { ...base, id: `seed-m${member}`, ordinal: 0, stateMachine: machine.name, version, bytes: 0 };
+    const meta = { ...base, id: `seed-m${member}`, ordinal: seed.ordinal ?? 0, stateMachine: machine.name, version, bytes: 0 };
     const mark = await writeSnapshot(storage, meta, seed);
     const batch = { entries: [], hardState, commit: base.index, compactBelow: base.index + 1 };
     problem = isFailure(mark) ? mark : await writeBatch(storage, { ...batch, snapshotMark: mark });
@@ -79,7 +81,7 @@ async function writeSnapshot({ snapshots }: Storage, meta: SnapshotMeta, seed: S
   const writer = await new Promise<SnapshotWriter | Failure>((resolve) => snapshots.writer(meta, false, resolve));
   if (isFailure(writer)) return writer;
   let checksum = 0;
-  for (const piece of firstSnapshot(seed.version, seed.state, crc32)) {
+  for (const piece of firstSnapshot(seed.version, seed.state, crc32, meta.ordinal)) {
     checksum = crc32(piece, checksum);
     const problem = await new Promise<Failure | undefined>((resolve) => writer.write(piece, resolve));
     if (problem !== undefined) {

@@ -7,6 +7,7 @@ import {
   type WaitRecord,
 } from '@quorate/codec-protobuf/lock';
 import { at, type ApplySink, type Stamp } from '@quorate/interface';
+import { commandNumber } from '../command-number.ts';
 import type { DelayEndedEvent, ElectionEvent, GrantedEvent, LockEndCause, ReleasedEvent, WaitEndedEvent } from '../lock-event.ts';
 import type { Moments } from '../moments.ts';
 import { Lock, LockUse, type Hold } from './lock.ts';
@@ -95,7 +96,7 @@ export class LockTable {
 
   /** Creates a new fencing token, above all earlier ones, also where one command grants several locks. */
   private mint(stamp: Stamp): number {
-    this.token = Math.max(this.token + 1, stamp.ordinal);
+    this.token = Math.max(this.token + 1, commandNumber(stamp));
     return this.token;
   }
 

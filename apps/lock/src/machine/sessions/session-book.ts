@@ -1,5 +1,6 @@
 import type { OpenSession, SessionRecord } from '@quorate/codec-protobuf/lock';
 import type { ApplySink, Stamp } from '@quorate/interface';
+import { commandNumber } from '../command-number.ts';
 import type { SessionEndedEvent, SessionOpenedEvent } from '../lock-event.ts';
 import { lockLimits } from '../lock-limits.ts';
 import type { Moments } from '../moments.ts';
@@ -57,12 +58,12 @@ export class SessionBook {
     if (name.length > lockLimits.nameLength) return 'E_NAME';
     if (metadata.length > lockLimits.metadataBytes) return 'E_METADATA';
     if (this.sessions.size >= lockLimits.sessions) return 'E_TOO_MANY_SESSIONS';
-    const { ordinal } = stamp;
-    const fields = { id: ordinal, ttlMs, name, metadata: metadata.slice(), renewal: ordinal };
+    const id = commandNumber(stamp);
+    const fields = { id, ttlMs, name, metadata: metadata.slice(), renewal: stamp.ordinal };
     const session = new Session(this.moments.begun, fields);
-    this.sessions.set(ordinal, session);
+    this.sessions.set(id, session);
     this.clock?.renewed(session);
-    out.emit({ type: 'session-opened', session: ordinal, ttlMs } satisfies SessionOpenedEvent);
+    out.emit({ type: 'session-opened', session: id, ttlMs } satisfies SessionOpenedEvent);
     return session;
   }
 

@@ -4,7 +4,7 @@ import type { Recorded } from '../moments.ts';
 /** A client's session. Its locks live as long as it is renewed. */
 export class Session implements Recorded {
   readonly born: number;
-  /** The ordinal of the command that opened it. */
+  /** The number of the command that opened it. */
   readonly id: number;
   ttlMs: number;
   readonly name: string;
