@@ -2,8 +2,8 @@ import type { Crc32 } from '@quorate/interface';
 import { encodeReplicaState, snapshotTrailerBytes } from './replica-snapshot.ts';
 
 /**
- * The bytes of a snapshot with which a new cluster begins, around those of its state machine. `version` is in force; by default ordinal and cluster
- * time are 0, and there are no sessions.
+ * The bytes of a snapshot with which a new cluster begins, around those of its state machine. `version` is in force; the cluster's
+ * time is 0, and there are no sessions.
  */
 export function* firstSnapshot(
   version: number,

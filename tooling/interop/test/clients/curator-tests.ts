@@ -1,7 +1,7 @@
 /**
  * The classes of curator-framework and curator-recipes 5.9.0 that are run, by their packages below `org.apache.curator`. The others start
  * a cluster or a changed server of ZooKeeper's own (Reconfiguration, ReadOnly, LeaderSelectorEdges, those with Cluster in their names),
- * test the client alone (retries, connection states, schemas, FrameworkEdges), failed on a busy machine (TtlNodes, LeaderAcls), or are
+ * test the client alone (retries, connection states, schemas, FrameworkEdges), have limits too short for us (TtlNodes, LeaderAcls), or are
  * simulations that take minutes (most queues, InterProcessSemaphore, the random trees and orders of events of the caches).
  */
 const chosen = {
