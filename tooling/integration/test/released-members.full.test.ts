@@ -72,11 +72,10 @@ test.skipIf(lacksRelease)(
     onTestFinished(() => cluster.close());
     await cluster.untilHealthy();
     const upgrade = async (place: number) => {
+      const plan = cluster.plan.members[place];
+      if (plan === undefined) throw new Error(`there is no member ${place}`);
       await cluster.end(place, 'SIGTERM');
-      const member = startMember(
-        { ...cluster.plan, program: join(root, 'apps/lock/bin/quorate-lock.mjs') },
-        cluster.plan.members[place],
-      );
+      const member = startMember({ ...cluster.plan, program: join(root, 'apps/lock/bin/quorate-lock.mjs') }, plan);
       (cluster.processes as unknown[])[place] = member;
       await member.untilHealthy(patience.timeout);
     };
