@@ -38,10 +38,10 @@ function says(name: string, line: string, code = 0): void {
   chmodSync(join(folder, name), 0o755);
 }
 
-/** Runs the script. Resolves with its exit code and its last line. */
-function run(): Promise<readonly [number, string | undefined]> {
+/** Runs the script, as if `seconds` had passed. Resolves with its exit code and its last line. */
+function run(seconds = 0): Promise<readonly [number, string | undefined]> {
   return new Promise((resolve) => {
-    const env = { PATH: join(folder, 'bin'), HOME: folder };
+    const env = { PATH: join(folder, 'bin'), HOME: folder, SECONDS: String(seconds) };
     execFile(join(folder, 'bin', 'bash'), [join(folder, 'checkout', '.ci', 'run')], { env }, (error, stdout) => {
       resolve([error === null ? 0 : Number(error.code), stdout.trimEnd().split('\n').at(-1)]);
     });
@@ -73,5 +73,16 @@ test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
     await run();
     const calls = readFileSync(join(folder, 'calls'), 'utf8').split('\n');
     expect(calls.slice(1, 5)).toEqual(['--phase=long', '--install-only', '--phase=timed', '--quick']);
+  },
+);
+
+test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
+  'leaves tests with processes out only on a machine that is late',
+  async () => {
+    writeFileSync(join(folder, 'bin/npm'), '#!/usr/bin/env bash\n[[ "$*" != *timed* ]] || echo "$*" > ~/timed\n');
+    await run();
+    expect(readFileSync(join(folder, 'timed'), 'utf8')).not.toContain('--exclude');
+    await run(600);
+    expect(readFileSync(join(folder, 'timed'), 'utf8')).toContain('--phase=timed --exclude=test/{,deploy/}members-processes');
   },
 );
