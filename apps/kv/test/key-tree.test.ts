@@ -29,20 +29,27 @@ function scan(tree: KeyTree, start: number, end: number | undefined, limit = Inf
   return seen;
 }
 
+function change(history: KeyHistory, key: Uint8Array, version: number): void {
+  history.append(new Version(arena, history, { key, value: key, modRevision: 2, sub: 0, createRevision: 2, version, lease: 0n }));
+}
+
+function add(tree: KeyTree, key: Uint8Array, exists = true): void {
+  if (tree.find(key) !== undefined) return;
+  const history = new KeyHistory(key.length, tree.probe(key).hash);
+  change(history, key, Number(exists));
+  tree.insert(history, key);
+}
+
 // Every third key has only old versions: it is in the tree, but does not exist.
 function insert(tree: KeyTree, number: number): void {
-  const key = keyOf(number);
-  if (tree.find(key) !== undefined) return;
-  const history = new KeyHistory(key);
-  if (number % 3 > 0) history.append(new Version(arena, history, { modRevision: 2, sub: 0, createRevision: 2, version: 1 }, key));
-  tree.insert(history);
+  add(tree, keyOf(number), number % 3 > 0);
 }
 
 function remove(tree: KeyTree, number: number): void {
   const history = tree.find(keyOf(number));
   if (history === undefined) return;
   if (history.current() !== undefined) {
-    history.append(new Version(arena, history, { modRevision: 3, sub: 0, createRevision: 0, version: 0 }, history.key));
+    change(history, history.key, 0);
     tree.adjustLive(history.key, -1);
   }
   tree.remove(history);
@@ -69,7 +76,7 @@ describe('the tree of keys', () => {
     fc.assert(
       fc.property(fc.array(anyKey, { maxLength: 400, size: 'max' }), anyKey, anyKey, (keys, start, end) => {
         const tree = new KeyTree();
-        for (const key of keys) if (tree.find(key) === undefined) tree.insert(new KeyHistory(key));
+        for (const key of keys) add(tree, key);
         const sorted = [...new Set(keys.map((key) => key.toString('hex')))]
           .map((hex) => Buffer.from(hex, 'hex'))
           .sort(Buffer.compare);
@@ -80,6 +87,44 @@ describe('the tree of keys', () => {
         for (const key of sorted) tree.remove(there(tree.find(key)));
         expect(tree.size).toBe(0);
       }),
+    );
+  });
+
+  test('orders and counts families of keys with long prefixes, which come and go', () => {
+    const stem = fc.constantFrom('', 'k', 'k'.repeat(9), 'k'.repeat(40), `${'k'.repeat(20)}a`, '\0'.repeat(9), 'z'.repeat(1100));
+    const family = fc.record({ round, stem, digits: fc.constantFrom(0, 5, 14), tail: fc.constantFrom('', '\0', '/end') });
+    const textOf = (key: Uint8Array): string => Buffer.from(key).toString('latin1');
+    fc.assert(
+      fc.property(fc.array(family, { minLength: 2, maxLength: 5 }), fc.nat(), (families, pick) => {
+        const tree = new KeyTree();
+        const set = new Set<string>();
+        for (const { round: each, stem: start, digits, tail } of families) {
+          for (const number of numbers(each)) {
+            const text = start + String(number).padStart(digits, '0') + tail;
+            add(tree, Buffer.from(text));
+            set.add(text);
+          }
+          for (const text of each.removes ? [...set].sort().slice(each.first, each.first + each.count) : []) {
+            const history = there(tree.find(Buffer.from(text)));
+            change(history, history.key, 0);
+            tree.adjustLive(history.key, -1);
+            tree.remove(history);
+            set.delete(text);
+          }
+        }
+        const sorted = [...set].sort();
+        const seen: string[] = [];
+        tree.scan(new Uint8Array(0), undefined, ({ key }) => seen.push(textOf(key)) > 0);
+        expect(seen.length === sorted.length && seen.every((text, place) => text === sorted[place])).toBe(true);
+        for (let place = pick % 499; place < sorted.length; place += 499) {
+          const text = there(sorted[place]);
+          for (const end of [text, `${text}\0`, text.slice(0, -1), text.slice(0, pick % text.length), `${text.slice(0, -7)}~`]) {
+            const below = sorted.findIndex((other) => other >= end);
+            expect(tree.countLive(new Uint8Array(0), Buffer.from(end))).toBe(below < 0 ? sorted.length : below);
+          }
+        }
+      }),
+      { numRuns: 8 },
     );
   });
 

@@ -42,7 +42,7 @@ test('keys outlive the commands that brought them, the versions that went and th
       store.tree.scan(new Uint8Array(0), undefined, (history) => {
         expect(textOf(history.key)).toBe(textOf(writeKey(command, history.key.at(29) ?? 0)));
         // A key uses the memory of the record of a stored version.
-        expect(history.key.buffer).toBe(history.at(0).chunk.bytes.buffer);
+        expect(history.key.buffer).toBe(history.at(history.length - 1).chunk.bytes.buffer);
         expect(history.at(0).chunk.residents.includes(history.at(0))).toBe(true);
         return true;
       });

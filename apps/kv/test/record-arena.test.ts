@@ -4,11 +4,12 @@ import { KeyHistory } from '../src/store/key-history.ts';
 import { RecordArena } from '../src/store/record-arena.ts';
 import { Version } from '../src/store/version.ts';
 
-const owner = new KeyHistory(Uint8Array.of(0x6b));
+const key = Uint8Array.of(0x6b);
+const owner = new KeyHistory(key.length, 0);
 
 function write(arena: RecordArena, modRevision: number, bytes: number): Version {
   const value = new Uint8Array(bytes).fill(modRevision & 255);
-  return new Version(arena, owner, { modRevision, sub: 0, createRevision: 1, version: 1 }, value);
+  return new Version(arena, owner, { key, value, modRevision, sub: 0, createRevision: 1, version: 1, lease: 0n });
 }
 
 function expectIntact(version: Version, bytes: number): void {

@@ -26,6 +26,11 @@ export class ChangeLog {
     return this.changes[this.head];
   }
 
+  /** The newest change, which must exist. */
+  last(): Version {
+    return this.changes[this.changes.length - 1] as Version;
+  }
+
   /** The position of the oldest change. */
   get start(): number {
     return this.cut + this.head;

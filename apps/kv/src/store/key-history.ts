@@ -1,36 +1,47 @@
 import { invariant } from '@quorate/interface';
+import type { KeyProbe } from './key-probe.ts';
+import type { StoredKey } from './key-row.ts';
 import type { Version } from './version.ts';
-import { bytesFieldBytes } from './wire.ts';
 
 const none: Version[] = [];
 
-// `push` makes room for 16 more items, which most keys never need. So a shorter array is copied instead.
+// `push` makes room for 16 more items, which most keys never need. So a shorter array is copied into one of twice its size instead.
 const longHistory = 16;
 
-/** All versions of one key that are not compacted, oldest first. */
-export class KeyHistory {
-  /** The key lies in the oldest version's record: `keyBytes` bytes of `keySource` at `keyStart`. A view would cost 100 bytes per key. */
-  keySource: Uint8Array;
-  keyStart = 0;
+/**
+ * All versions of one key that are not compacted, oldest first. The key itself is read from the record of the newest version, which puts
+ * and gets need anyway. So a history has no key before its first version.
+ */
+export class KeyHistory implements StoredKey {
   readonly keyBytes: number;
+  /** The key's hash, from a {@link KeyProbe}. */
+  readonly hash: number;
+  length = 0;
+  /** It stays when all versions are dropped, for the sake of the key. */
   private newest: Version | undefined;
-  /** Most keys have one or two versions, and need no array of their own. */
+  /** Most keys have one or two versions, and need no array of their own. An array may have spare places at its end. */
   private older: Version | Version[] = none;
 
-  /** The history refers to `key` until the first version is added, which must happen before these bytes change. */
-  constructor(key: Uint8Array) {
-    this.keySource = key;
-    this.keyBytes = key.length;
+  constructor(keyBytes: number, hash: number) {
+    this.keyBytes = keyBytes;
+    this.hash = hash;
   }
 
   get key(): Uint8Array {
-    const { keySource, keyStart, keyBytes } = this;
-    return keyBytes === keySource.length ? keySource : keySource.subarray(keyStart, keyStart + keyBytes);
+    return (this.newest as Version).key;
   }
 
-  get length(): number {
-    if (this.newest === undefined) return 0;
-    return Array.isArray(this.older) ? this.older.length + 1 : 2;
+  get keySource(): Uint8Array {
+    return (this.newest as Version).chunk.bytes;
+  }
+
+  get keyStart(): number {
+    return (this.newest as Version).keyStart;
+  }
+
+  hasKey(probe: KeyProbe): boolean {
+    const { chunk, keyStart } = this.newest as Version;
+    return probe.equals(chunk.words, keyStart, this.keyBytes);
   }
 
   /** The version at a position; 0 is the oldest. */
@@ -42,7 +53,9 @@ export class KeyHistory {
 
   /** The versions from a position on. */
   from(place: number): Version[] {
-    return this.newest === undefined ? [] : none.concat(this.older, this.newest).slice(place);
+    const versions: Version[] = [];
+    for (let i = place; i < this.length; i++) versions.push(this.at(i));
+    return versions;
   }
 
   /** The newest version, or undefined where the key does not exist now. */
@@ -62,21 +75,15 @@ export class KeyHistory {
   }
 
   append(version: Version): void {
-    const { newest, older } = this;
-    invariant(newest === undefined || newest.modRevision <= version.modRevision, 'versions of a key rise');
+    const { newest, older, length } = this;
     this.newest = version;
-    if (newest === undefined) this.moved(version);
-    else if (older === none) this.older = newest;
+    this.length = length + 1;
+    if (newest === undefined || length === 0) return;
+    invariant(newest.modRevision <= version.modRevision, 'versions of a key rise');
+    if (length === 1) this.older = newest;
     else if (!Array.isArray(older)) this.older = [older, newest];
-    else if (older.length < longHistory) this.older = older.concat([newest]);
-    else older.push(newest);
-  }
-
-  /** Must be called when the record of one of its versions has moved. */
-  moved(version: Version): void {
-    if (this.newest === undefined || version !== this.at(0)) return;
-    this.keySource = version.chunk.bytes;
-    this.keyStart = version.start + bytesFieldBytes(this.keyBytes) - this.keyBytes;
+    else if (length <= older.length || length > longHistory) older[length - 1] = newest;
+    else this.older = doubled(older, newest);
   }
 
   /** The version that `version` replaced, if the key existed then. */
@@ -100,13 +107,12 @@ export class KeyHistory {
 
   /** Removes and returns the oldest `count` versions. */
   drop(count: number): readonly Version[] {
-    const { older, newest, length } = this;
+    const { older, length } = this;
     const dropped: Version[] = [];
     for (let place = 0; place < count; place++) dropped.push(this.at(place));
     const left = length - count;
-    this.older = left < 2 ? none : left > 2 && Array.isArray(older) ? older.slice(count) : this.at(count);
-    this.newest = left > 0 ? newest : undefined;
-    if (left > 0) this.moved(this.at(0));
+    this.older = left < 2 ? none : left > 2 && Array.isArray(older) ? older.slice(count, length - 1) : this.at(count);
+    this.length = left;
     return dropped;
   }
 
@@ -121,4 +127,13 @@ export class KeyHistory {
     }
     return low - 1;
   }
+}
+
+// The spare places stay empty, so that they keep no dropped version alive.
+function doubled(versions: readonly Version[], next: Version): Version[] {
+  // oxlint-disable-next-line unicorn/no-new-array -- The argument is the length; other ways to an array of a given size are slower.
+  const room = new Array<Version>(2 * versions.length);
+  for (let i = 0; i < versions.length; i++) room[i] = versions[i] as Version;
+  room[versions.length] = next;
+  return room;
 }

@@ -1,5 +1,7 @@
 import { compareBytes } from './compare-bytes.ts';
-import { hashOf } from './key-table.ts';
+import { KeyProbe } from './key-probe.ts';
+
+const probe = new KeyProbe();
 
 /** The keys of one request. Comparing each with all others byte by byte would cost a txn more than its puts, where they share a prefix. */
 export class KeySet {
@@ -7,12 +9,12 @@ export class KeySet {
   private readonly hashes: number[] = [];
 
   has(key: Uint8Array): boolean {
-    return this.holds(key, hashOf(key, 0, key.length));
+    return this.holds(key, probe.load(key).hash);
   }
 
   /** Returns false where the key is in the set already. */
   add(key: Uint8Array): boolean {
-    const hash = hashOf(key, 0, key.length);
+    const { hash } = probe.load(key);
     if (this.holds(key, hash)) return false;
     this.keys.push(key);
     this.hashes.push(hash);

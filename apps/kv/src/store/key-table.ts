@@ -1,33 +1,38 @@
 import { at } from '@quorate/interface';
 import type { KeyHistory } from './key-history.ts';
+import { KeyProbe } from './key-probe.ts';
 
 // Each part of the table grows separately, so that no single command has to move all keys.
 const parts = 256;
 const firstSlots = 8;
 
 /**
- * A hash table of the keys, in addition to the sorted tree. Most reads and writes name a single key, and finding it in the tree costs a
- * cache miss per comparison (a get of one among 100 000 keys took 4.0 µs through the tree and 1.7 µs through this table). Open addressing,
- * linear probing.
+ * A hash table of the keys, in addition to the sorted tree. Most reads and writes name a single key, and finding it in the tree costs cache
+ * misses on every level. Open addressing, linear probing.
  */
 export class KeyTable {
   private readonly parts: (TablePart | undefined)[] = Array.from({ length: parts }, () => undefined);
+  private readonly sought = new KeyProbe();
 
-  find(key: Uint8Array): KeyHistory | undefined {
-    const hash = hashOf(key, 0, key.length);
-    return this.parts[hash & (parts - 1)]?.find(key, hash);
+  /** The result is valid until the next call. */
+  probe(key: Uint8Array): KeyProbe {
+    return this.sought.load(key);
+  }
+
+  find(probe: KeyProbe): KeyHistory | undefined {
+    return this.parts[probe.hash & (parts - 1)]?.find(probe);
   }
 
   /** Adds a key, which must not be in the table. */
   add(history: KeyHistory): void {
-    const hash = hashOf(history.keySource, history.keyStart, history.keyBytes);
+    const { hash } = history;
     const part = (this.parts[hash & (parts - 1)] ??= new TablePart());
     part.add(history, hash);
   }
 
   /** Removes a key, which must be in the table. */
   remove(history: KeyHistory): void {
-    const hash = hashOf(history.keySource, history.keyStart, history.keyBytes);
+    const { hash } = history;
     at(this.parts as readonly TablePart[], hash & (parts - 1)).remove(history, hash);
   }
 }
@@ -37,13 +42,14 @@ class TablePart {
   private slots: (KeyHistory | undefined)[] = emptySlots(firstSlots);
   private count = 0;
 
-  find(key: Uint8Array, hash: number): KeyHistory | undefined {
+  find(probe: KeyProbe): KeyHistory | undefined {
+    const { hash } = probe;
     const { hashes, slots } = this;
     const mask = slots.length - 1;
     for (let slot = home(hash, mask); ; slot = (slot + 1) & mask) {
       const history = slots[slot];
       if (history === undefined) return undefined;
-      if (hashes[slot] === hash && hasKey(history, key)) return history;
+      if (hashes[slot] === hash && history.hasKey(probe)) return history;
     }
   }
 
@@ -99,19 +105,4 @@ function emptySlots(length: number): (KeyHistory | undefined)[] {
 // The low bits of the hash select the part.
 function home(hash: number, mask: number): number {
   return (hash >>> 8) & mask;
-}
-
-// FNV-1a with the final mix of Murmur3, because the high bits of FNV-1a are badly distributed.
-export function hashOf(source: Uint8Array, start: number, bytes: number): number {
-  let hash = 0x811c9dc5 | 0;
-  for (let i = start; i < start + bytes; i++) hash = Math.imul(hash ^ (source[i] as number), 0x01000193);
-  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
-  hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
-  return hash ^ (hash >>> 16);
-}
-
-function hasKey({ keySource, keyStart, keyBytes }: KeyHistory, key: Uint8Array): boolean {
-  if (keyBytes !== key.length) return false;
-  for (let i = 0; i < keyBytes; i++) if (keySource[keyStart + i] !== key[i]) return false;
-  return true;
 }

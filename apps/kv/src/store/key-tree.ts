@@ -1,26 +1,29 @@
 import { at, invariant } from '@quorate/interface';
 import { compareBytes } from './compare-bytes.ts';
 import type { KeyHistory } from './key-history.ts';
-import { KeySearch } from './key-search.ts';
+import type { KeyProbe } from './key-probe.ts';
+import { KeyRow, sharedBytes, type KeySearch, type StoredKey } from './key-row.ts';
 import { KeyTable } from './key-table.ts';
 
 /** The largest number of entries in a leaf, and of children in an inner node. */
 const fanout = 64;
 
-interface Leaf {
-  readonly leaf: true;
-  readonly entries: KeyHistory[];
+class Leaf extends KeyRow<KeyHistory> {
   /** The number of keys that exist now; other keys have only old versions. */
-  live: number;
+  live = 0;
 }
 
-/** `children[i]` holds the keys below `bounds[i]` and not below `bounds[i - 1]`. */
-interface Inner {
-  readonly leaf: false;
-  readonly bounds: Uint8Array[];
+/** `children[i]` holds the keys below `keys[i]` and not below `keys[i - 1]`. */
+class Inner extends KeyRow<StoredKey> {
   readonly children: Node[];
   /** The sum of the children's `live`. */
   live: number;
+
+  constructor(children: Node[]) {
+    super();
+    this.children = children;
+    this.live = children.reduce((sum, child) => sum + child.live, 0);
+  }
 }
 
 type Node = Leaf | Inner;
@@ -37,7 +40,7 @@ interface Split {
  * merge-at-half", 1993).
  */
 export class KeyTree {
-  private root: Node = emptyLeaf();
+  private root: Node = new Leaf();
   private readonly table = new KeyTable();
   private count = 0;
 
@@ -46,34 +49,43 @@ export class KeyTree {
   }
 
   find(key: Uint8Array): KeyHistory | undefined {
-    return this.table.find(key);
+    return this.table.find(this.table.probe(key));
   }
 
-  /** Adds a key, which must not be in the tree. */
-  insert(history: KeyHistory): void {
-    this.add(history, new KeySearch(history.key));
+  /** Prepares a key for `findProbed`, and computes the hash that a new history needs. The probe is valid until the next look-up. */
+  probe(key: Uint8Array): KeyProbe {
+    return this.table.probe(key);
   }
 
-  /** Adds a key that is above all keys that the tree ever had, without a search. */
-  append(history: KeyHistory): void {
-    this.add(history, undefined);
+  findProbed(probe: KeyProbe): KeyHistory | undefined {
+    return this.table.find(probe);
+  }
+
+  /** Adds the history of `key`, which must have a version, and must not be in the tree. */
+  insert(history: KeyHistory, key: Uint8Array): void {
+    this.add({ key, knownBytes: 0, history, isLast: false });
+  }
+
+  /** Like `insert`, without a search, for a key that is above all keys that the tree ever had. */
+  append(history: KeyHistory, key: Uint8Array): void {
+    this.add({ key, knownBytes: 0, history, isLast: true });
   }
 
   /** Removes a key, which must be in the tree. */
   remove(history: KeyHistory): void {
-    removeFrom(this.root, history, new KeySearch(history.key));
+    removeFrom(this.root, history, searchFor(history.key));
     this.table.remove(history);
-    while (!this.root.leaf && this.root.children.length < 2) this.root = this.root.children[0] ?? emptyLeaf();
+    while (this.root instanceof Inner && this.root.children.length < 2) this.root = this.root.children[0] ?? new Leaf();
     this.count--;
   }
 
   /** Must be called whenever a key in the tree begins to exist (1) or stops existing (−1). */
   adjustLive(key: Uint8Array, change: 1 | -1): void {
-    const search = new KeySearch(key);
+    const search = searchFor(key);
     let node = this.root;
     node.live += change;
-    while (!node.leaf) {
-      node = at(node.children, search.childPlace(node.bounds));
+    while (node instanceof Inner) {
+      node = at(node.children, node.placeOf(search, true));
       node.live += change;
     }
   }
@@ -90,90 +102,103 @@ export class KeyTree {
    * change during the scan.
    */
   scan(start: Uint8Array, end: Uint8Array | undefined, visit: (history: KeyHistory) => boolean): void {
-    scanNode(this.root, { search: new KeySearch(start), end, visit });
+    scanNode(this.root, { search: searchFor(start), end, visit });
   }
 
-  private add(history: KeyHistory, search: KeySearch | undefined): void {
-    const split = insertInto(this.root, history, search);
-    if (split !== undefined) this.root = innerNode([split.bound], [this.root, split.right]);
-    this.table.add(history);
+  private add(insertion: Insertion): void {
+    const split = insertInto(this.root, insertion);
+    if (split !== undefined) {
+      const root = new Inner([this.root, split.right]);
+      root.insert(0, storedKey(split.bound), split.bound);
+      this.root = root;
+    }
+    this.table.add(insertion.history);
     this.count++;
   }
 
   private liveBelow(key: Uint8Array): number {
-    const search = new KeySearch(key);
+    const search = searchFor(key);
     let live = 0;
     let node = this.root;
-    while (!node.leaf) {
-      const place = search.childPlace(node.bounds);
+    while (node instanceof Inner) {
+      const place = node.placeOf(search, true);
       for (let i = 0; i < place; i++) live += at(node.children, i).live;
       node = at(node.children, place);
     }
-    const place = search.lowerBound(node.entries);
-    for (let i = 0; i < place; i++) if (at(node.entries, i).current() !== undefined) live++;
-    return live;
+    return live + liveAmong(node, node.placeOf(search, false));
   }
 }
 
-function emptyLeaf(): Leaf {
-  return { leaf: true, entries: [], live: 0 };
+interface Insertion extends KeySearch {
+  readonly history: KeyHistory;
+  readonly isLast: boolean;
 }
 
-function innerNode(bounds: Uint8Array[], children: Node[]): Inner {
-  return { leaf: false, bounds, children, live: children.reduce((sum, child) => sum + child.live, 0) };
+function searchFor(key: Uint8Array): KeySearch {
+  return { key, knownBytes: 0 };
 }
 
-function recount(leaf: Leaf): number {
-  leaf.live = leaf.entries.filter((history) => history.current() !== undefined).length;
-  return leaf.live;
+function storedKey(key: Uint8Array): StoredKey {
+  return { keySource: key, keyStart: 0, keyBytes: key.length };
 }
 
-// Without a search, the key goes to the end.
-function insertInto(node: Node, history: KeyHistory, search: KeySearch | undefined): Split | undefined {
+// The number of keys that exist among the first `count` of a leaf.
+function liveAmong({ keys, live }: Leaf, count: number): number {
+  if (live === keys.length) return count;
+  let found = 0;
+  for (let i = 0; i < count; i++) if (at(keys, i).current() !== undefined) found++;
+  return found;
+}
+
+function insertInto(node: Node, insertion: Insertion): Split | undefined {
+  const { history, key, isLast } = insertion;
   if (history.current() !== undefined) node.live++;
-  if (node.leaf) {
-    if (search === undefined) node.entries.push(history);
-    else node.entries.splice(search.lowerBound(node.entries), 0, history);
-    return node.entries.length > fanout ? splitLeaf(node, history) : undefined;
+  const place = isLast ? node.keys.length : node.placeOf(insertion, true);
+  if (!(node instanceof Inner)) {
+    node.insert(place, history, key);
+    // Keys are often inserted in rising order. A split at the end then leaves full leaves instead of half-empty ones.
+    return node.keys.length > fanout ? splitLeaf(node, place === fanout ? fanout : fanout >>> 1) : undefined;
   }
-  const place = search?.childPlace(node.bounds) ?? node.bounds.length;
-  const split = insertInto(node.children[place] as Node, history, search);
+  const split = insertInto(node.children[place] as Node, insertion);
   if (split === undefined) return undefined;
-  node.bounds.splice(place, 0, split.bound);
+  node.insert(place, storedKey(split.bound), split.bound);
+  node.sharpen();
   node.children.splice(place + 1, 0, split.right);
   return node.children.length > fanout ? splitInner(node) : undefined;
 }
 
-function splitLeaf(leaf: Leaf, inserted: KeyHistory): Split {
-  // Keys are often inserted in rising order. A split at the end then leaves full leaves instead of half-empty ones.
-  const rising = leaf.entries[leaf.entries.length - 1] === inserted;
-  const right: Leaf = { leaf: true, entries: leaf.entries.splice(rising ? fanout : fanout >>> 1), live: 0 };
-  leaf.live -= recount(right);
-  // A copy, because the key is a view, and the bound may be needed longer.
-  return { bound: at(right.entries, 0).key.slice(), right };
+function splitLeaf(leaf: Leaf, place: number): Split {
+  const [below, above] = [at(leaf.keys, place - 1).key, at(leaf.keys, place).key];
+  const right = new Leaf();
+  right.live = leaf.live - liveAmong(leaf, place);
+  leaf.live -= right.live;
+  leaf.moveTail(place, right);
+  // The shortest bound that parts the two; a copy, because the key is a view, and the bound may be needed longer.
+  return { bound: above.slice(0, sharedBytes(below, above, 0) + 1), right };
 }
 
 function splitInner(inner: Inner): Split {
   const middle = inner.children.length >>> 1;
-  const right = innerNode(inner.bounds.splice(middle), inner.children.splice(middle));
+  const right = new Inner(inner.children.splice(middle));
   inner.live -= right.live;
-  const bound = inner.bounds.pop();
-  invariant(bound !== undefined, 'an inner node that splits has bounds');
+  inner.moveTail(middle, right);
+  const bound = at(inner.keys, middle - 1).keySource;
+  inner.remove(middle - 1);
   return { bound, right };
 }
 
 // Returns true where the node is now empty.
 function removeFrom(node: Node, history: KeyHistory, search: KeySearch): boolean {
-  if (node.leaf) {
-    const place = search.lowerBound(node.entries);
-    invariant(node.entries[place] === history, 'a removed key is in the tree');
-    node.entries.splice(place, 1);
-    return node.entries.length === 0;
+  if (!(node instanceof Inner)) {
+    const place = node.keys.indexOf(history);
+    invariant(place >= 0, 'a removed key is in the tree');
+    node.remove(place);
+    return node.keys.length === 0;
   }
-  const place = search.childPlace(node.bounds);
+  const place = node.placeOf(search, true);
   if (!removeFrom(at(node.children, place), history, search)) return false;
   node.children.splice(place, 1);
-  node.bounds.splice(Math.max(place - 1, 0), 1);
+  node.remove(Math.max(place - 1, 0));
   return node.children.length === 0;
 }
 
@@ -183,26 +208,22 @@ interface Scan {
   readonly visit: (history: KeyHistory) => boolean;
 }
 
-// Returns false where the scan is over. Only the path to the first leaf must compare with `start`, and only the last leaf must compare each
-// key with the end.
+// Returns false where the scan is over. Only the path to the first leaf must compare with `start`.
 function scanNode(node: Node, scan: Scan, fromStart = true): boolean {
-  if (node.leaf) return scanLeaf(node.entries, scan, fromStart);
-  const first = fromStart ? scan.search.childPlace(node.bounds) : 0;
+  if (!(node instanceof Inner)) return scanLeaf(node, scan, fromStart);
+  const first = fromStart ? node.placeOf(scan.search, true) : 0;
   for (let place = first; place < node.children.length; place++) {
-    const beyond = place > first && scan.end !== undefined && compareBytes(at(node.bounds, place - 1), scan.end) >= 0;
+    const beyond = place > first && scan.end !== undefined && compareBytes(at(node.keys, place - 1).keySource, scan.end) >= 0;
     if (beyond || !scanNode(at(node.children, place), scan, fromStart && place === first)) return false;
   }
   return true;
 }
 
-function scanLeaf(entries: readonly KeyHistory[], scan: Scan, fromStart: boolean): boolean {
-  const { search, end, visit } = scan;
-  const last = entries[entries.length - 1];
-  const check = end !== undefined && last !== undefined && compareBytes(last.key, end) >= 0;
-  for (let place = fromStart ? search.lowerBound(entries) : 0; place < entries.length; place++) {
-    const history = entries[place] as KeyHistory;
-    if (check && compareBytes(history.key, end) >= 0) return false;
-    if (!visit(history)) return false;
+function scanLeaf(leaf: Leaf, { search, end, visit }: Scan, fromStart: boolean): boolean {
+  const { keys } = leaf;
+  const stop = end === undefined ? keys.length : leaf.placeOf(searchFor(end), false);
+  for (let place = fromStart ? leaf.placeOf(search, false) : 0; place < stop; place++) {
+    if (!visit(keys[place] as KeyHistory)) return false;
   }
-  return true;
+  return stop === keys.length;
 }

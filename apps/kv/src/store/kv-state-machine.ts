@@ -26,6 +26,7 @@ import { PutDecoder } from './put-decoder.ts';
 import { RangeDecoder } from './range-decoder.ts';
 import { checkRevision, range, rangeOfKey } from './range.ts';
 import { encodeReply, wholeReply } from './reply.ts';
+import { ReplySlab } from './reply-slab.ts';
 import { snapshotSource } from './snapshot-source.ts';
 import { snapshotTarget } from './snapshot-target.ts';
 import { Status } from './status.ts';
@@ -66,6 +67,7 @@ export class StoreMachine implements KvStateMachine {
   private readonly pace: Pace;
 
   private readonly putRequest = new PutDecoder();
+  private readonly slab = new ReplySlab();
   private rangeRequest = new RangeDecoder();
 
   constructor(pace: Pace) {
@@ -167,7 +169,7 @@ export class StoreMachine implements KvStateMachine {
     if (status !== Status.ok) return this.reply(out, status);
     store.begin();
     const result = put(store, putRequest);
-    store.changes.newest(1, 1, (change) => out.emit(change));
+    out.emit(store.changes.last());
     this.commit();
     if (out.awaited) out.reply(encodeReply(Status.ok, store.revision, result));
     return undefined;
@@ -263,7 +265,7 @@ export class StoreMachine implements KvStateMachine {
       return range(store, request, revision);
     }
     const result = rangeOfKey(store, request, revision);
-    return result.bytes <= store.pace.bytes ? encodeReply(Status.ok, revision, result) : already(result);
+    return result.bytes <= store.pace.bytes ? encodeReply(Status.ok, revision, result, this.slab) : already(result);
   }
 
   private findByTxn(bytes: Uint8Array): Uint8Array | Finding {

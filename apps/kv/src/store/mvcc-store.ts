@@ -132,16 +132,25 @@ export class MvccStore {
 
   /** Sets the value of a key. The value is copied. */
   put(key: Uint8Array, value: Uint8Array, lease = 0n): Version {
-    const known = this.tree.find(key);
-    const history = known ?? new KeyHistory(key);
+    const probe = this.tree.probe(key);
+    const known = this.tree.findProbed(probe);
+    const history = known ?? new KeyHistory(key.length, probe.hash);
     const old = history.current();
     const modRevision = this.committed + 1;
     const createRevision = old === undefined ? modRevision : old.createRevision;
     const version = old === undefined ? 1 : old.version + 1;
-    const added = new Version(this.arena, history, { modRevision, sub: this.pending, createRevision, version, lease }, value);
+    const added = new Version(this.arena, history, {
+      key,
+      value,
+      modRevision,
+      sub: this.pending,
+      createRevision,
+      version,
+      lease,
+    });
     history.append(added);
-    this.moveLease(history, old?.lease ?? 0n, lease);
-    if (known === undefined) this.tree.insert(history);
+    if (this.leasedKeys > 0 || lease !== 0n) this.moveLease(history, old?.lease ?? 0n, lease);
+    if (known === undefined) this.tree.insert(history, key);
     else if (old === undefined) this.tree.adjustLive(key, 1);
     else this.replacedBytes += old.recordBytes;
     this.pending++;
@@ -154,11 +163,20 @@ export class MvccStore {
     const current = history.current();
     invariant(current !== undefined, 'only what exists is deleted');
     this.replacedBytes += current.recordBytes;
-    const place = { modRevision: this.committed + 1, sub: this.pending, createRevision: 0, version: 0 };
-    const tombstone = new Version(this.arena, history, place, noBytes);
+    const { key } = current;
+    const fields = {
+      key,
+      value: noBytes,
+      modRevision: this.committed + 1,
+      sub: this.pending,
+      createRevision: 0,
+      version: 0,
+      lease: 0n,
+    };
+    const tombstone = new Version(this.arena, history, fields);
     history.append(tombstone);
     this.moveLease(history, current.lease, 0n);
-    this.tree.adjustLive(history.key, -1);
+    this.tree.adjustLive(key, -1);
     this.pending++;
     this.admit(tombstone);
   }
@@ -203,7 +221,7 @@ export class MvccStore {
 
   /** Adds a key once all its versions have been restored. */
   restoredKey(history: KeyHistory): void {
-    this.tree.append(history);
+    this.tree.append(history, history.key);
     this.moveLease(history, 0n, history.current()?.lease ?? 0n);
   }
 

@@ -9,6 +9,7 @@ const ownChunkBytes = chunkBytes / 16;
 /** A block of memory with records, one after the other. Written bytes never change. */
 export class RecordChunk {
   readonly bytes: Uint8Array;
+  readonly words: DataView;
   used = 0;
   /** The size of the records that are still needed. */
   live = 0;
@@ -21,6 +22,7 @@ export class RecordChunk {
   constructor(bytes: number) {
     this.buffer = new ArrayBuffer(bytes);
     this.bytes = new Uint8Array(this.buffer);
+    this.words = new DataView(this.buffer);
   }
 
   /** The same as `bytes.subarray`, which is slower, because it looks up the buffer and the constructor. */

@@ -2,40 +2,33 @@
 // that are 0 or empty are left out. The value comes last, so that the answer to a `keys_only` range is the beginning of the record.
 import { bigField, bytesFieldBytes, numberFieldBytes, putBytesField, putNumberField, varintAt, varintEnd } from './wire.ts';
 
-/** The position of a version among all changes, and its lease. */
-export interface Place {
-  readonly lease?: bigint;
+/** What a record holds, and the position of its version within the revision. */
+export interface RecordFields {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array;
   readonly modRevision: number;
   readonly sub: number;
   readonly createRevision: number;
   readonly version: number;
-}
-
-/** What a record holds. */
-export interface RecordFields {
-  readonly key: Uint8Array;
-  readonly place: Place;
-  readonly value: Uint8Array;
+  readonly lease: bigint;
 }
 
 /** The tags of its fields. */
 export const RecordTag = { key: 0x0a, createRevision: 0x10, modRevision: 0x18, version: 0x20, lease: 0x30, value: 0x2a } as const;
 
-const noField: readonly number[] = [];
-
-export function recordBytesOf({ key, place, value }: RecordFields): number {
-  const numbers = numberFieldBytes(place.createRevision) + numberFieldBytes(place.modRevision) + numberFieldBytes(place.version);
-  return (
-    bytesFieldBytes(key.length) + numbers + leaseField(place).length + (value.length === 0 ? 0 : bytesFieldBytes(value.length))
-  );
+export function recordBytesOf({ key, value, createRevision, modRevision, version, lease }: RecordFields): number {
+  const numbers = numberFieldBytes(createRevision) + numberFieldBytes(modRevision) + numberFieldBytes(version);
+  const leaseBytes = lease === 0n ? 0 : bigField(RecordTag.lease, lease).length;
+  return bytesFieldBytes(key.length) + numbers + leaseBytes + (value.length === 0 ? 0 : bytesFieldBytes(value.length));
 }
 
-export function writeRecord(target: Uint8Array, offset: number, { key, place, value }: RecordFields): void {
+export function writeRecord(target: Uint8Array, offset: number, fields: RecordFields): void {
+  const { key, value, lease } = fields;
   let end = putBytesField(target, offset, RecordTag.key, key);
-  end = putNumberField(target, end, RecordTag.createRevision, place.createRevision);
-  end = putNumberField(target, end, RecordTag.modRevision, place.modRevision);
-  end = putNumberField(target, end, RecordTag.version, place.version);
-  for (const byte of leaseField(place)) target[end++] = byte;
+  end = putNumberField(target, end, RecordTag.createRevision, fields.createRevision);
+  end = putNumberField(target, end, RecordTag.modRevision, fields.modRevision);
+  end = putNumberField(target, end, RecordTag.version, fields.version);
+  if (lease !== 0n) for (const byte of bigField(RecordTag.lease, lease)) target[end++] = byte;
   if (value.length > 0) putBytesField(target, end, RecordTag.value, value);
 }
 
@@ -46,8 +39,4 @@ export function findField(bytes: Uint8Array, start: number, end: number, tag: nu
     if (bytes[offset] === RecordTag.value) return end;
   }
   return offset;
-}
-
-function leaseField({ lease = 0n }: Place): readonly number[] {
-  return lease === 0n ? noField : bigField(RecordTag.lease, lease);
 }

@@ -1,6 +1,7 @@
 import { invariant } from '@quorate/interface';
 import { putResultBody, type OpResult } from './op-result.ts';
 import type { Pace, Steps } from './pace.ts';
+import type { ReplySlab } from './reply-slab.ts';
 import { ResultWriter } from './result-writer.ts';
 import { Status } from './status.ts';
 
@@ -14,8 +15,9 @@ const mostWholeBytes = 512 * 1024 * 1024;
  * Encodes a reply: status, revision, and the response of etcd's API without its header, which the listener adds. For results that are small
  * enough to be written at once.
  */
-export function encodeReply(status: Status, revision: number, result?: OpResult): Uint8Array {
-  const reply = new Uint8Array(replyHeadBytes + (result === undefined ? 0 : result.bytes));
+export function encodeReply(status: Status, revision: number, result?: OpResult, slab?: ReplySlab): Uint8Array {
+  const bytes = replyHeadBytes + (result === undefined ? 0 : result.bytes);
+  const reply = slab === undefined ? new Uint8Array(bytes) : slab.take(bytes);
   putReplyHead(reply, status, revision);
   if (result !== undefined) putResultBody(reply, replyHeadBytes, result);
   return reply;
@@ -72,9 +74,9 @@ export function replyRevision(reply: Uint8Array): number {
 
 function putReplyHead(reply: Uint8Array, status: Status, revision: number): void {
   reply[0] = status;
-  let rest = revision;
-  for (let i = replyHeadBytes - 1; rest > 0; i--) {
-    reply[i] = rest % 256;
-    rest = Math.floor(rest / 256);
+  const high = Math.floor(revision / 2 ** 32);
+  for (let i = 0; i < 4; i++) {
+    reply[4 - i] = high >>> (8 * i);
+    reply[8 - i] = revision >>> (8 * i);
   }
 }

@@ -100,8 +100,8 @@ class ItemParser {
     if (this.history === undefined) this.changes = new RestoredChanges(this.store.firstWatchable - 1);
     const kind = this.number();
     if (kind !== Item.version && kind !== Item.leasedVersion) throw malformed('a key in it has no version');
-    const history = new KeyHistory(key);
-    this.version(kind, history, marks);
+    const history = new KeyHistory(key.length, this.store.tree.probe(key).hash);
+    this.version(kind, history, marks, key);
     this.endKey();
     this.history = history;
   }
@@ -110,15 +110,24 @@ class ItemParser {
     if (this.history !== undefined) this.store.restoredKey(this.history);
   }
 
-  private version(kind: number, history: KeyHistory | undefined, marks: { readonly revision: number }): void {
+  private version(kind: number, history: KeyHistory | undefined, marks: { readonly revision: number }, key = history?.key): void {
     const lease = kind === Item.version ? 0n : BigInt.asIntN(64, (BigInt(this.number()) << 32n) | BigInt(this.number()));
     const modRevision = this.number();
     const sub = this.number();
     const createRevision = this.number();
     const count = this.number();
     const value = this.field();
-    if (history === undefined || modRevision > marks.revision) throw malformed('a version in it is out of place');
-    const version = new Version(this.store.arena, history, { modRevision, sub, createRevision, version: count, lease }, value);
+    if (history === undefined || key === undefined || modRevision > marks.revision)
+      throw malformed('a version in it is out of place');
+    const version = new Version(this.store.arena, history, {
+      key,
+      value,
+      modRevision,
+      sub,
+      createRevision,
+      version: count,
+      lease,
+    });
     this.store.restoreVersion(version);
     this.versions++;
     if (modRevision >= this.store.firstWatchable && !this.changes.add(version)) throw malformed('a revision in it is impossible');

@@ -1,7 +1,7 @@
 import type { KeyHistory } from './key-history.ts';
 import type { RecordArena, RecordChunk } from './record-arena.ts';
-import { findField, recordBytesOf, RecordTag, writeRecord, type Place } from './record.ts';
-import { bigVarintAt, copyBytes, varintAt, varintEnd } from './wire.ts';
+import { findField, recordBytesOf, RecordTag, writeRecord, type RecordFields } from './record.ts';
+import { bigVarintAt, copyBytes, varintAt, varintBytes, varintEnd } from './wire.ts';
 
 const noBytes = new Uint8Array(0);
 
@@ -39,13 +39,12 @@ export class Version implements KvEvent {
   start: number;
   readonly recordBytes: number;
 
-  /** Writes the record into the arena, and copies `value`. */
-  constructor(arena: RecordArena, owner: KeyHistory, place: Place, value: Uint8Array) {
-    const fields = { key: owner.key, place, value };
+  /** Writes the record into the arena, and copies key and value. */
+  constructor(arena: RecordArena, owner: KeyHistory, fields: RecordFields) {
     this.owner = owner;
-    this.modRevision = place.modRevision;
-    this.sub = place.sub;
-    this.version = place.version;
+    this.modRevision = fields.modRevision;
+    this.sub = fields.sub;
+    this.version = fields.version;
     this.recordBytes = recordBytesOf(fields);
     this.chunk = arena.roomFor(this.recordBytes);
     this.start = this.chunk.used;
@@ -58,7 +57,13 @@ export class Version implements KvEvent {
   }
 
   get key(): Uint8Array {
-    return this.owner.key;
+    const { keyStart } = this;
+    return this.chunk.view(keyStart, keyStart + this.owner.keyBytes);
+  }
+
+  /** The offset of the key in the chunk. */
+  get keyStart(): number {
+    return this.start + 1 + varintBytes(this.owner.keyBytes);
   }
 
   get createRevision(): number {
@@ -90,7 +95,6 @@ export class Version implements KvEvent {
   moveTo(chunk: RecordChunk, start: number): void {
     this.chunk = chunk;
     this.start = start;
-    this.owner.moved(this);
   }
 
   /** A view of the first `bytes` of the record, which never change. */
