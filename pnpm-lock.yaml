@@ -202,6 +202,9 @@ importers:
       '@quorate/failure-detector':
         specifier: workspace:^
         version: link:../../packages/failure-detector
+      '@quorate/http2-server':
+        specifier: workspace:^
+        version: link:../../packages/http2-server
       '@quorate/interface':
         specifier: workspace:^
         version: link:../../packages/interface
@@ -383,6 +386,19 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+
+  packages/http2-server:
+    dependencies:
+      '@quorate/interface':
+        specifier: workspace:^
+        version: link:../interface
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))

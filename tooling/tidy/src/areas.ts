@@ -39,6 +39,7 @@ const kindOfFolder: Readonly<Record<string, string>> = {
   'packages/zab': 'core',
   'packages/links': 'links',
   'packages/failure-detector': 'adapter',
+  'packages/http2-server': 'adapter',
   'packages/codec-protobuf': 'adapter',
   'packages/replica': 'runtime',
   'packages/client': 'runtime',
@@ -98,6 +99,6 @@ export function isPure(path: string): boolean {
   if (bindingOf(path) === 'node') return false;
   const folder = packageFolder(path);
   if (folder === undefined || !path.startsWith(`${folder}/src/`)) return false;
-  if (folder === 'packages/server') return false;
+  if (folder === 'packages/server' || folder === 'packages/http2-server') return false;
   return folder.startsWith('packages/') || pureAppFolders.test(path);
 }

@@ -1,0 +1,40 @@
+import { performance } from 'node:perf_hooks';
+import { ConnectionFault } from './connection-fault.ts';
+import { ErrorCode } from './frames.ts';
+
+/** Earned frames can be saved up to this multiple of the allowance: the replies to one event on many streams arrive all at once. */
+const savingsFactor = 16;
+
+/** A token bucket for one kind of frame. */
+export class Allowance {
+  private readonly what: string;
+  private readonly most: number;
+  private readonly periodMs: number;
+  private left: number;
+  private filledMs = 0;
+  private earned = 0;
+
+  constructor(what: string, most: number, periodMs: number) {
+    this.what = what;
+    this.most = most;
+    this.periodMs = periodMs;
+    this.left = most;
+  }
+
+  /** Allows further frames, with which an honest client reacts to useful work. */
+  earn(count: number): void {
+    if (this.earned < savingsFactor * this.most) this.earned += count;
+  }
+
+  /** Counts a frame, and throws where it is one too many. */
+  take(): void {
+    if (this.earned > 0) {
+      this.earned--;
+      return;
+    }
+    const nowMs = performance.now();
+    this.left = Math.min(this.most, this.left + ((nowMs - this.filledMs) * this.most) / this.periodMs) - 1;
+    this.filledMs = nowMs;
+    if (this.left < 0) throw new ConnectionFault(ErrorCode.enhanceYourCalm, `too many ${this.what}`);
+  }
+}

@@ -1,0 +1,63 @@
+/** RFC 9113 §6. */
+export const FrameType = {
+  data: 0,
+  headers: 1,
+  priority: 2,
+  reset: 3,
+  settings: 4,
+  pushPromise: 5,
+  ping: 6,
+  goAway: 7,
+  windowUpdate: 8,
+  continuation: 9,
+} as const;
+
+/** The bits of a frame's flags. */
+export const Flag = { endStream: 1, ack: 1, endHeaders: 4, padded: 8, priority: 32 } as const;
+
+/** RFC 9113 §6.5.2. */
+export const Setting = {
+  headerTableSize: 1,
+  enablePush: 2,
+  maxConcurrentStreams: 3,
+  initialWindowSize: 4,
+  maxFrameSize: 5,
+  maxHeaderListSize: 6,
+} as const;
+
+/** The codes of RST_STREAM and GOAWAY (RFC 9113 §7). */
+export const ErrorCode = {
+  noError: 0,
+  protocolError: 1,
+  internalError: 2,
+  flowControlError: 3,
+  streamClosed: 5,
+  frameSizeError: 6,
+  refusedStream: 7,
+  cancel: 8,
+  compressionError: 9,
+  enhanceYourCalm: 11,
+} as const;
+
+export const frameHeadBytes = 9;
+/** The largest payload that every endpoint accepts, and the largest that this server does. */
+export const maxPayloadBytes = 16_384;
+/** The size of all windows until a frame changes it. */
+export const firstWindowBytes = 65_535;
+export const maxWindowBytes = 0x7f_ff_ff_ff;
+
+/** One frame in a buffer. The reader fills the same object for each frame. */
+export interface Frame {
+  type: number;
+  flags: number;
+  streamId: number;
+  bytes: Buffer;
+  /** The offsets of the payload. */
+  from: number;
+  to: number;
+}
+
+/** A number of 31 bits behind a reserved one. */
+export function uint31(bytes: Buffer, at: number): number {
+  return (((bytes[at] ?? 0) & 0x7f) << 24) | ((bytes[at + 1] ?? 0) << 16) | ((bytes[at + 2] ?? 0) << 8) | (bytes[at + 3] ?? 0);
+}
