@@ -166,6 +166,7 @@ function decodeSection(bytes: Uint8Array, format: number): RestoredState | undef
       if (at + 12 > bytes.length) return undefined;
       const length = view.getUint32(at + 8, true);
       if (at + 12 + length > bytes.length) return undefined;
+      if (view.getFloat64(at, true) !== session.last - kept + 1 + k) return undefined;
       results.set(view.getFloat64(at, true), bytes.slice(at + 12, at + 12 + length));
       session.bytes += length + sessionBounds.overheadBytes;
       at += 12 + length;

@@ -23,6 +23,7 @@ export interface Session {
   last: number;
   usedMs: number;
   bytes: number;
+  /** The results of consecutive sequences, up to `last`. */
   readonly results: Map<number, Uint8Array>;
 }
 
@@ -41,6 +42,8 @@ export class SessionTable {
    */
   private newest: number | undefined;
   private bytes = 0;
+  /** Cluster time never falls, so no session can be dropped as idle before this time. */
+  private noneIdleUntilMs = 0;
 
   get size(): number {
     return this.sessions.size;
@@ -91,10 +94,7 @@ export class SessionTable {
   trim(id: number, lowestUnanswered: number): void {
     const session = this.sessions.get(id);
     if (session === undefined) return;
-    for (const sequence of session.results.keys()) {
-      if (sequence >= lowestUnanswered) break;
-      this.forgetFirst(session);
-    }
+    while (session.results.size > 0 && firstKept(session) < lowestUnanswered) this.forgetFirst(session);
   }
 
   /** All sessions, the least recently used first: their order is part of the state. */
@@ -107,6 +107,7 @@ export class SessionTable {
     this.sessions.clear();
     this.newest = undefined;
     this.bytes = 0;
+    this.noneIdleUntilMs = 0;
     for (const session of sessions) {
       this.sessions.set(session.id, session);
       this.bytes += session.bytes;
@@ -120,16 +121,18 @@ export class SessionTable {
   }
 
   private forgetFirst(session: Session): void {
-    for (const [sequence, result] of session.results) {
-      session.results.delete(sequence);
-      this.grow(session, -(result.length + sessionBounds.overheadBytes));
-      return;
-    }
+    const sequence = firstKept(session);
+    const result = session.results.get(sequence);
+    invariant(result !== undefined, 'the results of a session are consecutive');
+    session.results.delete(sequence);
+    this.grow(session, -(result.length + sessionBounds.overheadBytes));
   }
 
   private dropIdle(clusterMs: number): void {
+    if (clusterMs < this.noneIdleUntilMs) return;
     for (const session of this.sessions.values()) {
-      if (session.usedMs + sessionBounds.idleMs > clusterMs) return;
+      this.noneIdleUntilMs = session.usedMs + sessionBounds.idleMs;
+      if (this.noneIdleUntilMs > clusterMs) return;
       this.drop(session);
     }
   }
@@ -145,4 +148,9 @@ export class SessionTable {
     this.sessions.delete(session.id);
     this.bytes -= session.bytes;
   }
+}
+
+// An iterator would have to walk over the places of all results that were deleted lately.
+function firstKept({ last, results }: Session): number {
+  return last - results.size + 1;
 }

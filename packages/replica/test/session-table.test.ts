@@ -112,3 +112,19 @@ describe('the table of sessions', () => {
     expect(result.failed).toBe(false);
   });
 });
+
+test('each session ends at its own time, also in a table that a snapshot replaced', () => {
+  const { idleMs } = sessionBounds;
+  const table = new SessionTable();
+  table.open(1, 0);
+  table.open(2, 10);
+  table.open(3, 20);
+  const old = structuredClone([...table.list()]);
+  const leftAt = (clusterMs: number): number[] => {
+    table.check(3, 1, clusterMs);
+    return [...table.list()].map(({ id }) => id);
+  };
+  expect([idleMs - 1, idleMs, idleMs + 9, idleMs + 10].map(leftAt)).toEqual([[1, 2, 3], [2, 3], [2, 3], [3]]);
+  table.replace(old);
+  expect(leftAt(idleMs + 10)).toEqual([3]);
+});
