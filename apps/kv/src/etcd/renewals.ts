@@ -9,6 +9,10 @@ import type { EtcdService } from './etcd-service.ts';
 
 /** The shortest time between two commands. The first renewal after a pause goes at once. */
 const gatherMs = 5;
+/** A commit costs as much as hundreds of renewals, so the time between two commands grows by a millisecond for this many leases. */
+const leasesPerMs = 500;
+/** The longest time between two commands, as a part of the election timeout, which the shortest lease outlasts. */
+const longestGatherShare = 0.1;
 const mostInCommand = 4096;
 
 /** Receives the TTL in seconds, which is 0 where the lease is gone, and the revision. */
@@ -46,8 +50,15 @@ export class Renewals {
     const { host } = this.service.options;
     this.isBusy = this.ids.length > 0;
     if (!this.isBusy) return;
-    if (host.monotonicMs() >= this.sentMs + gatherMs) host.endOfTurn(this.flush);
-    else host.at(this.sentMs + gatherMs, this.flush);
+    const dueMs = this.sentMs + this.pauseMs();
+    if (host.monotonicMs() >= dueMs) host.endOfTurn(this.flush);
+    else host.at(dueMs, this.flush);
+  }
+
+  private pauseMs(): number {
+    const { store, settings } = this.service;
+    if (this.ids.length >= mostInCommand) return gatherMs;
+    return Math.max(gatherMs, Math.min(store.leases.size / leasesPerMs, settings.electionTimeoutMs * longestGatherShare));
   }
 
   private readonly flush = (): void => {
