@@ -15,6 +15,7 @@ catalog:
   '@arethetypeswrong/core': 0.18.5
   '@changesets/cli': 2.31.1
   '@grafana/schema': 13.2.3
+  '@node-rs/crc32': 1.10.8
   '@seriousme/openapi-schema-validator': 2.11.0
   '@types/node': 20.19.43
   ajv: 8.20.0

@@ -1,4 +1,5 @@
 import { ConsensusError, resolveOptions } from '@quorate/interface';
+import type { Crc32 } from '@quorate/interface';
 import { parseTcpUrl } from './tcp-address.ts';
 
 /** The options of a transport that is built on links. */
@@ -29,6 +30,8 @@ export interface LinkOptions {
   readonly reconnectMaxMs: number;
   /** The largest number of accepted connections. Beyond it the oldest one that is not admitted yet is closed. Default 1 024. */
   readonly maxInbound: number;
+  /** Computes the CRC-32 of frames, such as `nodeHost().crc32`. Default: that of `node:zlib`. */
+  readonly crc32?: Crc32 | undefined;
 }
 
 /** The defaults of {@link LinkOptions}. */
@@ -55,7 +58,7 @@ export function resolveLinkOptions(
   return resolveOptions<LinkOptions>(
     {
       of: binding.name,
-      defaults: defaultLinkOptions,
+      defaults: { ...defaultLinkOptions, crc32: undefined },
       rules: {
         listen: { words: 'a list of tcp://host:port or tcp://[address]:port', accepts: areUrls },
         queueBytes: { wholeFrom: 1_024, upTo: 2 ** 40 },
@@ -65,6 +68,7 @@ export function resolveLinkOptions(
         reconnectMinMs: time,
         reconnectMaxMs: time,
         maxInbound: { wholeFrom: 1, upTo: 1_000_000 },
+        crc32: { type: 'function' },
       },
       contradictions,
       error: (text) => new ConsensusError('E_USAGE', text, 'not-applied'),

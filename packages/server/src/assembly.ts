@@ -3,6 +3,7 @@ import { failure } from '@quorate/interface';
 import type { CoreKind, Failure, Host, MessageCodec, Storage, Transport } from '@quorate/interface';
 import type { LinkBounds } from '@quorate/replica';
 import type { TlsOptions } from '@quorate/transport-tcp';
+import { fastestCrc32 } from './fastest-crc32.ts';
 import type { CurveOptions, MemberFlags } from './member-flags.ts';
 
 type Timing = Pick<MemberFlags, 'heartbeatMs' | 'electionTimeoutMs' | 'lease'>;
@@ -15,9 +16,11 @@ const protocols = {
 } as const;
 
 const transports = {
-  tcp: async (options: TransportOptions) => (await import('@quorate/transport-tcp')).tcpTransport(options),
+  tcp: async (options: TransportOptions) =>
+    (await import('@quorate/transport-tcp')).tcpTransport({ ...options, crc32: fastestCrc32() }),
   // An optional dependency: its native library is 34 MB and not built for every platform, and a member over TCP must install without it.
-  zeromq: async (options: TransportOptions) => (await import('@quorate/transport-zeromq')).zeromqTransport(options),
+  zeromq: async (options: TransportOptions) =>
+    (await import('@quorate/transport-zeromq')).zeromqTransport({ ...options, crc32: fastestCrc32() }),
 } as const;
 
 /** The transports that `--transport` knows. */
@@ -101,7 +104,7 @@ export async function loadStorage(
   if (kind === 'memory') return (await import('@quorate/storage-memory')).memoryStorage({ host: options.host });
   const { fileStorage, nodeDisk } = await import('@quorate/storage-file');
   const { directory, host, report, onSync } = options;
-  return fileStorage({ directory, disk: nodeDisk({ report }), host, report, ...(onSync && { onSync }) });
+  return fileStorage({ directory, disk: nodeDisk({ report, crc32: host.crc32 }), host, report, ...(onSync && { onSync }) });
 }
 
 function erased<M>(core: CoreKind<M>): CoreKind<never> {

@@ -45,9 +45,11 @@ export function connect<State, Command, Reply>(
 ): Client | StateClient<State, Command, Reply> {
   if (tls !== undefined && options.transport !== undefined)
     throw new ConsensusError('E_USAGE', 'connect: tls and transport are both given. Give TLS to the transport.', 'not-applied');
+  const host = nodeHost();
   const client = createClient({
-    transport: options.transport ?? tcpTransport({ listen: [], maxFrameBytes, queueBytes: maxFrameBytes, tls }),
-    host: nodeHost(),
+    transport:
+      options.transport ?? tcpTransport({ listen: [], maxFrameBytes, queueBytes: maxFrameBytes, tls, crc32: host.crc32 }),
+    host,
     ...options,
     endpoints: endpointsOf(urls, options.transport !== undefined),
     codec: runtimeCodec,

@@ -1,9 +1,8 @@
 import { performance } from 'node:perf_hooks';
-import * as zlib from 'node:zlib';
-import { crc32 as portableCrc32 } from '@quorate/interface';
-import type { Crc32, Host } from '@quorate/interface';
+import type { Host } from '@quorate/interface';
 import { DeadlineHeap } from './deadline-heap.ts';
 import type { Deadline } from './deadline-heap.ts';
+import { fastestCrc32 } from './fastest-crc32.ts';
 
 /** Node's implementation of the host of members and clients. */
 export interface NodeHost extends Host {
@@ -21,7 +20,7 @@ export function nodeHost(): NodeHost {
     random: () => Math.random(),
     endOfTurn: turn,
     at: timers.at,
-    crc32: fastCrc32(),
+    crc32: fastestCrc32(),
     takeWorstLatenessMs: timers.takeWorst,
   };
 }
@@ -119,10 +118,4 @@ function createTimers(): Timers {
       return result;
     },
   };
-}
-
-// zlib.crc32 came with Node 20.15; it is thirty times faster than portable code.
-function fastCrc32(): Crc32 {
-  const native = (zlib as { crc32?: (bytes: Uint8Array, seed: number) => number }).crc32;
-  return native === undefined ? portableCrc32 : (bytes, seed) => native(bytes, seed);
 }

@@ -25,19 +25,24 @@ export function layOut(frames: readonly QueuedFrame[], host: Pick<LinkHost, 'crc
   let start = 0;
   let end = 0;
   for (const { kind, chunks, length } of frames) {
-    let crc = 0;
-    for (const chunk of chunks) crc = host.crc32(chunk, crc);
-    writeHeader(target, end, { kind, length, crc });
+    const headerAt = end;
     end += headerBytes;
+    // Copied chunks are summed together: each call costs as much as some hundred bytes.
+    let summed = end;
+    let crc = 0;
     for (const chunk of chunks) {
       if (chunk.length < copyBelowBytes) {
         target.set(chunk, end);
         end += chunk.length;
-      } else {
-        pieces.push(target.subarray(start, end), chunk);
-        start = end;
+        continue;
       }
+      crc = host.crc32(chunk, end > summed ? host.crc32(target.subarray(summed, end), crc) : crc);
+      pieces.push(target.subarray(start, end), chunk);
+      start = end;
+      summed = end;
     }
+    if (end > summed) crc = host.crc32(target.subarray(summed, end), crc);
+    writeHeader(target, headerAt, { kind, length, crc });
   }
   if (start === 0) return [target];
   if (end > start) pieces.push(target.subarray(start, end));

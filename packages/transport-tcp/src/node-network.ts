@@ -1,8 +1,8 @@
 import { lookup } from 'node:dns';
 import { createConnection, createServer, type Server, type Socket as NodeSocket } from 'node:net';
 import { TLSSocket } from 'node:tls';
-import { crc32 } from 'node:zlib';
-import type { TransportFailure } from '@quorate/interface';
+import zlib from 'node:zlib';
+import type { Crc32, TransportFailure } from '@quorate/interface';
 import { formatTcpUrl, listenFailure, resolveWith, type Listener, type TcpAddress } from '@quorate/links';
 import type { Network, Socket, SocketHandlers } from './network.ts';
 import { acceptTls, type AcceptTlsOptions } from './tls/accept-tls.ts';
@@ -12,7 +12,7 @@ import { credentialsOf, dialTls, tlsProblemOf } from './tls/secure-socket.ts';
 const lingerMs = 1_000;
 
 /** Node's sockets, timers, random numbers and checksums. With `tls`, all connections are encrypted. */
-export function nodeNetwork(tls?: Omit<AcceptTlsOptions, 'trouble'>): Network {
+export function nodeNetwork(tls?: Omit<AcceptTlsOptions, 'trouble'>, crc32: Crc32 = zlib.crc32): Network {
   return {
     dial(address, handlers) {
       const socket = tls === undefined ? createConnection({ ...address, noDelay: true }) : dialTls(address, tls.certificates);
@@ -38,7 +38,7 @@ export function nodeNetwork(tls?: Omit<AcceptTlsOptions, 'trouble'>): Network {
       },
       monotonicMs: () => performance.now(),
       random: () => Math.random(),
-      crc32: (bytes, seed) => crc32(bytes, seed),
+      crc32,
       allocate: (bytes) => Buffer.allocUnsafe(bytes),
     },
   };

@@ -25,12 +25,12 @@ export type TcpTransport = LinkTransport;
 export function tcpTransport(options: Partial<TcpOptions> = {}): TcpTransport {
   const tls = options?.tls ?? undefined;
   const resolved = resolveLinkOptions(typeof options === 'object' ? withoutTls({ ...options }) : options, binding);
-  if (tls === undefined) return tcpTransportOn(nodeNetwork(), resolved);
+  if (tls === undefined) return tcpTransportOn(nodeNetwork(undefined, resolved.crc32), resolved);
   const certificates = new Certificates(tls);
   const { listen, connectTimeoutMs: handshakeMs, maxInbound: maxHandshakes } = resolved;
   if (listen.length > 0 && certificates.files.certFile === undefined)
     throw new ConsensusError('E_USAGE', 'a listener with TLS has no certificate. Give certFile and keyFile.', 'not-applied');
-  return tcpTransportOn(nodeNetwork({ certificates, handshakeMs, maxHandshakes }), resolved);
+  return tcpTransportOn(nodeNetwork({ certificates, handshakeMs, maxHandshakes }, resolved.crc32), resolved);
 }
 
 const binding = { name: 'tcpTransport', maxFrameBytes: 1_073_741_824 };

@@ -33,8 +33,8 @@ export function zeromqTransport(options: Partial<ZeromqOptions> = {}): ZeromqTra
   const curve = options?.curve ?? undefined;
   const keys = curve === undefined ? undefined : new CurveKeys(curve);
   return zeromqTransportOn(
-    ({ maxFrameBytes, connectTimeoutMs }) =>
-      zmqSockets({ messageBytes: maxMessageBytes(maxFrameBytes), handshakeMs: connectTimeoutMs, keys }),
+    ({ maxFrameBytes, connectTimeoutMs, crc32 }) =>
+      zmqSockets({ messageBytes: maxMessageBytes(maxFrameBytes), handshakeMs: connectTimeoutMs, keys }, crc32),
     typeof options === 'object' ? withoutCurve({ ...options }) : options,
   );
 }

@@ -20,6 +20,8 @@ export interface NodeDiskOptions {
   readonly syncLimits?: Partial<SyncLimits>;
   /** Writes one line to the operator's log where the disk cannot keep a promise completely, such as "directories cannot be synced here". */
   readonly report?: (text: string) => void;
+  /** Computes the CRC-32 of stored data, such as `nodeHost().crc32`. Default: that of `node:zlib`. */
+  readonly crc32?: Crc32;
 }
 
 /**
@@ -33,7 +35,8 @@ const smallBytes = 524_288;
  * while that is fast.
  */
 export function nodeDisk(options: NodeDiskOptions = {}): Disk {
-  return new NodeDisk(createSyncGauge({ ...defaultSyncLimits, ...options.syncLimits }), options.report ?? (() => undefined));
+  const { syncLimits, report = () => undefined, crc32 = zlib.crc32 } = options;
+  return new NodeDisk(createSyncGauge({ ...defaultSyncLimits, ...syncLimits }), report, crc32);
 }
 
 /** An open file. The number that callers get is never reused, so that a late call cannot reach another file. */
@@ -52,7 +55,7 @@ interface OpenFile {
 }
 
 class NodeDisk implements Disk {
-  readonly crc32: Crc32 = (bytes, seed) => zlib.crc32(bytes, seed);
+  readonly crc32: Crc32;
   readonly #gauge: SyncGauge;
   readonly #files = new Map<number, OpenFile>();
   readonly #locks = new Map<string, DirectoryLock>();
@@ -60,7 +63,8 @@ class NodeDisk implements Disk {
   readonly #names: DirectoryNames;
   #nextFile = 1;
 
-  constructor(gauge: SyncGauge, report: (text: string) => void) {
+  constructor(gauge: SyncGauge, report: (text: string) => void, crc32: Crc32) {
+    this.crc32 = crc32;
     this.#gauge = gauge;
     this.#names = new DirectoryNames(this.#descriptors, report);
   }

@@ -1,5 +1,6 @@
 import { lookup } from 'node:dns';
-import { crc32 } from 'node:zlib';
+import zlib from 'node:zlib';
+import type { Crc32 } from '@quorate/interface';
 import { resolveWith } from '@quorate/links';
 import type { Network } from '../network.ts';
 import type { SocketOptions } from './dealer.ts';
@@ -7,7 +8,7 @@ import { DialledSocket } from './dialled-socket.ts';
 import { openPort } from './open-port.ts';
 
 /** ZeroMQ's sockets, timers, random numbers and checksums. Only this folder of the package uses them. */
-export function zmqSockets(options: SocketOptions): Network {
+export function zmqSockets(options: SocketOptions, crc32: Crc32 = zlib.crc32): Network {
   return {
     dial: (address, handlers) => new DialledSocket(address, options, handlers),
     resolve: resolveWith(lookup),
@@ -20,7 +21,7 @@ export function zmqSockets(options: SocketOptions): Network {
       },
       monotonicMs: () => performance.now(),
       random: () => Math.random(),
-      crc32: (bytes, seed) => crc32(bytes, seed),
+      crc32,
       allocate: (bytes) => Buffer.allocUnsafe(bytes),
     },
   };
