@@ -38,6 +38,7 @@ export type { HandOver, HandOverRepeat } from './result/hand-over.ts';
 export type { Latency, LatencyBucket } from './result/latency.ts';
 export type { Machine } from './result/machine.ts';
 export type { NotMeasured, Warning } from './result/remark.ts';
+export type { Scorecard, Slice, StageRecord } from './result/scorecard.ts';
 export type { ReportSource } from './report/report-source.ts';
 export type { ReportDocument } from './report/document.ts';
 export { simulatedFormat } from './simulated/simulated-result.ts';

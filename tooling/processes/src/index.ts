@@ -9,30 +9,32 @@ export {
   createUnaryCaller,
   EtcdError,
   etcdctl,
+  fourLetterWord,
   freePorts,
   hasProgram,
   startCluster,
   startEtcd,
+  startLockEnsemble,
   startMember,
+  startZooKeeper,
 } from '@quorate/bench/processes';
 export type {
   ClusterPlan,
   CompareAndPut,
+  Ensemble,
   EtcdConnection,
   EtcdOptions,
   EtcdctlOptions,
   EtcdctlResult,
   EtcdServer,
+  LockEnsembleOptions,
   MemberCluster,
   MemberClusterOptions,
   MemberPlan,
   MemberProcess,
   ReadOptions,
   UnaryCaller,
+  ZooKeeperOptions,
 } from '@quorate/bench/processes';
 export { createAuthority } from './authority.ts';
 export type { Authority, IssuedFiles } from './authority.ts';
-export { fourLetterWord, startLockEnsemble } from './ensemble.ts';
-export type { Ensemble, LockEnsembleOptions } from './ensemble.ts';
-export { startZooKeeper } from './zookeeper-servers.ts';
-export type { ZooKeeperOptions } from './zookeeper-servers.ts';

@@ -3,6 +3,7 @@ import { parseCommandLine } from './command-line.ts';
 import { compareCommand } from './compare-command.ts';
 import { overloadCommand } from './overload-command.ts';
 import { reportCommand } from './report-command.ts';
+import { scorecardCommand } from './scorecard-command.ts';
 import { simulatedCommand } from './simulated-command.ts';
 import type { Surroundings } from './surroundings.ts';
 import { versusCommand } from './versus-command.ts';
@@ -32,7 +33,9 @@ export async function benchProgram(argv: readonly string[], around: Surroundings
       case 'report':
         return reportCommand(line.values, around);
       default:
-        return await versusCommand(argv, line.values, around);
+        return line.values.get('all') === true || line.given.has('parts')
+          ? await scorecardCommand(argv, line, around)
+          : await versusCommand(argv, line.values, around);
     }
   } catch (error) {
     around.stderr(`E_INTERNAL: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);

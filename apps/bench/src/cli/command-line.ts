@@ -1,6 +1,6 @@
 import { flagHelp, flagValues, nearest, parseFlags } from '@quorate/server';
 import type { FlagDefinition, FlagValue } from '@quorate/server';
-import { calibrateFlags, compareFlags, overloadFlags, reportFlags, versusFlags } from './flag-tables.ts';
+import { calibrateFlags, compareFlags, overloadFlags, reportFlags, scorecardFlags, versusFlags } from './flag-tables.ts';
 
 /** One of the things that the program does. */
 interface Command {
@@ -56,15 +56,18 @@ const commands: Readonly<Record<CommandName, Command>> = {
   },
   versus: {
     flags: versusFlags,
-    help: "measures a cluster of ours against Debian's etcd-server on the same machine",
+    help: 'measures a cluster of ours against a stock etcd on the same machine; with --all also against ZooKeeper',
     notes: [
       'Keys of 256 bytes, values of 1 KiB, three members each, everything synced. Ours through the native client and through gRPC,',
       'etcd through the fastest client there is. Needs etcd in the PATH (Debian: etcd-server, and etcd-client for check perf).',
+      'With --all, long-lived clusters take turns in short slices, and each figure is held against its bar. That needs Linux, and takes',
+      'about 17 minutes. Programs that no flag names are those that the interop tests of a checkout installed, else those in the PATH.',
       exits,
       '',
       'Example: quorate-bench versus --repeats 20 --json versus.json',
+      'Example: quorate-bench versus --all --markdown versus.md --json versus.json',
     ],
-    presets: { quick: { repeats: '3', seconds: '2', 'warm-up': '6' } },
+    presets: { quick: { repeats: '3', seconds: '2', 'warm-up': '6', rounds: '3', 'check-perf-rounds': '1' } },
   },
   overload: {
     flags: overloadFlags,
@@ -119,6 +122,7 @@ export function parseCommandLine(argv: readonly string[], version: string): Comm
     wrong.push(`E_FLAG_CONFLICT: ${chosen.map((one) => `--${one}`).join(' and ')} contradict each other. Give one of them.`);
   wrong.push(...flags.flatMap((flag) => listProblems(flag, values.get(flag.name))));
   if (name === 'compare') wrong.push(...contradictions(values), ...besideSimulated(values, [...given.values.keys()]));
+  if (name === 'versus') wrong.push(...besideAll(values, [...given.values.keys()]));
   if (wrong.length > 0) return { ask: 'refuse', problems: wrong };
   return { ask: name, values, given: new Set(given.values.keys()) };
 }
@@ -145,6 +149,18 @@ function besideSimulated(values: ReadonlyMap<string, FlagValue>, given: readonly
   if (values.get('simulated') !== true) return [];
   const unused = given.filter((name) => !['simulated', 'seed', 'json', 'html', 'markdown'].includes(name));
   return unused.map((name) => `E_FLAG_CONFLICT: --${name} means nothing beside --simulated. Leave one of them out.`);
+}
+
+/** The page of `--all` has loads of its own, and flags of its own. */
+function besideAll(values: ReadonlyMap<string, FlagValue>, given: readonly string[]): string[] {
+  if (values.get('all') === true || given.includes('parts')) {
+    const unused = given.filter((name) =>
+      ['transport', 'repeats', 'seconds', 'warm-up', 'in-flight', 'check-perf'].includes(name),
+    );
+    return unused.map((name) => `E_FLAG_CONFLICT: --${name} means nothing beside --all or --parts. Leave it out.`);
+  }
+  const unused = given.filter((name) => scorecardFlags.some((flag) => flag.name === name));
+  return unused.map((name) => `E_FLAG_MISSING: --${name} means nothing without --all. Add --all.`);
 }
 
 function listProblems({ name, kind, choices }: FlagDefinition, value: FlagValue | undefined): string[] {

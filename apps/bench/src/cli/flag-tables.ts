@@ -1,5 +1,6 @@
 import { tmpdir } from 'node:os';
 import type { FlagDefinition } from '@quorate/server';
+import { partNames } from '../scorecard/rows.ts';
 import { workloadNames } from '../workload/workload.ts';
 
 /** Values of `--protocols`, `--transports`, `--storages` and `--loops`. Members refuse a transport that they do not have. */
@@ -131,6 +132,16 @@ export const reportFlags: readonly FlagDefinition[] = [
   ...outputs,
 ];
 
+/** The flags of `versus` that only `--all` has. */
+export const scorecardFlags: readonly FlagDefinition[] = [
+  integer('rounds', { default: 20, min: 1, max: 1000 }, 'with --all: rounds; in each every system runs for one slice'),
+  integer('slice-ms', { default: 800, min: 100, max: 10_000 }, 'with --all: milliseconds of load in a slice'),
+  integer('check-perf-rounds', { default: 2, min: 1, max: 100 }, 'with --all: pairs of etcdctl check perf, 2.5 minutes each'),
+  { name: 'etcd', kind: 'text', default: '', placeholder: 'PATH', help: 'with --all: the program etcd' },
+  { name: 'etcdctl', kind: 'text', default: '', placeholder: 'PATH', help: 'with --all: the program etcdctl' },
+  { name: 'zookeeper', kind: 'text', default: '', placeholder: 'JARS', help: "with --all: the folder with ZooKeeper's jars" },
+];
+
 /** The flags of `versus`. */
 export const versusFlags: readonly FlagDefinition[] = [
   { name: 'protocol', kind: 'choice', default: 'raft', choices: protocolNames, help: 'what our members run' },
@@ -146,8 +157,11 @@ export const versusFlags: readonly FlagDefinition[] = [
     choices: ['none', 's', 'm', 'l', 'xl'],
     help: 'instead: etcdctl check perf with this load, in turns on both; a minute each',
   },
+  { name: 'all', kind: 'switch', default: 'false', help: 'instead: the whole page of figures, beside etcd and ZooKeeper' },
+  list('parts', partNames, 'as --all, but only these parts of the page'),
+  ...scorecardFlags,
   seed,
-  quick,
+  { ...quick, help: 'a first look in a few minutes, too short to rank; with --all a tenth of the keys, watchers and leases' },
   folder,
   ...outputs,
 ];

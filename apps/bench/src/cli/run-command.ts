@@ -126,6 +126,7 @@ async function resultOf(
     failovers,
     detectors,
     ...(simulated && { simulated }),
+    ...(run.scorecard && { scorecard: run.scorecard }),
     checkPerf,
     checkPerfRatios: checkPerfRatios(checkPerf),
     warnings,

@@ -1,4 +1,4 @@
-/** Frame types and flags of HTTP/2 (RFC 9113 §6) that a client of unary calls meets. */
+/** Frame types and flags of HTTP/2 (RFC 9113 §6) that a gRPC client meets. */
 export const frameType = { data: 0, headers: 1, rstStream: 3, settings: 4, ping: 6, goAway: 7, windowUpdate: 8 } as const;
 export const endStream = 1;
 export const acknowledge = 1;
@@ -9,6 +9,9 @@ export const initialWindowBytes = 65_535;
 
 /** Every frame begins with this many bytes. */
 export const frameHeadBytes = 9;
+
+/** Every gRPC message begins with this many: a flag and its length. */
+export const messagePrefixBytes = 5;
 
 /** A frame. */
 export function frame(type: number, flags: number, stream: number, payload: Uint8Array): Uint8Array {
@@ -58,16 +61,14 @@ export function uint32(bytes: Uint8Array, offset: number): number {
 const windowBytes = 0x7fff_ffff;
 export const settingId = {
   maxConcurrentStreams: 3,
-  headerTableSize: 1,
   enablePush: 2,
   initialWindowSize: 4,
 } as const;
 
-/** The preface: no compression state, no pushes, and windows so large that answers never wait for us. */
+/** The preface: no pushes, and windows so large that answers never wait for us. */
 export function clientPreface(): Uint8Array {
-  const settings = new Uint8Array(18);
+  const settings = new Uint8Array(12);
   const entries = [
-    [settingId.headerTableSize, 0],
     [settingId.enablePush, 0],
     [settingId.initialWindowSize, windowBytes],
   ] as const;
@@ -92,7 +93,15 @@ export function settingIn(settings: Uint8Array, id: number): number | undefined 
   return undefined;
 }
 
-/** HEADERS of a unary gRPC call, the stream's number left at 0: HPACK without a table (RFC 7541 §6.2.2), so that every call has the same bytes. */
+/** HEADERS of a call with the same path as the call before it: indexes of the four fields that {@link requestHeaders} put into the table. */
+export const repeatedHeaders: Uint8Array = frame(
+  frameType.headers,
+  endHeaders,
+  0,
+  Uint8Array.of(0x83, 0x86, 0xc1, 0xc0, 0xbf, 0xbe),
+);
+
+/** HEADERS of a gRPC call, the stream's number left at 0. Its fields enter the server's table (RFC 7541 §6.2.1), as those of stock clients do. */
 export function requestHeaders(path: string, authority: string): Uint8Array {
   const post = Uint8Array.of(0x83);
   const http = Uint8Array.of(0x86);
@@ -106,11 +115,11 @@ export function requestHeaders(path: string, authority: string): Uint8Array {
 }
 
 function indexedName(index: number, value: string): Uint8Array {
-  return Buffer.concat([Uint8Array.of(index), text(value)]);
+  return Buffer.concat([Uint8Array.of(0x40 | index), text(value)]);
 }
 
 function literal(name: string, value: string): Uint8Array {
-  return Buffer.concat([Uint8Array.of(0), text(name), text(value)]);
+  return Buffer.concat([Uint8Array.of(0x40), text(name), text(value)]);
 }
 
 function text(value: string): Uint8Array {

@@ -1,5 +1,6 @@
 import type { LoopSettings } from '../result/cell.ts';
 import type { WarmUpSettings } from '../result/bench-result.ts';
+import type { SliceCounts, SlicePlan } from '../slices/slice-plan.ts';
 import type { WorkloadSizes } from '../workload/workload.ts';
 
 /** Everything that a load process is told at its start. Plain JSON: it crosses a process boundary. */
@@ -38,6 +39,10 @@ export interface LoadRequests {
   watch: { readonly plan: undefined; readonly answer: null };
   /** Returns the operations written down since `watch`, and stops writing. */
   trail: { readonly plan: undefined; readonly answer: LoadTrail };
+  /** In place of `warmUp`: connects, and prepares a load that runs only in slices. */
+  open: { readonly plan: SlicePlan; readonly answer: null };
+  /** Runs that load for a time, and waits for what is in flight. */
+  slice: { readonly plan: { readonly durationMs: number }; readonly answer: SliceCounts & { readonly loadCpuSeconds: number } };
   /** Sends no more, and waits for what is in flight. */
   stop: { readonly plan: undefined; readonly answer: null };
 }

@@ -1,3 +1,5 @@
+import { openLoad } from '../slices/open-load.ts';
+import type { SlicedLoad, SlicePlan } from '../slices/slice-plan.ts';
 import { handOverWaiters } from '../workload/lock-workload.ts';
 import { serviceOf } from '../workload/workload.ts';
 import type { Workload } from '../workload/workload.ts';
@@ -18,6 +20,7 @@ interface Request {
 }
 
 let driver: LoadDriver | undefined;
+let sliced: SlicedLoad | undefined;
 
 function started(): LoadDriver {
   if (driver === undefined) throw new Error('there is no load yet');
@@ -35,6 +38,14 @@ const handlers: Readonly<Record<string, (args: unknown) => unknown>> = {
   measure: (args) => started().measure((args as { readonly seconds: number }).seconds),
   watch: () => started().watch(),
   trail: () => started().trail(),
+  open: async (args) => void (sliced = await openLoad(args as SlicePlan)),
+  slice: async (args) => {
+    if (sliced === undefined) throw new Error('there is no load yet');
+    const before = process.cpuUsage();
+    const counts = await sliced((args as { readonly durationMs: number }).durationMs);
+    const { user, system } = process.cpuUsage(before);
+    return { ...counts, loadCpuSeconds: (user + system) / 1e6 };
+  },
   stop: () => started().stop(),
 };
 

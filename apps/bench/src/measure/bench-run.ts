@@ -5,6 +5,7 @@ import type { FailoverCell } from '../result/failover.ts';
 import type { Group } from '../result/group.ts';
 import type { CheckPerf } from '../result/check-perf.ts';
 import type { NotMeasured, Warning } from '../result/remark.ts';
+import type { Scorecard } from '../result/scorecard.ts';
 import type { SimulatedAnswers } from '../simulated/simulated-result.ts';
 import type { Children } from './children.ts';
 import type { Progress } from './progress.ts';
@@ -22,6 +23,7 @@ export interface BenchRun {
   readonly failovers: FailoverCell[];
   detectors: DetectorStudy | undefined;
   simulated: SimulatedAnswers | undefined;
+  scorecard?: Scorecard;
   readonly checkPerf: CheckPerf[];
   readonly warnings: Warning[];
   readonly notMeasured: NotMeasured[];

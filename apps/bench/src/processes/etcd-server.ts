@@ -24,6 +24,8 @@ export interface EtcdOptions {
   readonly parent?: string;
   /** The path of etcd's program; by default the one on the PATH. */
   readonly program?: string;
+  /** For every member, behind the flags of its place. */
+  readonly extraFlags?: readonly string[];
 }
 
 const startWithinMs = 30_000;
@@ -47,7 +49,8 @@ interface EtcdProcess {
 }
 
 /** Starts etcd with a temporary data directory, and resolves once it answers. Rejects with its last words where it does not. */
-export async function startEtcd({ size = 1, parent = tmpdir(), program = 'etcd' }: EtcdOptions = {}): Promise<EtcdServer> {
+export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer> {
+  const { size = 1, parent = tmpdir(), program = 'etcd', extraFlags = [] } = options;
   const directory = await mkdtemp(join(parent, 'quorate-etcd-'));
   const ports = await freePorts(size * 2);
   const places = Array.from({ length: size }, (_, place) => ({
@@ -55,7 +58,7 @@ export async function startEtcd({ size = 1, parent = tmpdir(), program = 'etcd' 
     client: `http://127.0.0.1:${ports[place * 2]}`,
     peer: `http://127.0.0.1:${ports[place * 2 + 1]}`,
   }));
-  const members = places.map((place) => startOne(place, places, directory, program));
+  const members = places.map((place) => startOne(place, places, directory, { program, extraFlags }));
   const close = async (): Promise<void> => {
     for (const member of members) member.kill();
     await Promise.all(members.map(({ ended }) => ended));
@@ -71,7 +74,12 @@ export async function startEtcd({ size = 1, parent = tmpdir(), program = 'etcd' 
   return { endpoint: endpoints[0] ?? '', endpoints, pids: members.map(({ pid }) => pid), close };
 }
 
-function startOne(place: Place, all: readonly Place[], directory: string, program: string): EtcdProcess {
+function startOne(
+  place: Place,
+  all: readonly Place[],
+  directory: string,
+  { program, extraFlags }: Required<Pick<EtcdOptions, 'program' | 'extraFlags'>>,
+): EtcdProcess {
   const flags = {
     name: place.name,
     'data-dir': join(directory, place.name),
@@ -82,7 +90,7 @@ function startOne(place: Place, all: readonly Place[], directory: string, progra
     'initial-cluster': all.map(({ name, peer }) => `${name}=${peer}`).join(','),
   };
   const words = Object.entries(flags).flatMap(([name, value]) => [`--${name}`, value]);
-  const child = spawn(program, words, { stdio: ['ignore', 'ignore', 'pipe'] });
+  const child = spawn(program, [...words, ...extraFlags], { stdio: ['ignore', 'ignore', 'pipe'] });
   let lastWords = '';
   child.stderr.on('data', (chunk: Buffer) => (lastWords = (lastWords + chunk.toString('utf8')).slice(-4096)));
   let over: string | undefined;

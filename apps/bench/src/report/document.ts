@@ -18,7 +18,7 @@ export interface Section {
 }
 
 /** One part of a section, such as a paragraph or a table. */
-export type Block = Prose | Lesson | Question | Choices | Statements | Table | Figures | Checks | Facts;
+export type Block = Prose | Lesson | Question | Choices | Statements | Table | Figures | Checks | Facts | Commands;
 
 /** A paragraph. */
 export interface Prose {
@@ -144,6 +144,12 @@ export interface Check {
 export interface Facts {
   readonly kind: 'facts';
   readonly items: readonly { readonly name: string; readonly value: string }[];
+}
+
+/** Lines for a shell. A terminal leaves them out. */
+export interface Commands {
+  readonly kind: 'commands';
+  readonly lines: readonly string[];
 }
 
 /** The highest figure of all groups with the same unit. */

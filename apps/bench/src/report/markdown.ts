@@ -29,6 +29,8 @@ function blockParts(block: Block): readonly string[] {
       return tableParts(block);
     case 'figures':
       return [];
+    case 'commands':
+      return [['```sh', ...block.lines.map((text) => text.replaceAll(/[\r\n`]/g, ' ')), '```'].join('\n')];
     case 'checks':
       return [block.items.map(({ state, name, text }) => `- ${marks[state]} **${inline(name)}**: ${inline(text)}`).join('\n')];
     default:

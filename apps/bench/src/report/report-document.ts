@@ -5,6 +5,7 @@ import type { Cell, ReportDocument, Section } from './document.ts';
 import { listed } from './figures.ts';
 import type { ReportSource } from './report-source.ts';
 import { answerId, answerSection } from './answer/answer-section.ts';
+import { scorecardDocument } from './scorecard/scorecard-document.ts';
 import { calibrationSection } from './sections/calibration.ts';
 import { costSection } from './sections/cost.ts';
 import { detectorSection, measuredDetectors, simulatedDetectors } from './sections/detectors.ts';
@@ -21,6 +22,11 @@ import { protocolName, protocolsByName } from './systems.ts';
 /** Puts a report together: the answers first, then their evidence, then its doubts. Equal sources give equal documents. */
 export function reportDocument(source: ReportSource): ReportDocument {
   const { measured, simulated, detectors } = source;
+  if (measured?.scorecard !== undefined) {
+    const page = scorecardDocument(measured, measured.scorecard);
+    const others = [...(simulated === undefined ? [] : simulatedSections(simulated)), detectors && detectorSection(detectors)];
+    return { ...page, sections: [...page.sections, ...others.flatMap((section) => section ?? [])].map(withoutEmptyColumns) };
+  }
   const sections = [
     answerSection({ measured, exact: simulated ?? measured?.simulated }),
     ...(measured === undefined ? [] : measuredSections(measured)),

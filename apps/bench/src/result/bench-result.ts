@@ -5,6 +5,7 @@ import type { FailoverCell } from './failover.ts';
 import type { Group, Ratio } from './group.ts';
 import type { Machine } from './machine.ts';
 import type { CheckPerf } from './check-perf.ts';
+import type { Scorecard } from './scorecard.ts';
 import type { SimulatedAnswers } from '../simulated/simulated-result.ts';
 import type { NotMeasured, Warning } from './remark.ts';
 
@@ -38,6 +39,8 @@ export interface BenchResult {
   readonly detectors: DetectorStudy | undefined;
   /** The same questions in virtual time. Only `compare` has them. */
   readonly simulated?: SimulatedAnswers;
+  /** Only `versus --all` has it. */
+  readonly scorecard?: Scorecard;
   /** Runs of `etcdctl check perf`; only `versus` has any. */
   readonly checkPerf: readonly CheckPerf[];
   /** Of those runs, by system: puts per second, and CPU seconds of the members per put. */

@@ -79,6 +79,8 @@ function blockMarkup(block: Block): string {
       return tableMarkup(block);
     case 'figures':
       return `${block.note === undefined ? '' : `<p>${escaped(block.note)}</p>`}<div class="figures">${block.charts.map(chartMarkup).join('\n')}</div>`;
+    case 'commands':
+      return `<pre class="scroll">${escaped(block.lines.join('\n'))}</pre>`;
     case 'checks':
       return `<ul class="checks">${block.items.map(checkMarkup).join('')}</ul>`;
     default:

@@ -1,8 +1,9 @@
 import { connect } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
-import { startCluster } from '@quorate/bench/processes';
-import type { MemberCluster } from '@quorate/bench/processes';
+import { tmpdir } from 'node:os';
+import { memberProgram } from '../cluster/quorate-cluster.ts';
+import { startCluster } from './member-cluster.ts';
+import type { MemberCluster } from './member-cluster.ts';
 
 /** Servers of ZooKeeper's protocol on loopback, ours or ZooKeeper's own. They are named by their place, from 0. */
 export interface Ensemble {
@@ -26,17 +27,25 @@ export interface LockEnsembleOptions {
   readonly size?: number;
   readonly protocol?: string;
   readonly flags?: readonly string[];
+  /** Where the temporary folder is made; by default in the system's. */
+  readonly parent?: string;
 }
 
-const program = fileURLToPath(new URL('../../../apps/lock/bin/quorate-lock.mjs', import.meta.url));
 const patienceMs = 90_000;
 
 /** Starts members of the lock service, and resolves once all serve. */
 export async function startLockEnsemble(
   options: LockEnsembleOptions = {},
 ): Promise<Ensemble & { readonly cluster: MemberCluster }> {
-  const { size = 3, protocol = 'raft', flags = [] } = options;
-  const cluster = await startCluster({ program, service: 'lock', size, protocol, extraFlags: flags });
+  const { size = 3, protocol = 'raft', flags = [], parent = tmpdir() } = options;
+  const cluster = await startCluster({
+    program: memberProgram('lock'),
+    service: 'lock',
+    size,
+    protocol,
+    parent,
+    extraFlags: flags,
+  });
   await cluster.untilHealthy().catch(async (error: unknown) => {
     await cluster.close();
     throw error;

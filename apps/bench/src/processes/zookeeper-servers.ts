@@ -3,9 +3,9 @@ import type { ChildProcess } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePorts } from '@quorate/bench/processes';
 import { atPorts, untilMode } from './ensemble.ts';
 import type { Ensemble } from './ensemble.ts';
+import { freePorts } from './free-ports.ts';
 
 /** Options of ZooKeeper's own servers. */
 export interface ZooKeeperOptions {
@@ -16,6 +16,8 @@ export interface ZooKeeperOptions {
   /** Lines of `zoo.cfg`, beside or in place of the usual ones. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
   readonly javaFlags?: readonly string[];
+  /** Where the temporary folder is made; by default in the system's. */
+  readonly parent?: string;
 }
 
 interface Server {
@@ -36,8 +38,9 @@ const usualSettings = {
 const logSettings = `<configuration><appender name="out" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%msg%n</pattern></encoder></appender><root level="WARN"><appender-ref ref="out"/></root></configuration>`;
 
 /** Starts a stock ZooKeeper with temporary data, and resolves once all its servers serve. */
-export async function startZooKeeper({ jars, size = 1, settings = {}, javaFlags = [] }: ZooKeeperOptions): Promise<Ensemble> {
-  const directory = mkdtempSync(join(tmpdir(), 'quorate-zookeeper-'));
+export async function startZooKeeper(options: ZooKeeperOptions): Promise<Ensemble> {
+  const { jars, size = 1, settings = {}, javaFlags = [], parent = tmpdir() } = options;
+  const directory = mkdtempSync(join(parent, 'quorate-zookeeper-'));
   const free = await freePorts(3 * size);
   const ports = free.slice(0, size);
   const peers = ports.map((_, place) => `server.${place + 1}=127.0.0.1:${free[size + place]}:${free[2 * size + place]}`);

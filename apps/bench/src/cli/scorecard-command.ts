@@ -1,0 +1,59 @@
+import type { FlagValue } from '@quorate/server';
+import { findSoftware } from '../scorecard/find-software.ts';
+import { runScorecard } from '../scorecard/run-scorecard.ts';
+import { listOf } from './command-line.ts';
+import { runCommand } from './run-command.ts';
+import { settingsOf } from './settings-of.ts';
+import type { Surroundings } from './surroundings.ts';
+
+/** A service that is needed is not there (EX_UNAVAILABLE of sysexits.h). */
+const unavailableExit = 69;
+
+const placeholders: Readonly<Record<string, string>> = {
+  '--etcd': 'PATH',
+  '--etcdctl': 'PATH',
+  '--zookeeper': 'JARS',
+  '--directory': 'DIR',
+  '--json': 'FILE',
+  '--markdown': 'FILE',
+  '--html': 'FILE',
+};
+
+/** `quorate-bench versus --all`. Gives the exit code. */
+export function scorecardCommand(
+  argv: readonly string[],
+  { values, given }: { readonly values: ReadonlyMap<string, FlagValue>; readonly given: ReadonlySet<string> },
+  around: Surroundings,
+): Promise<number> {
+  const parts = listOf(values, 'parts');
+  const text = (name: string): string => String(values.get(name) ?? '');
+  const software = findSoftware(parts, { etcd: text('etcd'), etcdctl: text('etcdctl'), zookeeper: text('zookeeper') });
+  for (const problem of software.problems) around.stderr(`${problem}\n`);
+  if (software.problems.length > 0) return Promise.resolve(unavailableExit);
+  const settings = settingsOf(values);
+  const order = {
+    parts,
+    protocol: text('protocol'),
+    rounds: Number(values.get('rounds')),
+    sliceMs: Number(values.get('slice-ms')),
+    checkPerfRounds: Number(values.get('check-perf-rounds')),
+    software,
+  };
+  return runCommand(
+    {
+      command: 'versus',
+      argv: withoutPlaces(argv),
+      values,
+      settings,
+      calibrateMs: settings.quick || given.has('parts') ? 150 : 750,
+      measure: (run) => runScorecard(run, order),
+    },
+    around,
+  );
+}
+
+/** The page is made to be published, and absolute paths mean nothing on another machine. */
+function withoutPlaces(argv: readonly string[]): readonly string[] {
+  const words = argv.flatMap((word) => /^(--[a-z]+)=(\/.*)$/su.exec(word)?.slice(1) ?? [word]);
+  return words.map((word, place) => (word.startsWith('/') ? (placeholders[words[place - 1] ?? ''] ?? word) : word));
+}

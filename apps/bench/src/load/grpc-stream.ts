@@ -1,0 +1,115 @@
+import { FrameSocket } from './frame-socket.ts';
+import {
+  endStream,
+  frame,
+  frameHeadBytes,
+  frameType,
+  messagePrefixBytes,
+  putUint32,
+  requestHeaders,
+  uint32,
+} from './http2-frames.ts';
+
+/** Who reads a stream. */
+export interface StreamReader {
+  /** One message of the server. The bytes are valid only during the call. */
+  message(bytes: Uint8Array, start: number, end: number): void;
+  ended(why: string): void;
+}
+
+const stream = 1;
+/** Every server takes frames of this size (RFC 9113 §4.2). */
+const mostFrameBytes = 16_384;
+const nothing: Uint8Array = Buffer.alloc(0);
+
+/** Messages with their prefixes, as {@link GrpcStream.send} takes them. */
+export function grpcMessages(messages: readonly Uint8Array[]): Uint8Array {
+  return Buffer.concat(
+    messages.flatMap((message) => {
+      const prefix = new Uint8Array(messagePrefixBytes);
+      putUint32(prefix, 1, message.length);
+      return [prefix, message];
+    }),
+  );
+}
+
+/** A gRPC stream in both directions on a connection of its own. A server that sends each message in a frame of its own costs it little. */
+export class GrpcStream {
+  readonly #socket: FrameSocket;
+  readonly #reader: StreamReader;
+  #unsent = nothing;
+  /** Bytes sent, less those that the server has allowed beyond the initial window. */
+  #owedBytes = 0;
+  #receivedBytes = 0;
+  /** The beginning of a message whose end is in a later frame. */
+  #rest = nothing;
+
+  constructor(url: string, path: string, reader: StreamReader) {
+    this.#reader = reader;
+    this.#socket = new FrameSocket(url, {
+      frame: (bytes, start, end) => this.#frame(bytes, start, end),
+      read: () => this.#sendUnsent(),
+      closed: () => reader.ended(`the connection of ${path} was lost`),
+    });
+    const headers = requestHeaders(path, new URL(url).host);
+    putUint32(headers, 5, stream);
+    this.#socket.write(headers);
+  }
+
+  /** What the server's windows do not take yet is kept: the caller bounds what it sends without an answer. */
+  send(messages: Uint8Array): void {
+    this.#unsent = this.#unsent.length === 0 ? messages : Buffer.concat([this.#unsent, messages]);
+    this.#sendUnsent();
+  }
+
+  close(): void {
+    this.#socket.close();
+  }
+
+  #sendUnsent(): void {
+    const socket = this.#socket;
+    for (;;) {
+      const length = Math.min(
+        this.#unsent.length,
+        mostFrameBytes,
+        socket.windowBytes,
+        socket.streamWindowBytes - this.#owedBytes,
+      );
+      if (length <= 0) return;
+      socket.write(frame(frameType.data, 0, stream, this.#unsent.subarray(0, length)));
+      socket.windowBytes -= length;
+      this.#owedBytes += length;
+      this.#unsent = this.#unsent.subarray(length);
+    }
+  }
+
+  #frame(bytes: Uint8Array, start: number, end: number): void {
+    const type = bytes[start + 3];
+    if (type === frameType.data) this.#data(bytes, start + frameHeadBytes, end);
+    else if (type === frameType.windowUpdate) this.#owedBytes -= uint32(bytes, start + frameHeadBytes);
+    else if (type === frameType.rstStream || ((bytes[start + 4] ?? 0) & endStream) !== 0)
+      this.#reader.ended('the server ended a stream');
+  }
+
+  #data(bytes: Uint8Array, start: number, end: number): void {
+    this.#receivedBytes += end - start;
+    if (this.#receivedBytes >= 2 ** 24) {
+      this.#socket.widenWindow(stream, this.#receivedBytes);
+      this.#receivedBytes = 0;
+    }
+    if (this.#rest.length === 0) return this.#messages(bytes, start, end);
+    const joined = Buffer.concat([this.#rest, bytes.subarray(start, end)]);
+    this.#messages(joined, 0, joined.length);
+  }
+
+  #messages(bytes: Uint8Array, from: number, limit: number): void {
+    let start = from;
+    while (start + messagePrefixBytes <= limit) {
+      const end = start + messagePrefixBytes + uint32(bytes, start + 1);
+      if (end > limit) break;
+      this.#reader.message(bytes, start + messagePrefixBytes, end);
+      start = end;
+    }
+    this.#rest = start === limit ? nothing : Buffer.from(bytes.subarray(start, limit));
+  }
+}

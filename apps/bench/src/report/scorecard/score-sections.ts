@@ -1,0 +1,130 @@
+import type { Scorecard } from '../../result/scorecard.ts';
+import { controlPart } from '../../scorecard/rows.ts';
+import { figureOf, sumOfSlices } from '../../scorecard/score-of.ts';
+import type { Score } from '../../scorecard/score-of.ts';
+import { checkPerfSides, floorSide, stages } from '../../scorecard/stages.ts';
+import { median } from '../../statistics/median.ts';
+import { leastRounds } from '../../statistics/paired-ratio.ts';
+import { columns, prose } from '../document.ts';
+import type { Block, Section } from '../document.ts';
+import { duration, figure, interval, percentage, plain, rate, ratioText, whole } from '../figures.ts';
+
+const sideNames: readonly string[] = [
+  ...stages.flatMap(({ sides }) => sides.map(({ name }) => name)),
+  ...Object.values(checkPerfSides),
+];
+
+/** What the tables need beside the scores. */
+export interface ScoreContext {
+  readonly card: Scorecard;
+  readonly cores: number;
+  readonly quick: boolean;
+}
+
+/** The figures, how fine they are, and who used the CPU. */
+export function scoreSections(scores: readonly Score[], context: ScoreContext): readonly Section[] {
+  if (scores.length === 0) return [];
+  return [
+    { id: 'figures', heading: 'Figures', brief: true, blocks: figureBlocks(scores, context) },
+    { id: 'resolution', heading: 'What this run can tell apart', brief: true, blocks: resolutionBlocks(scores) },
+    { id: 'cpu', heading: 'Where the CPU goes', brief: true, blocks: cpuBlocks(context) },
+  ];
+}
+
+function figureBlocks(scores: readonly Score[], { quick }: ScoreContext): readonly Block[] {
+  const rows = scores.map((score) => {
+    const { row, estimate, ours, theirs } = score;
+    const absolute = row.figure === 'rate' ? rate : duration;
+    const isRatio = theirs !== undefined;
+    const relative = isRatio ? ratioText : figure;
+    const goal = (value: number | undefined): string =>
+      value === undefined ? '' : `${row.figure === 'rate' ? '≥' : '≤'} ${plain(value)}`;
+    const ends = interval(relative(estimate.low), relative(estimate.high));
+    return {
+      cells: [
+        row.text,
+        absolute(ours),
+        isRatio ? absolute(theirs) : '',
+        isRatio ? ratioText(estimate.median) : '',
+        score.halfWidth === undefined ? { text: ends, flag: 'unranked' as const } : ends,
+        goal(row.bar),
+        goal(row.aim),
+        quick ? '' : verdictText(score),
+      ],
+    };
+  });
+  const names = columns('what', '>Quorate', '>other', '>ratio', '>95 % interval', '>bar', '>aim', 'verdict');
+  return [
+    { kind: 'table', caption: 'Medians of the rounds, and the typical ratio of a round', columns: names, rows },
+    prose(
+      `A bar is met or missed where the whole interval is on one side of it, and unsettled otherwise. Fewer than ${leastRounds} rounds have no interval: the lowest and the highest round stand in parentheses. Times are median latencies unless the row says CPU.`,
+    ),
+  ];
+}
+
+function verdictText({ row, verdict, hasLosses, halfWidth, roundsMet, rounds, estimate }: Score): string {
+  if (hasLosses) return 'unsettled: requests failed';
+  if (halfWidth === undefined) return verdict === undefined ? 'too few rounds' : `unsettled: met in ${roundsMet} of ${rounds}`;
+  if (verdict !== undefined) return verdict;
+  if (estimate.low <= 1 && estimate.high >= 1) return 'no difference';
+  if (row.part === controlPart) return 'they differ';
+  return estimate.low > 1 ? 'faster' : 'slower';
+}
+
+function resolutionBlocks(scores: readonly Score[]): readonly Block[] {
+  const rows = scores.map(({ row, rounds, halfWidth, overall, to }) => ({
+    cells: [
+      row.text,
+      whole(rounds),
+      halfWidth === undefined ? '–' : `± ${percentage(halfWidth)}`,
+      overall === undefined ? '–' : to === undefined ? rate(overall) : ratioText(overall),
+    ],
+  }));
+  const control = scores.find(({ row, halfWidth }) => row.part === controlPart && halfWidth !== undefined);
+  return [
+    { kind: 'table', caption: 'Resolving power', columns: columns('what', '>rounds', '>half width', '>all slices summed'), rows },
+    prose(
+      'A difference larger than the half width of a row is ranked; four times the rounds halve it. The last column divides sums instead of taking the typical round, so a rare snapshot or collection weighs in full.',
+    ),
+    ...(control === undefined ? [] : [prose(controlText(control))]),
+  ];
+}
+
+function controlText({ estimate: { median: ratio, low, high } }: Score): string {
+  const found = `Two equal clusters gave ${ratioText(ratio)} (${interval(ratioText(low), ratioText(high))})`;
+  return low <= 1 && high >= 1
+    ? `${found}: the control finds no difference where there is none.`
+    : `${found}. The intervals cover the noise between rounds, not that between two starts of a cluster: distrust differences of this size in every row.`;
+}
+
+function cpuBlocks({ card, cores }: ScoreContext): readonly Block[] {
+  const rows = Object.entries(card.slices)
+    .filter(([side]) => side !== floorSide)
+    .toSorted(([a], [b]) => placeOf(a) - placeOf(b))
+    .map(([side, slices]) => {
+      const { operations, lost, seconds, memberCpuSeconds, lateCpuSeconds, loadCpuSeconds } = sumOfSlices(slices);
+      return {
+        cells: [
+          side,
+          rate(median(slices.map((slice) => figureOf(slice, 'rate', cores)))),
+          figure((1e6 * memberCpuSeconds) / operations),
+          figure((1e6 * loadCpuSeconds) / operations),
+          ratioText((memberCpuSeconds - lateCpuSeconds) / seconds),
+          ratioText(loadCpuSeconds / seconds),
+          percentage(lateCpuSeconds / memberCpuSeconds),
+          lost === 0 ? '' : whole(lost),
+        ],
+      };
+    });
+  const names = columns('side', '>rate', '>members, µs', '>client, µs', '>members, cores', '>client, cores', '>late', '>failed');
+  return [
+    { kind: 'table', caption: 'CPU per operation, and cores in use', columns: names, rows },
+    prose(
+      `Where members and client together use nearly all ${cores} cores, the rate is the cores divided by both costs: the client’s share then pulls a ratio towards 1. The bench’s client has one thread, and is the limit where it nears one core. Late is the share of the members’ CPU that came after the last answer of a slice.`,
+    ),
+  ];
+}
+
+function placeOf(side: string): number {
+  return sideNames.indexOf(side);
+}

@@ -1,0 +1,102 @@
+import type { BenchResult } from '../../result/bench-result.ts';
+import type { Scorecard } from '../../result/scorecard.ts';
+import { scoreRows } from '../../scorecard/rows.ts';
+import { scoreOf } from '../../scorecard/score-of.ts';
+import { columns, prose } from '../document.ts';
+import type { ReportDocument, Section } from '../document.ts';
+import { byteSize, counted, figure, listed, percentage, whole } from '../figures.ts';
+import { calibrationSection } from '../sections/calibration.ts';
+import { missingSection } from '../sections/machine.ts';
+import { methodSection } from './method-section.ts';
+import { scoreSections } from './score-sections.ts';
+
+/** The page of `versus --all`. */
+export function scorecardDocument(result: BenchResult, card: Scorecard): ReportDocument {
+  const { machine, settings } = result;
+  const terms = { cores: machine.cores, lostShare: settings.limits.lostShare };
+  const scores = scoreRows
+    .filter(({ part }) => card.parts.includes(part))
+    .flatMap((row) => scoreOf(row, card.slices, terms) ?? []);
+  const others = ['etcd', 'ZooKeeper'].flatMap((name) =>
+    card.versions[name] === undefined ? [] : `${name} ${card.versions[name]}`,
+  );
+  const sections = [
+    ...scoreSections(scores, { card, cores: machine.cores, quick: settings.quick }),
+    missingSection(result.notMeasured),
+    doubtsSection(result, card),
+    commandsSection(result),
+    methodSection(card),
+    machineSection(result, card),
+    calibrationSection(result),
+  ];
+  return {
+    title: 'Speed beside etcd and ZooKeeper',
+    subtitle: `${listed([`Quorate (${card.protocol})`, ...others])}, three members each with synced files, measured in turns on ${counted(machine.cores, 'core')} that members and clients share.`,
+    sections: sections.flatMap((section) => section ?? []),
+  };
+}
+
+function doubtsSection({ warnings, settings }: BenchResult, { stages }: Scorecard): Section {
+  const { foreignCpuShare: mostForeign, stealShare: mostSteal } = settings.limits;
+  const disturbed = stages
+    .filter(({ foreignCpuShare = 0, stealShare = 0 }) => foreignCpuShare > mostForeign || stealShare > mostSteal)
+    .map(({ name, foreignCpuShare = 0, stealShare = 0 }) => `${name} ${percentage(foreignCpuShare + stealShare)}`);
+  const sentences = [
+    ...(settings.quick ? ['--quick: a tenth of the keys, watchers and leases that the rows name, and hardly a warm-up'] : []),
+    ...warnings.map(({ text }) => text),
+    ...(disturbed.length === 0
+      ? []
+      : [`other processes, the kernel and other guests took a share of the CPU: ${disturbed.join('; ')}`]),
+  ];
+  return { id: 'doubts', heading: 'Doubts', brief: true, blocks: sentences.length === 0 ? [] : [{ kind: 'lesson', sentences }] };
+}
+
+function commandsSection({ commandLine, seconds }: BenchResult): Section {
+  const blocks = [
+    prose(
+      `In a checkout, after a build. The first line installs etcd, etcdctl and ZooKeeper. The second measured this page, in ${counted(Math.ceil(seconds / 60), 'minute')}.`,
+    ),
+    {
+      kind: 'commands',
+      lines: ['npm run test:interop -- --clients oracle,zkcli --install-only', ['npx quorate-bench', ...commandLine].join(' ')],
+    } as const,
+    prose(
+      'More rounds narrow the intervals. This takes less than an hour, gives every row an interval, and makes the page again from its JSON:',
+    ),
+    {
+      kind: 'commands',
+      lines: [
+        'npx quorate-bench versus --all --rounds 60 --check-perf-rounds 6 --json versus.json',
+        'npx quorate-bench report --measured versus.json --markdown versus.md',
+      ],
+    } as const,
+  ];
+  return { id: 'commands', heading: 'Commands', brief: false, blocks };
+}
+
+function machineSection({ machine, version, startedAt, settings }: BenchResult, { versions, stages }: Scorecard): Section {
+  const items = [
+    { name: 'CPU', value: `${machine.cpuModel}, ${counted(machine.cores, 'core')}` },
+    { name: 'memory', value: byteSize(machine.memoryBytes) },
+    { name: 'system', value: `${machine.system}, file system ${machine.fileSystem ?? 'unknown'}` },
+    { name: 'Quorate', value: `${version} on Node ${machine.node}` },
+    ...Object.entries(versions).map(([name, value]) => ({ name, value })),
+    {
+      name: 'started',
+      value: `${startedAt}, at a load average of ${figure(machine.loadAverage, 2)}, with seed ${settings.seed}`,
+    },
+  ];
+  const rows = stages.map(({ name, seconds, foreignCpuShare = Number.NaN, stealShare = Number.NaN }) => ({
+    cells: [name, whole(seconds), percentage(foreignCpuShare), percentage(stealShare)],
+  }));
+  const names = columns('stage', '>seconds', '>CPU of others', '>stolen');
+  return {
+    id: 'machine',
+    heading: 'Machine and versions',
+    brief: false,
+    blocks: [
+      { kind: 'facts', items },
+      { kind: 'table', caption: 'Stages', columns: names, rows },
+    ],
+  };
+}

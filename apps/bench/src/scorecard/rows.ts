@@ -1,0 +1,145 @@
+import { checkPerfSides, floorSide } from './stages.ts';
+
+/** A row of the page. More is better for a rate, less for the two others. */
+export interface ScoreRow {
+  /** The word of `--parts` that measures it. */
+  readonly part: string;
+  readonly text: string;
+  readonly figure: 'rate' | 'cpu' | 'latency';
+  /** Our side. */
+  readonly of: string;
+  /** It is divided by the best of these sides; without any the figure stands alone. */
+  readonly to: readonly string[];
+  /** What must be reached, and what is hoped for. */
+  readonly bar?: number;
+  readonly aim?: number;
+}
+
+const checkPerf = { part: 'check-perf', of: checkPerfSides.quorate, to: [checkPerfSides.etcd] };
+const zooKeeperWrites = { part: 'zookeeper', of: 'Quorate, setData', to: ['ZooKeeper, setData'] };
+
+/** The part that compares a system with itself. */
+export const controlPart = 'control';
+
+/** All rows, in the order of the page. */
+export const scoreRows: readonly ScoreRow[] = [
+  {
+    part: 'native',
+    text: 'Native puts, 64 in flight ÷ etcd’s fastest client',
+    figure: 'rate',
+    of: 'Quorate, native',
+    to: ['etcd, 1 connection', 'etcd, 8 connections', 'etcd, 1 connection to each member'],
+    bar: 4,
+    aim: 6,
+  },
+  {
+    part: 'grpc',
+    text: 'gRPC puts, one connection, 64 in flight ÷ etcd',
+    figure: 'rate',
+    of: 'Quorate, gRPC',
+    to: ['etcd, 1 connection'],
+    bar: 2.5,
+    aim: 5,
+  },
+  { ...checkPerf, text: 'etcdctl check perf --load=xl ÷ etcd', figure: 'rate', bar: 1.5, aim: 2.3 },
+  { ...checkPerf, text: 'Members’ CPU per put there ÷ etcd', figure: 'cpu', bar: 0.5, aim: 0.3 },
+  {
+    part: 'deep',
+    text: 'Native puts, 1 024 in flight',
+    figure: 'rate',
+    of: 'Quorate, native, 1024 in flight',
+    to: [],
+    bar: 60_000,
+    aim: 120_000,
+  },
+  {
+    part: 'single',
+    text: 'One native put ÷ (sync + round trip)',
+    figure: 'latency',
+    of: 'Quorate, native, one put',
+    to: [floorSide],
+    bar: 2.5,
+    aim: 2,
+  },
+  {
+    part: 'gets',
+    text: 'Linearizable gets, 256 clients, a connection each ÷ etcd',
+    figure: 'rate',
+    of: 'Quorate, gets, 256 connections',
+    to: ['etcd, gets, 256 connections'],
+    bar: 2,
+    aim: 4,
+  },
+  {
+    part: 'gets',
+    text: 'The same clients on 8 connections ÷ etcd',
+    figure: 'rate',
+    of: 'Quorate, gets, 8 connections',
+    to: ['etcd, gets, 8 connections'],
+    bar: 2,
+    aim: 4,
+  },
+  {
+    part: 'single',
+    text: 'One client’s gRPC put ÷ etcd',
+    figure: 'latency',
+    of: 'Quorate, gRPC, one put',
+    to: ['etcd, one put'],
+    bar: 0.8,
+    aim: 0.5,
+  },
+  {
+    part: 'watchers',
+    text: 'Events to 10 000 watchers of one prefix ÷ etcd',
+    figure: 'rate',
+    of: 'Quorate, watchers',
+    to: ['etcd, watchers'],
+    bar: 2,
+    aim: 4,
+  },
+  {
+    part: 'leases',
+    text: 'CPU per renewal of 100 000 leases ÷ etcd',
+    figure: 'cpu',
+    of: 'Quorate, leases',
+    to: ['etcd, leases'],
+    bar: 1,
+    aim: 0.3,
+  },
+  {
+    part: 'zeromq',
+    text: 'ZeroMQ ÷ TCP, native puts, 64 in flight',
+    figure: 'rate',
+    of: 'Quorate, ZeroMQ',
+    to: ['Quorate, TCP'],
+    bar: 0.8,
+    aim: 0.95,
+  },
+  {
+    part: 'http2',
+    text: 'Own HTTP/2 server ÷ node:http2, gRPC puts',
+    figure: 'rate',
+    of: 'Quorate, own HTTP/2',
+    to: ['Quorate, node:http2'],
+  },
+  { ...zooKeeperWrites, text: 'Writes of the lock service ÷ ZooKeeper', figure: 'rate', bar: 2 },
+  { ...zooKeeperWrites, text: 'Members’ CPU per write there ÷ ZooKeeper', figure: 'cpu', bar: 0.5 },
+  {
+    part: 'zookeeper',
+    text: 'Reads at one follower ÷ ZooKeeper',
+    figure: 'rate',
+    of: 'Quorate, getData',
+    to: ['ZooKeeper, getData'],
+    bar: 1,
+  },
+  {
+    part: controlPart,
+    text: 'Control: two equal clusters, native puts',
+    figure: 'rate',
+    of: 'Quorate, TCP, second cluster',
+    to: ['Quorate, TCP'],
+  },
+];
+
+/** The values of `--parts`. */
+export const partNames: readonly string[] = [...new Set(scoreRows.map(({ part }) => part))];

@@ -1,0 +1,163 @@
+import { syncTimes } from '../calibrate/sync-times.ts';
+import { LoadGenerator } from '../load/load-generator.ts';
+import type { BenchRun } from '../measure/bench-run.ts';
+import type { Children, Closable } from '../measure/children.ts';
+import { cpuShares, readCpu } from '../measure/cpu-shares.ts';
+import { drawnOrder } from '../measure/drawn-order.ts';
+import type { Scorecard, Slice } from '../result/scorecard.ts';
+import type { SliceSizes } from '../slices/slice-plan.ts';
+import type { Chance } from '../statistics/chance.ts';
+import { startContender } from './contender.ts';
+import type { Contender, ContenderOrder } from './contender.ts';
+import { cpuClock } from './cpu-clock.ts';
+import { floorSide } from './stages.ts';
+import type { ClusterName, Side, Stage } from './stages.ts';
+import { StoreUpkeep } from './store-upkeep.ts';
+import { untilQuiet } from './until-quiet.ts';
+
+/** What all stages of a run share. */
+export interface StageOrder extends ContenderOrder {
+  readonly run: BenchRun;
+  readonly card: Scorecard;
+  readonly sizes: SliceSizes;
+  readonly chance: Chance;
+  readonly roundTripMs: number;
+}
+
+interface Cluster extends Closable {
+  readonly name: ClusterName;
+  readonly contender: Contender;
+  readonly leader: number;
+  /** Undefined: it keeps no history. */
+  readonly upkeep: StoreUpkeep | undefined;
+}
+
+/** A side that runs. */
+interface Runner extends Closable {
+  readonly side: Side;
+  readonly cluster: Cluster;
+  readonly generator: LoadGenerator;
+}
+
+/** Starts the clusters of a stage and a load process for each side, warms them up, and adds the slices of all rounds to the card. */
+export function runStage(stage: Stage, order: StageOrder): Promise<void> {
+  const { children, progress } = order.run;
+  const startMs = performance.now();
+  const names = [...new Set(stage.sides.map(({ cluster }) => cluster))];
+  const starts = names.map((name) => () => startOne(name, order));
+  progress.begin(`${stage.name}: starting and warming up`);
+  return usingAll(children, starts, (clusters) => {
+    const loads = clusters.flatMap((cluster) =>
+      stage.sides.filter((side) => side.cluster === cluster.name).map((side) => () => runnerOf(side, cluster)),
+    );
+    return usingAll(children, loads, async (runners) => {
+      if (stage.isFilled) for (const { upkeep } of clusters) await upkeep?.fill();
+      await warmUp(stage, runners, order);
+      progress.done();
+      const ours = cpuClock([
+        ...clusters.flatMap(({ contender }) => contender.pids),
+        ...runners.map(({ generator }) => generator.pid),
+      ]);
+      const before = readCpu(ours());
+      for (let round = 1; round <= order.card.rounds; round++) {
+        progress.begin(`${stage.name}: round ${round} of ${order.card.rounds}`);
+        await runRound(stage, runners, order);
+        progress.done();
+      }
+      order.card.stages.push({
+        name: stage.name,
+        seconds: (performance.now() - startMs) / 1000,
+        ...cpuShares(before, readCpu(ours())),
+      });
+      for (const { name, contender, leader } of clusters) {
+        if ((await contender.leaderPlace()) !== leader) warn(order, `${stage.name}: the cluster ${name} changed its leader`);
+      }
+    });
+  });
+}
+
+function usingAll<T extends Closable>(
+  children: Children,
+  starts: readonly (() => T | Promise<T>)[],
+  use: (all: readonly T[]) => Promise<void>,
+): Promise<void> {
+  const [start, ...others] = starts;
+  if (start === undefined) return use([]);
+  return children.using(start, (first) => usingAll(children, others, (rest) => use([first, ...rest])));
+}
+
+async function startOne(name: ClusterName, order: StageOrder): Promise<Cluster> {
+  const contender = await startContender(name, order);
+  const leader = await contender.leaderPlace().catch(async (error: unknown) => {
+    await contender.close();
+    throw error;
+  });
+  const url = contender.endpoints[leader] ?? '';
+  const upkeep = url.startsWith('http:') ? new StoreUpkeep(url, order.sizes) : undefined;
+  const close = async (): Promise<void> => {
+    await upkeep?.close();
+    await contender.close();
+  };
+  return { name, contender, leader, upkeep, close };
+}
+
+function runnerOf(side: Side, cluster: Cluster): Runner {
+  const generator = new LoadGenerator();
+  return { side, cluster, generator, close: () => generator.close() };
+}
+
+async function warmUp(stage: Stage, runners: readonly Runner[], order: StageOrder): Promise<void> {
+  const { settings } = order.run;
+  for (const [place, runner] of runners.entries()) {
+    const { contender, leader } = runner.cluster;
+    const leaderFirst = (urls: readonly string[]): string[] => [...urls.slice(leader), ...urls.slice(0, leader)];
+    await runner.generator.ask('open', {
+      load: runner.side.load,
+      endpoints: leaderFirst(contender.endpoints),
+      nativeEndpoints: leaderFirst(contender.nativeEndpoints),
+      sizes: order.sizes,
+      seed: settings.seed + place,
+    });
+    // In pieces, so that a store is compacted in between.
+    const pieces = settings.quick ? 1 : Math.ceil(runner.side.warmUpSeconds / 2);
+    const durationMs = settings.quick ? 600 : (runner.side.warmUpSeconds * 1000) / pieces;
+    for (let piece = 0; piece < pieces; piece++) await runSlice(stage, runner, durationMs, order);
+  }
+}
+
+/** Only whole rounds are recorded, so that the slices of two sides are pairs by their places. */
+async function runRound(stage: Stage, runners: readonly Runner[], order: StageOrder): Promise<void> {
+  const found = new Map<string, Slice>();
+  const measure = async (runner: Runner): Promise<void> =>
+    void found.set(runner.side.name, await runSlice(stage, runner, order.card.sliceMs * stage.sliceFactor, order));
+  if (stage.isSimultaneous === true) await Promise.all(runners.map(measure));
+  else for (const runner of drawnOrder(runners, order.chance)) await measure(runner);
+  if (stage.name === 'single') found.set(floorSide, floorOf(order));
+  for (const [name, slice] of found) (order.card.slices[name] ??= []).push(slice);
+}
+
+async function runSlice(stage: Stage, { cluster, generator }: Runner, durationMs: number, order: StageOrder): Promise<Slice> {
+  const members = cpuClock(cluster.contender.pids);
+  const rest = async (): Promise<number> => {
+    if (stage.isSimultaneous === true) return 0;
+    const { cpuSeconds, isQuiet } = await untilQuiet(members);
+    if (!isQuiet) warn(order, `${stage.name}: the cluster ${cluster.name} was still busy when the next slice began`);
+    return cpuSeconds;
+  };
+  const before = members();
+  const counts = await generator.ask('slice', { durationMs });
+  const underLoadSeconds = members() - before;
+  const lateCpuSeconds = await rest();
+  if ((await cluster.upkeep?.compactIfDue()) === true) await rest();
+  return { ...counts, memberCpuSeconds: underLoadSeconds + lateCpuSeconds, lateCpuSeconds };
+}
+
+/** The disk's speed drifts, so its syncs are timed in every round. */
+function floorOf({ directory, roundTripMs }: StageOrder): Slice {
+  const p50Ms = syncTimes(directory, { segment: 'recycled', bytes: 4096, durationMs: 100 }).p50Ms + roundTripMs;
+  return { operations: 1, lost: 0, seconds: p50Ms / 1000, p50Ms, memberCpuSeconds: 0, lateCpuSeconds: 0, loadCpuSeconds: 0 };
+}
+
+function warn({ run }: StageOrder, text: string): void {
+  if (!run.warnings.some((known) => known.text === text)) run.warnings.push({ code: 'machine', cell: undefined, text });
+}

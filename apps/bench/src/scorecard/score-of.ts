@@ -1,0 +1,86 @@
+import type { Estimate } from '../result/cell.ts';
+import type { Scorecard, Slice } from '../result/scorecard.ts';
+import { median } from '../statistics/median.ts';
+import { leastRounds, typicalRatio } from '../statistics/paired-ratio.ts';
+import type { ScoreRow } from './rows.ts';
+
+/** What the rounds say of one row. */
+export interface Score {
+  readonly row: ScoreRow;
+  readonly rounds: number;
+  /** Medians of the slices: per second, or in milliseconds. */
+  readonly ours: number;
+  readonly theirs: number | undefined;
+  /** The side that ours is divided by. */
+  readonly to: string | undefined;
+  /** Of the ratio, or of our figure where it stands alone. With too few rounds its ends are the lowest and the highest round. */
+  readonly estimate: Estimate;
+  /** How far the interval reaches to either side, as a share; undefined with too few rounds. */
+  readonly halfWidth: number | undefined;
+  /** The same ratio from the sums of all slices, where rare long work weighs in full; undefined for latencies. */
+  readonly overall: number | undefined;
+  /** Undefined: the row has no bar. */
+  readonly verdict: 'met' | 'missed' | 'unsettled' | undefined;
+  /** Rounds that reach the bar. */
+  readonly roundsMet: number;
+  /** More operations were lost than a comparison bears. */
+  readonly hasLosses: boolean;
+}
+
+/** What a score depends on beside the slices. */
+export interface ScoreTerms {
+  readonly cores: number;
+  readonly lostShare: number;
+}
+
+/** A figure of one slice. Work that came after the last answer lengthens the slice as if it had had all cores. */
+export function figureOf(slice: Slice, figure: ScoreRow['figure'], cores: number): number {
+  if (figure === 'rate') return slice.operations / (slice.seconds + slice.lateCpuSeconds / cores);
+  return figure === 'cpu' ? (1000 * slice.memberCpuSeconds) / slice.operations : (slice.p50Ms ?? Number.NaN);
+}
+
+/** Several slices as one. */
+export function sumOfSlices(slices: readonly Slice[]): Slice {
+  const sum = (field: Exclude<keyof Slice, 'p50Ms'>): number => slices.reduce((all, slice) => all + slice[field], 0);
+  return {
+    operations: sum('operations'),
+    lost: sum('lost'),
+    seconds: sum('seconds'),
+    memberCpuSeconds: sum('memberCpuSeconds'),
+    lateCpuSeconds: sum('lateCpuSeconds'),
+    loadCpuSeconds: sum('loadCpuSeconds'),
+  };
+}
+
+/** Undefined: the row has no whole round. */
+export function scoreOf(row: ScoreRow, slices: Scorecard['slices'], { cores, lostShare }: ScoreTerms): Score | undefined {
+  if ([row.of, ...row.to].some((side) => (slices[side] ?? []).length === 0)) return undefined;
+  const figures = (side: string): number[] => (slices[side] ?? []).map((slice) => figureOf(slice, row.figure, cores));
+  const total = (side: string): Slice => sumOfSlices(slices[side] ?? []);
+  const better = row.figure === 'rate' ? 1 : -1;
+  const [to] = row.to.toSorted((a, b) => better * (median(figures(b)) - median(figures(a))));
+  const theirs = to === undefined ? undefined : figures(to);
+  const ratios = figures(row.of).map((ours, round) => ours / (theirs?.[round] ?? 1));
+  const estimate = typicalRatio(ratios);
+  const hasInterval = ratios.length >= leastRounds;
+  const hasLosses = (to === undefined ? [row.of] : [row.of, to])
+    .map(total)
+    .some(({ lost, operations }) => lost > operations * lostShare);
+  const reaches = (value: number): boolean => row.bar !== undefined && better * (value - row.bar) >= 0;
+  const ends = [estimate.low, estimate.high];
+  const settled = ends.every(reaches) ? 'met' : ends.some(reaches) ? 'unsettled' : 'missed';
+  const overall = (side: string | undefined): number => (side === undefined ? 1 : figureOf(total(side), row.figure, cores));
+  return {
+    row,
+    rounds: ratios.length,
+    ours: median(figures(row.of)),
+    theirs: theirs && median(theirs),
+    to,
+    estimate,
+    halfWidth: hasInterval ? Math.sqrt(estimate.high / estimate.low) - 1 : undefined,
+    overall: row.figure === 'latency' ? undefined : overall(row.of) / overall(to),
+    verdict: row.bar === undefined ? undefined : hasInterval && !hasLosses ? settled : 'unsettled',
+    roundsMet: ratios.filter(reaches).length,
+    hasLosses,
+  };
+}

@@ -1,0 +1,22 @@
+import { leaseLoad } from './lease-load.ts';
+import { requestLanes } from './request-lanes.ts';
+import { runLanes } from './run-lanes.ts';
+import type { SlicedLoad, SlicePlan } from './slice-plan.ts';
+import { watchLoad } from './watch-load.ts';
+import { zooKeeperLanes } from './zookeeper-lanes.ts';
+
+/** Connects a load, and prepares what it needs. Its connections end with the process. */
+export async function openLoad(plan: SlicePlan): Promise<SlicedLoad> {
+  const { load } = plan;
+  switch (load.kind) {
+    case 'put':
+    case 'get':
+      return runLanes(requestLanes(plan, load));
+    case 'watch':
+      return watchLoad(plan);
+    case 'keep-alive':
+      return leaseLoad(plan);
+    default:
+      return runLanes(await zooKeeperLanes(plan, load.kind));
+  }
+}

@@ -1,0 +1,50 @@
+import { PutRequest, RangeRequest } from '@quorate/codec-protobuf/etcd';
+import { Method } from '@quorate/kv/state-machine';
+import type { WorkloadSizes } from './workload.ts';
+
+const digits = 8;
+const mark = 0x23;
+
+/** A request that is encoded once; only the digits of its key change. A load generator has to be cheaper than what it measures. */
+export class KeyTemplate {
+  readonly #bytes: Uint8Array;
+  readonly #digitsEnd: number;
+
+  constructor(request: 'put' | 'get', { keyBytes, valueBytes }: WorkloadSizes) {
+    const key = new Uint8Array(keyBytes).fill(0x6b).fill(mark, keyBytes - digits);
+    this.#bytes =
+      request === 'put'
+        ? Uint8Array.from([
+            Method.put,
+            ...PutRequest.encode(PutRequest.create({ key, value: new Uint8Array(valueBytes).fill(0x76) })),
+          ])
+        : Uint8Array.from([Method.rangeQuery, ...RangeRequest.encode(RangeRequest.create({ key }))]);
+    this.#digitsEnd = endOfMarks(this.#bytes);
+  }
+
+  /** The method's byte and the request for a key, in new memory. */
+  copy(key: number): Uint8Array {
+    const body = this.#bytes.slice();
+    this.setKey(body, key);
+    return body;
+  }
+
+  /** Turns a copy into the request for another key. */
+  setKey(body: Uint8Array, key: number): void {
+    let rest = key;
+    for (let place = this.#digitsEnd - 1; place >= this.#digitsEnd - digits; place--) {
+      body[place] = 0x30 + (rest % 10);
+      rest = Math.floor(rest / 10);
+    }
+  }
+}
+
+/** The end of the first run of marks that is long enough; a length in front of the key may look like a single one. */
+function endOfMarks(bytes: Uint8Array): number {
+  let run = 0;
+  for (const [place, byte] of bytes.entries()) {
+    run = byte === mark ? run + 1 : 0;
+    if (run === digits && bytes[place + 1] !== mark) return place + 1;
+  }
+  throw new RangeError('the request holds no key with marks');
+}
