@@ -11,6 +11,7 @@ export { kvService } from './kv-service.ts';
 export { openEtcdDoor } from './etcd/etcd-door.ts';
 export type { EtcdDoor, EtcdDoorOptions } from './etcd/etcd-door.ts';
 export type { EtcdServiceOptions } from './etcd/etcd-service.ts';
+export type { Http2ServerName } from './grpc/grpc-server.ts';
 export type { KvReplica } from './etcd/kv-replica.ts';
 export { publishMember } from './etcd/member-publisher.ts';
 export type { MemberPublisherOptions } from './etcd/member-publisher.ts';

@@ -63,6 +63,7 @@ async function openDoors(context: ServiceContext, machine: KvStateMachine | unde
     hosts: flags.hostWhitelist,
     origins: flags.cors,
     maxConcurrentCalls,
+    http2Server: flags.extra.get('http2-server') === 'node' ? 'node' : 'own',
     health: () => context.health(),
     metrics: () => metrics.render(),
     registry: metrics,

@@ -1,14 +1,14 @@
 import { PutRequest, RangeRequest, RangeResponse } from '@quorate/codec-protobuf/etcd';
 import { createServer as createHttp2Server } from 'node:http2';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { authorityFilter } from '../src/grpc/authority-filter.ts';
 import { FilteredSocket } from '../src/grpc/filtered-socket.ts';
 import { openHttp2 } from '../src/grpc/http2-opening.ts';
 import { frame, GrpcClient } from './fixtures/grpc-client.ts';
 import { bytes } from './fixtures/kv-client.ts';
 import { clientHello, HpackEncoder, http2Frame, RawHttp2Client } from './fixtures/raw-http2.ts';
-import { openTestDoor, type TestDoor } from './fixtures/test-door.ts';
+import { http2Servers, openTestDoor, type TestDoor } from './fixtures/test-door.ts';
 
 const url = 'http://127.0.0.1:2379';
 const put = frame(PutRequest.encode(PutRequest.create({ key: bytes('k'), value: bytes('v') })));
@@ -26,21 +26,22 @@ const fields = (authority: string, path: string, timeout = '1S'): [string, strin
 let door: TestDoor;
 let client: RawHttp2Client;
 
-beforeEach(async () => {
-  door = await openTestDoor();
+async function open(http2Server: 'own' | 'node'): Promise<void> {
+  door = await openTestDoor({ http2Server });
   client = new RawHttp2Client(door.endpoint);
-});
-
-afterEach(async () => {
-  client.socket.destroy();
-  await door.door.close(performance.now() + 1000);
-});
+  onTestFinished(async () => {
+    client.socket.destroy();
+    await door.door.close(performance.now() + 1000);
+  });
+}
 
 // The number of times that the key was put, according to the range on this stream.
 const versionOn = (stream: number): number | undefined =>
   RangeResponse.decode(client.data.get(stream)?.subarray(5) ?? new Uint8Array(0))?.kvs[0]?.version;
 
-describe('the door serves a client whose :authority is', () => {
+describe.each(http2Servers)('the %s server serves a client whose :authority is', (http2Server) => {
+  beforeEach(() => open(http2Server));
+
   test.each([url, '#initially=[http://127.0.0.1:2379]', '127.0.0.1:2379', 'localhost', '[::1]:2379'])(
     '%j, where it waits for the server’s SETTINGS',
     async (authority) => {
@@ -189,7 +190,8 @@ describe('which way a connection goes', () => {
   });
 });
 
-test('a filtered connection that breaks takes nothing else along', async () => {
+test.each(http2Servers)('a connection that breaks takes nothing else along (%s server)', async (http2Server) => {
+  await open(http2Server);
   const encoder = new HpackEncoder();
   client.socket.write(clientHello);
   await expect.poll(() => client.settings).toBeGreaterThan(0);
@@ -202,7 +204,8 @@ test('a filtered connection that breaks takes nothing else along', async () => {
   other.close();
 });
 
-test('a door that closes ends filtered connections, and those that have not called yet', async () => {
+test.each(http2Servers)('a door that closes ends connections, also those without a call (%s server)', async (http2Server) => {
+  await open(http2Server);
   const waiting = new RawHttp2Client(door.endpoint);
   waiting.socket.write(clientHello);
   client.socket.write(clientHello);

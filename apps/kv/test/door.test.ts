@@ -13,16 +13,16 @@ import {
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { frame, type GrpcAnswer } from './fixtures/grpc-client.ts';
 import { bytes, failed, KvClient, putOp } from './fixtures/kv-client.ts';
-import { openTestDoor, selfId, type TestDoor } from './fixtures/test-door.ts';
+import { http2Servers, openTestDoor, selfId, type TestDoor } from './fixtures/test-door.ts';
 
 const empty = new Uint8Array(0);
 let door: TestDoor;
 let client: KvClient;
 
-beforeEach(async () => {
-  door = await openTestDoor({ requestTimeoutMs: 300 });
+async function open(http2Server?: 'own' | 'node'): Promise<void> {
+  door = await openTestDoor({ requestTimeoutMs: 300, http2Server });
   client = new KvClient(door.endpoint);
-});
+}
 
 afterEach(async () => {
   client.close();
@@ -30,6 +30,8 @@ afterEach(async () => {
 });
 
 describe('KV over gRPC', () => {
+  beforeEach(() => open());
+
   test('gives the first put revision 2, and a header with both ids and the term', async () => {
     const answer = await client.put('a');
     expect(answer).toMatchObject({ code: 0, httpStatus: 200 });
@@ -102,6 +104,8 @@ describe('KV over gRPC', () => {
 });
 
 describe('bad requests', () => {
+  beforeEach(() => open());
+
   test('refuses what etcd refuses, in its words', async () => {
     expect(failed(await client.put(''))).toEqual([3, 'etcdserver: key is not provided']);
     expect(failed(await client.range(''))).toEqual([3, 'etcdserver: key is not provided']);
@@ -136,6 +140,10 @@ describe('bad requests', () => {
     expect((await client.txn(nest(9))).code).toBe(0);
     expect(failed(await client.txn(nest(200)))).toEqual([3, 'etcdserver: too many operations in txn request']);
   });
+});
+
+describe.each(http2Servers)('bad calls to the %s server', (http2Server) => {
+  beforeEach(() => open(http2Server));
 
   test('refuses requests above 1.5 MiB in etcd’s words, and messages above 2 MiB in gRPC’s', async () => {
     const two = new Uint8Array(2 * 1024 * 1024 - 100);
@@ -153,6 +161,8 @@ describe('bad requests', () => {
     ]);
     expect(failed(await client.call('/x.Y/Z', empty))).toEqual([12, 'unknown service x.Y']);
     expect(failed(await client.call('/', empty))).toEqual([12, 'malformed method name: "/"']);
+    expect(failed(await client.call('/etcdserverpb.KV/', empty))).toEqual([12, 'unknown method  for service etcdserverpb.KV']);
+    expect(failed(await client.call('//Put', empty))).toEqual([12, 'unknown service ']);
     expect((await client.call('/etcdserverpb.KV/Put', empty, { 'content-type': 'text/plain' })).httpStatus).toBe(415);
   });
 

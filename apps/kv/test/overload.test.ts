@@ -4,17 +4,17 @@ import { EtcdService } from '../src/etcd/etcd-service.ts';
 import type { RpcCall, RpcHandler } from '../src/grpc/rpc-server.ts';
 import { FakeReplica, testHost } from './fixtures/fake-replica.ts';
 import { bytes, failed, KvClient } from './fixtures/kv-client.ts';
-import { openTestDoor, selfId, type TestDoor } from './fixtures/test-door.ts';
+import { http2Servers, openTestDoor, selfId, type TestDoor } from './fixtures/test-door.ts';
 
 const tooMany = [8, 'etcdserver: too many requests'];
 const putPath = '/etcdserverpb.KV/Put';
 
-describe('a member with too much to do', () => {
+describe.each(http2Servers)('a member with too much to do, on the %s server', (http2Server) => {
   let door: TestDoor;
   let client: KvClient;
 
   beforeEach(async () => {
-    door = await openTestDoor();
+    door = await openTestDoor({ http2Server });
     client = new KvClient(door.endpoint);
     await client.put('a', '1');
     door.replica.busy = true;

@@ -1,5 +1,6 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Server as HttpServer } from 'node:http';
+import { TLSSocket } from 'node:tls';
 import type { Host } from '@quorate/interface';
 import { defaultReplicaLimits } from '@quorate/replica';
 import { httpFront, openDoorPorts, type HttpFrontOptions, type Metrics, type TlsOptions } from '@quorate/server';
@@ -13,7 +14,7 @@ import { statusReport } from '../status/status-report.ts';
 import { EtcdService, type EtcdServiceOptions } from './etcd-service.ts';
 import { httpDoor } from '../http/http-door.ts';
 import { openHttp2 } from '../grpc/http2-opening.ts';
-import { nodeRpcServer, type NodeRpcServer } from '../grpc/node-rpc-server.ts';
+import { GrpcServer, type Http2ServerName } from '../grpc/grpc-server.ts';
 import { Gateway } from '../gateway/gateway.ts';
 import { commonNameOf } from './common-name.ts';
 import { sniff } from './port-sniffer.ts';
@@ -36,6 +37,8 @@ export interface EtcdDoorOptions extends Omit<EtcdServiceOptions, 'host'>, Pick<
   readonly tls?: TlsOptions | undefined;
   /** The largest number of simultaneous calls on one connection. */
   readonly maxConcurrentCalls: number;
+  /** The HTTP/2 server for connections without TLS. Default: `own`. Those with TLS are always served by `node:http2`. */
+  readonly http2Server?: Http2ServerName | undefined;
   /** The health of this member, without asking others. */
   readonly health: () => { readonly healthy: boolean; readonly reason: string };
   /** The text of `/metrics`. */
@@ -61,7 +64,7 @@ export interface EtcdDoor {
 export async function openEtcdDoor(options: EtcdDoorOptions): Promise<EtcdDoor> {
   const { host, maxRequestBytes, maxConcurrentCalls, listenUrls, trouble = () => undefined } = options;
   const limits = { maxMessageBytes: maxRequestBytes + grpcOverheadBytes, maxConcurrentCalls, maxIncompleteBytes, maxUnreadBytes };
-  const rpc = nodeRpcServer({ host, limits });
+  const rpc = new GrpcServer({ host, limits });
   const meter = new CallMeter(options.registry);
   const observe = (path: string, code: number): void => {
     meter.handled(path, code);
@@ -88,7 +91,7 @@ export async function openEtcdDoor(options: EtcdDoorOptions): Promise<EtcdDoor> 
     traffic.watch(socket);
     socket.on('close', () => sockets.delete(socket));
     sniff(socket, {
-      http2: (taken) => openHttp2(taken, { adopt: (opened) => rpc.adopt(opened, commonNameOf(taken)), patienceMs: sniffMs }),
+      http2: (taken) => serveHttp2(rpc, taken, options.http2Server ?? 'own'),
       http1: (taken) => http.emit('connection', taken),
       patienceMs: sniffMs,
     });
@@ -107,10 +110,15 @@ export async function openEtcdDoor(options: EtcdDoorOptions): Promise<EtcdDoor> 
   return { urls, close: closeOnce({ host, service, rpc, http, gateway, listeners, sockets }) };
 }
 
+function serveHttp2(rpc: GrpcServer, socket: Socket, server: Http2ServerName): void {
+  if (server === 'own' && !(socket instanceof TLSSocket)) rpc.adopt(socket, 'own');
+  else openHttp2(socket, { adopt: (opened) => rpc.adopt(opened, 'node', commonNameOf(socket)), patienceMs: sniffMs });
+}
+
 interface Parts {
   readonly host: Pick<Host, 'at'>;
   readonly service: EtcdService;
-  readonly rpc: NodeRpcServer;
+  readonly rpc: GrpcServer;
   readonly http: HttpServer;
   readonly gateway: Gateway;
   readonly listeners: readonly Server[];

@@ -39,6 +39,13 @@ export const kvFlags: readonly FlagDefinition[] = [
   count('max-streams', defaults.maxStreams, 'Streams of watchers and keep-alives, and waits for locks, on this member.'),
   count('max-connections', defaults.maxConnections, 'Connections of clients to this member.'),
   {
+    name: 'http2-server',
+    kind: 'choice',
+    choices: ['own', 'node'],
+    default: 'own',
+    help: 'What serves gRPC without TLS: our own server, or the slower node:http2.',
+  },
+  {
     name: 'auth-token',
     kind: 'text',
     default: 'simple',

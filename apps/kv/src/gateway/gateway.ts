@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { commonNameOf } from '../etcd/common-name.ts';
 import { etcdErrors } from '../etcd/etcd-errors.ts';
 import type { EtcdService } from '../etcd/etcd-service.ts';
-import { oneOf, tokenOf } from '../grpc/grpc-headers.ts';
+import { tokenOf } from '../grpc/token-of.ts';
 import { grpcTimeoutMs } from '../grpc/grpc-timeout.ts';
 import type { RpcCaller, RpcLimits } from '../grpc/rpc-server.ts';
 import { Code, RpcError, rpcStatus, statusOf } from '../grpc/rpc-status.ts';
@@ -115,8 +115,12 @@ function* requestsOf({ request }: GatewayMethod, values: Iterable<unknown>): Gen
 
 function callerOf({ headers, socket }: IncomingMessage): RpcCaller {
   return {
-    token: tokenOf({ token: headers['grpc-metadata-token'] ?? headers.authorization ?? headers['grpc-metadata-authorization'] }),
+    token: tokenOf(oneOf(headers['grpc-metadata-token'] ?? headers.authorization ?? headers['grpc-metadata-authorization'])),
     commonName: commonNameOf(socket),
     requiresLeader: headers['grpc-metadata-hasleader'] === 'true',
   };
+}
+
+function oneOf(header: string | string[] | undefined): string | undefined {
+  return typeof header === 'string' ? header : header?.[0];
 }

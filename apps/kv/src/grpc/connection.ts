@@ -1,15 +1,15 @@
-import type { ServerHttp2Session } from 'node:http2';
+import type { Http2Connection } from '@quorate/http2-server';
 
 /** What the server knows about one client's connection. */
 export class Connection {
   readonly commonName: string | undefined;
-  private readonly session: ServerHttp2Session;
+  private readonly http2: Http2Connection;
   private readonly maxCalls: number;
   private streams = 0;
   private allowed: number;
 
-  constructor(session: ServerHttp2Session, commonName: string | undefined, maxCalls: number) {
-    this.session = session;
+  constructor(http2: Http2Connection, commonName: string | undefined, maxCalls: number) {
+    this.http2 = http2;
     this.commonName = commonName;
     this.maxCalls = maxCalls;
     this.allowed = maxCalls;
@@ -18,8 +18,8 @@ export class Connection {
   /** Counts a stream that opens or closes. HTTP/2's limit rises with them: some clients open one per watcher, and their calls would wait for ever. */
   count(change: 1 | -1): void {
     this.streams += change;
-    if (this.allowed - this.streams >= this.maxCalls / 2 || this.session.destroyed) return;
+    if (this.allowed - this.streams >= this.maxCalls / 2) return;
     this.allowed *= 2;
-    this.session.settings({ maxConcurrentStreams: this.allowed });
+    this.http2.allowStreams(this.allowed);
   }
 }

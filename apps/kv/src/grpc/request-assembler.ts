@@ -4,76 +4,80 @@ import { Code, rpcStatus, type RpcStatus } from './rpc-status.ts';
 const cutOff = rpcStatus(Code.internal, 'unexpected EOF');
 const compressedIdentity = rpcStatus(Code.internal, 'grpc: compressed flag set with identity or empty encoding');
 
-/** Assembles a request from the pieces that the network delivers. No memory is allocated before the bytes have arrived. */
-export class RequestAssembler {
-  private readonly maxMessageBytes: number;
-  private readonly encoding: string | undefined;
-  private pieces: Buffer[] | undefined;
-  private held = 0;
-  /** One free byte and the message; undefined until the message is complete. */
-  request: Uint8Array | undefined;
-  failure: RpcStatus | undefined;
-  private joined: Buffer | undefined;
+/** The buffer of an incomplete message is at most so many times as long as what has arrived. */
+const growthFactor = 4;
 
-  constructor(maxMessageBytes: number, encoding: string | undefined) {
-    this.maxMessageBytes = maxMessageBytes;
+/** The rules for the requests of a call. */
+export interface RequestRules {
+  readonly maxMessageBytes: number;
+  /** Provides the memory for a message that arrives in one piece. */
+  readonly allocate: (bytes: number) => Buffer;
+}
+
+/** Copies one request out of the pieces that the network delivers. An announced length alone allocates nothing. */
+export class RequestAssembler {
+  /** One free byte and the message; undefined until the message is complete. */
+  request: Uint8Array | undefined = undefined;
+  failure: RpcStatus | undefined = undefined;
+  private readonly rules: RequestRules;
+  private readonly encoding: string | undefined;
+  private headBytes = 0;
+  private format = 0;
+  private length = 0;
+  private held: Buffer | undefined = undefined;
+  private heldBytes = 0;
+
+  constructor(rules: RequestRules, encoding: string | undefined) {
+    this.rules = rules;
     this.encoding = encoding;
   }
 
-  /** Adds a piece. Returns true once `request` or `failure` is set. Bytes after the message are ignored, as in grpc-go. */
-  push(piece: Buffer): boolean {
-    if (this.request !== undefined || this.failure !== undefined) return true;
-    let bytes = piece;
-    if (this.pieces !== undefined) {
-      this.pieces.push(piece);
-      this.held += piece.length;
-      // The pieces are joined only once they complete the head or the message.
-      if (this.held < this.wanted()) return false;
-      bytes = Buffer.concat(this.pieces, this.held);
-    }
-    return this.take(bytes);
+  /** True once `request` or `failure` is set. */
+  get isDone(): boolean {
+    return this.request !== undefined || this.failure !== undefined;
   }
 
-  /** The bytes after the complete message, with which the next one of a stream begins. */
-  get rest(): Buffer | undefined {
-    return this.joined?.subarray(frameHeadBytes - 1 + (this.request?.length ?? 0));
+  /** Takes bytes up to the end of the message, and returns the offset behind them. */
+  push(bytes: Buffer, from: number, to: number): number {
+    let at = from;
+    for (; this.headBytes < frameHeadBytes; this.headBytes++) {
+      if (at === to) return at;
+      if (this.headBytes === 0) this.format = bytes[at++] ?? 0;
+      else this.length = 256 * this.length + (bytes[at++] ?? 0);
+    }
+    this.failure = this.fault();
+    if (this.failure !== undefined) return at;
+    const count = Math.min(to - at, this.length - this.heldBytes);
+    const held = this.room(this.heldBytes + count);
+    bytes.copy(held, 1 + this.heldBytes, at, at + count);
+    this.heldBytes += count;
+    if (this.heldBytes === this.length) this.request = held;
+    return at + count;
   }
 
   /** Called when the client has ended its request. */
   end(): void {
-    if (this.request === undefined && this.failure === undefined) this.failure = cutOff;
+    if (!this.isDone) this.failure = cutOff;
   }
 
-  private take(bytes: Buffer): boolean {
-    if (bytes.length >= frameHeadBytes) {
-      const length = bytes.readUInt32BE(1);
-      this.failure = this.fault(bytes, length);
-      if (this.failure !== undefined) return true;
-      if (bytes.length >= frameHeadBytes + length) {
-        // The last byte of the head serves as the free byte, so that a message in a single piece need not be copied.
-        this.request = bytes.subarray(frameHeadBytes - 1, frameHeadBytes + length);
-        this.pieces = undefined;
-        this.joined = bytes;
-        return true;
-      }
-    }
-    this.pieces = [bytes];
-    this.held = bytes.length;
-    return false;
+  private room(bytes: number): Buffer {
+    const { held, length } = this;
+    if (held !== undefined && held.length > bytes) return held;
+    const isWhole = this.heldBytes === 0 && bytes === length;
+    const larger = isWhole ? this.rules.allocate(1 + length) : Buffer.allocUnsafe(1 + Math.min(length, growthFactor * bytes));
+    held?.copy(larger, 1, 1, 1 + this.heldBytes);
+    larger[0] = 0;
+    this.held = larger;
+    return larger;
   }
 
-  private wanted(): number {
-    const first = this.pieces?.[0];
-    return first === undefined || first.length < frameHeadBytes ? frameHeadBytes : frameHeadBytes + first.readUInt32BE(1);
-  }
-
-  private fault(bytes: Buffer, length: number): RpcStatus | undefined {
-    if (length > this.maxMessageBytes) {
-      return rpcStatus(Code.resourceExhausted, `grpc: received message larger than max (${length} vs. ${this.maxMessageBytes})`);
-    }
-    if (bytes[0] === 0) return undefined;
-    if (bytes[0] !== 1) return rpcStatus(Code.internal, `grpc: received unexpected payload format ${bytes[0]}`);
-    const { encoding } = this;
+  private fault(): RpcStatus | undefined {
+    const { length, format, encoding } = this;
+    const { maxMessageBytes } = this.rules;
+    if (length > maxMessageBytes)
+      return rpcStatus(Code.resourceExhausted, `grpc: received message larger than max (${length} vs. ${maxMessageBytes})`);
+    if (format === 0) return undefined;
+    if (format !== 1) return rpcStatus(Code.internal, `grpc: received unexpected payload format ${format}`);
     if (encoding === undefined || encoding === 'identity') return compressedIdentity;
     return rpcStatus(Code.unimplemented, `grpc: Decompressor is not installed for grpc-encoding "${encoding}"`);
   }

@@ -32,9 +32,10 @@ export function rpcStatus(code: number, text: string): RpcStatus {
   return { code, text, trailers: { 'grpc-status': String(code), 'grpc-message': percentEncode(text) } };
 }
 
-// Encodes a text for a trailer: printable ASCII except % stays, everything else becomes percent-encoded UTF-8.
+// Encodes a text for a trailer: printable ASCII except % stays, everything else becomes percent-encoded UTF-8. So does a space at
+// either end, which HTTP/2 forbids there.
 function percentEncode(text: string): string {
-  return text.replace(/[^ -$&-~]+/g, (run) => Buffer.from(run, 'utf8').toString('hex').replace(/../g, '%$&').toUpperCase());
+  return text.replace(/[^ -$&-~]+|^ | $/g, (run) => Buffer.from(run, 'utf8').toString('hex').replace(/../g, '%$&').toUpperCase());
 }
 
 /** A failure on its way through promises. */

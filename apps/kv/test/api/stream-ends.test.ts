@@ -1,13 +1,14 @@
 import { once } from 'node:events';
 import { nodeHost } from '@quorate/server';
 import { expect, test } from 'vitest';
+import { http2Servers } from '../fixtures/test-door.ts';
 import { realMember, soon } from './real-member.ts';
 
-test('a stream whose client does not read its end is dropped', async () => {
+test.each(http2Servers)('a stream whose client does not read its end is dropped (%s server)', async (http2Server) => {
   const real = nodeHost();
   // Long waits pass at once.
   const at = (dueMs: number, run: () => void) => real.at(dueMs - real.monotonicMs() > 30_000 ? 0 : dueMs, run);
-  const { grpc, open, grant } = await realMember({}, { host: { ...real, at } });
+  const { grpc, open, grant } = await realMember({}, { http2Server, host: { ...real, at } });
   const ID = await grant();
   grpc.session.settings({ initialWindowSize: 0 });
   await once(grpc.session, 'localSettings');
@@ -16,9 +17,9 @@ test('a stream whose client does not read its end is dropped', async () => {
   await expect.poll(() => raw.closed, soon).toBe(true);
 });
 
-test('a reset after the last request frees the stream', async () => {
+test.each(http2Servers)('a reset after the last request frees the stream (%s server)', async (http2Server) => {
   const codes: number[] = [];
-  const { watch } = await realMember({ maxStreams: 1 }, { observe: (_path, code) => codes.push(code) });
+  const { watch } = await realMember({ maxStreams: 1 }, { http2Server, observe: (_path, code) => codes.push(code) });
   const first = watch('k');
   first.raw.end();
   await first.next();

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { http2Servers } from '../fixtures/test-door.ts';
 import { bytes, realMember, soon, text, watching } from './real-member.ts';
 
 const lines = ({ events }) =>
@@ -63,22 +64,25 @@ test('a large revision comes whole, or in fragments for those who ask', async ()
   ]);
 });
 
-test('a watcher that is not read is cancelled, delays nobody, and resumes where its reason says', async () => {
-  const { put, watch } = await realMember({ slowWatcherMs: 100, progressMs: 100 });
-  const slow = watch('k');
-  await slow.next();
-  slow.raw.pause();
-  for (let i = 0; i < 20; i++) await put('k', 'x'.repeat(200_000));
-  // Notices of progress come by the clock that also finds slow watchers.
-  const quiet = watch('other', { progressNotify: true });
-  for (let i = 0; i < 4; i++) expect((await quiet.next()).header.revision).toBe(21);
-  slow.raw.resume();
-  await expect.poll(() => slow.messages.at(-1)?.cancelReason, soon).toMatch(/^E_SLOW_WATCHER: .* Watch again from revision/u);
-  const again = watch('k', { startRevision: Number(/(\d+)\.$/u.exec(slow.messages.at(-1).cancelReason)[1]) });
-  await expect
-    .poll(() => [...slow.messages, ...again.messages].flatMap(lines), soon)
-    .toEqual(Array.from({ length: 20 }, (_, i) => `${i + 2} put k`));
-});
+test.each(http2Servers)(
+  'a watcher that is not read is cancelled, delays nobody, and resumes where its reason says (%s server)',
+  async (http2Server) => {
+    const { put, watch } = await realMember({ slowWatcherMs: 100, progressMs: 100 }, { http2Server });
+    const slow = watch('k');
+    await slow.next();
+    slow.raw.pause();
+    for (let i = 0; i < 20; i++) await put('k', 'x'.repeat(200_000));
+    // Notices of progress come by the clock that also finds slow watchers.
+    const quiet = watch('other', { progressNotify: true });
+    for (let i = 0; i < 4; i++) expect((await quiet.next()).header.revision).toBe(21);
+    slow.raw.resume();
+    await expect.poll(() => slow.messages.at(-1)?.cancelReason, soon).toMatch(/^E_SLOW_WATCHER: .* Watch again from revision/u);
+    const again = watch('k', { startRevision: Number(/(\d+)\.$/u.exec(slow.messages.at(-1).cancelReason)[1]) });
+    await expect
+      .poll(() => [...slow.messages, ...again.messages].flatMap(lines), soon)
+      .toEqual(Array.from({ length: 20 }, (_, i) => `${i + 2} put k`));
+  },
+);
 
 test('wrong and surplus watchers are refused with a reason, and cancelling makes room', async () => {
   const { watch } = await realMember({ maxWatchers: 1 });
@@ -93,13 +97,16 @@ test('wrong and surplus watchers are refused with a reason, and cancelling makes
   expect(await reason({})).toBe('');
 });
 
-test('streams leave room for calls, are bounded, and end when the member stops', async () => {
-  const { watch, put, door } = await realMember({ maxStreams: 50 });
-  await put('k');
-  const streams = Array.from({ length: 50 }, () => watch('k'));
-  await Promise.all(streams.map((stream) => stream.next()));
-  await put('k');
-  expect(await watch('k').ended).toBe('8 etcdserver: too many requests');
-  await door.close(performance.now() + 120_000);
-  expect(await streams[0].ended).toBe('14 etcdserver: server stopped');
-});
+test.each(http2Servers)(
+  'streams leave room for calls, are bounded, and end when the member stops (%s server)',
+  async (http2Server) => {
+    const { watch, put, door } = await realMember({ maxStreams: 50 }, { http2Server });
+    await put('k');
+    const streams = Array.from({ length: 50 }, () => watch('k'));
+    await Promise.all(streams.map((stream) => stream.next()));
+    await put('k');
+    expect(await watch('k').ended).toBe('8 etcdserver: too many requests');
+    await door.close(performance.now() + 120_000);
+    expect(await streams[0].ended).toBe('14 etcdserver: server stopped');
+  },
+);

@@ -1,0 +1,127 @@
+import type { Duplex } from 'node:stream';
+import { http2Server, type Http2Connection, type RequestHead, type RequestListener } from '@quorate/http2-server';
+import type { Host } from '@quorate/interface';
+import { HeldRefusals } from '@quorate/server';
+import { callHead } from './call-head.ts';
+import { Connection } from './connection.ts';
+import { fail, wireHeaders } from './grpc-headers.ts';
+import { NodeHttp2Server } from './node-http2-server.ts';
+import type { RequestRules } from './request-assembler.ts';
+import type { RpcCall, RpcHandler, RpcLimits, RpcServer } from './rpc-server.ts';
+import type { RpcStatus } from './rpc-status.ts';
+import { slabAllocator } from './slab-allocator.ts';
+import { StreamBudget } from './stream-budget.ts';
+import { StreamingCall, type StreamOwner } from './streaming-call.ts';
+import { UnaryCall, type CallOwner } from './unary-call.ts';
+import { UnreadAnswers } from './unread-answers.ts';
+import type { WireHandler, WireServer, WireStream } from './wire.ts';
+
+const wrongMethod = wireHeaders({ ':status': 405 });
+const wrongType = wireHeaders({ ':status': 415 });
+
+/** `own`: `@quorate/http2-server`. `node`: `node:http2`. */
+export type Http2ServerName = 'own' | 'node';
+
+/** The options of the gRPC server. */
+export interface GrpcServerOptions {
+  readonly host: Pick<Host, 'monotonicMs' | 'endOfTurn' | 'at'>;
+  readonly limits: RpcLimits;
+}
+
+/** gRPC over two HTTP/2 servers, whose connections share all limits. It opens no port itself. */
+export class GrpcServer implements RpcServer, CallOwner, StreamOwner {
+  readonly host: GrpcServerOptions['host'];
+  readonly budget: StreamBudget;
+  readonly unread: UnreadAnswers<Http2Connection>;
+  readonly callRules: RequestRules;
+  readonly streamRules: RequestRules;
+  private readonly limits: RpcLimits;
+  private readonly servers: Readonly<Record<Http2ServerName, WireServer>>;
+  private readonly connections = new WeakMap<Http2Connection, Connection>();
+  private readonly refusals: HeldRefusals;
+  private handler: RpcHandler | undefined;
+  private turn: RpcCall[] = [];
+  private incompleteBytes = 0;
+
+  constructor({ host, limits }: GrpcServerOptions) {
+    const { maxMessageBytes, maxConcurrentCalls: maxConcurrentStreams } = limits;
+    this.host = host;
+    this.limits = limits;
+    this.budget = new StreamBudget(host, limits.maxUnreadBytes);
+    this.refusals = new HeldRefusals(host);
+    this.unread = new UnreadAnswers(limits.maxUnreadBytes, (connection) => connection.destroy());
+    this.callRules = { maxMessageBytes, allocate: slabAllocator() };
+    // A watch may keep a part of its request for days, so it must not hold a slab.
+    this.streamRules = { maxMessageBytes, allocate: (bytes) => Buffer.allocUnsafe(bytes) };
+    const accept: WireHandler = (stream, head) => this.accept(stream, head);
+    this.servers = {
+      // Unsent bytes are bounded here, over all connections.
+      own: http2Server(accept, { maxConcurrentStreams, maxUnsentBytes: Number.MAX_SAFE_INTEGER }),
+      node: new NodeHttp2Server(accept, maxConcurrentStreams),
+    };
+  }
+
+  start(handler: RpcHandler): void {
+    this.handler = handler;
+  }
+
+  /** Takes over a connection whose first bytes are HTTP/2's preface, after its TLS handshake if there is one. */
+  adopt(socket: Duplex, server: Http2ServerName, commonName?: string): void {
+    const http2 = this.servers[server].adopt(socket);
+    if (http2 !== undefined) this.connections.set(http2, new Connection(http2, commonName, this.limits.maxConcurrentCalls));
+  }
+
+  complete(calls: readonly RpcCall[]): void {
+    for (const call of calls) if (call instanceof UnaryCall) call.answer();
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([this.servers.own.close(), this.servers.node.close()]);
+  }
+
+  destroy(): void {
+    this.servers.own.destroy();
+    this.servers.node.destroy();
+  }
+
+  connectionOf(stream: WireStream): Connection | undefined {
+    return this.connections.get(stream.connection);
+  }
+
+  countIncomplete(bytes: number): boolean {
+    this.incompleteBytes += bytes;
+    return this.incompleteBytes <= this.limits.maxIncompleteBytes;
+  }
+
+  refuse(stream: WireStream, failure: RpcStatus): void {
+    if (failure.held === true) this.refusals.add(() => fail(stream, failure));
+    else fail(stream, failure);
+  }
+
+  hand(call: UnaryCall): void {
+    if (this.turn.length === 0) this.host.endOfTurn(this.handOver);
+    this.turn.push(call);
+  }
+
+  private readonly handOver = (): void => {
+    const calls = this.turn;
+    this.turn = [];
+    this.handler?.handle(calls);
+  };
+
+  private accept(stream: WireStream, request: RequestHead): RequestListener | undefined {
+    const head = callHead(request);
+    if (!head.isGrpc) {
+      stream.respond(request.method === 'POST' ? wrongType : wrongMethod);
+      return void stream.end();
+    }
+    const refusal = this.handler?.refuse(head.path);
+    if (refusal !== undefined) return void this.refuse(stream, refusal);
+    if (this.handler?.isStream(head.path) !== true)
+      return new UnaryCall(this, stream, head, head.timeoutMs === Infinity ? Infinity : this.host.monotonicMs() + head.timeoutMs);
+    const call = new StreamingCall(this, stream, head, this.connectionOf(stream));
+    const listener = call.open();
+    this.handler.open(call);
+    return listener;
+  }
+}

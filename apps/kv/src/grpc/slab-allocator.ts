@@ -1,0 +1,16 @@
+const slabBytes = 65_536;
+
+/** Cuts short-lived buffers out of larger ones, which are never used again. A buffer that is kept keeps its whole slab alive. */
+export function slabAllocator(): (bytes: number) => Buffer {
+  let slab = Buffer.alloc(0);
+  let at = 0;
+  return (bytes) => {
+    if (bytes > slabBytes / 4) return Buffer.allocUnsafeSlow(bytes);
+    if (at + bytes > slab.length) {
+      slab = Buffer.allocUnsafeSlow(slabBytes);
+      at = 0;
+    }
+    at += bytes;
+    return slab.subarray(at - bytes, at);
+  };
+}

@@ -1,0 +1,197 @@
+import { ErrorCode, type RequestListener } from '@quorate/http2-server';
+import type { Host } from '@quorate/interface';
+import { etcdErrors } from '../etcd/etcd-errors.ts';
+import type { CallHead } from './call-head.ts';
+import type { Connection } from './connection.ts';
+import { fail, grpcHeaders, okTrailers, wireHeaders } from './grpc-headers.ts';
+import { RequestAssembler, type RequestRules } from './request-assembler.ts';
+import type { RpcStream, StreamListener } from './rpc-server.ts';
+import { Code, rpcStatus, type RpcStatus } from './rpc-status.ts';
+import type { Spender, StreamBudget } from './stream-budget.ts';
+import type { WireStream } from './wire.ts';
+
+/** A stream is full with so many unread bytes. */
+const fullBytes = 1 << 20;
+/** The time that a client has to read the rest of a stream that has ended, which the limit on streams no longer counts. */
+const lingerMs = 60_000;
+const success = rpcStatus(Code.ok, '');
+const nothing = Buffer.alloc(0);
+
+/** What the streams of a server share. */
+export interface StreamOwner {
+  readonly host: Pick<Host, 'monotonicMs' | 'at'>;
+  readonly streamRules: RequestRules;
+  readonly budget: StreamBudget;
+  /** Counts bytes of incomplete messages, or fewer of them. Returns false where there are too many. */
+  countIncomplete(bytes: number): boolean;
+}
+
+/** A call with any number of messages in both directions. */
+export class StreamingCall implements RpcStream, Spender {
+  readonly path: string;
+  readonly token: string | undefined;
+  readonly requiresLeader: boolean;
+  private readonly owner: StreamOwner;
+  private readonly stream: WireStream;
+  private readonly connection: Connection | undefined;
+  private readonly encoding: string | undefined;
+  private listener: StreamListener | undefined;
+  private assembler: RequestAssembler;
+  /** Bytes of the client that wait while the stream is paused or full. The stream's window bounds them. */
+  private input = nothing;
+  private inputFrom = 0;
+  private inputTo = 0;
+  private incompleteBytes = 0;
+  private isHalfClosing = false;
+  private isPaused = false;
+  private wasFull = false;
+  private hasResponded = false;
+  private isOver = false;
+  private late: { cancel(): void } | undefined;
+
+  constructor(owner: StreamOwner, stream: WireStream, head: CallHead, connection: Connection | undefined) {
+    this.owner = owner;
+    this.stream = stream;
+    this.connection = connection;
+    this.path = head.path;
+    this.token = head.token;
+    this.requiresLeader = head.requiresLeader;
+    this.encoding = head.encoding;
+    this.assembler = new RequestAssembler(owner.streamRules, head.encoding);
+  }
+
+  get commonName(): string | undefined {
+    return this.connection?.commonName;
+  }
+
+  get isFull(): boolean {
+    const isFull =
+      this.isOver || this.stream.isClosed || this.stream.unsentBytes >= fullBytes || !this.owner.budget.hasRoomFor(this);
+    this.wasFull ||= isFull;
+    return isFull;
+  }
+
+  /** Counts the stream, and returns the listener for its HTTP/2 side. */
+  open(): RequestListener {
+    this.connection?.count(1);
+    return {
+      data: (bytes, from, to) => this.receive(bytes, from, to),
+      end: () => {
+        this.isHalfClosing = true;
+        this.read();
+      },
+      sent: (bytes) => {
+        this.owner.budget.repay(this, bytes);
+        this.wake();
+      },
+      closed: () => {
+        this.late?.cancel();
+        this.connection?.count(-1);
+        this.close(Code.canceled);
+        this.owner.budget.repay(this, Infinity);
+      },
+    };
+  }
+
+  listen(listener: StreamListener): void {
+    this.listener = listener;
+  }
+
+  send(pieces: readonly Uint8Array[]): void {
+    const { stream } = this;
+    if (this.isOver || stream.isClosed) return;
+    if (!this.hasResponded) stream.respond(grpcHeaders);
+    this.hasResponded = true;
+    const before = stream.unsentBytes;
+    for (const piece of pieces) stream.write(piece);
+    this.owner.budget.spend(this, stream.unsentBytes - before);
+  }
+
+  pause(): void {
+    this.isPaused = true;
+  }
+
+  resume(): void {
+    if (this.isPaused) queueMicrotask(() => this.read());
+    this.isPaused = false;
+  }
+
+  end(failure?: RpcStatus): void {
+    const { stream } = this;
+    if (this.isOver) return;
+    this.close(failure?.code ?? Code.ok);
+    if (stream.isClosed) return;
+    stream.releaseWindow();
+    if (!this.hasResponded) return fail(stream, failure ?? success);
+    const { host } = this.owner;
+    this.late = host.at(host.monotonicMs() + lingerMs, () => this.destroy());
+    stream.end(failure === undefined ? okTrailers : wireHeaders(failure.trailers));
+  }
+
+  wake(): void {
+    if (!this.wasFull || this.isFull) return;
+    this.wasFull = false;
+    this.read();
+    this.listener?.drained?.();
+  }
+
+  destroy(): void {
+    this.stream.reset(ErrorCode.internalError);
+  }
+
+  private close(code: number): void {
+    if (this.isOver) return;
+    this.isOver = true;
+    this.input = nothing;
+    this.countIncomplete(-this.incompleteBytes);
+    queueMicrotask(() => this.listener?.closed?.(code));
+  }
+
+  private receive(bytes: Buffer, from: number, to: number): void {
+    const at = this.input === nothing ? this.take(bytes, from, to) : from;
+    if (at === to || this.isOver) return;
+    if (this.inputTo + to - at > this.input.length) {
+      const larger = Buffer.allocUnsafe(2 * (this.inputTo - this.inputFrom) + to - at);
+      this.inputTo = this.input.copy(larger, 0, this.inputFrom, this.inputTo);
+      this.inputFrom = 0;
+      this.input = larger;
+    }
+    this.inputTo += bytes.copy(this.input, this.inputTo, at, to);
+    this.stream.holdWindow();
+  }
+
+  private read(): void {
+    this.inputFrom = this.take(this.input, this.inputFrom, this.inputTo);
+    if (this.isOver || this.inputFrom < this.inputTo) return;
+    this.input = nothing;
+    this.inputFrom = this.inputTo = 0;
+    this.stream.releaseWindow();
+    if (!this.isHalfClosing || this.isPaused) return;
+    this.isHalfClosing = false;
+    if (this.incompleteBytes === 0) return this.listener?.halfClosed?.();
+    this.assembler.end();
+    this.end(this.assembler.failure);
+  }
+
+  // Hands messages over until the stream is paused or full. Returns the offset of the rest.
+  private take(bytes: Buffer, from: number, to: number): number {
+    let at = from;
+    while (at < to && !this.isPaused && !this.isFull) {
+      const { assembler } = this;
+      const before = at;
+      at = assembler.push(bytes, at, to);
+      if (assembler.failure !== undefined) this.end(assembler.failure);
+      else if (assembler.request !== undefined) {
+        this.countIncomplete(-this.incompleteBytes);
+        this.assembler = new RequestAssembler(this.owner.streamRules, this.encoding);
+        this.listener?.message(assembler.request);
+      } else if (!this.countIncomplete(at - before)) this.end(etcdErrors.tooManyRequests);
+    }
+    return at;
+  }
+
+  private countIncomplete(bytes: number): boolean {
+    this.incompleteBytes += bytes;
+    return this.owner.countIncomplete(bytes);
+  }
+}

@@ -1,0 +1,142 @@
+import type { Http2Connection, RequestListener } from '@quorate/http2-server';
+import type { ConsensusError } from '@quorate/interface';
+import type { AnswerStream } from '@quorate/replica';
+import { consensusFailure, etcdErrors } from '../etcd/etcd-errors.ts';
+import type { CallHead } from './call-head.ts';
+import type { Connection } from './connection.ts';
+import { grpcHeaders, okTrailers, wireHeaders } from './grpc-headers.ts';
+import { RequestAssembler, type RequestRules } from './request-assembler.ts';
+import type { RpcCall } from './rpc-server.ts';
+import type { RpcStatus } from './rpc-status.ts';
+import type { UnreadAnswers } from './unread-answers.ts';
+import type { WireStream } from './wire.ts';
+
+/** The next piece of a long answer is requested below so many unsent bytes. With fewer, each piece would cost a turn of the event loop. */
+const shortQueueBytes = 131_072;
+
+/** What the unary calls of a server share. */
+export interface CallOwner {
+  readonly callRules: RequestRules;
+  readonly unread: UnreadAnswers<Http2Connection>;
+  connectionOf(stream: WireStream): Connection | undefined;
+  /** Counts bytes of incomplete messages, or fewer of them. Returns false where there are too many. */
+  countIncomplete(bytes: number): boolean;
+  /** Queues a call, to be handled at the end of the turn. */
+  hand(call: UnaryCall): void;
+  /** Answers with a failure, at once or after a delay. */
+  refuse(stream: WireStream, failure: RpcStatus): void;
+}
+
+/** One call with one message in each direction. It listens to its own stream. */
+export class UnaryCall implements RpcCall, RequestListener {
+  readonly path: string;
+  readonly deadlineMs: number;
+  readonly requiresLeader: boolean;
+  readonly token: string | undefined;
+  failure: RpcStatus | undefined = undefined;
+  response: Uint8Array | undefined = undefined;
+  responseRest: Uint8Array | undefined = undefined;
+  responseStream: AnswerStream | undefined = undefined;
+  private readonly owner: CallOwner;
+  private readonly stream: WireStream;
+  private readonly assembler: RequestAssembler;
+  private incompleteBytes = 0;
+  private unreadBytes = 0;
+  private waitsForRoom = false;
+  private whenClosed: (() => void)[] | undefined = undefined;
+
+  constructor(owner: CallOwner, stream: WireStream, head: CallHead, deadlineMs: number) {
+    this.owner = owner;
+    this.stream = stream;
+    this.path = head.path;
+    this.deadlineMs = deadlineMs;
+    this.requiresLeader = head.requiresLeader;
+    this.token = head.token;
+    this.assembler = new RequestAssembler(owner.callRules, head.encoding);
+  }
+
+  get commonName(): string | undefined {
+    return this.owner.connectionOf(this.stream)?.commonName;
+  }
+
+  get canceled(): boolean {
+    return this.stream.isClosed;
+  }
+
+  get request(): Uint8Array {
+    return this.assembler.request ?? Buffer.alloc(1);
+  }
+
+  whenOver(run: () => void): void {
+    if (this.canceled) run();
+    else (this.whenClosed ??= []).push(run);
+  }
+
+  // Bytes after the message are ignored, as in grpc-go.
+  data(bytes: Buffer, from: number, to: number): void {
+    const { assembler } = this;
+    if (assembler.isDone) return;
+    assembler.push(bytes, from, to);
+    if (!assembler.isDone) {
+      this.incompleteBytes += to - from;
+      if (this.owner.countIncomplete(to - from)) return;
+      assembler.failure = etcdErrors.tooManyRequests;
+    }
+    this.settle();
+  }
+
+  end(): void {
+    if (this.assembler.isDone) return;
+    this.assembler.end();
+    this.settle();
+  }
+
+  sent(): void {
+    if (this.waitsForRoom) this.askForPiece();
+  }
+
+  closed(): void {
+    this.releaseIncomplete();
+    if (this.unreadBytes > 0) this.owner.unread.read(this.stream.connection, this.unreadBytes);
+    if (this.whenClosed !== undefined) for (const run of this.whenClosed) run();
+  }
+
+  /** Sends the result that the handler has set. */
+  answer(): void {
+    const { stream, response, responseRest } = this;
+    if (stream.isClosed) return;
+    if (this.failure !== undefined) return this.owner.refuse(stream, this.failure);
+    stream.respond(grpcHeaders);
+    if (response !== undefined) stream.write(response);
+    if (responseRest !== undefined) stream.write(responseRest);
+    if (this.responseStream !== undefined) return this.askForPiece();
+    const bytes = stream.unsentBytes;
+    stream.end(okTrailers);
+    if (this.owner.unread.sent(stream.connection, bytes)) this.unreadBytes = bytes;
+  }
+
+  // Called when the request is complete, or will never be.
+  private settle(): void {
+    this.releaseIncomplete();
+    this.failure = this.assembler.failure;
+    this.owner.hand(this);
+  }
+
+  private releaseIncomplete(): void {
+    if (this.incompleteBytes > 0) this.owner.countIncomplete(-this.incompleteBytes);
+    this.incompleteBytes = 0;
+  }
+
+  private askForPiece(): void {
+    if (this.stream.isClosed) return;
+    this.waitsForRoom = this.stream.unsentBytes >= shortQueueBytes;
+    if (!this.waitsForRoom) this.responseStream?.next((error, piece) => this.sendPiece(error, piece));
+  }
+
+  private sendPiece(error: ConsensusError | undefined, piece: Uint8Array | undefined): void {
+    if (error !== undefined) return this.stream.end(wireHeaders(consensusFailure(error, false).trailers));
+    if (piece === undefined) return this.stream.end(okTrailers);
+    this.stream.write(piece);
+    return this.askForPiece();
+  }
+}
