@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest';
+import { runSeed } from './fuzz/run-seed.ts';
+import { useFakeClock } from './harness/rig.ts';
+
+useFakeClock();
+
+test('valid and spoiled conversations keep the invariants, however they are cut', async () => {
+  const endings = new Set<string>();
+  for (let seed = 1; seed <= 60; seed++) endings.add(await runSeed(seed));
+  expect(endings.size).toBeGreaterThan(8);
+});
