@@ -44,6 +44,11 @@ export class KeyHistory implements StoredKey {
     return probe.equals(chunk.words, keyStart, this.keyBytes);
   }
 
+  isBelow(probe: KeyProbe): boolean {
+    const { chunk, keyStart } = this.newest as Version;
+    return probe.isAbove(chunk.words, keyStart, this.keyBytes);
+  }
+
   /** The version at a position; 0 is the oldest. */
   at(place: number): Version {
     const { older, length } = this;
@@ -60,14 +65,14 @@ export class KeyHistory implements StoredKey {
 
   /** The newest version, or undefined where the key does not exist now. */
   current(): Version | undefined {
-    const { newest } = this;
-    return newest !== undefined && newest.version > 0 ? newest : undefined;
+    const newest = this.newest as Version;
+    return this.length > 0 && newest.version > 0 ? newest : undefined;
   }
 
   /** The version that was current at `revision`, or undefined where the key did not exist then. */
   asOf(revision: number): Version | undefined {
-    const { newest } = this;
-    if (newest !== undefined && newest.modRevision <= revision) return newest.version > 0 ? newest : undefined;
+    const newest = this.newest as Version;
+    if (this.length > 0 && newest.modRevision <= revision) return newest.version > 0 ? newest : undefined;
     const place = this.placeAsOf(revision);
     if (place < 0) return undefined;
     const found = this.at(place);

@@ -36,6 +36,16 @@ export class KeyProbe {
     for (; i < length; i++) if (words.getUint8(i) !== other.getUint8(start + i)) return false;
     return true;
   }
+
+  /** True where the loaded key is bytewise above the `bytes` of `other` at `start`. */
+  isAbove(other: DataView, start: number, bytes: number): boolean {
+    const { words, length } = this;
+    const end = Math.min(length, bytes);
+    let i = 0;
+    while (i + 4 <= end && words.getInt32(i, true) === other.getInt32(start + i, true)) i += 4;
+    while (i < end && words.getUint8(i) === other.getUint8(start + i)) i++;
+    return i < end ? words.getUint8(i) > other.getUint8(start + i) : length > bytes;
+  }
 }
 
 // Two chains, which the processor computes side by side. A product carries differences only upwards, and the shift brings them down again.

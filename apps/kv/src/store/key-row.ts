@@ -91,8 +91,8 @@ export class KeyRow<Key extends StoredKey> {
     if (!heads.some((head, place) => place > 0 && head === heads[place - 1])) return;
     const first = bytesOf(keys[0] as Key);
     const shared = sharedBytes(first, bytesOf(keys[keys.length - 1] as Key), this.prefix.length);
-    // The last bytes are left to the heads, so that the prefix also fits the keys nearby, and the rows that split off can share it.
-    const length = shared - 2;
+    // Heads that reach the end of all keys need no longer prefix. A short one also fits the keys nearby, and the rows that split off share it.
+    const length = Math.min(shared, Math.max(...keys.map(({ keyBytes }) => keyBytes)) - headBytes);
     if (length > this.prefix.length) this.setPrefix(first.slice(0, length));
   }
 

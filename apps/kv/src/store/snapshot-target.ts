@@ -1,5 +1,4 @@
 import type { SnapshotSink } from '@quorate/interface';
-import { compareBytes } from './compare-bytes.ts';
 import { KeyHistory } from './key-history.ts';
 import { MvccStore } from './mvcc-store.ts';
 import type { Pace } from './pace.ts';
@@ -96,11 +95,12 @@ class ItemParser {
   private key(marks: { readonly revision: number }): void {
     const key = this.field();
     if (key.length === 0) throw malformed('a key in it is empty');
-    if (this.history !== undefined && compareBytes(this.history.key, key) >= 0) throw malformed('its keys are out of order');
+    const probe = this.store.tree.probe(key);
+    if (this.history?.isBelow(probe) === false) throw malformed('its keys are out of order');
     if (this.history === undefined) this.changes = new RestoredChanges(this.store.firstWatchable - 1);
     const kind = this.number();
     if (kind !== Item.version && kind !== Item.leasedVersion) throw malformed('a key in it has no version');
-    const history = new KeyHistory(key.length, this.store.tree.probe(key).hash);
+    const history = new KeyHistory(key.length, probe.hash);
     this.version(kind, history, marks, key);
     this.endKey();
     this.history = history;
@@ -134,6 +134,15 @@ class ItemParser {
   }
 
   private number(): number {
+    const { bytes } = this;
+    // Nearly all numbers have at most four bytes, and need no arithmetic beyond 32 bits.
+    for (let pos = this.pos, small = 0, shift = 0; shift < 28 && pos < bytes.length; shift += 7) {
+      const byte = bytes[pos++] as number;
+      small |= (byte & 127) << shift;
+      if (byte > 127) continue;
+      this.pos = pos;
+      return small;
+    }
     let value = 0;
     for (let scale = 1; ; scale *= 128) {
       if (this.pos === this.bytes.length) throw incomplete;
