@@ -26,8 +26,11 @@ export interface SnapshotStore {
   list(done: (metas: readonly SnapshotMeta[] | Failure) => void): void;
   /** Opens a snapshot for writing. `resume`: continue an interrupted write of the same id, also one from before a restart. */
   writer(meta: SnapshotMeta, resume: boolean, done: (writer: SnapshotWriter | Failure) => void): void;
-  /** At most `maxBytes` from `offset`; empty at the end. */
-  read(id: string, offset: number, maxBytes: number, done: (chunk: Uint8Array | Failure) => void): void;
+  /**
+   * At most `maxBytes` from `offset`; empty at the end. A store that has just computed the CRC-32 of these very bytes may pass it as
+   * `checksum`, so that the caller need not compute it again.
+   */
+  read(id: string, offset: number, maxBytes: number, done: (chunk: Uint8Array | Failure, checksum?: number) => void): void;
   removeAllBut(ids: readonly string[]): void;
 }
 

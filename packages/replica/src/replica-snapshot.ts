@@ -1,4 +1,4 @@
-import { invariant } from '@quorate/interface';
+import { invariant, joinCrc32 } from '@quorate/interface';
 import type { Crc32 } from '@quorate/interface';
 import { sessionBounds } from './session-table.ts';
 import type { Session } from './session-table.ts';
@@ -97,6 +97,8 @@ export class SnapshotDecoder {
   private readonly crc32: Crc32;
   private readonly body: (chunk: Uint8Array) => void;
   private checksum = 0;
+  /** The number of coming bytes that `checksum` covers already. */
+  private summedBytes = 0;
   private held: Uint8Array = new Uint8Array(0);
 
   constructor(crc32: Crc32, body: (chunk: Uint8Array) => void) {
@@ -104,12 +106,26 @@ export class SnapshotDecoder {
     this.body = body;
   }
 
+  /** Takes the CRC-32 of the next `bytes`, which are then written in any number of chunks, and not read for the checksum again. */
+  announce(checksum: number, bytes: number): void {
+    invariant(this.summedBytes === 0, 'announced bytes are written before the next are announced');
+    this.checksum = joinCrc32(this.checksum, checksum, bytes);
+    this.summedBytes = bytes;
+  }
+
   /**
    * Takes the next chunk. Returns false where it is malformed. The state machine's bytes go to `body`, except for the last four, which may
    * be the checksum.
    */
   write(chunk: Uint8Array): boolean {
-    this.checksum = this.crc32(chunk, this.checksum);
+    const summed = Math.min(this.summedBytes, chunk.length);
+    this.summedBytes -= summed;
+    if (summed < chunk.length) this.checksum = this.crc32(chunk.subarray(summed), this.checksum);
+    // The bytes that were held back are not the checksum after all. Joining them with a chunk in another buffer would copy it.
+    if (this.state !== undefined && chunk.length >= snapshotTrailerBytes && !continues(this.held, chunk)) {
+      if (this.held.length > 0) this.body(this.held);
+      this.held = chunk.subarray(0, 0);
+    }
     let bytes = this.held.length === 0 ? chunk : join(this.held, chunk);
     if (this.state === undefined) {
       const length = sectionLength(bytes);
@@ -184,10 +200,13 @@ function decodeSection(bytes: Uint8Array, format: number): RestoredState | undef
   };
 }
 
+function continues(a: Uint8Array, b: Uint8Array): boolean {
+  return a.buffer === b.buffer && a.byteOffset + a.length === b.byteOffset;
+}
+
 function join(a: Uint8Array, b: Uint8Array): Uint8Array {
   // Most chunks continue the one before in the same buffer. Copies of a large state would cause one full collection after the other.
-  if (a.buffer === b.buffer && a.byteOffset + a.length === b.byteOffset)
-    return new Uint8Array(a.buffer, a.byteOffset, a.length + b.length);
+  if (continues(a, b)) return new Uint8Array(a.buffer, a.byteOffset, a.length + b.length);
   const both = new Uint8Array(a.length + b.length);
   both.set(a, 0);
   both.set(b, a.length);

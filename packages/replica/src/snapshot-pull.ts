@@ -9,7 +9,11 @@ import type { Snapshots } from './snapshots.ts';
 interface Pull {
   readonly meta: SnapshotMeta;
   writer: SnapshotWriter | undefined;
+  /** The numbers of bytes that were written, and that have arrived. */
   offset: number;
+  received: number;
+  /** A chunk that arrived while the one before it was being written. */
+  waiting: Uint8Array | undefined;
   /** The member that is asked; at first the one that the core named. */
   peer: MemberId;
   /** Members that replied that they do not have the snapshot. */
@@ -22,7 +26,8 @@ interface Pull {
 
 /**
  * Fetches the snapshot that the core needs, chunk by chunk, from the named peer or from any other member that has it. Bytes that were
- * written survive lost links and restarts. Only one request is open at a time: a chunk is large enough to keep a link busy.
+ * written survive lost links and restarts. Only one request is open at a time: a chunk is large enough to keep a link busy. The next
+ * chunk travels while one is written, so that at most two are in memory.
  */
 export class SnapshotPull<M> {
   private readonly member: Member<M>;
@@ -57,6 +62,8 @@ export class SnapshotPull<M> {
       meta,
       writer: undefined,
       offset: 0,
+      received: 0,
+      waiting: undefined,
       peer,
       without: new Set(),
       link: 0,
@@ -71,7 +78,7 @@ export class SnapshotPull<M> {
         else if (this.pull !== pull) writer.abort();
         else {
           pull.writer = writer;
-          pull.offset = writer.offset;
+          pull.offset = pull.received = writer.offset;
           pull.writing = false;
           this.proceed(pull);
         }
@@ -86,13 +93,19 @@ export class SnapshotPull<M> {
   }
 
   private proceed(pull: Pull): void {
-    if (pull.offset >= pull.meta.bytes) this.finish(pull);
-    else this.ask(pull);
+    const { waiting } = pull;
+    if (waiting !== undefined && !pull.writing) {
+      pull.waiting = undefined;
+      this.write(pull, waiting);
+    }
+    if (this.pull !== pull) return;
+    if (pull.offset < pull.meta.bytes) this.ask(pull);
+    else if (!pull.writing) this.finish(pull);
   }
 
   private ask(pull: Pull): void {
     const { member, links } = this;
-    if (pull.writing || pull.link !== 0) return;
+    if (pull.writer === undefined || pull.waiting !== undefined || pull.received >= pull.meta.bytes || pull.link !== 0) return;
     // Members that did not answer, or lacked the snapshot, are asked again when no others are left.
     if (this.source(pull) === undefined) pull.without.clear();
     const peer = this.source(pull);
@@ -102,7 +115,7 @@ export class SnapshotPull<M> {
     pull.link = link;
     pull.askedAtMs = member.now();
     const maxBytes = member.options.limits.snapshotChunkBytes;
-    links.sendRuntime(link, 'bulk', { kind: 'snapshot-read', id: pull.meta.id, offset: pull.offset, maxBytes }, []);
+    links.sendRuntime(link, 'bulk', { kind: 'snapshot-read', id: pull.meta.id, offset: pull.received, maxBytes }, []);
   }
 
   /** The member to ask: the named peer while it is linked, otherwise any that has not denied having the snapshot. */
@@ -115,20 +128,28 @@ export class SnapshotPull<M> {
   /** Handles a chunk. Returns false for one that no correct member sends. */
   chunk(link: LinkId, peer: MemberId, message: SnapshotChunk, bytes: Uint8Array): boolean {
     const { pull, member } = this;
-    if (pull === undefined || pull.meta.id !== message.id || pull.link !== link || pull.offset !== message.offset) return true;
+    if (pull === undefined || pull.meta.id !== message.id || pull.link !== link || pull.received !== message.offset) return true;
     pull.link = 0;
     if (message.total === 0) {
       pull.without.add(peer);
-      if (this.source(pull) === undefined) this.giveUp(pull, 'E_SNAP_GONE: no connected member still has this snapshot');
-      else this.ask(pull);
+      if (this.source(pull) !== undefined) this.ask(pull);
+      // After a write that is under way, the members are asked once more.
+      else if (!pull.writing) this.giveUp(pull, 'E_SNAP_GONE: no connected member still has this snapshot');
       return true;
     }
     const fits = bytes.length > 0 && bytes.length <= member.options.limits.snapshotChunkBytes;
-    const inside = message.total === pull.meta.bytes && pull.offset + bytes.length <= pull.meta.bytes;
+    const inside = message.total === pull.meta.bytes && pull.received + bytes.length <= pull.meta.bytes;
     if (!fits || !inside || member.options.host.crc32(bytes, 0) !== message.checksum) return false;
+    pull.received += bytes.length;
+    pull.waiting = bytes;
+    this.proceed(pull);
+    return true;
+  }
+
+  private write(pull: Pull, bytes: Uint8Array): void {
     pull.writing = true;
     pull.writer?.write(bytes, (problem) =>
-      member.post(() => {
+      this.member.post(() => {
         if (this.pull !== pull) return;
         pull.writing = false;
         if (problem !== undefined) {
@@ -139,7 +160,6 @@ export class SnapshotPull<M> {
         this.proceed(pull);
       }),
     );
-    return true;
   }
 
   private finish(pull: Pull): void {

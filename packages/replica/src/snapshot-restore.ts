@@ -6,9 +6,15 @@ import type { Member } from './member.ts';
 import { SnapshotDecoder } from './replica-snapshot.ts';
 import type { RestoredState } from './replica-snapshot.ts';
 
-const readBytes = 256 * 1024;
+const readBytes = 512 * 1024;
 /** Bytes that the state machine gets between two looks at the clock. */
 const feedBytes = 32 * 1024;
+
+/** Bytes of the snapshot, and their CRC-32 where the storage knew it. */
+interface Chunk {
+  readonly bytes: Uint8Array;
+  readonly checksum: number | undefined;
+}
 
 /** Restores the state machine from a finished snapshot, in slices; the old state stays until the end. */
 export class SnapshotRestore<M> {
@@ -19,6 +25,8 @@ export class SnapshotRestore<M> {
   private readonly decoder: SnapshotDecoder;
   private readonly target: SnapshotSink;
   private chunk: Uint8Array = new Uint8Array(0);
+  /** The next chunk is read while the state machine takes the present one, and waits here if it comes first. */
+  private ahead: Chunk | undefined;
   private over = false;
 
   /** `done` is called inside a turn. A damaged snapshot stops the member, because there is no other copy of the state here. */
@@ -44,16 +52,26 @@ export class SnapshotRestore<M> {
 
   private read(): void {
     const { member, meta } = this;
-    member.options.storage.snapshots.read(meta.id, this.doneBytes, readBytes, (chunk) =>
+    member.options.storage.snapshots.read(meta.id, this.doneBytes, readBytes, (bytes, checksum) =>
       member.post(() => {
         if (this.over) return;
-        if (isFailure(chunk)) throw new MemberStop(chunk);
-        this.doneBytes += chunk.length;
-        this.chunk = chunk;
-        if (chunk.length === 0) this.finish();
-        else this.feed();
+        if (isFailure(bytes)) throw new MemberStop(bytes);
+        this.ahead = { bytes, checksum };
+        if (this.chunk.length === 0) this.takeNext();
       }),
     );
+  }
+
+  private takeNext(): void {
+    if (this.over || this.ahead === undefined) return;
+    const { bytes, checksum } = this.ahead;
+    this.ahead = undefined;
+    if (bytes.length === 0) return this.finish();
+    if (checksum !== undefined) this.decoder.announce(checksum, bytes.length);
+    this.doneBytes += bytes.length;
+    this.chunk = bytes;
+    this.read();
+    this.feed();
   }
 
   private feed(): void {
@@ -68,7 +86,8 @@ export class SnapshotRestore<M> {
         return;
       }
     }
-    this.read();
+    // In a turn of its own, so that the slice stays short.
+    if (this.ahead !== undefined) this.member.post(() => this.takeNext());
   }
 
   private finish(): void {

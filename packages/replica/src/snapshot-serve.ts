@@ -44,7 +44,7 @@ export class SnapshotServe<M> {
     if (this.reading >= limits.snapshotReads) return; // The requesting member will ask again, or ask another one.
     this.reading += 1;
     snapshots.servedAtMs.set(meta.id, member.now());
-    storage.snapshots.read(meta.id, request.offset, request.maxBytes, (chunk) =>
+    storage.snapshots.read(meta.id, request.offset, request.maxBytes, (chunk, known) =>
       member.post(() => {
         this.reading -= 1;
         if (isFailure(chunk)) {
@@ -54,7 +54,7 @@ export class SnapshotServe<M> {
         }
         spent(chunk.length);
         const { id, offset } = request;
-        const checksum = host.crc32(chunk, 0);
+        const checksum = known ?? host.crc32(chunk, 0);
         this.links.sendRuntime(link, 'bulk', { kind: 'snapshot-chunk', id, offset, total: meta.bytes, checksum }, [chunk]);
       }),
     );

@@ -11,6 +11,8 @@ const pullBytes = 64 * 1024;
 const writeBytes = 512 * 1024;
 /** Taking a snapshot uses one part in this many of the time; the rest is for commands. */
 const shareOfTime = 4;
+/** Without a command for this long, a snapshot is taken at full speed. */
+const idleMs = 100;
 /** A snapshot that a peer fetches is kept this long after the last request, even if a newer one is current. */
 const keepServedMs = 30_000;
 
@@ -25,6 +27,9 @@ interface Taking {
   busy: boolean;
   /** The next slice is not read before this time. */
   restUntilMs: number;
+  /** The applied index at the last slice, and the time at which it was seen to have changed. */
+  applied: Index;
+  appliedAtMs: number;
   /** The bytes to write next. The buffer is reused after each write. */
   readonly buffer: Uint8Array;
   first: Uint8Array | undefined;
@@ -146,6 +151,8 @@ export class Snapshots<M> {
       bytes: 0,
       busy: true,
       restUntilMs: 0,
+      applied: apply.applied,
+      appliedAtMs: member.now(),
       buffer: new Uint8Array(writeBytes + pullBytes),
       first,
     };
@@ -190,7 +197,9 @@ export class Snapshots<M> {
       taking.reader.close();
     }
     const spentMs = this.member.now() - nowMs;
-    taking.restUntilMs = nowMs + spentMs * shareOfTime;
+    if (taking.applied !== this.apply.applied) taking.appliedAtMs = nowMs;
+    taking.applied = this.apply.applied;
+    taking.restUntilMs = nowMs - taking.appliedAtMs < idleMs ? nowMs + spentMs * shareOfTime : nowMs;
     this.write(taking, buffer.subarray(0, bytes), ended);
   }
 

@@ -20,6 +20,24 @@ describe('the decoder of a snapshot', () => {
     expect(decode(chunkBytes).flatMap((piece) => Array.from(piece))).toEqual(body);
   });
 
+  test('does not copy chunks that lie in buffers of their own', () => {
+    const chunks = [file.slice(0, 400), file.slice(400, 800), file.slice(800)];
+    const pieces: Uint8Array[] = [];
+    const decoder = new SnapshotDecoder(crc32, (piece) => pieces.push(piece));
+    for (const chunk of chunks) decoder.write(chunk);
+    expect([decoder.finish(), pieces.flatMap((piece) => Array.from(piece))]).toEqual([true, body]);
+    expect(pieces.every((piece) => chunks.some(({ buffer }) => buffer === piece.buffer))).toBe(true);
+  });
+
+  test.each([0, 1])('believes an announced checksum only where the whole agrees (wrong bits: %i)', (wrong) => {
+    const decoder = new SnapshotDecoder(crc32, () => {});
+    decoder.write(file.subarray(0, 100));
+    decoder.announce((crc32(file.subarray(100, 700), 0) ^ wrong) >>> 0, 600);
+    decoder.write(file.subarray(100, 300));
+    decoder.write(file.subarray(300));
+    expect(decoder.finish()).toBe(wrong === 0);
+  });
+
   test('does not copy them', () => {
     expect(decode(100).filter(({ buffer }) => buffer !== file.buffer)).toHaveLength(0);
   });

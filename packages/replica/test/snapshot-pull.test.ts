@@ -15,14 +15,18 @@ class Scene {
   there: number[] = [];
   readonly asked: number[] = [];
   readonly written: number[] = [];
+  /** Where it is set, writes wait in it for their end. */
+  writes: (() => void)[] | undefined;
+  finished = 0;
   readonly pull: SnapshotPull<object>;
 
   constructor() {
     const write = (chunk: Uint8Array, done: () => void): void => {
       this.written.push(...chunk);
-      done();
+      if (this.writes === undefined) done();
+      else this.writes.push(done);
     };
-    const writer = { offset: 0, write, finish: () => {}, abort: () => {} };
+    const writer = { offset: 0, write, finish: () => this.finished++, abort: () => {} };
     const storage = { snapshots: { writer: (_meta: object, _resume: boolean, done: (given: object) => void) => done(writer) } };
     const limits = { snapshotChunkBytes: 2, snapshotPatienceMs: patienceMs };
     const member = {
@@ -83,6 +87,23 @@ describe('the pull of a snapshot', () => {
     expect(scene.asked).toEqual([4]);
     scene.pull.receive(4, meta);
     expect(scene.asked).toEqual([4]);
+  });
+
+  test('fetches the next part while one is written, and no more', () => {
+    const scene = new Scene();
+    const writes: (() => void)[] = [];
+    scene.writes = writes;
+    scene.there = [2];
+    scene.pull.receive(2, meta);
+    scene.chunk(2, 0, Uint8Array.of(1));
+    scene.chunk(2, 1, Uint8Array.of(2));
+    expect([scene.written, scene.asked.length, scene.pull.doneBytes]).toEqual([[1], 2, 0]);
+    writes.shift()?.();
+    scene.chunk(2, 2, Uint8Array.of(3, 4));
+    writes.shift()?.();
+    expect([scene.written, scene.asked.length, scene.finished]).toEqual([[1, 2, 3, 4], 3, 0]);
+    writes.shift()?.();
+    expect([scene.pull.doneBytes, scene.asked.length, scene.finished]).toEqual([4, 3, 1]);
   });
 
   test('writes each part once, in its place: one that comes again, or too early, is ignored', () => {

@@ -1,4 +1,4 @@
-import { failure, isFailure } from '@quorate/interface';
+import { failure, isFailure, joinCrc32 } from '@quorate/interface';
 import type { Failure, SnapshotMeta, SnapshotStore, SnapshotWriter } from '@quorate/interface';
 import { loop } from './loop.ts';
 import { blockBytes, damagedSnapshot, readTrailer } from './snapshot-file.ts';
@@ -61,7 +61,7 @@ class FileSnapshots implements FileSnapshotStore {
     });
   }
 
-  read(id: string, offset: number, maxBytes: number, done: (chunk: Uint8Array | Failure) => void): void {
+  read(id: string, offset: number, maxBytes: number, done: (chunk: Uint8Array | Failure, checksum?: number) => void): void {
     if (!isSafe(id)) return done(badId(id));
     if (this.#reading?.snapshot.meta.id === id) return this.#readBlocks(this.#reading, { offset, maxBytes }, done);
     this.#open(id, (opened) => {
@@ -118,7 +118,7 @@ class FileSnapshots implements FileSnapshotStore {
   #readBlocks(
     reading: { readonly file: number; readonly snapshot: SnapshotFile },
     part: { readonly offset: number; readonly maxBytes: number },
-    done: (chunk: Uint8Array | Failure) => void,
+    done: (chunk: Uint8Array | Failure, checksum?: number) => void,
   ): void {
     const { disk } = this.#context;
     const { file, snapshot } = reading;
@@ -131,11 +131,15 @@ class FileSnapshots implements FileSnapshotStore {
     disk.read(file, start, end - start, (data) => {
       if (isFailure(data)) return done(data);
       if (data.length < end - start) return done(damagedSnapshot(snapshot.path, start + data.length));
+      let checksum = 0;
       for (let at = 0; at < data.length; at += blockBytes) {
-        const crc = disk.crc32(data.subarray(at, Math.min(at + blockBytes, data.length)), 0);
+        const block = data.subarray(at, Math.min(at + blockBytes, data.length));
+        const crc = disk.crc32(block, 0);
         if (crc !== snapshot.blocks[first + at / blockBytes]) return done(damagedSnapshot(snapshot.path, start + at));
+        checksum = joinCrc32(checksum, crc, block.length);
       }
-      done(data.subarray(part.offset - start, stop - start));
+      const chunk = data.subarray(part.offset - start, stop - start);
+      done(chunk, chunk.length === data.length ? checksum : undefined);
     });
   }
 

@@ -47,6 +47,17 @@ function ids(snapshots: SnapshotStore): string[] {
 }
 
 describe('snapshots in files', () => {
+  it('tells the checksum of a chunk of whole blocks, and of no other', () => {
+    const snapshots = store(new SimDisk({ random: seeded(1) }));
+    const bytes = bytesOf(150_000);
+    const { id } = keep(snapshots, 10, bytes);
+    const checksumOf = (offset: number, maxBytes: number): number | undefined =>
+      now((done) => snapshots.read(id, offset, maxBytes, (_chunk, checksum) => done(checksum)));
+    expect(checksumOf(0, 131_072)).toBe(crc32(bytes.subarray(0, 131_072), 0));
+    expect(checksumOf(65_536, 131_072)).toBe(crc32(bytes.subarray(65_536), 0));
+    expect([checksumOf(1, 65_535), checksumOf(0, 70_000)]).toEqual([undefined, undefined]);
+  });
+
   it('resumes an unfinished one over a restart, and forgets it when another is finished', () => {
     const disk = new SimDisk({ random: seeded(1) });
     const bytes = bytesOf(150_000);

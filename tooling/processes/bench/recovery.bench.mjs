@@ -1,0 +1,91 @@
+// Measures how fast members of the store replay a journal, write a snapshot, restore it at a restart, and catch up by it, beside the speed of
+// the disk. Each member is a process with files. Needs about three times the size in memory, and three times on the disk.
+// Usage: node tooling/processes/bench/recovery.bench.mjs [--mebibytes 1024] [--value-bytes 1024]
+import { fork, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { closeSync, mkdtempSync, openSync, readdirSync, readSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { freePorts } from '@quorate/processes';
+
+const { values } = parseArgs({
+  options: { mebibytes: { type: 'string', default: '1024' }, 'value-bytes': { type: 'string', default: '1024' } },
+});
+const valueBytes = Number(values['value-bytes']);
+const keys = Math.ceil((Number(values.mebibytes) * 2 ** 20) / (256 + valueBytes));
+const folder = mkdtempSync(join(tmpdir(), 'quorate-recovery-'));
+const [n1, n2] = (await freePorts(2)).map((port) => `tcp://127.0.0.1:${port}`);
+const first = { name: 'n1', directory: join(folder, 'n1'), members: { n1 }, snapshotCount: 1000 };
+const children = [];
+
+/** Starts a process, and returns a function that has it run one step. */
+function start() {
+  const child = fork(fileURLToPath(new URL('recovery-member.mjs', import.meta.url)));
+  const ended = once(child, 'exit');
+  children.push(child);
+  return async (step, given) => {
+    child.send({ step, ...given });
+    const [answer] = await Promise.race([once(child, 'message'), ended]);
+    if (typeof answer?.seconds !== 'number') throw new Error(`the member ended in the step ${step}`);
+    if (step === 'close') await ended;
+    return answer;
+  };
+}
+
+function report(name, { storeBytes, seconds, cpuSeconds }) {
+  const cpu = cpuSeconds === undefined ? '' : `${cpuSeconds.toFixed(2).padStart(7)} s of processor time`;
+  console.log(
+    `${name.padEnd(32)}${(storeBytes / 1e6 / seconds).toFixed(0).padStart(6)} MB/s${seconds.toFixed(2).padStart(7)} s${cpu}`,
+  );
+}
+
+function timed(run) {
+  const fromMs = performance.now();
+  run();
+  return (performance.now() - fromMs) / 1000;
+}
+
+function reportDisk() {
+  const name = readdirSync(first.directory, { recursive: true }).find((each) => each.endsWith('.snap'));
+  const path = join(first.directory, name);
+  const storeBytes = statSync(path).size;
+  const [file, buffer] = [openSync(path, 'r'), new Uint8Array(2 ** 20)];
+  const cached = timed(() => {
+    while (readSync(file, buffer) > 0);
+  });
+  closeSync(file);
+  report('read from the page cache', { storeBytes, seconds: cached });
+  let status;
+  const direct = timed(() => ({ status } = spawnSync('dd', [`if=${path}`, 'of=/dev/null', 'bs=1M', 'iflag=direct'])));
+  if (status === 0) report('read from the disk', { storeBytes, seconds: direct });
+  else console.log('read from the disk: not measured, because dd cannot bypass the page cache here');
+}
+
+try {
+  let member = start();
+  await member('open', { options: { ...first, limits: { snapshotGrowthBytes: 2 ** 40 } } });
+  report(`${keys} puts`, await member('fill', { keys, valueBytes }));
+  await member('close');
+
+  member = start();
+  report('restart: replay of the journal', await member('open', { options: first }));
+  report('writing a snapshot', await member('snapshot'));
+  await member('close');
+
+  member = start();
+  report('restart: restore of a snapshot', await member('open', { options: first }));
+  const before = await member('add', { name: 'n2', url: n2 });
+  const joiner = start();
+  await joiner('open', { options: { name: 'n2', directory: join(folder, 'n2'), members: { n1, n2 }, existing: true } });
+  const caught = await joiner('catchUp', before);
+  if (caught.counters.snapshotsReceived === 0) throw new Error('the log was enough to catch up: choose more --mebibytes');
+  report('catch-up of a new member', caught);
+  await joiner('close');
+  await member('close');
+  reportDisk();
+} finally {
+  for (const child of children) child.kill('SIGKILL');
+  rmSync(folder, { recursive: true, force: true });
+}
