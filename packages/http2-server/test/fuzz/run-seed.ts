@@ -15,8 +15,8 @@ const answering = ['/echo', '/echo', '/mirror', '/bytes'];
 const allPaths = [...answering, ...answering, ...answering, '/reset', '/hold', '/wait', '/wait', '/close', '/destroy'];
 const smallWindows = { streamWindowBytes: 65_535, connectionWindowBytes: 65_535 };
 const tight = { maxConcurrentStreams: 6, maxHeaderListBytes: 1000, maxUnsentBytes: 30_000, maxResets: 3, maxPings: 5 };
-/** The buffer for writes, an incomplete frame, a header block, the table and the memo. */
-const fixedBytes = (256 + 16 + 32 + 16 + 16) << 10;
+/** The buffer for writes, an incomplete frame, twice the longest header block, the table and the memo. */
+const fixedBytes = (256 + 16 + 128 + 16 + 16) << 10;
 
 /**
  * Plays one conversation three times: in a few large reads; with these reads cut; and cut over many turns, at a client that reads
