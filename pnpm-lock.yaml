@@ -908,6 +908,9 @@ importers:
       '@quorate/codec-protobuf':
         specifier: workspace:^
         version: link:../../packages/codec-protobuf
+      '@quorate/http2-server':
+        specifier: workspace:^
+        version: link:../../packages/http2-server
       '@quorate/kv':
         specifier: workspace:^
         version: link:../../apps/kv

@@ -2,6 +2,7 @@
 //   --service lock          the clients of that service: kv or lock
 //   --clients etcdctl,go    those clients
 //   --protocols raft,zab    those protocols
+//   --http2-server node     the store's members speak gRPC through that server: own or node
 //   --quick                 what CI runs: etcdctl on all protocols, most libraries on one
 //   --install-only          installs and runs nothing; it needs no build, so that it can run beside one
 //   --update-table          writes the results into docs/clients.md; with --service, into the table of that service

@@ -3,6 +3,7 @@ import { Problem } from '../problem.mjs';
 
 export const protocols = ['raft', 'multi-paxos', 'zab'];
 export const services = ['kv', 'lock'];
+const http2Servers = ['own', 'node'];
 
 /**
  * What can be run. `service`: 'kv' unless given. `needs`: names in software.mjs. `quick`: its protocols under --quick. The tests of a
@@ -18,6 +19,7 @@ export const clients = [
   { name: 'jetcd', title: 'Java `jetcd`', needs: ['java'], quick: ['zab'] },
   { name: 'patroni', title: 'Patroni', needs: ['postgres', 'patroniPython', 'patroni'], quick: [] },
   { name: 'kubernetes', title: 'kube-apiserver', needs: ['kubeApiserver'], quick: [] },
+  { name: 'h2spec', needs: ['h2spec'], quick: [] },
   { name: 'zookeeper-java', service: 'lock', title: "ZooKeeper's Java client", needs: ['zookeeperChecks'], quick: ['zab'] },
   { name: 'zkcli', service: 'lock', title: 'zkCli', needs: ['zookeeper'], quick: [] },
   { name: 'curator', service: 'lock', title: "Curator's recipes", needs: ['curatorChecks'], quick: [] },
@@ -57,6 +59,7 @@ const options = {
   service: { type: 'string' },
   clients: { type: 'string' },
   protocols: { type: 'string' },
+  'http2-server': { type: 'string' },
   quick: { type: 'boolean' },
   'install-only': { type: 'boolean' },
   'update-table': { type: 'boolean' },
@@ -75,9 +78,16 @@ export function readPlan(args) {
     offered.map(({ name }) => name),
   );
   const wanted = choose('protocol', flags.protocols, protocols);
+  const http2Server = flags['http2-server'];
+  if (http2Server !== undefined && !http2Servers.includes(http2Server))
+    throw new Problem(`There is no HTTP/2 server called "${http2Server}".`, `name one of ${http2Servers.join(',')}.`);
   const runs = offered
     .filter(({ name }) => names.includes(name))
-    .map((client) => ({ client, protocols: wanted.filter((name) => flags.quick !== true || client.quick.includes(name)) }))
+    .map((client) => ({
+      client,
+      http2Server,
+      protocols: wanted.filter((name) => flags.quick !== true || client.quick.includes(name)),
+    }))
     .filter((run) => run.protocols.length > 0);
   if (runs.length === 0) throw new Problem('These flags leave nothing to run.', 'leave out --quick.');
   const updatesTable = flags['update-table'] === true;

@@ -25,9 +25,10 @@ export async function installClient({ name, needs }) {
 }
 
 /** Runs the tests of one client and prints its line. Without `paths` it was not installed, which is a failure on each protocol. */
-export async function runClient({ client, protocols }, paths) {
+export async function runClient(planned, paths) {
+  const { client, protocols } = planned;
   const startedMs = performance.now();
-  const { report, output } = paths === undefined ? { report: noReport, output: '' } : await runVitest(client, protocols, paths);
+  const { report, output } = paths === undefined ? { report: noReport, output: '' } : await runVitest(planned, paths);
   const columns = client.tests === undefined ? protocols : [];
   const result = countResults(report, columns);
   if (result.failed > 0) process.stdout.write(output);
@@ -41,19 +42,21 @@ export function testFiles({ name, files = [name] }) {
   return files.map((file) => `test/clients/${file}.interop.ts`);
 }
 
-async function runVitest(client, protocols, paths) {
+/** The variables of a client's tests, and so of the members that they start. */
+export function testEnvironment({ client, protocols, http2Server }, paths) {
+  // Members, etcd's programs and Patroni read variables as settings. Those of a real installation must not reach the tests.
+  const env = Object.fromEntries(Object.entries(process.env).filter(([key]) => !/^(QUORATE_|ETCD|PATRONI|PG)/.test(key)));
+  if (http2Server !== undefined && serviceOf(client) === 'kv') env.QUORATE_HTTP2_SERVER = http2Server;
+  if (client.tests === undefined) return { ...env, INTEROP_PLAN: JSON.stringify({ protocols, paths, databaseUser }) };
+  return { ...env, QUORATE_TEST_ETCD: paths.etcd, QUORATE_TEST_ETCDCTL: paths.etcdctl, QUORATE_TEST_ZOOKEEPER: paths.zookeeper };
+}
+
+async function runVitest(planned, paths) {
+  const { client } = planned;
   const { name, tests } = client;
   const file = join(cacheFolder, 'interop', `${name}.json`);
   rmSync(file, { force: true });
-  // Members, etcd's programs and Patroni read variables as settings. Those of a real installation must not reach the tests.
-  const env = Object.fromEntries(Object.entries(process.env).filter(([key]) => !/^(QUORATE_|ETCD|PATRONI|PG)/.test(key)));
-  if (tests === undefined) env.INTEROP_PLAN = JSON.stringify({ protocols, paths, databaseUser });
-  else
-    Object.assign(env, {
-      QUORATE_TEST_ETCD: paths.etcd,
-      QUORATE_TEST_ETCDCTL: paths.etcdctl,
-      QUORATE_TEST_ZOOKEEPER: paths.zookeeper,
-    });
+  const env = testEnvironment(planned, paths);
   const chosen =
     tests === undefined
       ? ['--config=../vitest/interop.config.ts', ...testFiles(client)]

@@ -19,6 +19,7 @@ export const software = {
   etcdctl: () => own('QUORATE_TEST_ETCDCTL') ?? goProgram('etcdctl', 'go.etcd.io/etcd/etcdctl/v3'),
   etcd: () => own('QUORATE_TEST_ETCD') ?? goProgram('etcd', 'go.etcd.io/etcd/server/v3'),
   go: () => goProgram('go-checks', '.'),
+  h2spec: () => goProgram('h2spec', 'github.com/summerwind/h2spec/cmd/h2spec', 'h2spec'),
   python: () => pythonPackages('python', interpreter({})),
   java: () => javaClasses('java'),
   zookeeper: () => own('QUORATE_TEST_ZOOKEEPER') ?? javaClasses('zookeeper'),
@@ -44,10 +45,10 @@ function own(variable) {
   return resolve(path);
 }
 
-async function goProgram(name, target) {
-  // One module and the same flags for all programs, so that each package compiles once.
+async function goProgram(name, target, source = 'go') {
+  // The same versions of libraries and the same flags for all programs, so that each package compiles once.
   const place = await install(name, {
-    source: 'go',
+    source,
     env: { CGO_ENABLED: '0' },
     steps: (to) => [['go', 'build', '-buildvcs=false', '-ldflags=-s', '-o', join(to, name), target]],
     advice: 'install Go 1.26 or newer.',

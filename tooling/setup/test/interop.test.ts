@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test, vi } from 'vitest';
 import { clients, readPlan, services } from '../interop/plan.mjs';
 import { countResults, withTable } from '../interop/results.mjs';
-import { runClient, testFiles } from '../interop/run-client.mjs';
+import { runClient, testEnvironment, testFiles } from '../interop/run-client.mjs';
 
 const planned = (line: string) =>
   readPlan(line.split(' ')).runs.map(({ client, protocols }) => `${client.name} ${protocols.join(',')}`);
@@ -31,6 +31,14 @@ test('--service chooses the clients and the table of one service', () => {
   expect(readPlan(['--update-table']).tables).toEqual(['kv', 'lock']);
   expect(readPlan(['--service', 'kv']).tables).toEqual([]);
   expect(() => planned('--service kv --update-table --protocols zab')).toThrow('needs all results');
+});
+
+test('--http2-server reaches the members of the store, and no others', () => {
+  const servers = (line: string) =>
+    readPlan(line.split(' ')).runs.map((run) => (testEnvironment(run, {}) as NodeJS.ProcessEnv)['QUORATE_HTTP2_SERVER']);
+  expect(servers('--clients go,kazoo,oracle --http2-server node')).toEqual(['node', undefined, 'node']);
+  expect(servers('--clients go')).toEqual([undefined]);
+  expect(() => servers('--http2-server nginx')).toThrow('no HTTP/2 server called "nginx"');
 });
 
 test('each file of tests is run by exactly one client', () => {

@@ -5,6 +5,7 @@ import { afterAll, afterEach, beforeAll, expect, type TestContext, vi } from 'vi
 type Software =
   | 'etcdctl'
   | 'go'
+  | 'h2spec'
   | 'python'
   | 'java'
   | 'patroni'
