@@ -8,6 +8,7 @@ import { ErrorCode, firstWindowBytes, FrameType, Setting } from './frames.ts';
 import { Inbox } from './inbox.ts';
 import type { Http2ServerOptions } from './options.ts';
 import { Outbox } from './outbox.ts';
+import { PingReplies } from './ping-replies.ts';
 import { ResetStreams } from './reset-streams.ts';
 import type { Stream } from './stream.ts';
 import type { Turn } from './turn.ts';
@@ -37,6 +38,7 @@ export class Connection implements Http2Connection {
   readonly streams: Map<number, Stream> = new Map();
   readonly resetStreams: ResetStreams = new ResetStreams();
   readonly pings: Allowance;
+  readonly pingReplies: PingReplies;
   readonly emptyFrames: Allowance;
   maxStreams: number;
   unacknowledgedSettings = 0;
@@ -66,6 +68,7 @@ export class Connection implements Http2Connection {
     this.socket = socket;
     this.maxStreams = options.maxConcurrentStreams;
     this.pings = new Allowance('pings', options.maxPings, options.floodPeriodMs);
+    this.pingReplies = new PingReplies(this.outbox, options.pingDelayMs);
     this.emptyFrames = new Allowance('empty frames', options.maxEmptyFrames, options.floodPeriodMs);
     this.inbox = new Inbox(this, owner.handler);
     this.reader = new FrameReader(this.inbox);
@@ -173,6 +176,7 @@ export class Connection implements Http2Connection {
   private write(writer: FrameWriter): void {
     const dataFrames = this.outbox.fill(writer);
     if (writer.bytes === 0) return;
+    if (!this.isOver) this.pingReplies.join(writer, dataFrames > 0);
     if (dataFrames > 0) this.pings.earn(1);
     this.emptyFrames.earn(2 * dataFrames);
     this.requestsSinceWrite = 0;
@@ -238,6 +242,7 @@ export class Connection implements Http2Connection {
 
   private stop(): void {
     this.isOver = true;
+    this.pingReplies.stop();
     clearTimeout(this.timer);
     this.timer = undefined;
     for (const stream of this.streams.values()) this.remove(stream);

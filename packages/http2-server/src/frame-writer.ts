@@ -4,7 +4,7 @@ import { frameHeadBytes } from './frames.ts';
 
 const slabBytes = 1 << 18;
 /** From this length on, bytes go to the socket by reference. */
-const longBytes = 8192;
+export const longPieceBytes = 8192;
 
 /** Collects the frames of one write. The connections of a server share it, one after another. */
 export class FrameWriter {
@@ -40,7 +40,7 @@ export class FrameWriter {
 
   /** Adds bytes that will not change. */
   append(bytes: Uint8Array): void {
-    if (bytes.length < longBytes) {
+    if (bytes.length < longPieceBytes) {
       const at = this.reserve(bytes.length);
       this.slab.set(bytes, at);
       return;

@@ -116,7 +116,7 @@ export class Inbox implements FrameSink {
     if (to - from !== 8) throw wrongSize('PING');
     this.connection.pings.take();
     if ((flags & Flag.ack) !== 0) return;
-    this.connection.outbox.control((FrameType.ping << 8) | Flag.ack, 0, [bytes.readInt32BE(from), bytes.readInt32BE(from + 4)]);
+    this.connection.pingReplies.reply([bytes.readInt32BE(from), bytes.readInt32BE(from + 4)]);
   }
 
   private reset(frame: Frame): void {

@@ -25,6 +25,8 @@ export interface Http2ServerOptions {
   readonly floodPeriodMs: number;
   /** The time that a client has to complete its preface, a header block, or a frame other than DATA. */
   readonly patienceMs: number;
+  /** How long the reply to the first ping after DATA may wait for another write to join. Keep it far below the clients' timeouts for pings. */
+  readonly pingDelayMs: number;
 }
 
 /** The defaults, which bear gRPC clients under full load. */
@@ -40,6 +42,7 @@ export const defaultHttp2ServerOptions: Http2ServerOptions = {
   maxEmptyFrames: 10_000,
   floodPeriodMs: 10_000,
   patienceMs: 10_000,
+  pingDelayMs: 0,
 };
 
 const table: OptionTable<Http2ServerOptions> = {
@@ -57,6 +60,7 @@ const table: OptionTable<Http2ServerOptions> = {
     maxEmptyFrames: { wholeFrom: 1 },
     floodPeriodMs: { above: 0, upTo: 2 ** 31 - 1 },
     patienceMs: { above: 0, upTo: 2 ** 31 - 1 },
+    pingDelayMs: { from: 0, upTo: 10_000 },
   },
 };
 

@@ -1,8 +1,11 @@
 import { invariant } from '@quorate/interface';
 import type { Connection } from './connection.ts';
 import type { EncodedHeaders, Http2Stream, RequestListener } from './contracts.ts';
-import type { FrameWriter } from './frame-writer.ts';
+import { longPieceBytes, type FrameWriter } from './frame-writer.ts';
 import { ErrorCode } from './frames.ts';
+
+/** So many pieces of a stream that waits for its client are joined, because each short one may keep a much larger buffer alive. */
+const mostLoosePieces = 256;
 
 /** One stream. Its answer stays here until the connection's outbox turns it into frames. */
 export class Stream implements Http2Stream {
@@ -30,6 +33,9 @@ export class Stream implements Http2Stream {
   private hasResponded = false;
   private pieces: (Uint8Array | undefined)[] | undefined = undefined;
   private firstPiece = 0;
+  /** The number of pieces at the end that were not joined, and the turn in which the first of them was written. */
+  private loosePieces = 0;
+  private looseSinceTurn = 0;
 
   /** Sent bytes of which the listener has not heard. */
   untoldBytes = 0;
@@ -53,6 +59,9 @@ export class Stream implements Http2Stream {
     invariant(this.hasResponded, 'a stream responds before it writes');
     if (this.pieces === undefined) this.pieces = [bytes];
     else this.pieces.push(bytes);
+    const turn = this.connection.turn.count;
+    if (this.loosePieces++ === 0) this.looseSinceTurn = turn;
+    else if (this.loosePieces >= mostLoosePieces && turn !== this.looseSinceTurn) this.joinPieces(this.pieces);
     this.unsentBytes += bytes.length;
     this.connection.outbox.unsentBytes += bytes.length;
     this.connection.outbox.enqueue(this);
@@ -104,6 +113,7 @@ export class Stream implements Http2Stream {
     }
     this.unsentBytes -= count;
     this.windowOffsetBytes -= count;
+    this.loosePieces = Math.min(this.loosePieces, pieces.length - this.firstPiece);
     if (2 * this.firstPiece < pieces.length) return;
     this.pieces = this.unsentBytes === 0 ? undefined : pieces.slice(this.firstPiece);
     this.firstPiece = 0;
@@ -124,5 +134,18 @@ export class Stream implements Http2Stream {
     if (!this.isClosed) return;
     this.listener = undefined;
     listener?.closed?.();
+  }
+
+  private joinPieces(pieces: (Uint8Array | undefined)[]): void {
+    let short: Uint8Array[] = [];
+    for (const piece of [...pieces.splice(-this.loosePieces), undefined]) {
+      if (piece !== undefined && piece.length < longPieceBytes) short.push(piece);
+      else {
+        if (short.length > 0) pieces.push(Buffer.concat(short));
+        if (piece !== undefined) pieces.push(piece);
+        short = [];
+      }
+    }
+    this.loosePieces = 0;
   }
 }

@@ -4,6 +4,8 @@ import type { Stream } from './stream.ts';
 
 /** Writes once to each connection that has something to send, when the current callback and all its microtasks have run. */
 export class Turn {
+  /** Rises with each turn. */
+  count = 0;
   private readonly writer = new FrameWriter();
   private connections: Connection[] = [];
   private streams: Stream[] = [];
@@ -35,6 +37,7 @@ export class Turn {
   private readonly end = (): void => {
     this.isDue = false;
     this.isEnding = true;
+    this.count = (this.count + 1) & 0xff_ff_ff;
     try {
       const { connections } = this;
       this.connections = [];

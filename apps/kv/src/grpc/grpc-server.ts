@@ -16,6 +16,9 @@ import { UnaryCall, type CallOwner } from './unary-call.ts';
 import { UnreadAnswers } from './unread-answers.ts';
 import type { WireHandler, WireServer, WireStream } from './wire.ts';
 
+// Longer than the pause between the calls of a busy client, and far shorter than the seconds that clients wait for a keep-alive.
+const pingDelayMs = 250;
+
 const wrongMethod = wireHeaders({ ':status': 405 });
 const wrongType = wireHeaders({ ':status': 415 });
 
@@ -56,7 +59,7 @@ export class GrpcServer implements RpcServer, CallOwner, StreamOwner {
     const accept: WireHandler = (stream, head) => this.accept(stream, head);
     this.servers = {
       // Unsent bytes are bounded here, over all connections.
-      own: http2Server(accept, { maxConcurrentStreams, maxUnsentBytes: Number.MAX_SAFE_INTEGER }),
+      own: http2Server(accept, { maxConcurrentStreams, maxUnsentBytes: Number.MAX_SAFE_INTEGER, pingDelayMs }),
       node: new NodeHttp2Server(accept, maxConcurrentStreams),
     };
   }
@@ -113,10 +116,14 @@ export class GrpcServer implements RpcServer, CallOwner, StreamOwner {
     const head = callHead(request);
     if (!head.isGrpc) {
       stream.respond(request.method === 'POST' ? wrongType : wrongMethod);
-      return void stream.end();
+      stream.end();
+      return undefined;
     }
     const refusal = this.handler?.refuse(head.path);
-    if (refusal !== undefined) return void this.refuse(stream, refusal);
+    if (refusal !== undefined) {
+      this.refuse(stream, refusal);
+      return undefined;
+    }
     if (this.handler?.isStream(head.path) !== true)
       return new UnaryCall(this, stream, head, head.timeoutMs === Infinity ? Infinity : this.host.monotonicMs() + head.timeoutMs);
     const call = new StreamingCall(this, stream, head, this.connectionOf(stream));

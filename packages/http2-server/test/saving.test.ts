@@ -1,0 +1,51 @@
+import { expect, test, vi } from 'vitest';
+import { okHeaders } from './harness/exchange.ts';
+import { pattern, ping, Setting, windowUpdate } from './harness/frames.ts';
+import { retainedBytes } from './harness/retained-bytes.ts';
+import { startRig, useFakeClock } from './harness/rig.ts';
+
+useFakeClock();
+
+test('the reply to a ping after DATA goes behind the next answer, or alone after the delay', async () => {
+  const client = await startRig({ pingDelayMs: 100 }).connect();
+  await client.send(client.request('/echo', 'a'));
+  await client.send(ping);
+  expect(client.all('ping')).toHaveLength(0);
+  await client.send(client.request('/echo', 'b'));
+  expect(client.frames.slice(-3).map(({ type }) => type)).toEqual(['data', 'headers', 'ping']);
+  vi.advanceTimersByTime(50);
+  await client.send(ping);
+  vi.advanceTimersByTime(99);
+  await client.settle();
+  expect(client.all('ping')).toHaveLength(1);
+  vi.advanceTimersByTime(1);
+  await client.settle();
+  expect(client.all('ping')).toHaveLength(2);
+});
+
+test('no other reply to a ping waits', async () => {
+  const client = await startRig({ pingDelayMs: 100 }).connect();
+  await client.send(ping);
+  expect(client.all('ping')).toHaveLength(1);
+  await client.send(client.request('/echo', 'a'));
+  await client.send(ping, ping);
+  expect(client.all('ping')).toHaveLength(3);
+});
+
+test('short pieces that wait for window are joined, and keep their order among long ones', async () => {
+  const rig = startRig();
+  const client = await rig.connect([Setting.window, 100]);
+  await client.send(client.request('/wait'));
+  const { stream } = client.last;
+  const whole = pattern(40_000);
+  const bytesBefore = retainedBytes(rig.server);
+  stream.respond(okHeaders);
+  for (let at = 0, count = 1; at < whole.length; count++) {
+    const length = count % 5000 === 0 ? 9000 : 1;
+    stream.write(whole.subarray(at, (at += length)));
+    if (count % 200 === 0) await client.settle();
+  }
+  expect(retainedBytes(rig.server) - bytesBefore).toBeLessThan(1.2 * whole.length);
+  await client.send(windowUpdate(1, whole.length));
+  expect(client.answer(1).body.equals(whole)).toBe(true);
+});
