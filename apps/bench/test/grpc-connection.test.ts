@@ -57,6 +57,17 @@ describe('the lean gRPC client', () => {
     expect(seen.map((bytes) => bytes.toString('hex'))).toEqual(requests.map((bytes) => framed(bytes).toString('hex')));
   });
 
+  it('names the right path where calls repeat and change it', async () => {
+    const seen: string[] = [];
+    answer = (stream, path) => {
+      seen.push(path);
+      succeed(stream);
+    };
+    const paths = ['/a', '/a', '/b', '/b', '/a', '/a'];
+    await Promise.all(paths.map((path) => call(path, new Uint8Array(1))));
+    expect(seen).toEqual(paths);
+  });
+
   it('has no more calls open than the server takes', async () => {
     server.updateSettings({ maxConcurrentStreams: 5 });
     connection.close();

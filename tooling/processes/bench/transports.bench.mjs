@@ -1,21 +1,19 @@
-// Compares the commits per second of three real processes over ZeroMQ or TLS with those over TCP. The two are measured alternately for one
+// Compares the commits per second of three real processes over TLS with those over TCP. The two are measured alternately for one
 // second each, and start in turn, so that other load on the machine affects both; only the ratio is meaningful. Usage: node
-// tooling/processes/bench/transports.bench.mjs [--against zeromq|tls] [--pairs 20] [--bytes 256] [--in-flight 64]
+// tooling/processes/bench/transports.bench.mjs [--pairs 20] [--bytes 256] [--in-flight 64]
 import { parseArgs } from 'node:util';
 import { median } from './calibration.mjs';
 import { all, drive, startCommitCluster } from './commit-cluster.mjs';
 
 const { values } = parseArgs({
   options: {
-    against: { type: 'string', default: 'zeromq' },
     pairs: { type: 'string', default: '20' },
     bytes: { type: 'string', default: '256' },
     'in-flight': { type: 'string', default: '64' },
   },
 });
-const other = values.against;
-const target = { zeromq: 0.7, tls: 0.85 }[other];
-if (target === undefined) throw new Error(`--against is ${other}, allowed: zeromq, tls`);
+const other = 'tls';
+const target = 0.85;
 const bytes = Number(values.bytes);
 const depth = Number(values['in-flight']);
 

@@ -87,7 +87,7 @@ export class GrpcStream {
     const type = bytes[start + 3];
     if (type === frameType.data) this.#data(bytes, start + frameHeadBytes, end);
     else if (type === frameType.windowUpdate) this.#owedBytes -= uint32(bytes, start + frameHeadBytes);
-    else if (type === frameType.rstStream || ((bytes[start + 4] ?? 0) & endStream) !== 0)
+    if (type === frameType.rstStream || ((bytes[start + 4] ?? 0) & endStream) !== 0)
       this.#reader.ended('the server ended a stream');
   }
 

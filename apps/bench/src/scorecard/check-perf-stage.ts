@@ -17,6 +17,7 @@ const countedMs = 59_500;
 
 interface Checked {
   readonly slice: Slice;
+  readonly errors: readonly { readonly text: string; readonly count: number }[];
   readonly shares: Pick<StageRecord, 'foreignCpuShare' | 'stealShare'>;
 }
 
@@ -31,7 +32,7 @@ export async function checkPerfStage(
     for (const name of drawnOrder(['quorate', 'etcd'] as const, order.chance)) {
       run.progress.begin(`check-perf: ${name}, round ${round} of ${rounds}`);
       const startMs = performance.now();
-      const { slice, shares } = await run.children.using(
+      const { slice, errors, shares } = await run.children.using(
         () => startContender(name, order),
         (contender) =>
           run.children.using(
@@ -39,6 +40,12 @@ export async function checkPerfStage(
             (tool) => follow(tool, contender, order),
           ),
       );
+      for (const { text, count } of errors)
+        run.warnings.push({
+          code: 'lost-operations',
+          cell: undefined,
+          text: `check-perf, ${name}, round ${round}: ${count} puts failed with "${text}"`,
+        });
       found.set(checkPerfSides[name], slice);
       card.stages.push({ name: `check-perf, ${name}, round ${round}`, seconds: (performance.now() - startMs) / 1000, ...shares });
       run.progress.done();
@@ -62,10 +69,15 @@ async function follow(tool: RunningEtcdctl, { pids, endpoints }: Contender, { si
   const { stdout, stderr } = await tool.result;
   const memberCpuSeconds = membersAfter - membersBefore;
   const { putsPerSecond } = readCheckPerf(`${stdout}\n${stderr}`, memberCpuSeconds);
-  const lost = [...stdout.matchAll(/FAIL: ERROR\(.*\) -> (\d+)$/gmu)].reduce((sum, [, count]) => sum + Number(count), 0);
+  const errors = [...stdout.matchAll(/FAIL: ERROR\((.*)\) -> (\d+)$/gmu)].map(([, text = '', count]) => ({
+    text,
+    count: Number(count),
+  }));
+  const lost = errors.reduce((sum, { count }) => sum + count, 0);
   // The rate is the tool's own word.
   return {
     slice: { operations, lost, seconds: operations / putsPerSecond, memberCpuSeconds, lateCpuSeconds: 0, loadCpuSeconds },
+    errors,
     shares,
   };
 }

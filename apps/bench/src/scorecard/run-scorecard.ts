@@ -44,6 +44,10 @@ export async function runScorecard(run: BenchRun, { checkPerfRounds, software, .
       if (error instanceof Interrupted) throw error;
       dropOut(run, name, error);
     });
-  for (const stage of stages) await attempt(stage.name, runStage(stage, order));
+  for (const stage of stages) {
+    await attempt(stage.name, runStage(stage, order));
+    const roundsDone = card.slices[stage.sides[0]?.name ?? '']?.length;
+    progress.skip(roundsDone === undefined ? card.rounds + 1 : card.rounds - roundsDone);
+  }
   if (hasCheckPerf) await attempt('check-perf', checkPerfStage(order, { etcdctl, rounds: checkPerfRounds }));
 }

@@ -51,7 +51,7 @@ export function runStage(stage: Stage, order: StageOrder): Promise<void> {
       stage.sides.filter((side) => side.cluster === cluster.name).map((side) => () => runnerOf(side, cluster)),
     );
     return usingAll(children, loads, async (runners) => {
-      if (stage.isFilled) for (const { upkeep } of clusters) await upkeep?.fill();
+      if (stage.isFilled) await Promise.all(clusters.flatMap(({ upkeep }) => upkeep?.fill() ?? []));
       await warmUp(stage, runners, order);
       progress.done();
       const ours = cpuClock([

@@ -33,8 +33,21 @@ export interface ScoreTerms {
   readonly lostShare: number;
 }
 
-/** A figure of one slice. Work that came after the last answer lengthens the slice as if it had had all cores. */
-export function figureOf(slice: Slice, figure: ScoreRow['figure'], cores: number): number {
+/**
+ * A figure of each slice of a side. Late work is shared among all slices by their operations: a snapshot follows only some of them, and
+ * a median would drop it.
+ */
+export function figuresOf(slices: readonly Slice[], figure: ScoreRow['figure'], cores: number): number[] {
+  const all = sumOfSlices(slices);
+  return slices.map((slice) => {
+    const lateCpuSeconds = (all.lateCpuSeconds * slice.operations) / all.operations;
+    const memberCpuSeconds = slice.memberCpuSeconds - slice.lateCpuSeconds + lateCpuSeconds;
+    return figureOf({ ...slice, lateCpuSeconds, memberCpuSeconds }, figure, cores);
+  });
+}
+
+/** Work that came after the last answer lengthens the slice as if it had had all cores. */
+function figureOf(slice: Slice, figure: ScoreRow['figure'], cores: number): number {
   if (figure === 'rate') return slice.operations / (slice.seconds + slice.lateCpuSeconds / cores);
   return figure === 'cpu' ? (1000 * slice.memberCpuSeconds) / slice.operations : (slice.p50Ms ?? Number.NaN);
 }
@@ -55,7 +68,7 @@ export function sumOfSlices(slices: readonly Slice[]): Slice {
 /** Undefined: the row has no whole round. */
 export function scoreOf(row: ScoreRow, slices: Scorecard['slices'], { cores, lostShare }: ScoreTerms): Score | undefined {
   if ([row.of, ...row.to].some((side) => (slices[side] ?? []).length === 0)) return undefined;
-  const figures = (side: string): number[] => (slices[side] ?? []).map((slice) => figureOf(slice, row.figure, cores));
+  const figures = (side: string): number[] => figuresOf(slices[side] ?? [], row.figure, cores);
   const total = (side: string): Slice => sumOfSlices(slices[side] ?? []);
   const better = row.figure === 'rate' ? 1 : -1;
   const [to] = row.to.toSorted((a, b) => better * (median(figures(b)) - median(figures(a))));
@@ -67,9 +80,10 @@ export function scoreOf(row: ScoreRow, slices: Scorecard['slices'], { cores, los
     .map(total)
     .some(({ lost, operations }) => lost > operations * lostShare);
   const reaches = (value: number): boolean => row.bar !== undefined && better * (value - row.bar) >= 0;
-  const ends = [estimate.low, estimate.high];
+  const summed = (side: string | undefined): number => (side === undefined ? 1 : figureOf(total(side), row.figure, cores));
+  const overall = row.figure === 'latency' ? undefined : summed(row.of) / summed(to);
+  const ends = [estimate.low, estimate.high, overall ?? estimate.median];
   const settled = ends.every(reaches) ? 'met' : ends.some(reaches) ? 'unsettled' : 'missed';
-  const overall = (side: string | undefined): number => (side === undefined ? 1 : figureOf(total(side), row.figure, cores));
   return {
     row,
     rounds: ratios.length,
@@ -78,7 +92,7 @@ export function scoreOf(row: ScoreRow, slices: Scorecard['slices'], { cores, los
     to,
     estimate,
     halfWidth: hasInterval ? Math.sqrt(estimate.high / estimate.low) - 1 : undefined,
-    overall: row.figure === 'latency' ? undefined : overall(row.of) / overall(to),
+    overall,
     verdict: row.bar === undefined ? undefined : hasInterval && !hasLosses ? settled : 'unsettled',
     roundsMet: ratios.filter(reaches).length,
     hasLosses,

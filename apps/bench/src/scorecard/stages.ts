@@ -45,8 +45,8 @@ export const stages: readonly Stage[] = [
     isFilled: true,
     sliceFactor: 1,
     sides: [
-      side('Quorate, native', 'quorate', puts(64, native), 3),
-      side('Quorate, gRPC', 'quorate', puts(64, 1), 3),
+      side('Quorate, native', 'quorate', puts(64, native), 4),
+      side('Quorate, gRPC', 'quorate', puts(64, 1), 4),
       side('Quorate, native, 1024 in flight', 'quorate', puts(1024, native)),
       side('etcd, 1 connection', 'etcd', puts(64, 1)),
       side('etcd, 8 connections', 'etcd', puts(64, 8), 1),
@@ -58,7 +58,7 @@ export const stages: readonly Stage[] = [
     isFilled: false,
     sliceFactor: 0.5,
     sides: [
-      side('Quorate, native, one put', 'quorate', puts(1, native), 6),
+      side('Quorate, native, one put', 'quorate', puts(1, native), 8),
       side('Quorate, gRPC, one put', 'quorate', puts(1, 1), 6),
       side('etcd, one put', 'etcd', puts(1, 1)),
     ],

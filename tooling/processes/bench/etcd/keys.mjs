@@ -4,7 +4,6 @@ import { callMany } from './client.mjs';
 import { cpuUsOf } from '../process-usage.mjs';
 import { residentMiB } from './cluster.mjs';
 import { quantile } from '../contest.mjs';
-import { measureCalls } from './requests.mjs';
 
 const putsPerTxn = 128;
 const rangeKeys = 1000;
@@ -51,7 +50,7 @@ async function fill(cluster, count, version) {
   };
 }
 
-function readRanges(cluster, count, round) {
+async function readRanges(cluster, count, round) {
   const requestOf = (call) => {
     const first = (((round + 1) * rangesPerRound + call) * stride) % (count - rangeKeys + 1);
     return RangeRequest.encode(
@@ -59,7 +58,11 @@ function readRanges(cluster, count, round) {
     );
   };
   const check = (answer) => assert.equal(RangeResponse.decode(answer).kvs.length, rangeKeys);
-  return measureCalls(cluster, { method: 'KV/Range', count: rangesPerRound, atOnce: 1, requestOf, check });
+  const calls = { method: 'KV/Range', count: rangesPerRound, atOnce: 1, requestOf, check };
+  const [leader] = await cluster.leaderFirst();
+  let waitsMs;
+  const { cpuUs } = await cluster.cost(async () => (waitsMs = await callMany(leader, calls)));
+  return { 'median ms': quantile(waitsMs, 0.5), 'p99 ms': quantile(waitsMs, 0.99), 'CPU µs': cpuUs / rangesPerRound };
 }
 
 // A follower, so that the time holds no election. It must serve the key that was sent last.

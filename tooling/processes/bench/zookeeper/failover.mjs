@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connectZooKeeper } from '@quorate/lock';
-import { data, must } from './requests.mjs';
+import { data, must } from './writes.mjs';
 
 /** Stock clients wait up to a second before they connect again. This one does not, so that the figure is the servers' alone. */
 const reconnectMs = 5;

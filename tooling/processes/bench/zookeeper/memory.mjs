@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connectZooKeeper } from '@quorate/lock';
 import { mebibytesOf } from '../process-usage.mjs';
-import { data, must } from './requests.mjs';
+import { data, must } from './writes.mjs';
 
 const sessions = 10_000;
 const nodesEach = 10;

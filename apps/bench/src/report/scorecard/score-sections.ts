@@ -1,6 +1,6 @@
 import type { Scorecard } from '../../result/scorecard.ts';
 import { controlPart } from '../../scorecard/rows.ts';
-import { figureOf, sumOfSlices } from '../../scorecard/score-of.ts';
+import { figuresOf, sumOfSlices } from '../../scorecard/score-of.ts';
 import type { Score } from '../../scorecard/score-of.ts';
 import { checkPerfSides, floorSide, stages } from '../../scorecard/stages.ts';
 import { median } from '../../statistics/median.ts';
@@ -57,7 +57,7 @@ function figureBlocks(scores: readonly Score[], { quick }: ScoreContext): readon
   return [
     { kind: 'table', caption: 'Medians of the rounds, and the typical ratio of a round', columns: names, rows },
     prose(
-      `A bar is met or missed where the whole interval is on one side of it, and unsettled otherwise. Fewer than ${leastRounds} rounds have no interval: the lowest and the highest round stand in parentheses. Times are median latencies unless the row says CPU.`,
+      `A bar is met or missed where the whole interval, and the ratio of all slices summed, are on one side of it, and unsettled otherwise. Fewer than ${leastRounds} rounds have no interval: the lowest and the highest round stand in parentheses. Times are median latencies unless the row says CPU.`,
     ),
   ];
 }
@@ -106,7 +106,7 @@ function cpuBlocks({ card, cores }: ScoreContext): readonly Block[] {
       return {
         cells: [
           side,
-          rate(median(slices.map((slice) => figureOf(slice, 'rate', cores)))),
+          rate(median(figuresOf(slices, 'rate', cores))),
           figure((1e6 * memberCpuSeconds) / operations),
           figure((1e6 * loadCpuSeconds) / operations),
           ratioText((memberCpuSeconds - lateCpuSeconds) / seconds),
