@@ -25,10 +25,9 @@ export class StoreUpkeep {
     const { keys } = this.#sizes;
     const template = new KeyTemplate('put', this.#sizes);
     const putOf = (key: number): RequestOp => RequestOp.create({ requestPut: PutRequest.decode(template.copy(key).subarray(1)) });
-    let next = 0;
-    const write = async (): Promise<void> => {
-      while (next < keys) {
-        const success = Array.from({ length: Math.min(putsPerTxn, keys - next) }, () => putOf(next++));
+    const write = async (_: unknown, writer: number): Promise<void> => {
+      for (let first = writer * putsPerTxn; first < keys; first += txnsInFlight * putsPerTxn) {
+        const success = Array.from({ length: Math.min(putsPerTxn, keys - first) }, (_unused, i) => putOf(first + i));
         await this.#call('Txn', TxnRequest.encode(TxnRequest.create({ success })));
       }
     };

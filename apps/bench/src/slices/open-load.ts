@@ -3,7 +3,7 @@ import { requestLanes } from './request-lanes.ts';
 import { runLanes } from './run-lanes.ts';
 import type { SlicedLoad, SlicePlan } from './slice-plan.ts';
 import { watchLoad } from './watch-load.ts';
-import { zooKeeperLanes } from './zookeeper-lanes.ts';
+import { sessionLanes } from './session-lanes.ts';
 
 /** Connects a load, and prepares what it needs. Its connections end with the process. */
 export async function openLoad(plan: SlicePlan): Promise<SlicedLoad> {
@@ -17,6 +17,6 @@ export async function openLoad(plan: SlicePlan): Promise<SlicedLoad> {
     case 'keep-alive':
       return leaseLoad(plan);
     default:
-      return runLanes(await zooKeeperLanes(plan, load.kind));
+      return runLanes(await sessionLanes(plan, load.kind));
   }
 }

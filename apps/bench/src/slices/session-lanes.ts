@@ -7,8 +7,8 @@ const inFlightEach = 10;
 const data = new Uint8Array(100);
 const ephemeralSequential = 3;
 
-/** Sessions with a node each: they write at all members, or read at one follower. */
-export async function zooKeeperLanes({ endpoints }: SlicePlan, op: 'setData' | 'getData'): Promise<readonly Lane[]> {
+/** Sessions of ZooKeeper's protocol with a node each: they write at all members, or read at one follower. */
+export async function sessionLanes({ endpoints }: SlicePlan, op: 'setData' | 'getData'): Promise<readonly Lane[]> {
   const ports = (op === 'setData' ? endpoints : endpoints.slice(1, 2)).map((url) => Number(new URL(url).port));
   const lanes: Lane[] = [];
   for (let place = 0; place < sessions; place++) {
