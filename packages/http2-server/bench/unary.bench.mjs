@@ -64,5 +64,7 @@ for (let round = 0; round <= rounds; round++) {
 client.disconnect();
 for (const { name, hasTimeout, results } of cases) {
   const median = results.toSorted((a, b) => a - b)[results.length >> 1];
-  console.log(`${name.padEnd(14)}${(hasTimeout ? 'varying grpc-timeout' : 'constant headers').padEnd(22)}${median.toFixed(1)} µs`);
+  console.log(
+    `${name.padEnd(14)}${(hasTimeout ? 'varying grpc-timeout' : 'constant headers').padEnd(22)}${median.toFixed(1)} µs`,
+  );
 }
