@@ -37,8 +37,8 @@ export class StreamingCall implements RpcStream, Spender {
   private readonly encoding: string | undefined;
   private listener: StreamListener | undefined;
   private assembler: RequestAssembler;
-  /** Bytes of the client that wait while the stream is paused or full. The stream's window bounds them. */
-  private input = nothing;
+  /** Bytes of the client that wait while the stream is paused or full. The window bounds them; they count as incomplete. */
+  private input: Buffer = nothing;
   private inputFrom = 0;
   private inputTo = 0;
   private incompleteBytes = 0;
@@ -142,7 +142,7 @@ export class StreamingCall implements RpcStream, Spender {
   private close(code: number): void {
     if (this.isOver) return;
     this.isOver = true;
-    this.input = nothing;
+    this.keepInput(nothing);
     this.countIncomplete(-this.incompleteBytes);
     queueMicrotask(() => this.listener?.closed?.(code));
   }
@@ -154,7 +154,7 @@ export class StreamingCall implements RpcStream, Spender {
       const larger = Buffer.allocUnsafe(2 * (this.inputTo - this.inputFrom) + to - at);
       this.inputTo = this.input.copy(larger, 0, this.inputFrom, this.inputTo);
       this.inputFrom = 0;
-      this.input = larger;
+      if (!this.keepInput(larger)) return this.end(etcdErrors.tooManyRequests);
     }
     this.inputTo += bytes.copy(this.input, this.inputTo, at, to);
     this.stream.holdWindow();
@@ -163,7 +163,7 @@ export class StreamingCall implements RpcStream, Spender {
   private read(): void {
     this.inputFrom = this.take(this.input, this.inputFrom, this.inputTo);
     if (this.isOver || this.inputFrom < this.inputTo) return;
-    this.input = nothing;
+    this.keepInput(nothing);
     this.inputFrom = this.inputTo = 0;
     this.stream.releaseWindow();
     if (!this.isHalfClosing || this.isPaused) return;
@@ -188,6 +188,13 @@ export class StreamingCall implements RpcStream, Spender {
       } else if (!this.countIncomplete(at - before)) this.end(etcdErrors.tooManyRequests);
     }
     return at;
+  }
+
+  // Returns false where all streams together hold too much.
+  private keepInput(input: Buffer): boolean {
+    const moreBytes = input.length - this.input.length;
+    this.input = input;
+    return this.owner.countIncomplete(moreBytes);
   }
 
   private countIncomplete(bytes: number): boolean {
