@@ -19,7 +19,7 @@ export interface Http2ServerOptions {
   readonly maxPings: number;
   /** SETTINGS frames per `floodPeriodMs`. */
   readonly maxSettings: number;
-  /** Frames that carry no part of a request, per `floodPeriodMs`. Each request and each DATA frame of the server allows two more. */
+  /** Frames that carry no part of a request, per `floodPeriodMs`. Each request, `write` and sent DATA frame allows two more. */
   readonly maxEmptyFrames: number;
   /** The time in which the four allowances above refill. Each can be used up at once. */
   readonly floodPeriodMs: number;

@@ -64,6 +64,8 @@ export class Stream implements Http2Stream {
     else if (this.loosePieces >= mostLoosePieces && turn !== this.looseSinceTurn) this.joinPieces(this.pieces);
     this.unsentBytes += bytes.length;
     this.connection.outbox.unsentBytes += bytes.length;
+    // A client may renew both windows for each message that it reads, however many of them share a frame.
+    this.connection.emptyFrames.earn(2);
     this.connection.outbox.enqueue(this);
   }
 

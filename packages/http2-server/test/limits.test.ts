@@ -236,6 +236,16 @@ describe('an honest client keeps its connection', () => {
     expect([client.goAway, client.all('data').length, sizes[1]]).toEqual([undefined, 600, sizes[0]]);
   });
 
+  test('with window updates for each message that it reads, although many share a frame', async () => {
+    const client = await startRig(limits).connect();
+    await client.send(client.request('/mirror'));
+    for (let round = 0; round < 3; round++) {
+      await client.send(times(100, () => data(1, 'renewal')));
+      await client.send(times(200, (n) => windowUpdate(n % 2, 7)));
+    }
+    expect([client.goAway, client.all('data').length]).toEqual([undefined, 3]);
+  });
+
   test('when it cancels answers that wait, which then no longer count', async () => {
     const client = await startRig(limits).connect([Setting.window, 0]);
     for (let id = 1; id < 100; id += 2) {
