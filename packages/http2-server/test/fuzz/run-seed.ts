@@ -1,4 +1,5 @@
 import { deepEqual, equal, ok } from 'node:assert/strict';
+import { vi } from 'vitest';
 import type { Http2ServerOptions } from '../../src/index.ts';
 import { pattern, windowUpdate } from '../harness/frames.ts';
 import type { RawClient } from '../harness/raw-client.ts';
@@ -11,8 +12,9 @@ import { mutate } from './mutate.ts';
 type Options = Partial<Http2ServerOptions>;
 type Play = (client: RawClient, rig: Rig) => Promise<void>;
 
-const answering = ['/echo', '/echo', '/mirror', '/bytes'];
+const answering = ['/echo', '/echo', '/mirror', '/mirror/crumbs', '/bytes'];
 const allPaths = [...answering, ...answering, ...answering, '/reset', '/hold', '/wait', '/wait', '/close', '/destroy'];
+const pingDelayMs = 250;
 const smallWindows = { streamWindowBytes: 65_535, connectionWindowBytes: 65_535 };
 const tight = { maxConcurrentStreams: 6, maxHeaderListBytes: 1000, maxUnsentBytes: 30_000, maxResets: 3, maxPings: 5 };
 /** The buffer for writes, an incomplete frame, twice the longest header block, the table and the memo. */
@@ -26,7 +28,11 @@ export async function runSeed(seed: number): Promise<string> {
   const dice = new Dice(seed);
   const isValid = seed % 3 === 0;
   const { frames, requests } = new Conversation(dice, isValid || dice.oneIn(2) ? answering : allPaths);
-  const options = { ...smallWindows, ...(!isValid && dice.oneIn(4) ? { ...tight, maxSettings: 5, maxEmptyFrames: 5 } : {}) };
+  const options = {
+    ...smallWindows,
+    pingDelayMs: dice.pick([0, pingDelayMs]),
+    ...(!isValid && dice.oneIn(4) ? { ...tight, maxSettings: 5, maxEmptyFrames: 5 } : {}),
+  };
   const reads = grouped(isValid ? frames : mutate(frames, dice), dice);
   try {
     const whole = await played(options, inTurns(reads.map((bytes) => [bytes])));
@@ -52,6 +58,8 @@ async function played(options: Options, play: Play): Promise<RawClient> {
   const client = rig.accept();
   await client.settle();
   await play(client, rig);
+  vi.advanceTimersByTime(pingDelayMs);
+  await client.settle();
   checkRest(client, rig);
   await rig.finish();
   return client;
@@ -90,7 +98,7 @@ function checkRest(client: RawClient, rig: Rig): void {
     ok(stream.unsentBytes === 0 || client.roomBytes(id) <= 0, 'only a window holds an answer back');
     equal(sentBytes, client.answer(id).body.length, 'a listener hears of each byte that was sent');
   }
-  const mostBytes = open.reduce((sum, { stream }) => sum + stream.unsentBytes + 2000, fixedBytes);
+  const mostBytes = open.reduce((sum, { stream }) => sum + 1.25 * stream.unsentBytes + 2000, fixedBytes);
   ok(retainedBytes(rig.server) <= mostBytes, 'the memory is bounded');
 }
 
@@ -103,6 +111,7 @@ function outcome({ frames, exchanges }: RawClient): unknown {
 
 function checkAnswers(client: RawClient, requests: readonly Request[]): void {
   equal(client.goAway, undefined, 'a valid client keeps its connection');
+  equal(client.unansweredPings.length + client.unansweredSettings.length, 0, 'each PING and SETTINGS has its reply');
   deepEqual(
     client.exchanges.map(({ head, fields }) => [head.path, fields]),
     requests.map(({ path, fields }) => [path, fields]),

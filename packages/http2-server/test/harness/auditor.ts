@@ -20,11 +20,11 @@ export class Answer {
 export class Auditor {
   readonly frames: Frame[] = [];
   goAway: { readonly lastId: number; readonly code: number; readonly text: string } | undefined;
+  readonly unansweredSettings: Buffer[] = [];
+  readonly unansweredPings: Buffer[] = [];
   readonly fromServer = new FrameCutter();
   private readonly fromClient = new FrameCutter(preface.length);
   private readonly answers = new Map<number, Answer>();
-  private readonly unansweredSettings: Buffer[] = [];
-  private readonly unansweredPings: Buffer[] = [];
   private lastId = 0;
   private windowBytes = 65_535;
   private initialWindowBytes = 65_535;

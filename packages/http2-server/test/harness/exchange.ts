@@ -9,9 +9,9 @@ export const okTrailers = encodeHeaders({ result: 'fine' });
 
 /**
  * The handler's side of one stream. It records what it hears, and does what the path says:
- * `/echo` answers with the complete body and trailers, `/mirror` sends each piece back at once, `/bytes/N` answers with a pattern before
- * the request is complete, `/reset` resets at the first byte, `/hold` gives no window, `/close` and `/destroy` end the connection. Any
- * other path waits for the test.
+ * `/echo` answers with the complete body and trailers, `/mirror` sends each piece back at once, `/mirror/crumbs` does so in many
+ * writes, `/bytes/N` answers with a pattern before the request is complete, `/reset` resets at the first byte, `/hold` gives no window,
+ * `/close` and `/destroy` end the connection. Any other path waits for the test.
  */
 export class Exchange implements RequestListener {
   readonly stream: Http2Stream;
@@ -30,7 +30,7 @@ export class Exchange implements RequestListener {
     this.id = (stream as Stream).id;
     const bytes = /^\/bytes\/(\d{1,7})$/u.exec(head.path)?.[1];
     if (bytes !== undefined) this.answer(pattern(Number(bytes)));
-    if (head.path === '/mirror') stream.respond(okHeaders);
+    if (head.path.startsWith('/mirror')) stream.respond(okHeaders);
     if (head.path === '/hold') stream.holdWindow();
     if (head.path === '/close') stream.connection.close();
     if (head.path === '/destroy') stream.connection.destroy();
@@ -55,6 +55,8 @@ export class Exchange implements RequestListener {
     const piece = Buffer.from(bytes.subarray(from, to));
     this.pieces.push(piece);
     if (this.head.path === '/mirror') this.stream.write(piece);
+    if (this.head.path === '/mirror/crumbs')
+      for (let at = 0; at < piece.length; at += 37) this.stream.write(piece.subarray(at, at + 37));
     if (this.head.path === '/reset') this.stream.reset();
   }
 
@@ -63,7 +65,7 @@ export class Exchange implements RequestListener {
     this.isComplete = true;
     this.trailers = trailers && fieldsOf(trailers);
     if (this.head.path === '/echo') this.answer(this.body);
-    if (this.head.path === '/mirror') this.stream.end();
+    if (this.head.path.startsWith('/mirror')) this.stream.end();
   }
 
   sent(bytes: number): void {
