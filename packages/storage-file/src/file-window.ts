@@ -2,6 +2,8 @@ import { isFailure } from '@quorate/interface';
 import type { Disk, Failure } from '@quorate/interface';
 
 const windowBytes = 262_144;
+/** Room for the header after a large batch. Without it a whole window would be read for the header, and again with its batch. */
+const beyondBytes = 4096;
 
 /** Reads a file from front to back in large pieces. */
 export interface FileWindow {
@@ -17,7 +19,7 @@ export function createFileWindow(disk: Disk, file: number): FileWindow {
     at(offset, bytes, done): void {
       const from = offset - start;
       if (from >= 0 && from + bytes <= held.length) return done(held.subarray(from, from + bytes));
-      disk.read(file, offset, Math.max(bytes, windowBytes), (data) => {
+      disk.read(file, offset, Math.max(bytes + beyondBytes, windowBytes), (data) => {
         if (isFailure(data)) return done(data);
         start = offset;
         held = new Uint8Array(data.buffer, data.byteOffset, data.length) as Uint8Array<ArrayBuffer>;

@@ -63,6 +63,18 @@ function reportDisk() {
   else console.log('read from the disk: not measured, because dd cannot bypass the page cache here');
 }
 
+function end() {
+  for (const child of children) child.kill('SIGKILL');
+  rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+}
+
+for (const signal of ['SIGINT', 'SIGTERM']) {
+  process.on(signal, () => {
+    end();
+    process.exit(130);
+  });
+}
+
 try {
   let member = start();
   await member('open', { options: { ...first, limits: { snapshotGrowthBytes: 2 ** 40 } } });
@@ -86,6 +98,5 @@ try {
   await member('close');
   reportDisk();
 } finally {
-  for (const child of children) child.kill('SIGKILL');
-  rmSync(folder, { recursive: true, force: true });
+  end();
 }

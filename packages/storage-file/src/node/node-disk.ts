@@ -127,7 +127,8 @@ class NodeDisk implements Disk {
 
   read(file: number, offset: number, bytes: number, done: (data: Uint8Array | Failure) => void): void {
     const open = this.#file(file);
-    const buffer = new Uint8Array(bytes);
+    // Not zeroed first, because only the part that the read fills is handed out.
+    const buffer = new Uint8Array(Buffer.allocUnsafeSlow(bytes).buffer, 0, bytes);
     open.pending++;
     let held = 0;
     const next = (): void =>
