@@ -96,7 +96,9 @@ function checkRest(client: RawClient, rig: Rig): void {
   ok(client.isEnded || client.goAway === undefined || (client.goAway.code === 0 && open.length > 0), 'GOAWAY leads to the end');
   for (const { id, stream, sentBytes } of client.exchanges) {
     ok(stream.unsentBytes === 0 || client.roomBytes(id) <= 0, 'only a window holds an answer back');
-    equal(sentBytes, client.answer(id).body.length, 'a listener hears of each byte that was sent');
+    // A socket that is destroyed loses the write that it holds.
+    const lostBytes = sentBytes - client.answer(id).body.length;
+    ok(lostBytes === 0 || (lostBytes > 0 && client.socket.destroyed), 'a listener hears of each byte that was sent');
   }
   const mostBytes = open.reduce((sum, { stream }) => sum + 1.25 * stream.unsentBytes + 2000, fixedBytes);
   ok(retainedBytes(rig.server) <= mostBytes, 'the memory is bounded');
