@@ -128,6 +128,17 @@ describe('the tree of keys', () => {
     );
   });
 
+  test('keeps a few strangers apart from the family at whose ends they lie', () => {
+    const tree = new KeyTree();
+    const texts = (stem: string, from: number, count: number): string[] =>
+      Array.from({ length: count }, (_, i) => stem.repeat(20) + String(from + i).padStart(10, '0'));
+    const all = [texts('k', 1000, 1000), texts('a', 9000, 3), texts('z', 0, 3), texts('k', 0, 200), texts('k', 5000, 200)].flat();
+    for (const text of all) add(tree, Buffer.from(text));
+    const seen: string[] = [];
+    tree.scan(new Uint8Array(0), undefined, ({ key }) => seen.push(Buffer.from(key).toString()) > 0);
+    expect(seen).toEqual(all.sort());
+  });
+
   test('holds what a sorted set holds, in its order', () => {
     fc.assert(
       fc.property(fc.array(round, { minLength: 1, maxLength: 6 }), fc.integer({ min: 0, max: 12_000 }), (rounds, pivot) => {
