@@ -27,6 +27,15 @@ export class FrameReader {
   }
 
   read(chunk: Buffer): void {
+    try {
+      this.cut(chunk);
+    } finally {
+      // An idle or broken connection must not keep its last chunk alive.
+      this.frame.bytes = nothing;
+    }
+  }
+
+  private cut(chunk: Buffer): void {
     let at = 0;
     while (this.prefaceBytes < preface.length && at < chunk.length) {
       if (chunk[at++] !== preface[this.prefaceBytes++]) throw new ConnectionFault(ErrorCode.protocolError, 'a wrong preface');
@@ -39,8 +48,6 @@ export class FrameReader {
       at = end;
     }
     if (at < chunk.length) this.hold(chunk, at);
-    // An idle connection must not keep its last chunk alive.
-    this.frame.bytes = nothing;
   }
 
   // Adds to the incomplete frame, and returns the offset behind the bytes that belong to it.

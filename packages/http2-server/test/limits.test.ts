@@ -190,6 +190,15 @@ describe('a client loses its connection, and nobody else does, for', () => {
   });
 });
 
+test('a connection that lingers after a fault does not keep the read in which it came', async () => {
+  const rig = startRig();
+  const client = await rig.connect();
+  const bytesBefore = retainedBytes(rig.server);
+  await client.send(data(1, pattern(60_000)));
+  expect([client.goAway?.code, client.socket.destroyed]).toEqual([Code.protocol, false]);
+  expect(retainedBytes(rig.server) - bytesBefore).toBeLessThan(1000);
+});
+
 describe('a client that sends and never reads', () => {
   test.each<[string, (client: RawClient) => Buffer]>([
     ['pings', () => ping],
