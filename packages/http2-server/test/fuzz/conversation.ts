@@ -1,4 +1,4 @@
-import { BlockEncoder, post, type Field } from '../harness/block-encoder.ts';
+import { BlockEncoder, plainBlock, post, type Field } from '../harness/block-encoder.ts';
 import { Flag, frame, padded, pattern, ping, preface, reset, Setting, settings, settingsAck } from '../harness/frames.ts';
 import { windowUpdate, words } from '../harness/frames.ts';
 import type { Dice } from './dice.ts';
@@ -23,10 +23,13 @@ export class Conversation {
   private readonly open = new Set<Request>();
   /** Few lists, so that blocks repeat. */
   private readonly lists: Field[][];
+  /** Where it is set, all requests have this one field, whose value changes at times. Then equal blocks have different meanings. */
+  private token: Field | undefined;
 
   constructor(dice: Dice, paths: readonly string[]) {
     this.dice = dice;
     this.lists = Array.from({ length: 1 + dice.below(4) }, () => Array.from({ length: dice.below(4) }, () => this.field()));
+    this.token = dice.oneIn(4) ? this.field() : undefined;
     this.frames.push(this.settings(), settingsAck);
     for (let moves = 5 + dice.below(40); moves > 0; moves--) {
       const kind = dice.below(10);
@@ -40,16 +43,21 @@ export class Conversation {
 
   private begin(kind: string): void {
     const { dice } = this;
-    const path = kind === '/bytes' ? `/bytes/${dice.size(100_000)}` : kind;
+    const path = kind === '/bytes' ? `/bytes/${dice.oneIn(3) ? dice.below(100_000) : dice.size(1000)}` : kind;
     const id = (this.requests.at(-1)?.id ?? -1) + dice.pick([2, 2, 2, 6]);
     const body = pattern(dice.size(40_000), id);
-    const fields = [...dice.pick(this.lists)];
+    if (this.token !== undefined && dice.oneIn(3)) this.token = this.field();
+    const fields = this.token === undefined ? [...dice.pick(this.lists)] : [this.token];
     if (dice.oneIn(6)) fields.push(dice.oneIn(2) ? this.field() : ['content-length', `${body.length}`]);
     const request = { id, path, fields, body, sentBytes: 0, isCanceled: false };
     const isComplete = body.length === 0 && dice.oneIn(2);
     this.requests.push(request);
     if (!isComplete) this.open.add(request);
-    this.block(id, post(path, ...fields), isComplete ? Flag.endStream : 0);
+    const block =
+      this.token === undefined
+        ? this.encoded(post(path, ...fields))
+        : Buffer.concat([plainBlock(post(path)), this.encoder.encode(fields, { literal: 'indexing' })]);
+    this.block(id, block, isComplete ? Flag.endStream : 0);
   }
 
   private continue(request: Request): void {
@@ -61,15 +69,19 @@ export class Conversation {
     const flags = ending === 'now' ? Flag.endStream : 0;
     if (dice.oneIn(5)) this.frames.push(frame('data', id, padded(piece, dice.size(255)), flags | Flag.padded));
     else this.frames.push(frame('data', id, piece, flags));
-    if (ending === 'trailers') this.block(id, (request.trailers = [this.field()]), Flag.endStream);
+    if (ending === 'trailers') this.block(id, this.encoded((request.trailers = [this.field()])), Flag.endStream);
     if (ending !== 'later') this.open.delete(request);
   }
 
-  private block(id: number, fields: readonly Field[], endFlag: number): void {
+  private encoded(fields: readonly Field[]): Buffer {
     const { dice, encoder } = this;
     const sizes = dice.oneIn(10) ? [dice.size(4096), dice.pick([4096, 300])].toSorted((a, b) => a - b) : [];
     const style = { literal: dice.pick(['indexing', 'indexing', 'plain', 'never'] as const), isHuffman: dice.oneIn(2) };
-    const block = Buffer.concat([...sizes.map((bytes) => encoder.resize(bytes)), encoder.encode(fields, style)]);
+    return Buffer.concat([...sizes.map((bytes) => encoder.resize(bytes)), encoder.encode(fields, style)]);
+  }
+
+  private block(id: number, block: Buffer, endFlag: number): void {
+    const { dice } = this;
     const [first = block, ...others] = dice.oneIn(5) ? dice.cut(block) : [block];
     const flags = endFlag | dice.pick([0, 0, 0, Flag.padded, Flag.priority, Flag.padded | Flag.priority]);
     const payload = (flags & Flag.priority) === 0 ? first : Buffer.concat([words(0), Buffer.of(7), first]);
@@ -97,7 +109,7 @@ export class Conversation {
   private settings(): Buffer {
     const { dice } = this;
     const choices = [
-      [Setting.window, dice.size(200_000)],
+      [Setting.window, dice.pick([dice.size(70_000), 200_000])],
       [Setting.frameSize, 16_384 + dice.size(100_000)],
       [Setting.tableSize, dice.size(8192)],
       [99, 1],
