@@ -13,7 +13,7 @@ const host = nodeHost();
 export function nativeClient(endpoints: readonly string[], inFlight: number): Client {
   return createClient({
     endpoints,
-    transport: tcpTransport({ listen: [] }),
+    transport: tcpTransport({ listen: [], crc32: host.crc32 }),
     codec: runtimeCodec,
     host,
     maxInFlight: Math.max(inFlight, 1024),

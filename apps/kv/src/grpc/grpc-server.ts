@@ -102,7 +102,8 @@ export class GrpcServer implements RpcServer, CallOwner, StreamOwner {
   }
 
   hand(call: UnaryCall): void {
-    if (this.turn.length === 0) this.host.endOfTurn(this.handOver);
+    // Right after the read, so that the replica finds the calls of all connections at the end of this turn, and not of the next.
+    if (this.turn.length === 0) process.nextTick(this.handOver);
     this.turn.push(call);
   }
 

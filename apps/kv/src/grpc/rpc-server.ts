@@ -2,7 +2,7 @@ import type { AnswerStream } from '@quorate/replica';
 import type { RpcStatus } from './rpc-status.ts';
 
 /**
- * Speaks gRPC with clients, independent of the methods. Calls are handed over and answered in batches, one per turn of the event loop, so
+ * Speaks gRPC with clients, independent of the methods. Calls are handed over and answered in batches, so
  * that different kinds of servers, with callbacks per stream or with whole reads, fit the same interface.
  */
 export interface RpcServer {

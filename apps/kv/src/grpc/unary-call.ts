@@ -21,7 +21,7 @@ export interface CallOwner {
   connectionOf(stream: WireStream): Connection | undefined;
   /** Counts bytes of incomplete messages, or fewer of them. Returns false where there are too many. */
   countIncomplete(bytes: number): boolean;
-  /** Queues a call, to be handled at the end of the turn. */
+  /** Queues a call, to be handled once the bytes of this read are parsed. */
   hand(call: UnaryCall): void;
   /** Answers with a failure, at once or after a delay. */
   refuse(stream: WireStream, failure: RpcStatus): void;
