@@ -25,11 +25,11 @@ export const defaultSyncLimits: SyncLimits = { slowMs: 2, stallMs: 50, fastMs: 1
 
 const recentCount = 64;
 /**
- * The weight of the newest sync in the moving average, and the largest value that counts for it, in units of `slowMs`: a single slow sync
- * may be the fault of another process.
+ * The weight of the newest sync in the moving average, and the largest value that counts for it, in units of `slowMs`: on a busy machine
+ * some syncs are slow only because this process waits for a core, and the pool would add to such waits.
  */
 const weight = 1 / 32;
-const outlier = 8;
+const outlier = 2;
 
 /** Creates a gauge in mode `inline`: the first syncs belong to the start, when no heartbeat is due. */
 export function createSyncGauge(limits: SyncLimits = defaultSyncLimits): SyncGauge {

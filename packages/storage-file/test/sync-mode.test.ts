@@ -32,6 +32,15 @@ describe('where syncs run', () => {
     expect(gauge.mode).toBe('inline');
   });
 
+  it('stays in the loop where every fifth sync waits for a core', () => {
+    const { gauge, syncs } = clocked();
+    for (let i = 0; i < 100; i++) {
+      syncs(4, 0.8);
+      syncs(1, 10);
+      expect(gauge.mode).toBe('inline');
+    }
+  });
+
   it('leaves the loop when syncs are slow on average', () => {
     const { gauge, syncs } = clocked();
     syncs(100, 0.3);
