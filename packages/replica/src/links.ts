@@ -59,6 +59,7 @@ export class Links<M> {
   private hasBegun = false;
   private ending: { readonly link: LinkId; readonly reason: string }[] = [];
   private unflushed = false;
+  private postponed = false;
 
   constructor(parts: { member: Member<M>; desk: AdmissionDesk<M>; book: LifeBook<M> }) {
     const { member, desk, book } = parts;
@@ -339,6 +340,8 @@ export class Links<M> {
 
   /** Called once per turn. */
   proceed(now: number): void {
+    this.unflushed ||= this.postponed;
+    this.postponed = false;
     this.introductions.proceed(now);
     this.gossip.proceed(now);
     this.watch.proceed(now);
@@ -346,6 +349,15 @@ export class Links<M> {
 
   nextDeadlineMs(): number {
     return Math.min(this.introductions.nextDeadlineMs(), this.gossip.nextDeadlineMs(), this.watch.deadlineMs);
+  }
+
+  /** Sends like `sendCore`, but the frames may stay in the transport's queues until the next turn. */
+  sendCoreLater(send: Send<M>): void {
+    const { unflushed } = this;
+    this.sendCore(send);
+    this.unflushed = unflushed;
+    this.postponed = true;
+    this.member.request();
   }
 
   /** Hands queued frames to the network. */

@@ -1,5 +1,5 @@
 import { at, ConsensusError, invariant } from '@quorate/interface';
-import type { ConsensusErrorCode, Forward, LinkId, RejectReason, Unprepared } from '@quorate/interface';
+import type { ConsensusErrorCode, Forward, Index, LinkId, RejectReason, Unprepared } from '@quorate/interface';
 import type { Apply } from './apply.ts';
 import type { ClusterClock } from './cluster-clock.ts';
 import { CommandSlab } from './command-slab.ts';
@@ -70,6 +70,8 @@ export class Proposals<M> {
   private readonly batch = new SequenceList();
   private runs: OpenRun[] = [];
   private nextId = 1;
+  /** No command of another member lies above this index. */
+  private forwardedUpTo: Index = 0;
   /** After a refusal no command is handed over before this time, unless the leader changes. */
   private holdUntilMs = 0;
   /** True once the present leader has said that it is not ready. */
@@ -277,7 +279,14 @@ export class Proposals<M> {
     this.parts.forwarding.trim(waiters.lowest);
   }
 
-  appended(first: number, count: number): void {
+  /** True where this leader is about to answer callers, and no other member is: the others can then learn of the commit afterwards. */
+  isOnlyOneToAnswer(commit: Index): boolean {
+    const { member, apply } = this.parts;
+    return member.leading && this.waiters.pending > 0 && commit > apply.applied && this.forwardedUpTo <= apply.applied;
+  }
+
+  appended(first: number, count: number, index: Index): void {
+    if (this.runs.some(({ own }) => own === undefined)) this.forwardedUpTo = index + count - 1;
     this.report(first, count, undefined);
   }
 

@@ -249,11 +249,14 @@ export class Turn<M> {
       this.lastWrite = number;
       if (write.snapshotMark !== undefined) snapshots.marked(write.snapshotMark, number);
     }
-    for (const send of effects.sends) links.sendCore(send);
+    const answersFirst = write === undefined && proposals.isOnlyOneToAnswer(effects.commit.index);
+    for (const send of effects.sends)
+      if (answersFirst && send.lane === 'log' && send.entries.length === 0) links.sendCoreLater(send);
+      else links.sendCore(send);
     for (const { link, reason, orderly } of effects.closes)
       if (orderly === true) this.parting.begin(link, reason, member.now());
       else links.endLater(link, reason);
-    for (const { first, count } of effects.appended) proposals.appended(first, count);
+    for (const { first, count, index } of effects.appended) proposals.appended(first, count, index);
     for (const { first, count, reason } of effects.rejected) proposals.rejected(first, count, reason);
     for (const result of effects.reads) reads.found(result);
     for (const fetch of effects.fetches)

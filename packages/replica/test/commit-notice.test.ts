@@ -1,0 +1,36 @@
+import { encodeText } from '@quorate/interface';
+import { expect, test } from 'vitest';
+import { Cluster } from './fixtures/cluster.ts';
+import { lineKind } from './fixtures/line-core.ts';
+
+/** The order in which a leader hands its first notice of a commit to the network, and answers its own caller. */
+function orderAtLeader(withForwarded: boolean): string[] {
+  const cluster = new Cluster(lineKind).start();
+  const leader = cluster.elected();
+  const { network, world } = cluster;
+  const order: string[] = [];
+  let isQueued = false;
+  const { filter } = network;
+  network.filter = (from, to, frame, lane) => {
+    isQueued ||= from === `m${leader.id}` && Buffer.from(frame).includes('"commit"');
+    return filter(from, to, frame, lane);
+  };
+  network.onFlush = (url) => {
+    if (url === `m${leader.id}` && isQueued && !order.includes('notice')) order.push('notice');
+  };
+  leader.replica.submit(encodeText('set a 1'), world.nowMs + 5000, () => order.push('answer'));
+  if (withForwarded) cluster.submit(cluster.follower(), 'set b 1');
+  const beganMs = world.nowMs;
+  world.until(() => order.length === 2, 'the answer and the notice');
+  // Neither has waited for a heartbeat.
+  expect(world.nowMs - beganMs).toBeLessThan(5);
+  return order;
+}
+
+test('a leader answers its own callers before it tells the others of the commit', () => {
+  expect(orderAtLeader(false)).toEqual(['answer', 'notice']);
+});
+
+test('a member that has callers to answer is told at once', () => {
+  expect(orderAtLeader(true)).toEqual(['notice', 'answer']);
+});
