@@ -71,6 +71,8 @@ export interface CoreLimits {
   readonly windowMessages: number;
   /** Committed payloads kept in memory for peers and apply; uncommitted ones are never evicted. */
   readonly memoryBytes: number;
+  /** A smaller limit that replaces `memoryBytes` while all of them are applied. Absent: none. */
+  readonly appliedBytes?: number;
   /** The most payload in one message; a single larger entry still travels alone. */
   readonly messageBytes: number;
   /** Bytes of log kept below a new snapshot for followers that lag a little. */

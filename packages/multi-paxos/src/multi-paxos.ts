@@ -1,6 +1,6 @@
 import { invariant } from '@quorate/interface';
 import type { Core, CoreInput, CoreKind, CoreSetup, CoreStatus, Effects, EntryBatch, LinkId, MemberId } from '@quorate/interface';
-import { configAt, failForwards, giveWithheld, onReadReply, passTime, refuse, send } from '@quorate/replicated-log';
+import { configAt, failForwards, giveWithheld, keptBytes, onReadReply, passTime, refuse, send } from '@quorate/replicated-log';
 import { noteLearned, onAccept, onAccepted, onHeartbeatResponse, sendAccepted } from './acceptance.ts';
 import { encodePromised } from './ballot.ts';
 import { onElectionTimeout } from './canvass.ts';
@@ -152,7 +152,8 @@ function drain(state: MultiPaxosState, now: number): Effects<MultiPaxosMessage> 
   runQuorumReads(state);
   if (!state.isVoter && (state.commitIndex > before || state.learnedNow)) tellLearned(state);
   const write = takeWrite(state, state.promiseChanged ? encodePromised(state.promised) : undefined);
-  evictPayloads(state.log, durableUpTo(state), state.limits.memoryBytes);
+  const evictable = durableUpTo(state);
+  evictPayloads(state.log, evictable, keptBytes(state, evictable));
   return endTurn(state, write);
 }
 

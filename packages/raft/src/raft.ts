@@ -4,6 +4,7 @@ import {
   cachedRun,
   configAt,
   evictPayloads,
+  keptBytes,
   failForwards,
   giveWithheld,
   notePersisted,
@@ -151,7 +152,8 @@ function drain(state: RaftState, now: number): Effects<RaftMessage> {
     sendVoteRequests(state);
     sendAck(state);
   }
-  evictPayloads(state.log, Math.min(state.commitIndex, state.durableIndex), state.limits.memoryBytes);
+  const evictable = Math.min(state.commitIndex, state.durableIndex);
+  evictPayloads(state.log, evictable, keptBytes(state, evictable));
   return endTurn(state, write);
 }
 

@@ -117,6 +117,8 @@ export function fittingLimits(given?: GivenLimits): ReplicaLimits {
       windowBytes,
       windowMessages: 512,
       memoryBytes: 2 * windowBytes,
+      // A caller who sets `memoryBytes` gets that much.
+      appliedBytes: larger(2 * mib, given?.core?.memoryBytes),
       messageBytes: pieceBytes,
       tailBytes: 2 * windowBytes,
     },

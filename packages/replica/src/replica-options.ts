@@ -129,6 +129,7 @@ const limitRules = (defaults: ReplicaLimits): OptionRules<ReplicaLimits> => ({
           windowBytes: countOrNone,
           windowMessages: countOrNone,
           memoryBytes: countOrNone,
+          appliedBytes: countOrNone,
           messageBytes: countOrNone,
           tailBytes: countOrNone,
         },

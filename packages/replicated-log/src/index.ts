@@ -19,6 +19,7 @@ export {
   truncateLog,
 } from './entry-log.ts';
 export type { EntryLog, EpochStart } from './entry-log.ts';
+export { keptBytes } from './kept-bytes.ts';
 export { cachedBatch, cachedRun, collectEntries, evictPayloads, firstCached, offsetAfter, tailStart } from './log-cache.ts';
 export { passTime } from './time.ts';
 export { diskHangs } from './disk-hangs.ts';

@@ -5,6 +5,7 @@ import {
   configAt,
   epochAt,
   evictPayloads,
+  keptBytes,
   giveWithheld,
   noteGrant,
   notePersisted,
@@ -147,7 +148,8 @@ function drain(state: ZabState, now: number): Effects<ZabMessage> {
     sendAcks(state);
   }
   sendNotifications(state);
-  evictPayloads(state.log, Math.min(state.commitIndex, state.durableIndex), state.limits.memoryBytes);
+  const evictable = Math.min(state.commitIndex, state.durableIndex);
+  evictPayloads(state.log, evictable, keptBytes(state, evictable));
   return endTurn(state, write);
 }
 
