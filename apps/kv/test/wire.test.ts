@@ -60,3 +60,16 @@ test.each([
 test('a status text is percent-encoded as gRPC wants it', () => {
   expect(rpcStatus(2, 'plain text, 100 % ü\n').trailers['grpc-message']).toBe('plain text, 100 %25 %C3%BC%0A');
 });
+
+test('an opening is shared only between messages of one revision, length and term', () => {
+  const header = new HeaderWriter('ffffffffffffffff', 1);
+  expect(header.sharedOpening(5, 10)).toBe(header.sharedOpening(5, 10));
+  for (const [revision, bytes, term] of [
+    [6, 10, 0],
+    [6, 11, 0],
+    [6, 11, 3],
+  ] as const) {
+    header.setTerm(term);
+    expect(header.sharedOpening(revision, bytes)).toEqual(header.opening(revision, bytes, 0));
+  }
+});

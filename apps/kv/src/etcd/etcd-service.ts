@@ -198,7 +198,7 @@ export class EtcdService {
     this.refreshTerm();
     let bytes = 0;
     for (const piece of pieces) bytes += piece.length;
-    stream.send([this.header.opening(revision, bytes, 0), ...pieces]);
+    stream.send([this.header.sharedOpening(revision, bytes), ...pieces]);
   }
 
   fail(call: RpcCall, failure: RpcStatus): void {

@@ -10,6 +10,7 @@ const longestCopyBytes = 16_384;
 export class HeaderWriter {
   private readonly identity: Uint8Array;
   private term = 0;
+  private shared: { readonly revision: number; readonly bodyBytes: number; readonly opening: Uint8Array } | undefined;
 
   /** `clusterId`: 16 hexadecimal digits. */
   constructor(clusterId: string, memberId: number) {
@@ -18,7 +19,9 @@ export class HeaderWriter {
 
   /** Sets the term; a lower one than before is ignored. */
   setTerm(term: number): void {
-    if (term > this.term) this.term = term;
+    if (term <= this.term) return;
+    this.term = term;
+    this.shared = undefined;
   }
 
   /**
@@ -31,6 +34,13 @@ export class HeaderWriter {
     const frame = this.opening(revision, bodyBytes, bodyBytes);
     frame.set(bodyOffset === 0 ? body : body.subarray(bodyOffset), frame.length - bodyBytes);
     return [frame, undefined];
+  }
+
+  /** An `opening` without room, which must not be changed: the events of many watchers begin with the same one. */
+  sharedOpening(revision: number, bodyBytes: number): Uint8Array {
+    if (this.shared?.revision !== revision || this.shared.bodyBytes !== bodyBytes)
+      this.shared = { revision, bodyBytes, opening: this.opening(revision, bodyBytes, 0) };
+    return this.shared.opening;
   }
 
   /** Builds the beginning of such a frame: everything before a body of `bodyBytes`, with room for `roomBytes` of the body. */
