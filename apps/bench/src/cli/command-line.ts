@@ -61,7 +61,7 @@ const commands: Readonly<Record<CommandName, Command>> = {
       'Keys of 256 bytes, values of 1 KiB, three members each, everything synced. Ours through the native client and through gRPC,',
       'etcd through the fastest client there is. Needs etcd in the PATH (Debian: etcd-server, and etcd-client for check perf).',
       'With --all, long-lived clusters take turns in short slices, and each figure is held against its bar. That needs Linux, and takes',
-      'about 17 minutes. Programs that no flag names are those that the interop tests of a checkout installed, else those in the PATH.',
+      'about 20 minutes. Programs that no flag names are those that the interop tests of a checkout installed, else those in the PATH.',
       exits,
       '',
       'Example: quorate-bench versus --repeats 20 --json versus.json',

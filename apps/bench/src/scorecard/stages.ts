@@ -38,17 +38,20 @@ function side(name: string, cluster: ClusterName, load: LoadShape, warmUpSeconds
   return { name, cluster, load, warmUpSeconds };
 }
 
-/** Everything that is measured in slices. Go needs no time to compile its code, Node some seconds, and three JVMs on few cores much. */
+/**
+ * Everything that is measured in slices. Go needs no time to compile its code. Node optimises code that runs once in a turn only after
+ * thousands of turns, and three JVMs on few cores take as long.
+ */
 export const stages: readonly Stage[] = [
   {
     name: 'puts',
     isFilled: true,
     sliceFactor: 1,
     sides: [
-      side('Quorate, native', 'quorate', puts(64, native), 4),
-      side('Quorate, gRPC', 'quorate', puts(64, 1), 4),
+      side('Quorate, native', 'quorate', puts(64, native), 20),
+      side('Quorate, gRPC', 'quorate', puts(64, 1), 12),
       side('Quorate, native, 1024 in flight', 'quorate', puts(1024, native)),
-      side('etcd, 1 connection', 'etcd', puts(64, 1)),
+      side('etcd, 1 connection', 'etcd', puts(64, 1), 4),
       side('etcd, 8 connections', 'etcd', puts(64, 8), 1),
       side('etcd, 1 connection to each member', 'etcd', { kind: 'put', inFlight: 64, connections: 3, at: 'all' }, 1),
     ],
@@ -58,8 +61,8 @@ export const stages: readonly Stage[] = [
     isFilled: false,
     sliceFactor: 0.5,
     sides: [
-      side('Quorate, native, one put', 'quorate', puts(1, native), 8),
-      side('Quorate, gRPC, one put', 'quorate', puts(1, 1), 6),
+      side('Quorate, native, one put', 'quorate', puts(1, native), 26),
+      side('Quorate, gRPC, one put', 'quorate', puts(1, 1), 14),
       side('etcd, one put', 'etcd', puts(1, 1)),
     ],
   },
@@ -68,7 +71,7 @@ export const stages: readonly Stage[] = [
     isFilled: true,
     sliceFactor: 0.5,
     sides: [
-      side('Quorate, gets, 256 connections', 'quorate', gets(256), 3),
+      side('Quorate, gets, 256 connections', 'quorate', gets(256), 8),
       side('etcd, gets, 256 connections', 'etcd', gets(256), 1),
       side('Quorate, gets, 8 connections', 'quorate', gets(8)),
       side('etcd, gets, 8 connections', 'etcd', gets(8), 1),
@@ -78,7 +81,7 @@ export const stages: readonly Stage[] = [
     name: 'watchers',
     isFilled: false,
     sliceFactor: 0.75,
-    sides: [side('Quorate, watchers', 'quorate', { kind: 'watch' }), side('etcd, watchers', 'etcd', { kind: 'watch' })],
+    sides: [side('Quorate, watchers', 'quorate', { kind: 'watch' }, 8), side('etcd, watchers', 'etcd', { kind: 'watch' })],
   },
   {
     name: 'leases',
@@ -92,23 +95,23 @@ export const stages: readonly Stage[] = [
     isFilled: true,
     sliceFactor: 1,
     sides: [
-      side('Quorate, TCP', 'quorate', puts(64, native), 3),
-      side('Quorate, TCP, second cluster', 'twin', puts(64, native), 3),
-      side('Quorate, ZeroMQ', 'zeromq', puts(64, native), 3),
+      side('Quorate, TCP', 'quorate', puts(64, native), 16),
+      side('Quorate, TCP, second cluster', 'twin', puts(64, native), 16),
+      side('Quorate, ZeroMQ', 'zeromq', puts(64, native), 16),
     ],
   },
   {
     name: 'http2',
     isFilled: true,
     sliceFactor: 0.75,
-    sides: [side('Quorate, own HTTP/2', 'quorate', puts(64, 1), 3), side('Quorate, node:http2', 'node-http2', puts(64, 1), 3)],
+    sides: [side('Quorate, own HTTP/2', 'quorate', puts(64, 1), 12), side('Quorate, node:http2', 'node-http2', puts(64, 1), 12)],
   },
   {
     name: 'zookeeper',
     isFilled: false,
     sliceFactor: 0.75,
     sides: [
-      side('Quorate, setData', 'lock', { kind: 'setData' }, 4),
+      side('Quorate, setData', 'lock', { kind: 'setData' }, 10),
       side('ZooKeeper, setData', 'zookeeper', { kind: 'setData' }, 30),
       side('Quorate, getData', 'lock', { kind: 'getData' }),
       side('ZooKeeper, getData', 'zookeeper', { kind: 'getData' }, 6),

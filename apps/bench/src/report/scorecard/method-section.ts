@@ -26,6 +26,7 @@ const checkPerf =
 export function methodSection({ parts, rounds, sliceMs }: Scorecard): Section {
   const sentences = [
     `The clusters of a stage are started once and warmed up. In each of ${counted(rounds, 'round')} every side gets one slice of load, in an order drawn by lot, while the other clusters idle.`,
+    'Warming up takes up to 40 s for ours and for ZooKeeper, whose code is compiled while it runs; before that both are slower. etcd gets a few seconds.',
     'After a slice the bench waits until that cluster is quiet. The CPU of late work, such as snapshots and garbage collection, is charged to that side, shared among its slices, and lengthens them by that CPU time divided by the cores. Writes that the kernel finishes later are charged to nobody.',
     'Members have default flags; the stores have a quota of 8 GiB. A store is compacted between slices once its history has as many versions as it has keys. Compaction is measured for neither product.',
     'The ratio of a row is the Hodges–Lehmann estimate over its rounds, and the interval comes from signed ranks. No round is left out.',
