@@ -17,7 +17,7 @@ import { UnreadAnswers } from './unread-answers.ts';
 import type { WireHandler, WireServer, WireStream } from './wire.ts';
 
 // Longer than the pause between the calls of a busy client, and far shorter than the seconds that clients wait for a keep-alive.
-const pingDelayMs = 250;
+const pingDelayMs = 500;
 
 const wrongMethod = wireHeaders({ ':status': 405 });
 const wrongType = wireHeaders({ ':status': 415 });
