@@ -80,7 +80,7 @@ export function readPlan(args) {
   const wanted = choose('protocol', flags.protocols, protocols);
   const http2Server = flags['http2-server'];
   if (http2Server !== undefined && !http2Servers.includes(http2Server))
-    throw new Problem(`There is no HTTP/2 server called "${http2Server}".`, `name one of ${http2Servers.join(',')}.`);
+    throw new Problem(`There is no HTTP/2 server called "${String(http2Server)}".`, `name one of ${http2Servers.join(',')}.`);
   const runs = offered
     .filter(({ name }) => names.includes(name))
     .map((client) => ({
