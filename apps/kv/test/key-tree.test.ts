@@ -67,6 +67,45 @@ function* numbers({ first, count, step }: { first: number; count: number; step: 
   for (let i = 0; i < count; i++) yield (((first + i * step) % 12_000) + 12_000) % 12_000;
 }
 
+function discard(tree: KeyTree, key: Uint8Array): void {
+  const history = there(tree.find(key));
+  change(history, history.key, 0);
+  tree.adjustLive(history.key, -1);
+  tree.remove(history);
+}
+
+// Keys are texts of one byte per character here, so that `sort` orders them bytewise.
+const bytesOf = (text: string): Uint8Array => Buffer.from(text, 'latin1');
+const textOf = (key: Uint8Array): string => Buffer.from(key).toString('latin1');
+
+/** Fails unless the tree holds exactly `texts`, in their order, and knows the position of each of them and of each of `absent`. */
+function expectOrder(tree: KeyTree, texts: ReadonlySet<string>, absent: readonly string[]): void {
+  const seen: string[] = [];
+  tree.scan(new Uint8Array(0), undefined, ({ key }) => seen.push(textOf(key)) > 0);
+  let below = 0;
+  const misplaced = [...new Set([...texts, ...absent])].sort().filter((text) => {
+    const isRight = tree.countLive(new Uint8Array(0), bytesOf(text)) === below;
+    return texts.has(text) ? seen[below++] !== text || !isRight : !isRight;
+  });
+  expect({ misplaced: misplaced.slice(0, 3), size: seen.length }).toEqual({ misplaced: [], size: texts.size });
+}
+
+/** A tree that is filled as from a snapshot. */
+function restored(sorted: readonly string[]): KeyTree {
+  const tree = new KeyTree();
+  for (const key of sorted.map(bytesOf)) {
+    const history = new KeyHistory(key.length, tree.probe(key).hash);
+    change(history, key, 1);
+    tree.append(history, key);
+  }
+  return tree;
+}
+
+/** A stem of 32 times `fill` with another byte at `place`, and a number behind it. */
+function branchKey(fill: string, { place, byte }: { place: number; byte: string }, number: number): string {
+  return (fill.repeat(place) + byte).padEnd(32, fill) + String.fromCharCode(number >>> 8, number & 255);
+}
+
 describe('the tree of keys', () => {
   test('finds keys of any length, with much or nothing in common', () => {
     const part = fc.constantFrom('', 'k', 'kk', 'kkkkkkkkkkkkkkkkkkkkkkkk', 'a', 'z', '\0', '\u{7f}');
@@ -93,7 +132,6 @@ describe('the tree of keys', () => {
   test('orders and counts families of keys with long prefixes, which come and go', () => {
     const stem = fc.constantFrom('', 'k', 'k'.repeat(9), 'k'.repeat(40), `${'k'.repeat(20)}a`, '\0'.repeat(9), 'z'.repeat(1100));
     const family = fc.record({ round, stem, digits: fc.constantFrom(0, 5, 14), tail: fc.constantFrom('', '\0', '/end') });
-    const textOf = (key: Uint8Array): string => Buffer.from(key).toString('latin1');
     fc.assert(
       fc.property(fc.array(family, { minLength: 2, maxLength: 5 }), fc.nat(), (families, pick) => {
         const tree = new KeyTree();
@@ -105,10 +143,7 @@ describe('the tree of keys', () => {
             set.add(text);
           }
           for (const text of each.removes ? [...set].sort().slice(each.first, each.first + each.count) : []) {
-            const history = there(tree.find(Buffer.from(text)));
-            change(history, history.key, 0);
-            tree.adjustLive(history.key, -1);
-            tree.remove(history);
+            discard(tree, Buffer.from(text));
             set.delete(text);
           }
         }
@@ -137,6 +172,50 @@ describe('the tree of keys', () => {
     const seen: string[] = [];
     tree.scan(new Uint8Array(0), undefined, ({ key }) => seen.push(Buffer.from(key).toString()) > 0);
     expect(seen).toEqual(all.sort());
+  });
+
+  // A search skips the bytes that the keys of a node share. It can only go wrong at keys that leave the stem within those bytes, too deep
+  // for the heads to notice.
+  test.each(['\0', 'k', '\xff'])('places keys that branch off a long stem of %j at any depth', (fill) => {
+    const branch = fc.record({ place: fc.nat(31), byte: fc.constantFrom('\0', 'a', 'z', '\xff') });
+    const family = fc.record({
+      branch: fc.oneof(branch, fc.constant({ place: 0, byte: fill })),
+      first: fc.constantFrom(0, 500, 1000, 65_000),
+      count: fc.constantFrom(1, 3, 64, 65, 200),
+      step: fc.constantFrom(1, -1, 37),
+      next: fc.constantFrom('keep', 'keep', 'keep', 'drop lowest', 'drop highest', 'restore'),
+    });
+    const stems = Array.from({ length: 34 }, (_, length) => fill.repeat(length));
+    const absent = [...stems, ...stems.flatMap((stem) => ['\0', 'b', 'y', '\xff'].map((byte) => stem + byte))];
+    fc.assert(
+      fc.property(
+        fc.array(family, { minLength: 4, maxLength: 8 }),
+        fc.subarray(stems.slice(1), { maxLength: 2 }),
+        (families, cut) => {
+          let tree = new KeyTree();
+          const trunk = Array.from({ length: 260 }, (_, i) => branchKey(fill, { place: 0, byte: fill }, 600 + i));
+          const texts = new Set<string>();
+          const put = (text: string): void => {
+            texts.add(text);
+            add(tree, bytesOf(text));
+          };
+          trunk.forEach(put);
+          for (const { branch: where, first, count, step, next } of families) {
+            for (let i = 0; i < count; i++) put(branchKey(fill, where, (first + i * step) & 0xffff));
+            const sorted = [...texts].sort();
+            if (next === 'restore') tree = restored(sorted);
+            for (const text of next === 'drop lowest' ? sorted.slice(0, 70) : next === 'drop highest' ? sorted.slice(-70) : []) {
+              discard(tree, bytesOf(text));
+              texts.delete(text);
+            }
+            expectOrder(tree, texts, absent);
+          }
+          cut.forEach(put);
+          expectOrder(tree, texts, absent);
+        },
+      ),
+      { numRuns: 8 },
+    );
   });
 
   test('holds what a sorted set holds, in its order', () => {
