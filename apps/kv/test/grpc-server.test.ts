@@ -22,7 +22,8 @@ test.each([
 });
 
 test.each(http2Servers)('a paused stream holds its client back, and then gets all messages (%s server)', async (name) => {
-  const limits = { maxMessageBytes: 1 << 20, maxConcurrentCalls: 10, maxIncompleteBytes: 1 << 20, maxUnreadBytes: 1 << 20 };
+  // What waits at a paused stream counts as incomplete: a window of 1 MiB, in a buffer of up to twice that size.
+  const limits = { maxMessageBytes: 1 << 20, maxConcurrentCalls: 10, maxIncompleteBytes: 3 << 20, maxUnreadBytes: 1 << 20 };
   const server = new GrpcServer({ host: nodeHost(), limits });
   const messages = Array.from({ length: 120 }, (_, i) => Buffer.alloc([0, 3, 100_001][i % 3] ?? 0, `message ${i}`));
   const received: Buffer[] = [];
