@@ -25,6 +25,8 @@ jobs:
           SEEDS: ${{ inputs.seeds || '200' }}
       - run: npm run test:full
         if: always()
+      - run: npm run check -- pack-check
+        if: always()
       - run: npm run test:nightly
         if: always()
       - uses: actions/upload-artifact@v4

@@ -14,6 +14,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { checks } from '../run-checks.mjs';
 
 const script = fileURLToPath(new URL('../../../.ci/run', import.meta.url));
 /** The system programs that the script needs. The package manager is not among them, so that nothing is installed. */
@@ -84,5 +85,17 @@ test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
     expect(readFileSync(join(folder, 'timed'), 'utf8')).not.toContain('--exclude');
     await run(600);
     expect(readFileSync(join(folder, 'timed'), 'utf8')).toContain('--phase=timed --exclude=test/{,deploy/}members-processes');
+  },
+);
+
+test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
+  'leaves out only the check of the packages, and only on a machine that is very late',
+  async () => {
+    writeFileSync(join(folder, 'bin/node'), '#!/usr/bin/env bash\n[[ "$1" != */check.mjs ]] || echo "${*:2}" > ~/checks\n');
+    await run(600);
+    expect(readFileSync(join(folder, 'checks'), 'utf8')).toBe('\n');
+    await run(1100);
+    const others = checks.map(({ name }) => name).filter((name) => name !== 'pack-check');
+    expect(readFileSync(join(folder, 'checks'), 'utf8')).toBe(`${others.join(' ')}\n`);
   },
 );
