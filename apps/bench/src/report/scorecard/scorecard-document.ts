@@ -66,7 +66,7 @@ function commandsSection({ commandLine, seconds }: BenchResult): Section {
     {
       kind: 'commands',
       lines: [
-        'npx quorate-bench versus --all --rounds 60 --check-perf-rounds 6 --json versus.json',
+        'npx quorate-bench versus --all --rounds 48 --check-perf-rounds 6 --json versus.json',
         'npx quorate-bench report --measured versus.json --markdown versus.md',
       ],
     } as const,
