@@ -5,9 +5,7 @@ import { listOf } from './command-line.ts';
 import { runCommand } from './run-command.ts';
 import { settingsOf } from './settings-of.ts';
 import type { Surroundings } from './surroundings.ts';
-
-/** A service that is needed is not there (EX_UNAVAILABLE of sysexits.h). */
-const unavailableExit = 69;
+import { unavailableExit } from './unavailable-exit.ts';
 
 const placeholders: Readonly<Record<string, string>> = {
   '--etcd': 'PATH',

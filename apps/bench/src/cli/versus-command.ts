@@ -6,9 +6,7 @@ import { runVersus } from '../versus/run-versus.ts';
 import { runCommand } from './run-command.ts';
 import { settingsOf } from './settings-of.ts';
 import type { Surroundings } from './surroundings.ts';
-
-/** A service that is needed is not there (EX_UNAVAILABLE of sysexits.h). */
-const unavailableExit = 69;
+import { unavailableExit } from './unavailable-exit.ts';
 
 const packages = { etcd: 'etcd-server', etcdctl: 'etcd-client' } as const;
 

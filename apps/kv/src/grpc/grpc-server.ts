@@ -27,7 +27,7 @@ export type Http2ServerName = 'own' | 'node';
 
 /** The options of the gRPC server. */
 export interface GrpcServerOptions {
-  readonly host: Pick<Host, 'monotonicMs' | 'endOfTurn' | 'at'>;
+  readonly host: Pick<Host, 'monotonicMs' | 'at'>;
   readonly limits: RpcLimits;
 }
 
