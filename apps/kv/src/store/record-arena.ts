@@ -1,4 +1,5 @@
 import { invariant } from '@quorate/interface';
+import { ChunkMemory } from './chunk-memory.ts';
 import type { Version } from './version.ts';
 
 const firstChunkBytes = 4 * 1024;
@@ -17,12 +18,12 @@ export class RecordChunk {
   full = false;
   /** The versions whose records lie here, in order; undefined in the place of a dropped one. */
   residents: (Version | undefined)[] = [];
-  private readonly buffer: ArrayBuffer;
+  private readonly buffer: ArrayBufferLike;
 
-  constructor(bytes: number) {
-    this.buffer = new ArrayBuffer(bytes);
-    this.bytes = new Uint8Array(this.buffer);
-    this.words = new DataView(this.buffer);
+  constructor(buffer: ArrayBufferLike) {
+    this.buffer = buffer;
+    this.bytes = new Uint8Array(buffer);
+    this.words = new DataView(buffer);
   }
 
   /** The same as `bytes.subarray`, which is slower, because it looks up the buffer and the constructor. */
@@ -31,7 +32,7 @@ export class RecordChunk {
   }
 }
 
-const noChunk = new RecordChunk(0);
+const noChunk = new RecordChunk(new ArrayBuffer(0));
 
 /**
  * The memory for the records of all versions. An array for each record would cost the garbage collector more than the store needs for the
@@ -40,6 +41,7 @@ const noChunk = new RecordChunk(0);
  * most one copied byte.
  */
 export class RecordArena {
+  readonly memory: ChunkMemory = new ChunkMemory();
   private chunk = noChunk;
   private readonly sparse: RecordChunk[] = [];
 
@@ -50,7 +52,8 @@ export class RecordArena {
     if (bytes > ownChunkBytes) return ownChunk(bytes);
     if (chunk !== noChunk) this.close(chunk);
     // Chunks grow with the store, so that a small store needs little memory.
-    this.chunk = new RecordChunk(Math.max(firstChunkBytes, bytes, Math.min(chunkBytes, chunk.bytes.length * 2)));
+    const size = Math.max(firstChunkBytes, bytes, Math.min(chunkBytes, chunk.bytes.length * 2));
+    this.chunk = new RecordChunk(this.memory.take(size));
     return this.chunk;
   }
 
@@ -61,6 +64,7 @@ export class RecordArena {
     chunk.used += recordBytes;
     chunk.live += recordBytes;
     chunk.residents.push(version);
+    this.memory.keep(recordBytes);
   }
 
   /** Drops a version. A reader that still refers to it can read its record. */
@@ -71,6 +75,7 @@ export class RecordArena {
     chunk.residents[place] = undefined;
     const wasSparse = isSparse(chunk);
     chunk.live -= recordBytes;
+    this.memory.release(recordBytes);
     // A chunk is listed only once, when it becomes half empty. An empty chunk needs no tidying.
     if (chunk.full && !wasSparse && isSparse(chunk) && chunk.live > 0) this.sparse.push(chunk);
   }
@@ -97,6 +102,7 @@ export class RecordArena {
     target.bytes.set(chunk.view(start, start + recordBytes), target.used);
     version.moveTo(target, target.used);
     chunk.live -= recordBytes;
+    this.memory.release(recordBytes);
     this.admit(version);
   }
 
@@ -109,7 +115,7 @@ export class RecordArena {
 }
 
 function ownChunk(bytes: number): RecordChunk {
-  const chunk = new RecordChunk(bytes);
+  const chunk = new RecordChunk(new ArrayBuffer(bytes));
   chunk.full = true;
   return chunk;
 }
