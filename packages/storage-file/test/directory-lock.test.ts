@@ -117,11 +117,17 @@ describe('the lock of a directory', () => {
     const old = path.join(directory, 'lock.17');
     fs.writeFileSync(old, 'half a li');
     fs.utimesSync(old, 1, 1);
-    fs.mkdirSync(path.join(directory, 'lock.0123456789abcdef'));
+    for (const name of ['lock.0123456789abcdef', 'lock-0123456789abcdef', 'lock-notes']) {
+      fs.mkdirSync(path.join(directory, name));
+      fs.utimesSync(path.join(directory, name), 1, 1);
+    }
+    // The last holder is known to be dead, however new its socket is.
+    fs.mkdirSync(path.join(directory, 'lock.1'));
+    fs.writeFileSync(file, `${noProcess} 1 another-boot lock.1 - -\n`);
     fs.writeFileSync(path.join(directory, 'locksmith'), 'not ours');
     await holds();
     release();
-    expect(fs.readdirSync(directory)).toEqual(['locksmith']);
+    expect(fs.readdirSync(directory).sort()).toEqual(['lock-notes', 'locksmith']);
   });
 
   it('says what the system refuses', async () => {
@@ -130,6 +136,106 @@ describe('the lock of a directory', () => {
     });
     await expect(lockDirectory(file, options)).rejects.toMatchObject({ code: 'EIO' });
     expect(fs.readdirSync(directory)).toEqual([]);
+  });
+});
+
+/** Lets another process do something just before the next call of `node:fs` with this name. */
+function ahead(call: 'chmodSync' | 'linkSync' | 'renameSync' | 'statSync', act: (target: string) => void): void {
+  const spy = vi.spyOn(fs, call).mockImplementation((...given: unknown[]) => {
+    spy.mockRestore();
+    act(String(given[0]));
+    return Reflect.apply(fs[call], fs, given) as never;
+  });
+}
+
+function remove(names: readonly string[]): void {
+  for (const name of names) fs.rmSync(path.resolve(directory, name), { recursive: true, force: true });
+}
+
+describe.skipIf(!isLinux)('a process that starts while the holder removes leftovers', () => {
+  /** Starts a contender. `seen`: what it has created by the time at which its socket does not listen yet. */
+  function contend(): { readonly result: Promise<DirectoryLock | Failure>; readonly seen: readonly string[] } {
+    const known = fs.readdirSync(directory);
+    const result = lock();
+    return { result, seen: fs.readdirSync(directory).filter((name) => !known.includes(name)) };
+  }
+
+  /** Holders of older versions remove every folder with such a name in which no socket answered when they looked. */
+  const takenForDead = (seen: readonly string[]): readonly string[] => seen.filter((name) => name.startsWith('lock.'));
+
+  it.each(['chmodSync', 'linkSync'] as const)('is refused where an older holder removes them before its %s', async (call) => {
+    await holds();
+    const { result, seen } = contend();
+    ahead(call, () => remove(takenForDead(seen)));
+    expect(await result).toMatchObject({ code: 'E_DATA_LOCKED', exit: 78 });
+  });
+
+  it('keeps others away where that holder then ends', async () => {
+    await holds();
+    const { result, seen } = contend();
+    ahead('linkSync', () => {
+      remove(takenForDead(seen));
+      release();
+    });
+    expect(isFailure(await result)).toBe(false);
+    expect(await holds()).toBe(false);
+  });
+
+  it.each(['chmodSync', 'renameSync'] as const)(
+    'is refused where it stalled before its %s, and lost its folder',
+    async (call) => {
+      await holds();
+      const { result, seen } = contend();
+      ahead(call, () => remove(seen));
+      expect(await result).toMatchObject({ code: 'E_DATA_LOCKED', exit: 78 });
+    },
+  );
+
+  it('keeps others away where it stalled, lost only its socket, and the holder ended', async () => {
+    await holds();
+    const { result, seen } = contend();
+    ahead('renameSync', () => remove(seen.map((name) => path.join(name, 'lock'))));
+    ahead('linkSync', release);
+    expect(isFailure(await result)).toBe(false);
+    expect(await holds()).toBe(false);
+  });
+
+  it.each(['before', 'after'])('is refused where it stalled %s its link, and lost the file with its line', async (when) => {
+    await holds();
+    ahead('linkSync', (whole) => (when === 'before' ? remove([whole]) : ahead('statSync', () => remove([whole]))));
+    expect(await lock()).toMatchObject({ code: 'E_DATA_LOCKED', exit: 78 });
+  });
+
+  it('is refused where it stalled while it replaced a dead contender, and lost the file with its line', async () => {
+    await holds();
+    const living = fs.readFileSync(file, 'utf8');
+    const dead = `${noProcess} 1 ${boot()}\n`;
+    for (const name of [file, `${file}.${crc32(dead).toString(16)}`]) fs.writeFileSync(name, dead);
+    ahead('linkSync', () =>
+      ahead('renameSync', (whole) => {
+        fs.writeFileSync(file, living);
+        remove([whole]);
+      }),
+    );
+    expect(await lock()).toMatchObject({ code: 'E_DATA_LOCKED', exit: 78 });
+  });
+
+  it('keeps its new folder, in which an older version is about to listen', async () => {
+    const folder = path.join(directory, 'lock.0123456789abcdef');
+    fs.mkdirSync(folder);
+    expect([await holds(), fs.existsSync(folder)]).toEqual([true, true]);
+  });
+
+  it('does not fail the holder by creating its socket in a folder that is being removed', async () => {
+    const folder = path.join(directory, 'lock.0123456789abcdef');
+    fs.mkdirSync(folder);
+    fs.utimesSync(folder, 1, 1);
+    const { rmSync } = fs;
+    vi.spyOn(fs, 'rmSync').mockImplementation((target, how) => {
+      if (target === folder) throw refused('ENOTEMPTY');
+      rmSync(target, how);
+    });
+    expect(await holds()).toBe(true);
   });
 });
 

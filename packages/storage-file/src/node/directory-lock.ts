@@ -3,7 +3,7 @@ import path from 'node:path';
 import zlib from 'node:zlib';
 import { failure, isFailure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
-import { answers, openLivenessSocket } from './liveness-socket.ts';
+import { answers, isDraft, openLivenessSocket } from './liveness-socket.ts';
 import type { LivenessSocket } from './liveness-socket.ts';
 import { createLockFile, nameBeside, readLockFile, readWholeLine, replaceLockFile } from './lock-file.ts';
 import { decodeHolder, encodeHolder, isRunning, thisProcess } from './lock-holder.ts';
@@ -66,7 +66,7 @@ export class DirectoryLock {
     if (isFailure(displaced)) return displaced;
     if (this.#self.renewals !== undefined) this.lease = openLease(this.#file, this.#self, this.#options);
     if (displaced?.renewals !== undefined) await outlastLease(this.#options.limits);
-    return this.#clear();
+    return this.#clear(displaced);
   }
 
   release(): void {
@@ -88,10 +88,9 @@ export class DirectoryLock {
       const end = `${file}.${zlib.crc32(line).toString(16)}`;
       const refused = await this.#claim(end);
       if (isFailure(refused)) return refused;
-      const isUnchanged = readLockFile(file) === line;
-      if (isUnchanged) replaceLockFile(file, own);
+      const isReplaced = readLockFile(file) === line && replaceLockFile(file, own);
       fs.rmSync(end, { force: true });
-      if (isUnchanged) return found;
+      if (isReplaced) return found;
     }
     return undefined;
   }
@@ -110,21 +109,31 @@ export class DirectoryLock {
 
   /**
    * Removes files that killed processes left beside the lock. If a socket there still answers, its process holds the directory, and its
-   * lock file was removed.
+   * lock file was removed. New files may belong to a process that is just starting, unless they are those of the `displaced` holder.
    */
-  async #clear(): Promise<Failure | undefined> {
+  async #clear(displaced: LockHolder | undefined): Promise<Failure | undefined> {
     const directory = path.dirname(this.#file);
+    const lockName = path.basename(this.#file);
     for (const name of fs.readdirSync(directory)) {
-      if (!name.startsWith(`${path.basename(this.#file)}.`) || name === this.#self.place) continue;
+      const isBeside = name.startsWith(`${lockName}.`);
+      if (!(isBeside || isDraft(name, lockName)) || name === this.#self.place) continue;
       const file = path.join(directory, name);
       const stats = fs.lstatSync(file, { throwIfNoEntry: false });
-      if (stats === undefined) continue;
-      const isNew = Date.now() - stats.mtimeMs < briefMs;
-      const isAlive = stats.isDirectory() && (await answers(file));
-      if (isAlive && !isNew) return locked(this.#file, 'a process whose lock file was removed');
-      if (!isAlive && (stats.isDirectory() || !isNew)) fs.rmSync(file, { recursive: true, force: true });
+      if (stats === undefined || (Date.now() - stats.mtimeMs < briefMs && name !== displaced?.place)) continue;
+      if (isBeside && stats.isDirectory() && (await answers(file)))
+        return locked(this.#file, 'a process whose lock file was removed');
+      removeLeftover(file);
     }
     return undefined;
+  }
+}
+
+function removeLeftover(file: string): void {
+  try {
+    fs.rmSync(file, { recursive: true, force: true });
+  } catch (error) {
+    // A process that had stalled has just created its socket there, and removes the directory itself.
+    if ((error as NodeJS.ErrnoException).code !== 'ENOTEMPTY') throw error;
   }
 }
 

@@ -14,24 +14,44 @@ export interface LivenessSocket {
  * Creates the directory `place` with a socket in it. Every process that can see the socket finds out by connecting whether its owner lives:
  * also from another container, and also while the owner is stopped, because the kernel accepts the connection. Undefined where no socket
  * can be created.
+ *
+ * A holder removes places that do not answer, and a process that lost its place would pass for dead. So the directory is built under the
+ * name of a draft, and gets its own name once the socket listens.
  */
 export async function openLivenessSocket(place: string): Promise<LivenessSocket | undefined> {
   const server = net.createServer((socket) => void socket.destroy());
-  const socket = {
-    close: (): void => {
-      server.close();
-      fs.rmSync(place, { recursive: true, force: true });
-    },
+  const draft = hasPipes() ? place : place.replace(/\.(?=[^.]*$)/u, '-');
+  const close = (): void => {
+    server.close();
+    for (const directory of [draft, place]) fs.rmSync(directory, { recursive: true, force: true });
   };
-  fs.mkdirSync(place, { mode: 0o700 });
-  const listens = await withAddress(place, (address) => listen(server, address));
-  // In some shared folders sockets can be created, but no process can connect to them.
-  if (listens === true && (await answers(place))) {
-    if (!hasPipes()) fs.chmodSync(socketIn(place), 0o600);
-    return socket;
+  fs.mkdirSync(draft, { mode: 0o700 });
+  let isOpen = false;
+  try {
+    const listens = await withAddress(draft, (address) => listen(server, address));
+    // In some shared folders sockets can be created, but no process can connect to them.
+    isOpen = listens === true && (await answers(draft)) && (hasPipes() || (await publish(draft, place)));
+  } finally {
+    if (!isOpen) close();
   }
-  socket.close();
-  return undefined;
+  return isOpen ? { close } : undefined;
+}
+
+/** True where `name` is that of the draft of a place beside the lock file `lockName`. */
+export function isDraft(name: string, lockName: string): boolean {
+  return name.startsWith(lockName) && /^-[\da-f]{16}$/u.test(name.slice(lockName.length));
+}
+
+/** Returns false where this process stalled for so long that a holder removed the draft, or the socket in it, as a leftover. */
+async function publish(draft: string, place: string): Promise<boolean> {
+  try {
+    fs.chmodSync(socketIn(draft), 0o600);
+    fs.renameSync(draft, place);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false;
+    throw error;
+  }
+  return answers(place);
 }
 
 /** True where the process that created `place` lives. */

@@ -13,7 +13,7 @@ export function nameBeside(file: string): string {
 
 /**
  * Creates `file` with this line. Where the file system has hard links, no other process can read a partial line. Returns false where the
- * file exists already.
+ * file exists already, or where a holder interfered.
  */
 export function createLockFile(file: string, line: string): boolean {
   const whole = nameBeside(file);
@@ -24,9 +24,10 @@ export function createLockFile(file: string, line: string): boolean {
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
     if (withoutHardLinks.has(code)) return createInPlace(file, line);
+    if (wasCleared(whole, error)) return false;
     if (code !== 'EEXIST') throw error;
     // A file server created the link, but its answer was lost, and the system repeated the request.
-    return fs.statSync(whole).nlink > 1;
+    return (fs.statSync(whole, { throwIfNoEntry: false })?.nlink ?? 0) > 1;
   } finally {
     fs.rmSync(whole, { force: true });
   }
@@ -42,11 +43,22 @@ function createInPlace(file: string, line: string): boolean {
   }
 }
 
-/** Replaces `file` by a new file with this line. */
-export function replaceLockFile(file: string, line: string): void {
+/** Replaces `file` by a new file with this line. Returns false where a holder interfered. */
+export function replaceLockFile(file: string, line: string): boolean {
   const whole = nameBeside(file);
   fs.writeFileSync(whole, line, { flag: 'wx', mode: 0o600 });
-  fs.renameSync(whole, file);
+  try {
+    fs.renameSync(whole, file);
+    return true;
+  } catch (error) {
+    if (wasCleared(whole, error)) return false;
+    throw error;
+  }
+}
+
+/** True where this process stalled for so long that a holder removed its file `whole` as a leftover. */
+function wasCleared(whole: string, error: unknown): boolean {
+  return (error as NodeJS.ErrnoException).code === 'ENOENT' && !fs.existsSync(whole);
 }
 
 /** Undefined where the file does not exist. */
