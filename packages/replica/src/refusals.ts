@@ -22,6 +22,12 @@ export interface RefusalParts<M> {
  * slow disk can write.
  */
 const leastInFlightBytes = 131_072;
+/**
+ * Nor is one refused while fewer commands than this are in flight, and their average size is ordinary. Clients that wait for each answer
+ * slow down with the member, so a thousand of them are no overload. Larger commands hold more work each, and are judged by time alone.
+ */
+const leastInFlightCommands = 1024;
+const ordinaryCommandBytes = 2048;
 
 /** Decides which commands end without a result, because they are refused here or by the leader, or given up, and creates their errors. */
 export class Refusals<M> {
@@ -35,7 +41,8 @@ export class Refusals<M> {
 
   /** False where a further command would wait too long behind the present ones, and is therefore refused. */
   get hasTime(): boolean {
-    return this.parts.waiters.bytes < this.load.most;
+    const { bytes, pending } = this.parts.waiters;
+    return bytes < this.load.most || (pending < leastInFlightCommands && bytes <= pending * ordinaryCommandBytes);
   }
 
   /** Measures how fast commands are done. Called once per turn. */

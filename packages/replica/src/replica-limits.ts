@@ -10,8 +10,8 @@ export interface ReplicaLimits {
   readonly inFlightCommands: number;
   /**
    * How long commands may wait for their turn under load, in milliseconds. Once waits are long, commands that could not be done within this
-   * time are refused with `E_OVERLOADED`. Default 500. Choose more than a commit takes between distant members, and less than clients are
-   * willing to wait.
+   * time are refused with `E_OVERLOADED`, unless less than 128 KiB are in flight, or fewer than 1 024 commands of up to 2 KiB on average.
+   * Default 500. Choose more than a commit takes between distant members, and less than clients are willing to wait.
    */
   readonly waitMs: number;
   /** The largest command; above it `submit` fails with `E_TOO_LARGE`. Default 2 MiB. */

@@ -59,6 +59,38 @@ describe('a member with too much to do', () => {
   });
 });
 
+describe('a slow member', () => {
+  /** Offers commands of this size until `clients` of them are open, in rounds in each of which the member needs 400 ms for twenty. */
+  function offer(clients: number, bytes: number): { readonly refused: number; readonly inFlight: number } {
+    const stage = new Stage({ limits: { forwardBytes: 4 << 20 } });
+    const { cluster, node } = stage;
+    stage.give({ role: leading(1) });
+    const command = `set k ${'v'.repeat(bytes)}`;
+    const submit = (count: number): unknown => Array.from({ length: count }, () => cluster.submit(node, command, 60_000));
+    submit(200);
+    cluster.world.pass(5);
+    stage.give(stage.write(1));
+    for (let index = 20; index <= 100; index += 20) {
+      cluster.world.pass(400);
+      stage.give({ commit: { index, gate: 1 } });
+      if (index >= 60) submit(clients - node.replica.queues().inFlight);
+    }
+    return { refused: node.replica.status().counters.overloaded, inFlight: node.replica.queues().inFlight };
+  }
+
+  test('takes one ordinary command from each of a thousand clients', () => {
+    expect(offer(1000, 256 + 1024)).toEqual({ refused: 0, inFlight: 1000 });
+  });
+
+  test('refuses a flood of ordinary commands', () => {
+    expect(offer(1500, 256 + 1024).inFlight).toBe(1024);
+  });
+
+  test('takes no further large commands, such as transactions of 128 puts', () => {
+    expect(offer(300, 128 * 116).inFlight).toBe(100);
+  });
+});
+
 describe.each(kinds)('over %s', (_name, kind) => {
   test('however much waits for a leader, nothing is refused for its slowness', () => {
     const cluster = new Cluster(kind);
