@@ -11,6 +11,7 @@ const ownChunkBytes = chunkBytes / 16;
 export class RecordChunk {
   readonly bytes: Uint8Array;
   readonly words: DataView;
+  readonly isShared: boolean;
   used = 0;
   /** The size of the records that are still needed. */
   live = 0;
@@ -24,6 +25,7 @@ export class RecordChunk {
     this.buffer = buffer;
     this.bytes = new Uint8Array(buffer);
     this.words = new DataView(buffer);
+    this.isShared = !(buffer instanceof ArrayBuffer);
   }
 
   /** The same as `bytes.subarray`, which is slower, because it looks up the buffer and the constructor. */

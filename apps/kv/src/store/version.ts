@@ -1,7 +1,8 @@
+import { copyAligned, writeAligned } from './aligned-copy.ts';
 import type { KeyHistory } from './key-history.ts';
 import type { RecordArena, RecordChunk } from './record-arena.ts';
-import { findField, recordBytesOf, RecordTag, writeRecord, type RecordFields } from './record.ts';
-import { bigVarintAt, copyBytes, varintAt, varintBytes, varintEnd } from './wire.ts';
+import { findField, recordBytesOf, RecordTag, type RecordFields } from './record.ts';
+import { bigVarintAt, varintAt, varintBytes, varintEnd } from './wire.ts';
 
 const noBytes = new Uint8Array(0);
 
@@ -48,7 +49,7 @@ export class Version implements KvEvent {
     this.recordBytes = recordBytesOf(fields);
     this.chunk = arena.roomFor(this.recordBytes);
     this.start = this.chunk.used;
-    writeRecord(this.chunk.bytes, this.start, fields);
+    writeAligned(this.chunk, fields, this.recordBytes);
     arena.admit(this);
   }
 
@@ -104,7 +105,7 @@ export class Version implements KvEvent {
 
   /** Copies the first `bytes` of the record. */
   copyRecord(target: Uint8Array, offset: number, bytes: number): void {
-    copyBytes(target, offset, this.record(bytes));
+    copyAligned(target, offset, this, bytes);
   }
 
   previous(): Version | undefined {
