@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { StatusResponse } from '@quorate/codec-protobuf/etcd';
+import { crc32 } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
 import {
   kvStateMachine,
@@ -37,10 +38,10 @@ function sizeOf(store: StoreDriver): number {
   return StatusResponse.decode(reply.subarray(replyHeadBytes))?.dbSize ?? -1;
 }
 
-function drain(machine: KvStateMachine): Uint8Array[] {
+function drain(machine: KvStateMachine, bytes = 100): Uint8Array[] {
   const reader = machine.snapshot();
   const chunks: Uint8Array[] = [];
-  for (let chunk = reader.next(100); chunk !== undefined; chunk = reader.next(100)) chunks.push(chunk.slice());
+  for (let chunk = reader.next(bytes); chunk !== undefined; chunk = reader.next(bytes)) chunks.push(chunk.slice());
   reader.close();
   return chunks;
 }
@@ -180,4 +181,23 @@ test.each([1, 2])('no bytes make a command or a query of version %i throw, and w
     }),
     { numRuns: 1500 },
   );
+});
+
+test('a snapshot has the same bytes in slices of any size, and is restored from chunks of any size', () => {
+  const store = new StoreDriver(undefined, 2);
+  const put = { prevKv: false, ignoreValue: false };
+  store.grant(-(2n ** 62n) - 5n);
+  store.put({ ...put, key: 'empty', value: '' });
+  store.put({ ...put, key: 'k'.repeat(300), value: 'long'.repeat(700), lease: -(2n ** 62n) - 5n });
+  for (let bytes = 25; bytes < 40; bytes++) store.put({ ...put, key: 'k'.repeat(bytes), value: 'v'.repeat(bytes) });
+  fill(store, 0, 30);
+  const whole = Buffer.concat(drain(store.machine, 1_000_000));
+  // The checksum that earlier versions of the program give: the format must not change.
+  expect(crc32(whole, 0)).toBe(3737824404);
+  for (const bytes of [1, 2, 3, 7, 63, 64, 65, 301, 1000, 2999]) {
+    const slices = drain(store.machine, bytes);
+    expect(slices.slice(0, -1).every(({ length }) => length === bytes)).toBe(true);
+    expect(whole.equals(Buffer.concat(slices))).toBe(true);
+    expect(whole.equals(Buffer.concat(drain(restored(slices))))).toBe(true);
+  }
 });
