@@ -144,7 +144,7 @@ function ahead(call: 'chmodSync' | 'linkSync' | 'renameSync' | 'statSync', act: 
   const spy = vi.spyOn(fs, call).mockImplementation((...given: unknown[]) => {
     spy.mockRestore();
     act(String(given[0]));
-    return Reflect.apply(fs[call], fs, given) as never;
+    return (fs[call] as (...all: unknown[]) => never)(...given);
   });
 }
 
