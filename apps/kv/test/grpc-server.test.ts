@@ -2,10 +2,23 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { nodeHost } from '@quorate/server';
 import { expect, onTestFinished, test } from 'vitest';
-import { GrpcServer } from '../src/grpc/grpc-server.ts';
+import { GrpcServer, type Http2ServerName } from '../src/grpc/grpc-server.ts';
 import type { RpcStream } from '../src/grpc/rpc-server.ts';
+import { Code } from '../src/grpc/rpc-status.ts';
 import { frame, GrpcClient } from './fixtures/grpc-client.ts';
 import { http2Servers, openTestDoor } from './fixtures/test-door.ts';
+
+async function clientOf(server: GrpcServer, name: Http2ServerName): Promise<GrpcClient> {
+  const port = createServer((socket) => server.adopt(socket, name)).listen(0, '127.0.0.1');
+  await once(port, 'listening');
+  const client = new GrpcClient(`127.0.0.1:${(port.address() as AddressInfo).port}`);
+  onTestFinished(() => {
+    client.close();
+    server.destroy();
+    port.close();
+  });
+  return client;
+}
 
 // The servers differ in the limit on headers that they announce.
 test.each([
@@ -38,14 +51,7 @@ test.each(http2Servers)('a paused stream holds its client back, and then gets al
       stream.listen({ message: (bytes) => received.push(Buffer.from(bytes.subarray(1))), halfClosed: () => stream.end() });
     },
   });
-  const port = createServer((socket) => server.adopt(socket, name)).listen(0, '127.0.0.1');
-  await once(port, 'listening');
-  const client = new GrpcClient(`127.0.0.1:${(port.address() as AddressInfo).port}`);
-  onTestFinished(() => {
-    client.close();
-    server.destroy();
-    port.close();
-  });
+  const client = await clientOf(server, name);
   const answer = client.send('/stream', [Buffer.concat(messages.map((message) => frame(message)))]);
   await expect.poll(() => client.session.socket.bytesWritten, { timeout: 15_000 }).toBeGreaterThan(1_000_000);
   for (let i = 0; i < 5; i++) expect((await client.call('/unary', new Uint8Array(0))).code).toBe(0);
@@ -53,4 +59,17 @@ test.each(http2Servers)('a paused stream holds its client back, and then gets al
   paused?.resume();
   expect((await answer).code).toBe(0);
   expect(received.map((message, i) => messages[i]?.equals(message))).toEqual(messages.map(() => true));
+});
+
+test.each(http2Servers)('what waits at all paused streams together is bounded (%s server)', async (name) => {
+  const limits = { maxMessageBytes: 1 << 20, maxConcurrentCalls: 10, maxIncompleteBytes: 1 << 20, maxUnreadBytes: 1 << 20 };
+  const server = new GrpcServer({ host: nodeHost(), limits });
+  server.start({ refuse: () => undefined, isStream: () => true, handle: () => undefined, open: (stream) => stream.pause() });
+  const client = await clientOf(server, name);
+  // Each stream stays within its window and within the limit, and only two of them fit into the limit together.
+  const codes: number[] = [];
+  for (let i = 0; i < 6; i++)
+    void client.open('/stream', [frame(Buffer.alloc(400_000))]).answer.then(({ code }) => codes.push(code));
+  await expect.poll(() => codes.length, { timeout: 15_000 }).toBeGreaterThanOrEqual(4);
+  expect(new Set(codes)).toEqual(new Set([Code.resourceExhausted]));
 });

@@ -1,9 +1,11 @@
 import { constants, type ServerHttp2Stream } from 'node:http2';
+import { Readable } from 'node:stream';
 import type { Http2Connection, RequestListener } from '@quorate/http2-server';
 import type { WireHeaders, WireStream } from './wire.ts';
 
 /** Shorter pieces are joined, which costs less than writing each. Longer ones stay shared between streams. */
 const longestCopyBytes = 16_384;
+const noBytes = Buffer.alloc(0);
 // `sendDate: false` saves the formatting of a header that no gRPC client reads.
 const withTrailers = { waitForTrailers: true, sendDate: false } as const;
 const withoutBody = { endStream: true, sendDate: false } as const;
@@ -17,6 +19,7 @@ export class NodeHttp2Stream implements WireStream {
   private unsentHeaders: WireHeaders | undefined;
   private output: Uint8Array[] = [];
   private isEnded = false;
+  private isHeld = false;
 
   constructor(connection: Http2Connection, stream: ServerHttp2Stream) {
     this.connection = connection;
@@ -80,11 +83,25 @@ export class NodeHttp2Stream implements WireStream {
   }
 
   holdWindow(): void {
-    this.stream.pause();
+    if (this.isHeld) return;
+    this.isHeld = true;
+    const { stream } = this;
+    // A paused stream of Node keeps up to a whole window where no limit counts it, in pieces that hold on to the socket's buffers. So the
+    // pieces go on to the listener, and only the result of `push` tells Node to give the client no more window.
+    stream.push = (piece: Buffer | null): boolean => {
+      // The end, and pieces behind others that Node has yet to hand over, take the usual way.
+      if (piece === null || stream.readableLength > 0) Readable.prototype.push.call(stream, piece);
+      else this.listener?.data?.(piece, 0, piece.length);
+      return !this.isHeld;
+    };
   }
 
   releaseWindow(): void {
-    this.stream.resume();
+    if (!this.isHeld) return;
+    this.isHeld = false;
+    Reflect.deleteProperty(this.stream, 'push');
+    // An empty piece ends the pending read, so that Node begins the next one, which returns the window.
+    this.stream.push(noBytes);
   }
 
   private flush(): void {
