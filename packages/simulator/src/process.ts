@@ -44,6 +44,8 @@ interface Timer {
 export class SimProcess implements Life {
   readonly host: Host;
   alive = true;
+  /** Called after a turn that leaves nothing to do until the next input or timer. */
+  onRest: (() => void) | undefined;
   private readonly setup: ProcessSetup;
   private readonly clock: MemberClock;
   private inputs: (() => void)[] = [];
@@ -212,6 +214,7 @@ export class SimProcess implements Life {
     if (busyUntilMs > this.heldUntilMs) this.heldUntilMs = busyUntilMs;
     this.usedMs = 0;
     if (this.inputs.length > 0 || this.ends.length > 0) this.wantTurn();
+    else if (this.alive) this.onRest?.();
   }
 
   private runInputs(most: number): void {

@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { MemberClock } from '../src/member-clock.ts';
 import { calmNetwork } from '../src/network/network-faults.ts';
 import type { NetworkFaults } from '../src/network/network-faults.ts';
+import { queuedTransport } from '../src/network/queued-transport.ts';
 import type { SimProcess } from '../src/process.ts';
 import { World } from '../src/world.ts';
 
@@ -362,4 +363,27 @@ test('equal seeds make equal worlds', () => {
     return [...two.log, String(scene.world.time.events)];
   };
   expect(run()).toEqual(run());
+});
+
+describe("a member's queue of frames", () => {
+  const flush = ({ transport }: End): void => transport.flush();
+  const closeLink = ({ transport, links }: End): void => links.forEach((_peer, link) => transport.closeLink(link, 'enough'));
+
+  test.each([
+    { next: 'a flush', acts: [flush], arrived: ['a'], forgotten: [] },
+    { next: 'nothing', acts: [], arrived: [], forgotten: [1] },
+    { next: 'a kill', acts: [({ process }: End) => process.kill()], arrived: [], forgotten: [] },
+    { next: 'the end of its link', acts: [closeLink, flush], arrived: [], forgotten: [] },
+  ])('holds a frame back until the next turn, which brings $next', ({ acts, arrived, forgotten }) => {
+    const scene = new Scene();
+    const [one, two] = scene.mesh(1, 2) as [End, End];
+    const reports: number[] = [];
+    const member = { ...one, transport: queuedTransport(one.transport, one.process, (frames) => reports.push(frames)) };
+    one.process.input(() => {
+      scene.send(member, 2, 'a');
+      one.process.input(() => acts.forEach((act) => act(member)));
+    });
+    scene.pass(20);
+    expect([received(two), reports]).toEqual([arrived, forgotten]);
+  });
 });

@@ -1,4 +1,4 @@
-import type { Config, Failure, MemberId } from '@quorate/interface';
+import type { Config, Failure, MemberId, Transport } from '@quorate/interface';
 import { createReplica } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaStatus } from '@quorate/replica';
 import { chanceKinds } from '../chance.ts';
@@ -10,6 +10,7 @@ import { watchedCore } from '../evidence/watched-core.ts';
 import { watchedMachine } from '../evidence/watched-machine.ts';
 import { watchedStorage } from '../evidence/watched-storage.ts';
 import { MemberClock } from '../member-clock.ts';
+import { queuedTransport } from '../network/queued-transport.ts';
 import { SimProcess } from '../process.ts';
 import type { World } from '../world.ts';
 import { clientUrl, peerUrl } from './assembly.ts';
@@ -82,20 +83,18 @@ export class SimMember {
     const { plants } = this.shape;
     const core = watchedCore(parts.core, world.ledger, record);
     const storage = watchedStorage(parts.storage, world.ledger, record);
-    const transport = world.network.transport(process, this.id, peerUrl(this.id));
     const machine = watchedMachine(parts.stateMachine, {
       ledger: world.ledger,
       record,
       spend: (what) => process.spend(world.readCosts?.[what] ?? 0),
     });
-    const planted = plants?.transport?.(transport, this.id) ?? transport;
     const replica = createReplica({
       ...this.identity(),
       host: process.host,
       core: plants?.core?.(core, this.id) ?? core,
       codec: parts.codec,
       runtimeCodec: parts.runtimeCodec,
-      transport: this.shape.numbering ? numberedTransport(planted, world.ledger, record) : planted,
+      transport: this.peerTransport(process),
       clientTransport: world.network.transport(process, this.id, clientUrl(this.id)),
       storage: plants?.storage?.(storage, this.id) ?? storage,
       stateMachine: plants?.machine?.(machine, this.id) ?? machine,
@@ -140,6 +139,15 @@ export class SimMember {
         else this.failed(process, failed);
       });
     });
+  }
+
+  private peerTransport(process: SimProcess): Transport {
+    const { world, plants, numbering } = this.shape;
+    const transport = world.network.transport(process, this.id, peerUrl(this.id));
+    const planted = plants?.transport?.(transport, this.id) ?? transport;
+    return queuedTransport(numbering ? numberedTransport(planted, world.ledger, this.record) : planted, process, (frames) =>
+      world.ledger.violate('progress', `member ${this.id} rests while ${frames} frames wait for a flush of its transport`),
+    );
   }
 
   private identity(): Pick<Parameters<typeof createReplica>[0], 'self' | 'name' | 'clusterId' | 'genesis' | 'newDiskId'> {

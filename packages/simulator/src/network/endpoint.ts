@@ -107,7 +107,7 @@ export class Endpoint implements Transport {
     return connection !== undefined && connection.send(connection.sideOf(this), lane, this.slab.concat(chunks));
   }
 
-  /** Nothing to do: frames leave when they are sent. */
+  /** Nothing to do: frames leave when they are sent. For members, `queuedTransport` holds them back until then. */
   flush(): void {}
 
   queuedBytes(link: LinkId): number {

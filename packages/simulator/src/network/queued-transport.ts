@@ -1,0 +1,48 @@
+import type { Lane, LinkId, Transport } from '@quorate/interface';
+import type { SimProcess } from '../process.ts';
+
+interface Queued {
+  readonly link: LinkId;
+  readonly lane: Lane;
+  readonly chunks: readonly Uint8Array[];
+}
+
+/**
+ * Wraps a member's transport so that frames wait for `flush`, as they do over TCP: they are lost with their process, or with a link that it
+ * closes. `forgotten` is called where the process comes to rest with frames in the queue, which the next heartbeat would hide.
+ */
+export function queuedTransport(transport: Transport, process: SimProcess, forgotten: (frames: number) => void): Transport {
+  let queue: Queued[] = [];
+  const flush = (): void => {
+    for (const { link, lane, chunks } of queue) transport.send(link, lane, chunks);
+    queue.length = 0;
+    transport.flush();
+  };
+  process.onRest = () => {
+    if (queue.length > 0) forgotten(queue.length);
+  };
+  return {
+    delivery: transport.delivery,
+    start: (handlers, done) => transport.start(handlers, done),
+    setPeers: (peers) => transport.setPeers(peers),
+    // A member learns of the end of a link from `linkDown`, not from this result.
+    send: (link, lane, chunks) => {
+      queue.push({ link, lane, chunks });
+      return true;
+    },
+    flush,
+    queuedBytes: (link) => {
+      let bytes = transport.queuedBytes(link);
+      for (const frame of queue) if (frame.link === link) for (const chunk of frame.chunks) bytes += chunk.length;
+      return bytes;
+    },
+    closeLink: (link, reason) => {
+      queue = queue.filter((frame) => frame.link !== link);
+      transport.closeLink(link, reason);
+    },
+    close: (done) => {
+      flush();
+      transport.close(done);
+    },
+  };
+}
