@@ -183,6 +183,21 @@ test.each([1, 2])('no bytes make a command or a query of version %i throw, and w
   );
 });
 
+test.each([
+  ['its keys are out of order', [2, 1, 98, 3, 2, 0, 2, 1, 0, 2, 1, 97, 3, 3, 0, 3, 1, 0, 0, 2]],
+  ['a key in it is empty', [2, 0, 3, 2, 0, 2, 1, 0, 0, 1]],
+  ['a key in it has no version', [2, 1, 97, 0, 0]],
+  ['a version in it is out of place', [3, 2, 0, 2, 1, 0, 0, 1]],
+  ['versions are missing', [2, 1, 97, 3, 2, 0, 2, 1, 0, 0, 2]],
+  ['it holds an unknown item', [10, 0]],
+  ['a number in it is too large', [0, 255, 255, 255, 255, 255, 255, 255, 255, 1]],
+  ['it is cut off', [2, 255, 255, 255, 255, 255, 1, 97]],
+  ['bytes follow its end', [0, 0, 0]],
+])('a snapshot is refused where %s, wherever its chunks end', (why, items) => {
+  const bytes = Uint8Array.of(0x51, 0x4b, 0x56, 1, 3, 0, ...items);
+  for (let end = 0; end < bytes.length; end++) expect(() => restored([bytes.subarray(0, end), bytes.subarray(end)])).toThrow(why);
+});
+
 test('a snapshot has the same bytes in slices of any size, and is restored from chunks of any size', () => {
   const store = new StoreDriver(undefined, 2);
   const put = { prevKv: false, ignoreValue: false };

@@ -219,10 +219,10 @@ export class MvccStore {
     this.versions++;
   }
 
-  /** Adds a key once all its versions have been restored. */
-  restoredKey(history: KeyHistory): void {
+  /** Adds a key once all its versions have been restored. `lease`: that of its current version. */
+  restoredKey(history: KeyHistory, lease: bigint): void {
     this.tree.append(history, history.key);
-    this.moveLease(history, 0n, history.current()?.lease ?? 0n);
+    this.moveLease(history, 0n, lease);
   }
 
   /** Ends a restore. `changes`: all restored versions from `firstWatchable` on, in the order of the log. */

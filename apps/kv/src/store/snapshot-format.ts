@@ -31,3 +31,10 @@ export const Item = {
   lease: 8,
   leasedVersion: 9,
 } as const;
+
+/** The error for bytes that are not a whole snapshot. */
+export function malformedSnapshot(what: string): Error {
+  return new Error(
+    `E_SNAPSHOT_MALFORMED: the snapshot cannot be restored: ${what}. Give the whole of one that this state machine made.`,
+  );
+}
