@@ -55,6 +55,10 @@ class FileSnapshotWriter implements SnapshotWriter {
   #crc = 0;
   #blockCrc = 0;
   #unsynced = 0;
+  #syncing = false;
+  #awaitsSync: Done | undefined;
+  /** After a failed sync the file's content is unknown, even if a later one succeeds. */
+  #syncFailure: Failure | undefined;
   readonly #blocks: number[] = [];
 
   constructor(context: SnapshotContext, request: WriterRequest, file: number) {
@@ -93,23 +97,48 @@ class FileSnapshotWriter implements SnapshotWriter {
       if (failed !== undefined) return settle(failed);
       this.#digest(chunk);
       this.#unsynced += chunk.length;
-      if (this.#over || this.#unsynced < syncEveryBytes) return settle();
-      this.#unsynced = 0;
-      this.#context.disk.sync(this.#file, settle);
+      if (this.#over || this.#unsynced < syncEveryBytes) return settle(this.#syncFailure);
+      this.#afterSync((unsynced) => {
+        if (unsynced === undefined && !this.#over) this.#beginSync();
+        settle(this.#syncFailure);
+      });
     });
+  }
+
+  // Writes go on beside a sync, but only until the next one is due.
+  #beginSync(): void {
+    this.#unsynced = 0;
+    this.#syncing = true;
+    this.#context.disk.sync(this.#file, (failed) => {
+      const waiting = this.#awaitsSync;
+      this.#syncing = false;
+      this.#awaitsSync = undefined;
+      this.#syncFailure = failed;
+      waiting?.(failed);
+    });
+  }
+
+  #afterSync(done: Done): void {
+    if (this.#syncing) this.#awaitsSync = done;
+    else done(this.#syncFailure);
   }
 
   finish(checksum: number, done: (result: SnapshotMeta | Failure) => void): void {
     invariant(!this.#over, 'the writer of a snapshot is over');
     this.#over = true;
+    this.#afterSync(() => this.#seal(checksum, done));
+  }
+
+  #seal(checksum: number, done: (result: SnapshotMeta | Failure) => void): void {
     const { disk, directory } = this.#context;
     const { id } = this.#request.meta;
     const partial = `${directory}/${id}.partial`;
     this.#endBlock();
-    if (checksum !== this.#crc) {
+    const problem = this.#syncFailure ?? (checksum === this.#crc ? undefined : wrongChecksum(partial, this.#crc, checksum));
+    if (problem !== undefined) {
       this.#end(false);
       // Resuming this file would only fail again.
-      return disk.remove(partial, () => done(wrongChecksum(partial, this.#crc, checksum)));
+      return disk.remove(partial, () => done(problem));
     }
     const meta = { ...this.#request.meta, bytes: this.offset };
     const trailer = encodeTrailer(meta, this.#blocks, disk.crc32);
@@ -138,9 +167,11 @@ class FileSnapshotWriter implements SnapshotWriter {
 
   #close(): void {
     const { disk, directory } = this.#context;
-    disk.close(this.#file);
-    // On a full disk a partial snapshot must not use up the last bytes.
-    if (this.#failed) disk.remove(`${directory}/${this.#request.meta.id}.partial`, () => undefined);
+    this.#afterSync((unsynced) => {
+      disk.close(this.#file);
+      // On a full disk a partial snapshot must not use up the last bytes. And bytes whose sync failed must not be resumed.
+      if (this.#failed || unsynced !== undefined) disk.remove(`${directory}/${this.#request.meta.id}.partial`, () => undefined);
+    });
   }
 
   #end(finished: boolean): void {

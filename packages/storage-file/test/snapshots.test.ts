@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { crc32, isFailure } from '@quorate/interface';
+import { crc32, failure, isFailure } from '@quorate/interface';
 import type { Failure, SnapshotMeta, SnapshotStore, SnapshotWriter } from '@quorate/interface';
 import { createFileSnapshots } from '../src/file-snapshots.ts';
 import { sampleMeta as meta } from '@quorate/conformance/storage';
@@ -175,6 +175,29 @@ describe('snapshots in files', () => {
     expect(now((done) => target.write(mebibyte, done))).toMatchObject({ code: 'E_DISK_IO' });
     target.abort();
     expect(disk.paths()).toEqual([]);
+  });
+
+  it.each(['write', 'finish', 'abort'] as const)('is written beside a sync, whose failure the next %s waits for', (next) => {
+    const disk = new SimDisk({ random: seeded(1) });
+    const syncs: ((failed?: Failure) => void)[] = [];
+    disk.write = (_file, _offset, chunks, done) => done(chunks.reduce((sum, { length }) => sum + length, 0));
+    disk.sync = (_file, done) => void syncs.push(done);
+    const target = writer(store(disk), meta(10));
+    const mebibyte = new Uint8Array(1_048_576);
+    let checksum = 0;
+    for (let i = 0; i < 7; i++) {
+      expect(now((done) => target.write(mebibyte, done))).toBeUndefined();
+      checksum = disk.crc32(mebibyte, checksum);
+    }
+    const answers: unknown[] = [];
+    if (next === 'write') target.write(mebibyte, (failed) => answers.push(failed));
+    else if (next === 'finish') target.finish(checksum, (result) => answers.push(result));
+    else target.abort();
+    expect([syncs.length, answers.length, disk.openFiles]).toEqual([1, 0, 1]);
+    syncs[0]?.(failure('E_DISK_IO', 'the sync failed', 74));
+    expect(answers).toMatchObject(next === 'abort' ? [] : [{ code: 'E_DISK_IO' }]);
+    target.abort();
+    expect([syncs.length, disk.openFiles, disk.paths()]).toEqual([1, 0, []]);
   });
 
   it('refuses an id that is no file name', () => {
