@@ -30,6 +30,8 @@ export interface Disk {
   write(file: number, offset: number, chunks: readonly Uint8Array[], done: (written: number | Failure) => void): void;
   /** Fewer bytes than asked only at the end of the file. */
   read(file: number, offset: number, bytes: number, done: (data: Uint8Array | Failure) => void): void;
+  /** Like `read`, into memory of the caller, whose filled part is the result. Optional: it spares a reader of much data fresh memory. */
+  readInto?(file: number, offset: number, target: Uint8Array, done: (data: Uint8Array | Failure) => void): void;
   /**
    * Makes the file's data durable, and the metadata that is needed to read it back. After a failure the file's unsynced content is unknown,
    * even if a later sync succeeds.

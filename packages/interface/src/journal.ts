@@ -75,8 +75,15 @@ export interface Journal {
   onDurable: (write: WriteNumber) => void;
   /** Called once, after a failed write or sync; no completion follows it. Set by the owner before `open`. */
   onFailure: (failure: Failure) => void;
-  /** Entries of the range, at most `maxBytes` of payload but at least one entry, checked against their checksums. */
-  read(range: IndexRange, maxBytes: number, done: (entries: readonly EntryBatch[] | 'compacted' | Failure) => void): void;
+  /**
+   * Entries of the range, at most `maxBytes` of payload but at least one entry, checked against their checksums. A journal that has just
+   * computed the CRC-32 of each of these very payloads may pass `isChecked`, so that the caller need not compute them again.
+   */
+  read(
+    range: IndexRange,
+    maxBytes: number,
+    done: (entries: readonly EntryBatch[] | 'compacted' | Failure, isChecked?: boolean) => void,
+  ): void;
   /** Bytes on disk above the newest snapshot mark: they decide when the next snapshot is due. */
   grownBytes(): number;
   /** For metrics: plain numbers and short texts. */

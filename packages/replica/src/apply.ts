@@ -1,5 +1,6 @@
 import { at, failure, invariant, isFailure, lastOf, lostDataAdvice } from '@quorate/interface';
 import type { EntryBatch, Failure, Index, Stamp, WriteNumber } from '@quorate/interface';
+import { EntryFetcher, fetchBytes } from './entry-fetcher.ts';
 import { envelopeKinds, EnvelopeReader } from './envelope.ts';
 import { olderProgram } from './machine-problems.ts';
 import { MemberStop } from './member-stop.ts';
@@ -10,8 +11,6 @@ import { ReplyBox } from './reply-box.ts';
 import { SessionTable } from './session-table.ts';
 import type { Waiters } from './waiters.ts';
 
-/** Bytes of entries that are read from the journal at a time. */
-const readBytes = 1024 * 1024;
 /** Commands that are applied between two looks at the clock. */
 const clockStride = 16;
 /**
@@ -46,6 +45,7 @@ export class Apply<M> {
   /** Called for every tenure that begins, before the member that proposed it is answered. */
   onTenure: () => void = () => {};
   private readonly member: Member<M>;
+  private readonly fetcher: EntryFetcher<M>;
   private readonly reader = new EnvelopeReader();
   private readonly box = new ReplyBox();
   /** Data of the present command, which may take many turns. `sequence` 0: no caller on this member waits for it. */
@@ -56,6 +56,8 @@ export class Apply<M> {
   private open: Index = 0;
   private gated: { index: Index; gate: WriteNumber }[] = [];
   private fetched: readonly EntryBatch[] = [];
+  /** True while the present batch is one whose checksums the journal has just compared. */
+  private isChecked = false;
   private fetching = false;
   /** The number of entries in this slice that no program can have written as commands. */
   private voids = 0;
@@ -64,6 +66,7 @@ export class Apply<M> {
 
   constructor(member: Member<M>) {
     this.member = member;
+    this.fetcher = new EntryFetcher(member);
   }
 
   get unapplied(): number {
@@ -125,24 +128,27 @@ export class Apply<M> {
   private batchAt(index: Index): EntryBatch | undefined {
     for (const batch of this.fetched) if (batch.first <= index && index <= lastOf(batch)) return batch;
     this.fetched = [];
-    return this.member.core?.cached(index, readBytes);
+    this.isChecked = false;
+    const cached = this.member.core?.cached(index, fetchBytes);
+    if (cached !== undefined) this.fetcher.forget();
+    return cached;
   }
 
   private fetch(): void {
-    const { generation, member } = this;
+    const { generation } = this;
     this.fetching = true;
-    member.options.storage.journal.read({ from: this.applied + 1, to: this.open }, readBytes, (entries) =>
-      member.post(() => {
-        this.fetching = false;
-        // A snapshot replaces these entries, and the batch with its mark may already have removed them from the journal.
-        if (this.paused || generation !== this.generation) return;
-        if (isFailure(entries)) throw new MemberStop(entries);
-        if (entries === 'compacted')
-          throw new MemberStop(this.failed('E_COMPACTED', `was compacted before it was applied. ${lostDataAdvice}`));
-        this.fetched = entries;
-        invariant(this.batchAt(this.applied + 1) !== undefined, 'the journal holds what is committed');
-      }),
-    );
+    this.fetcher.fetch(this.applied + 1, this.open, ({ entries, isChecked }) => {
+      this.fetching = false;
+      // A snapshot replaces these entries, and the batch with its mark may already have removed them from the journal.
+      if (this.paused || generation !== this.generation) return false;
+      if (isFailure(entries)) throw new MemberStop(entries);
+      if (entries === 'compacted')
+        throw new MemberStop(this.failed('E_COMPACTED', `was compacted before it was applied. ${lostDataAdvice}`));
+      this.fetched = entries;
+      this.isChecked = isChecked;
+      invariant(this.batchAt(this.applied + 1) !== undefined, 'the journal holds what is committed');
+      return true;
+    });
   }
 
   /** Returns false once the slice is over. */
@@ -166,8 +172,8 @@ export class Apply<M> {
         chunk = batch.body[++chunkNumber];
       }
       const payload = chunk === undefined ? noReply : chunk.subarray(start - chunkStart, end - chunkStart);
-      const checksum = this.member.options.host.crc32(payload, 0);
-      if (checksum !== at(batch.checksums, place) || payload.length !== end - start) throw new MemberStop(this.damaged());
+      const isSound = this.isChecked || this.member.options.host.crc32(payload, 0) === at(batch.checksums, place);
+      if (!isSound || payload.length !== end - start) throw new MemberStop(this.damaged());
       this.applyCommand(payload);
       if (this.midCommand) return false;
       this.applied += 1;
@@ -331,6 +337,7 @@ export class Apply<M> {
     this.member.versionInForce = state.version;
     this.sessions.replace(state.sessions);
     this.fetched = [];
+    this.fetcher.forget();
     this.generation += 1;
     // The snapshot contains the whole command, so the remaining steps are dropped.
     this.box.end();

@@ -117,7 +117,7 @@ class FileJournal implements Journal {
     this.#reading++;
     readEntriesOf(this.#context, source, { range, maxBytes }, (result) => {
       this.#reading--;
-      done(result);
+      done(result, true);
       if (this.#reading === 0) this.#rested();
     });
   }

@@ -5,26 +5,39 @@ const windowBytes = 262_144;
 /** Room for the header after a large batch. Without it a whole window would be read for the header, and again with its batch. */
 const beyondBytes = 4096;
 
-/** Reads a file from front to back in large pieces. */
-export interface FileWindow {
-  /** Reads the bytes at `offset`: a view that is valid until the next call, and shorter only at the end of the file. */
-  at(offset: number, bytes: number, done: (view: Uint8Array | Failure) => void): void;
-}
+/** Reads files from front to back in large pieces, all into the same memory where the disk can do that. */
+export class FileWindow {
+  readonly #disk: Disk;
+  #memory = new Uint8Array(0);
+  /** The bytes of `#file` from `#start` on. */
+  #held: Uint8Array = this.#memory;
+  #file: number | undefined;
+  #start = 0;
 
-/** Creates a window on an open file. */
-export function createFileWindow(disk: Disk, file: number): FileWindow {
-  let start = 0;
-  let held = new Uint8Array(0);
-  return {
-    at(offset, bytes, done): void {
-      const from = offset - start;
-      if (from >= 0 && from + bytes <= held.length) return done(held.subarray(from, from + bytes));
-      disk.read(file, offset, Math.max(bytes + beyondBytes, windowBytes), (data) => {
-        if (isFailure(data)) return done(data);
-        start = offset;
-        held = new Uint8Array(data.buffer, data.byteOffset, data.length) as Uint8Array<ArrayBuffer>;
-        done(held.subarray(0, Math.min(bytes, held.length)));
-      });
-    },
-  };
+  constructor(disk: Disk) {
+    this.#disk = disk;
+  }
+
+  /** Reads the bytes at `offset`: a view that is valid until the next call, and shorter only at the end of the file. */
+  at(file: number, offset: number, bytes: number, done: (view: Uint8Array | Failure) => void): void {
+    const from = offset - this.#start;
+    if (file === this.#file && from >= 0 && from + bytes <= this.#held.length)
+      return done(this.#held.subarray(from, from + bytes));
+    // A read that fails may have overwritten a part of the memory.
+    this.#file = undefined;
+    this.#read(file, offset, Math.max(bytes + beyondBytes, windowBytes), (data) => {
+      if (isFailure(data)) return done(data);
+      this.#file = file;
+      this.#start = offset;
+      this.#held = new Uint8Array(data.buffer, data.byteOffset, data.length);
+      done(this.#held.subarray(0, bytes));
+    });
+  }
+
+  #read(file: number, offset: number, bytes: number, done: (data: Uint8Array | Failure) => void): void {
+    const disk = this.#disk;
+    if (disk.readInto === undefined) return disk.read(file, offset, bytes, done);
+    if (this.#memory.length < bytes) this.#memory = new Uint8Array(Math.max(bytes, 2 * this.#memory.length));
+    disk.readInto(file, offset, this.#memory.subarray(0, bytes), done);
+  }
 }

@@ -6,7 +6,7 @@ import type { LogIndex, Row } from './log-index.ts';
 import type { JournalContext, Segment } from './segment.ts';
 
 /** Receives the result of a read. */
-export type ReadDone = (entries: readonly EntryBatch[] | 'compacted' | Failure) => void;
+export type ReadDone = (entries: readonly EntryBatch[] | 'compacted' | Failure, isChecked?: boolean) => void;
 
 /** Records with smaller gaps between them are read at once. */
 const gapBytes = 65_536;

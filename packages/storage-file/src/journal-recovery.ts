@@ -3,6 +3,7 @@ import type { Failure } from '@quorate/interface';
 import { headerBytes, markBytes, writeMark } from './batch-format.ts';
 import { readCleanMarker } from './clean-marker.ts';
 import type { CleanMarker } from './clean-marker.ts';
+import { FileWindow } from './file-window.ts';
 import { corrupt, isDamage, missingSegment } from './journal-failures.ts';
 import { createJournalState } from './journal-state.ts';
 import type { JournalState } from './journal-state.ts';
@@ -159,6 +160,7 @@ const nothing: ScanEnd = { offset: headerBytes, why: 'clean', unmarked: undefine
 function scanAll(context: JournalContext, row: Row, scanned: (scanned: Scanned | Failure, at: number) => void): void {
   const { segments, newest } = row;
   const state = createJournalState();
+  const window = new FileWindow(context.disk);
   let holding = 0;
   let end = nothing;
   const done = (result: Scanned | Failure): void => scanned(result, holding);
@@ -168,7 +170,7 @@ function scanAll(context: JournalContext, row: Row, scanned: (scanned: Scanned |
     if (segment === undefined) return examineEnd(context, segments, { state, holding, end, next: undefined }, done);
     const before = state.sequence;
     const behind = holding === 0 ? undefined : { path: (segments[holding - 1] as Segment).path, offset: end.offset };
-    scanSegment(context, segment, { state, behind, newest }, (found) => {
+    scanSegment(context, segment, { state, window, behind, newest }, (found) => {
       if (isFailure(found)) return done(found);
       if (state.sequence === before) {
         // The segment has no valid batch: it is prepared, or its first batch was torn.

@@ -3,7 +3,7 @@ import type { Failure } from '@quorate/interface';
 import { batchBytes, headerBytes, markBytes, readHeader, readMark } from './batch-format.ts';
 import type { BatchHeader, Mark } from './batch-format.ts';
 import { visitRecords } from './batch-records.ts';
-import { createFileWindow } from './file-window.ts';
+import type { FileWindow } from './file-window.ts';
 import { corrupt, foreignSegment, newerFormat } from './journal-failures.ts';
 import { recordsInto } from './journal-state.ts';
 import type { JournalState } from './journal-state.ts';
@@ -26,6 +26,7 @@ export interface ScanEnd {
 /** The state from which a scan continues. */
 export interface ScanStart {
   readonly state: JournalState;
+  readonly window: FileWindow;
   /** The seeming end of the previous segment; undefined for the first one. */
   readonly behind: { readonly path: string; readonly offset: number } | undefined;
   /** The number of the newest batch, where it is known for certain: data after it is ignored. */
@@ -39,8 +40,7 @@ export function scanSegment(
   scan: ScanStart,
   done: (end: ScanEnd | Failure) => void,
 ): void {
-  const { state, behind } = scan;
-  const window = createFileWindow(context.disk, segment.file);
+  const { state, window, behind } = scan;
   let offset = segment.used;
   let any = behind === undefined;
   let unmarked: ScanEnd['unmarked'];
@@ -49,7 +49,7 @@ export function scanSegment(
   loop((again) => {
     if (state.sequence === scan.newest) return stop('clean');
     if (offset + headerBytes + markBytes > segment.bytes) return stop('clean');
-    window.at(offset, headerBytes, (head) => {
+    window.at(segment.file, offset, headerBytes, (head) => {
       if (isFailure(head)) return done(head);
       if (head.length < headerBytes) return stop('clean');
       const header = readHeader(head, 0, context.disk.crc32);
@@ -60,7 +60,7 @@ export function scanSegment(
       const wrong = misplaced(context, segment, { header, offset, state, any, behind });
       if (wrong !== undefined) return done(wrong);
       if (offset + batchBytes(header) > segment.bytes) return stop('invalid');
-      window.at(offset, batchBytes(header), (bytes) => {
+      window.at(segment.file, offset, batchBytes(header), (bytes) => {
         if (isFailure(bytes)) return done(bytes);
         if (!bodyHolds(context, header, bytes)) return stop('invalid');
         if (unmarked !== undefined) {
@@ -85,7 +85,7 @@ export function scanSegment(
 function misplaced(
   context: JournalContext,
   segment: Segment,
-  found: Omit<ScanStart, 'newest'> & { header: BatchHeader; offset: number; any: boolean },
+  found: Pick<ScanStart, 'state' | 'behind'> & { header: BatchHeader; offset: number; any: boolean },
 ): Failure | undefined {
   const { header, offset, state, any, behind } = found;
   const { group, salt } = context.owner;

@@ -126,9 +126,13 @@ class NodeDisk implements Disk {
   }
 
   read(file: number, offset: number, bytes: number, done: (data: Uint8Array | Failure) => void): void {
-    const open = this.#file(file);
     // Not zeroed first, because only the part that the read fills is handed out.
-    const buffer = new Uint8Array(Buffer.allocUnsafeSlow(bytes).buffer, 0, bytes);
+    this.readInto(file, offset, new Uint8Array(Buffer.allocUnsafeSlow(bytes).buffer, 0, bytes), done);
+  }
+
+  readInto(file: number, offset: number, buffer: Uint8Array, done: (data: Uint8Array | Failure) => void): void {
+    const open = this.#file(file);
+    const bytes = buffer.length;
     open.pending++;
     let held = 0;
     const next = (): void =>
