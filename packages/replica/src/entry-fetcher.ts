@@ -37,9 +37,12 @@ export class EntryFetcher<M> {
   fetch(from: Index, to: Index, take: (result: Fetched) => boolean): void {
     const read = this.ahead?.from === from ? this.ahead : this.read(from, to);
     this.ahead = undefined;
-    read.take = (result) => {
+    // V8 allocates a function literal that is assigned to a property in the old generation. From there it would keep the bytes of each read
+    // until the next full collection, and cause one for every 64 MiB.
+    const takeAndGoOn = (result: Fetched): void => {
       if (take(result)) this.readAfter(result, to);
     };
+    read.take = takeAndGoOn;
     if (read.result !== undefined) this.member.post(() => deliver(read));
   }
 
