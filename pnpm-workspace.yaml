@@ -59,4 +59,5 @@ publicHoistPattern:
   - sherif
   - turbo
   - typescript
+  - vite
   - vitest

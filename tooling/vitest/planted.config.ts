@@ -6,6 +6,8 @@ const { path, text } = JSON.parse(process.env['QUORATE_PLANTED'] ?? '{}') as { p
 
 export default defineConfig((env) =>
   mergeConfig(packageConfig(env), {
+    // Plugins see only what vitest loads.
+    test: { server: { deps: { inline: [/\.ts$/u] } } },
     plugins: [{ name: 'planted-bug', enforce: 'pre', load: (id: string) => (id === path ? text : undefined) }],
   }),
 );

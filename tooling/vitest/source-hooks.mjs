@@ -1,0 +1,37 @@
+// Hooks with which Node itself loads the TypeScript sources; native-sources.ts registers them.
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import process from 'node:process';
+import { fileURLToPath } from 'node:url';
+
+const { version } = createRequire(import.meta.url)('vite/package.json');
+// Shared by the tests of all packages. A file is found by its content, so that none is ever stale.
+const cache = fileURLToPath(new URL(`../../.cache/stripped-by-vite-${version}/`, import.meta.url));
+
+export function resolve(specifier, context, next) {
+  return next(specifier, { ...context, conditions: ['@quorate/source', ...context.conditions] });
+}
+
+export async function load(url, context, next) {
+  if (!url.startsWith('file:') || !url.endsWith('.ts')) return next(url, context);
+  const path = fileURLToPath(url);
+  const text = readFileSync(path, 'utf8');
+  const kept = cache + createHash('sha256').update(path).update(text).digest('hex');
+  if (!existsSync(kept)) keep(kept, await stripTypes(text, path));
+  return { format: 'module', source: readFileSync(kept), shortCircuit: true };
+}
+
+async function stripTypes(text, path) {
+  const { transformWithOxc } = await import('vite');
+  const { code, map } = await transformWithOxc(text, path, { sourcemap: true });
+  const lines = JSON.stringify({ ...map, sourcesContent: undefined });
+  return `${code}\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(lines).toString('base64')}\n`;
+}
+
+// Other workers read the cache at the same time, and must not see half a file.
+function keep(path, code) {
+  mkdirSync(cache, { recursive: true });
+  writeFileSync(`${path}.${process.pid}`, code);
+  renameSync(`${path}.${process.pid}`, path);
+}
