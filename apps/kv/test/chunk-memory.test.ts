@@ -56,11 +56,13 @@ test('a store tells its memory what it keeps and what it drops', () => {
   };
   store.arena.memory.keep(15 * mebibyte);
   for (let i = 0; i < 600; i++) put(i);
-  expect(put(7).value.buffer).toBeInstanceOf(SharedArrayBuffer);
+  expect(put(7).valueView.buffer).toBeInstanceOf(SharedArrayBuffer);
+  // Subscribers never see shared memory.
+  for (const { buffer } of [put(7).key, put(7).value]) expect(buffer).toBeInstanceOf(ArrayBuffer);
   expect(put(8).value).toEqual(new Uint8Array(4000).fill(8));
   store.arena.memory.keep(15 * mebibyte);
   store.compact(store.revision);
   while (store.tidy());
   for (let i = 0; i < 20; i++) put(i);
-  expect(put(9).value.buffer).toBeInstanceOf(ArrayBuffer);
+  expect(put(9).valueView.buffer).toBeInstanceOf(ArrayBuffer);
 });

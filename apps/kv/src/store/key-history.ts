@@ -28,7 +28,7 @@ export class KeyHistory implements StoredKey {
   }
 
   get key(): Uint8Array {
-    return (this.newest as Version).key;
+    return (this.newest as Version).keyView;
   }
 
   get keySource(): Uint8Array {

@@ -163,7 +163,7 @@ export class MvccStore {
     const current = history.current();
     invariant(current !== undefined, 'only what exists is deleted');
     this.replacedBytes += current.recordBytes;
-    const { key } = current;
+    const key = current.keyView;
     const fields = {
       key,
       value: noBytes,

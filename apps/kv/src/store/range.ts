@@ -151,9 +151,9 @@ function orderOf({ sortOrder, sortTarget }: RangeRequest): Order {
     case SortTarget.MOD:
       return (a, b) => sign * (a.modRevision - b.modRevision);
     case SortTarget.VALUE:
-      return (a, b) => sign * compareBytes(a.value, b.value);
+      return (a, b) => sign * compareBytes(a.valueView, b.valueView);
     default:
-      return (a, b) => sign * compareBytes(a.key, b.key);
+      return (a, b) => sign * compareBytes(a.keyView, b.keyView);
   }
 }
 

@@ -97,7 +97,7 @@ export function checkPutState(store: MvccStore, request: PutRequest): Status {
 /** Executes a put that was checked. */
 export function put(store: MvccStore, request: PutRequest): PutResult {
   const old = request.prevKv || request.ignoreValue || request.ignoreLease ? store.tree.find(request.key)?.current() : undefined;
-  const value = request.ignoreValue && old !== undefined ? old.value : request.value;
+  const value = request.ignoreValue && old !== undefined ? old.valueView : request.value;
   const { modRevision } = store.put(request.key, value, request.ignoreLease ? old?.lease : request.lease);
   return putResult(modRevision, request.prevKv ? old : undefined);
 }
@@ -191,7 +191,7 @@ function orderOf(version: Version | undefined, compare: Compare): number {
     case CompareTarget.MOD_OF:
       return (version?.modRevision ?? 0) - (compare.modRevision ?? 0);
     case CompareTarget.VALUE_OF:
-      return compareBytes(version?.value ?? noBytes, compare.value ?? noBytes);
+      return compareBytes(version?.valueView ?? noBytes, compare.value ?? noBytes);
     case CompareTarget.LEASE_OF:
       return Number((version?.lease ?? 0n) - (compare.lease ?? 0n));
     default:

@@ -58,6 +58,11 @@ export class Version implements KvEvent {
   }
 
   get key(): Uint8Array {
+    return this.unshared(this.keyView);
+  }
+
+  /** The key, as a view of the record. */
+  get keyView(): Uint8Array {
     const { keyStart } = this;
     return this.chunk.view(keyStart, keyStart + this.owner.keyBytes);
   }
@@ -77,8 +82,12 @@ export class Version implements KvEvent {
     return offset === this.end ? 0n : bigVarintAt(this.chunk.bytes, offset + 1);
   }
 
-  /** The value, as a view of the record. */
   get value(): Uint8Array {
+    return this.unshared(this.valueView);
+  }
+
+  /** The value, as a view of the record. */
+  get valueView(): Uint8Array {
     const offset = this.offsetOf(RecordTag.value);
     return offset === this.end ? noBytes : this.chunk.view(varintEnd(this.chunk.bytes, offset + 1), this.end);
   }
@@ -110,6 +119,11 @@ export class Version implements KvEvent {
 
   previous(): Version | undefined {
     return this.owner.before(this);
+  }
+
+  // Subscribers get ordinary memory, because functions such as `crypto.subtle.digest` refuse views of shared memory.
+  private unshared(view: Uint8Array): Uint8Array {
+    return this.chunk.isShared ? view.slice() : view;
   }
 
   private offsetOf(tag: number): number {

@@ -92,7 +92,7 @@ export function leaseToEnd({ leases }: MvccStore, command: Uint8Array): bigint |
 /** Deletes the keys of a lease, in their order, so that all members report the same events. */
 export function* deleteLeasedKeys(store: MvccStore, id: bigint): Steps<void> {
   const { keys } = store.pace;
-  const versions = yield* sortVersions(store.leases.versionsOf(id), (a, b) => compareBytes(a.key, b.key), keys);
+  const versions = yield* sortVersions(store.leases.versionsOf(id), (a, b) => compareBytes(a.keyView, b.keyView), keys);
   for (const { owner } of versions) {
     store.delete(owner);
     if (store.pending % keys === 0) yield;

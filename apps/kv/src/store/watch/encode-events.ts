@@ -72,7 +72,7 @@ function pieceOf(pairs: readonly Pair[], bytes: number): Uint8Array {
     else {
       end = putNumberField(piece, end, 0x08, EventType.DELETE);
       end = putFieldHead(piece, end, 0x12, deletionBytes(change));
-      end = putBytesField(piece, end, 0x0a, change.key);
+      end = putBytesField(piece, end, 0x0a, change.keyView);
       end = putNumberField(piece, end, 0x18, change.modRevision);
     }
     if (previous !== undefined) end = putBytesField(piece, end, 0x1a, previous.record(previous.recordBytes));

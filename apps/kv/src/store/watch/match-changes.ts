@@ -28,7 +28,7 @@ export function* matchChanges(store: MvccStore, index: WatcherIndex, first: numb
     const isEnough = count >= stepsInBatch * pace.keys || bytes >= stepsInBatch * pace.bytes;
     if (isEnough && change.modRevision > last) return { first, last, changes };
     last = change.modRevision;
-    const groups = index.groupsOf(keyText(change.key));
+    const groups = index.groupsOf(keyText(change.keyView));
     if (groups.length > 0) bytes += change.recordBytes + (change.previous()?.recordBytes ?? 0);
     for (const group of groups) {
       const list = changes.get(group);
