@@ -28,6 +28,11 @@ export interface Disk {
   open(path: string, mode: 'read' | 'write' | 'create', done: (file: number | Failure) => void): void;
   /** May write fewer bytes than asked, without a failure: check the count. */
   write(file: number, offset: number, chunks: readonly Uint8Array[], done: (written: number | Failure) => void): void;
+  /**
+   * A hint, which changes no result: from now on, or no longer, the file gets one write at a time, which ends with a page of 4096 bytes,
+   * is synced soon and is rarely read. Such writes may go past the cache of the operating system.
+   */
+  bypassCache?(file: number, isWanted: boolean): void;
   /** Fewer bytes than asked only at the end of the file. */
   read(file: number, offset: number, bytes: number, done: (data: Uint8Array | Failure) => void): void;
   /** Like `read`, into memory of the caller, whose filled part is the result. Optional: it spares a reader of much data fresh memory. */

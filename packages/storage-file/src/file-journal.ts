@@ -165,6 +165,7 @@ class FileJournal implements Journal {
   #adopt(found: FoundJournal): void {
     this.#state = found.state;
     this.#segments = [...found.segments];
+    this.#bypassCache(true);
     this.#counts.tornBatches = found.tornBatches;
     this.#counts.rewrites = found.rewritten ? 1 : 0;
     const newest = found.prepared.at(-1) ?? found.segments.at(-1);
@@ -250,7 +251,9 @@ class FileJournal implements Journal {
     const supply = this.#supplied();
     const next = supply.take();
     if (next !== undefined) {
+      this.#bypassCache(false);
       this.#segments.push(next);
+      this.#bypassCache(true);
       return this.#write(next);
     }
     this.#counts.segmentWaits++;
@@ -259,6 +262,11 @@ class FileJournal implements Journal {
       if (failed === undefined) this.#rotate();
       else this.#fail(failed);
     });
+  }
+
+  #bypassCache(isWanted: boolean): void {
+    const active = this.#segments.at(-1);
+    if (active !== undefined) this.#context.disk.bypassCache?.(active.file, isWanted);
   }
 
   #write(segment: Segment): void {

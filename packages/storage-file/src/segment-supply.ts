@@ -126,6 +126,7 @@ class Supply implements SegmentSupply {
     disk.remove(temporary, () => {
       disk.open(temporary, 'create', (file) => {
         if (isFailure(file)) return done(file);
+        disk.bypassCache?.(file, true);
         const steps = [(next: Done): void => this.#zero(file, next)];
         this.#install({ file, temporary, generation, steps, bytes: segmentBytes }, done);
       });

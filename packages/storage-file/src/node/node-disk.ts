@@ -4,12 +4,14 @@ import zlib from 'node:zlib';
 import { at, invariant, isFailure } from '@quorate/interface';
 import type { Crc32, Disk, Failure } from '@quorate/interface';
 import { DescriptorReserve } from './descriptor-reserve.ts';
+import { DirectFile } from './direct-file.ts';
 import { DirectoryNames } from './directory-names.ts';
 import { lockDirectory } from './directory-lock.ts';
 import type { DirectoryLock } from './directory-lock.ts';
 import { diskFailure } from './disk-failures.ts';
 import { defaultLeaseLimits } from './lock-lease.ts';
 import type { Lease } from './lock-lease.ts';
+import { pageBytes } from '../batch-format.ts';
 import { createSyncGauge, defaultSyncLimits } from '../sync-mode.ts';
 import type { SyncGauge, SyncLimits, SyncMode } from '../sync-mode.ts';
 import type { Done } from '../whole-file.ts';
@@ -52,7 +54,22 @@ interface OpenFile {
   bytes: number;
   /** True where the file's size has changed since the last sync, so that the next one must write metadata. */
   grown: boolean;
+  direct: DirectFile | undefined;
+  /** The time that direct writes have waited for the device since the last sync. */
+  writingMs: number;
 }
+
+/** One call of the kernel. */
+interface Write {
+  readonly fd: number;
+  readonly offset: number;
+  readonly chunks: readonly Uint8Array[];
+  readonly isInline: boolean;
+}
+
+type Written = (written: number | Failure) => void;
+/** `written` is 0 beside an error. */
+type Wrote = (error: NodeJS.ErrnoException | null, written: number) => void;
 
 class NodeDisk implements Disk {
   readonly crc32: Crc32;
@@ -61,6 +78,7 @@ class NodeDisk implements Disk {
   readonly #locks = new Map<string, DirectoryLock>();
   readonly #descriptors = new DescriptorReserve();
   readonly #names: DirectoryNames;
+  readonly #directBuffers: Uint8Array[] = [];
   #nextFile = 1;
 
   constructor(gauge: SyncGauge, report: (text: string) => void, crc32: Crc32) {
@@ -90,6 +108,8 @@ class NodeDisk implements Disk {
           unsyncedBytes: 0,
           bytes: size,
           grown: mode === 'create',
+          direct: undefined,
+          writingMs: 0,
         });
         done(file);
       });
@@ -97,7 +117,7 @@ class NodeDisk implements Disk {
     else open();
   }
 
-  write(file: number, offset: number, chunks: readonly Uint8Array[], done: (written: number | Failure) => void): void {
+  write(file: number, offset: number, chunks: readonly Uint8Array[], done: Written): void {
     const open = this.#file(file);
     if (open.lease?.isValid() === false) return whileValid(open.lease, () => this.write(file, offset, chunks, done), done);
     let bytes = 0;
@@ -107,22 +127,37 @@ class NodeDisk implements Disk {
       open.bytes = offset + bytes;
       open.grown = true;
     }
-    if (this.#gauge.mode === 'pool' || bytes > smallBytes) {
-      open.pending++;
-      fs.writev(open.fd, chunks, offset, (error, written) => {
-        this.#settle(open);
-        done(error === null ? written : diskFailure('write', open.path, error));
-      });
-      return;
+    const { direct } = open;
+    const pages = direct?.pagesFor(offset, chunks, bytes);
+    const isInline = this.#gauge.mode === 'inline' && bytes <= smallBytes;
+    const finish: Wrote = (error, written) => {
+      if (written < bytes) direct?.forget();
+      done(error === null ? written : diskFailure('write', open.path, error));
+    };
+    if (direct === undefined || pages === undefined) return this.#write(open, { fd: open.fd, offset, chunks, isInline }, finish);
+    const headBytes = offset % pageBytes;
+    const began = performance.now();
+    this.#write(
+      open,
+      { fd: direct.fd, offset: offset - headBytes, chunks: [pages], isInline: isInline && !open.grown },
+      (error, written) => {
+        open.writingMs += performance.now() - began;
+        direct.written();
+        if (error?.code !== 'EINVAL' || open.closing) return finish(error, Math.max(0, written - headBytes));
+        // The device wants larger blocks than pages.
+        this.bypassCache(file, false);
+        this.write(file, offset, chunks, done);
+      },
+    );
+  }
+
+  bypassCache(file: number, isWanted: boolean): void {
+    const open = this.#file(file);
+    if (isWanted) open.direct ??= DirectFile.beside(open.fd, this.#directBuffers);
+    else {
+      open.direct?.close();
+      open.direct = undefined;
     }
-    let written: number;
-    try {
-      if (chunks.length === 1) written = fs.writeSync(open.fd, at(chunks, 0), 0, bytes, offset);
-      else written = fs.writevSync(open.fd, chunks, offset);
-    } catch (error) {
-      return done(diskFailure('write', open.path, error as NodeJS.ErrnoException));
-    }
-    done(written);
   }
 
   read(file: number, offset: number, bytes: number, done: (data: Uint8Array | Failure) => void): void {
@@ -154,7 +189,9 @@ class NodeDisk implements Disk {
     const small = !open.grown && open.unsyncedBytes <= smallBytes;
     open.unsyncedBytes = 0;
     open.grown = false;
-    const began = performance.now();
+    // A direct write does part of the work of the sync.
+    const began = performance.now() - open.writingMs;
+    open.writingMs = 0;
     if (small && this.#gauge.mode === 'inline') {
       try {
         fs.fdatasyncSync(open.fd);
@@ -181,6 +218,7 @@ class NodeDisk implements Disk {
 
   truncate(file: number, bytes: number, done: Done): void {
     const open = this.#file(file);
+    open.direct?.forget();
     open.pending++;
     const finish: Done = (failed) => {
       this.#settle(open);
@@ -203,6 +241,7 @@ class NodeDisk implements Disk {
   close(file: number): void {
     const open = this.#files.get(file);
     if (open === undefined) return;
+    this.bypassCache(file, false);
     this.#files.delete(file);
     open.closing = true;
     if (open.pending === 0) this.#descriptors.close(open.fd);
@@ -253,6 +292,24 @@ class NodeDisk implements Disk {
       failed = diskFailure('unlock', name, error as NodeJS.ErrnoException);
     }
     done(failed);
+  }
+
+  #write(open: OpenFile, { fd, offset, chunks, isInline }: Write, done: Wrote): void {
+    if (!isInline) {
+      open.pending++;
+      return fs.writev(fd, chunks, offset, (error, written) => {
+        this.#settle(open);
+        done(error, error === null ? written : 0);
+      });
+    }
+    let written: number;
+    try {
+      if (chunks.length === 1) written = fs.writeSync(fd, at(chunks, 0), 0, at(chunks, 0).length, offset);
+      else written = fs.writevSync(fd, chunks, offset);
+    } catch (error) {
+      return done(error as NodeJS.ErrnoException, 0);
+    }
+    done(null, written);
   }
 
   async #lock(name: string): Promise<Failure | undefined> {
