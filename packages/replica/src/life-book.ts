@@ -99,7 +99,10 @@ export class LifeBook<M> {
     const { self, host } = options;
     const incarnation = identity?.incarnation ?? 0;
     this.present = { incarnation, id: options.newLifeId ?? Math.floor(host.random() * 2 ** 53), worked: false };
-    this.since = incarnation;
+    // Without a file the earlier lives are unknown, and cannot be compared. But a directory that has neither written nor met anybody has
+    // none that another member could know, unless it is a copy that was made before the first file.
+    const isUnused = sequence === 0 && identity?.peerDisks.size === 0;
+    this.since = isUnused ? Math.min(1, incarnation) : incarnation;
     let isTold = known !== undefined;
     for (const { member, since, lives } of known ?? []) {
       const newest = lives.at(-1);

@@ -2,6 +2,7 @@ import { at } from '@quorate/interface';
 import type { JournalBatch, KnownLives, MemberLives, MetLife, RuntimeMessage } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import type { AdmissionDesk } from '../src/admission.ts';
+import { compareLives } from '../src/compare-lives.ts';
 import { LifeBook } from '../src/life-book.ts';
 import { LivesGossip } from '../src/lives-gossip.ts';
 import type { Member } from '../src/member.ts';
@@ -14,6 +15,7 @@ class Directory {
   met = new Map<number, MetLife>();
   sequence = 0;
   incarnation = 0;
+  peerDisks = new Map<number, string>();
   /** Writes of the lists that are under way; undefined: each write completes at once. */
   writing: (() => void)[] | undefined;
 
@@ -36,7 +38,7 @@ class Directory {
     };
     const member = {
       options: { self, storage, transport: { delivery: 'fifo' }, newLifeId: self * 100 + this.incarnation },
-      identity: { incarnation: this.incarnation, peerDisks: new Map() },
+      identity: { incarnation: this.incarnation, peerDisks: this.peerDisks },
       post: (task: () => void) => task(),
     } as unknown as Member<never>;
     const book = new LifeBook(member);
@@ -95,6 +97,18 @@ test('what was known survives a start, which is a life of its own', () => {
     ],
   });
   expect(other).toMatchObject({ member: 2, lives: [{ id: 201, worked: true }] });
+});
+
+test.each([
+  ['a copy of the first start, made before the list was written', {}, 'behind'],
+  ['a directory of a release without lists, which has written', { sequence: 3 }, 'ahead'],
+  ['one whose list was removed after it had met others', { peerDisks: new Map([[2, 'disk-2']]) }, 'ahead'],
+])('a second start without a list of lives: %s', (_, state, relation) => {
+  const [own] = Object.assign(new Directory(), { incarnation: 1, ...state })
+    .start()
+    .book.tell().known;
+  const remembered = { member: self, since: 1, lives: [{ incarnation: 1, id: 101, held: 7, worked: true }] };
+  expect(compareLives(own as MemberLives, remembered, 102)).toBe(relation);
 });
 
 test('members that are linked tell each other what changed, once a second at most, and learn of third ones', () => {
