@@ -92,4 +92,12 @@ describe.each(protocolNames)('%s', (name) => {
     expect(violations).toEqual([]);
     expect(faults.reconfigure).toBeGreaterThan(0);
   });
+
+  test.runIf(name === 'multi-paxos')(
+    'a change that begins after its call has ended with an unknown outcome is waited for',
+    () => {
+      const { violations, ending } = runSeed({ protocol, plan: planOf(protocol, 3_001_459, 4) });
+      expect({ violations, ending }).toEqual({ violations: [], ending: 'live' });
+    },
+  );
 });

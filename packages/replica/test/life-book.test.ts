@@ -108,7 +108,7 @@ test.each([
     .start()
     .book.tell().known;
   const remembered = { member: self, since: 1, lives: [{ incarnation: 1, id: 101, held: 7, worked: true }] };
-  expect(compareLives(own as MemberLives, remembered, 102)).toBe(relation);
+  expect(compareLives(own, remembered, 102)).toBe(relation);
 });
 
 test('members that are linked tell each other what changed, once a second at most, and learn of third ones', () => {

@@ -6,9 +6,12 @@ import type { Action } from './action.ts';
 import type { Nemesis } from './nemesis.ts';
 import { pick } from './plan.ts';
 
+/** The time after the faults in which a request that was held up on a link reaches the leader. */
+const lateMs = 3000;
+
 /** An operator who adds, removes, promotes, demotes and replaces members, whatever else goes on, and starts those that were added. */
 export class MemberChanges {
-  /** No call is open after this time. */
+  /** No call is open after this time, and none whose outcome is unknown still begins a change. */
   busyUntilMs = 0;
   private readonly nemesis: Nemesis;
   /** Spare machines that a call may have added. */
@@ -27,7 +30,7 @@ export class MemberChanges {
   }
 
   strike({ peer, amount, forMs }: Action): boolean {
-    const { cluster, world } = this.nemesis;
+    const { cluster, world, plan } = this.nemesis;
     const running = cluster.present.filter(({ isUp }) => isUp);
     const { replica, process } = running[peer % running.length] ?? {};
     if (replica === undefined || process === undefined) return false;
@@ -37,6 +40,8 @@ export class MemberChanges {
     process.input(() =>
       replica.changeMembers(request, process.host.monotonicMs() + forMs, (error, config) => {
         if (config !== undefined) this.checkResult(request, joiners, config);
+        if (error?.outcome === 'unknown')
+          this.busyUntilMs = Math.max(this.busyUntilMs, Math.max(world.time.nowMs, plan.chaosMs) + lateMs);
         if (error?.outcome !== 'not-applied') return;
         for (const id of joiners) this.taken.delete(id);
         if (cluster.present.some(({ id }) => joiners.includes(id)))
