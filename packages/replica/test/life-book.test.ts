@@ -104,11 +104,9 @@ test.each([
   ['a directory of a release without lists, which has written', { sequence: 3 }, 'ahead'],
   ['one whose list was removed after it had met others', { peerDisks: new Map([[2, 'disk-2']]) }, 'ahead'],
 ])('a second start without a list of lives: %s', (_, state, relation) => {
-  const [own] = Object.assign(new Directory(), { incarnation: 1, ...state })
-    .start()
-    .book.tell().known;
+  const { book } = Object.assign(new Directory(), { incarnation: 1, ...state }).start();
   const remembered = { member: self, since: 1, lives: [{ incarnation: 1, id: 101, held: 7, worked: true }] };
-  expect(compareLives(own, remembered, 102)).toBe(relation);
+  expect(compareLives(at(book.tell().known, 0), remembered, 102)).toBe(relation);
 });
 
 test('members that are linked tell each other what changed, once a second at most, and learn of third ones', () => {
