@@ -288,17 +288,18 @@ class FileJournal implements Journal {
     this.#encoded = this.#encode(content, place);
     this.#chunks = this.#encoded.chunks;
     this.#writeOffset = used;
+    // A write that bypasses the cache waits for the device, as a sync does.
+    this.#syncBegan = this.#context.host.monotonicMs();
     this.#context.disk.write(segment.file, used, this.#chunks, this.#written);
   }
 
   readonly #written = (written: number | Failure): void => {
     if (this.#phase !== 'writing') return;
     if (isFailure(written)) return this.#fail(written);
-    const { disk, host } = this.#context;
+    const { disk } = this.#context;
     const { file } = this.#active();
     this.#chunks = skipBytes(this.#chunks, written);
     if (this.#chunks.length === 0) {
-      this.#syncBegan = host.monotonicMs();
       disk.sync(file, this.#synced);
       return;
     }

@@ -143,3 +143,25 @@ describe.runIf(isOffered)('writes that bypass the cache', () => {
     await expect.poll(descriptors).toBe(0);
   });
 });
+
+it('the reported time of a sync includes the write before it, which may wait for the device', async () => {
+  let nowMs = 0;
+  const heard: number[] = [];
+  const disk = nodeDisk();
+  const write = disk.write.bind(disk);
+  disk.write = (...given) => {
+    nowMs += 7;
+    write(...given);
+  };
+  const clock = { ...host, monotonicMs: () => nowMs };
+  const storage = fileStorage({ directory: root, disk, host: clock, segmentBytes: 65_536, onSync: (ms) => heard.push(ms) });
+  await ask((done) => storage.open(sampleIdentity, done));
+  await ask((done) => storage.journal.open(done));
+  await ask((done) => {
+    storage.journal.onDurable = () => done(undefined);
+    storage.journal.append({ entries: [sampleEntries(1, ['x'])], commit: 0 });
+    storage.journal.flush();
+  });
+  await ask((done) => storage.close(done));
+  expect(heard).toEqual([7]);
+});
