@@ -14,6 +14,8 @@ import { stagesOf } from '../src/scorecard/stages-of.ts';
 import { untilQuiet } from '../src/scorecard/until-quiet.ts';
 import { runLanes } from '../src/slices/run-lanes.ts';
 import type { Lane } from '../src/slices/run-lanes.ts';
+import { chanceFrom } from '../src/statistics/chance.ts';
+import { ratioOverStarts } from '../src/scorecard/ratio-over-starts.ts';
 import { sampleResult } from './fixtures/sample-result.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-scorecard-'));
@@ -84,9 +86,48 @@ describe('the score of a row', () => {
     expect(found).toMatchObject({ estimate: { low: 2.1 }, verdict: 'unsettled' });
   });
 
+  it('shares a snapshot among all sides that put into the cluster', () => {
+    const found = scoreOf(
+      { ...row, of: 'Quorate, gRPC', to: [] },
+      {
+        'Quorate, gRPC': slices(steady(3000)),
+        'Quorate, native': slices(steady(3000), { memberCpuSeconds: 5, lateCpuSeconds: 4 }),
+        'Quorate, gets, 8 connections': slices(steady(9000)),
+        'etcd, 1 connection': slices(steady(9000)),
+      },
+      { cores: 2, lostShare: 0.001 },
+    );
+    expect(found).toMatchObject({ ours: 1500, overall: 1500 });
+  });
+
+  it('does not take the luck of a start for a difference', () => {
+    const terms = { cores: 2, lostShare: 0.001 };
+    const luck = [1150, 1180, 930, 1100];
+    const sides = (isKnown: boolean) => ({
+      ours: luck.flatMap((rate, start) => slices(around(rate), isKnown ? { start } : {})),
+      theirs: luck.flatMap(() => slices(steady(1000))),
+    });
+    expect(scoreOf({ ...row, bar: 1 }, sides(false), terms)).toMatchObject({ starts: 1, verdict: 'met' });
+    expect(scoreOf({ ...row, bar: 1 }, sides(true), terms)).toMatchObject({ starts: 4, rounds: 32, verdict: 'unsettled' });
+  });
+
   it('has none without a whole round', () => {
     expect(score([])).toBeUndefined();
   });
+});
+
+it.each([3, 6])('with %i starts, equal systems differ in at most 5 of 100 comparisons', (count) => {
+  const chance = chanceFrom(count);
+  const noise = (deviation: number): number =>
+    Math.exp(deviation * Math.sqrt(-2 * Math.log(1 - chance())) * Math.cos(2 * Math.PI * chance()));
+  const start = (): number[] => {
+    const luck = noise(0.1);
+    return Array.from({ length: 3 }, () => luck * noise(0.05));
+  };
+  const estimates = Array.from({ length: 1000 }, () => ratioOverStarts(Array.from({ length: count }, start)));
+  const share = estimates.filter(({ low, high }) => low > 1 || high < 1).length / estimates.length;
+  expect(share).toBeGreaterThan(0.02);
+  expect(share).toBeLessThan(0.065);
 });
 
 it('measures the sides of all rows, and no others for a part', () => {
@@ -151,9 +192,9 @@ it('makes the page again from its JSON', async () => {
   const page = readFileSync(markdown, 'utf8').replaceAll(/[\u00A0\u202F]/gu, ' ');
   expect(page).toContain('64 in flight ÷ etcd | 3000/s | 1000/s | 3.00 | 2.94–3.06 | ≥ 2.5 | ≥ 5 | met |');
   expect(page).toContain('| (1.40–1.60) | ≥ 1.5 | ≥ 2.3 | unsettled: met in 1 of 2 |');
-  expect(page).toContain('64 in flight ÷ etcd | 8 | ± 2 % | 3.00 |');
+  expect(page).toContain('64 in flight ÷ etcd | 1 | 8 | ± 2 % | 3.00 |');
   expect(page).toContain('| Quorate, gRPC | 3000/s | 333 | 33.3 |');
-  expect(page).toMatch(/they differ[^]*distrust differences of this size[^]*puts 30 %/u);
+  expect(page).toMatch(/they differ[^]*covers only the noise between rounds[^]*distrust differences of this size[^]*puts 30 %/u);
   expect(page).toMatch(
     /\nnpx quorate-bench versus --all\n```[^]*at most 15 000 puts[^]*- etcd: 3\.7\.4[^]*A write and its sync/u,
   );

@@ -60,14 +60,14 @@ const commands: Readonly<Record<CommandName, Command>> = {
     notes: [
       'Keys of 256 bytes, values of 1 KiB, three members each, everything synced. Ours through the native client and through gRPC,',
       'etcd through the fastest client there is. Needs etcd in the PATH (Debian: etcd-server, and etcd-client for check perf).',
-      'With --all, long-lived clusters take turns in short slices, and each figure is held against its bar. That needs Linux, and takes',
-      'about 20 minutes. Programs that no flag names are those that the interop tests of a checkout installed, else those in the PATH.',
+      'With --all, warm clusters take turns in short slices, and each figure is held against its bar. That needs Linux, and takes',
+      'under an hour. Programs that no flag names are those that the interop tests of a checkout installed, else those in the PATH.',
       exits,
       '',
       'Example: quorate-bench versus --repeats 20 --json versus.json',
       'Example: quorate-bench versus --all --markdown versus.md --json versus.json',
     ],
-    presets: { quick: { repeats: '3', seconds: '2', 'warm-up': '6', rounds: '3', 'check-perf-rounds': '1' } },
+    presets: { quick: { repeats: '3', seconds: '2', 'warm-up': '6', rounds: '3', starts: '1', 'check-perf-rounds': '1' } },
   },
   overload: {
     flags: overloadFlags,

@@ -134,9 +134,10 @@ export const reportFlags: readonly FlagDefinition[] = [
 
 /** The flags of `versus` that only `--all` has. */
 export const scorecardFlags: readonly FlagDefinition[] = [
-  integer('rounds', { default: 16, min: 1, max: 1000 }, 'with --all: rounds; in each every system runs for one slice'),
+  integer('rounds', { default: 30, min: 1, max: 1000 }, 'with --all: rounds; in each every system runs for one slice'),
+  integer('starts', { default: 5, min: 1, max: 100 }, 'with --all: how often the clusters are started anew during the rounds'),
   integer('slice-ms', { default: 800, min: 100, max: 10_000 }, 'with --all: milliseconds of load in a slice'),
-  integer('check-perf-rounds', { default: 2, min: 1, max: 100 }, 'with --all: pairs of etcdctl check perf, 2.5 minutes each'),
+  integer('check-perf-rounds', { default: 4, min: 1, max: 100 }, 'with --all: pairs of etcdctl check perf, 2.5 minutes each'),
   { name: 'etcd', kind: 'text', default: '', placeholder: 'PATH', help: 'with --all: the program etcd' },
   { name: 'etcdctl', kind: 'text', default: '', placeholder: 'PATH', help: 'with --all: the program etcdctl' },
   { name: 'zookeeper', kind: 'text', default: '', placeholder: 'JARS', help: "with --all: the folder with ZooKeeper's jars" },

@@ -33,6 +33,7 @@ export function scorecardCommand(
     parts,
     protocol: text('protocol'),
     rounds: Number(values.get('rounds')),
+    starts: Number(values.get('starts')),
     sliceMs: Number(values.get('slice-ms')),
     checkPerfRounds: Number(values.get('check-perf-rounds')),
     software,

@@ -1,5 +1,7 @@
 /** One system under one load for a short time. */
 export interface Slice {
+  /** The start of the cluster that it was measured on, from 0. Absent: all slices of the side had the same. */
+  readonly start?: number;
   readonly operations: number;
   /** Operations that failed, or whose outcome is unknown. */
   readonly lost: number;
@@ -14,7 +16,7 @@ export interface Slice {
   readonly loadCpuSeconds: number;
 }
 
-/** Clusters that ran side by side, and how busy other processes kept the machine meanwhile. */
+/** Clusters that ran side by side, and how busy other processes kept the machine meanwhile; of all their starts together. */
 export interface StageRecord {
   readonly name: string;
   readonly seconds: number;
@@ -26,7 +28,10 @@ export interface StageRecord {
 export interface Scorecard {
   readonly parts: readonly string[];
   readonly protocol: string;
+  /** Of all starts together. */
   readonly rounds: number;
+  /** Absent: 1. */
+  readonly starts?: number;
   readonly sliceMs: number;
   /** Of the other programs, by their names. */
   readonly versions: Readonly<Record<string, string>>;

@@ -46,7 +46,7 @@ export async function checkPerfStage(
           cell: undefined,
           text: `check-perf, ${name}, round ${round}: ${count} puts failed with "${text}"`,
         });
-      found.set(checkPerfSides[name], slice);
+      found.set(checkPerfSides[name], { start: round - 1, ...slice });
       card.stages.push({ name: `check-perf, ${name}, round ${round}`, seconds: (performance.now() - startMs) / 1000, ...shares });
       run.progress.done();
     }

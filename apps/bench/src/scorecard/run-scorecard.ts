@@ -14,23 +14,27 @@ import { stagesOf } from './stages-of.ts';
 
 /** What `versus --all` is asked for. */
 export interface ScorecardOrder extends Pick<Scorecard, 'parts' | 'protocol' | 'rounds' | 'sliceMs'> {
+  readonly starts: number;
   readonly checkPerfRounds: number;
   readonly software: Software;
 }
 
-/** Measures the parts, stage by stage. A stage that fails is named in the result, and the others go on. */
+/**
+ * Measures the parts. All stages have their first start before any has its second, so that each row meets the machine at several times. A
+ * stage that fails is named in the result and not started again, and the others go on.
+ */
 export async function runScorecard(run: BenchRun, { checkPerfRounds, software, ...asked }: ScorecardOrder): Promise<void> {
   const { progress, settings, directory } = run;
-  const card: Scorecard = { ...asked, versions: software.versions, slices: {}, stages: [] };
+  const starts = Math.min(asked.starts, asked.rounds);
+  const card: Scorecard = { ...asked, starts, versions: software.versions, slices: {}, stages: [] };
   run.scorecard = card;
   const stages = stagesOf(card.parts);
   const hasCheckPerf = card.parts.includes('check-perf');
-  for (const { sides, sliceFactor, isSimultaneous } of stages) {
-    progress.expect(
-      1,
-      sides.reduce((sum, { warmUpSeconds }) => sum + warmUpSeconds, 12),
-    );
-    progress.expect(card.rounds, (isSimultaneous === true ? 1 : sides.length) * ((card.sliceMs * sliceFactor) / 1000 + 0.3));
+  for (const { sides, isSimultaneous } of stages) {
+    const warmUpSeconds = sides.reduce((sum, side) => sum + side.warmUpSeconds, 12);
+    const sliceSeconds = sides.map(({ sliceFactor }) => (card.sliceMs * sliceFactor) / 1000 + 0.3);
+    progress.expect(starts, warmUpSeconds);
+    progress.expect(card.rounds, isSimultaneous === true ? Math.max(...sliceSeconds) : sliceSeconds.reduce((a, b) => a + b));
   }
   if (hasCheckPerf) progress.expect(2 * checkPerfRounds, 72);
   const share = settings.quick ? 0.1 : 1;
@@ -39,15 +43,21 @@ export async function runScorecard(run: BenchRun, { checkPerfRounds, software, .
   const { etcd, etcdctl, zookeeper } = software;
   const chance = chanceFrom(settings.seed);
   const order: StageOrder = { run, card, sizes, chance, roundTripMs, protocol: card.protocol, directory, etcd, zookeeper };
+  const failed = new Set<string>();
   const attempt = (name: string, work: Promise<void>): Promise<void> =>
     work.catch((error: unknown) => {
       if (error instanceof Interrupted) throw error;
       dropOut(run, name, error);
+      failed.add(name);
     });
-  for (const stage of stages) {
-    await attempt(stage.name, runStage(stage, order));
-    const roundsDone = card.slices[stage.sides[0]?.name ?? '']?.length;
-    progress.skip(roundsDone === undefined ? card.rounds + 1 : card.rounds - roundsDone);
+  const roundsBefore = (start: number): number => Math.ceil((card.rounds * start) / starts);
+  for (let start = 0; start < starts; start++) {
+    for (const stage of stages.filter(({ name }) => !failed.has(name))) {
+      await attempt(stage.name, runStage(stage, order, { start, rounds: roundsBefore(start + 1) - roundsBefore(start) }));
+      if (!failed.has(stage.name)) continue;
+      const roundsDone = card.slices[stage.sides[0]?.name ?? '']?.length ?? 0;
+      progress.skip(card.rounds - roundsDone + starts - start - (roundsDone > roundsBefore(start) ? 1 : 0));
+    }
   }
   if (hasCheckPerf) await attempt('check-perf', checkPerfStage(order, { etcdctl, rounds: checkPerfRounds }));
 }

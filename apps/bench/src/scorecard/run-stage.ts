@@ -4,7 +4,7 @@ import type { BenchRun } from '../measure/bench-run.ts';
 import type { Children, Closable } from '../measure/children.ts';
 import { cpuShares, readCpu } from '../measure/cpu-shares.ts';
 import { drawnOrder } from '../measure/drawn-order.ts';
-import type { Scorecard, Slice } from '../result/scorecard.ts';
+import type { Scorecard, Slice, StageRecord } from '../result/scorecard.ts';
 import type { SliceSizes } from '../slices/slice-plan.ts';
 import type { Chance } from '../statistics/chance.ts';
 import { startContender } from './contender.ts';
@@ -24,6 +24,16 @@ export interface StageOrder extends ContenderOrder {
   readonly roundTripMs: number;
 }
 
+/** One of the starts of a stage. */
+export interface StageStart {
+  /** From 0. */
+  readonly start: number;
+  readonly rounds: number;
+}
+
+/** Our store writes a snapshot after about three times as many puts as it has keys. */
+const passesPerSnapshot = 3;
+
 interface Cluster extends Closable {
   readonly name: ClusterName;
   readonly contender: Contender;
@@ -39,19 +49,22 @@ interface Runner extends Closable {
   readonly generator: LoadGenerator;
 }
 
-/** Starts the clusters of a stage and a load process for each side, warms them up, and adds the slices of all rounds to the card. */
-export function runStage(stage: Stage, order: StageOrder): Promise<void> {
+/** Starts the clusters of a stage and a load process for each side, warms them up, and adds the slices of some rounds to the card. */
+export function runStage(stage: Stage, whole: StageOrder, { start, rounds }: StageStart): Promise<void> {
+  const order = stage.keyShare === 0 ? whole : { ...whole, sizes: { ...whole.sizes, keys: whole.sizes.keys * stage.keyShare } };
   const { children, progress } = order.run;
   const startMs = performance.now();
   const names = [...new Set(stage.sides.map(({ cluster }) => cluster))];
-  const starts = names.map((name) => () => startOne(name, order));
-  progress.begin(`${stage.name}: starting and warming up`);
+  // By lot, like the turns: a cluster that is warmed up first has been idle for longest when the rounds begin.
+  const starts = drawnOrder(names, order.chance).map((name) => () => startOne(name, order));
+  const title = `${stage.name}, start ${start + 1}`;
+  progress.begin(`${title}: starting and warming up`);
   return usingAll(children, starts, (clusters) => {
     const loads = clusters.flatMap((cluster) =>
       stage.sides.filter((side) => side.cluster === cluster.name).map((side) => () => runnerOf(side, cluster)),
     );
     return usingAll(children, loads, async (runners) => {
-      if (stage.isFilled) await Promise.all(clusters.flatMap(({ upkeep }) => upkeep?.fill() ?? []));
+      if (stage.keyShare > 0) await Promise.all(clusters.map((cluster) => fill(cluster, start)));
       await warmUp(stage, runners, order);
       progress.done();
       const ours = cpuClock([
@@ -59,16 +72,14 @@ export function runStage(stage: Stage, order: StageOrder): Promise<void> {
         ...runners.map(({ generator }) => generator.pid),
       ]);
       const before = readCpu(ours());
-      for (let round = 1; round <= order.card.rounds; round++) {
-        progress.begin(`${stage.name}: round ${round} of ${order.card.rounds}`);
-        await runRound(stage, runners, order);
+      for (let round = 1; round <= rounds; round++) {
+        progress.begin(`${title}: round ${round} of ${rounds}`);
+        for (const [name, slice] of await runRound(stage, runners, order))
+          (order.card.slices[name] ??= []).push({ start, ...slice });
         progress.done();
       }
-      order.card.stages.push({
-        name: stage.name,
-        seconds: (performance.now() - startMs) / 1000,
-        ...cpuShares(before, readCpu(ours())),
-      });
+      const seconds = (performance.now() - startMs) / 1000;
+      recordStart(order.card, { name: stage.name, seconds, ...cpuShares(before, readCpu(ours())) });
       for (const { name, contender, leader } of clusters) {
         if ((await contender.leaderPlace()) !== leader) warn(order, `${stage.name}: the cluster ${name} changed its leader`);
       }
@@ -101,6 +112,16 @@ async function startOne(name: ClusterName, order: StageOrder): Promise<Cluster> 
   return { name, contender, leader, upkeep, close };
 }
 
+/** Each start meets our store at another point between two snapshots. Otherwise the rounds would see a snapshot in all starts or in none. */
+async function fill({ name, upkeep }: Cluster, start: number): Promise<void> {
+  await upkeep?.fill();
+  const morePasses = name === 'etcd' ? 0 : start % passesPerSnapshot;
+  for (let pass = 0; pass < morePasses; pass++) {
+    await upkeep?.fill();
+    await upkeep?.compact();
+  }
+}
+
 function runnerOf(side: Side, cluster: Cluster): Runner {
   const generator = new LoadGenerator();
   return { side, cluster, generator, close: () => generator.close() };
@@ -125,15 +146,17 @@ async function warmUp(stage: Stage, runners: readonly Runner[], order: StageOrde
   }
 }
 
-/** Only whole rounds are recorded, so that the slices of two sides are pairs by their places. */
-async function runRound(stage: Stage, runners: readonly Runner[], order: StageOrder): Promise<void> {
+/** Gives only whole rounds, so that the slices of two sides are pairs by their places. */
+async function runRound(stage: Stage, runners: readonly Runner[], order: StageOrder): Promise<ReadonlyMap<string, Slice>> {
   const found = new Map<string, Slice>();
-  const measure = async (runner: Runner): Promise<void> =>
-    void found.set(runner.side.name, await runSlice(stage, runner, order.card.sliceMs * stage.sliceFactor, order));
+  const measure = async (runner: Runner): Promise<void> => {
+    const { name, sliceFactor } = runner.side;
+    found.set(name, await runSlice(stage, runner, order.card.sliceMs * sliceFactor, order));
+  };
   if (stage.isSimultaneous === true) await Promise.all(runners.map(measure));
   else for (const runner of drawnOrder(runners, order.chance)) await measure(runner);
-  if (stage.name === 'single') found.set(floorSide, floorOf(order));
-  for (const [name, slice] of found) (order.card.slices[name] ??= []).push(slice);
+  if (stage.sides.some(({ load }) => load.kind === 'put' && load.inFlight === 1)) found.set(floorSide, floorOf(order));
+  return found;
 }
 
 async function runSlice(stage: Stage, { cluster, generator }: Runner, durationMs: number, order: StageOrder): Promise<Slice> {
@@ -156,6 +179,18 @@ async function runSlice(stage: Stage, { cluster, generator }: Runner, durationMs
 function floorOf({ directory, roundTripMs }: StageOrder): Slice {
   const p50Ms = syncTimes(directory, { segment: 'recycled', bytes: 4096, durationMs: 100 }).p50Ms + roundTripMs;
   return { operations: 1, lost: 0, seconds: p50Ms / 1000, p50Ms, memberCpuSeconds: 0, lateCpuSeconds: 0, loadCpuSeconds: 0 };
+}
+
+function recordStart({ stages }: Scorecard, next: StageRecord): void {
+  const place = stages.findIndex(({ name }) => name === next.name);
+  const known = stages[place];
+  if (known === undefined) return void stages.push(next);
+  const seconds = known.seconds + next.seconds;
+  const mean = (share: 'foreignCpuShare' | 'stealShare'): number | undefined => {
+    const [a, b] = [known[share], next[share]];
+    return a === undefined || b === undefined ? undefined : (a * known.seconds + b * next.seconds) / seconds;
+  };
+  stages[place] = { name: next.name, seconds, foreignCpuShare: mean('foreignCpuShare'), stealShare: mean('stealShare') };
 }
 
 function warn({ run }: StageOrder, text: string): void {

@@ -2,12 +2,15 @@ import type { Estimate } from '../result/cell.ts';
 import type { Scorecard, Slice } from '../result/scorecard.ts';
 import { median } from '../statistics/median.ts';
 import { leastRounds, typicalRatio } from '../statistics/paired-ratio.ts';
+import { leastStarts, ratioOverStarts } from './ratio-over-starts.ts';
 import type { ScoreRow } from './rows.ts';
+import { sidesWritingWith } from './stages-of.ts';
 
 /** What the rounds say of one row. */
 export interface Score {
   readonly row: ScoreRow;
   readonly rounds: number;
+  readonly starts: number;
   /** Medians of the slices: per second, or in milliseconds. */
   readonly ours: number;
   readonly theirs: number | undefined;
@@ -34,27 +37,26 @@ export interface ScoreTerms {
 }
 
 /**
- * A figure of each slice of a side. Late work is shared among all slices by their operations: a snapshot follows only some of them, and
- * a median would drop it.
+ * The slices of a side, each with its share of the late work. A snapshot follows only some slices, so that a median would drop it; and it
+ * is due to the puts of all sides of the cluster, whichever had its turn. So late work is shared among all their slices by their operations.
  */
-export function figuresOf(slices: readonly Slice[], figure: ScoreRow['figure'], cores: number): number[] {
-  const all = sumOfSlices(slices);
-  return slices.map((slice) => {
+export function chargedSlices(side: string, slices: Scorecard['slices']): Slice[] {
+  const all = sumOfSlices(sidesWritingWith(side).flatMap((name) => slices[name] ?? []));
+  return (slices[side] ?? []).map((slice) => {
     const lateCpuSeconds = (all.lateCpuSeconds * slice.operations) / all.operations;
-    const memberCpuSeconds = slice.memberCpuSeconds - slice.lateCpuSeconds + lateCpuSeconds;
-    return figureOf({ ...slice, lateCpuSeconds, memberCpuSeconds }, figure, cores);
+    return { ...slice, lateCpuSeconds, memberCpuSeconds: slice.memberCpuSeconds - slice.lateCpuSeconds + lateCpuSeconds };
   });
 }
 
 /** Work that came after the last answer lengthens the slice as if it had had all cores. */
-function figureOf(slice: Slice, figure: ScoreRow['figure'], cores: number): number {
+export function figureOf(slice: Slice, figure: ScoreRow['figure'], cores: number): number {
   if (figure === 'rate') return slice.operations / (slice.seconds + slice.lateCpuSeconds / cores);
   return figure === 'cpu' ? (1000 * slice.memberCpuSeconds) / slice.operations : (slice.p50Ms ?? Number.NaN);
 }
 
 /** Several slices as one. */
 export function sumOfSlices(slices: readonly Slice[]): Slice {
-  const sum = (field: Exclude<keyof Slice, 'p50Ms'>): number => slices.reduce((all, slice) => all + slice[field], 0);
+  const sum = (field: Exclude<keyof Slice, 'p50Ms' | 'start'>): number => slices.reduce((all, slice) => all + slice[field], 0);
   return {
     operations: sum('operations'),
     lost: sum('lost'),
@@ -68,14 +70,15 @@ export function sumOfSlices(slices: readonly Slice[]): Slice {
 /** Undefined: the row has no whole round. */
 export function scoreOf(row: ScoreRow, slices: Scorecard['slices'], { cores, lostShare }: ScoreTerms): Score | undefined {
   if ([row.of, ...row.to].some((side) => (slices[side] ?? []).length === 0)) return undefined;
-  const figures = (side: string): number[] => figuresOf(slices[side] ?? [], row.figure, cores);
-  const total = (side: string): Slice => sumOfSlices(slices[side] ?? []);
+  const figures = (side: string): number[] => chargedSlices(side, slices).map((slice) => figureOf(slice, row.figure, cores));
+  const total = (side: string): Slice => sumOfSlices(chargedSlices(side, slices));
   const better = row.figure === 'rate' ? 1 : -1;
   const [to] = row.to.toSorted((a, b) => better * (median(figures(b)) - median(figures(a))));
   const theirs = to === undefined ? undefined : figures(to);
   const ratios = figures(row.of).map((ours, round) => ours / (theirs?.[round] ?? 1));
-  const estimate = typicalRatio(ratios);
-  const hasInterval = ratios.length >= leastRounds;
+  const starts = byStart(ratios, slices[row.of] ?? []);
+  const estimate = starts.length >= leastStarts ? ratioOverStarts(starts) : typicalRatio(ratios);
+  const hasInterval = starts.length >= leastStarts || ratios.length >= leastRounds;
   const hasLosses = (to === undefined ? [row.of] : [row.of, to])
     .map(total)
     .some(({ lost, operations }) => lost > operations * lostShare);
@@ -87,6 +90,7 @@ export function scoreOf(row: ScoreRow, slices: Scorecard['slices'], { cores, los
   return {
     row,
     rounds: ratios.length,
+    starts: starts.length,
     ours: median(figures(row.of)),
     theirs: theirs && median(theirs),
     to,
@@ -97,4 +101,9 @@ export function scoreOf(row: ScoreRow, slices: Scorecard['slices'], { cores, los
     roundsMet: ratios.filter(reaches).length,
     hasLosses,
   };
+}
+
+function byStart(ratios: readonly number[], slices: readonly Slice[]): number[][] {
+  const starts = new Set(slices.map(({ start }) => start));
+  return [...starts].map((start) => ratios.filter((_, round) => slices[round]?.start === start));
 }

@@ -43,11 +43,15 @@ export class StoreUpkeep {
 
   /** Compacts once the history has as many versions as the store has keys. True: it did. */
   async compactIfDue(): Promise<boolean> {
+    if ((await this.revision()) - this.#compacted < this.#sizes.keys) return false;
+    await this.compact();
+    return true;
+  }
+
+  async compact(): Promise<void> {
     const revision = await this.revision();
-    if (revision - this.#compacted < this.#sizes.keys) return false;
     await this.#call('Compact', CompactionRequest.encode(CompactionRequest.create({ revision, physical: true })));
     this.#compacted = revision;
-    return true;
   }
 
   close(): Promise<void> {

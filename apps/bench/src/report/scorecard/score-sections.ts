@@ -1,10 +1,11 @@
 import type { Scorecard } from '../../result/scorecard.ts';
 import { controlPart } from '../../scorecard/rows.ts';
-import { figuresOf, sumOfSlices } from '../../scorecard/score-of.ts';
+import { chargedSlices, figureOf, sumOfSlices } from '../../scorecard/score-of.ts';
 import type { Score } from '../../scorecard/score-of.ts';
 import { checkPerfSides, floorSide, stages } from '../../scorecard/stages.ts';
 import { median } from '../../statistics/median.ts';
 import { leastRounds } from '../../statistics/paired-ratio.ts';
+import { leastStarts } from '../../scorecard/ratio-over-starts.ts';
 import { columns, prose } from '../document.ts';
 import type { Block, Section } from '../document.ts';
 import { duration, figure, interval, percentage, plain, rate, ratioText, whole } from '../figures.ts';
@@ -57,7 +58,7 @@ function figureBlocks(scores: readonly Score[], { quick }: ScoreContext): readon
   return [
     { kind: 'table', caption: 'Medians of the rounds, and the typical ratio of a round', columns: names, rows },
     prose(
-      `A bar is met or missed where the whole interval, and the ratio of all slices summed, are on one side of it, and unsettled otherwise. Fewer than ${leastRounds} rounds have no interval: the lowest and the highest round stand in parentheses. Times are median latencies unless the row says CPU.`,
+      `A bar is met or missed where the whole interval, and the ratio of all slices summed, are on one side of it, and unsettled otherwise. Fewer than ${leastStarts} starts with fewer than ${leastRounds} rounds have no interval: the lowest and the highest round stand in parentheses. Times are median latencies unless the row says CPU.`,
     ),
   ];
 }
@@ -72,9 +73,10 @@ function verdictText({ row, verdict, hasLosses, halfWidth, roundsMet, rounds, es
 }
 
 function resolutionBlocks(scores: readonly Score[]): readonly Block[] {
-  const rows = scores.map(({ row, rounds, halfWidth, overall, to }) => ({
+  const rows = scores.map(({ row, starts, rounds, halfWidth, overall, to }) => ({
     cells: [
       row.text,
+      whole(starts),
       whole(rounds),
       halfWidth === undefined ? '–' : `± ${percentage(halfWidth)}`,
       overall === undefined ? '–' : to === undefined ? rate(overall) : ratioText(overall),
@@ -82,10 +84,22 @@ function resolutionBlocks(scores: readonly Score[]): readonly Block[] {
   }));
   const control = scores.find(({ row, halfWidth }) => row.part === controlPart && halfWidth !== undefined);
   return [
-    { kind: 'table', caption: 'Resolving power', columns: columns('what', '>rounds', '>half width', '>all slices summed'), rows },
+    {
+      kind: 'table',
+      caption: 'Resolving power',
+      columns: columns('what', '>starts', '>rounds', '>half width', '>all slices summed'),
+      rows,
+    },
     prose(
-      'A difference larger than the half width of a row is ranked; four times the rounds halve it. The last column divides sums instead of taking the typical round, so a rare snapshot or collection weighs in full.',
+      'A difference larger than the half width of a row is ranked; four times the starts and rounds halve it. The last column divides sums instead of taking the typical round, so a rare snapshot or collection weighs in full.',
     ),
+    ...(scores.some(({ starts, halfWidth }) => starts < leastStarts && halfWidth !== undefined)
+      ? [
+          prose(
+            `With fewer than ${leastStarts} starts an interval covers only the noise between rounds, not that between two starts of a cluster.`,
+          ),
+        ]
+      : []),
     ...(control === undefined ? [] : [prose(controlText(control))]),
   ];
 }
@@ -94,19 +108,20 @@ function controlText({ estimate: { median: ratio, low, high } }: Score): string 
   const found = `Two equal clusters gave ${ratioText(ratio)} (${interval(ratioText(low), ratioText(high))})`;
   return low <= 1 && high >= 1
     ? `${found}: the control finds no difference where there is none.`
-    : `${found}. The intervals cover the noise between rounds, not that between two starts of a cluster: distrust differences of this size in every row.`;
+    : `${found}: distrust differences of this size in every row.`;
 }
 
 function cpuBlocks({ card, cores }: ScoreContext): readonly Block[] {
-  const rows = Object.entries(card.slices)
-    .filter(([side]) => side !== floorSide)
-    .toSorted(([a], [b]) => placeOf(a) - placeOf(b))
-    .map(([side, slices]) => {
+  const rows = Object.keys(card.slices)
+    .filter((side) => side !== floorSide)
+    .toSorted((a, b) => placeOf(a) - placeOf(b))
+    .map((side) => {
+      const slices = chargedSlices(side, card.slices);
       const { operations, lost, seconds, memberCpuSeconds, lateCpuSeconds, loadCpuSeconds } = sumOfSlices(slices);
       return {
         cells: [
           side,
-          rate(median(figuresOf(slices, 'rate', cores))),
+          rate(median(slices.map((slice) => figureOf(slice, 'rate', cores)))),
           figure((1e6 * memberCpuSeconds) / operations),
           figure((1e6 * loadCpuSeconds) / operations),
           ratioText((memberCpuSeconds - lateCpuSeconds) / seconds),

@@ -61,12 +61,12 @@ function commandsSection({ commandLine, seconds }: BenchResult): Section {
       lines: ['npm run test:interop -- --clients oracle,zkcli --install-only', ['npx quorate-bench', ...commandLine].join(' ')],
     } as const,
     prose(
-      'More rounds narrow the intervals. This takes less than an hour, gives every row an interval, and makes the page again from its JSON:',
+      'More starts narrow an interval. The first line measures one row 16 times, and the second makes a page again from its JSON:',
     ),
     {
       kind: 'commands',
       lines: [
-        'npx quorate-bench versus --all --rounds 48 --check-perf-rounds 6 --json versus.json',
+        'npx quorate-bench versus --parts control --starts 16 --rounds 160 --json versus.json',
         'npx quorate-bench report --measured versus.json --markdown versus.md',
       ],
     } as const,
