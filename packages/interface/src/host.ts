@@ -29,7 +29,7 @@ export interface Disk {
   /** May write fewer bytes than asked, without a failure: check the count. */
   write(file: number, offset: number, chunks: readonly Uint8Array[], done: (written: number | Failure) => void): void;
   /**
-   * A hint, which changes no result: from now on, or no longer, the file gets one write at a time, which ends with a page of 4096 bytes,
+   * A hint, which changes no result: from now on, or no longer, the file gets one write at a time, which usually ends with a page of 4096 bytes,
    * is synced soon and is rarely read. Such writes may go past the cache of the operating system.
    */
   bypassCache?(file: number, isWanted: boolean): void;

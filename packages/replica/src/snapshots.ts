@@ -3,12 +3,11 @@ import type { Failure, Index, SnapshotMeta, SnapshotWriter, WriteNumber } from '
 import type { Apply } from './apply.ts';
 import type { GuardedReader } from './guarded-machine.ts';
 import type { Member } from './member.ts';
-import { encodeReplicaState, snapshotResidue, snapshotTrailerBytes } from './replica-snapshot.ts';
+import { encodeReplicaState, snapshotResidue } from './replica-snapshot.ts';
 import { SnapshotRestore } from './snapshot-restore.ts';
 import { SnapshotSchedule } from './snapshot-schedule.ts';
+import { SnapshotSlices } from './snapshot-slices.ts';
 
-const pullBytes = 64 * 1024;
-const writeBytes = 512 * 1024;
 /** Taking a snapshot uses one part in this many of the time; the rest is for commands. */
 const shareOfTime = 4;
 /** Without a command for this long, a snapshot is taken at full speed. */
@@ -20,8 +19,8 @@ const keepServedMs = 30_000;
 interface Taking {
   readonly meta: SnapshotMeta;
   readonly reader: GuardedReader;
+  readonly slices: SnapshotSlices;
   writer: SnapshotWriter | undefined;
-  checksum: number;
   bytes: number;
   /** True while a write, or the end of the file, is under way. */
   busy: boolean;
@@ -30,9 +29,8 @@ interface Taking {
   /** The applied index at the last slice, and the time at which it was seen to have changed. */
   applied: Index;
   appliedAtMs: number;
-  /** The bytes to write next. The buffer is reused after each write. */
-  readonly buffer: Uint8Array;
-  first: Uint8Array | undefined;
+  /** The bytes to write next. */
+  ready: Uint8Array | undefined;
 }
 
 /**
@@ -93,7 +91,7 @@ export class Snapshots<M> {
   /** The time at which the next slice of the present snapshot may be read. */
   nextDeadlineMs(): number {
     const { taking } = this;
-    return taking === undefined || taking.busy ? Number.POSITIVE_INFINITY : taking.restUntilMs;
+    return taking !== undefined && wantsSlice(taking) ? taking.restUntilMs : Number.POSITIVE_INFINITY;
   }
 
   private isDue(): boolean {
@@ -128,7 +126,7 @@ export class Snapshots<M> {
       version: reader?.version ?? stateMachine.version,
       bytes: 0,
     };
-    const first = encodeReplicaState({
+    const head = encodeReplicaState({
       ordinal: apply.ordinal,
       clusterMs: apply.clusterMs,
       wallMs: apply.wallMs,
@@ -146,15 +144,14 @@ export class Snapshots<M> {
     const taking: Taking = {
       meta,
       reader,
+      slices: new SnapshotSlices(reader, head, member.options.host),
       writer: undefined,
-      checksum: 0,
       bytes: 0,
       busy: true,
       restUntilMs: 0,
       applied: apply.applied,
       appliedAtMs: member.now(),
-      buffer: new Uint8Array(writeBytes + pullBytes),
-      first,
+      ready: head,
     };
     this.taking = taking;
     storage.snapshots.writer(meta, false, (writer) =>
@@ -169,42 +166,29 @@ export class Snapshots<M> {
     );
   }
 
-  /** Reads one slice from the state machine and writes it. */
+  /** Reads one slice from the state machine, while the one before it is written. */
   private pull(taking: Taking): void {
+    this.write(taking);
     const nowMs = this.member.now();
-    if (taking.busy || taking.writer === undefined || nowMs < taking.restUntilMs) return;
-    const { host, limits } = this.member.options;
-    const { first, buffer } = taking;
-    if (first !== undefined) {
-      taking.first = undefined;
-      taking.checksum = host.crc32(first, taking.checksum);
-      return this.write(taking, first, false);
-    }
-    let bytes = 0;
-    let ended = false;
-    while (!ended && bytes < writeBytes) {
-      const piece = taking.reader.next(pullBytes);
-      if (isFailure(piece)) return this.giveUp(taking, piece);
-      ended = piece === undefined;
-      if (piece !== undefined) buffer.set(piece, bytes);
-      bytes += piece?.length ?? 0;
-      if (this.member.now() >= nowMs + limits.sliceMs) break;
-    }
-    taking.checksum = host.crc32(buffer.subarray(0, bytes), taking.checksum);
-    if (ended) {
-      new DataView(buffer.buffer).setUint32(bytes, taking.checksum, true);
-      bytes += snapshotTrailerBytes;
-      taking.reader.close();
-    }
+    if (!wantsSlice(taking) || nowMs < taking.restUntilMs) return;
+    const slice = taking.slices.next(nowMs + this.member.options.limits.sliceMs);
+    if (isFailure(slice)) return this.giveUp(taking, slice);
     const spentMs = this.member.now() - nowMs;
     if (taking.applied !== this.apply.applied) taking.appliedAtMs = nowMs;
     taking.applied = this.apply.applied;
     taking.restUntilMs = nowMs - taking.appliedAtMs < idleMs ? nowMs + spentMs * shareOfTime : nowMs;
-    this.write(taking, buffer.subarray(0, bytes), ended);
+    taking.ready = slice;
+    this.write(taking);
+    // A timer would wait a millisecond.
+    if (wantsSlice(taking) && taking.restUntilMs === nowMs) this.member.request();
   }
 
-  private write(taking: Taking, chunk: Uint8Array, last: boolean): void {
+  private write(taking: Taking): void {
     const { member } = this;
+    const { ready: chunk, slices } = taking;
+    if (taking.busy || chunk === undefined) return;
+    const last = slices.isEnded;
+    taking.ready = undefined;
     taking.busy = true;
     taking.bytes += chunk.length;
     taking.writer?.write(chunk, (problem) =>
@@ -310,4 +294,8 @@ export class Snapshots<M> {
     for (const id of this.known.keys()) if (!keep.has(id)) this.known.delete(id);
     member.options.storage.snapshots.removeAllBut([...keep]);
   }
+}
+
+function wantsSlice({ ready, slices }: Taking): boolean {
+  return ready === undefined && !slices.isEnded;
 }

@@ -22,10 +22,11 @@ class Scene {
       this.nowMs += sliceMs;
       return new Uint8Array(1);
     };
-    const host = { random: () => 0, crc32: () => 0 };
+    const host = { random: () => 0, crc32: () => 0, monotonicMs: () => this.nowMs };
     const member = {
       now: () => this.nowMs,
       post: (task: () => void) => task(),
+      request: () => {},
       state: 'running',
       identity: { incarnation: 1 },
       core: { metaAt: (index: number) => ({ index, epoch: noEpoch, configs: [] }) },

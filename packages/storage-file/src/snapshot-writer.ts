@@ -27,7 +27,12 @@ export function openSnapshotWriter(
   const path = `${directory}/${request.meta.id}.partial`;
   const create = (): void =>
     disk.remove(path, () =>
-      disk.open(path, 'create', (file) => done(isFailure(file) ? file : new FileSnapshotWriter(context, request, file))),
+      disk.open(path, 'create', (file) => {
+        if (isFailure(file)) return done(file);
+        // A snapshot that is fetched, and so may be resumed, is read at once. One that is taken here is usually replaced unread.
+        if (!request.resume) disk.bypassCache?.(file, true);
+        done(new FileSnapshotWriter(context, request, file));
+      }),
     );
   if (!request.resume) return create();
   disk.open(path, 'write', (file) => {

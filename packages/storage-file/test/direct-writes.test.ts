@@ -1,10 +1,12 @@
+import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { isFailure } from '@quorate/interface';
+import { crc32, isFailure } from '@quorate/interface';
 import type { Disk, Failure } from '@quorate/interface';
-import { sampleEntries, sampleIdentity } from '@quorate/conformance/storage';
+import { sampleEntries, sampleIdentity, sampleMeta } from '@quorate/conformance/storage';
+import { createFileSnapshots } from '../src/file-snapshots.ts';
 import { fileStorage, nodeDisk } from '../src/index.ts';
 import { nodeHost as host } from './fixtures/node-host.ts';
 
@@ -141,6 +143,22 @@ describe.runIf(isOffered)('writes that bypass the cache', () => {
     await expect.poll(descriptors).toBeLessThanOrEqual(2);
     await ask((done) => storage.close(done));
     await expect.poll(descriptors).toBe(0);
+  });
+
+  it.each([
+    { resume: false, direct: 2 },
+    { resume: true, direct: 0 },
+  ])('are those of a snapshot that is taken here, and not of one that is fetched: %o', async ({ resume, direct }) => {
+    const snapshots = createFileSnapshots({ disk: nodeDisk(), directory: root });
+    const bytes = randomBytes(40 * page + 99);
+    const writer = await ask((done) => snapshots.writer(sampleMeta(1), resume, done));
+    const seen = watchWrites();
+    for (const end of [52, 3 * page, 20 * page, 40 * page, bytes.length])
+      await ask((done) => writer.write(bytes.subarray(writer.offset, end), done));
+    const { id } = await ask((done) => writer.finish(crc32(bytes, 0), done));
+    expect(seen.direct).toBe(direct);
+    expect(bytes.equals(await ask((done) => snapshots.read(id, 0, bytes.length, done)))).toBe(true);
+    snapshots.close();
   });
 });
 
