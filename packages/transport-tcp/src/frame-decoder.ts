@@ -23,6 +23,8 @@ export interface FrameDecoder {
 // A frame up to this size is collected in a buffer of its full size. The buffer of a larger one grows with the received bytes, so that a
 // length in a header alone never costs more memory than this.
 const eagerBytes = 262_144;
+// Each step leaves a buffer as garbage, so there are few: one for a chunk of a snapshot.
+const growth = 8;
 
 const empty = new Uint8Array(0);
 
@@ -102,7 +104,10 @@ class StreamDecoder implements FrameDecoder {
   private collect(part: Uint8Array): void {
     const length = this.partialLength + part.length;
     if (length > this.partial.length) {
-      const size = this.wanted <= eagerBytes ? this.wanted : Math.min(this.wanted, Math.max(eagerBytes, length * 2));
+      const size =
+        this.wanted <= eagerBytes
+          ? this.wanted
+          : Math.min(this.wanted, Math.max(eagerBytes, this.partialLength * growth, length));
       const grown = new Uint8Array(size);
       grown.set(this.partialLength === this.partial.length ? this.partial : this.partial.subarray(0, this.partialLength));
       this.partial = grown;
