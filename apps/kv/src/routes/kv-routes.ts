@@ -34,7 +34,7 @@ function range(service: EtcdService, call: RpcCall): void {
 
 function put(service: EtcdService, call: RpcCall): void {
   const { request } = call;
-  const failure = storeFailure(putRequest.decode(request, 1));
+  const failure = storeFailure(putRequest.check(request, 1));
   if (failure !== undefined) return service.fail(call, failure);
   request[0] = Method.put;
   return service.submit(call, request);
