@@ -7,7 +7,7 @@ import { Item } from './snapshot-format.ts';
 /** An item of a snapshot that holds one message. */
 export type TableItem = readonly [kind: number, message: Uint8Array];
 
-/** The items of everything but the keys, as of now. Rows are replaced and never changed, so they can be encoded later. */
+/** The items of everything but the keys, as of now. These rows are never changed, so they can be encoded later. */
 export function tableItems(store: MvccStore): Iterator<TableItem, void> {
   const { auth, leases, alarms, firstWatchable } = store;
   const settings = {
@@ -23,7 +23,7 @@ export function tableItems(store: MvccStore): Iterator<TableItem, void> {
     itemsOf(Item.user, [...auth.users.values()], StoredUser),
     itemsOf(Item.role, [...auth.roles.values()], StoredRole),
     itemsOf(Item.token, [...auth.tokens.values()], StoredToken),
-    itemsOf(Item.lease, [...leases.all()], StoredLease),
+    itemsOf(Item.lease, leases.freeze(), StoredLease),
   ];
   return (function* () {
     for (const table of tables) yield* table;

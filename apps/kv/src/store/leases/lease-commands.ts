@@ -55,7 +55,7 @@ function renew({ leases }: MvccStore, message: Uint8Array, stamp: Stamp): Outcom
   for (let offset = 0; offset < message.length; offset += renewalBytes) {
     const lease = leases.get(ids.getBigInt64(offset));
     if (lease === undefined) continue;
-    leases.set({ id: lease.id, ttlSeconds: lease.ttlSeconds, renewal: stamp.ordinal, renewedMs: stamp.clusterMs });
+    leases.renew(lease, stamp);
     ttls.setFloat64(offset, lease.ttlSeconds);
   }
   return new Uint8Array(ttls.buffer);

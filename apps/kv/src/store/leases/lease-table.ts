@@ -1,4 +1,5 @@
 import type { StoredLease } from '@quorate/codec-protobuf/etcd';
+import type { Stamp } from '@quorate/interface';
 import type { KeyHistory } from '../key-history.ts';
 import type { Version } from '../version.ts';
 
@@ -15,6 +16,9 @@ export class LeaseTable {
   clock: LeaseClock | undefined;
   private readonly leases = new Map<bigint, StoredLease>();
   private readonly keys = new Map<bigint, Set<KeyHistory>>();
+  /** The newest renewal so far, and at the last `freeze`. */
+  private newestRenewal = 0;
+  private frozenRenewal = 0;
 
   get size(): number {
     return this.leases.size;
@@ -28,15 +32,31 @@ export class LeaseTable {
     return this.leases.values();
   }
 
+  /** All leases as of now. Renewals leave these rows as they are. */
+  freeze(): StoredLease[] {
+    this.frozenRenewal = this.newestRenewal;
+    return [...this.leases.values()];
+  }
+
   /** True where a put may name this lease; 0 stands for none. */
   allows(id: bigint): boolean {
     return id === 0n || this.leases.has(id);
   }
 
-  /** Grants or renews a lease. */
+  /** Grants a lease. The table owns the row from now on. */
   set(lease: StoredLease): void {
     this.leases.set(lease.id, lease);
-    this.clock?.renewed(lease);
+    this.noteRenewal(lease);
+  }
+
+  /** Renews a lease of this table, in its row where no snapshot may have that: each new row would outlive several collections. */
+  renew(lease: StoredLease, { ordinal, clusterMs }: Stamp): void {
+    if (lease.renewal <= this.frozenRenewal)
+      return this.set({ id: lease.id, ttlSeconds: lease.ttlSeconds, renewal: ordinal, renewedMs: clusterMs });
+    const row: { renewal: number; renewedMs: number } = lease;
+    row.renewal = ordinal;
+    row.renewedMs = clusterMs;
+    return this.noteRenewal(lease);
   }
 
   remove(id: bigint): void {
@@ -55,5 +75,10 @@ export class LeaseTable {
     if (from === to) return;
     this.keys.get(from)?.delete(history);
     if (to !== 0n) this.keys.set(to, (this.keys.get(to) ?? new Set<KeyHistory>()).add(history));
+  }
+
+  private noteRenewal(lease: StoredLease): void {
+    this.newestRenewal = Math.max(this.newestRenewal, lease.renewal);
+    this.clock?.renewed(lease);
   }
 }
