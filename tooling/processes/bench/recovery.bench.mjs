@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { freePorts } from '@quorate/processes';
+import { nodeHost } from '@quorate/server';
 
 const { values } = parseArgs({
   options: { mebibytes: { type: 'string', default: '1024' }, 'value-bytes': { type: 'string', default: '1024' } },
@@ -37,7 +38,7 @@ function start() {
 function report(name, { storeBytes, seconds, cpuSeconds }) {
   const cpu = cpuSeconds === undefined ? '' : `${cpuSeconds.toFixed(2).padStart(7)} s of processor time`;
   console.log(
-    `${name.padEnd(32)}${(storeBytes / 1e6 / seconds).toFixed(0).padStart(6)} MB/s${seconds.toFixed(2).padStart(7)} s${cpu}`,
+    `${name.padEnd(34)}${(storeBytes / 1e6 / seconds).toFixed(0).padStart(6)} MB/s${seconds.toFixed(2).padStart(7)} s${cpu}`,
   );
 }
 
@@ -51,16 +52,23 @@ function reportDisk() {
   const name = readdirSync(first.directory, { recursive: true }).find((each) => each.endsWith('.snap'));
   const path = join(first.directory, name);
   const storeBytes = statSync(path).size;
-  const [file, buffer] = [openSync(path, 'r'), new Uint8Array(2 ** 20)];
-  const cached = timed(() => {
-    while (readSync(file, buffer) > 0);
-  });
-  closeSync(file);
-  report('read from the page cache', { storeBytes, seconds: cached });
   let status;
   const direct = timed(() => ({ status } = spawnSync('dd', [`if=${path}`, 'of=/dev/null', 'bs=1M', 'iflag=direct'])));
   if (status === 0) report('read from the disk', { storeBytes, seconds: direct });
   else console.log('read from the disk: not measured, because dd cannot bypass the page cache here');
+  const file = openSync(path, 'r');
+  const { crc32 } = nodeHost();
+  const kept = [];
+  // Shared buffers, as in the store: ordinary ones would cause collections.
+  const loaded = timed(() => {
+    for (let offset = 0; offset < storeBytes; offset += 2 ** 20) {
+      const bytes = new Uint8Array(new SharedArrayBuffer(2 ** 20));
+      readSync(file, bytes);
+      kept.push({ bytes, checksum: crc32(bytes, 0) });
+    }
+  });
+  closeSync(file);
+  report('read, checked and kept in memory', { storeBytes, seconds: loaded });
 }
 
 function end() {
