@@ -16,7 +16,7 @@ export interface Slice {
   readonly loadCpuSeconds: number;
 }
 
-/** Clusters that ran side by side, and how busy other processes kept the machine meanwhile; of all their starts together. */
+/** Clusters that ran side by side: the time of all their starts, and how busy other processes kept the machine in the worst one. */
 export interface StageRecord {
   readonly name: string;
   readonly seconds: number;

@@ -170,8 +170,10 @@ async function runSlice(stage: Stage, { cluster, generator }: Runner, durationMs
   const before = members();
   const counts = await generator.ask('slice', { durationMs });
   const underLoadSeconds = members() - before;
-  const lateCpuSeconds = await rest();
-  if ((await cluster.upkeep?.compactIfDue()) === true) await rest();
+  let lateCpuSeconds = await rest();
+  const rested = members();
+  // A compaction is charged, because the smaller store may make a snapshot due.
+  if ((await cluster.upkeep?.compactIfDue()) === true) lateCpuSeconds += members() - rested + (await rest());
   return { ...counts, memberCpuSeconds: underLoadSeconds + lateCpuSeconds, lateCpuSeconds };
 }
 
@@ -185,12 +187,8 @@ function recordStart({ stages }: Scorecard, next: StageRecord): void {
   const place = stages.findIndex(({ name }) => name === next.name);
   const known = stages[place];
   if (known === undefined) return void stages.push(next);
-  const seconds = known.seconds + next.seconds;
-  const mean = (share: 'foreignCpuShare' | 'stealShare'): number | undefined => {
-    const [a, b] = [known[share], next[share]];
-    return a === undefined || b === undefined ? undefined : (a * known.seconds + b * next.seconds) / seconds;
-  };
-  stages[place] = { name: next.name, seconds, foreignCpuShare: mean('foreignCpuShare'), stealShare: mean('stealShare') };
+  const disturbance = ({ foreignCpuShare = 0, stealShare = 0 }: StageRecord): number => foreignCpuShare + stealShare;
+  stages[place] = { ...(disturbance(next) > disturbance(known) ? next : known), seconds: known.seconds + next.seconds };
 }
 
 function warn({ run }: StageOrder, text: string): void {

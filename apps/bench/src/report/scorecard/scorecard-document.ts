@@ -46,7 +46,9 @@ function doubtsSection({ warnings, settings }: BenchResult, { stages }: Scorecar
     ...warnings.map(({ text }) => text),
     ...(disturbed.length === 0
       ? []
-      : [`other processes, the kernel and other guests took a share of the CPU: ${disturbed.join('; ')}`]),
+      : [
+          `other processes, the kernel and other guests took a share of the CPU, in the worst start of a stage: ${disturbed.join('; ')}`,
+        ]),
   ];
   return { id: 'doubts', heading: 'Doubts', brief: true, blocks: sentences.length === 0 ? [] : [{ kind: 'lesson', sentences }] };
 }
@@ -96,7 +98,7 @@ function machineSection({ machine, version, startedAt, settings }: BenchResult, 
     brief: false,
     blocks: [
       { kind: 'facts', items },
-      { kind: 'table', caption: 'Stages', columns: names, rows },
+      { kind: 'table', caption: 'Stages, with the shares of their worst starts', columns: names, rows },
     ],
   };
 }
