@@ -19,7 +19,7 @@ export interface SegmentSupply {
   wait(done: Done): void;
   /** Starts to prepare the next segment, in small slices, if that has not begun yet. */
   prepare(): void;
-  /** Takes over segments that are no longer needed: keeps one for reuse, and removes the others. */
+  /** Takes over segments that are no longer needed: keeps about as many for reuse as the journal has lately used, and removes the others. */
   recycle(segments: readonly Segment[]): void;
   /** Closes all files; completes once all calls have ended. */
   close(done: () => void): void;
@@ -42,7 +42,10 @@ class Supply implements SegmentSupply {
   readonly #context: JournalContext;
   readonly #ready: Segment[];
   #nextGeneration: number;
-  #donor: Segment | undefined;
+  /** Segments that wait for their reuse, oldest first. */
+  readonly #donors: Segment[] = [];
+  /** The number of segments that the last call of `recycle` brought. */
+  #lastFreed = 0;
   #busy = false;
   #hurry = false;
   /** True after a failed attempt. The next attempt is made when the segment is needed, and its failure then becomes the journal's. */
@@ -72,28 +75,32 @@ class Supply implements SegmentSupply {
     if (this.#failedAhead && !this.#hurry) return;
     this.#busy = true;
     const generation = this.#nextGeneration++;
-    const donor = this.#donor;
-    this.#donor = undefined;
+    const donor = this.#donors.pop();
     const finish = (segment: Segment | Failure): void => this.#finish(segment);
     if (donor === undefined) this.#fill(generation, finish);
     else this.#rename(donor, generation, finish);
   }
 
+  // The journal grows back to its size before the next snapshot. New segments would have all their bytes written twice, and a disk that
+  // is told of many freed blocks at once delays syncs for most of a second.
   recycle(segments: readonly Segment[]): void {
-    for (const segment of segments) {
+    const donors = this.#donors;
+    for (const [place, segment] of segments.entries()) {
       const fits = segment.bytes === this.#context.segmentBytes && segment.used <= segment.bytes;
-      if (fits && this.#donor === undefined && this.#ready.length === 0 && !this.#busy) {
-        this.#donor = segment;
-        this.prepare();
-      } else if (fits && this.#donor === undefined) this.#donor = segment;
+      // Recovery reads nothing before a gap in the generations.
+      const isGap = place > 0 && place === segments.length - 1;
+      if (fits && !isGap) donors.push(segment);
       else this.#remove(segment);
     }
+    const most = Math.max(segments.length, this.#lastFreed);
+    this.#lastFreed = segments.length;
+    for (const segment of donors.splice(0, donors.length - most)) this.#remove(segment);
+    if (donors.length > 0) this.prepare();
   }
 
   close(done: () => void): void {
     this.#closed = done;
-    for (const segment of this.#ready) this.#context.disk.close(segment.file);
-    if (this.#donor !== undefined) this.#context.disk.close(this.#donor.file);
+    for (const segment of [...this.#ready, ...this.#donors]) this.#context.disk.close(segment.file);
     if (!this.#busy) done();
   }
 
