@@ -58,6 +58,8 @@ export class Snapshots<M> {
   private lastIndex: Index = 0;
   private triedBytes = 0;
   private count = 0;
+  /** The first entry of the last read of the journal that failed; 0 once a snapshot was begun for it. */
+  private unreadable: Index = 0;
 
   constructor(member: Member<M>, apply: Apply<M>) {
     this.member = member;
@@ -88,6 +90,11 @@ export class Snapshots<M> {
     else if (!pulling && this.isDue()) this.take();
   }
 
+  /** Makes a snapshot due that covers an entry which the journal cannot read. A peer that needs the entry gets that snapshot instead. */
+  cover(index: Index): void {
+    this.unreadable = index;
+  }
+
   /** The time at which the next slice of the present snapshot may be read. */
   nextDeadlineMs(): number {
     const { taking } = this;
@@ -99,6 +106,7 @@ export class Snapshots<M> {
     const entries = apply.applied - this.lastIndex;
     if (entries <= 0 || this.restoring !== undefined || this.marks.length > 0 || member.state !== 'running') return false;
     if (apply.midCommand) return false;
+    if (this.unreadable > (this.current?.index ?? 0) && this.unreadable <= apply.applied) return true;
     const { storage, stateMachine } = member.options;
     const journalBytes = storage.journal.grownBytes();
     const snapshotBytes = Math.min(this.current?.bytes ?? 0, stateMachine.snapshotBytes?.() ?? Infinity);
@@ -135,6 +143,7 @@ export class Snapshots<M> {
       sessions: apply.sessions.list(),
     });
     this.lastIndex = base.index;
+    this.unreadable = 0;
     this.triedBytes = storage.journal.grownBytes();
     this.schedule.draw();
     if (reader === undefined) {

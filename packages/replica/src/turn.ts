@@ -295,6 +295,7 @@ export class Turn<M> {
         if (entries === 'compacted') member.step({ type: 'fetched', fetch, entries: [], lost: 'compacted' });
         else if (isFailure(entries)) {
           member.log('error', `${entries.code}: ${entries.text}`);
+          this.parts.snapshots.cover(wanted.range.from);
           member.step({ type: 'fetched', fetch, entries: [], lost: 'damaged' });
         } else {
           spent(entries.reduce((sum, batch) => sum + payloadBytes(batch), 0));
