@@ -93,6 +93,11 @@ describe.each(protocolNames)('%s', (name) => {
     expect(faults.reconfigure).toBeGreaterThan(0);
   });
 
+  test.runIf(name === 'zab')('new members catch up although the first entry of the leader is damaged', () => {
+    const { violations, ending } = runSeed({ protocol, plan: planOf(protocol, 4_000_211, 4) });
+    expect({ violations, ending }).toEqual({ violations: [], ending: 'live' });
+  });
+
   test.runIf(name === 'multi-paxos')(
     'a change that begins after its call has ended with an unknown outcome is waited for',
     () => {

@@ -49,6 +49,21 @@ describe.each(kinds)('snapshots over %s', (_name, kind) => {
     expect(node.replica.status().counters.snapshotsTaken).toBe(0);
   });
 
+  test('one is due where the journal cannot read what a peer needs', () => {
+    const cluster = new Cluster(kind).start();
+    cluster.elected();
+    cluster.crash(3);
+    cluster.elected();
+    for (let i = 0; i < 20; i++) cluster.wait(cluster.submit(cluster.node(1), `set k${i} ${large}`));
+    const taken = () => [1, 2].map((id) => cluster.node(id).replica.status().counters.snapshotsTaken);
+    cluster.world.pass(500);
+    expect(taken()).toEqual([0, 0]);
+    for (const id of [1, 2]) cluster.node(id).medium.failingReads = 1;
+    cluster.restart(3);
+    cluster.world.pass(2000);
+    expect(Math.max(...taken())).toBe(1);
+  });
+
   test('are due again soon where the state machine says that its state has shrunk', () => {
     class Shrunk extends Register {
       snapshotBytes(): number {
