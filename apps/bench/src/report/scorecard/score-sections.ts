@@ -107,7 +107,7 @@ function resolutionBlocks(scores: readonly Score[]): readonly Block[] {
 function controlText({ estimate: { median: ratio, low, high } }: Score): string {
   const found = `Two equal clusters gave ${ratioText(ratio)} (${interval(ratioText(low), ratioText(high))})`;
   return low <= 1 && high >= 1
-    ? `${found}: the control finds no difference where there is none. Its stores are small; in the rows of the large store, snapshots add to the width.`
+    ? `${found}: the control finds no difference where there is none. Its stores are small. The few snapshots of the large store are shared among all its starts, so no interval covers how many of them a run happens to meet.`
     : `${found}: distrust differences of this size in every row.`;
 }
 
