@@ -1,0 +1,41 @@
+import { spawnSync } from 'node:child_process';
+import type { ReplicaStatus } from '@quorate/replica';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { HeapHeadroom } from '../src/heap-headroom.ts';
+
+const mib = 1024 * 1024;
+
+/** The flags that are set in a member which starts, sends some bytes and then nothing. */
+function flagsOf(learners: number[], heapBytes: number, memberBytesOut = 16 * mib): string[] {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const given: string[] = [];
+  const status = { config: { learners }, counters: { memberBytesOut }, snapshot: { doneBytes: 0 }, journal: {} };
+  const engine = { heapBytes: () => heapBytes, setFlag: (flag: string) => void given.push(flag) };
+  const headroom = new HeapHeadroom(engine);
+  headroom.start();
+  headroom.follow({ status: () => status as unknown as ReplicaStatus });
+  vi.advanceTimersByTime(5000);
+  return given;
+}
+
+const flags = (...percents: number[]): string[] => percents.map((percent) => `--heap-growing-percent=${percent}`);
+
+test('a small heap may grow by 192 MiB until the copy for a learner is over', () => {
+  expect(flagsOf([4], 16 * mib)).toEqual(flags(400, 1200, 0));
+});
+
+test('it may grow by 64 MiB during the start and under load, and V8 chooses again at rest', () => {
+  expect(flagsOf([], 16 * mib)).toEqual(flags(400, 0));
+  expect(flagsOf([4], 16 * mib, mib)).toEqual(flags(400, 0));
+});
+
+test('no heap gets less room than V8 might give it, and nothing is set for a large one', () => {
+  expect(flagsOf([], 40 * mib)).toEqual(flags(300, 0));
+  expect(flagsOf([4], 500 * mib)).toEqual([]);
+});
+
+test('this version of Node takes those flags while it runs', () => {
+  const script = `for (const flag of ${JSON.stringify(flagsOf([4], 16 * mib))}) require('node:v8').setFlagsFromString(flag)`;
+  expect(spawnSync(process.execPath, ['-e', script], { encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' });
+});
