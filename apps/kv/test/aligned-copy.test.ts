@@ -18,9 +18,9 @@ test.each([0, 300, 65_520, 65_526, 140_000])(
     const record = new Uint8Array(recordBytesOf(fields));
     writeRecord(record, 0, fields);
     for (let start = 0; start < 9; start++) {
-      const chunk = new RecordChunk(new SharedArrayBuffer(start + record.length + 8));
+      const chunk = new RecordChunk(1, new SharedArrayBuffer(start + record.length + 8));
       chunk.bytes.fill(around);
-      chunk.used = start;
+      chunk.used = start + record.length;
       writeAligned(chunk, fields, record.length);
       expect(placed(record, start).compare(chunk.bytes)).toBe(0);
       const target = new Uint8Array(3 + record.length + 8).fill(around);

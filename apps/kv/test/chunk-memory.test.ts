@@ -50,19 +50,19 @@ test('a store tells its memory what it keeps and what it drops', () => {
   const store = new MvccStore();
   const put = (fill: number) => {
     store.begin();
-    const version = store.put(Uint8Array.of(1), new Uint8Array(4000).fill(fill));
+    store.put(Uint8Array.of(1), new Uint8Array(4000).fill(fill));
     store.commit();
-    return version;
+    return store.changes.last();
   };
-  store.arena.memory.keep(15 * mebibyte);
-  for (let i = 0; i < 600; i++) put(i);
+  store.histories.arena.memory.keep(15 * mebibyte);
+  for (let i = 0; i < 800; i++) put(i);
   expect(put(7).valueView.buffer).toBeInstanceOf(SharedArrayBuffer);
   // Subscribers never see shared memory.
   for (const { buffer } of [put(7).key, put(7).value]) expect(buffer).toBeInstanceOf(ArrayBuffer);
   expect(put(8).value).toEqual(new Uint8Array(4000).fill(8));
-  store.arena.memory.keep(15 * mebibyte);
+  store.histories.arena.memory.keep(15 * mebibyte);
   store.compact(store.revision);
   while (store.tidy());
-  for (let i = 0; i < 20; i++) put(i);
+  for (let i = 0; i < 150; i++) put(i);
   expect(put(9).valueView.buffer).toBeInstanceOf(ArrayBuffer);
 });

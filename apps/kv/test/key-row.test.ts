@@ -35,7 +35,7 @@ const anyStep = fc.record({
 test('a row finds the positions of keys, whatever prefix its insertions and splits have left it with', () => {
   fc.assert(
     fc.property(fc.constantFrom('\0', 'k', '\xff'), fc.array(anyStep, { minLength: 30, maxLength: 40 }), (fill, steps) => {
-      let row = new KeyRow<StoredKey>();
+      let row = new KeyRow<StoredKey>((each) => each);
       let sorted: string[] = [];
       for (const { key, action, pick } of steps) {
         const text = fill.repeat(key.stemBytes) + key.end;
@@ -48,7 +48,7 @@ test('a row finds the positions of keys, whatever prefix its insertions and spli
         } else if (action === 'sharpen') row.sharpen();
         else if (action.startsWith('keep') && sorted.length > 2) {
           const place = action === 'keep last' ? sorted.length - 1 : 1 + (pick % (sorted.length - 1));
-          const right = new KeyRow<StoredKey>();
+          const right = new KeyRow<StoredKey>((each) => each);
           row.moveTail(place, right);
           [row, sorted] = action === 'keep left' ? [row, sorted.slice(0, place)] : [right, sorted.slice(place)];
         }

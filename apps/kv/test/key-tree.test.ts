@@ -1,11 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { KeyHistory } from '../src/store/key-history.ts';
-import { KeyTree } from '../src/store/key-tree.ts';
-import { RecordArena } from '../src/store/record-arena.ts';
-import { Version } from '../src/store/version.ts';
+import { KeyHistories } from '../src/store/key-histories.ts';
+import { fanout, KeyTree } from '../src/store/key-tree.ts';
+import { noRow } from '../src/store/rows.ts';
 
-const arena = new RecordArena();
+const histories = new KeyHistories();
 
 function keyOf(number: number): Uint8Array {
   return Uint8Array.of(number >>> 16, (number >>> 8) & 255, number & 255);
@@ -16,26 +15,26 @@ function numberOf(key: Uint8Array): number {
 }
 
 function there<Value>(value: Value | undefined): Value {
-  if (value === undefined) throw new Error('a key is missing');
+  if (value === undefined || value === noRow) throw new Error('a key is missing');
   return value;
 }
 
 function scan(tree: KeyTree, start: number, end: number | undefined, limit = Infinity): number[] {
   const seen: number[] = [];
   tree.scan(keyOf(start), end === undefined ? undefined : keyOf(end), (history) => {
-    seen.push(numberOf(history.key));
+    seen.push(numberOf(histories.keyView(history)));
     return seen.length < limit;
   });
   return seen;
 }
 
-function change(history: KeyHistory, key: Uint8Array, version: number): void {
-  history.append(new Version(arena, history, { key, value: key, modRevision: 2, sub: 0, createRevision: 2, version, lease: 0n }));
+function change(history: number, key: Uint8Array, version: number): void {
+  histories.append(history, { key, value: key, modRevision: 2, sub: 0, createRevision: 2, version, lease: 0n });
 }
 
 function add(tree: KeyTree, key: Uint8Array, exists = true): void {
-  if (tree.find(key) !== undefined) return;
-  const history = new KeyHistory(key.length, tree.probe(key).hash);
+  if (tree.find(key) !== noRow) return;
+  const history = histories.create(tree.probe(key).hash);
   change(history, key, Number(exists));
   tree.insert(history, key);
 }
@@ -47,10 +46,10 @@ function insert(tree: KeyTree, number: number): void {
 
 function remove(tree: KeyTree, number: number): void {
   const history = tree.find(keyOf(number));
-  if (history === undefined) return;
-  if (history.current() !== undefined) {
-    change(history, history.key, 0);
-    tree.adjustLive(history.key, -1);
+  if (history === noRow) return;
+  if (histories.exists(history)) {
+    change(history, histories.keyView(history), 0);
+    tree.adjustLive(histories.keyView(history), -1);
   }
   tree.remove(history);
 }
@@ -69,8 +68,8 @@ function* numbers({ first, count, step }: { first: number; count: number; step: 
 
 function discard(tree: KeyTree, key: Uint8Array): void {
   const history = there(tree.find(key));
-  change(history, history.key, 0);
-  tree.adjustLive(history.key, -1);
+  change(history, histories.keyView(history), 0);
+  tree.adjustLive(histories.keyView(history), -1);
   tree.remove(history);
 }
 
@@ -81,7 +80,7 @@ const textOf = (key: Uint8Array): string => Buffer.from(key).toString('latin1');
 /** Fails unless the tree holds exactly `texts`, in their order, and knows the position of each of them and of each of `absent`. */
 function expectOrder(tree: KeyTree, texts: ReadonlySet<string>, absent: readonly string[]): void {
   const seen: string[] = [];
-  tree.scan(new Uint8Array(0), undefined, ({ key }) => seen.push(textOf(key)) > 0);
+  tree.scan(new Uint8Array(0), undefined, (id) => seen.push(textOf(histories.keyView(id))) > 0);
   let below = 0;
   const misplaced = [...new Set([...texts, ...absent])].sort().filter((text) => {
     const isRight = tree.countLive(new Uint8Array(0), bytesOf(text)) === below;
@@ -92,12 +91,13 @@ function expectOrder(tree: KeyTree, texts: ReadonlySet<string>, absent: readonly
 
 /** A tree that is filled as from a snapshot. */
 function restored(sorted: readonly string[]): KeyTree {
-  const tree = new KeyTree();
-  for (const key of sorted.map(bytesOf)) {
-    const history = new KeyHistory(key.length, tree.probe(key).hash);
+  const tree = new KeyTree(histories);
+  const ids = sorted.map(bytesOf).map((key) => {
+    const history = histories.create(tree.probe(key).hash);
     change(history, key, 1);
-    tree.append(history, key);
-  }
+    return history;
+  });
+  for (let from = 0; from < ids.length; from += fanout) tree.append(ids.slice(from, from + fanout));
   return tree;
 }
 
@@ -114,13 +114,13 @@ describe('the tree of keys', () => {
       .map(([a, b, end]) => Buffer.concat([Buffer.from(a + b), end]));
     fc.assert(
       fc.property(fc.array(anyKey, { maxLength: 400, size: 'max' }), anyKey, anyKey, (keys, start, end) => {
-        const tree = new KeyTree();
+        const tree = new KeyTree(histories);
         for (const key of keys) add(tree, key);
         const sorted = [...new Set(keys.map((key) => key.toString('hex')))]
           .map((hex) => Buffer.from(hex, 'hex'))
           .sort(Buffer.compare);
         const seen: string[] = [];
-        tree.scan(start, end, ({ key }) => seen.push(Buffer.from(key).toString('hex')) > 0);
+        tree.scan(start, end, (id) => seen.push(Buffer.from(histories.keyView(id)).toString('hex')) > 0);
         const within = sorted.filter((key) => Buffer.compare(key, start) >= 0 && Buffer.compare(key, end) < 0);
         expect(seen).toEqual(within.map((key) => key.toString('hex')));
         for (const key of sorted) tree.remove(there(tree.find(key)));
@@ -134,7 +134,7 @@ describe('the tree of keys', () => {
     const family = fc.record({ round, stem, digits: fc.constantFrom(0, 5, 14), tail: fc.constantFrom('', '\0', '/end') });
     fc.assert(
       fc.property(fc.array(family, { minLength: 2, maxLength: 5 }), fc.nat(), (families, pick) => {
-        const tree = new KeyTree();
+        const tree = new KeyTree(histories);
         const set = new Set<string>();
         for (const { round: each, stem: start, digits, tail } of families) {
           for (const number of numbers(each)) {
@@ -149,7 +149,7 @@ describe('the tree of keys', () => {
         }
         const sorted = [...set].sort();
         const seen: string[] = [];
-        tree.scan(new Uint8Array(0), undefined, ({ key }) => seen.push(textOf(key)) > 0);
+        tree.scan(new Uint8Array(0), undefined, (id) => seen.push(textOf(histories.keyView(id))) > 0);
         expect(seen.length === sorted.length && seen.every((text, place) => text === sorted[place])).toBe(true);
         for (let place = pick % 499; place < sorted.length; place += 499) {
           const text = there(sorted[place]);
@@ -164,13 +164,13 @@ describe('the tree of keys', () => {
   });
 
   test('keeps a few strangers apart from the family at whose ends they lie', () => {
-    const tree = new KeyTree();
+    const tree = new KeyTree(histories);
     const texts = (stem: string, from: number, count: number): string[] =>
       Array.from({ length: count }, (_, i) => stem.repeat(20) + String(from + i).padStart(10, '0'));
     const all = [texts('k', 1000, 1000), texts('a', 9000, 3), texts('z', 0, 3), texts('k', 0, 200), texts('k', 5000, 200)].flat();
     for (const text of all) add(tree, Buffer.from(text));
     const seen: string[] = [];
-    tree.scan(new Uint8Array(0), undefined, ({ key }) => seen.push(Buffer.from(key).toString()) > 0);
+    tree.scan(new Uint8Array(0), undefined, (id) => seen.push(Buffer.from(histories.keyView(id)).toString()) > 0);
     expect(seen).toEqual(all.sort());
   });
 
@@ -192,7 +192,7 @@ describe('the tree of keys', () => {
         fc.array(family, { minLength: 4, maxLength: 8 }),
         fc.subarray(stems.slice(1), { maxLength: 2 }),
         (families, cut) => {
-          let tree = new KeyTree();
+          let tree = new KeyTree(histories);
           const trunk = Array.from({ length: 260 }, (_, i) => branchKey(fill, { place: 0, byte: fill }, 600 + i));
           const texts = new Set<string>();
           const put = (text: string): void => {
@@ -221,7 +221,7 @@ describe('the tree of keys', () => {
   test('holds what a sorted set holds, in its order', () => {
     fc.assert(
       fc.property(fc.array(round, { minLength: 1, maxLength: 6 }), fc.integer({ min: 0, max: 12_000 }), (rounds, pivot) => {
-        const tree = new KeyTree();
+        const tree = new KeyTree(histories);
         const set = new Set<number>();
         for (const each of rounds) {
           for (const number of numbers(each)) {
@@ -244,15 +244,27 @@ describe('the tree of keys', () => {
             live.filter((number) => number >= pivot && number < pivot + 500).length,
           );
           expect(tree.countLive(keyOf(pivot), keyOf(0))).toBe(0);
-          expect(tree.find(keyOf(pivot)) !== undefined).toBe(set.has(pivot));
+          expect(tree.find(keyOf(pivot)) !== noRow).toBe(set.has(pivot));
         }
       }),
       { numRuns: 25 },
     );
   });
 
+  test('is built from whole leaves on several levels, and goes on from there', () => {
+    const texts = new Set(
+      Array.from({ length: 9001 }, (_, i) => 'k'.repeat(10 * Math.floor(i / 1000)) + String(2 * i).padStart(9, '0')),
+    );
+    const tree = restored([...texts].sort());
+    const between = [...texts].filter((_, i) => i % 7 === 0).map((text) => `${text}+`);
+    expectOrder(tree, texts, between);
+    expect([...texts].filter((text) => tree.find(bytesOf(text)) === noRow)).toEqual([]);
+    for (const text of between) add(tree, bytesOf(text));
+    expectOrder(tree, new Set([...texts, ...between]), []);
+  });
+
   test('is empty again after everything was removed, and can be filled again', () => {
-    const tree = new KeyTree();
+    const tree = new KeyTree(histories);
     for (let i = 0; i < 10_000; i++) insert(tree, i);
     for (let i = 0; i < 10_000; i++) remove(tree, (i * 4999) % 10_000);
     expect(tree.size).toBe(0);

@@ -33,21 +33,20 @@ test('keys outlive the commands that brought them, the versions that went and th
           store.begin();
           const history = store.tree.find(writeKey(command, key));
           if (what === 'put') store.put(writeKey(command, key), new Uint8Array(valueBytes));
-          else if (history?.current() !== undefined) store.delete(history);
+          else if (store.histories.current(history) !== undefined) store.delete(history);
           store.commit();
         }
         // The sender of the command reuses its memory.
         command.fill(0);
       }
       store.tree.scan(new Uint8Array(0), undefined, (history) => {
-        expect(textOf(history.key)).toBe(textOf(writeKey(command, history.key.at(29) ?? 0)));
-        // A key uses the memory of the record of a stored version.
-        expect(history.key.buffer).toBe(history.at(history.length - 1).chunk.bytes.buffer);
-        expect(history.at(0).chunk.residents.includes(history.at(0))).toBe(true);
+        const key = store.histories.keyView(history);
+        expect(textOf(key)).toBe(textOf(writeKey(command, key.at(29) ?? 0)));
+        expect(store.tree.find(key)).toBe(history);
         return true;
       });
       for (let number = 0; number < keys; number++) {
-        const found = store.tree.find(writeKey(command, number));
+        const found = store.current(writeKey(command, number));
         if (found !== undefined) expect(textOf(found.key)).toBe(textOf(command.subarray(0, found.key.length)));
       }
     }),

@@ -1,22 +1,26 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RestoredChanges } from '../src/store/restored-changes.ts';
-import type { Version } from '../src/store/version.ts';
 
-test('changes that come in the order of keys end in the order of the log', () => {
-  const change = fc.record({ modRevision: fc.integer({ min: 8, max: 30 }), sub: fc.integer({ min: 0, max: 9 }) });
-  const unique = fc.uniqueArray(change, { selector: ({ modRevision, sub }) => `${modRevision} ${sub}`, maxLength: 60 });
-  fc.assert(
-    fc.property(unique, (all) => {
-      const changes = new RestoredChanges(7);
-      for (const each of all) expect(changes.add(each as Version)).toBe(true);
-      expect(changes.inOrder()).toEqual(all.toSorted((a, b) => a.modRevision - b.modRevision || a.sub - b.sub));
-    }),
-  );
+function expectLogOrder(all: readonly { revision: number; sub: number }[]): void {
+  const changes = new RestoredChanges(7);
+  for (const [place, { revision, sub }] of all.entries()) expect(changes.add(place + 1, revision, sub)).toBe(true);
+  const found = Array.from(changes.inOrder(), (id) => all[id - 1]);
+  expect(found).toStrictEqual(all.toSorted((a, b) => a.revision - b.revision || a.sub - b.sub));
+  expect(new Set(found).size).toBe(all.length);
+}
+
+test('changes that come in the order of keys end in the order of the log, also with gaps and equal numbers', () => {
+  const change = fc.record({ revision: fc.integer({ min: 8, max: 30 }), sub: fc.integer({ min: 0, max: 9 }) });
+  fc.assert(fc.property(fc.array(change, { maxLength: 60, size: 'max' }), expectLogOrder));
+});
+
+test.each([1, 5])('so do revisions with %i changes each and no gaps', (subs) => {
+  const all = Array.from({ length: 40 * subs }, (_, i) => ({ revision: 8 + Math.floor(i / subs), sub: i % subs }));
+  fc.assert(fc.property(fc.shuffledSubarray(all, { minLength: all.length }), expectLogOrder), { numRuns: 10 });
 });
 
 test('a revision that cannot be is refused instead of given memory', () => {
   const changes = new RestoredChanges(-1);
-  const add = (modRevision: number): boolean => changes.add({ modRevision, sub: 0 } as Version);
-  expect([1, 2, 2 ** 40].map(add)).toEqual([false, true, false]);
+  expect([1, 2, 2 ** 40].map((revision) => changes.add(1, revision, 0))).toEqual([false, true, false]);
 });

@@ -156,7 +156,7 @@ test('a compaction of version 1 has lost the changes of its revision also after 
 
 test('revisions above 32 bits outlive a snapshot', () => {
   const store = new StoreDriver(undefined, 2);
-  store.machine.store.finishRestore({ revision: 2 ** 40, compacted: -1 }, []);
+  store.machine.store.finishRestore({ revision: 2 ** 40, compacted: -1 }, new Int32Array(0));
   store.compact(2 ** 40);
   const put = { key: 'a', value: '1', prevKv: true, ignoreValue: false };
   store.put(put);

@@ -1,34 +1,27 @@
 import { invariant } from '@quorate/interface';
+import type { KeyHistories } from './key-histories.ts';
+import type { VersionId } from './row-layout.ts';
+import { noRow } from './rows.ts';
 import type { Version } from './version.ts';
 
-/** All changes that no compaction has removed yet, oldest first. */
+const leastRoom = 16;
+
+/** All changes that no compaction has removed yet, oldest first. A change leaves the log before its version is dropped. */
 export class ChangeLog {
-  private changes: (Version | undefined)[] = [];
+  private readonly histories: KeyHistories;
+  /** The changes lie from `head` to `tail`. */
+  private changes: Int32Array = new Int32Array(leastRoom);
   private head = 0;
+  private tail = 0;
   /** The number of changes that were cut off the array. With it, a change keeps its position for ever. */
   private cut = 0;
 
+  constructor(histories: KeyHistories) {
+    this.histories = histories;
+  }
+
   get length(): number {
-    return this.changes.length - this.head;
-  }
-
-  /** Sets the initial changes. The log owns the array from now on. */
-  fill(changes: Version[]): void {
-    invariant(this.changes.length === 0, 'only an empty log is filled');
-    this.changes = changes;
-  }
-
-  push(change: Version): void {
-    this.changes.push(change);
-  }
-
-  first(): Version | undefined {
-    return this.changes[this.head];
-  }
-
-  /** The newest change, which must exist. */
-  last(): Version {
-    return this.changes[this.changes.length - 1] as Version;
+    return this.tail - this.head;
   }
 
   /** The position of the oldest change. */
@@ -36,17 +29,41 @@ export class ChangeLog {
     return this.cut + this.head;
   }
 
+  /** Sets the initial changes. The log owns the array from now on. */
+  fill(changes: Int32Array): void {
+    invariant(this.tail === 0, 'only an empty log is filled');
+    this.changes = changes;
+    this.tail = changes.length;
+  }
+
+  push(change: VersionId): void {
+    if (this.tail === this.changes.length) this.makeRoom();
+    this.changes[this.tail++] = change;
+  }
+
+  /** `noRow` where the log has no change at that position. */
+  idAt(position: number): VersionId {
+    const place = position - this.cut;
+    return place >= this.head && place < this.tail ? (this.changes[place] as number) : noRow;
+  }
+
   at(position: number): Version | undefined {
-    return this.changes[position - this.cut];
+    const id = this.idAt(position);
+    return id === noRow ? undefined : this.histories.version(id);
+  }
+
+  /** The newest change, which must exist. */
+  last(): Version {
+    return this.histories.version(this.changes[this.tail - 1] as number);
   }
 
   /** The position of the first change at or after a revision. */
   positionOf(revision: number): number {
     let low = this.head;
-    let high = this.changes.length;
+    let high = this.tail;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if ((this.changes[middle] as Version).modRevision < revision) low = middle + 1;
+      if (this.histories.revisionOf(this.changes[middle] as number) < revision) low = middle + 1;
       else high = middle;
     }
     return this.cut + low;
@@ -54,20 +71,25 @@ export class ChangeLog {
 
   /** Removes the oldest change. */
   shift(): void {
-    invariant(this.head < this.changes.length, 'there is a change to forget');
-    // Cleared, because a version refers to its record, which may be large.
-    this.changes[this.head++] = undefined;
-    // The array is compacted once half of it is free, so that moving the rest costs no more than it frees.
-    if (this.head >= 1024 && this.head * 2 >= this.changes.length) {
-      this.changes = this.changes.slice(this.head);
-      this.cut += this.head;
-      this.head = 0;
-    }
+    invariant(this.head < this.tail, 'there is a change to forget');
+    this.head++;
   }
 
   /** Calls `visit` for the first `most` of the newest `count` changes, oldest first. */
   newest(count: number, most: number, visit: (change: Version) => void): void {
-    const first = this.changes.length - count;
-    for (let place = first; place < first + Math.min(count, most); place++) visit(this.changes[place] as Version);
+    const first = this.tail - count;
+    for (let place = first; place < first + Math.min(count, most); place++) {
+      visit(this.histories.version(this.changes[place] as number));
+    }
+  }
+
+  // Room for as many changes again, so that each is copied once on average.
+  private makeRoom(): void {
+    const kept = this.changes.subarray(this.head, this.tail);
+    this.changes = new Int32Array(Math.max(leastRoom, 2 * kept.length));
+    this.changes.set(kept);
+    this.cut += this.head;
+    this.head = 0;
+    this.tail = kept.length;
   }
 }

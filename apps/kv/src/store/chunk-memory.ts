@@ -5,7 +5,7 @@ const garbageShare = 0.5;
 
 /**
  * Allocates the memory for chunks of records. V8 takes every new ArrayBuffer as a reason to look for garbage, although a store that grows
- * leaves none, and each look costs in proportion to the number of keys. It does not count SharedArrayBuffers. So chunks are of that kind,
+ * leaves none, and each look marks the program's whole heap. It does not count SharedArrayBuffers. So chunks are of that kind,
  * and ordinary ones are mixed in as the store releases records: enough for one collection for each 64 MiB of garbage, or for each half of
  * the store where that is more. No chunk is shared with another thread.
  */

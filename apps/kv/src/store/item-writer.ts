@@ -61,7 +61,7 @@ export class ItemWriter {
     const start = filled + headRoom + ((version.start - filled - headRoom) & 7);
     const end = start + recordBytes;
     copyBytes(buffer, start, version.record(recordBytes));
-    let offset = start + bytesFieldBytes(version.owner.keyBytes);
+    let offset = start + bytesFieldBytes(version.keyBytes);
     if (isFirst) {
       buffer[filled++] = Item.key;
       filled = moveBack(buffer, filled, start + 1, offset);

@@ -1,5 +1,5 @@
-import type { KeyHistory } from './key-history.ts';
 import type { KeyRange, MvccStore } from './mvcc-store.ts';
+import type { KeyId } from './row-layout.ts';
 import { copyBytes } from './wire.ts';
 
 /**
@@ -8,28 +8,25 @@ import { copyBytes } from './wire.ts';
  */
 export class KeyCursor {
   private readonly store: MvccStore;
-  private readonly keys: KeyRange;
-  private last: KeyHistory | undefined;
-  private isOver = false;
+  private readonly end: Uint8Array | undefined;
+  /** The smallest key that can come next; undefined at the end. */
+  private start: Uint8Array | undefined;
 
   constructor(store: MvccStore, keys: KeyRange) {
     this.store = store;
-    this.keys = keys;
+    this.start = keys.start;
+    this.end = keys.end;
   }
 
   /** Returns the next keys, at most `most` and at most as many as one step may read; an empty array at the end. */
-  next(most: number): readonly KeyHistory[] {
-    const found: KeyHistory[] = [];
-    if (this.isOver) return found;
-    const { start, end } = this.keys;
-    const enough = Math.min(most, this.store.pace.keys);
-    this.store.tree.scan(
-      this.last === undefined ? start : successorOf(this.last.key),
-      end,
-      (history) => found.push(history) < enough,
-    );
-    this.last = found[enough - 1];
-    this.isOver = this.last === undefined;
+  next(most: number): readonly KeyId[] {
+    const { store, start, end } = this;
+    const found: KeyId[] = [];
+    if (start === undefined) return found;
+    const enough = Math.min(most, store.pace.keys);
+    store.tree.scan(start, end, (key) => found.push(key) < enough);
+    const last = found[enough - 1];
+    this.start = last === undefined ? undefined : successorOf(store.histories.keyView(last));
     return found;
   }
 }

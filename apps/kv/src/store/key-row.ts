@@ -21,10 +21,16 @@ const noPrefix: Uint8Array = new Uint8Array(0);
  * keys share, and of each key the next bytes as a number, its head. Only keys with equal heads are compared (Graefe and Larson, "B-tree
  * indexes and CPU caches", 2001).
  */
-export class KeyRow<Key extends StoredKey> {
+export class KeyRow<Key> {
   keys: Key[] = [];
   private heads: number[] = [];
   private prefix = noPrefix;
+  private readonly read: (key: Key) => StoredKey;
+
+  /** `read` finds the bytes of a key. It may return the same object each time. */
+  constructor(read: (key: Key) => StoredKey) {
+    this.read = read;
+  }
 
   /** The position of the first key that is not below the searched one; with `above`, of the first that is above it. */
   placeOf(search: KeySearch, above: boolean): number {
@@ -38,7 +44,7 @@ export class KeyRow<Key extends StoredKey> {
     while (low < high) {
       const middle = (low + high) >>> 1;
       const order =
-        head - (heads[middle] as number) || compareFrom(key, this.keys[middle] as Key, Math.max(shared, search.knownBytes));
+        head - (heads[middle] as number) || compareFrom(key, this.storedAt(middle), Math.max(shared, search.knownBytes));
       if (order > 0 || (order === 0 && above)) low = middle + 1;
       else high = middle;
     }
@@ -57,13 +63,22 @@ export class KeyRow<Key extends StoredKey> {
     const { heads } = this;
     const head = headOf(key, this.prefix.length, key.length);
     heads.push(head);
-    if (place === keys.length) {
-      keys.push(stored);
-      return;
+    keys.push(stored);
+    for (let i = heads.length - 1; i > place; i--) {
+      heads[i] = heads[i - 1] as number;
+      keys[i] = keys[i - 1] as Key;
     }
-    for (let i = heads.length - 1; i > place; i--) heads[i] = heads[i - 1] as number;
     heads[place] = head;
-    keys.splice(place, 0, stored);
+    keys[place] = stored;
+  }
+
+  /** Fills an empty row with sorted keys. It shares the prefix of its left neighbour where that fits. */
+  fill(keys: Key[], left: KeyRow<Key>): void {
+    this.keys = keys;
+    this.heads = keys.map(() => 0);
+    const fits = [0, keys.length - 1].every((place) => this.hasPrefix(place, left.prefix));
+    this.setPrefix(fits ? left.prefix : noPrefix);
+    this.sharpen();
   }
 
   remove(place: number): void {
@@ -89,22 +104,30 @@ export class KeyRow<Key extends StoredKey> {
   sharpen(): void {
     const { heads, keys } = this;
     if (!heads.some((head, place) => place > 0 && head === heads[place - 1])) return;
-    const first = bytesOf(keys[0] as Key);
-    const shared = sharedBytes(first, bytesOf(keys[keys.length - 1] as Key), this.prefix.length);
+    const first = bytesOf(this.storedAt(0));
+    const shared = sharedBytes(first, bytesOf(this.storedAt(keys.length - 1)), this.prefix.length);
     // Heads that reach the end of all keys need no longer prefix. A short one also fits the keys nearby, and the rows that split off share it.
-    const length = Math.min(shared, Math.max(...keys.map(({ keyBytes }) => keyBytes)) - headBytes);
+    const length = Math.min(shared, Math.max(...keys.map((key) => this.read(key).keyBytes)) - headBytes);
     if (length > this.prefix.length) this.setPrefix(first.slice(0, length));
   }
 
+  private storedAt(place: number): StoredKey {
+    return this.read(this.keys[place] as Key);
+  }
+
   private adopt(prefix: Uint8Array): void {
-    if (sharedBytes(bytesOf(this.keys[0] as Key), prefix, 0) === prefix.length) this.setPrefix(prefix);
+    if (this.hasPrefix(0, prefix)) this.setPrefix(prefix);
+  }
+
+  private hasPrefix(place: number, prefix: Uint8Array): boolean {
+    return sharedBytes(bytesOf(this.storedAt(place)), prefix, 0) === prefix.length;
   }
 
   private setPrefix(prefix: Uint8Array): void {
     this.prefix = prefix;
     const { heads, keys } = this;
     for (let place = 0; place < keys.length; place++) {
-      const { keySource, keyStart, keyBytes } = keys[place] as Key;
+      const { keySource, keyStart, keyBytes } = this.storedAt(place);
       heads[place] = headOf(keySource, keyStart + prefix.length, keyStart + keyBytes);
     }
   }

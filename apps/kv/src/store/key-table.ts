@@ -1,6 +1,8 @@
 import { at } from '@quorate/interface';
-import type { KeyHistory } from './key-history.ts';
-import { KeyProbe } from './key-probe.ts';
+import type { KeyHistories } from './key-histories.ts';
+import type { KeyProbe } from './key-probe.ts';
+import type { KeyId } from './row-layout.ts';
+import { noRow } from './rows.ts';
 
 // Each part of the table grows separately, so that no single command has to move all keys.
 const parts = 256;
@@ -11,98 +13,107 @@ const firstSlots = 8;
  * misses on every level. Open addressing, linear probing.
  */
 export class KeyTable {
+  /** Kept only so that the compiler does not remove the reads of `addAll`. */
+  prefetched = 0;
+  private readonly histories: KeyHistories;
   private readonly parts: (TablePart | undefined)[] = Array.from({ length: parts }, () => undefined);
-  private readonly sought = new KeyProbe();
 
-  /** The result is valid until the next call. */
-  probe(key: Uint8Array): KeyProbe {
-    return this.sought.load(key);
+  constructor(histories: KeyHistories) {
+    this.histories = histories;
   }
 
-  find(probe: KeyProbe): KeyHistory | undefined {
-    return this.parts[probe.hash & (parts - 1)]?.find(probe);
+  /** `noRow` where the key is not in the table. */
+  find(probe: KeyProbe): KeyId {
+    return this.parts[probe.hash & (parts - 1)]?.find(probe, this.histories) ?? noRow;
   }
 
   /** Adds a key, which must not be in the table. */
-  add(history: KeyHistory): void {
-    const { hash } = history;
+  add(key: KeyId): void {
+    const hash = this.histories.hashOf(key);
     const part = (this.parts[hash & (parts - 1)] ??= new TablePart());
-    part.add(history, hash);
+    part.add(key, hash);
+  }
+
+  /** Adds many keys. Their slots are read in a short loop first, so that the processor waits for these cache misses side by side. */
+  addAll(keys: readonly KeyId[]): void {
+    let sum = 0;
+    for (const key of keys) {
+      const hash = this.histories.hashOf(key);
+      sum ^= this.parts[hash & (parts - 1)]?.homeOf(hash) ?? 0;
+    }
+    this.prefetched = sum;
+    for (const key of keys) this.add(key);
   }
 
   /** Removes a key, which must be in the table. */
-  remove(history: KeyHistory): void {
-    const { hash } = history;
-    at(this.parts as readonly TablePart[], hash & (parts - 1)).remove(history, hash);
+  remove(key: KeyId): void {
+    const hash = this.histories.hashOf(key);
+    at(this.parts as readonly TablePart[], hash & (parts - 1)).remove(key, hash);
   }
 }
 
 class TablePart {
-  private hashes = new Int32Array(firstSlots);
-  private slots: (KeyHistory | undefined)[] = emptySlots(firstSlots);
+  /** A slot is a key and its hash, side by side, so that both cost one cache miss. */
+  private slots = new Int32Array(2 * firstSlots);
   private count = 0;
 
-  find(probe: KeyProbe): KeyHistory | undefined {
+  find(probe: KeyProbe, histories: KeyHistories): KeyId {
     const { hash } = probe;
-    const { hashes, slots } = this;
-    const mask = slots.length - 1;
-    for (let slot = home(hash, mask); ; slot = (slot + 1) & mask) {
-      const history = slots[slot];
-      if (history === undefined) return undefined;
-      if (hashes[slot] === hash && history.hasKey(probe)) return history;
+    const { slots } = this;
+    const mask = slots.length - 2;
+    for (let slot = home(hash, mask); ; slot = (slot + 2) & mask) {
+      const key = slots[slot] as number;
+      if (key === noRow || (slots[slot + 1] === hash && histories.hasBytes(key, probe))) return key;
     }
   }
 
-  add(history: KeyHistory, hash: number): void {
-    if (this.count * 4 >= this.slots.length * 3) this.grow();
-    this.place(history, hash);
+  /** The key in the first slot for a hash. */
+  homeOf(hash: number): KeyId {
+    return this.slots[home(hash, this.slots.length - 2)] as number;
+  }
+
+  add(key: KeyId, hash: number): void {
+    if (this.count * 8 >= this.slots.length * 3) this.grow();
+    this.place(key, hash);
     this.count++;
   }
 
-  remove(history: KeyHistory, hash: number): void {
-    const { hashes, slots } = this;
-    const mask = slots.length - 1;
+  remove(key: KeyId, hash: number): void {
+    const { slots } = this;
+    const mask = slots.length - 2;
     let gap = home(hash, mask);
-    while (slots[gap] !== history) gap = (gap + 1) & mask;
+    while (slots[gap] !== key) gap = (gap + 2) & mask;
     // Entries after the gap that belong further forward move back, so that no search stops too early (Knuth, vol. 3, §6.4, algorithm R).
-    for (let slot = (gap + 1) & mask; slots[slot] !== undefined; slot = (slot + 1) & mask) {
-      const wanted = home(hashes[slot] as number, mask);
+    for (let slot = (gap + 2) & mask; slots[slot] !== noRow; slot = (slot + 2) & mask) {
+      const wanted = home(slots[slot + 1] as number, mask);
       if (((slot - wanted) & mask) < ((slot - gap) & mask)) continue;
-      slots[gap] = slots[slot];
-      hashes[gap] = hashes[slot] as number;
+      slots[gap] = slots[slot] as number;
+      slots[gap + 1] = slots[slot + 1] as number;
       gap = slot;
     }
-    slots[gap] = undefined;
+    slots[gap] = noRow;
     this.count--;
   }
 
   private grow(): void {
-    const { hashes, slots } = this;
-    this.hashes = new Int32Array(slots.length * 2);
-    this.slots = emptySlots(slots.length * 2);
-    for (let slot = 0; slot < slots.length; slot++) {
-      const history = slots[slot];
-      if (history !== undefined) this.place(history, hashes[slot] as number);
+    const { slots } = this;
+    this.slots = new Int32Array(slots.length * 2);
+    for (let slot = 0; slot < slots.length; slot += 2) {
+      if (slots[slot] !== noRow) this.place(slots[slot] as number, slots[slot + 1] as number);
     }
   }
 
-  private place(history: KeyHistory, hash: number): void {
-    const mask = this.slots.length - 1;
+  private place(key: KeyId, hash: number): void {
+    const { slots } = this;
+    const mask = slots.length - 2;
     let slot = home(hash, mask);
-    while (this.slots[slot] !== undefined) slot = (slot + 1) & mask;
-    this.slots[slot] = history;
-    this.hashes[slot] = hash;
+    while (slots[slot] !== noRow) slot = (slot + 2) & mask;
+    slots[slot] = key;
+    slots[slot + 1] = hash;
   }
-}
-
-function emptySlots(length: number): (KeyHistory | undefined)[] {
-  // `Array.from` would call a function for each slot.
-  const slots: (KeyHistory | undefined)[] = [];
-  slots.length = length;
-  return slots.fill(undefined);
 }
 
 // The low bits of the hash select the part.
 function home(hash: number, mask: number): number {
-  return (hash >>> 8) & mask;
+  return (hash >>> 7) & mask;
 }

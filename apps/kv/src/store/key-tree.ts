@@ -1,14 +1,15 @@
 import { at, invariant } from '@quorate/interface';
 import { compareBytes } from './compare-bytes.ts';
-import type { KeyHistory } from './key-history.ts';
-import type { KeyProbe } from './key-probe.ts';
+import type { KeyHistories } from './key-histories.ts';
+import { KeyProbe } from './key-probe.ts';
 import { KeyRow, sharedBytes, type KeySearch, type StoredKey } from './key-row.ts';
 import { KeyTable } from './key-table.ts';
+import type { KeyId } from './row-layout.ts';
 
 /** The largest number of entries in a leaf, and of children in an inner node. */
-const fanout = 64;
+export const fanout = 64;
 
-class Leaf extends KeyRow<KeyHistory> {
+class Leaf extends KeyRow<KeyId> {
   /** The number of keys that exist now; other keys have only old versions. */
   live = 0;
 }
@@ -20,7 +21,7 @@ class Inner extends KeyRow<StoredKey> {
   live: number;
 
   constructor(children: Node[]) {
-    super();
+    super(itself);
     this.children = children;
     this.live = children.reduce((sum, child) => sum + child.live, 0);
   }
@@ -40,42 +41,61 @@ interface Split {
  * merge-at-half", 1993).
  */
 export class KeyTree {
-  private root: Node = new Leaf();
-  private readonly table = new KeyTable();
+  private readonly histories: KeyHistories;
+  private readonly table: KeyTable;
+  private readonly sought = new KeyProbe();
+  private readonly read = (key: KeyId): StoredKey => this.histories.locate(key);
+  private root: Node = new Leaf(this.read);
   private count = 0;
+
+  constructor(histories: KeyHistories) {
+    this.histories = histories;
+    this.table = new KeyTable(histories);
+  }
 
   get size(): number {
     return this.count;
   }
 
-  find(key: Uint8Array): KeyHistory | undefined {
-    return this.table.find(this.table.probe(key));
+  /** `noRow` where the key is not in the tree. */
+  find(key: Uint8Array): KeyId {
+    return this.table.find(this.probe(key));
   }
 
-  /** Prepares a key for `findProbed`, and computes the hash that a new history needs. The probe is valid until the next look-up. */
+  /** Prepares a key for `findProbed`, and computes the hash that a new key needs. The probe is valid until the next look-up. */
   probe(key: Uint8Array): KeyProbe {
-    return this.table.probe(key);
+    return this.sought.load(key);
   }
 
-  findProbed(probe: KeyProbe): KeyHistory | undefined {
+  findProbed(probe: KeyProbe): KeyId {
     return this.table.find(probe);
   }
 
-  /** Adds the history of `key`, which must have a version, and must not be in the tree. */
-  insert(history: KeyHistory, key: Uint8Array): void {
-    this.add({ key, knownBytes: 0, history, isLast: false });
+  /** Adds a key with the bytes `key`. It must have a version, and must not be in the tree. */
+  insert(id: KeyId, key: Uint8Array): void {
+    this.grow(this.insertInto(this.root, { key, knownBytes: 0, id }, Number(this.histories.exists(id))));
+    this.table.add(id);
+    this.count++;
   }
 
-  /** Like `insert`, without a search, for a key that is above all keys that the tree ever had. */
-  append(history: KeyHistory, key: Uint8Array): void {
-    this.add({ key, knownBytes: 0, history, isLast: true });
+  /** Adds a whole leaf, which owns `ids` from now on: at most `fanout` sorted keys, above all keys that the tree ever had. */
+  append(ids: KeyId[]): void {
+    let left = this.root;
+    while (left instanceof Inner) left = at(left.children, left.children.length - 1);
+    const right = new Leaf(this.read);
+    right.fill(ids, left);
+    right.live = ids.reduce((live, id) => live + Number(this.histories.exists(id)), 0);
+    if (this.count === 0) this.root = right;
+    else this.grow(appendTo(this.root, { bound: this.boundBetween(at(left.keys, left.keys.length - 1), at(ids, 0)), right }));
+    this.table.addAll(ids);
+    this.count += ids.length;
   }
 
   /** Removes a key, which must be in the tree. */
-  remove(history: KeyHistory): void {
-    removeFrom(this.root, history, searchFor(history.key));
-    this.table.remove(history);
-    while (this.root instanceof Inner && this.root.children.length < 2) this.root = this.root.children[0] ?? new Leaf();
+  remove(id: KeyId): void {
+    removeFrom(this.root, id, searchFor(this.histories.keyView(id)));
+    this.table.remove(id);
+    while (this.root instanceof Inner && this.root.children.length < 2) this.root = this.root.children[0] ?? new Leaf(this.read);
     this.count--;
   }
 
@@ -101,19 +121,15 @@ export class KeyTree {
    * Calls `visit` for each key from `start` on, in order, until it returns false. `end` is exclusive; undefined: no end. The tree must not
    * change during the scan.
    */
-  scan(start: Uint8Array, end: Uint8Array | undefined, visit: (history: KeyHistory) => boolean): void {
+  scan(start: Uint8Array, end: Uint8Array | undefined, visit: (id: KeyId) => boolean): void {
     scanNode(this.root, { search: searchFor(start), end, visit });
   }
 
-  private add(insertion: Insertion): void {
-    const split = insertInto(this.root, insertion);
-    if (split !== undefined) {
-      const root = new Inner([this.root, split.right]);
-      root.insert(0, storedKey(split.bound), split.bound);
-      this.root = root;
-    }
-    this.table.add(insertion.history);
-    this.count++;
+  private grow(split: Split | undefined): void {
+    if (split === undefined) return;
+    const root = new Inner([this.root, split.right]);
+    root.insert(0, storedKey(split.bound), split.bound);
+    this.root = root;
   }
 
   private liveBelow(key: Uint8Array): number {
@@ -125,13 +141,47 @@ export class KeyTree {
       for (let i = 0; i < place; i++) live += at(node.children, i).live;
       node = at(node.children, place);
     }
-    return live + liveAmong(node, node.placeOf(search, false));
+    return live + this.liveAmong(node, node.placeOf(search, false));
+  }
+
+  // The number of keys that exist among the first `count` of a leaf.
+  private liveAmong({ keys, live }: Leaf, count: number): number {
+    if (live === keys.length) return count;
+    let found = 0;
+    for (let i = 0; i < count; i++) if (this.histories.exists(at(keys, i))) found++;
+    return found;
+  }
+
+  private insertInto(node: Node, insertion: Insertion, live: number): Split | undefined {
+    node.live += live;
+    const place = node.placeOf(insertion, true);
+    if (!(node instanceof Inner)) {
+      node.insert(place, insertion.id, insertion.key);
+      // Keys are often inserted in rising order. A split at the end then leaves full leaves instead of half-empty ones.
+      return node.keys.length > fanout ? this.splitLeaf(node, place === fanout ? fanout : fanout >>> 1) : undefined;
+    }
+    const split = this.insertInto(node.children[place] as Node, insertion, live);
+    return split === undefined ? undefined : adopt(node, place, split);
+  }
+
+  private splitLeaf(leaf: Leaf, place: number): Split {
+    const bound = this.boundBetween(at(leaf.keys, place - 1), at(leaf.keys, place));
+    const right = new Leaf(this.read);
+    right.live = leaf.live - this.liveAmong(leaf, place);
+    leaf.live -= right.live;
+    leaf.moveTail(place, right);
+    return { bound, right };
+  }
+
+  // The shortest bound that parts two keys; a copy, because a key is a view, and the bound may be needed longer.
+  private boundBetween(below: KeyId, above: KeyId): Uint8Array {
+    const bytes = this.histories.keyView(above);
+    return bytes.slice(0, sharedBytes(this.histories.keyView(below), bytes, 0) + 1);
   }
 }
 
 interface Insertion extends KeySearch {
-  readonly history: KeyHistory;
-  readonly isLast: boolean;
+  readonly id: KeyId;
 }
 
 function searchFor(key: Uint8Array): KeySearch {
@@ -142,39 +192,25 @@ function storedKey(key: Uint8Array): StoredKey {
   return { keySource: key, keyStart: 0, keyBytes: key.length };
 }
 
-// The number of keys that exist among the first `count` of a leaf.
-function liveAmong({ keys, live }: Leaf, count: number): number {
-  if (live === keys.length) return count;
-  let found = 0;
-  for (let i = 0; i < count; i++) if (at(keys, i).current() !== undefined) found++;
-  return found;
+function itself(key: StoredKey): StoredKey {
+  return key;
 }
 
-function insertInto(node: Node, insertion: Insertion): Split | undefined {
-  const { history, key, isLast } = insertion;
-  if (history.current() !== undefined) node.live++;
-  const place = isLast ? node.keys.length : node.placeOf(insertion, true);
-  if (!(node instanceof Inner)) {
-    node.insert(place, history, key);
-    // Keys are often inserted in rising order. A split at the end then leaves full leaves instead of half-empty ones.
-    return node.keys.length > fanout ? splitLeaf(node, place === fanout ? fanout : fanout >>> 1) : undefined;
-  }
-  const split = insertInto(node.children[place] as Node, insertion);
-  if (split === undefined) return undefined;
-  node.insert(place, storedKey(split.bound), split.bound);
+// Adds a leaf after the last one below `node`.
+function appendTo(node: Node, leaf: Split): Split | undefined {
+  if (!(node instanceof Inner)) return leaf;
+  const place = node.keys.length;
+  node.live += leaf.right.live;
+  const split = appendTo(at(node.children, place), leaf);
+  return split === undefined ? undefined : adopt(node, place, split);
+}
+
+// Takes the new right neighbour of the child at `place`.
+function adopt(node: Inner, place: number, { bound, right }: Split): Split | undefined {
+  node.insert(place, storedKey(bound), bound);
   node.sharpen();
-  node.children.splice(place + 1, 0, split.right);
+  node.children.splice(place + 1, 0, right);
   return node.children.length > fanout ? splitInner(node) : undefined;
-}
-
-function splitLeaf(leaf: Leaf, place: number): Split {
-  const [below, above] = [at(leaf.keys, place - 1).key, at(leaf.keys, place).key];
-  const right = new Leaf();
-  right.live = leaf.live - liveAmong(leaf, place);
-  leaf.live -= right.live;
-  leaf.moveTail(place, right);
-  // The shortest bound that parts the two; a copy, because the key is a view, and the bound may be needed longer.
-  return { bound: above.slice(0, sharedBytes(below, above, 0) + 1), right };
 }
 
 function splitInner(inner: Inner): Split {
@@ -188,15 +224,15 @@ function splitInner(inner: Inner): Split {
 }
 
 // Returns true where the node is now empty.
-function removeFrom(node: Node, history: KeyHistory, search: KeySearch): boolean {
+function removeFrom(node: Node, id: KeyId, search: KeySearch): boolean {
   if (!(node instanceof Inner)) {
-    const place = node.keys.indexOf(history);
+    const place = node.keys.indexOf(id);
     invariant(place >= 0, 'a removed key is in the tree');
     node.remove(place);
     return node.keys.length === 0;
   }
   const place = node.placeOf(search, true);
-  if (!removeFrom(at(node.children, place), history, search)) return false;
+  if (!removeFrom(at(node.children, place), id, search)) return false;
   node.children.splice(place, 1);
   node.remove(Math.max(place - 1, 0));
   return node.children.length === 0;
@@ -205,7 +241,7 @@ function removeFrom(node: Node, history: KeyHistory, search: KeySearch): boolean
 interface Scan {
   readonly search: KeySearch;
   readonly end: Uint8Array | undefined;
-  readonly visit: (history: KeyHistory) => boolean;
+  readonly visit: (id: KeyId) => boolean;
 }
 
 // Returns false where the scan is over. Only the path to the first leaf must compare with `start`.
@@ -223,7 +259,7 @@ function scanLeaf(leaf: Leaf, { search, end, visit }: Scan, fromStart: boolean):
   const { keys } = leaf;
   const stop = end === undefined ? keys.length : leaf.placeOf(searchFor(end), false);
   for (let place = fromStart ? leaf.placeOf(search, false) : 0; place < stop; place++) {
-    if (!visit(keys[place] as KeyHistory)) return false;
+    if (!visit(keys[place] as number)) return false;
   }
   return stop === keys.length;
 }

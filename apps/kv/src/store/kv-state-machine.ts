@@ -146,7 +146,7 @@ export class StoreMachine implements KvStateMachine {
 
   restore(): SnapshotSink {
     return snapshotTarget(this.pace, (store) => {
-      store.arena.memory.replace(this.store.arena.memory);
+      store.histories.arena.memory.replace(this.store.histories.arena.memory);
       this.store = store;
       this.duties(this.tenure);
       for (const tell of this.onChange) tell();

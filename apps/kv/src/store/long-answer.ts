@@ -72,10 +72,11 @@ export class LongAnswer implements AnswerReader {
   }
 
   private *find(finding: Finding): Finding {
-    for (let step = finding.next(); ; step = finding.next()) {
+    while (!this.hold.isLost) {
+      const step = finding.next();
       if (step.done === true) return step.value;
       yield;
-      if (this.hold.isLost) return Status.compacted;
     }
+    return Status.compacted;
   }
 }

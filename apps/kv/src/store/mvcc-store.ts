@@ -2,12 +2,13 @@ import type { AlarmMember } from '@quorate/codec-protobuf/etcd';
 import { invariant } from '@quorate/interface';
 import { AuthTable } from './auth/auth-table.ts';
 import { ChangeLog } from './change-log.ts';
-import { KeyHistory } from './key-history.ts';
+import { KeyHistories } from './key-histories.ts';
 import { KeyTree } from './key-tree.ts';
 import { LeaseTable } from './leases/lease-table.ts';
 import { defaultPace, type Pace } from './pace.ts';
-import { RecordArena } from './record-arena.ts';
-import { Version } from './version.ts';
+import type { KeyId, VersionId } from './row-layout.ts';
+import { noRow } from './rows.ts';
+import type { Version } from './version.ts';
 
 const noBytes = new Uint8Array(0);
 // The number of changes that each command examines while a compaction is carried out: about 0.1 µs each, so that no command waits for a
@@ -16,8 +17,10 @@ const sweepPerCommand = 64;
 // The number of changes examined between commands, when no client waits.
 const sweepAtRest = 512;
 
-// What the objects for each of these take on a 64-bit V8, with their places in trees, tables and lists. A test compares them with the heap.
-const objectBytes = { key: 96, version: 112, lease: 720, leasedKey: 40 } as const;
+// What each of these takes on a 64-bit V8, with its places in trees, tables and lists. A test compares them with the memory in use.
+const itemBytes = { key: 64, version: 60, lease: 720, leasedKey: 40 } as const;
+// The part of a key that is on V8's heap, and the object for one version of it.
+const heapKeyBytes = 32 + 88;
 // etcdctl divides by the size of a store.
 const emptyStoreBytes = 4096;
 
@@ -49,10 +52,9 @@ export interface MemberAttributes {
  */
 export class MvccStore {
   readonly pace: Pace;
-  readonly tree: KeyTree = new KeyTree();
-  readonly changes: ChangeLog = new ChangeLog();
-  /** The memory for the records of all versions in the tree. */
-  readonly arena: RecordArena = new RecordArena();
+  readonly histories: KeyHistories = new KeyHistories();
+  readonly tree: KeyTree = new KeyTree(this.histories);
+  readonly changes: ChangeLog = new ChangeLog(this.histories);
   /** Attributes of members, which are not part of the keyspace and take no revision. */
   readonly members: Map<number, MemberAttributes> = new Map();
   readonly leases: LeaseTable = new LeaseTable();
@@ -74,8 +76,6 @@ export class MvccStore {
   /** The number of changes of the running command, which are the newest in `changes`. */
   pending = 0;
   private pendingBytes = 0;
-  private recordBytes = 0;
-  private versions = 0;
   private leasedKeys = 0;
   /** The total bytes of all versions that were replaced or deleted since the start. */
   private replacedBytes = 0;
@@ -100,18 +100,39 @@ export class MvccStore {
 
   /** The size of all committed records. It differs between members, because each frees the space of a compaction at its own pace. */
   get bytes(): number {
-    return this.recordBytes - this.pendingBytes;
+    return this.histories.arena.liveBytes - this.pendingBytes;
   }
 
   /** The memory of the store, without the holes between records. Operators see it, and it counts against the quota. */
   get footprintBytes(): number {
-    return emptyStoreBytes + this.recordBytes + this.heapBytes;
+    const { arena, versionCount } = this.histories;
+    const { key, version } = itemBytes;
+    return emptyStoreBytes + arena.liveBytes + key * this.tree.size + version * versionCount + this.leaseBytes;
   }
 
-  /** The part of the footprint that counts against V8's heap limit: all but the records. */
+  /** What the store needs of V8's heap while a command changes all its keys. Rows and records lie outside the heap. */
   get heapBytes(): number {
-    const { key, version, lease, leasedKey } = objectBytes;
-    return key * this.tree.size + version * this.versions + lease * this.leases.size + leasedKey * this.leasedKeys;
+    return heapKeyBytes * this.tree.size + this.leaseBytes;
+  }
+
+  private get leaseBytes(): number {
+    return itemBytes.lease * this.leases.size + itemBytes.leasedKey * this.leasedKeys;
+  }
+
+  /** The newest version of a key, or undefined where it does not exist now. */
+  current(key: Uint8Array): Version | undefined {
+    return this.histories.current(this.tree.find(key));
+  }
+
+  /** The version of a key at `revision`, or undefined where it did not exist then. */
+  asOf(key: Uint8Array, revision: number): Version | undefined {
+    return this.histories.asOf(this.tree.find(key), revision);
+  }
+
+  /** The present versions of a lease's keys, in an order that differs between members. */
+  versionsOfLease(id: bigint): Version[] {
+    const { histories } = this;
+    return Array.from(this.leases.keysOf(id), (key) => histories.version(histories.newestOf(key)));
   }
 
   hasAlarm(type: AlarmMember['alarm']): boolean {
@@ -124,47 +145,39 @@ export class MvccStore {
 
   /** Ends the command and makes its changes visible. */
   commit(): void {
-    if (this.pending > 0) this.committed++;
+    const { pending } = this;
+    if (pending > 0) this.committed++;
     this.pending = 0;
     this.pendingBytes = 0;
-    if (this.compactedAt >= 0) this.sweep(sweepPerCommand);
+    // Each change is examined up to twice, and the sweep must not fall behind txns. What is left of a larger command waits.
+    if (this.compactedAt >= 0) this.sweep(sweepPerCommand + 2 * Math.min(pending, this.pace.keys));
   }
 
   /** Sets the value of a key. The value is copied. */
-  put(key: Uint8Array, value: Uint8Array, lease = 0n): Version {
-    const probe = this.tree.probe(key);
-    const known = this.tree.findProbed(probe);
-    const history = known ?? new KeyHistory(key.length, probe.hash);
-    const old = history.current();
+  put(key: Uint8Array, value: Uint8Array, lease = 0n): void {
+    const { histories, tree } = this;
+    const probe = tree.probe(key);
+    const known = tree.findProbed(probe);
+    const id = known === noRow ? histories.create(probe.hash) : known;
+    const old = histories.current(id);
     const modRevision = this.committed + 1;
     const createRevision = old === undefined ? modRevision : old.createRevision;
     const version = old === undefined ? 1 : old.version + 1;
-    const added = new Version(this.arena, history, {
-      key,
-      value,
-      modRevision,
-      sub: this.pending,
-      createRevision,
-      version,
-      lease,
-    });
-    history.append(added);
-    if (this.leasedKeys > 0 || lease !== 0n) this.moveLease(history, old?.lease ?? 0n, lease);
-    if (known === undefined) this.tree.insert(history, key);
-    else if (old === undefined) this.tree.adjustLive(key, 1);
+    const added = histories.append(id, { key, value, modRevision, sub: this.pending, createRevision, version, lease });
+    if (this.leasedKeys > 0 || lease !== 0n) this.moveLease(id, old?.lease ?? 0n, lease);
+    if (known === noRow) tree.insert(id, key);
+    else if (old === undefined) tree.adjustLive(key, 1);
     else this.replacedBytes += old.recordBytes;
-    this.pending++;
     this.admit(added);
-    return added;
   }
 
   /** Deletes a key, which must exist. */
-  delete(history: KeyHistory): void {
-    const current = history.current();
+  delete(id: KeyId): void {
+    const current = this.histories.current(id);
     invariant(current !== undefined, 'only what exists is deleted');
     this.replacedBytes += current.recordBytes;
     const key = current.keyView;
-    const fields = {
+    const tombstone = this.histories.append(id, {
       key,
       value: noBytes,
       modRevision: this.committed + 1,
@@ -172,12 +185,9 @@ export class MvccStore {
       createRevision: 0,
       version: 0,
       lease: 0n,
-    };
-    const tombstone = new Version(this.arena, history, fields);
-    history.append(tombstone);
-    this.moveLease(history, current.lease, 0n);
+    });
+    this.moveLease(id, current.lease, 0n);
     this.tree.adjustLive(key, -1);
-    this.pending++;
     this.admit(tombstone);
   }
 
@@ -212,75 +222,58 @@ export class MvccStore {
     return this.sweep(sweepAtRest);
   }
 
-  /** Adds a version from a snapshot. Versions must come in the order of keys and revisions. `finishRestore` fills the change log. */
-  restoreVersion(version: Version): void {
-    version.owner.append(version);
-    this.recordBytes += version.recordBytes;
-    this.versions++;
-  }
-
-  /** Adds a key once all its versions have been restored. `lease`: that of its current version. */
-  restoredKey(history: KeyHistory, lease: bigint): void {
-    this.tree.append(history, history.key);
-    this.moveLease(history, 0n, lease);
-  }
-
   /** Ends a restore. `changes`: all restored versions from `firstWatchable` on, in the order of the log. */
-  finishRestore(marks: { readonly revision: number; readonly compacted: number }, changes: Version[]): void {
+  finishRestore(marks: { readonly revision: number; readonly compacted: number }, changes: Int32Array): void {
     this.committed = marks.revision;
     this.compactedAt = marks.compacted;
     this.changes.fill(changes);
   }
 
-  private moveLease(history: KeyHistory, from: bigint, to: bigint): void {
+  /** Attaches a key to another lease; 0: none. */
+  moveLease(id: KeyId, from: bigint, to: bigint): void {
     if (from === to) return;
-    this.leases.move(history, from, to);
+    this.leases.move(id, from, to);
     this.leasedKeys += Number(to !== 0n) - Number(from !== 0n);
   }
 
-  private admit(version: Version): void {
+  private admit(version: VersionId): void {
     this.changes.push(version);
-    this.pendingBytes += version.recordBytes;
-    this.recordBytes += version.recordBytes;
-    this.versions++;
+    this.pending++;
+    this.pendingBytes += this.histories.recordBytesOf(version);
   }
 
-  private nextToSweep(revision: number, firstWatchable: number): Version | undefined {
-    const { changes } = this;
-    const first = changes.first();
-    if (first !== undefined && first.modRevision < firstWatchable) {
-      changes.shift();
-      return first;
-    }
-    // The changes at the compacted revision stay, but what they replaced can go.
-    this.examined = Math.max(this.examined, changes.start);
-    const kept = changes.at(this.examined);
-    if (kept === undefined || kept.modRevision > revision) return undefined;
-    this.examined++;
-    return kept;
-  }
-
-  // Every version that a compaction makes obsolete was replaced by a change before it. So examining the keys of those changes finds all
-  // obsolete versions.
+  // Holes are tidied after the sweep, where memory allows: many records beside them are about to be dropped as well.
   private sweep(limit: number): boolean {
+    const { arena } = this.histories;
     let revision = this.compactedAt;
     for (const hold of this.holds) revision = Math.min(revision, hold.revision);
     const firstWatchable = Math.min(this.firstWatchable, revision + 1);
-    this.arena.tidy();
-    // The sweep pauses while there are more half-empty chunks than a command can tidy.
-    for (let left = limit; left > 0 && this.arena.sparseChunks === 0; left--) {
-      const change = this.nextToSweep(revision, firstWatchable);
-      if (change === undefined) return false;
-      const history = change.owner;
-      const obsolete = history.obsolete(revision, firstWatchable);
-      if (obsolete === 0) continue;
-      for (const version of history.drop(obsolete)) {
-        this.recordBytes -= version.recordBytes;
-        this.versions--;
-        this.arena.drop(version);
-      }
-      if (history.length === 0) this.tree.remove(history);
+    let isSwept = false;
+    for (let left = limit; left > 0 && !isSwept && !arena.isWasteful; left--) isSwept = !this.sweepOne(revision, firstWatchable);
+    if (isSwept || arena.isWasteful) arena.tidy();
+    return !isSwept || !arena.isTidy;
+  }
+
+  // Every version that a compaction makes obsolete was replaced by a change up to it, or is a deletion. So the log leads to all of them.
+  private sweepOne(revision: number, firstWatchable: number): boolean {
+    const { changes, histories } = this;
+    let change = changes.idAt(changes.start);
+    const isWatchable = change === noRow || histories.revisionOf(change) >= firstWatchable;
+    if (isWatchable) {
+      // The changes at the compacted revision stay, but what they replaced can go.
+      this.examined = Math.max(this.examined, changes.start);
+      change = changes.idAt(this.examined);
+      if (change === noRow || histories.revisionOf(change) > revision) return false;
+      this.examined++;
+    } else changes.shift();
+    const key = histories.keyOf(change);
+    for (let oldest = histories.oldestOf(key); oldest !== change; oldest = histories.oldestOf(key)) {
+      if (histories.revisionOf(oldest) >= firstWatchable) break;
+      histories.dropOldest(key);
     }
+    if (isWatchable || !histories.isDeletion(change)) return true;
+    if (histories.newestOf(key) === change) this.tree.remove(key);
+    histories.dropOldest(key);
     return true;
   }
 }

@@ -1,5 +1,6 @@
 import { invariant } from '@quorate/interface';
 import type { RangeWalk } from './range-walk.ts';
+import type { Versions } from './version-list.ts';
 import type { Version } from './version.ts';
 import { bytesFieldBytes, numberFieldBytes, putFieldHead, putNumberField } from './wire.ts';
 
@@ -10,7 +11,7 @@ export type OpResult = RangeResult | PutResult | DeleteResult | TxnResult;
 export interface RangeResult {
   readonly kind: 'range';
   /** The versions, or, where they are too large to be kept, a walk that finds them again while the answer is written. */
-  readonly versions: readonly Version[] | RangeWalk;
+  readonly versions: Versions | RangeWalk;
   readonly keysOnly: boolean;
   /** The largest number of versions in the answer; Infinity: all. */
   readonly limit: number;
@@ -95,7 +96,7 @@ function putRangeBody(target: Uint8Array, offset: number, result: RangeResult): 
 }
 
 /** The versions of a range that is small enough to be written at once. */
-export function versionsAtHand({ versions }: RangeResult): readonly Version[] {
+export function versionsAtHand({ versions }: RangeResult): Versions {
   invariant('length' in versions, 'only the versions of a large range are looked up again');
   return versions;
 }
@@ -142,7 +143,7 @@ export const recordTags = { range: 0x12, put: 0x12, delete: 0x1a } as const;
 const responseTags: Readonly<Record<OpResult['kind'], number>> = { range: 0x0a, put: 0x12, delete: 0x1a, txn: 0x22 };
 
 /** The encoded size of versions in an answer. */
-export function fieldBytesOfAll(versions: readonly Version[], keysOnly: boolean): number {
+export function fieldBytesOfAll(versions: Versions, keysOnly: boolean): number {
   let bytes = 0;
   for (const version of versions) {
     bytes += bytesFieldBytes(keysOnly ? version.keyOnlyBytes : version.recordBytes);

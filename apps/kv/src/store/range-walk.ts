@@ -43,8 +43,8 @@ export class RangeWalk {
     const keys = this.cursor.next(most);
     if (keys.length === 0) return undefined;
     const found: Version[] = [];
-    for (const history of keys) {
-      const version = history.asOf(revision);
+    for (const key of keys) {
+      const version = this.store.histories.asOf(key, revision);
       if (version === undefined) continue;
       this.count++;
       if (!this.isFiltered || passes(version, request)) found.push(version);

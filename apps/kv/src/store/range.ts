@@ -7,6 +7,7 @@ import type { Steps } from './pace.ts';
 import { passes, RangeWalk } from './range-walk.ts';
 import { sortVersions, type Order } from './sort-versions.ts';
 import { Status } from './status.ts';
+import { VersionList } from './version-list.ts';
 import type { Version } from './version.ts';
 import { numberFieldBytes } from './wire.ts';
 
@@ -36,7 +37,7 @@ export function checkRevision(store: MvccStore, revision: number, newest: number
 
 /** Executes a range over a single key, after both checks. */
 export function rangeOfKey(store: MvccStore, request: RangeRequest, newest: number): RangeResult {
-  const version = store.tree.find(request.key)?.asOf(request.revision > 0 ? request.revision : newest);
+  const version = store.asOf(request.key, request.revision > 0 ? request.revision : newest);
   if (version === undefined) return resultOf(request, newest, nothing);
   const isShown = !request.countOnly && passes(version, request);
   const versions = isShown ? [version] : none;
@@ -58,12 +59,12 @@ export function* range(store: MvccStore, request: RangeRequest, newest: number):
  * Collects the versions of a large range at once. Within a txn they cannot be read when the answer is written, because the running command
  * may have changed them by then.
  */
-export function* withVersions(result: RangeResult): Steps<RangeResult> {
+export function* withVersions(store: MvccStore, result: RangeResult): Steps<RangeResult> {
   if ('length' in result.versions) return result;
   const walk = result.versions.again();
-  const versions: Version[] = [];
+  const versions = new VersionList(store.histories);
   for (let next = walk.next(result.limit); next !== undefined; next = walk.next(result.limit - versions.length)) {
-    for (const version of next) versions.push(version);
+    versions.add(next);
     if (versions.length >= result.limit) break;
     yield;
   }
@@ -102,7 +103,7 @@ function* find(store: MvccStore, walk: RangeWalk, request: RangeRequest): Steps<
   let next = walk.next(enough);
   const known = enough < Infinity ? walk.countNow() : undefined;
   const mostKeptBytes = keptPieces * store.pace.bytes;
-  const versions: Version[] = [];
+  const versions = new VersionList(store.histories);
   let bytes = 0;
   let passed = 0;
   while (next !== undefined) {
@@ -110,7 +111,7 @@ function* find(store: MvccStore, walk: RangeWalk, request: RangeRequest): Steps<
     passed += next.length;
     bytes += fieldBytesOfAll(taken, request.keysOnly);
     // The versions of a very large answer are not stored, but read again when it is written.
-    if (bytes <= mostKeptBytes) versions.push(...taken);
+    if (bytes <= mostKeptBytes) versions.add(taken);
     if (passed >= enough) break;
     yield;
     next = walk.next(enough - passed);
@@ -121,17 +122,19 @@ function* find(store: MvccStore, walk: RangeWalk, request: RangeRequest): Steps<
 function* findSorted(store: MvccStore, walk: RangeWalk, request: RangeRequest): Steps<Found> {
   const { limit, keysOnly } = request;
   const { keys } = store.pace;
-  const all: Version[] = [];
+  const { histories } = store;
+  const all = new VersionList(histories);
   for (let next = walk.next(Infinity); next !== undefined; next = walk.next(Infinity)) {
-    all.push(...next);
+    all.add(next);
     yield;
   }
-  const sorted = yield* sortVersions(all, orderOf(request), keys);
+  const order = orderOf(request);
+  const sorted = yield* sortVersions(all.ids, (a, b) => order(histories.version(a), histories.version(b)), keys);
   const more = limit > 0 && sorted.length > limit;
-  const versions = more ? sorted.slice(0, limit) : sorted;
+  const versions = new VersionList(histories, more ? sorted.slice(0, limit) : sorted);
   let bytes = 0;
   for (let from = 0; from < versions.length; from += keys) {
-    bytes += fieldBytesOfAll(versions.slice(from, from + keys), keysOnly);
+    bytes += fieldBytesOfAll(new VersionList(histories, versions.ids.slice(from, from + keys)), keysOnly);
     yield;
   }
   return { versions, bytes, more, count: walk.count };
@@ -141,7 +144,7 @@ function isSorted({ sortOrder, sortTarget }: RangeRequest): boolean {
   return sortOrder === SortOrder.DESCEND || sortTarget !== SortTarget.KEY;
 }
 
-function orderOf({ sortOrder, sortTarget }: RangeRequest): Order {
+function orderOf({ sortOrder, sortTarget }: RangeRequest): Order<Version> {
   const sign = sortOrder === SortOrder.DESCEND ? -1 : 1;
   switch (sortTarget) {
     case SortTarget.VERSION:

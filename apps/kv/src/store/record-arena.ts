@@ -1,27 +1,32 @@
-import { invariant } from '@quorate/interface';
+import { at, invariant } from '@quorate/interface';
+import { alignedFromBytes } from './aligned-copy.ts';
 import { ChunkMemory } from './chunk-memory.ts';
-import type { Version } from './version.ts';
+import { VersionField, type VersionId } from './row-layout.ts';
+import { doubled, type Rows } from './rows.ts';
 
-const firstChunkBytes = 4 * 1024;
-const chunkBytes = 64 * 1024;
-// A larger record gets a chunk of its own, so that it does not close a chunk that still has room, and is freed as soon as it is dropped.
-const ownChunkBytes = chunkBytes / 16;
+const leastChunkBytes = 4 * 1024;
+// Large, so that the objects of all chunks stay in the processor's cache.
+const mostChunkBytes = 1024 * 1024;
+/** One step of tidying ends after it has copied this much, or has looked at this many versions. */
+const tidyBytes = 32 * 1024;
+const tidyVersions = 512;
 
 /** A block of memory with records, one after the other. Written bytes never change. */
 export class RecordChunk {
+  readonly id: number;
   readonly bytes: Uint8Array;
   readonly words: DataView;
   readonly isShared: boolean;
   used = 0;
   /** The size of the records that are still needed. */
   live = 0;
-  /** True once no more records are written into this chunk. */
-  full = false;
-  /** The versions whose records lie here, in order; undefined in the place of a dropped one. */
-  residents: (Version | undefined)[] = [];
+  /** The versions whose records were written here. Their rows tell which of them still lie here. */
+  residents: Int32Array = new Int32Array(8);
+  residentCount = 0;
   private readonly buffer: ArrayBufferLike;
 
-  constructor(buffer: ArrayBufferLike) {
+  constructor(id: number, buffer: ArrayBufferLike) {
+    this.id = id;
     this.buffer = buffer;
     this.bytes = new Uint8Array(buffer);
     this.words = new DataView(buffer);
@@ -34,92 +39,125 @@ export class RecordChunk {
   }
 }
 
-const noChunk = new RecordChunk(new ArrayBuffer(0));
+const noChunk = new RecordChunk(0, new ArrayBuffer(0));
 
 /**
  * The memory for the records of all versions. An array for each record would cost the garbage collector more than the store needs for the
- * puts themselves: a quarter of the CPU time of three members with values of 1 KiB. Dropped versions leave holes. A full chunk with more
- * than half of holes is emptied by copying the rest. So at most about half of the memory is lost to holes, and each dropped byte costs at
- * most one copied byte.
+ * puts themselves. Dropped versions leave holes. A full chunk with more than half of holes is emptied by copying the rest. So at most about
+ * half of the memory is lost to holes, and each dropped byte costs at most one copied byte. No chunk is written twice: a reader that refers
+ * to one can go on reading it.
  */
 export class RecordArena {
   readonly memory: ChunkMemory = new ChunkMemory();
-  private chunk = noChunk;
-  private readonly sparse: RecordChunk[] = [];
+  /** The size of the records that are needed, and of the chunks in which they lie. */
+  liveBytes = 0;
+  heldBytes = 0;
+  private readonly versions: Rows;
+  private readonly chunks: RecordChunk[] = [noChunk];
+  private readonly freeIds: number[] = [];
+  private open = noChunk;
+  /** Full chunks that are mostly holes. */
+  private readonly sparse = new Set<RecordChunk>();
 
-  /** Returns a chunk with room for `bytes` after its used part. The caller writes them there and calls `admit`. */
-  roomFor(bytes: number): RecordChunk {
-    const { chunk } = this;
-    if (chunk.used + bytes <= chunk.bytes.length) return chunk;
-    if (bytes > ownChunkBytes) return ownChunk(bytes);
-    if (chunk !== noChunk) this.close(chunk);
-    // Chunks grow with the store, so that a small store needs little memory.
-    const size = Math.max(firstChunkBytes, bytes, Math.min(chunkBytes, chunk.bytes.length * 2));
-    this.chunk = new RecordChunk(this.memory.take(size));
-    return this.chunk;
+  constructor(versions: Rows) {
+    this.versions = versions;
   }
 
-  /** Registers `version`, whose record was written after the used part of its chunk. */
-  admit(version: Version): void {
-    const { chunk, recordBytes } = version;
-    invariant(version.start === chunk.used, 'records lie one behind the other');
-    chunk.used += recordBytes;
-    chunk.live += recordBytes;
-    chunk.residents.push(version);
-    this.memory.keep(recordBytes);
+  get isTidy(): boolean {
+    return this.sparse.size === 0;
   }
 
-  /** Drops a version. A reader that still refers to it can read its record. */
-  drop(version: Version): void {
-    const { chunk, recordBytes } = version;
-    const place = chunk.residents.indexOf(version);
-    invariant(place >= 0, 'a version is dropped once');
-    chunk.residents[place] = undefined;
+  /** True where holes take so much memory that tidying must not wait. */
+  get isWasteful(): boolean {
+    return this.sparse.size > 0 && this.heldBytes > 3 * this.liveBytes;
+  }
+
+  chunkOf(version: VersionId): RecordChunk {
+    return this.chunks[this.versions.get(version, VersionField.chunk)] as RecordChunk;
+  }
+
+  /** Gives a version room for a record, and notes it in its row. The caller writes the last `bytes` of the chunk's used part. */
+  place(version: VersionId, bytes: number): RecordChunk {
+    const { versions, open } = this;
+    if (bytes >= alignedFromBytes) open.used = Math.min((open.used + 7) & ~7, open.bytes.length);
+    const chunk = open.used + bytes <= open.bytes.length ? open : this.chunkFor(bytes);
+    const page = versions.pageOf(version);
+    const offset = versions.offsetOf(version);
+    page[offset + VersionField.chunk] = chunk.id;
+    page[offset + VersionField.start] = chunk.used;
+    page[offset + VersionField.bytes] = bytes;
+    if (chunk.residentCount === chunk.residents.length) chunk.residents = doubled(chunk.residents);
+    chunk.residents[chunk.residentCount++] = version;
+    chunk.used += bytes;
+    chunk.live += bytes;
+    this.liveBytes += bytes;
+    this.memory.keep(bytes);
+    return chunk;
+  }
+
+  /** Leaves a hole in the place of a version's record. */
+  drop(version: VersionId): void {
+    const chunk = this.chunkOf(version);
+    invariant(chunk !== noChunk, 'a version is dropped once');
+    const bytes = this.versions.get(version, VersionField.bytes);
     const wasSparse = isSparse(chunk);
-    chunk.live -= recordBytes;
-    this.memory.release(recordBytes);
-    // A chunk is listed only once, when it becomes half empty. An empty chunk needs no tidying.
-    if (chunk.full && !wasSparse && isSparse(chunk) && chunk.live > 0) this.sparse.push(chunk);
+    this.versions.set(version, VersionField.chunk, noChunk.id);
+    chunk.live -= bytes;
+    this.liveBytes -= bytes;
+    this.memory.release(bytes);
+    if (chunk !== this.open && (chunk.live === 0 || !wasSparse)) this.review(chunk);
   }
 
-  /** The number of chunks that are mostly holes. A store must tidy them, or it keeps unused memory. */
-  get sparseChunks(): number {
-    return this.sparse.length;
-  }
-
-  /** Empties one chunk that is mostly holes, if there is one. Copies at most 32 KiB. */
+  /** Moves some records out of a chunk that is mostly holes. A store must do so until it is tidy, or it keeps unused memory. */
   tidy(): void {
-    let chunk = this.sparse.pop();
-    // Some of the chunks may have become empty since they were listed.
-    while (chunk !== undefined && chunk.live === 0) chunk = this.sparse.pop();
-    if (chunk === undefined) return;
-    for (const version of chunk.residents) if (version !== undefined) this.move(version);
-    invariant(chunk.live === 0, 'the residents of a chunk are all that it holds');
-    chunk.residents = [];
+    if (this.sparse.size === 0) return;
+    const [chunk = noChunk] = this.sparse;
+    const enough = Math.max(chunk.live - tidyBytes, 0);
+    for (let left = tidyVersions; left > 0 && chunk.live > enough; left--) {
+      invariant(chunk.residentCount > 0, 'the residents of a chunk are all that it holds');
+      const version = chunk.residents[--chunk.residentCount] as number;
+      if (this.chunkOf(version) === chunk) this.move(version, chunk);
+    }
   }
 
-  private move(version: Version): void {
-    const { chunk, start, recordBytes } = version;
-    const target = this.roomFor(recordBytes);
-    target.bytes.set(chunk.view(start, start + recordBytes), target.used);
-    version.moveTo(target, target.used);
-    chunk.live -= recordBytes;
-    this.memory.release(recordBytes);
-    this.admit(version);
+  private move(version: VersionId, from: RecordChunk): void {
+    const start = this.versions.get(version, VersionField.start);
+    const bytes = this.versions.get(version, VersionField.bytes);
+    this.drop(version);
+    const target = this.place(version, bytes);
+    target.bytes.set(from.view(start, start + bytes), target.used - bytes);
   }
 
-  private close(chunk: RecordChunk): void {
-    chunk.full = true;
-    // A copy has no spare room.
-    chunk.residents = chunk.residents.slice();
-    if (chunk.live > 0 && isSparse(chunk)) this.sparse.push(chunk);
+  private chunkFor(bytes: number): RecordChunk {
+    // Chunks grow with the store, so that a small store needs little memory.
+    let size = leastChunkBytes;
+    while (size < mostChunkBytes && size * 8 < this.liveBytes) size *= 2;
+    // A large record gets a chunk of its own, so that it closes none that still has room, and is freed as soon as it is dropped.
+    if (bytes > Math.max(leastChunkBytes, size / 16)) return this.admit(new ArrayBuffer(bytes));
+    if (this.open !== noChunk) this.review(this.open);
+    this.open = this.admit(this.memory.take(Math.max(size, Math.min(16 * bytes, 16 * leastChunkBytes))));
+    return this.open;
   }
-}
 
-function ownChunk(bytes: number): RecordChunk {
-  const chunk = new RecordChunk(new ArrayBuffer(bytes));
-  chunk.full = true;
-  return chunk;
+  private admit(buffer: ArrayBufferLike): RecordChunk {
+    const chunk = new RecordChunk(this.freeIds.pop() ?? this.chunks.length, buffer);
+    this.chunks[chunk.id] = chunk;
+    this.heldBytes += buffer.byteLength;
+    return chunk;
+  }
+
+  /** Lets go of a full chunk that is empty, or lists it for tidying. */
+  private review(chunk: RecordChunk): void {
+    if (chunk.live > 0) {
+      if (isSparse(chunk)) this.sparse.add(chunk);
+      return;
+    }
+    invariant(at(this.chunks, chunk.id) === chunk, 'a chunk is freed once');
+    this.chunks[chunk.id] = noChunk;
+    this.freeIds.push(chunk.id);
+    this.heldBytes -= chunk.bytes.length;
+    this.sparse.delete(chunk);
+  }
 }
 
 function isSparse({ live, used }: RecordChunk): boolean {

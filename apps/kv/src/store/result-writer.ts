@@ -1,5 +1,6 @@
 import { putInnerHead, putRangeEnd, putResultBody, recordTags, type OpResult, type RangeResult } from './op-result.ts';
 import type { Pace, Steps } from './pace.ts';
+import type { Versions } from './version-list.ts';
 import type { Version } from './version.ts';
 import { putFieldHead, putNumberField } from './wire.ts';
 
@@ -77,9 +78,11 @@ export class ResultWriter {
     this.used = putRangeEnd(this.buffer, this.used, result);
   }
 
-  private *records(versions: readonly Version[], field: RecordField): Steps<void> {
-    for (let i = 0; i < versions.length; i++) {
-      if (!this.record(versions[i] as Version, field) || i % this.pace.keys === 0) yield;
+  private *records(versions: Versions, field: RecordField): Steps<void> {
+    let count = 0;
+    for (const version of versions) {
+      if (!this.record(version, field) || count % this.pace.keys === 0) yield;
+      count++;
     }
   }
 

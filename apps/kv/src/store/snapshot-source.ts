@@ -1,8 +1,10 @@
 import type { SnapshotReader } from '@quorate/interface';
 import { ItemWriter } from './item-writer.ts';
 import { KeyCursor } from './key-cursor.ts';
-import type { KeyHistory } from './key-history.ts';
+import type { KeyHistories } from './key-histories.ts';
 import type { MvccStore } from './mvcc-store.ts';
+import { VersionField, type KeyId, type VersionId } from './row-layout.ts';
+import { noRow } from './rows.ts';
 import { Item, snapshotMagic } from './snapshot-format.ts';
 import { tableItems } from './snapshot-tables.ts';
 import type { TableItem } from './snapshot-tables.ts';
@@ -32,20 +34,21 @@ export function snapshotSource(store: MvccStore): SnapshotReader {
 class ItemStream {
   /** Kept only so that the compiler does not remove the reads of `prefetch`. */
   prefetched = 0;
+  private readonly histories: KeyHistories;
   private readonly revision: number;
   private readonly compacted: number;
   private readonly firstWatchable: number;
   private tables: Iterator<TableItem, void> | undefined;
   private readonly cursor: KeyCursor;
   private readonly writer = new ItemWriter();
-  private keys: readonly KeyHistory[] = [];
+  private keys: readonly KeyId[] = [];
   private nextKey = 0;
-  private history: KeyHistory | undefined;
-  private nextVersion = 0;
+  private nextVersion: VersionId = noRow;
   private versions = 0;
   private ended = false;
 
   constructor(store: MvccStore) {
+    this.histories = store.histories;
     this.revision = store.revision;
     this.compacted = store.compacted;
     this.firstWatchable = store.firstWatchable;
@@ -69,29 +72,27 @@ class ItemStream {
     this.tables = undefined;
     const version = this.takeVersion();
     if (version !== undefined) return writer.version(version, false);
-    const history = this.takeKey();
-    if (history === undefined) {
+    const key = this.takeKey();
+    if (key === undefined) {
       this.ended = true;
       return writer.numbers([Item.end, this.versions]);
     }
-    this.history = history;
     // Versions that are no longer readable are skipped, whether their space was freed here or not, so that equal states have equal
     // snapshots.
-    this.nextVersion = history.obsolete(this.compacted, this.firstWatchable);
+    this.nextVersion = this.histories.firstNeeded(key, this.compacted, this.firstWatchable);
     const first = this.takeVersion();
     if (first !== undefined) writer.version(first, true);
   }
 
   private takeVersion(): Version | undefined {
-    if (this.history === undefined || this.nextVersion >= this.history.length) return undefined;
-    const version = this.history.at(this.nextVersion);
-    if (version.modRevision > this.revision) return undefined;
-    this.nextVersion++;
+    const { histories, nextVersion: id } = this;
+    if (id === noRow || histories.revisionOf(id) > this.revision) return undefined;
+    this.nextVersion = histories.newerThan(id);
     this.versions++;
-    return version;
+    return histories.version(id);
   }
 
-  private takeKey(): KeyHistory | undefined {
+  private takeKey(): KeyId | undefined {
     if (this.nextKey >= this.keys.length) {
       this.keys = this.cursor.next(Infinity);
       this.nextKey = 0;
@@ -100,14 +101,14 @@ class ItemStream {
     return this.keys[this.nextKey++];
   }
 
-  // Keys that are neighbours in their order lie far apart in memory, and each is a chain of cache misses: history, version, chunk, record.
+  // Keys that are neighbours in their order lie far apart in memory, and each is a chain of cache misses: key, version, record.
   // In short loops over many keys the processor waits for these side by side. JavaScript has no other way to ask for a prefetch.
-  private prefetch(keys: readonly KeyHistory[]): void {
+  private prefetch(keys: readonly KeyId[]): void {
+    const { histories } = this;
+    const newest = keys.map((key) => histories.newestOf(key));
     let sum = 0;
-    for (const history of keys) sum += history.length;
-    for (const history of keys) sum += history.current()?.start ?? 0;
-    for (const history of keys) sum += history.keySource.length;
-    for (const history of keys) sum += history.keySource[history.keyStart] as number;
+    for (const id of newest) sum ^= histories.olderThan(id);
+    for (const id of newest) sum ^= histories.arena.chunkOf(id).bytes[histories.versions.get(id, VersionField.start)] as number;
     this.prefetched = sum;
   }
 }

@@ -1,13 +1,14 @@
 import type { SnapshotSink } from '@quorate/interface';
 import { ItemReader } from './item-reader.ts';
-import { KeyHistory } from './key-history.ts';
+import { fanout } from './key-tree.ts';
 import { MvccStore } from './mvcc-store.ts';
 import type { Pace } from './pace.ts';
 import type { RecordFields } from './record.ts';
+import type { KeyId, VersionId } from './row-layout.ts';
+import { noRow } from './rows.ts';
 import { Item, malformedSnapshot as malformed, snapshotMagic } from './snapshot-format.ts';
 import { RestoredChanges } from './restored-changes.ts';
 import { restoreTableItem } from './snapshot-tables.ts';
-import { Version } from './version.ts';
 
 const noKey = new Uint8Array(0);
 
@@ -25,10 +26,12 @@ class ItemParser {
   private readonly reader = new ItemReader();
   private changes = new RestoredChanges(0);
   private marks: { readonly revision: number; readonly compacted: number } | undefined;
-  private history: KeyHistory | undefined;
+  private key: KeyId = noRow;
   /** The lease of that key, as of its last version so far. */
   private lease = 0n;
-  private versions = 0;
+  /** Whole keys that are not in the tree yet, and changes that are not placed. Many at a time cost fewer waits for memory. */
+  private keys: KeyId[] = [];
+  private unplaced: VersionId[] = [];
   private ended = false;
 
   constructor(store: MvccStore) {
@@ -41,7 +44,9 @@ class ItemParser {
 
   finish(): MvccStore {
     if (!this.ended || this.marks === undefined) throw malformed('it is cut off');
-    if (this.history !== undefined) this.store.restoredKey(this.history, this.lease);
+    if (this.key !== noRow) this.endKey();
+    if (this.keys.length > 0) this.store.tree.append(this.keys);
+    this.placeChanges();
     this.store.finishRestore(this.marks, this.changes.inOrder());
     return this.store;
   }
@@ -51,14 +56,14 @@ class ItemParser {
     if (this.ended) throw malformed('bytes follow its end');
     if (marks === undefined) return this.head();
     const kind = reader.number();
-    if (kind === Item.key) return this.key(marks);
+    if (kind === Item.key) return this.nextKey(marks);
     if (kind === Item.version || kind === Item.leasedVersion) {
-      const fields = this.fields(kind, this.history?.key ?? noKey);
-      if (!reader.isCut) this.version(fields, this.history, marks);
+      const fields = this.fields(kind, this.key === noRow ? noKey : this.store.histories.keyView(this.key));
+      if (!reader.isCut) this.version(fields, marks);
     } else if (kind === Item.end) {
       const versions = reader.number();
       if (reader.isCut) return;
-      if (versions !== this.versions) throw malformed('versions are missing');
+      if (versions !== this.store.histories.versionCount) throw malformed('versions are missing');
       this.ended = true;
     } else {
       if (kind > Item.leasedVersion) throw malformed('it holds an unknown item');
@@ -83,7 +88,7 @@ class ItemParser {
   }
 
   // A key is read together with its first version, whose record keeps its bytes.
-  private key(marks: { readonly revision: number }): void {
+  private nextKey(marks: { readonly revision: number }): void {
     const { reader, store } = this;
     const key = reader.field();
     const kind = reader.number();
@@ -92,12 +97,28 @@ class ItemParser {
     if (kind !== Item.version && kind !== Item.leasedVersion) throw malformed('a key in it has no version');
     const fields = this.fields(kind, key);
     if (reader.isCut) return;
-    if (this.history === undefined) this.changes = new RestoredChanges(store.firstWatchable - 1);
-    else store.restoredKey(this.history, this.lease);
+    const { histories } = store;
     const probe = store.tree.probe(key);
-    if (this.history?.isBelow(probe) === false) throw malformed('its keys are out of order');
-    this.history = new KeyHistory(key.length, probe.hash);
-    this.version(fields, this.history, marks);
+    if (this.key === noRow) this.changes = new RestoredChanges(store.firstWatchable - 1);
+    else if (histories.isBelow(this.key, probe)) this.endKey();
+    else throw malformed('its keys are out of order');
+    this.key = histories.create(probe.hash);
+    this.version(fields, marks);
+  }
+
+  private endKey(): void {
+    this.store.moveLease(this.key, 0n, this.lease);
+    if (this.keys.push(this.key) < fanout) return;
+    this.store.tree.append(this.keys.slice());
+    this.keys = [];
+  }
+
+  private placeChanges(): void {
+    const { histories } = this.store;
+    for (const id of this.unplaced) {
+      if (!this.changes.add(id, histories.revisionOf(id), histories.subOf(id))) throw malformed('a revision in it is impossible');
+    }
+    this.unplaced = [];
   }
 
   private fields(kind: number, key: Uint8Array): RecordFields {
@@ -110,13 +131,11 @@ class ItemParser {
     return { key, value: reader.field(), modRevision, sub, createRevision, version, lease };
   }
 
-  private version(fields: RecordFields, history: KeyHistory | undefined, marks: { readonly revision: number }): void {
-    const { modRevision } = fields;
-    if (history === undefined || modRevision > marks.revision) throw malformed('a version in it is out of place');
-    const version = new Version(this.store.arena, history, fields);
-    this.store.restoreVersion(version);
+  private version(fields: RecordFields, marks: { readonly revision: number }): void {
+    const { modRevision, sub } = fields;
+    if (this.key === noRow || modRevision > marks.revision || sub >= 2 ** 31) throw malformed('a version in it is out of place');
+    const version = this.store.histories.append(this.key, fields);
     this.lease = fields.version === 0 ? 0n : fields.lease;
-    this.versions++;
-    if (modRevision >= this.store.firstWatchable && !this.changes.add(version)) throw malformed('a revision in it is impossible');
+    if (modRevision >= this.store.firstWatchable && this.unplaced.push(version) === fanout) this.placeChanges();
   }
 }

@@ -1,15 +1,14 @@
 import { at } from '@quorate/interface';
 import type { Steps } from './pace.ts';
-import type { Version } from './version.ts';
 
-/** Compares two versions: negative, zero or positive, as with `Array.sort`. */
-export type Order = (a: Version, b: Version) => number;
+/** Compares two versions, given as objects or as rows: negative, zero or positive, as with `Array.sort`. */
+export type Order<Version> = (a: Version, b: Version) => number;
 
 /**
  * Sorts by merging (Knuth, volume 3, §5.2.4), with at most `most` versions per step. Stable: equal versions stay in the order of their
  * keys.
  */
-export function* sortVersions(versions: readonly Version[], order: Order, most: number): Steps<Version[]> {
+export function* sortVersions<Version>(versions: readonly Version[], order: Order<Version>, most: number): Steps<Version[]> {
   let runs: Version[][] = [];
   for (let from = 0; from < versions.length; from += most) {
     if (from > 0) yield;
@@ -24,7 +23,7 @@ export function* sortVersions(versions: readonly Version[], order: Order, most: 
   return runs[0] ?? [];
 }
 
-function* merge([a, b]: readonly [Version[], Version[]], order: Order, most: number): Steps<Version[]> {
+function* merge<Version>([a, b]: readonly [Version[], Version[]], order: Order<Version>, most: number): Steps<Version[]> {
   const merged: Version[] = [];
   let i = 0;
   let k = 0;

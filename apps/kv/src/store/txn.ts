@@ -2,7 +2,6 @@ import type { Compare, DeleteRangeRequest, PutRequest, RequestOp, TxnRequest } f
 import { CompareResult, CompareTarget } from '@quorate/codec-protobuf/etcd';
 import { compareBytes } from './compare-bytes.ts';
 import { KeyCursor } from './key-cursor.ts';
-import type { KeyHistory } from './key-history.ts';
 import type { KeyRange, MvccStore } from './mvcc-store.ts';
 import {
   deleteResult,
@@ -16,6 +15,7 @@ import {
 } from './op-result.ts';
 import type { Steps } from './pace.ts';
 import { checkRevision, keyRange, range, withVersions } from './range.ts';
+import type { KeyId } from './row-layout.ts';
 import { Status } from './status.ts';
 import type { Version } from './version.ts';
 
@@ -46,7 +46,7 @@ function* planTxn(store: MvccStore, request: TxnRequest, newest: number): Steps<
   let succeeded = true;
   for (const compare of request.compare) {
     const keys = keyRange(compare.key, compare.rangeEnd);
-    if (keys === undefined) succeeded = holdsFor(store.tree.find(compare.key)?.asOf(newest), compare);
+    if (keys === undefined) succeeded = holdsFor(store.asOf(compare.key, newest), compare);
     else succeeded = yield* holdsInRange(store, compare, { keys, newest });
     if (!succeeded) break;
   }
@@ -88,7 +88,7 @@ function* runPlan(store: MvccStore, plan: PlannedTxn, view: View): Steps<TxnResu
 
 /** Checks a put against the present state. */
 export function checkPutState(store: MvccStore, request: PutRequest): Status {
-  if ((request.ignoreValue || request.ignoreLease) && store.tree.find(request.key)?.current() === undefined) {
+  if ((request.ignoreValue || request.ignoreLease) && store.current(request.key) === undefined) {
     return Status.keyNotFound;
   }
   return store.leases.allows(request.lease) ? Status.ok : Status.leaseNotFound;
@@ -96,10 +96,10 @@ export function checkPutState(store: MvccStore, request: PutRequest): Status {
 
 /** Executes a put that was checked. */
 export function put(store: MvccStore, request: PutRequest): PutResult {
-  const old = request.prevKv || request.ignoreValue || request.ignoreLease ? store.tree.find(request.key)?.current() : undefined;
+  const old = request.prevKv || request.ignoreValue || request.ignoreLease ? store.current(request.key) : undefined;
   const value = request.ignoreValue && old !== undefined ? old.valueView : request.value;
-  const { modRevision } = store.put(request.key, value, request.ignoreLease ? old?.lease : request.lease);
-  return putResult(modRevision, request.prevKv ? old : undefined);
+  store.put(request.key, value, request.ignoreLease ? old?.lease : request.lease);
+  return putResult(store.visible, request.prevKv ? old : undefined);
 }
 
 /** Executes a deletion. */
@@ -108,8 +108,8 @@ export function* deleteRange(store: MvccStore, request: DeleteRangeRequest): Ste
   const previous: Version[] = [];
   let deleted = 0;
   let previousBytes = 0;
-  const remove = (histories: readonly (KeyHistory | undefined)[]): void => {
-    const found = histories.map((history) => history?.current()).filter((version) => version !== undefined);
+  const remove = (ids: readonly KeyId[]): void => {
+    const found = ids.map((id) => store.histories.current(id)).filter((version) => version !== undefined);
     for (const version of found) store.delete(version.owner);
     deleted += found.length;
     if (!request.prevKv) return;
@@ -139,7 +139,7 @@ function* run(store: MvccStore, operation: RequestOp, view: View): Steps<OpResul
   const { requestRange } = operation;
   if (requestRange !== undefined && view.isWanted()) {
     const result = yield* range(store, requestRange, view.revision ?? store.visible);
-    return view.revision === undefined ? yield* withVersions(result) : result;
+    return view.revision === undefined ? yield* withVersions(store, result) : result;
   }
   if (operation.requestDeleteRange !== undefined) return yield* deleteRange(store, operation.requestDeleteRange);
   return txnResult(false, []);
@@ -153,8 +153,8 @@ function* holdsInRange(
   const cursor = new KeyCursor(store, keys);
   let isEmpty = true;
   for (let next = cursor.next(Infinity); next.length > 0; next = cursor.next(Infinity)) {
-    for (const history of next) {
-      const current = history.asOf(newest);
+    for (const key of next) {
+      const current = store.histories.asOf(key, newest);
       if (current === undefined) continue;
       isEmpty = false;
       if (!holdsFor(current, compare)) return false;

@@ -1,12 +1,13 @@
-import { copyAligned, writeAligned } from './aligned-copy.ts';
-import type { KeyHistory } from './key-history.ts';
-import type { RecordArena, RecordChunk } from './record-arena.ts';
-import { findField, recordBytesOf, RecordTag, type RecordFields } from './record.ts';
-import { bigVarintAt, varintAt, varintBytes, varintEnd } from './wire.ts';
+import { copyAligned } from './aligned-copy.ts';
+import type { KeyHistories } from './key-histories.ts';
+import type { RecordChunk } from './record-arena.ts';
+import { findField, RecordTag } from './record.ts';
+import { VersionField, type KeyId, type VersionId } from './row-layout.ts';
+import { bigVarintAt, varintAt, varintEnd } from './wire.ts';
 
 const noBytes = new Uint8Array(0);
 
-/** One change of one key, for subscribers of the store. The store owns the byte arrays, which must not be changed. */
+/** One change of one key, for subscribers of the store. */
 export interface KvEvent {
   readonly type: 'put' | 'delete';
   readonly key: Uint8Array;
@@ -27,54 +28,59 @@ export interface KvEvent {
 }
 
 /**
- * One version of one key, stored as the encoded bytes of its `mvccpb.KeyValue`, so that a range copies them instead of encoding. A deletion
- * is a version with `version` 0. Each field of this class costs 8 bytes per version, so what a range does not need is read from the record.
+ * One version of one key, for a reader. The store keeps it as a row, and as the encoded bytes of its `mvccpb.KeyValue`, so that a range
+ * copies them instead of encoding. This object can still be read after a compaction. A deletion is a version with `version` 0.
  */
 export class Version implements KvEvent {
-  readonly owner: KeyHistory;
+  readonly id: VersionId;
+  readonly owner: KeyId;
   readonly modRevision: number;
   readonly sub: number;
-  readonly version: number;
   /** The position of the record: `recordBytes` bytes at `start`. */
-  chunk: RecordChunk;
-  start: number;
+  readonly chunk: RecordChunk;
+  readonly start: number;
   readonly recordBytes: number;
+  // Hidden, so that whoever prints an event does not print the store.
+  readonly #histories: KeyHistories;
 
-  /** Writes the record into the arena, and copies key and value. */
-  constructor(arena: RecordArena, owner: KeyHistory, fields: RecordFields) {
-    this.owner = owner;
-    this.modRevision = fields.modRevision;
-    this.sub = fields.sub;
-    this.version = fields.version;
-    this.recordBytes = recordBytesOf(fields);
-    this.chunk = arena.roomFor(this.recordBytes);
-    this.start = this.chunk.used;
-    writeAligned(this.chunk, fields, this.recordBytes);
-    arena.admit(this);
+  constructor(histories: KeyHistories, id: VersionId) {
+    const page = histories.versions.pageOf(id);
+    const offset = histories.versions.offsetOf(id);
+    this.id = id;
+    this.owner = page[offset + VersionField.key] as number;
+    this.modRevision = histories.revisionOf(id);
+    this.sub = page[offset + VersionField.sub] as number;
+    this.chunk = histories.arena.chunkOf(id);
+    this.start = page[offset + VersionField.start] as number;
+    this.recordBytes = page[offset + VersionField.bytes] as number;
+    this.#histories = histories;
   }
 
   get type(): 'put' | 'delete' {
     return this.version === 0 ? 'delete' : 'put';
   }
 
+  /** A copy, like `value`: a view would keep its whole chunk, and functions such as `crypto.subtle.digest` refuse shared memory. */
   get key(): Uint8Array {
-    return this.unshared(this.keyView);
+    return this.keyView.slice();
   }
 
   /** The key, as a view of the record. */
   get keyView(): Uint8Array {
-    const { keyStart } = this;
-    return this.chunk.view(keyStart, keyStart + this.owner.keyBytes);
+    const keyStart = varintEnd(this.chunk.bytes, this.start + 1);
+    return this.chunk.view(keyStart, keyStart + this.keyBytes);
   }
 
-  /** The offset of the key in the chunk. */
-  get keyStart(): number {
-    return this.start + 1 + varintBytes(this.owner.keyBytes);
+  get keyBytes(): number {
+    return varintAt(this.chunk.bytes, this.start + 1);
   }
 
   get createRevision(): number {
-    const offset = this.offsetOf(RecordTag.createRevision);
-    return offset === this.end ? 0 : varintAt(this.chunk.bytes, offset + 1);
+    return this.numberOf(RecordTag.createRevision);
+  }
+
+  get version(): number {
+    return this.numberOf(RecordTag.version);
   }
 
   get lease(): bigint {
@@ -83,7 +89,7 @@ export class Version implements KvEvent {
   }
 
   get value(): Uint8Array {
-    return this.unshared(this.valueView);
+    return this.valueView.slice();
   }
 
   /** The value, as a view of the record. */
@@ -101,12 +107,6 @@ export class Version implements KvEvent {
     return this.start + this.recordBytes;
   }
 
-  /** Records that the record has moved. */
-  moveTo(chunk: RecordChunk, start: number): void {
-    this.chunk = chunk;
-    this.start = start;
-  }
-
   /** A view of the first `bytes` of the record, which never change. */
   record(bytes: number): Uint8Array {
     return this.chunk.view(this.start, this.start + bytes);
@@ -118,12 +118,16 @@ export class Version implements KvEvent {
   }
 
   previous(): Version | undefined {
-    return this.owner.before(this);
+    const histories = this.#histories;
+    const { id } = this;
+    // After a compaction the row may be that of another version.
+    const isKept = histories.keyOf(id) === this.owner && histories.revisionOf(id) === this.modRevision;
+    return isKept ? histories.existing(histories.olderThan(id)) : undefined;
   }
 
-  // Subscribers get ordinary memory, because functions such as `crypto.subtle.digest` refuse views of shared memory.
-  private unshared(view: Uint8Array): Uint8Array {
-    return this.chunk.isShared ? view.slice() : view;
+  private numberOf(tag: number): number {
+    const offset = this.offsetOf(tag);
+    return offset === this.end ? 0 : varintAt(this.chunk.bytes, offset + 1);
   }
 
   private offsetOf(tag: number): number {

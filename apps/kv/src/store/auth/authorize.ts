@@ -45,12 +45,12 @@ export function authorize(store: MvccStore, bytes: Uint8Array): Uint8Array | Sta
 }
 
 /** Whoever can end or prolong a lease decides about all its keys. */
-export function writesLease({ leases }: MvccStore, rights: Rights, id: bigint): boolean {
-  return leases.versionsOf(id).every(({ key }) => rights.writes(key));
+export function writesLease(store: MvccStore, rights: Rights, id: bigint): boolean {
+  return store.versionsOfLease(id).every(({ keyView }) => rights.writes(keyView));
 }
 
-function readsLease({ leases }: MvccStore, rights: Rights, id: bigint): boolean {
-  return leases.versionsOf(id).every(({ key }) => rights.reads(key));
+function readsLease(store: MvccStore, rights: Rights, id: bigint): boolean {
+  return store.versionsOfLease(id).every(({ keyView }) => rights.reads(keyView));
 }
 
 // A method that is not named here is for root only.

@@ -61,7 +61,8 @@ function renew({ leases }: MvccStore, message: Uint8Array, stamp: Stamp): Outcom
   return new Uint8Array(ttls.buffer);
 }
 
-function timeToLive({ leases }: MvccStore, { ID, keys }: LeaseTimeToLiveRequest, stamp: Stamp): Outcome {
+function timeToLive(store: MvccStore, { ID, keys }: LeaseTimeToLiveRequest, stamp: Stamp): Outcome {
+  const { leases } = store;
   const lease = leases.get(ID);
   if (lease === undefined) return encoded(LeaseTimeToLiveResponse, { ID, TTL: -1 });
   const usedMs = stamp.clusterMs - Math.max(lease.renewedMs, leases.extendedMs);
@@ -70,9 +71,9 @@ function timeToLive({ leases }: MvccStore, { ID, keys }: LeaseTimeToLiveRequest,
     TTL: Math.max(0, Math.floor(lease.ttlSeconds - usedMs / 1000)),
     grantedTTL: lease.ttlSeconds,
     keys: keys
-      ? leases
-          .versionsOf(ID)
-          .map(({ key }) => key)
+      ? store
+          .versionsOfLease(ID)
+          .map(({ keyView }) => keyView)
           .sort(compareBytes)
       : [],
   });
@@ -92,7 +93,7 @@ export function leaseToEnd({ leases }: MvccStore, command: Uint8Array): bigint |
 /** Deletes the keys of a lease, in their order, so that all members report the same events. */
 export function* deleteLeasedKeys(store: MvccStore, id: bigint): Steps<void> {
   const { keys } = store.pace;
-  const versions = yield* sortVersions(store.leases.versionsOf(id), (a, b) => compareBytes(a.keyView, b.keyView), keys);
+  const versions = yield* sortVersions(store.versionsOfLease(id), (a, b) => compareBytes(a.keyView, b.keyView), keys);
   for (const { owner } of versions) {
     store.delete(owner);
     if (store.pending % keys === 0) yield;

@@ -1,7 +1,6 @@
 import type { StoredLease } from '@quorate/codec-protobuf/etcd';
 import type { Stamp } from '@quorate/interface';
-import type { KeyHistory } from '../key-history.ts';
-import type { Version } from '../version.ts';
+import type { KeyId } from '../row-layout.ts';
 
 /** Follows the leases for a leader, which ends them by its clock. */
 export interface LeaseClock {
@@ -15,7 +14,7 @@ export class LeaseTable {
   extendedMs = 0;
   clock: LeaseClock | undefined;
   private readonly leases = new Map<bigint, StoredLease>();
-  private readonly keys = new Map<bigint, Set<KeyHistory>>();
+  private readonly keys = new Map<bigint, Set<KeyId>>();
   /** The newest renewal so far, and at the last `freeze`. */
   private newestRenewal = 0;
   private frozenRenewal = 0;
@@ -65,16 +64,16 @@ export class LeaseTable {
     this.clock?.ended(id);
   }
 
-  /** The present versions of a lease's keys, in an order that differs between members. */
-  versionsOf(id: bigint): Version[] {
-    return Array.from(this.keys.get(id) ?? [], (history) => history.at(history.length - 1));
+  /** The keys of a lease, in an order that differs between members. */
+  keysOf(id: bigint): Iterable<KeyId> {
+    return this.keys.get(id) ?? [];
   }
 
   /** Moves a key from one lease to another. */
-  move(history: KeyHistory, from: bigint, to: bigint): void {
+  move(key: KeyId, from: bigint, to: bigint): void {
     if (from === to) return;
-    this.keys.get(from)?.delete(history);
-    if (to !== 0n) this.keys.set(to, (this.keys.get(to) ?? new Set<KeyHistory>()).add(history));
+    this.keys.get(from)?.delete(key);
+    if (to !== 0n) this.keys.set(to, (this.keys.get(to) ?? new Set<KeyId>()).add(key));
   }
 
   private noteRenewal(lease: StoredLease): void {

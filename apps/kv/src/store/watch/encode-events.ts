@@ -58,8 +58,8 @@ function eventBytes([change, previous]: Pair): number {
   return own + (previous === undefined ? 0 : bytesFieldBytes(previous.recordBytes));
 }
 
-function deletionBytes({ key, modRevision }: Version): number {
-  return bytesFieldBytes(key.length) + numberFieldBytes(modRevision);
+function deletionBytes({ keyBytes, modRevision }: Version): number {
+  return bytesFieldBytes(keyBytes) + numberFieldBytes(modRevision);
 }
 
 function pieceOf(pairs: readonly Pair[], bytes: number): Uint8Array {

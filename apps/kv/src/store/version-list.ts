@@ -1,0 +1,31 @@
+import type { KeyHistories } from './key-histories.ts';
+import type { VersionId } from './row-layout.ts';
+import type { Version } from './version.ts';
+
+/** Versions in the order of an answer. */
+export interface Versions extends Iterable<Version> {
+  readonly length: number;
+}
+
+/** Versions that a reader keeps as their rows, in a tenth of the memory of objects. No compaction may drop them meanwhile. */
+export class VersionList implements Versions {
+  readonly ids: VersionId[];
+  private readonly histories: KeyHistories;
+
+  constructor(histories: KeyHistories, ids: VersionId[] = []) {
+    this.histories = histories;
+    this.ids = ids;
+  }
+
+  get length(): number {
+    return this.ids.length;
+  }
+
+  add(versions: readonly Version[]): void {
+    for (const { id } of versions) this.ids.push(id);
+  }
+
+  *[Symbol.iterator](): Iterator<Version> {
+    for (const id of this.ids) yield this.histories.version(id);
+  }
+}
