@@ -4,18 +4,20 @@ import type { Tenure } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import { LeaseExpiry } from '../src/store/leases/lease-expiry.ts';
 import { MvccStore } from '../src/store/mvcc-store.ts';
+import { snapshotSource } from '../src/store/snapshot-source.ts';
+import { snapshotTarget } from '../src/store/snapshot-target.ts';
 
 const count = 25_000;
 const value = new Uint8Array(1);
 
-function usedBytes(): number {
+function used(): { heapBytes: number; allBytes: number } {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
   // The second collection waits until the first has freed its buffers.
   collect();
   collect();
   const { heapUsed, arrayBuffers } = process.memoryUsage();
-  return heapUsed + arrayBuffers;
+  return { heapBytes: heapUsed, allBytes: heapUsed + arrayBuffers };
 }
 
 function put(store: MvccStore, key: number, lease = 0n): void {
@@ -44,9 +46,26 @@ test.each(Object.entries(fillings))('the size of a store of %s is its memory, wi
   const store = new MvccStore();
   const tenure = { now: () => 0.5, at: () => ({ cancel: () => undefined }) };
   measured.push(store, new LeaseExpiry(tenure as unknown as Tenure, store.leases));
-  const before = usedBytes();
+  const before = used().allBytes;
   for (let i = 0; i < count; i++) add(store, i);
-  const ratio = (usedBytes() - before) / store.footprintBytes;
+  const ratio = (used().allBytes - before) / store.footprintBytes;
   expect(ratio).toBeGreaterThan(0.75);
   expect(ratio).toBeLessThan(1.25);
+});
+
+// Nothing limits a history by the size of the heap, so a store that needed heap for it might take writes that it cannot restore.
+test('a history of txns takes no heap, in a store and in its restore', () => {
+  const store = new MvccStore();
+  const target = snapshotTarget(store.pace, (restored) => measured.push(store, restored));
+  const before = used().heapBytes;
+  for (let i = 0; i < 4 * count; i++) {
+    store.begin();
+    for (const key of [i % 50, 50 + (i % 50)]) store.put(Uint8Array.of(key), value);
+    store.commit();
+  }
+  const source = snapshotSource(store);
+  for (let chunk = source.next(65_536); chunk !== undefined; chunk = source.next(65_536)) target.write(chunk);
+  expect((used().heapBytes - before) / (4 * count)).toBeLessThan(16);
+  target.finish();
+  expect(measured.at(-1)).toMatchObject({ revision: store.revision, changes: { length: 8 * count } });
 });

@@ -63,6 +63,15 @@ test('any of 40 000 versions of a key is found in a few hundred looks, also afte
   }
 });
 
+test.each([0, 1, 2 ** 31 - 1, 2 ** 40])('an event with version %i shows its own numbers, and nothing of the store', (version) => {
+  const histories = new KeyHistories();
+  const key = Uint8Array.of(1);
+  const fields = { key, value: key, modRevision: 2 ** 41, sub: 3, createRevision: 2, version, lease: 0n };
+  const text = JSON.stringify(histories.version(histories.append(histories.create(0), fields)));
+  expect(JSON.parse(text)).toMatchObject({ modRevision: 2 ** 41, sub: 3, version });
+  expect(text.length).toBeLessThan(200);
+});
+
 test('a version that a reader keeps stays readable, and does not take a stranger for what it replaced', () => {
   const histories = new KeyHistories();
   const key = histories.create(0);

@@ -1,5 +1,5 @@
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
-import type { Replica } from '@quorate/replica';
+import type { Replica, ReplicaStatus } from '@quorate/replica';
 
 const mib = 1024 * 1024;
 const lookEveryMs = 500;
@@ -15,42 +15,30 @@ const ownMostPercent = 300;
  * of all commands, for every 8 MiB of frames and records. This allows more garbage while the member starts or moves many bytes. The setting
  * holds for the whole process, so embedded members leave it alone.
  */
-export class HeapHeadroom {
-  readonly #engine: Engine;
-  #percent = 0;
-
-  constructor(engine: Engine = { heapBytes: () => getHeapStatistics().used_heap_size, setFlag: setFlagsFromString }) {
-    this.#engine = engine;
-  }
-
-  /** For a start, which reads the snapshot and the journal. */
-  start(): void {
-    this.#allow(headroomBytes.commands);
-  }
-
-  /** From now on the headroom depends on what the member does. */
-  follow(replica: Pick<Replica, 'status'>): void {
-    let before = 0;
-    setInterval(() => {
-      const { config, counters, snapshot, journal } = replica.status();
-      const movedBytes = counters.memberBytesOut + snapshot.doneBytes + Number(journal['grownBytes'] ?? 0);
-      // The sum falls where a snapshot, or one stage of a copy, ends.
-      const isBusy = Math.abs(movedBytes - before) >= busyBytes;
-      before = movedBytes;
-      this.#allow(isBusy ? headroomBytes[config.learners.length > 0 ? 'copy' : 'commands'] : 0);
-    }, lookEveryMs).unref();
-  }
-
-  #allow(bytes: number): void {
-    const wanted = Math.round((100 * bytes) / this.#engine.heapBytes());
+export function giveHeapHeadroom(
+  startedReplica: () => Pick<Replica, 'status'> | undefined,
+  engine: { heapBytes(): number; setFlag(flag: string): void } = {
+    heapBytes: () => getHeapStatistics().used_heap_size,
+    setFlag: setFlagsFromString,
+  },
+): void {
+  let before = { movedBytes: 0, percent: 0 };
+  const look = (): void => {
+    const status = startedReplica()?.status();
+    const movedBytes = status === undefined ? 0 : movedBytesOf(status);
+    // The sum falls where a snapshot, or one stage of a copy, ends.
+    const isBusy = status === undefined || Math.abs(movedBytes - before.movedBytes) >= busyBytes;
+    const bytes = status !== undefined && status.config.learners.length > 0 ? headroomBytes.copy : headroomBytes.commands;
+    const wanted = isBusy ? Math.round((100 * bytes) / engine.heapBytes()) : 0;
     // With 0 V8 chooses.
     const percent = wanted >= 100 ? Math.max(wanted, ownMostPercent) : 0;
-    if (percent !== this.#percent) this.#engine.setFlag(`--heap-growing-percent=${percent}`);
-    this.#percent = percent;
-  }
+    if (percent !== before.percent) engine.setFlag(`--heap-growing-percent=${percent}`);
+    before = { movedBytes, percent };
+  };
+  look();
+  setInterval(look, lookEveryMs).unref();
 }
 
-interface Engine {
-  heapBytes(): number;
-  setFlag(flag: string): void;
+function movedBytesOf({ counters, snapshot, journal }: ReplicaStatus): number {
+  return counters.memberBytesOut + snapshot.doneBytes + Number(journal['grownBytes'] ?? 0);
 }

@@ -6,7 +6,7 @@ import type { Replica, ReplicaEvent } from '@quorate/replica';
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { loadProtocol, loadStorage, loadTransport } from './assembly.ts';
 import type { ProtocolParts } from './assembly.ts';
-import { HeapHeadroom } from './heap-headroom.ts';
+import { giveHeapHeadroom } from './heap-headroom.ts';
 import { healingOf } from './healing.ts';
 import { healthOf } from './health.ts';
 import { newDiskId, newLifeId } from './identity.ts';
@@ -118,15 +118,15 @@ class MemberProcess {
     const replica = await this.#assemble(context, seat, parts);
     if (isFailure(replica)) return this.fail(replica);
     this.#replica = replica;
-    const headroom = new HeapHeadroom();
-    headroom.start();
+    let started: Replica | undefined;
+    giveHeapHeadroom(() => started);
     const failed = await new Promise<Failure | undefined>((resolve) => replica.start(resolve));
     if (failed !== undefined) {
       keepNewSeat(request, seat, this.#newDiskId);
       return this.fail(failed);
     }
     this.#sayStarted(replica);
-    headroom.follow(replica);
+    started = replica;
     keepSeat(request, seat, this.#flags.forceNewCluster);
     context.metrics.collect(processSamples(this.#host));
     context.metrics.collect(memberSamples(replica));

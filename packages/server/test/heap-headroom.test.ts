@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import type { ReplicaStatus } from '@quorate/replica';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { HeapHeadroom } from '../src/heap-headroom.ts';
+import { giveHeapHeadroom } from '../src/heap-headroom.ts';
 
 const mib = 1024 * 1024;
 
@@ -12,9 +12,8 @@ function flagsOf(learners: number[], heapBytes: number, memberBytesOut = 16 * mi
   const given: string[] = [];
   const status = { config: { learners }, counters: { memberBytesOut }, snapshot: { doneBytes: 0 }, journal: {} };
   const engine = { heapBytes: () => heapBytes, setFlag: (flag: string) => void given.push(flag) };
-  const headroom = new HeapHeadroom(engine);
-  headroom.start();
-  headroom.follow({ status: () => status as unknown as ReplicaStatus });
+  const replicas = [undefined];
+  giveHeapHeadroom(() => (replicas.length > 0 ? replicas.pop() : { status: () => status as unknown as ReplicaStatus }), engine);
   vi.advanceTimersByTime(5000);
   return given;
 }
@@ -33,6 +32,16 @@ test('it may grow by 64 MiB during the start and under load, and V8 chooses agai
 test('no heap gets less room than V8 might give it, and nothing is set for a large one', () => {
   expect(flagsOf([], 40 * mib)).toEqual(flags(300, 0));
   expect(flagsOf([4], 500 * mib)).toEqual([]);
+});
+
+test('a heap that grows large during the start is left to V8 again', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const given: string[] = [];
+  let heapBytes = 4 * mib;
+  giveHeapHeadroom(() => undefined, { heapBytes: () => (heapBytes *= 2), setFlag: (flag) => void given.push(flag) });
+  vi.advanceTimersByTime(5000);
+  expect(given).toEqual(flags(800, 400, 300, 0));
 });
 
 test('this version of Node takes those flags while it runs', () => {

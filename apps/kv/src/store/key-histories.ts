@@ -3,7 +3,16 @@ import { writeAligned } from './aligned-copy.ts';
 import type { KeyProbe } from './key-probe.ts';
 import { RecordArena } from './record-arena.ts';
 import { recordBytesOf, type RecordFields } from './record.ts';
-import { KeyField, keyFields, revisionUnit, VersionField, versionFields, type KeyId, type VersionId } from './row-layout.ts';
+import {
+  KeyField,
+  keyFields,
+  mostVersion,
+  revisionUnit,
+  VersionField,
+  versionFields,
+  type KeyId,
+  type VersionId,
+} from './row-layout.ts';
 import { noRow, Rows } from './rows.ts';
 import { Version } from './version.ts';
 import { varintAt, varintEnd } from './wire.ts';
@@ -53,7 +62,7 @@ export class KeyHistories {
     const page = versions.pageOf(added);
     const offset = versions.offsetOf(added);
     page[offset + VersionField.key] = key;
-    page[offset + VersionField.isDeletion] = fields.version === 0 ? 1 : 0;
+    page[offset + VersionField.version] = Math.min(fields.version, mostVersion);
     page[offset + VersionField.revisionLow] = modRevision - high * revisionUnit;
     page[offset + VersionField.revisionHigh] = high;
     page[offset + VersionField.sub] = fields.sub;
@@ -188,7 +197,7 @@ export class KeyHistories {
   }
 
   isDeletion(id: VersionId): boolean {
-    return this.versions.get(id, VersionField.isDeletion) === 1;
+    return this.versions.get(id, VersionField.version) === 0;
   }
 
   /** The last version whose revision is not above `revision`. */

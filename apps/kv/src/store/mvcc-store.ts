@@ -103,14 +103,14 @@ export class MvccStore {
     return this.histories.arena.liveBytes - this.pendingBytes;
   }
 
-  /** The memory of the store, without the holes between records. Operators see it, and it counts against the quota. */
+  /** The memory of the store, without holes between records and free rows. Operators see it, and it counts against the quota. */
   get footprintBytes(): number {
     const { arena, versionCount } = this.histories;
     const { key, version } = itemBytes;
     return emptyStoreBytes + arena.liveBytes + key * this.tree.size + version * versionCount + this.leaseBytes;
   }
 
-  /** What the store needs of V8's heap while a command changes all its keys. Rows and records lie outside the heap. */
+  /** The store's need of V8's heap, with the events of a command that changes all keys. Rows and records lie outside the heap. */
   get heapBytes(): number {
     return heapKeyBytes * this.tree.size + this.leaseBytes;
   }

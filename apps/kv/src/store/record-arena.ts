@@ -44,7 +44,7 @@ const noChunk = new RecordChunk(0, new ArrayBuffer(0));
 /**
  * The memory for the records of all versions. An array for each record would cost the garbage collector more than the store needs for the
  * puts themselves. Dropped versions leave holes. A full chunk with more than half of holes is emptied by copying the rest. So at most about
- * half of the memory is lost to holes, and each dropped byte costs at most one copied byte. No chunk is written twice: a reader that refers
+ * half of the memory is lost to holes once it is tidy, and each dropped byte costs at most one copied byte. No chunk is written twice: a reader that refers
  * to one can go on reading it.
  */
 export class RecordArena {
@@ -132,7 +132,7 @@ export class RecordArena {
     // Chunks grow with the store, so that a small store needs little memory.
     let size = leastChunkBytes;
     while (size < mostChunkBytes && size * 8 < this.liveBytes) size *= 2;
-    // A large record gets a chunk of its own, so that it closes none that still has room, and is freed as soon as it is dropped.
+    // A large record that does not fit gets a chunk of its own, so that it closes none that still has room.
     if (bytes > Math.max(leastChunkBytes, size / 16)) return this.admit(new ArrayBuffer(bytes));
     if (this.open !== noChunk) this.review(this.open);
     this.open = this.admit(this.memory.take(Math.max(size, Math.min(16 * bytes, 16 * leastChunkBytes))));

@@ -5,16 +5,19 @@ import { doubled, noRow } from './rows.ts';
 const mostRevisions = 2 ** 29;
 
 /**
- * Brings the changes of a snapshot, which are sorted by key, into the order of the log. Each change is placed when it arrives: sorting all
- * of them at the end of a restore, or even visiting them once, would delay all other work.
+ * Brings the changes of a snapshot, which are sorted by key, into the order of the log. Each change is placed at its revision when it
+ * arrives: sorting all of them at the end of a restore would delay all other work. Nothing is kept on V8's heap, which does not limit the
+ * history of a store.
  */
 export class RestoredChanges {
   /** The first revision that may have changes. */
   private readonly first: number;
-  /** The first change of each revision, which is usually the only one; and the others, as pairs of `sub` and version. */
-  private firsts: Int32Array = new Int32Array(16);
-  private readonly others: (number[] | undefined)[] = [];
-  /** The number of revisions up to the last one with a change, and of all changes. */
+  /** For each revision the change that came last, which is usually the only one. */
+  private lasts: Int32Array = new Int32Array(16);
+  /** For each change the one that came before it in its revision, and its own `sub`. Zeros beyond the end. */
+  private links: Int32Array = new Int32Array(16);
+  /** The number of revisions up to the last one with a change, of those with a change, and of all changes. */
+  private span = 0;
   private revisions = 0;
   private count = 0;
 
@@ -23,49 +26,54 @@ export class RestoredChanges {
     this.first = Math.max(compacted, 1) + 1;
   }
 
-  /** Adds a change, which must be the only one with these numbers. Returns false where its revision is impossible. */
+  /** Adds a change. Returns false where its revision is impossible. */
   add(version: VersionId, revision: number, sub: number): boolean {
-    const { others } = this;
     const place = revision - this.first;
     if (place < 0 || place >= mostRevisions) return false;
+    while (this.lasts.length <= place) this.lasts = doubled(this.lasts);
+    const before = this.lasts[place] as number;
+    this.lasts[place] = version;
+    this.span = Math.max(this.span, place + 1);
     this.count++;
-    this.revisions = Math.max(this.revisions, place + 1);
-    while (this.firsts.length <= place) this.firsts = doubled(this.firsts);
-    if (sub === 0 && this.firsts[place] === noRow) this.firsts[place] = version;
-    else {
-      while (others.length <= place) others.push(undefined);
-      (others[place] ??= []).push(sub, version);
-    }
+    if (before === noRow) this.revisions++;
+    if (before === noRow && sub === 0) return true;
+    while (this.links.length <= 2 * version) this.links = doubled(this.links);
+    this.links[2 * version] = before;
+    this.links[2 * version + 1] = sub;
     return true;
   }
 
   /** All changes, in the order of the log. */
   inOrder(): Int32Array {
-    const { firsts, others, count } = this;
-    if (others.length === 0 && count === this.revisions) return firsts.subarray(0, count);
+    const { lasts, count, span } = this;
+    if (count === span && count === this.revisions) return lasts.subarray(0, count);
     const changes = new Int32Array(count);
     let end = 0;
-    for (let place = 0; place < this.revisions; place++) {
-      if (firsts[place] !== noRow) changes[end++] = firsts[place] as number;
-      const pairs = place < others.length ? others[place] : undefined;
-      if (pairs !== undefined) end = putBySub(changes, end, pairs);
-    }
+    for (let place = 0; place < span; place++) end = this.putRevision(changes, end, lasts[place] as number);
     return changes;
   }
-}
 
-// The changes of a revision are numbered without gaps, so each knows its place. Only where some are missing must they be sorted.
-function putBySub(changes: Int32Array, start: number, pairs: readonly number[]): number {
-  const end = start + pairs.length / 2;
-  for (let i = 0; i < pairs.length; i += 2) {
-    const place = start + (pairs[i] as number) - 1;
-    if (place < start || place >= end || changes[place] !== noRow) {
-      const places = Array.from({ length: end - start }, (_, each) => 2 * each);
-      places.sort((a, b) => (pairs[a] as number) - (pairs[b] as number));
-      places.forEach((from, each) => (changes[start + each] = pairs[from + 1] as number));
-      break;
+  // The changes of a revision are numbered from 0, so each knows its place. Only where some are missing must they be sorted.
+  private putRevision(changes: Int32Array, start: number, last: VersionId): number {
+    let end = start;
+    for (let id = last; id !== noRow; id = this.before(id)) end++;
+    let isPlaced = true;
+    for (let id = last; id !== noRow && isPlaced; id = this.before(id)) {
+      const place = start + this.subOf(id);
+      isPlaced = place < end && changes[place] === noRow;
+      if (isPlaced) changes[place] = id;
     }
-    changes[place] = pairs[i + 1] as number;
+    if (isPlaced) return end;
+    for (let id = last, place = end; id !== noRow; id = this.before(id)) changes[--place] = id;
+    changes.subarray(start, end).sort((a, b) => this.subOf(a) - this.subOf(b));
+    return end;
   }
-  return end;
+
+  private before(id: VersionId): VersionId {
+    return this.links[2 * id] ?? noRow;
+  }
+
+  private subOf(id: VersionId): number {
+    return this.links[2 * id + 1] ?? 0;
+  }
 }

@@ -22,7 +22,8 @@ export const VersionField = {
   chunk: 1,
   start: 2,
   bytes: 3,
-  isDeletion: 4,
+  /** The `version` of etcd's API, at most `mostVersion`; 0 for a deletion. */
+  version: 4,
   revisionLow: 5,
   revisionHigh: 6,
   /** The neighbours among the versions of the key. */
@@ -33,6 +34,9 @@ export const VersionField = {
   sub: 10,
 } as const;
 export const versionFields = 11;
+
+/** A `version` from this one on is read from the record. */
+export const mostVersion = 0x7fff_ffff;
 
 /** A revision has up to 53 bits. Its low part stays a small integer for V8. */
 export const revisionUnit: number = 2 ** 30;

@@ -2,12 +2,12 @@ import { copyAligned } from './aligned-copy.ts';
 import type { KeyHistories } from './key-histories.ts';
 import type { RecordChunk } from './record-arena.ts';
 import { findField, RecordTag } from './record.ts';
-import { VersionField, type KeyId, type VersionId } from './row-layout.ts';
+import { mostVersion, VersionField, type KeyId, type VersionId } from './row-layout.ts';
 import { bigVarintAt, varintAt, varintEnd } from './wire.ts';
 
 const noBytes = new Uint8Array(0);
 
-/** One change of one key, for subscribers of the store. */
+/** One change of one key, for subscribers of the store. An event that is kept holds up to 1 MiB in memory: keep its fields instead. */
 export interface KvEvent {
   readonly type: 'put' | 'delete';
   readonly key: Uint8Array;
@@ -36,12 +36,13 @@ export class Version implements KvEvent {
   readonly owner: KeyId;
   readonly modRevision: number;
   readonly sub: number;
-  /** The position of the record: `recordBytes` bytes at `start`. */
-  readonly chunk: RecordChunk;
+  readonly version: number;
+  /** The position of the record in its chunk: `recordBytes` bytes at `start`. */
   readonly start: number;
   readonly recordBytes: number;
   // Hidden, so that whoever prints an event does not print the store.
   readonly #histories: KeyHistories;
+  readonly #chunk: RecordChunk;
 
   constructor(histories: KeyHistories, id: VersionId) {
     const page = histories.versions.pageOf(id);
@@ -50,10 +51,16 @@ export class Version implements KvEvent {
     this.owner = page[offset + VersionField.key] as number;
     this.modRevision = histories.revisionOf(id);
     this.sub = page[offset + VersionField.sub] as number;
-    this.chunk = histories.arena.chunkOf(id);
+    this.#chunk = histories.arena.chunkOf(id);
     this.start = page[offset + VersionField.start] as number;
     this.recordBytes = page[offset + VersionField.bytes] as number;
     this.#histories = histories;
+    const version = page[offset + VersionField.version] as number;
+    this.version = version < mostVersion ? version : this.numberOf(RecordTag.version);
+  }
+
+  get chunk(): RecordChunk {
+    return this.#chunk;
   }
 
   get type(): 'put' | 'delete' {
@@ -77,10 +84,6 @@ export class Version implements KvEvent {
 
   get createRevision(): number {
     return this.numberOf(RecordTag.createRevision);
-  }
-
-  get version(): number {
-    return this.numberOf(RecordTag.version);
   }
 
   get lease(): bigint {
