@@ -38,7 +38,8 @@ function fill(keys, valueBytes) {
 }
 
 const steps = {
-  async open({ options }) {
+  async open({ options, isIdle }) {
+    if (isIdle) stateMachine.apply = () => {};
     member = await openMember({ ...options, stateMachine });
   },
   async fill({ keys, valueBytes }) {

@@ -23,7 +23,10 @@ const children = [];
 
 /** Starts a process, and returns a function that has it run one step. */
 function start() {
-  const child = fork(fileURLToPath(new URL('recovery-member.mjs', import.meta.url)));
+  // The room that a service gives its heap (packages/server/src/heap-headroom.ts).
+  const child = fork(fileURLToPath(new URL('recovery-member.mjs', import.meta.url)), {
+    execArgv: ['--heap-growing-percent=600'],
+  });
   const ended = once(child, 'exit');
   children.push(child);
   return async (step, given) => {
@@ -46,6 +49,13 @@ function timed(run) {
   const fromMs = performance.now();
   run();
   return (performance.now() - fromMs) / 1000;
+}
+
+function dropFromCache() {
+  for (const name of readdirSync(first.directory, { recursive: true })) {
+    const path = join(first.directory, name);
+    if (statSync(path).isFile()) spawnSync('dd', [`if=${path}`, 'iflag=nocache', 'count=0']);
+  }
 }
 
 function reportDisk() {
@@ -85,9 +95,16 @@ for (const signal of ['SIGINT', 'SIGTERM']) {
 
 try {
   let member = start();
-  await member('open', { options: { ...first, limits: { snapshotGrowthBytes: 2 ** 40 } } });
-  report(`${keys} puts`, await member('fill', { keys, valueBytes }));
+  const options = { ...first, limits: { snapshotGrowthBytes: 2 ** 40 } };
+  await member('open', { options });
+  const filled = await member('fill', { keys, valueBytes });
+  report(`${keys} puts`, filled);
   await member('close');
+
+  member = start();
+  report('replay that applies nothing', { ...(await member('open', { options, isIdle: true })), storeBytes: filled.storeBytes });
+  await member('close');
+  dropFromCache();
 
   member = start();
   report('restart: replay of the journal', await member('open', { options: first }));
