@@ -107,8 +107,11 @@ class ItemStream {
     const { histories } = this;
     const newest = keys.map((key) => histories.newestOf(key));
     let sum = 0;
-    for (const id of newest) sum ^= histories.olderThan(id);
-    for (const id of newest) sum ^= histories.arena.chunkOf(id).bytes[histories.versions.get(id, VersionField.start)] as number;
+    // Both ends of a row, which may lie in two cache lines.
+    for (const id of newest) sum ^= histories.keyOf(id) ^ histories.subOf(id);
+    const chunks = newest.map((id) => histories.arena.chunkOf(id).bytes);
+    const starts = newest.map((id) => histories.versions.get(id, VersionField.start));
+    for (let i = 0; i < chunks.length; i++) sum ^= (chunks[i] as Uint8Array)[starts[i] as number] as number;
     this.prefetched = sum;
   }
 }
