@@ -59,12 +59,11 @@ test('what is left of many records takes at most about twice its bytes', () => {
   const kept = thinned(histories, 5000);
   expect(arena.heldBytes).toBeGreaterThan(arena.liveBytes * 9);
   expect(arena.isWasteful).toBe(true);
-  const open = histories.version(kept.at(-1)!.id).chunk;
   while (!arena.isTidy) arena.tidy();
   const now = kept.map(({ id }) => histories.version(id));
   for (const version of now) expectIntact(version, 500);
   expect([...new Set(now.map(({ chunk }) => chunk))].reduce((sum, { bytes }) => sum + bytes.length, 0)).toBe(arena.heldBytes);
-  expect(arena.heldBytes).toBeLessThan(arena.liveBytes * 2.2 + open.bytes.length);
+  expect(arena.heldBytes).toBeLessThan(arena.liveBytes * 2.2 + 2 * 65_536);
 });
 
 test('one call copies at most about 32 KiB, also out of a large chunk', () => {

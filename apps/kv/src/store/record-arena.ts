@@ -135,6 +135,7 @@ export class RecordArena {
     // A large record that does not fit gets a chunk of its own, so that it closes none that still has room.
     if (bytes > Math.max(leastChunkBytes, size / 16)) return this.admit(new ArrayBuffer(bytes));
     if (this.open !== noChunk) this.review(this.open);
+    // Room for 16 records of this size, because the rest of a chunk that no record fits is lost.
     this.open = this.admit(this.memory.take(Math.max(size, Math.min(16 * bytes, 16 * leastChunkBytes))));
     return this.open;
   }

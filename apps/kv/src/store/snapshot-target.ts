@@ -109,6 +109,7 @@ class ItemParser {
   private endKey(): void {
     this.store.moveLease(this.key, 0n, this.lease);
     if (this.keys.push(this.key) < fanout) return;
+    // A copy has no spare room.
     this.store.tree.append(this.keys.slice());
     this.keys = [];
   }
