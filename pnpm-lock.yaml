@@ -693,6 +693,40 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
 
+  packages/testing:
+    dependencies:
+      '@quorate/codec-protobuf':
+        specifier: workspace:^
+        version: link:../codec-protobuf
+      '@quorate/interface':
+        specifier: workspace:^
+        version: link:../interface
+      '@quorate/multi-paxos':
+        specifier: workspace:^
+        version: link:../multi-paxos
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../raft
+      '@quorate/replica':
+        specifier: workspace:^
+        version: link:../replica
+      '@quorate/simulator':
+        specifier: workspace:^
+        version: link:../simulator
+      '@quorate/storage-file':
+        specifier: workspace:^
+        version: link:../storage-file
+      '@quorate/zab':
+        specifier: workspace:^
+        version: link:../zab
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+
   packages/transport-memory:
     dependencies:
       '@quorate/interface':

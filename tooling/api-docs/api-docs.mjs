@@ -13,7 +13,7 @@ const moduleGroups = {
   Transports: /\/transport-/u,
   Storages: /\/storage-/u,
   Services: /^@quorate\/(?:kv|lock|server\/service)(?:\/|$)/u,
-  Testing: /\/(?:conformance|linearizability|simulator|sim|bench)(?:\/|$)/u,
+  Testing: /\/(?:conformance|linearizability|simulator|testing|sim|bench)(?:\/|$)/u,
   'Building blocks': /./u,
 };
 

@@ -7,7 +7,7 @@ export interface Kind {
 }
 
 const belowServer = ['interface', 'quorum', 'linearizability', 'core', 'adapter', 'runtime', 'simulator', 'conformance'];
-const belowTools = [...belowServer, 'server', 'service'];
+const belowTools = [...belowServer, 'testing', 'server', 'service'];
 
 /** The level rule, which docs/concepts/architecture.md explains. */
 export const kinds: Readonly<Record<string, Kind>> = {
@@ -21,6 +21,7 @@ export const kinds: Readonly<Record<string, Kind>> = {
   runtime: { runtime: ['interface'], development: [] },
   simulator: { runtime: ['interface', 'runtime'], development: [] },
   conformance: { runtime: ['interface', 'linearizability', 'simulator'], development: [] },
+  testing: { runtime: belowServer, development: [] },
   server: { runtime: [...belowServer, 'links'], development: [] },
   service: { runtime: [...belowServer, 'server'], development: ['tooling'] },
   tool: { runtime: belowTools, development: ['tooling'] },
@@ -45,6 +46,7 @@ const kindOfFolder: Readonly<Record<string, string>> = {
   'packages/client': 'runtime',
   'packages/simulator': 'simulator',
   'packages/conformance': 'conformance',
+  'packages/testing': 'testing',
   'packages/server': 'server',
   'apps/kv': 'service',
   'apps/lock': 'service',
@@ -81,8 +83,8 @@ function bindingOf(path: string): 'node' | 'promises' | undefined {
   return bindingFiles[path] ?? bindingFiles[path.slice(0, path.lastIndexOf('/') + 1)];
 }
 
-/** Folders of pure sources that return promises by contract: the cases of a conformance suite, which every test runner awaits. */
-const promisingFolders: readonly string[] = ['packages/conformance/src/'];
+/** Folders of pure sources that return promises by contract: what a test runner awaits. */
+const promisingFolders: readonly string[] = ['packages/conformance/src/', 'packages/testing/src/'];
 
 /** True if a pure file may create and await promises. */
 export function mayPromise(path: string): boolean {
