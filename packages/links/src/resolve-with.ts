@@ -18,6 +18,6 @@ export function resolveWith(
 ): (address: TcpAddress, done: (hosts: readonly string[] | TransportFailure) => void) => void {
   return (address, done) =>
     lookup(address.host, { all: true }, (error, found) =>
-      done(error === null ? found.map((one) => one.address) : listenFailure(address, error)),
+      done(error ? listenFailure(address, error) : found.map((one) => one.address)),
     );
 }

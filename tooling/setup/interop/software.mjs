@@ -14,7 +14,7 @@ const kubernetesVersion = '1.34.3';
 /** PostgreSQL refuses to run as root, so root runs it and Patroni as "nobody". */
 export const databaseUser = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
 
-/** How to get each piece of software, at the version that tests/interop/clients pins. Each resolves with its path. */
+/** How to get each piece of software, at the version that this file or tests/interop/clients pins. Each resolves with its path. */
 export const software = {
   etcdctl: () => own('QUORATE_TEST_ETCDCTL') ?? goProgram('etcdctl', 'go.etcd.io/etcd/etcdctl/v3'),
   etcd: () => own('QUORATE_TEST_ETCD') ?? goProgram('etcd', 'go.etcd.io/etcd/server/v3'),
@@ -36,6 +36,11 @@ export const software = {
   patroniPython: () => interpreter(databaseUser),
   postgres: () => own('QUORATE_TEST_POSTGRES') ?? systemPostgres(),
   kubeApiserver: () => own('QUORATE_TEST_KUBE_APISERVER') ?? kubeApiserver(),
+  node20: () => own('QUORATE_TEST_NODE20') ?? node('20.20.2'),
+  node22: () => own('QUORATE_TEST_NODE22') ?? node('22.22.3'),
+  node24: () => own('QUORATE_TEST_NODE24') ?? node('24.16.0'),
+  bun: () => own('QUORATE_TEST_BUN') ?? npmProgram('bun', '1.5.0'),
+  deno: () => own('QUORATE_TEST_DENO') ?? npmProgram('deno', '2.9.6'),
 };
 
 function own(variable) {
@@ -163,6 +168,27 @@ async function kubeApiserver() {
     advice: 'install micromamba, or set QUORATE_TEST_KUBE_APISERVER to a kube-apiserver of your own.',
   });
   return join(directory, 'env', 'bin', 'kube-apiserver');
+}
+
+/** The running Node if it has the same major version, and otherwise conda-forge's build. */
+async function node(version) {
+  const [major] = version.split('.');
+  if (process.versions.node.startsWith(`${major}.`)) return process.execPath;
+  const wanted = ['--override-channels', '--channel=conda-forge', `nodejs=${version}`];
+  const directory = await install(`node${major}`, {
+    steps: (to) => [['micromamba', 'create', '--yes', '--prefix', join(to, 'env'), ...wanted]],
+    advice: `install micromamba, or set QUORATE_TEST_NODE${major} to a Node ${major} of your own.`,
+  });
+  return join(directory, 'env', 'bin', 'node');
+}
+
+/** A program that its makers publish on npm, with one optional package for each platform. */
+async function npmProgram(name, version) {
+  const directory = await install(name, {
+    steps: (to) => [['npm', 'install', '--no-audit', '--no-fund', '--prefix', to, `${name}@${version}`]],
+    advice: `set QUORATE_TEST_${name.toUpperCase()} to a ${name} of your own.`,
+  });
+  return join(directory, 'node_modules', name, name === 'bun' ? 'bin/bun.exe' : name);
 }
 
 /** Installs into a folder of the cache, unless it already holds the result of the same steps and sources. */

@@ -27,7 +27,7 @@ function sender(folder: URL, name: string): (response: HttpResponse) => void {
   const type = name.endsWith('.mjs') ? 'javascript' : name.slice(name.lastIndexOf('.') + 1);
   return (response) =>
     readFile(new URL(name, folder), (error, bytes) => {
-      if (error === null) response.writeHead(200, { ...headers, 'Content-Type': `text/${type}; charset=utf-8` }).end(bytes);
+      if (!error) response.writeHead(200, { ...headers, 'Content-Type': `text/${type}; charset=utf-8` }).end(bytes);
       else response.writeHead(500, { 'Content-Type': 'text/plain' }).end(`${name} cannot be read (${error.code})\n`);
     });
 }

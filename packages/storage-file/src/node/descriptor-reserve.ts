@@ -4,7 +4,7 @@ import { devNull } from 'node:os';
 /** The size of the reserve: enough for the segments between two snapshots, and all other files that are written in that time. */
 const reserved = 16;
 
-/** A Node-style callback: `result` is valid if `error` is null. */
+/** A Node-style callback: `result` is valid if there is no `error`. Deno reports success as undefined, Node as null. */
 type Opened<T> = (error: NodeJS.ErrnoException | null, result: T) => void;
 
 /**
@@ -46,7 +46,7 @@ export class DescriptorReserve {
    */
   #retryWithReserve<T>(first: { error: NodeJS.ErrnoException | null; result: T }, call: () => T, done: Opened<T>): void {
     let { error, result } = first;
-    while (error !== null && (error.code === 'EMFILE' || error.code === 'ENFILE')) {
+    while (error && (error.code === 'EMFILE' || error.code === 'ENFILE')) {
       const descriptor = this.#spare.pop();
       if (descriptor === undefined) break;
       fs.closeSync(descriptor);

@@ -23,14 +23,14 @@ export class DirectoryNames {
   // level only once.
   make(directory: string, done: Done): void {
     fs.mkdir(directory, { mode: 0o700 }, (error) => {
-      if (error === null || error.code === 'EEXIST') return done(null);
+      if (!error || error.code === 'EEXIST') return done(null);
       const parent = path.dirname(directory);
       if (error.code !== 'ENOENT' || parent === directory) return done(error);
       this.make(parent, (parentError) => {
-        if (parentError !== null) return done(parentError);
+        if (parentError) return done(parentError);
         // The caller syncs only the entry of the directory that it asked for, so the entry of the new parent is synced here.
         this.sync(path.dirname(parent), (unsynced) => {
-          if (unsynced !== null) return done(unsynced);
+          if (unsynced) return done(unsynced);
           fs.mkdir(directory, { mode: 0o700 }, (again) => done(again?.code === 'EEXIST' ? null : again));
         });
       });
@@ -46,7 +46,7 @@ export class DirectoryNames {
     };
     this.#descriptors.open(directory, 'r', (error, descriptor) => {
       // A directory that cannot even be opened as a file cannot be synced either.
-      if (error !== null) return finish(error);
+      if (error) return finish(error);
       fs.fsync(descriptor, (unsynced) => {
         this.#descriptors.close(descriptor);
         finish(unsynced);

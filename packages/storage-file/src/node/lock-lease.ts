@@ -115,7 +115,7 @@ async function writeRenewal(file: string, holder: LockHolder, descriptors: Descr
   // The file is reopened each time, because only an open makes the client of a network file system revalidate its cache.
   const descriptor = await new Promise<number | undefined>((resolve, reject) => {
     descriptors.open(file, 'r+', (error, opened) => {
-      if (error === null) resolve(opened);
+      if (!error) resolve(opened);
       else if (error.code === 'ENOENT') resolve(undefined);
       else reject(error);
     });

@@ -101,7 +101,7 @@ class NodeDisk implements Disk {
     const lease = this.#leaseOf(name);
     const open = (): void =>
       this.#descriptors.open(name, flags, (error, fd) => {
-        if (error !== null) return done(diskFailure('open', name, error));
+        if (error) return done(diskFailure('open', name, error));
         const { size } = fs.fstatSync(fd);
         const file = this.#nextFile++;
         this.#files.set(file, {
@@ -137,7 +137,7 @@ class NodeDisk implements Disk {
     const isInline = this.#gauge.mode === 'inline' && bytes <= smallBytes;
     const finish: Wrote = (error, written) => {
       if (written < bytes) direct?.forget();
-      done(error === null ? written : diskFailure('write', open.path, error));
+      done(error ? diskFailure('write', open.path, error) : written);
     };
     if (direct === undefined || pages === undefined) return this.#write(open, { fd: open.fd, offset, chunks, isInline }, finish);
     const headBytes = offset % pageBytes;
@@ -177,12 +177,12 @@ class NodeDisk implements Disk {
     let held = 0;
     const next = (): void =>
       fs.read(open.fd, buffer, held, bytes - held, offset + held, (error, count) => {
-        if (error === null && count > 0 && held + count < bytes) {
+        if (!error && count > 0 && held + count < bytes) {
           held += count;
           return next();
         }
         this.#settle(open);
-        if (error !== null) return done(diskFailure('read', open.path, error));
+        if (error) return done(diskFailure('read', open.path, error));
         held += count;
         done(held === bytes ? buffer : buffer.subarray(0, held));
       });
@@ -210,7 +210,7 @@ class NodeDisk implements Disk {
     open.pending++;
     fs.fdatasync(open.fd, (error) => {
       this.#settle(open);
-      if (error !== null) return done(diskFailure('fdatasync', open.path, error));
+      if (error) return done(diskFailure('fdatasync', open.path, error));
       const now = performance.now();
       if (small) this.#gauge.record(now - began, now);
       whileValid(open.lease, done, done);
@@ -218,7 +218,7 @@ class NodeDisk implements Disk {
   }
 
   syncDirectory(name: string, done: Done): void {
-    this.#names.sync(name, (error) => done(error === null ? undefined : diskFailure(error.syscall ?? 'fsync', name, error)));
+    this.#names.sync(name, (error) => done(error ? diskFailure(error.syscall ?? 'fsync', name, error) : undefined));
   }
 
   truncate(file: number, bytes: number, done: Done): void {
@@ -230,7 +230,7 @@ class NodeDisk implements Disk {
       done(failed);
     };
     const truncate = (): void =>
-      fs.ftruncate(open.fd, bytes, (error) => finish(error === null ? undefined : diskFailure('truncate', open.path, error)));
+      fs.ftruncate(open.fd, bytes, (error) => finish(error ? diskFailure('truncate', open.path, error) : undefined));
     whileValid(open.lease, truncate, finish);
   }
 
@@ -239,7 +239,7 @@ class NodeDisk implements Disk {
     open.pending++;
     fs.fstat(open.fd, (error, stats) => {
       this.#settle(open);
-      done(error === null ? stats.size : diskFailure('stat', open.path, error));
+      done(error ? diskFailure('stat', open.path, error) : stats.size);
     });
   }
 
@@ -253,25 +253,24 @@ class NodeDisk implements Disk {
   }
 
   rename(from: string, to: string, done: Done): void {
-    const rename = (): void =>
-      fs.rename(from, to, (error) => done(error === null ? undefined : diskFailure('rename', from, error)));
+    const rename = (): void => fs.rename(from, to, (error) => done(error ? diskFailure('rename', from, error) : undefined));
     whileValid(this.#leaseOf(from), rename, done);
   }
 
   remove(name: string, done: Done): void {
-    const remove = (): void => fs.unlink(name, (error) => done(error === null ? undefined : diskFailure('remove', name, error)));
+    const remove = (): void => fs.unlink(name, (error) => done(error ? diskFailure('remove', name, error) : undefined));
     whileValid(this.#leaseOf(name), remove, done);
   }
 
   list(name: string, done: (names: readonly string[] | Failure) => void): void {
-    this.#descriptors.list(name, (error, names) => done(error === null ? names : diskFailure('list', name, error)));
+    this.#descriptors.list(name, (error, names) => done(error ? diskFailure('list', name, error) : names));
   }
 
   makeDirectory(name: string, done: Done): void {
     this.#names.make(name, (error) => {
-      if (error !== null) return done(diskFailure('create directory', name, error));
+      if (error) return done(diskFailure('create directory', name, error));
       fs.stat(name, (statError, stats) => {
-        if (statError !== null) done(diskFailure('stat', name, statError));
+        if (statError) done(diskFailure('stat', name, statError));
         else
           done(
             stats.isDirectory()
@@ -304,7 +303,7 @@ class NodeDisk implements Disk {
       open.pending++;
       return fs.writev(fd, chunks, offset, (error, written) => {
         this.#settle(open);
-        done(error, error === null ? written : 0);
+        done(error, error ? 0 : written);
       });
     }
     let written: number;

@@ -40,7 +40,7 @@ export class DialledSocket implements Socket {
     lookup(address.host, { all: true }, (error, found) => {
       const hosts = (found ?? []).map((one) => one.address);
       const share = { ...limits, connectMs: Math.ceil(limits.handshakeMs / Math.max(hosts.length, 1)) };
-      if (error === null) this.tryNext(hosts, address.port, share);
+      if (!error) this.tryNext(hosts, address.port, share);
       else this.finish(codeOf(error));
     });
   }

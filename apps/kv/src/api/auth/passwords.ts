@@ -35,7 +35,7 @@ export class Passwords {
   private derive(password: string, salt: string, N: number, requester: Requester): Promise<Buffer> {
     const run = (): Promise<Buffer> =>
       new Promise((resolve, reject) => {
-        scrypt(password, salt, hashBytes, { N }, (error, key) => (error === null ? resolve(key) : reject(error)));
+        scrypt(password, salt, hashBytes, { N }, (error, key) => (error ? reject(error) : resolve(key)));
       });
     return new Promise((resolve, reject) => {
       this.queue.add(
