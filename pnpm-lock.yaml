@@ -328,9 +328,6 @@ importers:
       '@quorate/codec-protobuf':
         specifier: workspace:^
         version: link:../../packages/codec-protobuf
-      '@quorate/failure-detector':
-        specifier: workspace:^
-        version: link:../../packages/failure-detector
       '@quorate/interface':
         specifier: workspace:^
         version: link:../../packages/interface
@@ -343,12 +340,6 @@ importers:
       '@quorate/lock':
         specifier: workspace:^
         version: link:../lock
-      '@quorate/multi-paxos':
-        specifier: workspace:^
-        version: link:../../packages/multi-paxos
-      '@quorate/raft':
-        specifier: workspace:^
-        version: link:../../packages/raft
       '@quorate/replica':
         specifier: workspace:^
         version: link:../../packages/replica
@@ -358,13 +349,19 @@ importers:
       '@quorate/simulator':
         specifier: workspace:^
         version: link:../../packages/simulator
-      '@quorate/storage-file':
+      '@quorate/testing':
         specifier: workspace:^
-        version: link:../../packages/storage-file
+        version: link:../../packages/testing
+    devDependencies:
+      '@quorate/multi-paxos':
+        specifier: workspace:^
+        version: link:../../packages/multi-paxos
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../../packages/raft
       '@quorate/zab':
         specifier: workspace:^
         version: link:../../packages/zab
-    devDependencies:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -695,9 +692,15 @@ importers:
 
   packages/testing:
     dependencies:
+      '@quorate/client':
+        specifier: workspace:^
+        version: link:../client
       '@quorate/codec-protobuf':
         specifier: workspace:^
         version: link:../codec-protobuf
+      '@quorate/failure-detector':
+        specifier: workspace:^
+        version: link:../failure-detector
       '@quorate/interface':
         specifier: workspace:^
         version: link:../interface

@@ -4,7 +4,7 @@ import { detectInjectedBug, type BugDetectionReport } from './injected-bugs/dete
 import type { InjectedBug } from './injected-bugs/injected-bug.ts';
 import { injectedBugs } from './injected-bugs/catalogue.ts';
 import type { HistoryCheckResult, CheckedWorkload } from './workloads/workload.ts';
-import type { ShrinkResult } from './shrink/shrink-plan.ts';
+import type { ShrinkResult } from '@quorate/testing/seeds';
 
 /** @deprecated Use {@link InjectedBug}. */
 export type Plant = InjectedBug;

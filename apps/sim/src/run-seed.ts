@@ -1,10 +1,10 @@
 import { crc32 as portableCrc32 } from '@quorate/interface';
 import type { Crc32 } from '@quorate/interface';
-import { createRandomSource, drawPlan, simulate, skipStaleMembers } from '@quorate/simulator';
+import { simulate, skipStaleMembers } from '@quorate/simulator';
 import type { BugInjectors, Observer, Plan, SimulationContext, SimulationResult } from '@quorate/simulator';
+import { planOf as drawnPlan, simulationSetup } from '@quorate/testing/seeds';
 import { Coverage } from './coverage.ts';
 import type { CoverageCounts } from './coverage.ts';
-import { assembly } from './protocols.ts';
 import type { ProtocolUnderTest } from './protocols.ts';
 import { kvUnderTest } from './services.ts';
 import type { ServiceUnderTest } from './services.ts';
@@ -36,8 +36,7 @@ export interface SeedReport extends SimulationResult {
 
 /** Draws the plan of a seed (an integer from 0 to 2⁵³ − 1), with a fault phase of `seconds` virtual seconds. */
 export function planOf(protocol: ProtocolUnderTest, seed: number, seconds: number): Plan {
-  const core = protocol.core({ electionTimeoutMs: 1000, heartbeatMs: 100, variant: 0 } as Plan);
-  return drawPlan(createRandomSource(seed), { seed, chaosMs: seconds * 1000, needsFifo: core.needs.fifoLinks });
+  return drawnPlan(protocol, seed, seconds);
 }
 
 /**
@@ -54,18 +53,10 @@ export function runSeed(run: SeedRun): SeedReport {
   const { protocol, service = kvUnderTest, plan, plants, watch, told, crc32 = portableCrc32 } = run;
   const coverage = new Coverage();
   const workloads: CheckedWorkload[] = [];
-  const core = protocol.core(plan);
   const result = simulate({
-    plan,
+    ...simulationSetup(protocol, plan, service),
     crc32,
-    assembly: assembly(protocol, plan, service),
     tracing: true,
-    isUnique: (command) => service.isUnique(command),
-    electsThroughPartialLinks: core.abilities.electsThroughPartialLinks,
-    needsFifo: core.needs.fifoLinks,
-    changesAtOnce: core.protocol !== 'raft',
-    loadCommand: (ordinal, bytes) => service.loadCommand(ordinal, bytes),
-    ...(service.wholeRead && { wholeRead: service.wholeRead }),
     workload: (scene) => {
       const workload = service.workload(scene, protocol);
       workloads.push(workload);

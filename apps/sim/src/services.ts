@@ -1,7 +1,7 @@
-import type { StateMachine } from '@quorate/interface';
 import { kvStateMachine, Method } from '@quorate/kv/state-machine';
 import { lockCommands, lockStateMachine } from '@quorate/lock/state-machine';
 import type { SimulationContext } from '@quorate/simulator';
+import type { SimulatedService } from '@quorate/testing/seeds';
 import type { ProtocolUnderTest } from './protocols.ts';
 import { encodeNoopTxn, encodeWholeRange } from './workloads/kv/kv-codec.ts';
 import { KvWorkload } from './workloads/kv/kv-workload.ts';
@@ -10,17 +10,9 @@ import { withRecovery } from './workloads/recovery/with-recovery.ts';
 import type { CheckedWorkload } from './workloads/workload.ts';
 
 /** A replicated service as the simulation sees it: its state machine and its workload. */
-export interface ServiceUnderTest {
+export interface ServiceUnderTest extends SimulatedService {
   /** The value of `--workload` that selects the service. */
   readonly name: string;
-  /** Returns the production state machine of one member. */
-  stateMachine(): StateMachine & { stateHash(): number };
-  /** True for commands that occur only once in a run. */
-  isUnique(command: Uint8Array): boolean;
-  /** Returns a command of about this many bytes that changes nothing. Each ordinal gives a different one. */
-  loadCommand(ordinal: number, bytes: number): Uint8Array;
-  /** Returns a read of the whole state. Omit it if the service has no such read. */
-  readonly wholeRead?: () => Uint8Array;
   /** Creates the workload. If `protocol` is given, the workload may start further clusters to test disaster recovery. */
   workload(scene: SimulationContext, protocol?: ProtocolUnderTest): CheckedWorkload;
 }

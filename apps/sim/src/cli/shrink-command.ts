@@ -5,13 +5,13 @@ import { fileURLToPath } from 'node:url';
 import { invariant } from '@quorate/interface';
 import type { FlagValue } from '@quorate/server/service';
 import type { Plan, Violation } from '@quorate/simulator';
+import { shrinkPlan } from '@quorate/testing/seeds';
 import type { Executor } from '../campaign/task.ts';
 import { protocolNamed } from '../protocols.ts';
 import { checkoutOf } from '../report/checkout.ts';
 import { planOf } from '../run-seed.ts';
 import { runName } from '../services.ts';
 import { writePlanFile } from '../shrink/plan-file.ts';
-import { shrinkPlan } from '../shrink/shrink-plan.ts';
 import { chosenPlan } from './chosen-plan.ts';
 import type { CommandIo } from './command-io.ts';
 

@@ -3,7 +3,7 @@ import type { LockStateMachine } from '@quorate/lock/state-machine';
 import { drawKinds } from '@quorate/simulator';
 import type { SimulationContext } from '@quorate/simulator';
 import type { CoverageCounts } from '../../coverage.ts';
-import { assembly } from '../../protocols.ts';
+import { assembly } from '@quorate/testing/seeds';
 import type { ProtocolUnderTest } from '../../protocols.ts';
 import { IssuedNumbers } from './issued-numbers.ts';
 import { KeyedClients } from './keyed-clients.ts';

@@ -1,9 +1,8 @@
 import { referencePlan } from '@quorate/simulator';
 import type { Action, FaultKind, Plan } from '@quorate/simulator';
 import { describe, expect, test } from 'vitest';
-import { shrinkPlan } from '../src/shrink/shrink-plan.ts';
-import { planOf } from '../src/run-seed.ts';
-import { protocolNamed } from '../src/protocols.ts';
+import { shrinkPlan } from '../../src/fuzz/shrink/shrink-plan.ts';
+import { builtInProtocols, planOf } from '../../src/fuzz/simulation/protocols.ts';
 
 function fault(kind: FaultKind, atMs: number, change: Partial<Action> = {}): Action {
   return { atMs, kind, member: 1, peer: 2, forMs: 1000, amount: 0.5, ...change };
@@ -97,7 +96,7 @@ describe('a shrinker', () => {
   });
 
   test('keeps plans valid: no fault targets a member that was removed', async () => {
-    const raft = protocolNamed('raft');
+    const raft = builtInProtocols[0];
     if (raft === undefined) throw new Error('raft must be a known protocol');
     for (let seed = 1; seed <= 40; seed++) {
       await shrinkPlan(planOf(raft, seed, 20), {
