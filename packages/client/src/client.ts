@@ -28,7 +28,10 @@ export interface CallOptions {
 }
 
 /** Options of a read. */
-export interface ReadOptions extends CallOptions, ReadChoice {}
+export interface ReadOptions extends CallOptions, ReadChoice {
+  /** If true, the client sends no commands and no later reads until this read has completed or failed. Default: false. */
+  readonly barrier?: boolean;
+}
 
 /**
  * A client of a cluster's native protocol. Calls fail with a `ConsensusError`, whose `outcome` says whether a command may have
@@ -85,7 +88,7 @@ export function createClient(options: ClientOptions): Client {
   const machine = new NativeClient(resolved);
   machine.start();
   const { host } = resolved;
-  const call = (body: Uint8Array, read: ReadChoice | undefined, options: CallOptions): Promise<Uint8Array> => {
+  const call = (body: Uint8Array, read: ReadOptions | undefined, options: CallOptions): Promise<Uint8Array> => {
     checkBytes(body, read === undefined ? 'command' : 'request');
     checkCallOptions(options, Number.MIN_VALUE);
     const timeoutMs = options.timeoutMs ?? resolved.timeoutMs;
@@ -111,7 +114,7 @@ export function createClient(options: ClientOptions): Client {
 
 interface Call {
   readonly body: Uint8Array;
-  readonly read: ReadChoice | undefined;
+  readonly read: ReadOptions | undefined;
   readonly deadlineMs: number;
   readonly signal: CancelSignal | undefined;
 }

@@ -182,7 +182,8 @@ export class NativeClient {
     if (this.#closed || !this.#connection.isUp) return;
     const now = this.#now();
     if (!this.#login.isDone) return this.#logIn(now);
-    if (this.#maySend(this.#commandProgress, now)) this.#flushCommands({ nowMs: now, minMs: this.#commandProgress.timeoutMs });
+    if (this.#queries.barrier === undefined && this.#maySend(this.#commandProgress, now))
+      this.#flushCommands({ nowMs: now, minMs: this.#commandProgress.timeoutMs });
     if (this.#maySend(this.#queryProgress, now)) {
       const time = { nowMs: now, minMs: this.#queryProgress.timeoutMs };
       for (const run of this.#queries.take()) this.#connection.send(queriesMessage(run, time), bodiesOf(run.operations));
@@ -375,6 +376,8 @@ export class NativeClient {
   }
 
   #giveUpWhere(due: (operation: Operation) => boolean, reason: () => Reason): void {
+    // The operations behind a barrier may be sent once it has failed.
+    if (this.#queries.barrier !== undefined) this.#scheduleFlush();
     this.#commands.giveUp(due, reason);
     this.#queries.giveUp(due, reason);
     this.#callbacks.deliver();

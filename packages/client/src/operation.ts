@@ -13,6 +13,8 @@ export interface Operation {
   /** The `after` index of a session read, or 0. */
   readonly after: Index;
   readonly onServed: ReadChoice['onServed'];
+  /** True for a read that holds back commands and later reads until its caller has been answered. */
+  readonly isBarrier: boolean;
   /** The caller's callback. It is undefined once the caller has been given a result or an error. */
   done: Done | undefined;
   /** True while an attempt was sent on the current link and has no reply. At most one attempt is outstanding at a time. */
@@ -26,7 +28,7 @@ export interface Operation {
 /** Creates an unsent operation. It is a command if `read` is undefined. */
 export function createOperation(
   body: Uint8Array,
-  read: ReadChoice | undefined,
+  read: (ReadChoice & { readonly barrier?: boolean }) | undefined,
   caller: { readonly deadlineMs: number; readonly done: Done },
 ): Operation {
   return {
@@ -35,6 +37,7 @@ export function createOperation(
     consistency: read && (read.consistency ?? 'linearizable'),
     after: read?.after ?? 0,
     onServed: read?.onServed ?? undefined,
+    isBarrier: read?.barrier === true,
     done: caller.done,
     outstanding: false,
     maybeApplied: false,

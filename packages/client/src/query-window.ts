@@ -26,6 +26,8 @@ export class QueryWindow {
   readonly #floor = new SessionFloor();
   /** Set by the first read that needs a report. Until then the client asks for none, which keeps its frames smaller. */
   #wantsReports = false;
+  /** The barriers among the reads, in order. Answered ones are dropped when they reach the front. */
+  readonly #barriers: Operation[] = [];
   #next = 1;
   #sentBytes = 0;
   #pendingBytes = 0;
@@ -47,7 +49,14 @@ export class QueryWindow {
     return this.#sent.size;
   }
 
+  /** The oldest barrier whose caller still waits, if there is one. */
+  get barrier(): Operation | undefined {
+    while (this.#barriers.length > 0 && this.#barriers[0]?.done === undefined) this.#barriers.shift();
+    return this.#barriers[0];
+  }
+
   add(operation: Operation): void {
+    if (operation.isBarrier) this.#barriers.push(operation);
     this.#wantsReports ||= operation.consistency === 'session' || operation.onServed !== undefined;
     this.#queue.pushBack(operation);
     this.#pendingBytes += operation.body.length;
@@ -57,7 +66,7 @@ export class QueryWindow {
   take(): readonly QueryRun[] {
     const runs: QueryRun[] = [];
     let operations: Operation[] = [];
-    while (this.#queue.length > 0 && this.#sent.size < this.#limits.count) {
+    while (this.#queue.length > 0 && this.#sent.size < this.#limits.count && this.barrier?.outstanding !== true) {
       const operation = this.#queue.get(0);
       if (this.#sentBytes + operation.body.length > this.#limits.bytes && this.#sent.size > 0) break;
       const { consistency } = operation;

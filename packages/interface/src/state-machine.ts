@@ -125,6 +125,11 @@ export interface StateMachine {
    */
   restore(version?: number): SnapshotSink;
   /**
+   * Called with the active version at the log entry that raises it, and after each `restore`. A state machine can migrate its state
+   * here, so that reads show the new shape before the next command. If it throws, the member stops.
+   */
+  versionActivated?(version: number): void;
+  /**
    * Returns the command that a cluster applies first after it was restored from a backup or forced from one survivor. The state
    * may then have lost writes that clients have seen, so the command can close sessions or advance counters. The result must
    * depend only on the argument.

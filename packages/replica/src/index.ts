@@ -28,6 +28,7 @@ export type {
 } from './replica-status.ts';
 
 // For implementers of servers and tools.
+export type { PollHandler, ReplicaHooks, ReplicaObserver } from './replica-hooks.ts';
 export { memberName } from './membership/member-name.ts';
 export { versionedDiskId } from './versions/disk-version.ts';
 export { firstSnapshot } from './snapshots/first-snapshot.ts';

@@ -13,6 +13,7 @@ import { Apply } from './apply/apply.ts';
 import { StateCapture } from './backup/state-capture.ts';
 import type { CaptureDone } from './backup/captured-state.ts';
 import { NativeClientServer } from './clients/native-client-server.ts';
+import { ClientPolls } from './clients/client-polls.ts';
 import { ClusterClock } from './commands/cluster-clock.ts';
 import { LearnerThrottle } from './snapshots/learner-throttle.ts';
 import { DataOwner } from './apply/data-owner.ts';
@@ -28,6 +29,7 @@ import { Proposals } from './commands/proposals.ts';
 import { Reads } from './reads/reads.ts';
 import { toPromise } from './replica-facade.ts';
 import type { CallOptions, ReadOptions } from './replica-facade.ts';
+import type { ReplicaHooks } from './replica-hooks.ts';
 import type { ResolvedOptions } from './replica-options.ts';
 import type { ReplicaQueues, ReplicaStatus } from './replica-status.ts';
 import type { Done, EventListener, Replica, StopOptions } from './replica.ts';
@@ -43,6 +45,7 @@ import { VersionNegotiator } from './versions/version-negotiator.ts';
 
 /** The implementation of {@link Replica}. It creates the components of one member and wires them together. */
 export class MemberRuntime<M> implements Replica {
+  readonly hooks: ReplicaHooks;
   private readonly member: Member<M>;
   private readonly apply: Apply<M>;
   private readonly links: Links<M>;
@@ -115,7 +118,25 @@ export class MemberRuntime<M> implements Replica {
     this.comparison = comparison;
     this.shutdown = shutdown;
     this.membership = membership;
+    this.hooks = this.hooksOf(tenures);
     this.listen();
+  }
+
+  private hooksOf(tenures: TenureManager<M>): ReplicaHooks {
+    const { member, apply, clientServer } = this;
+    return {
+      observe: (observer) => void (member.observer = observer),
+      servePolls: (handler) => {
+        if (clientServer !== undefined) clientServer.polls = new ClientPolls(member, handler);
+        return clientServer !== undefined;
+      },
+      onTenure: (listener) => tenures.listen(listener),
+      progress: () => ({
+        index: apply.visible,
+        ordinal: apply.midCommand ? apply.ordinal - 1 : apply.ordinal,
+        hasLeader: member.role?.leader !== undefined && member.core?.status().isCutOff !== true,
+      }),
+    };
   }
 
   private listen(): void {

@@ -3,6 +3,8 @@ import type { ConsensusErrorCode, Core, CoreInput, Identity, MemberId, Outcome, 
 import { GuardedMachine } from './apply/guarded-machine.ts';
 import { Roster } from './membership/roster.ts';
 import type { ReplicaEvent } from './replica-event.ts';
+import type { ReplicaObserver } from './replica-hooks.ts';
+import { ReplayBoundary } from './reads/replay-boundary.ts';
 import type { ResolvedOptions } from './replica-options.ts';
 import { MemberStop } from './member-stop.ts';
 import { newCounters } from './replica-status.ts';
@@ -34,6 +36,8 @@ export class Member<M> {
   joining = false;
   /** True once this member has applied everything that was committed when it last (re)connected to the leader. */
   caughtUp = false;
+  readonly replay: ReplayBoundary = new ReplayBoundary();
+  observer: ReplicaObserver | undefined;
   /** Schedules a turn at the end of the current event loop iteration. */
   request: () => void = () => {};
   /** Queues a task in the inbox. It runs at the start of the next turn, after all earlier inputs. */
@@ -72,6 +76,8 @@ export class Member<M> {
   }
 
   emit(event: ReplicaEvent): void {
+    if (event.type === 'fatal') this.observer?.stopped(event.failure);
+    else if (event.type === 'stopped') this.observer?.stopped(undefined);
     try {
       this.options.onEvent(event);
     } catch (error) {

@@ -3,6 +3,7 @@ import type { AnswerStream } from './reads/answer-stream.ts';
 import type { CaptureDone } from './backup/captured-state.ts';
 import type { MemberRequest, MembersDone } from './membership/member-calls.ts';
 import type { ReplicaFacade } from './replica-facade.ts';
+import type { ReplicaHooks } from './replica-hooks.ts';
 import type { ReplicaQueues, ReplicaStatus } from './replica-status.ts';
 
 /**
@@ -72,6 +73,8 @@ export interface Replica extends ReplicaFacade {
   capture?(consistency: 'linearizable' | 'local', deadlineMs: number, done: CaptureDone): void;
   /** Subscribes to the events of all commands, in log order, as this member applies them. Returns a function that unsubscribes. */
   subscribe(listener: EventListener): () => void;
+  /** The hooks that `@quorate/member` uses. Every replica from `createReplica` has them. */
+  readonly hooks?: ReplicaHooks;
   /** Returns the member's current status. */
   status(): ReplicaStatus;
   /** Returns the queue sizes, which are the part of the status that is cheap enough to read in every turn. */

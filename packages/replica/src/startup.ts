@@ -37,6 +37,8 @@ export class Startup<M> {
   listening = false;
   private readonly parts: StartupParts<M>;
   private recovered: Recovered | undefined;
+  /** The last index that the journal held at the start. */
+  private storedTo = 0;
   private replaying = false;
   private report: ((problem?: Failure) => void) | undefined;
 
@@ -81,6 +83,7 @@ export class Startup<M> {
     const { member, owner, tracker } = this.parts;
     if (isFailure(result)) throw new MemberStop(result);
     this.recovered = result;
+    this.storedTo = Math.max(result.commit, result.runs.at(-1)?.to ?? 0);
     const list = (): void => member.options.storage.snapshots.list((metas) => member.post(() => this.listed(result, metas)));
     owner.examine(result, () => tracker.begin(result.commit, list));
   }
@@ -192,6 +195,7 @@ export class Startup<M> {
   private ready(): void {
     const { member } = this.parts;
     if (member.state === 'starting') member.state = 'running';
+    member.replay.started(this.storedTo, member.options.host.wallMs());
     this.done();
   }
 }

@@ -250,6 +250,8 @@ export class Apply<M> {
     if (version > stateMachine.version) throw new MemberStop(this.failed('E_VERSION', `${what}${upgradeAdvice(stateMachine)}`));
     if (version <= member.versionInForce) return;
     member.versionInForce = version;
+    member.machine.versionActivated(version);
+    member.observer?.upgraded();
     member.log('info', `entry ${this.applied + 1} ${what}`);
   }
 
@@ -307,12 +309,13 @@ export class Apply<M> {
 
   /** Finishes the current command after the state machine has applied it. `reader` still holds this command's envelope. */
   private finishCommand(stamp: Stamp): void {
-    const { collector, reader, sequence } = this;
+    const { collector, member, reader, sequence } = this;
     collector.end();
     const { events, result = noReply } = collector;
     // Drop the references, so that a large reply is not kept alive until the next command.
     collector.events = undefined;
     collector.result = undefined;
+    member.observer?.applied(events, stamp, member.replay.isReplayed(stamp, sequence !== 0));
     if (events !== undefined) this.notifyListeners(events, stamp);
     if (reader.kind === envelopeKinds.sessionCommand) this.sessions.store(reader.session, reader.sessionSequence, result);
     if (sequence !== 0) this.answerRun(sequence, result);
@@ -368,6 +371,8 @@ export class Apply<M> {
     // If a long-running command is in progress, the snapshot already contains its whole effect, so its remaining steps are
     // dropped.
     this.collector.end();
+    this.member.machine.versionActivated(state.version);
+    this.member.observer?.restored(index, !this.member.replay.isPassed);
   }
 
   private damaged(): Failure {

@@ -223,12 +223,17 @@ export class GuardedMachine<M> {
     };
   }
 
-  private step<T>(method: string, run: () => T): T {
+  /** Reports the active version. An error stops the member, as in `apply`. */
+  versionActivated(version: number): void {
+    this.step('versionActivated', () => this.machine.versionActivated?.(version), 'they activate this version again');
+  }
+
+  private step<T>(method: string, run: () => T, then = 'they read this snapshot again'): T {
     let result: T;
     try {
       result = run();
     } catch (error) {
-      throw this.stop(method, threw(error, ''), `${fixAdvice} they read this snapshot again.`, error);
+      throw this.stop(method, threw(error, ''), `${fixAdvice} ${then}.`, error);
     }
     if (isPromise(result)) throw this.stop(method, this.promiseProblem(result), synchronousAdvice);
     return result;

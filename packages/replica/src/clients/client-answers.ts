@@ -142,6 +142,11 @@ export class Answers implements ReplySink {
     return methods;
   }
 
+  /** False if the link's send queue is long, counting the replies that were collected in this turn. */
+  get hasRoom(): boolean {
+    return this.results.reduce((sum, { length }) => sum + length, this.link.queuedBytes) < shortQueueBytes;
+  }
+
   get idle(): boolean {
     return this.open.size === 0;
   }

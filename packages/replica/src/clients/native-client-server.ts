@@ -12,6 +12,7 @@ import type {
 import type { PeerAdmission } from '../peers/admission.ts';
 import type { Apply } from '../apply/apply.ts';
 import { Answers, ClientLink } from './client-answers.ts';
+import type { ClientPolls } from './client-polls.ts';
 import { ClientSessions } from './client-sessions.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
 import { GuardedLink, refusedSession } from './guarded-link.ts';
@@ -49,6 +50,8 @@ interface Client {
  * backpressure, each link may have at most `limits.clientBytes` of unanswered requests.
  */
 export class NativeClientServer<M> {
+  /** Undefined unless the member serves long polls. */
+  polls: ClientPolls<M> | undefined;
   private readonly member: Member<M>;
   private readonly transport: Transport;
   private readonly admission: PeerAdmission<M>;
@@ -180,7 +183,9 @@ export class NativeClientServer<M> {
     let start = 0;
     for (const length of message.lengths) {
       const sent = raw.subarray(start, start + length);
-      if (!queries.expects(token)) {
+      if (refusal === undefined && this.polls?.handler.isPoll(sent) === true && this.hasCredit(state, length)) {
+        if (!queries.expects(token)) this.polls.take({ guard, queries }, token, sent);
+      } else if (!queries.expects(token)) {
         const request = refusal ?? (this.hasCredit(state, length) ? (guard?.check(sent, 'query') ?? sent) : overloaded);
         if (request instanceof Uint8Array) {
           queries.expect(token, length);

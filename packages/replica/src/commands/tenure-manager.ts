@@ -29,7 +29,9 @@ export class TenureManager<M> implements ReplySink {
   private readonly member: Member<M>;
   private readonly apply: Apply<M>;
   private readonly proposals: Proposals<M>;
-  /** True from the time this member is a settled leader until it loses leadership. */
+  private readonly listeners = new Set<(tenure: number | undefined) => void>();
+  private isSettled = false;
+  /** True while this member is a settled leader, from the time that anything needs a tenure. */
   private wanted = false;
   /** Numbers the attempts to begin a tenure, so that replies to earlier attempts can be ignored. */
   private attempt = 0;
@@ -42,15 +44,25 @@ export class TenureManager<M> implements ReplySink {
     this.proposals = proposals;
   }
 
-  /** Proposes a new tenure, if the state machine has leader tasks. Called when this member becomes a settled leader. */
+  /** Proposes a new tenure, if there are leader tasks. Called when this member becomes a settled leader. */
   begin(): void {
-    if (this.member.options.stateMachine.duties === undefined) return;
+    this.isSettled = true;
+    if (this.member.options.stateMachine.duties === undefined && this.listeners.size === 0) return;
     this.wanted = true;
     this.propose();
   }
 
+  /** Adds a leader task besides those of the state machine (see `ReplicaHooks.onTenure`). */
+  listen(listener: (tenure: number | undefined) => void): () => void {
+    this.listeners.add(listener);
+    if (this.running !== undefined) listener(this.running.number);
+    else if (this.isSettled && !this.wanted) this.begin();
+    return () => void this.listeners.delete(listener);
+  }
+
   /** Ends the tenure. Called when this member loses leadership or stops. */
   end(): void {
+    this.isSettled = false;
     if (!this.wanted) return;
     this.wanted = false;
     this.attempt += 1;
@@ -154,6 +166,7 @@ export class TenureManager<M> implements ReplySink {
       for (const timer of timers) timer.cancel();
     };
     this.running = { number, stop };
+    for (const listener of this.listeners) listener(number);
     if (!member.machine.duties(tenure)) stop();
   }
 
@@ -162,6 +175,7 @@ export class TenureManager<M> implements ReplySink {
     if (running === undefined) return;
     this.running = undefined;
     running.stop();
+    for (const listener of this.listeners) listener(undefined);
     this.member.machine.duties(undefined);
   }
 }

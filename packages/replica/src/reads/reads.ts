@@ -202,6 +202,7 @@ export class Reads<M> {
     this.rounds = this.rounds.filter(({ index }) => index === undefined || index > applied);
     this.lowestIndex = Number.POSITIVE_INFINITY;
     for (const { index } of this.rounds) if (index !== undefined) this.lowestIndex = Math.min(this.lowestIndex, index);
+    if (ready.length > 0) this.member.replay.isPassed = true;
     for (const round of ready) {
       // The lease may have expired while apply was catching up, so check the clock just before serving.
       if (this.member.now() >= round.validUntilMs) this.gather(round.queries);

@@ -31,6 +31,7 @@ export function recordingMachine(machine: StateMachine, watch: MachineRecorder):
         machine.duties?.(tenure);
       },
     }),
+    ...(machine.versionActivated && { versionActivated: machine.versionActivated.bind(machine) }),
     ...(machine.tidy && { tidy: machine.tidy.bind(machine) }),
     ...(machine.stateHash && { stateHash: machine.stateHash.bind(machine) }),
     apply: (command, stamp, out) => {

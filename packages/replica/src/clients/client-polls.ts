@@ -1,0 +1,56 @@
+import { ConsensusError } from '@quorate/interface';
+import type { Answers } from './client-answers.ts';
+import type { GuardedLink } from './guarded-link.ts';
+import type { Member } from '../member.ts';
+import type { PollHandler } from '../replica-hooks.ts';
+
+const rewritten = new ConsensusError(
+  'E_PERMISSION',
+  'watch and events need a client that may read the whole state, but the clientGuard rewrites that read. Use a client with more rights.',
+  'not-applied',
+);
+const overloaded = new ConsensusError('E_OVERLOADED', 'too many polls are pending. Try again later.', 'not-applied');
+
+/** The link that a poll arrived on. */
+interface PollingClient {
+  readonly guard: GuardedLink | undefined;
+  readonly queries: Answers;
+}
+
+/** Authorizes the long polls of native clients, passes them to their handler, and bounds the memory that they take. */
+export class ClientPolls<M> {
+  readonly handler: PollHandler;
+  private readonly member: Member<M>;
+  private pending = 0;
+
+  constructor(member: Member<M>, handler: PollHandler) {
+    this.member = member;
+    this.handler = handler;
+  }
+
+  take({ guard, queries }: PollingClient, token: number, request: Uint8Array): void {
+    const { member } = this;
+    const refusal = this.pending < member.options.limits.pendingReads ? this.refusal(guard) : overloaded;
+    if (refusal !== undefined) return queries.answer(token, refusal, undefined);
+    this.pending += 1;
+    queries.expect(token, request.length);
+    this.handler.poll(request, (answer) => {
+      this.pending -= 1;
+      member.post(() => {
+        if (queries.link.isGone) return;
+        if (typeof answer !== 'function') return queries.answer(token, answer, undefined);
+        // The client may have lost its rights while the poll was waiting.
+        const problem = guard?.admit() ?? this.refusal(guard) ?? (queries.hasRoom ? undefined : overloaded);
+        queries.answer(token, problem, problem === undefined ? answer() : undefined);
+      });
+    });
+  }
+
+  private refusal(guard: GuardedLink | undefined): ConsensusError | undefined {
+    if (guard === undefined) return undefined;
+    const { guardedAs } = this.handler;
+    const checked = guard.check(guardedAs.slice(), 'query');
+    if (!(checked instanceof Uint8Array)) return checked;
+    return checked.length === guardedAs.length && checked.every((byte, i) => byte === guardedAs[i]) ? undefined : rewritten;
+  }
+}

@@ -1,0 +1,43 @@
+import type { ConsensusError, Failure, Index, Stamp } from '@quorate/interface';
+
+/**
+ * What `@quorate/member` builds `watch`, `events` and `whileLeader` on; programs use those instead. All callbacks run inside a
+ * turn, and must not throw.
+ */
+export interface ReplicaHooks {
+  /** Sets the replica's only observer. To be told of every command, set it before `start`. */
+  observe(observer: ReplicaObserver): void;
+  /** Sets the replica's only handler of long polls. Returns false if the replica serves no native clients. */
+  servePolls(handler: PollHandler): boolean;
+  /**
+   * Calls `listener` with the number of each tenure of this member, including the current one, and with undefined when that tenure
+   * ends. Returns a function that removes the listener.
+   */
+  onTenure(listener: (tenure: number | undefined) => void): () => void;
+  /** Returns the parts of the status that are cheap enough to read for each request. */
+  progress(): { readonly index: Index; readonly ordinal: number; readonly hasLeader: boolean };
+}
+
+/** Is told of everything that changes a replica's state. */
+export interface ReplicaObserver {
+  /** A command was applied. `isReplayed` is true if it may have been committed before this member started. */
+  applied(events: readonly object[] | undefined, stamp: Stamp, isReplayed: boolean): void;
+  /** A snapshot at `index` has replaced the state. `isReplayed` is true if the member had not caught up since it started. */
+  restored(index: Index, isReplayed: boolean): void;
+  /** A new version of the state machine has become active. */
+  upgraded(): void;
+  /** The member has stopped, or has failed with `failure`. */
+  stopped(failure: Failure | undefined): void;
+}
+
+/** Answers the reads of native clients that wait for a change. The state machine never sees them. */
+export interface PollHandler {
+  /** The query that the `clientGuard` checks in place of a poll. A poll is refused unless the guard returns it unchanged. */
+  readonly guardedAs: Uint8Array;
+  isPoll(request: Uint8Array): boolean;
+  /**
+   * Calls `done` exactly once, now or later, with an error or a function that builds the response. That function is not called
+   * if the client has left, or has too many unread responses.
+   */
+  poll(request: Uint8Array, done: (answer: ConsensusError | (() => Uint8Array)) => void): void;
+}
