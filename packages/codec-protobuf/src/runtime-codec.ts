@@ -33,6 +33,7 @@ function headOf(message: RuntimeMessage): RuntimeHead {
     case 'forward-refused':
       return { ...message, code: numberOf(message.code), forGood: message.forGood === true };
     case 'change-refused':
+    case 'transfer-refused':
     case 'client-logged-in':
     case 'session-opened':
       return { ...message, code: numberOf(message.code) };
@@ -67,7 +68,8 @@ function messageOf(head: RuntimeHead): RuntimeMessage | undefined {
       const code = nameOf(head.code);
       return code === undefined ? undefined : { ...refusal, code, ...(forGood ? { forGood } : {}) };
     }
-    case 'change-refused': {
+    case 'change-refused':
+    case 'transfer-refused': {
       const code = nameOf(head.code);
       return code === undefined ? undefined : { ...head, code };
     }

@@ -20,8 +20,10 @@ import { DataOwner } from './apply/data-owner.ts';
 import { envelopeKinds } from './apply/envelope.ts';
 import { Forwarding } from './commands/forwarding.ts';
 import { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
+import type { LeaderMove, LeaderMoved } from './leadership/transfer-call.ts';
 import { Links } from './peers/links.ts';
 import { Member } from './member.ts';
+import { JoinRequests } from './membership/join-requests.ts';
 import type { MemberRequest, MembersDone } from './membership/member-calls.ts';
 import { Membership } from './membership/membership.ts';
 import { checkedRequest } from './membership/request-check.ts';
@@ -85,8 +87,9 @@ export class MemberRuntime<M> implements Replica {
     const listenToJournal = (): void => turn.listenToJournal();
     // Spreads come last. Otherwise V8 gives each of these objects its own hidden class, which is slow with many members in a process.
     const shared = { member, tracker, links, apply, snapshots, clientServer };
-    const startup = new Startup({ admission, owner, listenToJournal, receive, ...shared });
     const membership = new Membership({ member, roster: member.roster, tracker, links, apply, reads });
+    const joins = new JoinRequests({ member, links, membership });
+    const startup = new Startup({ admission, owner, joins, listenToJournal, receive, ...shared });
     const parts = { proposals, tenures, reads, pull, startup, membership, ...shared };
     const shutdown = new Shutdown({ forwarding, ...parts });
     const throttle = new LearnerThrottle(member, apply);
@@ -186,6 +189,8 @@ export class MemberRuntime<M> implements Replica {
       case 'change-refused':
       case 'progress-asked':
       case 'progress':
+      case 'transfer-asked':
+      case 'transfer-refused':
         return this.membership.take(from, message, raw);
       case 'snapshot-chunk':
         return this.pull.chunk(link, peer, message, raw);
@@ -276,6 +281,20 @@ export class MemberRuntime<M> implements Replica {
     const { member } = this;
     if (!Number.isSafeInteger(to)) throw argumentError(`the argument "to" must be the id of a member, got ${describeValue(to)}.`);
     member.post(() => member.step({ type: 'transfer', to }));
+  }
+
+  moveLeader(move: LeaderMove, deadlineMs: number, done: LeaderMoved): void {
+    const { to } = move;
+    if (to !== undefined && typeof to !== 'string' && !Number.isSafeInteger(to))
+      throw argumentError(`the new leader must be given by its name or id, got ${describeValue(to)}.`);
+    checkMilliseconds(deadlineMs, 'deadlineMs');
+    checkCallback(done, 'done');
+    this.membership.leadership.begin(move, deadlineMs, done);
+  }
+
+  transferLeadership(name?: string, options?: CallOptions): Promise<string> {
+    const move = { to: name, isCanceled: () => options?.signal?.aborted === true };
+    return toPromise((done) => this.moveLeader(move, this.deadline(options), done), true, options);
   }
 
   stop(options: StopOptions, done: (failure?: Failure) => void): void {

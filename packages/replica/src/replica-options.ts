@@ -64,6 +64,13 @@ export interface ReplicaOptions<M> {
   readonly addresses?: ReadonlyMap<string, readonly string[]>;
   /** Lets the leader replace dead voters automatically. Default: off. */
   readonly healing?: HealingOptions;
+  /**
+   * The name of the voter that should lead. While this member leads, it transfers leadership to that voter once the voter has been
+   * healthy for a while, unless the voter itself prefers another member. Default: no preference.
+   */
+  readonly preferredLeader?: string | undefined;
+  /** Lets a process add itself to the cluster by asking this member. Default: such requests are refused. */
+  readonly allowJoin?: JoinRules | undefined;
   /** Returns the id for an added member, which no member may ever have had. Default: 48 random bits. */
   readonly newMemberId?: (member: NewMember) => MemberId;
   /**
@@ -119,6 +126,14 @@ export interface HealingOptions {
    * The failure detector for the voters. It gets ten heartbeats from each member per `graceMs`, but at most twenty per second.
    */
   readonly detector: DetectorStrategy;
+}
+
+/** What a process must satisfy to add itself to the cluster, besides the transport's authentication of peers. */
+interface JoinRules {
+  /** The cluster token that it must present. */
+  readonly token: string;
+  /** Returns why a member may not have this peer URL, or undefined if it may. Default: every URL is allowed. */
+  readonly urlProblem?: (url: string) => string | undefined;
 }
 
 /** Options with every limit filled in. */
@@ -196,6 +211,8 @@ const table: OptionTable<ResolvedOptions<never>> = {
     peerUrls: undefined,
     addresses: undefined,
     healing: undefined,
+    preferredLeader: undefined,
+    allowJoin: undefined,
     newMemberId: undefined,
     graceMs: 1000,
     compareStatesEvery: 0,
@@ -228,6 +245,8 @@ const table: OptionTable<ResolvedOptions<never>> = {
         return Array.isArray(standbys) && afterMs > 0 && typeof detector?.create === 'function';
       },
     },
+    preferredLeader: { words: 'the name of a member', accepts: (value) => typeof value === 'string' && value !== '' },
+    allowJoin: { words: 'an object with a token', accepts: (value) => typeof (value as Partial<JoinRules>).token === 'string' },
     newMemberId: { type: 'function' },
     newDiskId: text,
     newLifeId: countOrNone,

@@ -7,6 +7,7 @@ import type { DataOwner } from './apply/data-owner.ts';
 import { versionedDiskId } from './versions/disk-version.ts';
 import type { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
 import type { Links } from './peers/links.ts';
+import type { JoinRequests } from './membership/join-requests.ts';
 import { MemberStop } from './member-stop.ts';
 import type { Member } from './member.ts';
 import { SnapshotRestore } from './snapshots/snapshot-restore.ts';
@@ -19,6 +20,7 @@ export interface StartupParts<M> {
   readonly owner: DataOwner<M>;
   readonly tracker: IncarnationTracker<M>;
   readonly links: Links<M>;
+  readonly joins: JoinRequests<M>;
   readonly apply: Apply<M>;
   readonly snapshots: Snapshots<M>;
   readonly clientServer: NativeClientServer<M> | undefined;
@@ -172,9 +174,11 @@ export class Startup<M> {
   }
 
   private openTransports(): void {
-    const { member, links, receive } = this.parts;
+    const { member, links, joins, receive } = this.parts;
     this.listening = true;
-    member.options.transport.start(links.handlers(receive), (problem) => member.post(() => this.membersOpened(problem)));
+    member.options.transport.start(joins.handlers(links.handlers(receive)), (problem) =>
+      member.post(() => this.membersOpened(problem)),
+    );
   }
 
   private membersOpened(problem: TransportFailure | undefined): void {

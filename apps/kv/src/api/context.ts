@@ -11,10 +11,10 @@ import type { EtcdSettings } from './etcd-settings.ts';
 
 /**
  * The part of a replica that the etcd server uses. Without `changeMembers`, membership changes fail as unimplemented; without
- * `transfer`, MoveLeader to another member times out.
+ * `moveLeader` or `transfer`, MoveLeader to another member times out.
  */
 export type KvReplica = Pick<Replica, 'submit' | 'takesMore' | 'query' | 'status'> &
-  Partial<Pick<Replica, 'transfer' | 'changeMembers'>>;
+  Partial<Pick<Replica, 'transfer' | 'moveLeader' | 'changeMembers'>>;
 
 /** The options that say which member the etcd API serves, and with which limits. */
 export interface EtcdServiceOptions {

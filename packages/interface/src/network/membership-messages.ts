@@ -1,11 +1,18 @@
 import type { ConsensusErrorCode } from '../errors.ts';
-import type { Index } from '../identifiers.ts';
+import type { Index, MemberId } from '../identifiers.ts';
 
 /**
  * The messages that replicas exchange for membership changes. They are sent only to members whose hello includes a {@link
  * Presence}.
  */
-export type MembershipMessage = Members | ChangeRequest | ChangeRefused | ProgressRequest | Progress;
+export type MembershipMessage =
+  | Members
+  | ChangeRequest
+  | ChangeRefused
+  | ProgressRequest
+  | Progress
+  | TransferRequest
+  | TransferRefused;
 
 /** The name, addresses and configuration id that a member announces in its {@link Hello}. */
 export interface Presence {
@@ -17,6 +24,10 @@ export interface Presence {
    * the member proves that it was removed.
    */
   readonly configId: number;
+  /** True if the member understands {@link TransferRequest} and {@link TransferRefused}. */
+  readonly takesTransfers?: boolean;
+  /** The name of the member that the sender prefers as the leader. Absent if it has no preference. */
+  readonly prefers?: { readonly leader: string };
 }
 
 /** Announces the latest committed configuration that the sender knows. The encoded configuration follows as raw bytes. */
@@ -53,4 +64,20 @@ export interface Progress {
   readonly kind: 'progress';
   readonly round: number;
   readonly applied: Index;
+}
+
+/** Asks the leader to transfer its leadership. It is sent only to a member whose {@link Presence} sets `takesTransfers`. */
+export interface TransferRequest {
+  readonly kind: 'transfer-asked';
+  readonly token: number;
+  /** The transfer target, or 0 to let the leader choose one. */
+  readonly to: MemberId;
+}
+
+/** The leader's refusal of the {@link TransferRequest} with this `token`. A request that starts a transfer gets no reply. */
+export interface TransferRefused {
+  readonly kind: 'transfer-refused';
+  readonly token: number;
+  readonly code: ConsensusErrorCode;
+  readonly text: string;
 }

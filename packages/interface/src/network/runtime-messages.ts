@@ -58,6 +58,13 @@ export interface Hello {
   readonly presence?: Presence;
   /** True if the sender authenticates its native clients and accepts {@link ClientLogin}. */
   readonly takesLogins?: boolean;
+  /**
+   * Set by a client that asks to be added as the member which `presence`, `protocol` and `machine` describe. `token` is its
+   * cluster token. The reply is a configuration that includes it, or a `change-refused` message.
+   */
+  readonly join?: { readonly token: string };
+  /** True if the sender understands `join`, whether or not it allows it. An older release ignores that field. */
+  readonly takesJoins?: boolean;
 }
 
 /** The state machine that a member replicates, or that a client expects. An empty string or version 0 means "not specified". */

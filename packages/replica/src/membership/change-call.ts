@@ -10,7 +10,7 @@ import { targetRoleOf, roleOf } from './steps.ts';
  * A leader that has not polled the members yet may refuse a valid change. So such refusals are retried for this long before the
  * call fails.
  */
-const refusalRetryMs = 2000;
+export const refusalRetryMs = 2000;
 
 const superseded: Refusal = {
   code: 'E_CONFIG_ID',
@@ -30,6 +30,8 @@ export class ChangeCall {
   /** True once this member has applied every membership change that completed before this call. */
   isCurrent = false;
   isOver = false;
+  /** If set, the call fails with `E_CONFIG_ID` instead of planning its change for any other configuration. */
+  onlyConfigId: number | undefined;
   /** The tokens of the attempts that no leader has refused. Each of them may still take effect. */
   readonly open: Set<number> = new Set();
   private readonly request: MemberRequest;
@@ -56,7 +58,8 @@ export class ChangeCall {
     if (!this.hasBegun && this.plan?.first.id !== config.id && !this.isReflectedIn(config)) {
       // This member has skipped a configuration. The step may have been committed there and undone since, so it must not be
       // planned again.
-      if (this.open.size > 0 && config.id > (this.plan?.first.id ?? 0) + 1) {
+      const hasSkipped = this.open.size > 0 && config.id > (this.plan?.first.id ?? 0) + 1;
+      if (hasSkipped || config.id !== (this.onlyConfigId ?? config.id)) {
         this.fail(superseded);
         return undefined;
       }

@@ -1,5 +1,6 @@
 import { decodeConfig, encodeConfig, isChanged } from '@quorate/interface';
 import type { Config, Effects, LinkId, MemberId, MembershipMessage, RoleChange } from '@quorate/interface';
+import { Leadership } from '../leadership/leadership.ts';
 import { memberName } from './member-name.ts';
 import { MemberStop } from '../member-stop.ts';
 import { ChangeCall } from './change-call.ts';
@@ -19,10 +20,12 @@ const removalGraceMs = 100;
 
 /**
  * Coordinates membership changes on one member: its callers' requests, the leader's side of a change, and the membership messages
- * of peers. It is idle unless a change is in progress or self-healing is on.
+ * of peers. It also drives leadership transfers, which poll the members in the same way. It is idle unless a change or a transfer
+ * is in progress, or self-healing is on.
  */
 export class Membership<M> {
   deadlineMs: number = Number.POSITIVE_INFINITY;
+  readonly leadership: Leadership<M>;
   private readonly parts: MembershipParts<M>;
   private readonly leader: ChangeLeader<M>;
   private readonly joining: Joining<M>;
@@ -38,6 +41,7 @@ export class Membership<M> {
     this.parts = parts;
     this.leader = new ChangeLeader(parts);
     this.joining = new Joining(parts, this.leader.poll);
+    this.leadership = new Leadership(parts, this.leader, () => this.wake());
     const { roster, links, member } = parts;
     roster.onChange = () => {
       for (const peer of links.peers()) this.announceMembers(peer);
@@ -57,20 +61,23 @@ export class Membership<M> {
     this.parts.member.request();
   }
 
-  begin(request: MemberRequest, deadlineMs: number, done: MembersDone): void {
+  begin(request: MemberRequest, deadlineMs: number, done: MembersDone): ChangeCall {
     const { member } = this.parts;
     const { protocol, abilities } = member.options.core;
     const call = new ChangeCall(request, deadlineMs, (error, config) =>
       member.deliver(() => done(error, config), 0, error, undefined),
     );
     if (member.state !== 'running')
-      return call.fail({ code: member.notRunningCode, text: `this member is ${member.state}. Ask another member.` });
-    if (!abilities.reconfigure && request.do !== 'list')
-      return call.fail({ code: 'E_USAGE', text: `${protocol} does not support membership changes.` });
-    if (this.calls.length >= maxCalls)
-      return call.fail({ code: 'E_OVERLOADED', text: 'too many membership requests are pending. Try again later.' });
-    this.calls.push(call);
-    return this.wake();
+      call.fail({ code: member.notRunningCode, text: `this member is ${member.state}. Ask another member.` });
+    else if (!abilities.reconfigure && request.do !== 'list')
+      call.fail({ code: 'E_USAGE', text: `${protocol} does not support membership changes.` });
+    else if (this.calls.length >= maxCalls)
+      call.fail({ code: 'E_OVERLOADED', text: 'too many membership requests are pending. Try again later.' });
+    else {
+      this.calls.push(call);
+      this.wake();
+    }
+    return call;
   }
 
   /** Handles the core's report that a configuration has reached a new stage. */
@@ -95,6 +102,7 @@ export class Membership<M> {
     if (message.kind === 'progress-asked')
       links.sendRuntime(link, 'control', { kind: 'progress', round: message.round, applied: apply.applied }, []);
     else if (message.kind === 'change-refused') this.refused(message.token, message);
+    else if (message.kind === 'transfer-asked' || message.kind === 'transfer-refused') this.leadership.take(link, message);
     else if (message.kind === 'progress') {
       this.leader.poll.receive(peer, message);
       this.healing?.receive(peer, member.now());
@@ -131,6 +139,7 @@ export class Membership<M> {
     const isBusy = this.lead(now) || isJoining || this.calls.length > 0 || this.removedAtMs !== undefined;
     this.deadlineMs = Math.min(
       isBusy ? now + this.leader.poll.everyMs : Number.POSITIVE_INFINITY,
+      this.leadership.proceed(now),
       ...this.calls.map((call) => call.deadlineMs),
     );
   }
@@ -190,6 +199,7 @@ export class Membership<M> {
   }
 
   giveUpAll(): void {
+    this.leadership.giveUpAll();
     for (const call of this.calls.splice(0))
       call.fail({ code: 'E_STOPPED', text: 'this member has stopped. Ask another member.' });
   }

@@ -12,7 +12,8 @@ export function isUrls(value: unknown): boolean {
   );
 }
 
-function isNew(value: unknown): boolean {
+/** True if the value describes a member that can be added. */
+export function isNewMember(value: unknown): boolean {
   const { name = '', peerUrls, ...rest } = (value ?? {}) as Partial<NewMember>;
   return isText(name) && isUrls(peerUrls) && Object.keys(rest).length === 0;
 }
@@ -21,7 +22,7 @@ const id = { words: 'the id of a member', accepts: isId };
 const peerUrls = { words: 'a list of 1 to 16 URLs', accepts: isUrls };
 const list: OptionRule = {
   words: 'a list of ids, and of { name, peerUrls } for new members',
-  accepts: (value) => Array.isArray(value) && Array.from(value).every((item) => isId(item) || isNew(item)),
+  accepts: (value) => Array.isArray(value) && Array.from(value).every((item) => isId(item) || isNewMember(item)),
 };
 
 const fields: Readonly<Record<MemberRequest['do'], Record<string, OptionRule>>> = {

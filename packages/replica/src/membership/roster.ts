@@ -31,8 +31,14 @@ export class Roster<M> {
   }
 
   get own(): Presence {
-    const { name, peerUrls = [] } = this.member.options;
-    return { name, peerUrls, configId: this.config.id };
+    const { name, peerUrls = [], preferredLeader } = this.member.options;
+    return {
+      name,
+      peerUrls,
+      configId: this.config.id,
+      takesTransfers: true,
+      ...(preferredLeader !== undefined && { prefers: { leader: preferredLeader } }),
+    };
   }
 
   /** Adopts a committed configuration, unless a later one is already known. */

@@ -15,6 +15,7 @@ import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 import { maxMembers } from '../membership/plan-change.ts';
 import { joinAdvice, removedRefusal } from '../membership/error-texts.ts';
+import { joinProblem } from '../membership/join-rules.ts';
 import { versionRefusal } from '../versions/version-refusal.ts';
 
 /** The version of the wire protocol between replicas. */
@@ -104,6 +105,7 @@ export class PeerAdmission<M> {
       maxVersion: wireVersion,
       keepsLives,
       ...(options.clientGuard !== undefined && { takesLogins: true }),
+      takesJoins: true,
       presence: this.member.roster.own,
       machine: { ...this.own, version: options.stateMachine.version, versionInForce: this.member.versionInForce },
     };
@@ -149,6 +151,7 @@ export class PeerAdmission<M> {
     if (hello.machine !== undefined && !isSameMachine(hello.machine, this.own)) {
       return `E_SERVICE: this cluster runs ${describeMachine(this.own)} (got=${describeMachine(hello.machine)}). Run each service as a separate cluster, with its own --data-dir and with different addresses or a different --initial-cluster-token.`;
     }
+    if (hello.join !== undefined) return joinProblem(hello, listener, options) ?? this.versionProblem(hello);
     // A joining process with an empty data directory connects as a client to ask for the member list.
     if (hello.role === 'client' && hello.presence !== undefined) return undefined;
     if (hello.role !== listener) {
@@ -214,7 +217,8 @@ export class PeerAdmission<M> {
    */
   private certificateProblem(hello: Hello, credentials: object | undefined): string | undefined {
     const { roster } = this.member;
-    if (hello.role === 'client' || !isCertificate(credentials)) return undefined;
+    const isJoining = hello.join !== undefined;
+    if ((hello.role === 'client' && !isJoining) || !isCertificate(credentials)) return undefined;
     const { commonName } = credentials;
     const { name: announcedName = '', peerUrls: announcedUrls = [] } = hello.presence ?? {};
     const listed = this.info(hello.member);
@@ -224,9 +228,11 @@ export class PeerAdmission<M> {
       commonName !== name && this.config.members.some((other) => other.name !== '' && other.name === commonName);
     // A URL that appears only in the hello is unverified, so it counts only if the certificate carries the member's name.
     const urls = commonName !== '' && commonName === listed?.name ? [...info.peerUrls, ...announcedUrls] : info.peerUrls;
-    if (listed === undefined && this.hasLeaderAndMajority())
+    if (listed === undefined && !isJoining && this.hasLeaderAndMajority())
       return `E_NOT_MEMBER: ${name} is not in configuration ${this.config.id} yet.`;
-    if (!isOtherMembers && urls.some((url) => credentials.covers(url))) return undefined;
+    const covers = (url: string): boolean => credentials.covers(url);
+    // No operator has seen the URLs of a process that adds itself, so each of them must be its own.
+    if (!isOtherMembers && (isJoining ? urls.every(covers) : urls.some(covers))) return undefined;
     const why = isOtherMembers ? 'belongs to another member' : `is not valid for the host of ${info.peerUrls.join(' or ')}`;
     return `E_TLS_IDENTITY: ${info.name} presented the certificate or key ${JSON.stringify(commonName)}, which ${why}. Give ${info.name} a certificate for its own name and host, and give every member the trusted CA file; with CURVE, list its key with its name and peer URL.`;
   }

@@ -5,8 +5,7 @@ import type { RouteContext } from '../context.ts';
 import { etcdErrors } from '../etcd-errors.ts';
 
 /**
- * How often the call polls the replica for the new leader. Polling is acceptable, because the call is rare and no write waits for
- * it.
+ * How often the call polls for the new leader, if the server was given a replica that has only `transfer`.
  */
 const pollMs = 5;
 
@@ -19,8 +18,15 @@ export function moveLeader(service: RouteContext, call: RpcCall): void {
   if (leader !== self) return service.fail(call, etcdErrors.notLeader);
   const target = core?.config.voters.find((voter) => BigInt(voter) === decoded.targetID);
   if (target === undefined) return service.fail(call, etcdErrors.badTransferee);
-  if (target !== self) replica.transfer?.(target);
-  return answerWhenLeader(service, call, target, service.deadlineOf(call));
+  if (target === self || replica.moveLeader === undefined) {
+    if (target !== self) replica.transfer?.(target);
+    return answerWhenLeader(service, call, target, service.deadlineOf(call));
+  }
+  return replica.moveLeader({ to: target, isCanceled: () => call.canceled }, service.deadlineOf(call), (error) => {
+    if (error === undefined) service.succeed(call, 0, new Uint8Array(0));
+    // etcd has no error for a target that is down or lags behind: the call times out.
+    else service.fail(call, error.code === 'E_ABORTED' ? etcdErrors.canceled : etcdErrors.timedOut);
+  });
 }
 
 function answerWhenLeader(service: RouteContext, call: RpcCall, target: MemberId, deadlineMs: number): void {

@@ -1,0 +1,113 @@
+import type { LinkId, MemberId, MembershipMessage } from '@quorate/interface';
+import type { ChangeLeader } from '../membership/change-leader.ts';
+import { memberName } from '../membership/member-name.ts';
+import type { MembershipParts } from '../membership/membership-parts.ts';
+import type { Refusal } from '../membership/plan-change.ts';
+import { PreferredLeader } from './preferred-leader.ts';
+import { TransferCall } from './transfer-call.ts';
+import type { LeaderMove, LeaderMoved } from './transfer-call.ts';
+import { TransferLeader } from './transfer-leader.ts';
+
+const maxCalls = 1024;
+
+/** Coordinates leadership transfers on one member: its callers' requests, those of its peers, and the preferred leader. */
+export class Leadership<M> {
+  private readonly parts: MembershipParts<M>;
+  private readonly pollMs: number;
+  private readonly wake: () => void;
+  private readonly transfers: TransferLeader<M>;
+  private readonly preferred: PreferredLeader<M> | undefined;
+  private calls: TransferCall[] = [];
+  private isConfirming = false;
+  private lastToken = 0;
+
+  /** `wake` schedules a call of `proceed`. */
+  constructor(parts: MembershipParts<M>, leader: ChangeLeader<M>, wake: () => void) {
+    const { preferredLeader } = parts.member.options;
+    this.parts = parts;
+    this.pollMs = leader.poll.everyMs;
+    this.wake = wake;
+    this.transfers = new TransferLeader(parts, leader);
+    if (preferredLeader !== undefined) this.preferred = new PreferredLeader(parts, preferredLeader, leader, this.transfers);
+  }
+
+  begin(move: LeaderMove, deadlineMs: number, done: LeaderMoved): void {
+    const { member } = this.parts;
+    const call = new TransferCall(move, deadlineMs, (error, name) =>
+      member.deliver(() => done(error, name), 0, error, undefined),
+    );
+    if (member.state !== 'running')
+      return call.fail({ code: member.notRunningCode, text: `this member is ${member.state}. Ask another member.` });
+    if (this.calls.length >= maxCalls)
+      return call.fail({ code: 'E_OVERLOADED', text: 'too many leadership transfers are pending. Try again later.' });
+    this.calls.push(call);
+    return this.wake();
+  }
+
+  /** Handles a peer's request for a transfer, or the leader's refusal of one. */
+  take(link: LinkId, message: Extract<MembershipMessage, { kind: `transfer-${string}` }>): void {
+    const { member, links } = this.parts;
+    const { token } = message;
+    if (message.kind === 'transfer-refused') return this.refused(token, message);
+    const refusal = this.transfers.start(message.to, member.now());
+    return refusal && links.sendRuntime(link, 'control', { kind: 'transfer-refused', token, ...refusal }, []);
+  }
+
+  /** Advances the calls and the preferred leader. Returns the time at which it must be called again. */
+  proceed(now: number): number {
+    const { member, roster } = this.parts;
+    const leader = member.role?.leader;
+    for (const call of this.calls) {
+      call.expire(now);
+      if (call.confirmedLeader !== leader) call.confirmedLeader = undefined;
+      if (call.isOver || call.confirmedLeader === undefined) continue;
+      const to = call.advance(roster.config, call.confirmedLeader, now, this.pollMs);
+      if (to !== undefined) this.ask(call, call.confirmedLeader, to, now);
+    }
+    this.calls = this.calls.filter(({ isOver }) => !isOver);
+    this.confirm();
+    const pollAtMs = this.preferred?.proceed(now) === true ? now + this.pollMs : Number.POSITIVE_INFINITY;
+    return Math.min(pollAtMs, ...this.calls.map((call) => call.dueMs(now)));
+  }
+
+  /** Confirms the leader and the configuration with a quorum, because a member that is cut off may have a stale view of both. */
+  private confirm(): void {
+    const { member, reads, roster, apply } = this.parts;
+    const waiting = this.calls.filter(({ confirmedLeader }) => confirmedLeader === undefined);
+    const leader = member.role?.leader;
+    if (this.isConfirming || waiting.length === 0 || leader === undefined) return;
+    this.isConfirming = true;
+    reads.confirm(() => {
+      this.isConfirming = false;
+      roster.adoptApplied(apply.applied);
+      // If the leader has changed meanwhile, `proceed` discards this confirmation.
+      for (const call of waiting) call.confirmedLeader = leader;
+      this.wake();
+    });
+  }
+
+  private ask(call: TransferCall, leader: MemberId, to: MemberId, now: number): void {
+    const { member, roster, links } = this.parts;
+    const link = links.linkOf(leader);
+    if (leader !== member.options.self && link === undefined) return;
+    const token = ++this.lastToken;
+    call.open.add(token);
+    if (link === undefined) this.refused(token, this.transfers.start(to, now));
+    else if (roster.presences.get(leader)?.takesTransfers === true)
+      links.sendRuntime(link, 'control', { kind: 'transfer-asked', token, to }, []);
+    else
+      this.refused(token, {
+        code: 'E_VERSION',
+        text: `the leader ${memberName(roster.config, leader)} runs a release that other members cannot ask for a transfer. Upgrade it, or call transfer(id) there.`,
+      });
+  }
+
+  private refused(token: number, refusal: Refusal | undefined): void {
+    if (refusal !== undefined) this.calls.find(({ open }) => open.delete(token))?.refused(refusal, this.parts.member.now());
+  }
+
+  giveUpAll(): void {
+    for (const call of this.calls.splice(0))
+      call.fail({ code: 'E_STOPPED', text: 'this member has stopped. Ask another member.' });
+  }
+}

@@ -1,0 +1,84 @@
+import type { MemberId } from '@quorate/interface';
+import type { ChangeLeader } from '../membership/change-leader.ts';
+import type { MembershipParts } from '../membership/membership-parts.ts';
+import { targetRoleOf } from '../membership/steps.ts';
+import type { TransferLeader } from './transfer-leader.ts';
+
+/** For how many election timeouts the preferred member must be healthy before it gets the leadership. */
+const healthyTimeouts = 3;
+/** That time doubles after each transfer that fails or does not last, at most this often. */
+const maxDoublings = 6;
+/** After the preferred member has led for this many election timeouts, its earlier failures are forgotten. */
+const stableTimeouts = 60;
+
+/**
+ * Moves leadership to the preferred member. Leadership cannot go round in circles if the members disagree, because it moves only to
+ * a member that prefers no other one, and such a member never passes it on.
+ */
+export class PreferredLeader<M> {
+  private readonly parts: MembershipParts<M>;
+  private readonly name: string;
+  private readonly leader: ChangeLeader<M>;
+  private readonly transfers: TransferLeader<M>;
+  private failures = 0;
+  /** True from this member's transfer until the preferred member is seen to lead. */
+  private hasTried = false;
+  private leadsSinceMs: number | undefined;
+  private healthySinceMs: number | undefined;
+  private lastWarning: string | undefined;
+
+  constructor(parts: MembershipParts<M>, name: string, leader: ChangeLeader<M>, transfers: TransferLeader<M>) {
+    this.parts = parts;
+    this.name = name;
+    this.leader = leader;
+    this.transfers = transfers;
+  }
+
+  /** Called at least after every change of the role or the configuration. Returns true if it needs another call after a poll. */
+  proceed(now: number): boolean {
+    const { member, roster } = this.parts;
+    const id = roster.config.members.find(({ name, becomes }) => name === this.name && becomes?.leaves !== true)?.id;
+    this.observe(id !== undefined && member.role?.leader === id, now);
+    const { healthySinceMs = now } = this;
+    this.healthySinceMs = undefined;
+    if (!this.leader.isSettledLeader || id === member.options.self) return false;
+    if (id === undefined || targetRoleOf(roster.config, id) !== 'voter') {
+      this.warn(id === undefined ? 'no member has that name' : 'it is a learner');
+      return false;
+    }
+    if (!this.agrees(id) || this.transfers.problemOf(id, now) !== undefined) return true;
+    const waitMs =
+      healthyTimeouts * this.transfers.timeoutMs * 2 ** Math.min(this.failures + Number(this.hasTried), maxDoublings);
+    if (now < healthySinceMs + waitMs || roster.config.next !== undefined || this.transfers.start(id, now) !== undefined)
+      this.healthySinceMs = healthySinceMs;
+    else {
+      member.log('info', `transferring leadership to the preferred leader ${this.name}`, id);
+      if (this.hasTried) this.failures += 1;
+      this.hasTried = true;
+    }
+    return true;
+  }
+
+  /** Counts the preferred member's short terms as leader. Followers count too, because any of them may be the next leader. */
+  private observe(leads: boolean, now: number): void {
+    if (leads) {
+      this.leadsSinceMs ??= now;
+      this.hasTried = false;
+    } else if (this.leadsSinceMs !== undefined) {
+      this.failures = now - this.leadsSinceMs >= stableTimeouts * this.transfers.timeoutMs ? 0 : this.failures + 1;
+      this.leadsSinceMs = undefined;
+    }
+  }
+
+  private agrees(id: MemberId): boolean {
+    const preferred = this.parts.roster.presences.get(id)?.prefers?.leader ?? this.name;
+    if (preferred !== this.name) this.warn(`it prefers ${preferred}. Give all members the same preferredLeader`);
+    return preferred === this.name;
+  }
+
+  private warn(why: string): void {
+    if (why !== this.lastWarning)
+      this.parts.member.log('warn', `leadership does not move to the preferred leader ${this.name}: ${why}`);
+    this.lastWarning = why;
+  }
+}

@@ -1,0 +1,115 @@
+import { encodeConfig, frameHead, frameTypes } from '@quorate/interface';
+import type { Config, ConsensusError, LinkId, Presence, RuntimeMessage, TransportHandlers } from '@quorate/interface';
+import type { Member } from '../member.ts';
+import type { Links } from '../peers/links.ts';
+import type { ChangeCall } from './change-call.ts';
+import { nextJoinStep } from './join-rules.ts';
+import type { MemberRequest } from './member-calls.ts';
+import type { Membership } from './membership.ts';
+import type { Refusal } from './plan-change.ts';
+
+/** The limit for requests in progress, and for admitted requests whose links are not up yet. A joiner beyond it asks again. */
+const maxRequests = 16;
+const timeoutMs = 5000;
+/** A joiner has no id yet. Its connection is admitted under a number above all member ids, by which its link is recognised. */
+const firstTicket = 2 ** 48;
+
+interface JoinRequest {
+  readonly link: LinkId;
+  readonly presence: Presence;
+  readonly deadlineMs: number;
+  call?: ChangeCall;
+}
+
+/**
+ * Serves the processes that ask this member to add them to the cluster. The request is part of the hello, so it has passed the
+ * transport's authentication and `PeerAdmission` before anything is done for it.
+ */
+export class JoinRequests<M> {
+  private readonly parts: { readonly member: Member<M>; readonly links: Links<M>; readonly membership: Membership<M> };
+  private readonly admitted = new Map<number, Presence>();
+  private readonly requests = new Map<LinkId, JoinRequest>();
+  private nextTicket = firstTicket;
+
+  constructor(parts: JoinRequests<M>['parts']) {
+    this.parts = parts;
+  }
+
+  /** Returns handlers for the transport between members that serve joiners, and leave everything else to `others`. */
+  handlers(others: TransportHandlers): TransportHandlers {
+    const { member } = this.parts;
+    if (member.options.allowJoin === undefined) return others;
+    return {
+      ...others,
+      admit: (bytes, credentials) => {
+        const verdict = others.admit(bytes, credentials);
+        const hello = 'refuse' in verdict ? undefined : member.options.runtimeCodec.decode(bytes);
+        if (hello?.kind !== 'hello' || hello.join === undefined || hello.presence === undefined) return verdict;
+        this.admitted.delete(this.nextTicket - maxRequests);
+        this.admitted.set(this.nextTicket, hello.presence);
+        return { ...verdict, peer: this.nextTicket++ };
+      },
+      linkUp: (peer, link, kind) =>
+        peer < firstTicket ? others.linkUp(peer, link, kind) : member.post(() => this.begin(peer, link)),
+      linkDown: (peer, link, reason) =>
+        peer < firstTicket ? others.linkDown(peer, link, reason) : member.post(() => this.cancel(link)),
+      trouble: (peer, text) => others.trouble(peer !== undefined && peer < firstTicket ? peer : undefined, text),
+    };
+  }
+
+  private begin(ticket: number, link: LinkId): void {
+    const presence = this.admitted.get(ticket);
+    this.admitted.delete(ticket);
+    if (presence === undefined || this.requests.size >= maxRequests)
+      return this.refuse(link, { code: 'E_OVERLOADED', text: 'too many processes are asking to join. Try again later.' });
+    const request = { link, presence, deadlineMs: this.parts.member.now() + timeoutMs };
+    this.requests.set(link, request);
+    return this.call(request, { do: 'list' });
+  }
+
+  /** Stops working for a joiner that has gone, so that it is not added when a quorum returns. */
+  private cancel(link: LinkId): void {
+    const request = this.requests.get(link);
+    this.requests.delete(link);
+    request?.call?.fail();
+  }
+
+  /** Lists or changes the members, and decides anew. A change is made only to the configuration for which it was decided. */
+  private call(request: JoinRequest, step: MemberRequest, onlyConfigId?: number): void {
+    const { member, membership } = this.parts;
+    const done = (error: ConsensusError | undefined, config: Config | undefined): void => {
+      if (!this.requests.has(request.link)) return;
+      if (config !== undefined) this.decide(request, config);
+      else if (error?.code === 'E_CONFIG_ID') this.call(request, { do: 'list' });
+      else if (error !== undefined)
+        this.refuse(request.link, { code: error.code, text: error.message.slice(error.code.length + 2) });
+    };
+    request.call = membership.begin(step, request.deadlineMs, (error, config) => member.post(() => done(error, config)));
+    request.call.onlyConfigId = onlyConfigId;
+  }
+
+  private decide(request: JoinRequest, config: Config): void {
+    const { member, links } = this.parts;
+    const { link, presence } = request;
+    const step = nextJoinStep(config, presence, {
+      hasRun: (id) => member.identity?.peerDisks.has(id) === true,
+      isLinked: (id) => links.linkOf(id) !== undefined,
+    });
+    if (step === undefined) {
+      member.log('info', `${presence.name} at ${presence.peerUrls.join(',')} joins the cluster at its own request`);
+      this.answer(link, { kind: 'members', clusterId: member.options.clusterId }, encodeConfig(config));
+    } else if ('code' in step) this.refuse(link, step);
+    else this.call(request, step, config.id);
+  }
+
+  private refuse(link: LinkId, refusal: Refusal): void {
+    this.answer(link, { kind: 'change-refused', token: 0, ...refusal });
+  }
+
+  private answer(link: LinkId, message: RuntimeMessage, ...raw: readonly Uint8Array[]): void {
+    const { transport, runtimeCodec } = this.parts.member.options;
+    this.requests.delete(link);
+    transport.send(link, 'control', [frameHead(frameTypes.runtime, 0, runtimeCodec.encode(message)), ...raw]);
+    transport.flush();
+  }
+}

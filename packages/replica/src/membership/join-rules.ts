@@ -1,0 +1,82 @@
+import type { Config, Hello, LinkKind, MemberId, MemberInfo, Presence } from '@quorate/interface';
+import type { ReplicaOptions } from '../replica-options.ts';
+import type { MemberRequest } from './member-calls.ts';
+import { memberName } from './member-name.ts';
+import type { Refusal } from './plan-change.ts';
+import { isNewMember } from './request-check.ts';
+import { roleOf } from './steps.ts';
+
+/** How many members may be waiting for their vote before no further process can add itself. Each costs the leader a catch-up. */
+const maxJoiners = 8;
+
+/** Returns the refusal of a hello that asks to join, or undefined if it is acceptable. Its certificate is checked separately. */
+export function joinProblem<M>(
+  { role, member, protocol, presence, join }: Hello,
+  listener: LinkKind,
+  { name, core, allowJoin }: ReplicaOptions<M>,
+): string | undefined {
+  if (listener === 'client')
+    return 'E_PROTOCOL: this address is for native clients. Set the option "join" to the peer URL of a member.';
+  if (allowJoin === undefined)
+    return `E_PERMISSION: ${name} does not let members join by themselves. Open it with { allowJoin: true }, or call addMember and open the new member with the option "existing".`;
+  if (join?.token !== allowJoin.token)
+    return `E_CLUSTER_ID: ${name} has another cluster token. Check the address, and give both members the same option "token".`;
+  if (protocol !== core.protocol)
+    return `E_PROTOCOL: this cluster runs ${core.protocol} (got=${protocol}). Set the option "core" to that protocol.`;
+  const { name: newName = '', peerUrls = [] } = presence ?? {};
+  if (role !== 'client' || member !== 0 || newName === '' || !isNewMember({ name: newName, peerUrls }))
+    return 'E_USAGE: a new member needs a name and 1 to 16 peer URLs, each of at most 512 characters.';
+  const problem = peerUrls.map((url) => allowJoin.urlProblem?.(url)).find((text) => text !== undefined);
+  return problem === undefined ? undefined : `E_USAGE: ${name} does not accept the new member’s URL: ${problem}`;
+}
+
+/** What a member knows about another one from its own links. */
+interface Contacts {
+  /** True if the member has ever connected, so that it has had a storage. */
+  hasRun(id: MemberId): boolean;
+  isLinked(id: MemberId): boolean;
+}
+
+/**
+ * Decides what to do next for a process with an empty storage that asks to join: a membership change, a refusal, or nothing if the
+ * configuration has a place for it. Asking twice therefore adds one member.
+ */
+export function nextJoinStep(
+  config: Config,
+  { name, peerUrls }: Presence,
+  contacts: Contacts,
+): MemberRequest | Refusal | undefined {
+  const clashes = config.members.filter((info) => info.name === name || info.peerUrls.some((url) => peerUrls.includes(url)));
+  // An empty storage must never take a voter's place, because the votes and promises that the voter had stored are lost.
+  const voter = clashes.find(({ id }) => roleOf(config, id) === 'voter' || config.next?.voters.includes(id) === true);
+  if (voter !== undefined) return taken(config, voter, 'voter');
+  const [own, other] = clashes.filter(({ becomes }) => becomes?.leaves !== true);
+  if (own === undefined) return crowded(config) ?? { do: 'add', name, peerUrls };
+  if (other !== undefined || (own.name !== name && own.name !== '') || own.peerUrls.join() !== peerUrls.join())
+    return taken(config, own, 'learner');
+  if (own.diskId === '' && !contacts.hasRun(own.id)) return undefined;
+  if (own.becomes?.votes !== true) return taken(config, own, 'learner');
+  if (contacts.isLinked(own.id))
+    return {
+      code: 'E_CHANGE_IN_PROGRESS',
+      text: `another process is joining as ${name}. Stop it, or choose another name and URL.`,
+    };
+  // An earlier attempt has lost its storage before it got a vote. Members refuse its id with any other storage, so it gets a new one.
+  return { do: 'remove', id: own.id };
+}
+
+function taken(config: Config, { id, peerUrls }: MemberInfo, role: string): Refusal {
+  return {
+    code: 'E_MEMBER_EXISTS',
+    text: `the name or URL belongs to the ${role} ${memberName(config, id)} at ${peerUrls.join(',')}, and an empty storage cannot take its place. Open that member with its own storage, or choose another name and URL. If its data is lost, call removeMember(${id}) first.`,
+  };
+}
+
+function crowded(config: Config): Refusal | undefined {
+  const waiting = config.members.filter(({ becomes }) => becomes?.votes === true).map(({ id }) => memberName(config, id));
+  if (waiting.length < maxJoiners) return undefined;
+  return {
+    code: 'E_OVERLOADED',
+    text: `${waiting.length} members are still joining: ${waiting.join(', ')}. Wait until they have caught up, or call removeMember for those that will not start.`,
+  };
+}
