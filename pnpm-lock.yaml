@@ -15,6 +15,9 @@ catalogs:
     '@grafana/schema':
       specifier: 13.2.3
       version: 13.2.3
+    '@noble/hashes':
+      specifier: 2.5.1
+      version: 2.5.1
     '@node-rs/crc32':
       specifier: 1.10.8
       version: 1.10.8
@@ -107,6 +110,9 @@ importers:
 
   .:
     dependencies:
+      '@noble/hashes':
+        specifier: 2.5.1
+        version: 2.5.1
       dot-properties:
         specifier: 1.1.2
         version: 1.1.2
@@ -436,6 +442,23 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
 
+  packages/host:
+    dependencies:
+      '@quorate/interface':
+        specifier: workspace:^
+        version: link:../interface
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    optionalDependencies:
+      '@node-rs/crc32':
+        specifier: 'catalog:'
+        version: 1.10.8
+
   packages/http2-server:
     dependencies:
       '@quorate/interface':
@@ -478,6 +501,34 @@ importers:
       '@quorate/interface':
         specifier: workspace:^
         version: link:../interface
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+
+  packages/member:
+    dependencies:
+      '@noble/hashes':
+        specifier: 'catalog:'
+        version: 2.5.1
+      '@quorate/client':
+        specifier: workspace:^
+        version: link:../client
+      '@quorate/codec-protobuf':
+        specifier: workspace:^
+        version: link:../codec-protobuf
+      '@quorate/failure-detector':
+        specifier: workspace:^
+        version: link:../failure-detector
+      '@quorate/interface':
+        specifier: workspace:^
+        version: link:../interface
+      '@quorate/replica':
+        specifier: workspace:^
+        version: link:../replica
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
@@ -591,15 +642,18 @@ importers:
       '@quorate/codec-protobuf':
         specifier: workspace:^
         version: link:../codec-protobuf
-      '@quorate/failure-detector':
+      '@quorate/host':
         specifier: workspace:^
-        version: link:../failure-detector
+        version: link:../host
       '@quorate/interface':
         specifier: workspace:^
         version: link:../interface
       '@quorate/links':
         specifier: workspace:^
         version: link:../links
+      '@quorate/member':
+        specifier: workspace:^
+        version: link:../member
       '@quorate/multi-paxos':
         specifier: workspace:^
         version: link:../multi-paxos
@@ -632,9 +686,6 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
     optionalDependencies:
-      '@node-rs/crc32':
-        specifier: 'catalog:'
-        version: 1.10.8
       '@quorate/transport-zeromq':
         specifier: workspace:^
         version: link:../transport-zeromq
@@ -1319,6 +1370,10 @@ packages:
     peerDependencies:
       '@emnapi/core': ^1.7.1 || 2.0.0-beta.2 || 2.0.0-beta.3
       '@emnapi/runtime': ^1.7.1 || 2.0.0-beta.2 || 2.0.0-beta.3
+
+  '@noble/hashes@2.5.1':
+    resolution: {integrity: sha512-mhnBGOEFngMqupzVZ3fN0kiDrb5SMM9mXnG3FE4FlUSR+wRlaUr1P5GGvTc7aaiZfW5ZtDwPMILuy7IyNpIE4g==}
+    engines: {node: '>= 20.19.0'}
 
   '@node-rs/crc32-android-arm-eabi@1.10.8':
     resolution: {integrity: sha512-Ed2P9uQAOlOSveuPKSlmCctcZ73+9VIBTD84F8MjfKU26q33Y0hYlcl9vlzfc9UQX7LLMGEZhOuU1xxYtx49tg==}
@@ -3828,6 +3883,8 @@ snapshots:
       '@emnapi/runtime': 1.11.2
       '@tybys/wasm-util': 0.10.5
     optional: true
+
+  '@noble/hashes@2.5.1': {}
 
   '@node-rs/crc32-android-arm-eabi@1.10.8':
     optional: true

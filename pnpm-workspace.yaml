@@ -21,6 +21,7 @@ catalog:
   '@arethetypeswrong/core': 0.18.5
   '@changesets/cli': 2.31.1
   '@grafana/schema': 13.2.3
+  '@noble/hashes': 2.5.1
   '@node-rs/crc32': 1.10.8
   '@seriousme/openapi-schema-validator': 2.11.0
   '@types/node': 20.19.43

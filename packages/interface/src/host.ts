@@ -2,7 +2,7 @@ import type { Crc32 } from './encoding/crc32.ts';
 import type { Failure } from './errors.ts';
 
 /**
- * A member's only source of time, randomness and scheduling. `nodeHost` of `@quorate/server` implements it for Node, and the
+ * A member's only source of time, randomness and scheduling. `@quorate/host` implements it for real time, and the
  * simulator has a deterministic implementation.
  */
 export interface Host {

@@ -8,10 +8,12 @@
 // Embedding a member or a client in your own program.
 export { openMember } from './embed/open-member.ts';
 export type { Member, StateMember } from './embed/open-member.ts';
-export type { MemberOptions, StateMemberOptions } from './embed/member-options.ts';
-export type { StateDefinition } from './embed/plain-machine.ts';
+export type { MemberOptions, StateDefinition, StateMemberOptions } from './embed/member-options.ts';
+export { defineState } from '@quorate/member';
+export type { Output } from '@quorate/member';
 export { connect } from './embed/connect.ts';
-export type { ConnectOptions, StateClient } from './embed/connect.ts';
+export type { ConnectOptions } from './embed/connect.ts';
+export type { StateClient } from '@quorate/member';
 export { inspectBackup, restoreBackup, verifyBackup } from './backup/embedded-backups.ts';
 export type { RestoredMember, VerifiedBackup } from './backup/embedded-backups.ts';
 export type { BackupInfo } from './backup/backup-format.ts';
@@ -19,8 +21,8 @@ export type { BackupOptions } from './backup/backup-stream.ts';
 export { tlsFetch } from '@quorate/transport-tcp';
 export type { TlsOptions } from '@quorate/transport-tcp';
 export type { CurveOptions } from './flags/member-flags.ts';
-export { nodeHost } from './host/node-host.ts';
-export type { NodeHost } from './host/node-host.ts';
+export { nodeHost } from '@quorate/host/node';
+export type { NodeHost } from '@quorate/host/node';
 
 // Running a service as a command.
 export { runService } from './service/run-service.ts';

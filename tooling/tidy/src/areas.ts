@@ -6,7 +6,17 @@ export interface Kind {
   readonly development: readonly string[];
 }
 
-const belowServer = ['interface', 'quorum', 'linearizability', 'core', 'adapter', 'runtime', 'simulator', 'conformance'];
+const belowServer = [
+  'interface',
+  'quorum',
+  'linearizability',
+  'core',
+  'adapter',
+  'runtime',
+  'member',
+  'simulator',
+  'conformance',
+];
 const belowTools = [...belowServer, 'testing', 'server', 'service'];
 
 /** The level rule, which docs/concepts/architecture.md explains. */
@@ -19,6 +29,8 @@ export const kinds: Readonly<Record<string, Kind>> = {
   links: { runtime: ['interface'], development: [] },
   adapter: { runtime: ['interface', 'links'], development: ['conformance', 'link-tooling'] },
   runtime: { runtime: ['interface'], development: [] },
+  // Of the adapters, a member uses only the codec and the failure detector. Its own tests check that.
+  member: { runtime: ['interface', 'adapter', 'runtime'], development: ['conformance', 'core'] },
   simulator: { runtime: ['interface', 'runtime'], development: [] },
   conformance: { runtime: ['interface', 'linearizability', 'simulator'], development: [] },
   testing: { runtime: belowServer, development: [] },
@@ -42,6 +54,8 @@ const kindOfFolder: Readonly<Record<string, string>> = {
   'packages/failure-detector': 'adapter',
   'packages/http2-server': 'adapter',
   'packages/codec-protobuf': 'adapter',
+  'packages/host': 'adapter',
+  'packages/member': 'member',
   'packages/replica': 'runtime',
   'packages/client': 'runtime',
   'packages/simulator': 'simulator',
@@ -83,8 +97,8 @@ function bindingOf(path: string): 'node' | 'promises' | undefined {
   return bindingFiles[path] ?? bindingFiles[path.slice(0, path.lastIndexOf('/') + 1)];
 }
 
-/** Folders of pure sources that return promises by contract: what a test runner awaits. */
-const promisingFolders: readonly string[] = ['packages/conformance/src/', 'packages/testing/src/'];
+/** Folders of pure sources that return promises by contract: the member's API, and what a test runner awaits. */
+const promisingFolders: readonly string[] = ['packages/conformance/src/', 'packages/member/src/', 'packages/testing/src/'];
 
 /** True if a pure file may create and await promises. */
 export function mayPromise(path: string): boolean {
@@ -100,6 +114,6 @@ export function isPure(path: string): boolean {
   if (bindingOf(path) === 'node') return false;
   const folder = packageFolder(path);
   if (folder === undefined || !path.startsWith(`${folder}/src/`)) return false;
-  if (folder === 'packages/server' || folder === 'packages/http2-server') return false;
+  if (['packages/server', 'packages/http2-server', 'packages/host'].includes(folder)) return false;
   return folder.startsWith('packages/') || pureAppFolders.test(path);
 }

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { at } from '@quorate/interface';
 import type { StateMachine } from '@quorate/interface';
 import type { FlagDefinition } from '../cli/flag-table.ts';
-import { clusterIdOf, genesisOf, memberId } from '../bootstrap/member-ids.ts';
+import { clusterIdOf, genesisOf, memberId } from '@quorate/member/assembly';
 import { createLogger } from '../observability/logger.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
 import { createMetrics } from '../observability/metrics.ts';

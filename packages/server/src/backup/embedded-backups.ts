@@ -2,15 +2,15 @@ import type { Writable } from 'node:stream';
 import { argumentError } from '@quorate/interface';
 import type { CoreKind, StateMachine } from '@quorate/interface';
 import type { Replica } from '@quorate/replica';
-import { membersOf, protocolOf, runningMachines, storageOf, usage } from '../embed/member-parts.ts';
-import { hasState, resolveDefinition, resolveMemberOptions, resolveStateOptions } from '../embed/member-options.ts';
-import type { MemberOptions, ResolvedMemberOptions, StateMemberOptions } from '../embed/member-options.ts';
-import { nodeHost } from '../host/node-host.ts';
-import { fileError, orThrow } from '../offline/command-error.ts';
+import { clusterOf, coreOf, partOrThrow, runningMachines, storageOf } from '../embed/member-parts.ts';
+import { resolveServerOptions } from '../embed/member-options.ts';
+import type { MemberOptions, StateMemberOptions } from '../embed/member-options.ts';
+import { nodeHost } from '@quorate/host/node';
+import { fileError } from '../offline/command-error.ts';
 import { withNewFile } from '../offline/new-file.ts';
 import { directoryRefusal, seedMember } from '../offline/seed-directory.ts';
-import { plainMachine } from '../embed/plain-machine.ts';
-import type { StateDefinition } from '../embed/plain-machine.ts';
+import { plainMachine, resolveDefinition, usage } from '@quorate/member/assembly';
+import type { StateDefinition } from '@quorate/member';
 import { checkBackup, withBackup } from './backup-file.ts';
 import type { BackupInfo } from './backup-format.ts';
 import { seedOf } from './seed-of.ts';
@@ -91,22 +91,18 @@ export async function restoreBackup<State extends object, Command, Reply, M = ne
   path: string,
   given: StateMemberOptions<State, Command, Reply, M> | MemberOptions<M>,
 ): Promise<RestoredMember> {
-  if (!hasState(given)) return restore(path, resolveMemberOptions(given));
-  const { state, ...options } = resolveStateOptions(given);
-  return restore(path, { ...options, stateMachine: plainMachine(state) });
-}
-
-async function restore<M>(path: string, options: ResolvedMemberOptions<M>): Promise<RestoredMember> {
-  const { name, token, stateMachine, existing = false, forceNewCluster = false } = options;
+  const options = resolveServerOptions<M>(given);
+  const { name, token, existing = false, forceNewCluster = false } = options;
+  const stateMachine = options.state === undefined ? options.stateMachine : plainMachine(options.state);
   if (existing !== false || forceNewCluster)
     throw usage('a restore creates a new cluster: leave out the options "existing" and "forceNewCluster"');
-  const { members: cluster } = membersOf(options);
-  const { core } = await protocolOf(options);
-  const { storage, directory } = await storageOf(options, nodeHost());
-  if (directory !== undefined) orThrow(directoryRefusal(directory, 'directory'));
+  const { cluster } = clusterOf(options);
+  const core = await coreOf(options);
+  const { storage, directory } = await storageOf(options, options.host ?? nodeHost());
+  if (directory !== undefined) partOrThrow(directoryRefusal(directory, 'directory'));
   return load(path, stateMachine, async (backup) => {
     const target = { storage, core: core as unknown as CoreKind<never>, name, token, cluster };
-    const { clusterId } = orThrow(await seedMember(target, seedOf('', backup)));
+    const { clusterId } = partOrThrow(await seedMember(target, seedOf('', backup)));
     return { clusterId, backup: verified(backup) };
   });
 }

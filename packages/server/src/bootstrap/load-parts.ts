@@ -1,9 +1,9 @@
 import { protobufCodec } from '@quorate/codec-protobuf';
+import { nodeHost } from '@quorate/host/node';
 import { failure } from '@quorate/interface';
 import type { CoreKind, Failure, Host, MessageCodec, Storage, Transport } from '@quorate/interface';
 import type { LinkBounds } from '@quorate/replica';
 import type { TlsOptions } from '@quorate/transport-tcp';
-import { fastestCrc32 } from '../host/fastest-crc32.ts';
 import type { CurveOptions, MemberFlags } from '../flags/member-flags.ts';
 
 type Timing = Pick<MemberFlags, 'heartbeatMs' | 'electionTimeoutMs' | 'lease'>;
@@ -17,11 +17,11 @@ const protocols = {
 
 const transports = {
   tcp: async (options: TransportOptions) =>
-    (await import('@quorate/transport-tcp')).tcpTransport({ ...options, crc32: fastestCrc32() }),
+    (await import('@quorate/transport-tcp')).tcpTransport({ ...options, crc32: nodeHost().crc32 }),
   // ZeroMQ is an optional dependency: its native library is 34 MB and is not built for every platform, and a member that uses TCP
   // must install without it.
   zeromq: async (options: TransportOptions) =>
-    (await import('@quorate/transport-zeromq')).zeromqTransport({ ...options, crc32: fastestCrc32() }),
+    (await import('@quorate/transport-zeromq')).zeromqTransport({ ...options, crc32: nodeHost().crc32 }),
 } as const;
 
 /** The values that `--transport` accepts. */

@@ -1,8 +1,9 @@
 import type { ClusterMember } from './member-flags.ts';
-import type { MemberUrl } from './member-url.ts';
+import type { MemberUrl } from '@quorate/member/assembly';
 import { configProblem } from '../cli/problem.ts';
 import type { Problem } from '../cli/problem.ts';
-import { peerSchemes, readUrls } from './url-flags.ts';
+import { peerSchemes } from '@quorate/member/assembly';
+import { readUrls } from './url-flags.ts';
 
 const flag = '--initial-cluster';
 

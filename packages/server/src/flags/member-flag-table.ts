@@ -1,5 +1,5 @@
 import type { FlagDefinition } from '../cli/flag-table.ts';
-import { defaultHealAfterMs } from '../bootstrap/assemble-member.ts';
+import { defaultHealAfterMs } from '@quorate/member/assembly';
 import type { ServiceDefaults } from '../service/service-definition.ts';
 import { tlsFlags } from './tls-flags.ts';
 

@@ -1,7 +1,10 @@
 import type { LeaseOptions } from '@quorate/interface';
+import type { ClusterMember } from '@quorate/member/assembly';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { FlagValue } from '../cli/flag-table.ts';
 import type { LogLevel } from '../observability/logger.ts';
+
+export type { ClusterMember };
 
 /** The flags of a member, validated and with their defaults filled in. URLs are normalised and have no path. */
 export interface MemberFlags {
@@ -59,12 +62,6 @@ export interface MemberFlags {
   readonly given?: ReadonlySet<string>;
   /** The values of the service's own flags, by name without the leading dashes. */
   readonly extra: ReadonlyMap<string, FlagValue>;
-}
-
-/** One member of `--initial-cluster`. */
-export interface ClusterMember {
-  readonly name: string;
-  readonly peerUrls: readonly string[];
 }
 
 /**

@@ -1,4 +1,4 @@
-import { clusterIdOf } from '../bootstrap/member-ids.ts';
+import { clusterIdOf } from '@quorate/member/assembly';
 import type { GivenFlags } from '../cli/parse-flags.ts';
 import { resolveFlags } from './resolve-flags.ts';
 import type { FlagSchema, ResolvedFlags } from './resolve-flags.ts';

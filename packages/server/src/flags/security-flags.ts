@@ -1,8 +1,8 @@
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { FlagValue } from '../cli/flag-table.ts';
 import type { CurveOptions } from './member-flags.ts';
-import { isLoopback, isSecure } from './member-url.ts';
-import type { MemberUrl } from './member-url.ts';
+import { isLoopback, isSecure } from '@quorate/member/assembly';
+import type { MemberUrl } from '@quorate/member/assembly';
 import { configProblem } from '../cli/problem.ts';
 import type { Problem } from '../cli/problem.ts';
 import { readTlsFlags } from './tls-flags.ts';

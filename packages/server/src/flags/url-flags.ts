@@ -1,5 +1,5 @@
-import { isWildcard, parseMemberUrl } from './member-url.ts';
-import type { MemberUrl } from './member-url.ts';
+import { isWildcard, parseMemberUrl, peerSchemes } from '@quorate/member/assembly';
+import type { MemberUrl } from '@quorate/member/assembly';
 import { configProblem } from '../cli/problem.ts';
 import type { Problem } from '../cli/problem.ts';
 
@@ -46,9 +46,6 @@ export function readListenerUrls(lists: UrlLists, clientSchemes: readonly string
   checkListening(listenerUrls, problems);
   return listenerUrls;
 }
-
-/** The URL schemes of the built-in transports. A custom transport defines its own address format. */
-export const peerSchemes: readonly string[] = ['tcp'];
 
 /** Parses a list of URLs. Errors are added to `problems`. */
 export function readUrls(

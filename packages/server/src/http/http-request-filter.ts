@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import type { HttpRequest, HttpResponse } from './http-messages.ts';
-import { isLoopback } from '../flags/member-url.ts';
+import { isLoopback } from '@quorate/member/assembly';
 
 /** Which host names and origins an HTTP listener accepts. */
 export interface HttpRequestFilterOptions {

@@ -5,7 +5,7 @@ import { createWarningLog, listenFailure, openPorts, resolveWith } from '@quorat
 import type { PortOpener, TcpAddress } from '@quorate/links';
 import { acceptTls, Certificates } from '@quorate/transport-tcp';
 import type { TlsOptions } from '@quorate/transport-tcp';
-import { isSecure } from '../flags/member-url.ts';
+import { isSecure } from '@quorate/member/assembly';
 
 /** The open ports of a service's listener. */
 export interface ListenerPorts<S extends Server = Server> {

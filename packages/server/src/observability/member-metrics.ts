@@ -2,7 +2,7 @@ import { reportedMethods } from '@quorate/interface';
 import { memberName } from '@quorate/replica';
 import type { Replica, ReplicaStatus } from '@quorate/replica';
 import type { MetricLabels, MetricSample } from './metrics.ts';
-import type { NodeHost } from '../host/node-host.ts';
+import type { NodeHost } from '@quorate/host/node';
 import { processMemory } from '../service/process-memory.ts';
 
 /** The journal statistics that only increase. Each is exported as a `_total` counter, and also under its released gauge name. */

@@ -3,10 +3,10 @@ import { at, failure, isFailure } from '@quorate/interface';
 import type { Failure, Identity, StateMachine, Transport } from '@quorate/interface';
 import { createReplica, forceStorage } from '@quorate/replica';
 import type { ReplicaStatus } from '@quorate/replica';
+import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { loadProtocol } from '../bootstrap/load-parts.ts';
-import { newDiskId, newIncarnationId } from '../bootstrap/member-ids.ts';
-import { nodeHost } from '../host/node-host.ts';
-import { readStored, withOpenStorage } from '../bootstrap/stored-member.ts';
+import { newDiskId, newIncarnationId, readStored, withOpenStorage } from '@quorate/member/assembly';
+import { nodeHost } from '@quorate/host/node';
 
 /** What a member would find if it started from a data directory. */
 export interface ExaminedDirectory extends Pick<Identity, 'clusterId' | 'member' | 'name' | 'protocol'> {
@@ -29,7 +29,7 @@ export async function examineDirectory<T>(
   const host = nodeHost();
   const repairs: string[] = [];
   const storage = fileStorage({ directory, disk: overlayDisk(), host, report: (text) => repairs.push(text) });
-  const stored = await readStored(storage);
+  const stored = await readStored(storage, nodeChecks);
   if (isFailure(stored)) return stored;
   if (stored.owner === undefined)
     return failure('E_IDENTITY_MISSING', `${directory} has no readable identity file. Pass the data directory of a member.`, 65);
@@ -68,8 +68,8 @@ export async function examineDirectory<T>(
     transport: { ...noNetwork, start },
     storage,
     ...identity,
-    newDiskId: newDiskId(),
-    newLifeId: newIncarnationId(),
+    newDiskId: newDiskId(host),
+    newLifeId: newIncarnationId(host),
     snapshotCount: 1_000_000_000,
     onEvent: (event) => {
       if (event.type === 'fatal') fatal ??= event.failure;

@@ -4,18 +4,21 @@ import type { CoreKind, Failure, Identity, Storage } from '@quorate/interface';
 import { initialSnapshotMark, seedStorage, versionedDiskId } from '@quorate/replica';
 import type { InitialState } from '@quorate/replica';
 import { loadProtocol, loadStorage } from '../bootstrap/load-parts.ts';
-import { clusterIdOf, genesisOf, newDiskId } from '../bootstrap/member-ids.ts';
-import type { ClusterMember, MemberFlags } from '../flags/member-flags.ts';
-import { nodeHost } from '../host/node-host.ts';
-import { foreignData, isHarmless } from '../bootstrap/foreign-data.ts';
 import {
+  clusterIdOf,
+  genesisOf,
+  newDiskId,
   readStored,
   rememberGenesis,
   setMark,
   unfinishedRestore,
   unsupported,
   withOpenStorage,
-} from '../bootstrap/stored-member.ts';
+} from '@quorate/member/assembly';
+import type { ClusterMember, MemberFlags } from '../flags/member-flags.ts';
+import { nodeHost } from '@quorate/host/node';
+import { nodeChecks } from '../bootstrap/node-checks.ts';
+import { foreignData, isHarmless } from '../bootstrap/foreign-data.ts';
 
 /** The initial state of a new cluster, such as the content of a backup. */
 export interface Seed extends InitialState {
@@ -88,7 +91,7 @@ export async function seedMember({ storage, core, name, token, cluster }: SeedTa
   const genesis = genesisOf(token, cluster);
   const self = genesis.members.find((info) => info.name === name)?.id;
   if (self === undefined) return failure('E_CLUSTER', `--initial-cluster has no member called ${name}. Correct --name.`, 78);
-  const stored = unsupported('a restore', storage) ?? (await readStored(storage));
+  const stored = unsupported('a restore', storage) ?? (await readStored(storage, nodeChecks));
   if (isFailure(stored)) return stored;
   const location = stored.directory ?? 'the storage';
   const taken = failure('E_DATA_DIR', `${location} is not empty, and a restore never overwrites data. Use an empty one.`, 78);
@@ -98,13 +101,14 @@ export async function seedMember({ storage, core, name, token, cluster }: SeedTa
     JSON.stringify([token, seed.fingerprint, protocol, initialSnapshotMark(core, genesis).base.epoch]),
     cluster,
   );
-  const newId = versionedDiskId(newDiskId(), seed.programVersion ?? seed.version);
+  const host = nodeHost();
+  const newId = versionedDiskId(newDiskId(host), seed.programVersion ?? seed.version);
   const expected = { clusterId, member: self, name, protocol, formatVersion, newDiskId: newId, machine: seed.machine };
   // The mark is written before the identity. With only an identity, the storage would start as an empty member of the new
   // cluster.
   const unmarked = await setMark(storage, 'restoring', true);
   if (unmarked !== undefined) return unmarked;
-  const options = { core, genesis, self, seed, crc32: nodeHost().crc32 };
+  const options = { core, genesis, self, seed, crc32: host.crc32 };
   const identity = await withOpenStorage(storage, expected, async ({ diskId }) => {
     // A different disk id means that a concurrent restore initialised this storage first.
     if (diskId !== expected.newDiskId) return taken;

@@ -3,8 +3,9 @@ import { failure, isFailure } from '@quorate/interface';
 import type { Failure, MemberId, Storage, Transport } from '@quorate/interface';
 import { clientLinkBounds, linkBounds, memberName } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaLimits } from '@quorate/replica';
-import { assembleMember } from '../bootstrap/assemble-member.ts';
-import type { AssembledMember } from '../bootstrap/assemble-member.ts';
+import { assembleMember, forceNewCluster, resolveIdentity } from '@quorate/member/assembly';
+import type { AssembledMember, IdentityRequest, MemberIdentity } from '@quorate/member/assembly';
+import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { loadProtocol, loadStorage, loadTransport } from '../bootstrap/load-parts.ts';
 import type { ProtocolParts } from '../bootstrap/load-parts.ts';
 import { tuneHeapHeadroom } from './heap-headroom.ts';
@@ -17,12 +18,9 @@ import { memberSamples, processSamples } from '../observability/member-metrics.t
 import type { MemberFlags } from '../flags/member-flags.ts';
 import { openMetricsListener } from '../observability/metrics-listener.ts';
 import { createMetrics } from '../observability/metrics.ts';
-import { nodeHost } from '../host/node-host.ts';
-import type { NodeHost } from '../host/node-host.ts';
+import { nodeHost } from '@quorate/host/node';
+import type { NodeHost } from '@quorate/host/node';
 import { watchProcess } from './process-events.ts';
-import { resolveIdentity } from '../bootstrap/member-identity.ts';
-import type { MemberIdentity, IdentityRequest } from '../bootstrap/member-identity.ts';
-import { forceNewCluster } from '../bootstrap/force-new-cluster.ts';
 import { notifySystemd } from './notify-systemd.ts';
 import type { ServiceListener, Health, ServiceContext, ServiceDefinition, StateMachineContext } from './service-definition.ts';
 import { waitForHealth } from './wait-for-health.ts';
@@ -124,7 +122,7 @@ class MemberProcess {
     if (isFailure(parts)) return this.fail(parts);
     const network = await this.#loadNetwork();
     if (isFailure(network)) return this.fail(network);
-    const request = identityRequestOf(this.#flags, await this.#loadStorage(), this.#output.logger);
+    const request = identityRequestOf(this.#flags, await this.#loadStorage(), this.#host, this.#output.logger);
     const identity = await this.#resolveIdentity(request, parts);
     if (isFailure(identity)) return this.fail(identity);
     const context = this.#stateContext(identity);
@@ -350,7 +348,7 @@ class MemberProcess {
   }
 }
 
-function identityRequestOf(flags: MemberFlags, storage: Storage, logger: Logger): IdentityRequest {
+function identityRequestOf(flags: MemberFlags, storage: Storage, host: NodeHost, logger: Logger): IdentityRequest {
   const { name, initialAdvertisePeerUrls: peerUrls, initialClusterToken: token, initialCluster: cluster } = flags;
   const forPeers = { listen: [], tls: flags.peerTls, curve: flags.peerCurve, ...linkBounds({}) };
   return {
@@ -359,6 +357,8 @@ function identityRequestOf(flags: MemberFlags, storage: Storage, logger: Logger)
     token,
     cluster,
     storage,
+    host,
+    checks: nodeChecks,
     joinTransport: flags.initialClusterState === 'existing' ? () => loadTransport(flags.transport, forPeers) : undefined,
     report: (text) => logger.warn(text),
   };

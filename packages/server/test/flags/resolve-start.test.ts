@@ -4,10 +4,8 @@ import { join } from 'node:path';
 import { fileStorage, nodeDisk } from '@quorate/storage-file';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { protocolNames, transportNames } from '../../src/bootstrap/load-parts.ts';
-import { clusterIdOf, genesisOf } from '../../src/bootstrap/member-ids.ts';
-import { resolveIdentity } from '../../src/bootstrap/member-identity.ts';
-import { nodeHost } from '../../src/host/node-host.ts';
-import { rememberGenesis, withOpenStorage } from '../../src/bootstrap/stored-member.ts';
+import { clusterIdOf, genesisOf, rememberGenesis, resolveIdentity, withOpenStorage } from '@quorate/member/assembly';
+import { nodeHost } from '@quorate/host/node';
 import { resolveStart } from '../../src/flags/resolve-start.ts';
 import { memberFlagTable } from '../../src/flags/member-flag-table.ts';
 import { parseFlags } from '../../src/cli/parse-flags.ts';
@@ -60,6 +58,7 @@ async function identityOf(argv: readonly string[]) {
     token,
     cluster,
     storage: storageAt(flags.dataDir),
+    host: nodeHost(),
     report: () => undefined,
   });
   if ('failure' in identity) throw new Error(identity.text);

@@ -4,7 +4,7 @@ import { createLogger } from '../../src/observability/logger.ts';
 import { memberFlagTable } from '../../src/flags/member-flag-table.ts';
 import { openMetricsListener } from '../../src/observability/metrics-listener.ts';
 import { createMetrics } from '../../src/observability/metrics.ts';
-import { nodeHost } from '../../src/host/node-host.ts';
+import { nodeHost } from '@quorate/host/node';
 import { parseFlags } from '../../src/cli/parse-flags.ts';
 import { resolveFlags } from '../../src/flags/resolve-flags.ts';
 import type { ServiceContext } from '../../src/service/service-definition.ts';

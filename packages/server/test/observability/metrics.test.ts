@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { processSamples } from '../../src/observability/member-metrics.ts';
 import { createMetrics } from '../../src/observability/metrics.ts';
-import { nodeHost } from '../../src/host/node-host.ts';
+import { nodeHost } from '@quorate/host/node';
 
 test('counters, histograms and readings in the Prometheus text format', () => {
   const metrics = createMetrics();

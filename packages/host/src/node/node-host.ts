@@ -1,0 +1,31 @@
+import { performance } from 'node:perf_hooks';
+import type { Host } from '@quorate/interface';
+import { secureRandom } from '../secure-random.ts';
+import { createTimers } from '../timers.ts';
+import { createTurn } from '../turn.ts';
+import { fastestCrc32 } from './fastest-crc32.ts';
+
+/** The `Host` (clock, timers, random source and checksums) that members and clients use on Node, Bun and Deno. */
+export interface NodeHost extends Host {
+  /** Returns the longest delay of a timer since the last call, in milliseconds, and resets the measurement. */
+  takeWorstLatenessMs(): number;
+}
+
+/**
+ * Creates a host, which all members and clients of a process can share. It keeps the process alive only while a timer is pending.
+ */
+export function nodeHost(): NodeHost {
+  // `setImmediate` marks the end of a turn: it runs after Node has read all sockets that were readable in this iteration of the
+  // event loop.
+  const turn = createTurn((run) => setImmediate(run));
+  const timers = createTimers(() => performance.now());
+  return {
+    monotonicMs: () => performance.now(),
+    wallMs: () => Date.now(),
+    random: secureRandom,
+    endOfTurn: turn,
+    at: timers.at,
+    crc32: fastestCrc32(),
+    takeWorstLatenessMs: timers.takeWorst,
+  };
+}

@@ -1,0 +1,40 @@
+/**
+ * The steps of which `openMember` is made, for packages that assemble members in their own way, as `@quorate/server` and
+ * `@quorate/testing` do. Programs need only `@quorate/member`.
+ *
+ * @packageDocumentation
+ */
+
+// Options.
+export { resolveDefinition, resolveMemberOptions } from './options/member-options.ts';
+export type { Definition, MemberDefaults, ResolvedOptions } from './options/member-options.ts';
+export { clusterOf, urlProblems, urlRulesOf, usage } from './options/member-addresses.ts';
+export type { UrlRules } from './options/member-addresses.ts';
+export { isLoopback, isSecure, isWildcard, parseMemberUrl, peerSchemes } from './options/member-url.ts';
+export type { MemberUrl } from './options/member-url.ts';
+export { splitUrls } from './connect.ts';
+export { inOptionTerms } from './errors/option-terms.ts';
+
+// The state machine of a plain-data state.
+export { decodeReply, encodeCommand, plainMachine, wholeState } from './state/plain-machine.ts';
+export type { PlainMachine } from './state/plain-machine.ts';
+
+// Identity and start.
+export { startMember } from './start-member.ts';
+export type { Platform, StartedMember } from './start-member.ts';
+export type { MachineChecks } from './bootstrap/machine-checks.ts';
+export { assembleMember, defaultHealAfterMs } from './bootstrap/assemble-member.ts';
+export type { AssembledMember } from './bootstrap/assemble-member.ts';
+export { forceNewCluster } from './bootstrap/force-new-cluster.ts';
+export { resolveIdentity } from './bootstrap/member-identity.ts';
+export type { IdentityRequest, MemberIdentity } from './bootstrap/member-identity.ts';
+export { clusterIdOf, genesisOf, memberId, newDiskId, newIncarnationId } from './bootstrap/member-ids.ts';
+export type { ClusterMember } from './bootstrap/member-ids.ts';
+export {
+  readStored,
+  rememberGenesis,
+  setMark,
+  unfinishedRestore,
+  unsupported,
+  withOpenStorage,
+} from './bootstrap/stored-member.ts';

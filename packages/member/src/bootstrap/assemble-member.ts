@@ -1,0 +1,64 @@
+import { runtimeCodec } from '@quorate/codec-protobuf';
+import { fixedTimeout } from '@quorate/failure-detector';
+import type { Failure } from '@quorate/interface';
+import { createReplica } from '@quorate/replica';
+import type { Replica, ReplicaOptions } from '@quorate/replica';
+import { persistIdentity, persistNewIdentity } from './member-identity.ts';
+import type { IdentityRequest, MemberIdentity } from './member-identity.ts';
+import { newDiskId, newIncarnationId } from './member-ids.ts';
+
+/** The default is long enough for a machine to reboot without being replaced. */
+export const defaultHealAfterMs = 300_000;
+
+/** The replica options that the caller of {@link assembleMember} supplies. */
+type MemberParts<M> = Omit<
+  ReplicaOptions<M>,
+  keyof MemberIdentity | 'storage' | 'runtimeCodec' | 'newDiskId' | 'newLifeId' | 'healing'
+>;
+
+/** The flags or options that {@link assembleMember} reads. */
+interface MemberSettings {
+  readonly electionTimeoutMs: number;
+  readonly standbys?: readonly string[];
+  readonly healAfterMs?: number;
+  readonly forceNewCluster?: boolean;
+}
+
+/** A member whose replica is created, but not started yet. */
+export interface AssembledMember {
+  readonly replica: Replica;
+  /** Starts the replica, calls `onStarted` if that succeeds, and stores the member's identity. Resolves with the failure, if any. */
+  start(onStarted?: () => void): Promise<Failure | undefined>;
+}
+
+/** Creates the replica of an embedded member or of a member process, without touching its storage. Throws `E_USAGE` for invalid parts. */
+export function assembleMember<M>(
+  identity: MemberIdentity,
+  request: IdentityRequest,
+  settings: MemberSettings,
+  parts: MemberParts<M>,
+): AssembledMember {
+  const { standbys = [], healAfterMs: afterMs = defaultHealAfterMs, electionTimeoutMs: timeoutMs } = settings;
+  const diskId = newDiskId(parts.host);
+  const replica = createReplica<M>({
+    ...parts,
+    ...identity,
+    storage: request.storage,
+    runtimeCodec,
+    newDiskId: diskId,
+    newLifeId: newIncarnationId(parts.host),
+    // Self-healing uses a fixed timeout, because that strategy wrongly suspects a member least often.
+    ...(standbys.length > 0 && { healing: { standbys, afterMs, detector: fixedTimeout({ timeoutMs }) } }),
+  });
+  return {
+    replica,
+    async start(onStarted) {
+      const failed = await new Promise<Failure | undefined>((resolve) => replica.start(resolve));
+      if (failed === undefined) {
+        onStarted?.();
+        await persistIdentity(request, identity, settings.forceNewCluster);
+      } else await persistNewIdentity(request, identity, diskId);
+      return failed;
+    },
+  };
+}

@@ -1,0 +1,72 @@
+import { failure, isFailure } from '@quorate/interface';
+import type { CoreKind, Failure, StateMachine } from '@quorate/interface';
+import { forceStorage } from '@quorate/replica';
+import { newDiskId, randomHex } from './member-ids.ts';
+import type { MemberIdentity, IdentityRequest } from './member-identity.ts';
+import { readStored, setMark, unsupported, withOpenStorage } from './stored-member.ts';
+
+const warning =
+  'forcing a new cluster with only this member. Writes that only the others held are lost, and writes that were never acknowledged may ' +
+  'appear. Stop the old members first: a majority of them would go on serving clients. Leave --force-new-cluster out at the next start.';
+
+/** The parts of the member that will start after the new cluster is forced. */
+export interface ForcedProgram {
+  readonly core: Pick<CoreKind<never>, 'protocol' | 'formatVersion'>;
+  readonly service: string;
+  readonly stateMachine: StateMachine;
+  /** All URLs at which the member will listen. */
+  readonly listen: readonly string[];
+}
+
+/**
+ * Turns the member in a storage into the only member of a new cluster, keeping every entry in its log. This cannot be undone, so
+ * call it after every other check that can refuse the start.
+ */
+export async function forceNewCluster(
+  identity: MemberIdentity,
+  { storage, report, host, checks }: IdentityRequest,
+  program: ForcedProgram,
+): Promise<MemberIdentity | Failure> {
+  const stored = unsupported('forceNewCluster', storage, 'rememberCluster') ?? (await readStored(storage));
+  if (isFailure(stored)) return stored;
+  if (stored.owner === undefined) return noDataToForce;
+  // A supervisor may restart the member with the same flags after the new cluster has grown. That must not force yet another
+  // cluster.
+  if (stored.marks.includes('forced')) {
+    report(
+      '--force-new-cluster is ignored, because the last start had it too. To force another new cluster, start once without it.',
+    );
+    return identity;
+  }
+  const { core, service, stateMachine, listen } = program;
+  for (const url of listen) {
+    const problem = await checks?.tryToListen?.(url);
+    if (problem !== undefined) return problem;
+  }
+  const wallMs = host.wallMs();
+  const command = stateMachine.recoveryCommand?.({ cause: 'force', wallMs });
+  const clusterId = randomHex(host, 8);
+  const expected = {
+    clusterId: identity.clusterId,
+    member: identity.self,
+    name: identity.name,
+    protocol: core.protocol,
+    formatVersion: core.formatVersion,
+    newDiskId: newDiskId(host),
+    machine: { service, name: stateMachine.name },
+  };
+  const options = { ...identity, clusterId, recovery: command && { ...command, wallMs } };
+  const result = await withOpenStorage(storage, expected, async () => {
+    const problem = await new Promise<Failure | undefined>((resolve) => forceStorage(storage, options, resolve));
+    return problem ?? setMark(storage, 'forced', true);
+  });
+  if (isFailure(result)) return result;
+  report(warning);
+  return { ...identity, clusterId };
+}
+
+const noDataToForce = failure(
+  'E_CLUSTER_STATE',
+  '--force-new-cluster needs the data directory of a surviving member, but this one holds no entries. Correct --data-dir.',
+  78,
+);

@@ -1,0 +1,97 @@
+import { runtimeCodec } from '@quorate/codec-protobuf';
+import { decodeConfig, failure, isFailure, parseFrame } from '@quorate/interface';
+import type { Failure, LinkId, Transport, TransportHandlers } from '@quorate/interface';
+import type { MemberIdentity, IdentityRequest } from './member-identity.ts';
+
+type AssignedIdentity = Pick<MemberIdentity, 'self' | 'clusterId' | 'genesis'>;
+
+/** A request to join. `directory` is the location of the storage, for error messages. */
+type JoinRequest = IdentityRequest & { readonly directory: string | undefined };
+
+/**
+ * How long to keep asking. A new member may be started shortly before it is added to the cluster, or before a host name resolves.
+ */
+const timeoutMs = 5000;
+const retryMs = 200;
+
+/** Asks the running members for the cluster id, and for the member id that was assigned to this member's peer URLs. */
+export async function joinCluster(
+  request: JoinRequest,
+  joinTransport: () => Promise<Transport | Failure>,
+): Promise<AssignedIdentity | Failure> {
+  const others = request.cluster.filter(({ name }) => name !== request.name);
+  if (others.length === 0) return cannotJoin(request, '--initial-cluster names no other member to ask');
+  const transport = await joinTransport();
+  if (isFailure(transport)) return transport;
+  let trouble = 'no answer';
+  let answered: string | undefined;
+  const { host } = request;
+  const timers: { cancel(): void }[] = [];
+  const after = (delayMs: number, run: () => void): void => void timers.push(host.at(host.monotonicMs() + delayMs, run));
+  const result = await new Promise<AssignedIdentity | Failure>((resolve) => {
+    after(timeoutMs, () =>
+      resolve(cannotJoin(request, answered ?? `no member in --initial-cluster could be reached (${trouble})`)),
+    );
+    const frame = (link: LinkId, bytes: Uint8Array): void => {
+      const answer = assignedIdentityIn(bytes, request);
+      if (typeof answer === 'object') return resolve(answer);
+      answered = answer;
+      // A member answers only once per link, so the link is closed to ask again.
+      return after(retryMs, () => transport.closeLink(link, 'asking again'));
+    };
+    const handlers = { ...clientHandlers(request), frame, trouble: (_peer: unknown, text: string) => void (trouble = text) };
+    transport.start(handlers, (problem) => {
+      if (problem === undefined) transport.setPeers(others.map(({ peerUrls }, i) => ({ id: i + 1, urls: peerUrls })));
+      else resolve(failure(problem.code, problem.text, 78));
+    });
+  });
+  await new Promise<void>((resolve) => transport.close(resolve));
+  for (const timer of timers) timer.cancel();
+  return result;
+}
+
+const ignore = (): void => undefined;
+
+function clientHandlers({ name, peerUrls }: IdentityRequest): Omit<TransportHandlers, 'frame' | 'trouble'> {
+  const nobody = { clusterId: '', member: 0, diskId: '', incarnation: 0, protocol: '', minVersion: 1, maxVersion: 1 };
+  return {
+    self: 0,
+    hello: runtimeCodec.encode({ kind: 'hello', role: 'client', ...nobody, presence: { name, peerUrls, configId: 0 } }),
+    admit(bytes) {
+      const hello = runtimeCodec.decode(bytes);
+      if (hello?.kind !== 'hello') return { refuse: 'E_PROTOCOL: no member answers at this address.' };
+      return { peer: hello.member, kind: 'member', incarnation: hello.incarnation };
+    },
+    linkUp: ignore,
+    linkDown: ignore,
+    drained: ignore,
+  };
+}
+
+/**
+ * Extracts this member's identity from a member's reply. Returns a string with the reason if the reply does not allow it to join.
+ */
+function assignedIdentityIn(bytes: Uint8Array, { peerUrls }: IdentityRequest): AssignedIdentity | string {
+  const frame = parseFrame(bytes);
+  const message = frame && runtimeCodec.decode(frame.head);
+  const genesis = frame && decodeConfig(frame.rest);
+  if (message?.kind !== 'members' || genesis === undefined) return 'a member sent a reply that cannot be decoded';
+  const own = genesis.members.find(
+    (info) => info.becomes?.leaves !== true && info.peerUrls.some((url) => peerUrls.includes(url)),
+  );
+  if (own === undefined) return `the cluster has no member at ${peerUrls.join(',')}`;
+  // An empty directory must never take over a voter's id, because the votes and promises that the voter had stored are lost.
+  if (!(genesis.next ?? genesis).learners.includes(own.id) || genesis.voters.includes(own.id))
+    return `member ${own.id.toString(16)} at this address is a voter, which cannot start without its data. If the data is lost, remove the member (etcdctl member remove ID; lock service: DELETE /v1/members/ID), then add it again`;
+  return { self: own.id, clusterId: message.clusterId, genesis };
+}
+
+function cannotJoin({ directory = 'the storage' }: JoinRequest, why: string): Failure {
+  const advice =
+    'Correct --data-dir if the data is elsewhere. To add the member, run etcdctl member add NAME --peer-urls=http://HOST:PORT (lock service: POST /v1/members). A member of a new cluster starts with --initial-cluster-state new';
+  return failure(
+    'E_CLUSTER_STATE',
+    `--initial-cluster-state is "existing", but ${directory} has no member data, and ${why}. ${advice}.`,
+    78,
+  );
+}

@@ -1,0 +1,89 @@
+import { createClient } from '@quorate/client';
+import type { CallOptions, Client, ClientOptions, ReadOptions } from '@quorate/client';
+import { runtimeCodec } from '@quorate/codec-protobuf';
+import { checkCallback, ConsensusError, decodeText } from '@quorate/interface';
+import { closable } from './disposal.ts';
+import type { Closable } from './disposal.ts';
+import type { Execute } from './state/execute.ts';
+import { decodeReply, encodeCommand, wholeState } from './state/plain-machine.ts';
+import type { StateDefinition } from './state/state-definition.ts';
+
+/**
+ * A client for members whose state is plain data. Calls are retried until their deadline, and each command is applied at most
+ * once.
+ */
+export interface StateClient<State, Command, Reply, _Event extends object = object>
+  extends Pick<Client, 'status' | 'close'>, Closable {
+  /** Replicates a command and resolves with what `apply` returned. */
+  execute: Execute<Command, Reply>;
+  /**
+   * Fetches the whole state and resolves with what `look` returns for it. If the state is large, a command that only reads is
+   * cheaper.
+   */
+  read<Result>(look: (state: State) => Result, options?: ReadOptions): Promise<Result>;
+}
+
+/** The options of {@link connect}. Those not listed here are the options of `createClient`, which requires `transport` and `host`. */
+export interface ConnectOptions extends Omit<ClientOptions, 'endpoints' | 'codec'> {
+  /**
+   * If true, commands, requests and replies are bytes. Use it for members that were opened with `stateMachine` instead of
+   * `state`. Default false.
+   */
+  readonly bytes?: boolean;
+}
+
+/**
+ * Creates a client for the members whose `clientTransport` listens at these URLs, given as an array or a comma-separated string.
+ * The client connects in the background, and fails over to the next member if one is unreachable. The option `state` only
+ * supplies the types. Throws `E_USAGE` for an invalid argument.
+ *
+ * @example
+ * ```ts
+ * await using client = connect('tcp://127.0.0.1:8001', { state: counter, transport: tcpTransport({ listen: [] }), host: nodeHost() });
+ * await client.execute({ add: 1 });
+ * console.log(await client.read((state) => state.total));
+ * ```
+ */
+export function connect(urls: string | readonly string[], options: ConnectOptions & { readonly bytes: true }): Client & Closable;
+export function connect<State extends object, Command, Reply, Event extends object>(
+  urls: string | readonly string[],
+  options: ConnectOptions & { readonly state: StateDefinition<State, Command, Reply, Event> },
+): StateClient<State, Command, Reply, Event>;
+export function connect<State = unknown, Command = unknown, Reply = unknown, Event extends object = object>(
+  urls: string | readonly string[],
+  options: ConnectOptions,
+): StateClient<State, Command, Reply, Event>;
+export function connect(urls: string | readonly string[], given?: ConnectOptions & { readonly state?: unknown }): object {
+  const { bytes = false, state: _state, ...options } = given ?? ({} as NonNullable<typeof given>);
+  const client = createClient({ ...options, endpoints: splitUrls(urls), codec: runtimeCodec });
+  return bytes ? closable(client) : stateClientOf(client);
+}
+
+/** Splits a comma-separated list of URLs. */
+export function splitUrls(urls: string | readonly string[]): readonly string[] {
+  return typeof urls === 'string' ? urls.split(',').map((url) => url.trim()) : urls;
+}
+
+function stateClientOf(client: Client): StateClient<unknown, unknown, unknown> {
+  return closable({
+    execute: async (command: unknown, options?: CallOptions) =>
+      asJson(decodeReply, await client.execute(encodeCommand(command), options)),
+    read: async (look, options) => {
+      checkCallback(look, 'look');
+      return look(asJson((bytes) => JSON.parse(decodeText(bytes) ?? ''), await client.read(wholeState, options)));
+    },
+    status: () => client.status(),
+    close: () => client.close(),
+  } satisfies Omit<StateClient<unknown, unknown, unknown>, keyof Closable>);
+}
+
+function asJson(decode: (bytes: Uint8Array) => unknown, answer: Uint8Array): unknown {
+  try {
+    return decode(answer);
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    const text =
+      'the reply is not JSON, so the members were opened with the option "stateMachine", not "state". Pass { bytes: true } to connect().';
+    throw new ConsensusError('E_USAGE', text, 'unknown');
+  }
+}

@@ -1,0 +1,18 @@
+/**
+ * Runs a cluster member ({@link openMember}) or a client ({@link connect}) in any JavaScript runtime, with the protocol, transport,
+ * storage and host that you pass in. `@quorate/server` adds defaults for Node.
+ *
+ * @packageDocumentation
+ */
+
+export { openMember } from './open-member.ts';
+export type { MemberOptions, StateMemberOptions } from './options/member-options.ts';
+export type { StateMember } from './state/state-member.ts';
+export type { Member } from './member.ts';
+export { defineState } from './state/define-state.ts';
+export type { CommandOf, CommandsDefinition, EventOf, Handlers } from './state/define-state.ts';
+export type { Output, StateDefinition } from './state/state-definition.ts';
+export type { Execute, ReplyTo } from './state/execute.ts';
+export { connect } from './connect.ts';
+export type { ConnectOptions, StateClient } from './connect.ts';
+export type { Closable } from './disposal.ts';

@@ -1,0 +1,89 @@
+import { ConsensusError } from '@quorate/interface';
+import type { Transport } from '@quorate/interface';
+import type { ClusterMember } from '../bootstrap/member-ids.ts';
+import { isLoopback, parseMemberUrl, peerSchemes } from './member-url.ts';
+
+/** Which URLs members may have. */
+export interface UrlRules {
+  /** If true, a URL may have a scheme that no built-in transport uses. It is then taken as it is. */
+  readonly allowsOtherSchemes: boolean;
+  /** The security option without which a URL must be on loopback. If it is undefined, any host is allowed. */
+  readonly missingSecurity: string | undefined;
+}
+
+/** Returns the rules for a transport that the caller supplied. */
+export function urlRulesOf(transport: Transport, insecure: boolean): UrlRules {
+  const isProtected = insecure || transport.exposure?.isAuthenticated === true;
+  return {
+    allowsOtherSchemes: true,
+    missingSecurity: isProtected ? undefined : 'a transport that has TLS with trustedCaFile, or CURVE',
+  };
+}
+
+/** Returns all members and the one called `name`, with normalised URLs. Throws `E_USAGE` if that one is missing. */
+export function clusterOf(
+  { name, members }: { readonly name: string; readonly members: Readonly<Record<string, string>> },
+  rules: UrlRules,
+): { readonly cluster: readonly ClusterMember[]; readonly own: ClusterMember } {
+  const cluster = checkedMembers(members, rules);
+  const own = cluster.find((member) => member.name === name);
+  if (own === undefined) throw usage(`the option "members" has no member called ${name}. Add it, or correct the option "name"`);
+  return { cluster, own };
+}
+
+/** Returns the members with normalised URLs. Throws `E_USAGE` if a URL is invalid, or is beyond loopback without protection. */
+export function checkedMembers(members: Readonly<Record<string, string>>, rules: UrlRules): readonly ClusterMember[] {
+  const problems: string[] = [];
+  const result = Object.entries(members).map(([name, url]): ClusterMember => {
+    // A custom transport may have its own form of addresses, and its own rules about access.
+    if (rules.allowsOtherSchemes && hasOtherScheme(url)) return { name, peerUrls: [url] };
+    const parsed = parseMemberUrl(url, peerSchemes);
+    problems.push(...urlProblems(url, name, rules.missingSecurity));
+    return { name, peerUrls: ['bad' in parsed ? url : parsed.href] };
+  });
+  if (new Set(result.map(({ peerUrls }) => peerUrls[0])).size < result.length) problems.push('two members have the same URL');
+  if (problems.length > 0) throw usage(problems.join('; '));
+  return result;
+}
+
+/** Checks one URL. `of` names its owner, and `missingSecurity` is as in {@link UrlRules}. */
+export function urlProblems(url: string, of: string, missingSecurity: string | undefined): string[] {
+  const parsed = parseMemberUrl(url, peerSchemes);
+  if ('bad' in parsed) return [`the URL of ${of}, ${JSON.stringify(url)}, ${parsed.bad}`];
+  return missingSecurity === undefined || isLoopback(parsed)
+    ? []
+    : [`${url} of ${of} is not a loopback address and has no TLS: pass { insecure: true }, or configure ${missingSecurity}`];
+}
+
+/**
+ * Returns a warning if a transport listens beyond loopback without authentication. This is not an error, so that programs written
+ * for earlier versions keep working.
+ */
+export function exposureWarning(option: string, transport: Transport | undefined): string | undefined {
+  const exposure = transport?.exposure;
+  const open = exposure?.isAuthenticated === false ? exposure.listen.filter((url) => !isLocal(url)) : [];
+  if (open.length === 0) return undefined;
+  return (
+    `E_INSECURE: ${option} listens at ${open.join(', ')}, which is not a loopback address, and anyone who can connect can read and write. ` +
+    'Configure TLS with trustedCaFile or CURVE with trustedKeysFile, or pass { insecure: true } to accept the risk.'
+  );
+}
+
+/**
+ * Returns true if only this machine can reach the listener. Unlike a member's URL, a listener's URL may have the port `0` or `*`.
+ */
+function isLocal(url: string): boolean {
+  const parsed = parseMemberUrl(url.replace(/:(?:0|\*)$/u, ':1'), peerSchemes);
+  return 'bad' in parsed ? /^(?:ipc|inproc|unix):/u.test(url) : isLoopback(parsed);
+}
+
+/** Returns true if the URL has a scheme that no built-in transport uses. */
+function hasOtherScheme(url: string): boolean {
+  const scheme = /^([a-z][a-z0-9+.-]*):\/\/./u.exec(url)?.[1];
+  return scheme !== undefined && !peerSchemes.includes(scheme);
+}
+
+/** Creates the error for invalid or contradictory options. */
+export function usage(text: string): ConsensusError {
+  return new ConsensusError('E_USAGE', `${text}.`, 'not-applied');
+}

@@ -1,0 +1,226 @@
+import { ConsensusError, resolveOptions } from '@quorate/interface';
+import type {
+  CoreKind,
+  Failure,
+  MessageCodec,
+  Host,
+  OptionRules,
+  OptionTable,
+  StateMachine,
+  Storage,
+  Transport,
+} from '@quorate/interface';
+import type { ClientGuard, ReplicaEvent, ReplicaLimits } from '@quorate/replica';
+import { plainProblem } from '../state/plain-data.ts';
+import type { StateDefinition } from '../state/state-definition.ts';
+
+/** The options of {@link openMember}.  */
+export interface MemberOptions<M> {
+  /** This member's name: a key of `members`. */
+  readonly name: string;
+  /** The peer URL of every member by name, the same on each member: `{ n1: 'tcp://127.0.0.1:7001', … }`. */
+  readonly members: Readonly<Record<string, string>>;
+  readonly stateMachine: StateMachine;
+  /** The consensus protocol, such as `raft()`. It must be the same on all members, and cannot change for an existing storage. */
+  readonly core: CoreKind<M>;
+  /** The transport between members, which listens for this member. It may define its own URL schemes. */
+  readonly transport: Transport;
+  /** Where the member keeps its data. */
+  readonly storage: Storage;
+  /** The clock, timers and random source, such as `nodeHost()` or `webHost()` of `@quorate/host`. */
+  readonly host: Host;
+  /** Encodes the protocol's messages. Default: the protobuf codec for the protocol of `core`. */
+  readonly codec?: MessageCodec<M>;
+  /** The transport at which clients (`connect`) reach this member. Default: none. */
+  readonly clientTransport?: Transport;
+  /** Authenticates clients and authorises their commands and queries. Default: every client may do everything. */
+  readonly clientGuard?: ClientGuard;
+  /** Distinguishes clusters that have the same members. Default `quorate`. */
+  readonly token?: string;
+  /**
+   * If set, an empty directory joins a running cluster, to which `addMember` must have added this member. If you give a
+   * `transport`, pass a second one here instead of `true`; it is used to ask the running members. Default false: an empty
+   * directory starts a new cluster.
+   */
+  readonly existing?: boolean | Transport;
+  /**
+   * Recovers from the loss of a majority by starting a new one-member cluster with this member's data. Set it for one start
+   * only. Default false.
+   */
+  readonly forceNewCluster?: boolean;
+  /** The names of learners that may replace a dead voter. Default: no self-healing. */
+  readonly standbys?: readonly string[];
+  /** How many milliseconds a voter must be unreachable before a standby replaces it. Default 300 000. */
+  readonly healAfterMs?: number;
+  /**
+   * The number of entries after which a snapshot is due. It is due earlier after 64 MiB of journal, and later if the state is
+   * large. Default 10 000.
+   */
+  readonly snapshotCount?: number;
+  /**
+   * Members compare hashes of their states (`stateMachine.stateHash`) after every this many commands. It must be the same on all
+   * members. Default 0: never.
+   */
+  readonly compareStatesEvery?: number;
+  /** Whether the leader or a quorum confirms linearizable reads. `quorum` requires Multi-Paxos. Default `leader`. */
+  readonly readFrom?: 'leader' | 'quorum';
+  readonly limits?: Partial<ReplicaLimits>;
+  /** Allows listening beyond loopback without TLS, so that anyone who can connect can read and write. Default false. */
+  readonly insecure?: boolean;
+  /** Receives the member's events, such as role changes, snapshots and log lines. */
+  readonly onEvent?: (event: ReplicaEvent) => void;
+  /**
+   * Called when the member has failed; it acknowledges nothing from then on. By default the error is thrown as an uncaught
+   * exception, which ends the process; `E_REMOVED` only emits a process warning.
+   */
+  readonly onFailure?: (failure: Failure) => void;
+}
+
+/** The options of {@link openMember} for a member whose state is plain data (`state`) instead of a state machine. */
+export interface StateMemberOptions<State extends object, Command, Reply, M = never, Event extends object = object> extends Omit<
+  MemberOptions<M>,
+  'stateMachine'
+> {
+  readonly state: StateDefinition<State, Command, Reply, Event>;
+  readonly stateMachine?: undefined;
+}
+
+/** The options that have a default. */
+export interface MemberDefaults {
+  readonly token: string;
+  readonly snapshotCount: number;
+  readonly compareStatesEvery: number;
+  readonly insecure: boolean;
+}
+
+/** The member options with their defaults filled in. */
+export type ResolvedMemberOptions<M> = Omit<MemberOptions<M>, keyof MemberDefaults> & MemberDefaults;
+
+const defaults: MemberDefaults = { token: 'quorate', snapshotCount: 10_000, compareStatesEvery: 0, insecure: false };
+
+function usageError(text: string): ConsensusError {
+  return new ConsensusError('E_USAGE', text, 'not-applied');
+}
+
+/** The rule for an option that must be left out: only one of `state` and `stateMachine` may be given. */
+const isAbsent = { words: 'no value, because the option "state" is set', accepts: () => false };
+
+const isObject = (value: unknown): boolean => typeof value === 'object' && !Array.isArray(value);
+
+const optional = {
+  ...defaults,
+  existing: undefined,
+  forceNewCluster: undefined,
+  standbys: undefined,
+  healAfterMs: undefined,
+  codec: undefined,
+  clientTransport: undefined,
+  clientGuard: undefined,
+  readFrom: undefined,
+  limits: undefined,
+  onEvent: undefined,
+  onFailure: undefined,
+};
+
+const rules = {
+  name: { type: 'string' },
+  members: { words: "an object of names and URLs, such as { n1: 'tcp://127.0.0.1:7001' }", accepts: isObject },
+  core: { having: ['create'] },
+  codec: { having: ['encode', 'decode'] },
+  transport: { having: ['start', 'close'] },
+  storage: { having: ['open', 'close'] },
+  host: { having: ['monotonicMs', 'wallMs', 'random', 'endOfTurn', 'at', 'crc32'] },
+  clientGuard: { type: 'function' },
+  clientTransport: { having: ['start', 'close'] },
+  token: { type: 'string' },
+  existing: {
+    words: 'true, false, or a transport',
+    accepts: (value) => typeof value === 'boolean' || typeof (value as Transport).start === 'function',
+  },
+  forceNewCluster: { oneOf: [true, false] },
+  standbys: {
+    words: 'a list of names',
+    accepts: (value) => Array.isArray(value) && value.every((name) => typeof name === 'string'),
+  },
+  healAfterMs: { wholeFrom: 1 },
+  snapshotCount: { wholeFrom: 1 },
+  compareStatesEvery: { wholeFrom: 0 },
+  readFrom: { oneOf: ['leader', 'quorum'] },
+  // The fields of `limits` are checked where they are used.
+  limits: { words: 'an object', accepts: isObject },
+  insecure: { oneOf: [true, false] },
+  onEvent: { type: 'function' },
+  onFailure: { type: 'function' },
+} satisfies OptionRules<Omit<ResolvedMemberOptions<never>, 'stateMachine'>>['rules'];
+
+const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
+  defaults: { version: 1, upgrade: undefined, prepare: undefined },
+  rules: {
+    name: { words: 'a name', accepts: (value) => typeof value === 'string' && value !== '' },
+    initial: { words: 'an object or a list, such as { total: 0 }', accepts: (value) => typeof value === 'object' },
+    apply: { type: 'function' },
+    version: { wholeFrom: 1 },
+    upgrade: { type: 'function' },
+    prepare: { type: 'function' },
+  },
+  contradictions(state) {
+    const problem = plainProblem(state.initial, 'state');
+    const problems = problem === undefined ? [] : [`${problem.replace('state', 'state.initial')} (only JSON values are allowed)`];
+    for (const name of ['apply', 'upgrade', 'prepare'] as const)
+      if (/Async|Generator/u.test(Object.prototype.toString.call(state[name])))
+        problems.push(`state.${name} must be a synchronous function, but is async`);
+    return problems;
+  },
+};
+
+const stateMachineRule = {
+  words:
+    'an object with the methods apply, query, snapshot and restore; or use the option "state" instead, an object with name, initial and apply',
+  accepts: (value: unknown) =>
+    ['apply', 'query', 'snapshot', 'restore'].every((name) => typeof (value as Record<string, unknown>)[name] === 'function'),
+};
+
+/** A program's replicated state, defined either as plain data or as a state machine. */
+export type Definition =
+  | { readonly state: StateDefinition<object, unknown, unknown>; readonly stateMachine?: undefined }
+  | { readonly state?: undefined; readonly stateMachine: StateMachine };
+
+/** The options of a member of either kind, with their defaults filled in. */
+export type ResolvedOptions<M> = Omit<ResolvedMemberOptions<M>, 'stateMachine'> & Definition;
+
+/** The rules and defaults of a set of options. */
+type AnyRules = OptionRules<Record<string, unknown>>;
+
+/**
+ * Validates the options and fills in defaults. Throws one `E_USAGE` error that lists every problem. A package that builds on this
+ * one passes its further options in `more`.
+ */
+export function resolveMemberOptions<Resolved extends Definition = ResolvedOptions<never>>(
+  given: object,
+  more: AnyRules = { rules: {}, defaults: {} },
+): Resolved {
+  return resolveWith(given, 'openMember', {
+    rules: { ...rules, ...more.rules },
+    defaults: { ...optional, ...more.defaults },
+  }) as Resolved;
+}
+
+/** Validates `state` or `stateMachine`. Other fields are ignored, so that callers can pass a member's complete options. */
+export function resolveDefinition(given: object | undefined, of: string): Definition {
+  const { state, stateMachine } = (given ?? {}) as Partial<Definition>;
+  return resolveWith({ state, stateMachine }, of, { rules: {}, defaults: {} });
+}
+
+function resolveWith(given: Partial<Record<keyof Definition, unknown>> | undefined, of: string, others: AnyRules): Definition {
+  const hasState = (given?.state ?? undefined) !== undefined;
+  const own = hasState
+    ? { state: { options: stateRules }, stateMachine: isAbsent }
+    : { state: isAbsent, stateMachine: stateMachineRule };
+  const table: OptionTable<Record<string, unknown>> = {
+    of,
+    error: usageError,
+    defaults: { ...others.defaults, [hasState ? 'stateMachine' : 'state']: undefined },
+    rules: { ...others.rules, ...own },
+  };
+  return resolveOptions<Record<string, unknown>>(table, given) as Definition;
+}

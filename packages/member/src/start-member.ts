@@ -1,0 +1,131 @@
+import { protobufCodec } from '@quorate/codec-protobuf';
+import { at } from '@quorate/interface';
+import type { MessageCodec, StateMachine } from '@quorate/interface';
+import type { Replica, ReplicaEvent } from '@quorate/replica';
+import { assembleMember } from './bootstrap/assemble-member.ts';
+import type { AssembledMember } from './bootstrap/assemble-member.ts';
+import { forceNewCluster } from './bootstrap/force-new-cluster.ts';
+import type { MachineChecks } from './bootstrap/machine-checks.ts';
+import { resolveIdentity } from './bootstrap/member-identity.ts';
+import type { IdentityRequest } from './bootstrap/member-identity.ts';
+import { emitWarning, orThrow, throwLater } from './errors/failures.ts';
+import { inOptionTerms } from './errors/option-terms.ts';
+import { memberOf } from './member.ts';
+import type { Member } from './member.ts';
+import { checkedMembers, clusterOf, exposureWarning, urlRulesOf, usage } from './options/member-addresses.ts';
+import type { UrlRules } from './options/member-addresses.ts';
+import type { ResolvedOptions } from './options/member-options.ts';
+import { plainMachine } from './state/plain-machine.ts';
+import { stateMemberOf } from './state/state-member.ts';
+import type { StateMember } from './state/state-member.ts';
+
+/** What a package that builds on this one adds to the start of a member. */
+export interface Platform {
+  readonly checks?: MachineChecks;
+  /** Default: the rules for a transport that the caller supplied. */
+  readonly urlRules?: UrlRules;
+  /** Creates a transport that only dials, with which a member that has `existing: true` asks the running members. */
+  readonly joinTransport?: IdentityRequest['joinTransport'];
+  readonly onClosed?: () => void;
+}
+
+/** A member of either kind, and the replica inside it. */
+export interface StartedMember {
+  readonly member: Member | StateMember<object, unknown, unknown>;
+  readonly replica: Replica;
+}
+
+/** Implements `openMember` for options that have been validated. */
+export async function startMember<M>(options: ResolvedOptions<M>, platform: Platform = {}): Promise<StartedMember> {
+  if (options.state === undefined) return startMachine(options, options.stateMachine, platform);
+  const machine = plainMachine(options.state);
+  const { member, replica } = await startMachine({ ...options, onEvent: options.onEvent ?? warnOfErrors }, machine, platform);
+  return { member: stateMemberOf(member, machine), replica };
+}
+
+/**
+ * The default `onEvent` for a plain-data state. Some errors, such as a state that cannot be serialised, are reported only as
+ * events, so this turns them into process warnings.
+ */
+function warnOfErrors(event: ReplicaEvent): void {
+  if (event.type === 'log' && event.level === 'error') emitWarning(event.text);
+}
+
+async function startMachine<M>(
+  options: ResolvedOptions<M>,
+  stateMachine: StateMachine,
+  platform: Platform,
+): Promise<{ readonly member: Member; readonly replica: Replica }> {
+  const { host, core, transport, clientTransport, storage, token, snapshotCount, compareStatesEvery, limits } = options;
+  const { checks, urlRules = urlRulesOf(transport, options.insecure), onClosed = () => undefined } = platform;
+  const { cluster, own } = clusterOf(options, urlRules);
+  const codec = codecOf(options);
+  const onEvent = eventHandlerOf(options);
+  const report = (text: string): void => onEvent({ type: 'log', level: 'warn', text, peer: undefined });
+  const request = { ...own, token, cluster, storage, host, checks, joinTransport: joinTransportOf(options, platform), report };
+  for (const option of options.insecure ? [] : (['transport', 'clientTransport'] as const)) {
+    const warning = exposureWarning(option, options[option]);
+    if (warning === undefined) continue;
+    report(warning);
+    emitWarning(warning);
+  }
+  let identity = orThrow(await resolveIdentity(request));
+  const settings = { ...options, electionTimeoutMs: core.electionTimeoutMs ?? 1000 };
+  const assemble = (): AssembledMember =>
+    assembleMember<M>(identity, request, settings, {
+      host,
+      core,
+      codec,
+      transport,
+      ...(clientTransport === undefined ? {} : { clientTransport }),
+      clientGuard: options.clientGuard,
+      stateMachine,
+      snapshotCount,
+      compareStatesEvery,
+      readFrom: options.readFrom ?? 'leader',
+      ...(limits === undefined ? {} : { limits }),
+      onEvent,
+    });
+  // The replica is created before a new cluster is forced, because creating it validates the remaining options and forcing cannot
+  // be undone.
+  let assembled = assemble();
+  if (options.forceNewCluster === true) {
+    const listen = [transport, clientTransport].flatMap((one) => one?.exposure?.listen ?? []);
+    identity = orThrow(await forceNewCluster(identity, request, { core, service: '', stateMachine, listen }));
+    assembled = assemble();
+  }
+  orThrow(await assembled.start());
+  const { replica } = assembled;
+  const urlOf = (url: string): string => at(at(checkedMembers({ 'the member': url }, urlRules), 0).peerUrls, 0);
+  return { member: memberOf(replica, host, urlOf, onClosed), replica };
+}
+
+function codecOf<M>({ core, codec }: ResolvedOptions<M>): MessageCodec<M> {
+  const found = codec ?? protobufCodec(core.protocol);
+  if (found === undefined)
+    throw usage(`there is no built-in codec for the protocol ${core.protocol}. Pass one as the option "codec"`);
+  return found;
+}
+
+/** Returns the function that passes the replica's events to `onEvent` and `onFailure`, with advice that names options. */
+function eventHandlerOf<M>({ host, onEvent, onFailure }: ResolvedOptions<M>): (event: ReplicaEvent) => void {
+  return (event) => {
+    if (event.type !== 'fatal') {
+      onEvent?.(event.type === 'log' ? { ...event, text: inOptionTerms(event.text) } : event);
+      return;
+    }
+    const failure = { ...event.failure, text: inOptionTerms(event.failure.text) };
+    onEvent?.({ ...event, failure });
+    if (onFailure === undefined) throwLater(host, failure);
+    else onFailure(failure);
+  };
+}
+
+function joinTransportOf<M>({ existing = false }: ResolvedOptions<M>, platform: Platform): IdentityRequest['joinTransport'] {
+  if (typeof existing === 'object') return () => Promise.resolve(existing);
+  if (existing && platform.joinTransport === undefined)
+    throw usage(
+      'a transport can be started only once: to join with a custom transport, pass a second one as the option "existing"',
+    );
+  return existing ? platform.joinTransport : undefined;
+}

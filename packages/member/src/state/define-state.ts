@@ -1,0 +1,88 @@
+import { argumentError } from '@quorate/interface';
+import type { Stamp } from '@quorate/interface';
+import type { Output, StateDefinition } from './state-definition.ts';
+
+/** The functions that apply commands, by the commands' `type`. The rules for `StateDefinition.apply` hold for each. */
+export type Handlers<State> = Readonly<Record<string, (state: State, command: never, stamp: Stamp, out: Output) => unknown>>;
+
+type Handler = (...given: never) => unknown;
+
+/** The fields of a command, from its handler's second parameter. A handler without that parameter takes none. */
+type Fields<Parameter> = [Parameter] extends [undefined] ? unknown : Parameter;
+
+/**
+ * The commands of a set of handlers. The field `~reply` exists only in the type, where it tells `execute` what the command
+ * returns.
+ */
+export type CommandOf<H extends Readonly<Record<string, Handler>>> = {
+  [Type in keyof H & string]: { readonly type: Type; readonly '~reply'?: readonly [ReturnType<H[Type]>] } & Fields<
+    Parameters<H[Type]>[1]
+  >;
+}[keyof H & string];
+
+/** The events of a set of handlers, from their `Output` parameters. */
+export type EventOf<H extends Readonly<Record<string, Handler>>> = {
+  [Type in keyof H]: Parameters<H[Type]>[3] extends Output<infer Event> ? Event : never;
+}[keyof H];
+
+/** The argument of {@link defineState}: a `StateDefinition` with one function for each type of command instead of `apply`. */
+export interface CommandsDefinition<State extends object, H extends Handlers<State>> extends Omit<
+  StateDefinition<State, NoInfer<CommandOf<H>>, unknown>,
+  'apply'
+> {
+  readonly commands: H;
+}
+
+/**
+ * Defines a state whose commands are objects with a `type`, each with its own fields and reply. `execute` then checks the fields
+ * and returns the reply's type. A command of an unknown type is refused before it is replicated, with `E_STATE_MACHINE` and the
+ * outcome `not-applied`. Throws `E_USAGE` if `commands` is not an object of functions.
+ *
+ * @example
+ * ```ts
+ * const stack = defineState({
+ *   name: 'stack',
+ *   initial: { items: [] as string[] },
+ *   commands: {
+ *     push: (state, { item }: { item: string }) => state.items.push(item),
+ *     pop: (state) => state.items.pop(),
+ *   },
+ * });
+ * const size = await member.execute({ type: 'push', item: 'a' }); // a number
+ * ```
+ */
+export function defineState<State extends object, H extends Handlers<State>>(
+  definition: CommandsDefinition<State, H>,
+): StateDefinition<State, CommandOf<H>, ReturnType<H[keyof H]>, EventOf<H>> {
+  const handlers = handlersOf<State>(definition);
+  const handlerOf = (command: unknown): Handlers<State>[string] => {
+    const type = (command as { readonly type?: unknown } | null)?.type;
+    const handler = handlers.get(type);
+    if (handler !== undefined) return handler;
+    throw new TypeError(`the command's type is ${JSON.stringify(type)} (allowed: ${[...handlers.keys()].join(', ')})`);
+  };
+  const { commands: _commands, ...others } = definition;
+  return {
+    ...others,
+    prepare(command) {
+      handlerOf(command);
+      return definition.prepare === undefined ? command : definition.prepare(command);
+    },
+    apply: (state, command, stamp, out) =>
+      handlerOf(command)(state, command as never, stamp, out as Output) as ReturnType<H[keyof H]>,
+  };
+}
+
+/** Checks the handlers. They are kept in a map, so that a command's type cannot name an inherited property such as `constructor`. */
+function handlersOf<State>(given: { readonly commands?: unknown } | undefined): ReadonlyMap<unknown, Handlers<State>[string]> {
+  const commands = given?.commands;
+  const entries: [string, unknown][] = typeof commands === 'object' && commands !== null ? Object.entries(commands) : [];
+  if (entries.length === 0)
+    throw argumentError('defineState needs "commands", an object with one function for each type of command.');
+  if (given !== undefined && 'apply' in given)
+    throw argumentError('defineState takes "commands" instead of "apply". Remove one, and use a state with "apply" directly.');
+  for (const [type, handler] of entries)
+    if (Object.prototype.toString.call(handler) !== '[object Function]')
+      throw argumentError(`defineState: commands.${type} must be a synchronous function.`);
+  return new Map(entries as [string, Handlers<State>[string]][]);
+}

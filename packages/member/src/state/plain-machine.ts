@@ -1,0 +1,171 @@
+import { argumentError, ConsensusError, crc32, decodeText, encodeText } from '@quorate/interface';
+import type { AnswerReader, ApplySink, SnapshotReader, StateMachine } from '@quorate/interface';
+import { plainProblem } from './plain-data.ts';
+import type { PlainKind } from './plain-data.ts';
+import type { Output, StateDefinition } from './state-definition.ts';
+
+/** The state machine for a {@link StateDefinition}. `state()` returns the live state, which callers must not change. */
+export interface PlainMachine<State> extends StateMachine {
+  state(): State;
+}
+
+/** The read request that fetches the whole state. Any other request gets an empty reply, and serves only as a read barrier. */
+export const wholeState: Uint8Array = encodeText('state');
+
+/** Creates a state machine that keeps its state as an object, and writes it as JSON for snapshots. */
+export function plainMachine<State extends object, Command, Reply, Event extends object = object>(
+  definition: StateDefinition<State, Command, Reply, Event>,
+): PlainMachine<State> {
+  const initial = JSON.stringify(definition.initial);
+  let state = JSON.parse(initial) as State;
+  let stateVersion = 1;
+  let commands = 0;
+  let sink: ApplySink | undefined;
+  const output: Output = { emit: (event) => sink?.emit(copyOfAnswer(event)) };
+
+  const text = (): Uint8Array => {
+    const problem = plainProblem(state, 'state');
+    if (problem !== undefined) throw new TypeError(`${problem}. ${advice('state')}`);
+    return encodeText(JSON.stringify(state));
+  };
+
+  const upgrade = (version: number): void => {
+    while (stateVersion < version) definition.upgrade?.(state, ++stateVersion);
+  };
+
+  /** Wraps the reply for the caller, or returns an error if the reply or the state is not plain data. */
+  const answerOf = (reply: unknown): Answer => {
+    const problem = plainProblem(reply, 'answer');
+    if (problem !== undefined) return { error: `The command took effect, but its ${problem}. ${advice('answer')}` };
+    // The state is checked after commands 1, 2, 4, 8 and so on. A state that cannot be serialised usually shows that early, while
+    // it is small and cheap to check.
+    const unfit = isPowerOfTwo(commands) ? plainProblem(state, 'state') : undefined;
+    return unfit === undefined ? { reply } : { error: `After this command ${unfit}. ${advice('state')}` };
+  };
+
+  return {
+    name: nameOf(definition.name, initial),
+    version: definition.version ?? 1,
+    state: () => state,
+    ...preparing(definition),
+    apply(command, stamp, out) {
+      upgrade(stamp.version ?? 1);
+      commands += 1;
+      sink = out;
+      let answer: Answer;
+      try {
+        const reply: unknown = definition.apply(state, JSON.parse(decodeText(command) ?? '') as Command, stamp, output);
+        // The promise is passed on so that the replica detects it and stops this member: changes after an `await` would happen at
+        // a different moment on each member.
+        if (isPromise(reply)) return reply as void;
+        answer = out.awaited ? answerOf(reply) : {};
+      } catch (error) {
+        // A stack overflow depends on this member's stack depth, so catching it would let states diverge.
+        if (error instanceof RangeError && error.message.includes('call stack')) throw error;
+        answer = { error: `apply of ${definition.name} threw ${textOf(error)}` };
+      }
+      if (out.awaited) out.reply(encodeText(JSON.stringify(answer)));
+    },
+    query: (request) => (isWholeState(request) ? text() : new Uint8Array(0)),
+    read: (request) => (isWholeState(request) ? chunkReader(text()) : new Uint8Array(0)),
+    stateHash: () => crc32(text(), 0),
+    snapshot: () => ({ ...chunkReader(text()), version: stateVersion }),
+    restore(version = 1) {
+      const decoder = new TextDecoder();
+      let read = '';
+      return {
+        write: (chunk) => void (read += decoder.decode(chunk, { stream: true })),
+        finish: () => {
+          state = JSON.parse(read) as State;
+          stateVersion = version;
+        },
+      };
+    },
+  };
+}
+
+function preparing<Command>(
+  definition: Pick<StateDefinition<object, Command, unknown>, 'prepare'>,
+): Pick<StateMachine, 'prepare'> {
+  if (definition.prepare === undefined) return {};
+  return { prepare: (command) => encodeCommand(definition.prepare?.(JSON.parse(decodeText(command) ?? '') as Command)) };
+}
+
+interface Answer {
+  readonly reply?: unknown;
+  readonly error?: string;
+}
+
+/** Encodes a command as JSON. Throws `E_USAGE` if it is not plain data. */
+export function encodeCommand(command: unknown): Uint8Array {
+  return encodeText(jsonOf(command, 'command'));
+}
+
+/** Decodes the reply to a command. Throws `E_STATE_MACHINE` if `apply` threw. */
+export function decodeReply(bytes: Uint8Array): unknown {
+  const { reply, error } = JSON.parse(decodeText(bytes) ?? '') as Answer;
+  if (error !== undefined) throw new ConsensusError('E_STATE_MACHINE', error, 'unknown');
+  return reply;
+}
+
+/** Copies the result of a read, so that the caller owns it. */
+export function copyOfAnswer<Result>(result: Result): Result {
+  return typeof result === 'object' || typeof result === 'function' ? (JSON.parse(jsonOf(result, 'answer')) as Result) : result;
+}
+
+function jsonOf(value: unknown, kind: PlainKind): string {
+  const problem = plainProblem(value, kind);
+  if (problem !== undefined) throw argumentError(`${problem}. ${advice(kind)}`);
+  return JSON.stringify(value);
+}
+
+function advice(kind: PlainKind): string {
+  const holds = {
+    command: 'A command may contain',
+    answer: 'A reply may contain',
+    state: 'A snapshot may contain each object only once, and',
+  }[kind];
+  return `${holds} only JSON values: objects, arrays, strings, finite numbers, booleans and null. Omit undefined values.`;
+}
+
+/**
+ * Builds the state machine's name, which includes the initial state. Members with different initial states would diverge, and so
+ * would a member that replays its log after the initial state was edited. With different names, such data is refused like that of
+ * any other state machine.
+ */
+function nameOf(name: string, initial: string): string {
+  const shown = initial.length <= 100 ? initial : `${initial.slice(0, 80)}… (CRC-32 ${crc32(encodeText(initial), 0)})`;
+  return `${name} from ${shown}`;
+}
+
+function chunkReader(text: Uint8Array): SnapshotReader & AnswerReader {
+  let rest = text;
+  return {
+    bytes: text.length,
+    next(maxBytes) {
+      const chunk = rest.subarray(0, maxBytes);
+      rest = rest.subarray(chunk.length);
+      return chunk.length === 0 ? undefined : chunk;
+    },
+    close: () => undefined,
+  };
+}
+
+function isWholeState(request: Uint8Array): boolean {
+  return decodeText(request) === 'state';
+}
+
+function isPowerOfTwo(count: number): boolean {
+  return (count & (count - 1)) === 0;
+}
+
+function isPromise(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && 'then' in value && typeof value.then === 'function';
+}
+
+/** Formats an error with its source location, because the caller may have no access to the member's log. */
+function textOf(error: unknown): string {
+  if (!(error instanceof Error)) return `${String(error)}.`;
+  const location = /([^\s/\\(]+:\d+):\d+\)?$/mu.exec(error.stack?.slice(error.stack.indexOf('\n    at ')) ?? '')?.[1];
+  return `${error.name}: ${error.message.replace(/\.$/u, '')}${location === undefined ? '' : ` (${location})`}.`;
+}

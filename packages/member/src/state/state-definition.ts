@@ -1,0 +1,40 @@
+import type { Stamp } from '@quorate/interface';
+
+/**
+ * Defines a replicated state of plain data: objects, arrays, strings, numbers, booleans and null. The definition must be the same
+ * on all members.
+ */
+export interface StateDefinition<State extends object, Command, Reply, Event extends object = object> {
+  readonly name: string;
+  /**
+   * The state before the first command. Like `name`, it identifies the data: a directory or peer with a different initial state
+   * is refused (`E_SERVICE`). To change the shape of an existing state, use `upgrade`.
+   */
+  readonly initial: State;
+  /**
+   * Changes the state and returns the reply. It must not use clocks, random numbers or I/O: `stamp` has the cluster's time. If it throws,
+   * the caller gets the error, but changes made before the throw remain: check first, then change.
+   */
+  apply(state: State, command: Command, stamp: Stamp, out: Output<Event>): Reply;
+  /**
+   * Validates a command on the leader, and returns the command to replicate instead. It must be pure. If it throws, nothing is
+   * replicated, and the caller's error has the outcome `not-applied`.
+   */
+  prepare?(command: Command): Command;
+  /**
+   * The version of `apply`. Raise it with each change of what commands do. Default 1. `stamp.version` is the highest version that all
+   * members have.
+   */
+  readonly version?: number;
+  /**
+   * Migrates the state in place from `version - 1` to `version`. It runs once, before the first command after all members have
+   * that version.
+   */
+  upgrade?(state: State, version: number): void;
+}
+
+/** The last argument of `apply`. Annotate it, as in `out: Output<JobEvent>`, to give the state's events a type. */
+export interface Output<Event extends object = object> {
+  /** Sends an event, which must be plain data, to the listeners of each member. Call it only while the command is applied. */
+  readonly emit: (event: Event) => void;
+}
