@@ -108,7 +108,9 @@ test('E_PROTOCOL: the protocol that wrote the directory, or another directory', 
 test('E_CLUSTER_STATE: a new cluster is forced from the corrected directory', async () => {
   const { count, spare } = await alone();
   await count();
-  await expect(count({ forceNewCluster: true, directory: spare })).rejects.toThrow(/^E_CLUSTER_STATE: .*Correct --data-dir/u);
+  await expect(count({ forceNewCluster: true, directory: spare })).rejects.toThrow(
+    /^E_CLUSTER_STATE: .*Correct the option "directory"/u,
+  );
   expect(await count({ forceNewCluster: true })).toBe(2);
 });
 
@@ -154,10 +156,10 @@ test('a joiner corrects a directory that cannot be written, and a name that is t
   const joiner = { name: 'n2', members: { n1, n2: otherUrl }, existing: true, directory: spare };
   writeFileSync(`${spare}.file`, '');
   await expect(count({ ...joiner, directory: `${spare}.file` })).rejects.toThrow(
-    /^E_DATA_DIR: .*cannot be written.*Correct --data-dir/u,
+    /^E_DATA_DIR: .*cannot be written.*Correct the option "directory"/u,
   );
   await expect(count({ ...joiner, name: 'n1', members: { first: n1, n1: otherUrl } })).rejects.toThrow(
-    /^E_MEMBER_ID: .*choose another --name/u,
+    /^E_MEMBER_ID: .*choose another "name"/u,
   );
   expect(await count(joiner)).toBe(1);
 });
@@ -205,7 +207,9 @@ test('E_VERSION: the version that wrote the directory still opens it', async () 
 
 test('E_CLUSTER_STATE: a member of a new cluster starts as new, an existing one with its directory', async () => {
   const { count } = await alone();
-  await expect(count({ existing: true })).rejects.toThrow(/^E_CLUSTER_STATE: .*Correct --data-dir.*--initial-cluster-state new/u);
+  await expect(count({ existing: true })).rejects.toThrow(
+    /^E_CLUSTER_STATE: .*Correct the option "directory".*without the option "existing"/u,
+  );
   expect([await count(), await count({ existing: true })]).toEqual([1, 2]);
 });
 

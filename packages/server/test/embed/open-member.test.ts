@@ -123,7 +123,7 @@ test('a directory of another state machine is refused, and stays as it was', { t
       'data of the state machine register, but this program runs the state machine other',
     ) as unknown,
   });
-  await expect(refused).rejects.toThrow(/Give this program its own --data-dir, or start the other program on this one/u);
+  await expect(refused).rejects.toThrow(/Give this program its own "directory", or start the other program on this one/u);
   const apart = await openMember({
     ...options,
     directory: join(directory, 'apart'),

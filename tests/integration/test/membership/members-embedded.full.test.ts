@@ -215,7 +215,7 @@ test('a directory opens as a single-member cluster only when forced, and a flag 
   const { three, open, url, joiner } = await cluster(raft(times));
   await three.close();
   const alone = { name: 'x', members: { x: url(6) } };
-  await expect(open(3, alone)).rejects.toThrow(/E_MEMBER_ID.*--force-new-cluster/u);
+  await expect(open(3, alone)).rejects.toThrow(/E_MEMBER_ID.*the option "forceNewCluster"/u);
   const forced = await open(3, { ...alone, forceNewCluster: true });
   expect(await forced.execute('add')).toBe(4);
   await forced.addMember(joiner(4));
