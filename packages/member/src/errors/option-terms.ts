@@ -1,3 +1,6 @@
+/** Matches a flag as a word of its own, so that a path which contains its text is left alone. */
+const flag = (name: string): RegExp => new RegExp(`(?<![\\w/-])--${name}\\b`, 'gu');
+
 /**
  * What an operator does on the command line, and what a program does instead. Longer phrases come first. The replica and the
  * storages advise operators, and some of their texts arrive from other members, so the texts are translated here.
@@ -20,11 +23,12 @@ const terms: readonly (readonly [commandLine: string | RegExp, program: string])
   [/,? or use --transport tcp|Use --transport tcp\./gu, ''],
   ['in the flags', 'in the options'],
   [/\b(Correct|in|pass) (?=--[a-z])/gu, '$1 the option '],
-  ['--initial-cluster-token', '"token"'],
-  ['--initial-cluster', '"members"'],
-  ['--force-new-cluster', '"forceNewCluster"'],
-  ['--data-dir', '"directory"'],
-  [/--name\b/gu, '"name"'],
+  [flag('initial-cluster-token'), '"token"'],
+  [flag('initial-cluster'), '"members"'],
+  [flag('force-new-cluster'), '"forceNewCluster"'],
+  [flag('data-dir'), '"directory"'],
+  [flag('protocol'), '"core"'],
+  [flag('name'), '"name"'],
 ];
 
 /** Rewrites the advice in an error or log line for a program that embeds a member, which has options instead of flags. */

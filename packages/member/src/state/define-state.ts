@@ -7,6 +7,9 @@ export type Handlers<State> = Readonly<Record<string, (state: State, command: ne
 
 type Handler = (...given: never) => unknown;
 
+/** Unlike `ReturnType`, this also works for a handler whose unused command has the type `never`. */
+type ResultOf<F> = F extends (...given: never) => infer Result ? Result : never;
+
 /** The fields of a command, from its handler's second parameter. A handler without that parameter takes none. */
 type Fields<Parameter> = [Parameter] extends [undefined] ? unknown : Parameter;
 
@@ -15,7 +18,7 @@ type Fields<Parameter> = [Parameter] extends [undefined] ? unknown : Parameter;
  * returns.
  */
 export type CommandOf<H extends Readonly<Record<string, Handler>>> = {
-  [Type in keyof H & string]: { readonly type: Type; readonly '~reply'?: readonly [ReturnType<H[Type]>] } & Fields<
+  [Type in keyof H & string]: { readonly type: Type; readonly '~reply'?: readonly [ResultOf<H[Type]>] } & Fields<
     Parameters<H[Type]>[1]
   >;
 }[keyof H & string];
@@ -53,7 +56,7 @@ export interface CommandsDefinition<State extends object, H extends Handlers<Sta
  */
 export function defineState<State extends object, H extends Handlers<State>>(
   definition: CommandsDefinition<State, H>,
-): StateDefinition<State, CommandOf<H>, ReturnType<H[keyof H]>, EventOf<H>> {
+): StateDefinition<State, CommandOf<H>, ResultOf<H[keyof H]>, EventOf<H>> {
   const handlers = handlersOf<State>(definition);
   const handlerOf = (command: unknown): Handlers<State>[string] => {
     const type = (command as { readonly type?: unknown } | null)?.type;
@@ -69,7 +72,7 @@ export function defineState<State extends object, H extends Handlers<State>>(
       return definition.prepare === undefined ? command : definition.prepare(command);
     },
     apply: (state, command, stamp, out) =>
-      handlerOf(command)(state, command as never, stamp, out as Output) as ReturnType<H[keyof H]>,
+      handlerOf(command)(state, command as never, stamp, out as Output) as ResultOf<H[keyof H]>,
   };
 }
 
