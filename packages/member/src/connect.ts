@@ -1,7 +1,10 @@
-import { createClient } from '@quorate/client';
+import { createClient, defaultClientOptions } from '@quorate/client';
 import type { CallOptions, Client, ClientOptions, ReadOptions } from '@quorate/client';
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { checkCallback, ConsensusError, decodeText } from '@quorate/interface';
+import type { LoggedEvent, StopSignalOptions } from './changes/change-stream.ts';
+import { ClientChanges } from './changes/client-changes.ts';
+import { watchState } from './changes/watch.ts';
 import { closable } from './disposal.ts';
 import type { Closable } from './disposal.ts';
 import type { Execute } from './state/execute.ts';
@@ -12,7 +15,7 @@ import type { StateDefinition } from './state/state-definition.ts';
  * A client for members whose state is plain data. Calls are retried until their deadline, and each command is applied at most
  * once.
  */
-export interface StateClient<State, Command, Reply, _Event extends object = object>
+export interface StateClient<State, Command, Reply, Event extends object = object>
   extends Pick<Client, 'status' | 'close'>, Closable {
   /** Replicates a command and resolves with what `apply` returned. */
   execute: Execute<Command, Reply>;
@@ -21,6 +24,19 @@ export interface StateClient<State, Command, Reply, _Event extends object = obje
    * cheaper.
    */
   read<Result>(look: (state: State) => Result, options?: ReadOptions): Promise<Result>;
+  /**
+   * Iterates over what `selector` returns for the state: first for the current state, as a linearizable read sees it, and then each
+   * time the result differs. A slow consumer gets only the latest value. The iteration ends with `break`, the signal or `close`, and
+   * throws what the selector throws. The first value fails as `read` does; after it, the iteration outlasts failovers and outages.
+   * Each change of the state fetches the whole state, once for all watchers of this client.
+   */
+  watch<Value>(selector: (state: State) => Value, options?: StopSignalOptions): AsyncIterableIterator<Value>;
+  /**
+   * Iterates over the events that `apply` emits from now on, in log order and each once, also across a failover. Later calls of this
+   * client wait until the iteration has begun, which fails as `read` does. It ends with `break`, the signal or `close`, and throws
+   * `E_COMPACTED` instead of skipping events that the member no longer has. Members of older releases cause `E_VERSION`.
+   */
+  events(options?: StopSignalOptions): AsyncIterableIterator<LoggedEvent<Event>>;
 }
 
 /** The options of {@link connect}. Those not listed here are the options of `createClient`, which requires `transport` and `host`. */
@@ -56,7 +72,7 @@ export function connect<State = unknown, Command = unknown, Reply = unknown, Eve
 export function connect(urls: string | readonly string[], given?: ConnectOptions & { readonly state?: unknown }): object {
   const { bytes = false, state: _state, ...options } = given ?? ({} as NonNullable<typeof given>);
   const client = createClient({ ...options, endpoints: splitUrls(urls), codec: runtimeCodec });
-  return bytes ? closable(client) : stateClientOf(client);
+  return bytes ? closable(client) : stateClientOf(client, options);
 }
 
 /** Splits a comma-separated list of URLs. */
@@ -64,17 +80,27 @@ export function splitUrls(urls: string | readonly string[]): readonly string[] {
   return typeof urls === 'string' ? urls.split(',').map((url) => url.trim()) : urls;
 }
 
-function stateClientOf(client: Client): StateClient<unknown, unknown, unknown> {
+function stateClientOf(client: Client, { host: clock, stallMs }: ConnectOptions): StateClient<unknown, unknown, unknown> {
+  const changes = new ClientChanges(client, { clock, stallMs: stallMs ?? defaultClientOptions.stallMs, decodeState });
   return closable({
     execute: async (command: unknown, options?: CallOptions) =>
       asJson(decodeReply, await client.execute(encodeCommand(command), options)),
     read: async (look, options) => {
       checkCallback(look, 'look');
-      return look(asJson((bytes) => JSON.parse(decodeText(bytes) ?? ''), await client.read(wholeState, options)));
+      return look(decodeState(await client.read(wholeState, options)));
     },
+    watch: (selector, options) => watchState(selector, options, changes),
+    events: (options) => changes.events(options),
     status: () => client.status(),
-    close: () => client.close(),
+    close: () => {
+      changes.isClosed = true;
+      return client.close();
+    },
   } satisfies Omit<StateClient<unknown, unknown, unknown>, keyof Closable>);
+}
+
+function decodeState(answer: Uint8Array): object {
+  return asJson((bytes) => JSON.parse(decodeText(bytes) ?? ''), answer) as object;
 }
 
 function asJson(decode: (bytes: Uint8Array) => unknown, answer: Uint8Array): unknown {

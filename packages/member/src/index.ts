@@ -13,6 +13,8 @@ export { defineState } from './state/define-state.ts';
 export type { CommandOf, CommandsDefinition, EventOf, Handlers } from './state/define-state.ts';
 export type { Output, StateDefinition } from './state/state-definition.ts';
 export type { Execute, ReplyTo } from './state/execute.ts';
+export type { LoggedEvent, StopSignalOptions } from './changes/change-stream.ts';
+export type { Leadership } from './leader-task/while-leader.ts';
 export { connect } from './connect.ts';
 export type { ConnectOptions, StateClient } from './connect.ts';
 export type { Closable } from './disposal.ts';

@@ -1,12 +1,34 @@
 import type { Host } from '@quorate/interface';
 import { memberCalls } from '@quorate/replica';
 import type { CallOptions, MemberCalls, Replica } from '@quorate/replica';
+import type { LoggedEvent, StopSignalOptions } from './changes/change-stream.ts';
+import type { Observers } from './changes/observe-replica.ts';
 import { closable } from './disposal.ts';
 import type { Closable } from './disposal.ts';
 import { errorOf } from './errors/failures.ts';
+import type { Leadership } from './leader-task/while-leader.ts';
 
 /** A running member with a state machine. It offers a replica's `execute`, `read`, `subscribe` and `status`, the membership calls and `close`. */
-export interface Member extends Omit<Replica, 'start' | 'stop'>, MemberCalls, Closable {
+export interface Member extends Omit<Replica, 'start' | 'stop' | 'hooks'>, MemberCalls, Closable {
+  /**
+   * Iterates over copies of the events that `apply` emits from now on, in log order. History that the member replays after its start
+   * is left out. The iteration ends with `break`, the signal or `close`. It throws `E_COMPACTED` instead of skipping events: if the
+   * consumer falls about 16 MiB behind, or the member catches up from a snapshot.
+   */
+  events(options?: StopSignalOptions): AsyncIterableIterator<LoggedEvent<object>>;
+  /**
+   * Runs `task` once in each tenure of this member as the leader, after it has applied every earlier command. A run starts only
+   * after the previous one has ended. Resolves when the signal or `close` has stopped it and the last run has ended. If the task throws
+   * before its own signal is aborted, the promise rejects and the task does not run again.
+   *
+   * @example
+   * ```ts
+   * await member.whileLeader(async ({ signal, token }) => {
+   *   while (!signal.aborted) await sendReminders({ signal, fence: token });
+   * });
+   * ```
+   */
+  whileLeader(task: (leadership: Leadership) => unknown, options?: StopSignalOptions): Promise<void>;
   /**
    * Shuts down gracefully: transfers leadership, finishes the committed commands, and closes files and sockets. It may be called
    * more than once.
@@ -19,7 +41,13 @@ const closeMs = 8000;
 const changeMs = 60_000;
 
 /** Wraps a started replica. `urlOf` normalises a peer URL, and throws if it is not allowed. */
-export function memberOf(replica: Replica, host: Host, urlOf: (url: string) => string, onClosed: () => void): Member {
+export function memberOf(
+  replica: Replica,
+  host: Host,
+  urlOf: (url: string) => string,
+  onClosed: () => void,
+  { changes, tasks }: Observers,
+): Member {
   const changeMembers: Replica['changeMembers'] = (request, deadline, done) =>
     replica.changeMembers(withPeerUrls(request, urlOf), deadline, done);
   const changeDeadlineMs = (options: CallOptions | undefined): number => host.monotonicMs() + (options?.timeoutMs ?? changeMs);
@@ -39,12 +67,15 @@ export function memberOf(replica: Replica, host: Host, urlOf: (url: string) => s
     takesMore: () => replica.takesMore(),
     query: (...query) => replica.query(...query),
     subscribe: (listener) => replica.subscribe(listener),
+    events: (options) => changes.events(options),
+    whileLeader: (task, options) => tasks.run(task, options),
     status: () => replica.status(),
     queues: () => replica.queues(),
     capture: (...capture) => replica.capture?.(...capture),
     changeMembers,
     transfer: (to) => replica.transfer(to),
     close: () => {
+      changes.stopped(undefined);
       closing ??= close().finally(onClosed);
       return closing;
     },

@@ -8,6 +8,7 @@ import { forceNewCluster } from './bootstrap/force-new-cluster.ts';
 import type { MachineChecks } from './bootstrap/machine-checks.ts';
 import { resolveIdentity } from './bootstrap/member-identity.ts';
 import type { IdentityRequest } from './bootstrap/member-identity.ts';
+import { observeReplica } from './changes/observe-replica.ts';
 import { emitWarning, orThrow, throwLater } from './errors/failures.ts';
 import { inOptionTerms } from './errors/option-terms.ts';
 import { memberOf } from './member.ts';
@@ -16,6 +17,8 @@ import { checkedMembers, clusterOf, exposureWarning, urlRulesOf, usage } from '.
 import type { UrlRules } from './options/member-addresses.ts';
 import type { ResolvedOptions } from './options/member-options.ts';
 import { plainMachine } from './state/plain-machine.ts';
+import type { PlainMachine } from './state/plain-machine.ts';
+import { adoptStoredName } from './state/stored-name.ts';
 import { stateMemberOf } from './state/state-member.ts';
 import type { StateMember } from './state/state-member.ts';
 
@@ -39,8 +42,8 @@ export interface StartedMember {
 export async function startMember<M>(options: ResolvedOptions<M>, platform: Platform = {}): Promise<StartedMember> {
   if (options.state === undefined) return startMachine(options, options.stateMachine, platform);
   const machine = plainMachine(options.state);
-  const { member, replica } = await startMachine({ ...options, onEvent: options.onEvent ?? warnOfErrors }, machine, platform);
-  return { member: stateMemberOf(member, machine), replica };
+  orThrow(await adoptStoredName(machine, options.state.name, options.storage));
+  return startMachine({ ...options, onEvent: options.onEvent ?? warnOfErrors }, machine, platform, machine);
 }
 
 /**
@@ -55,7 +58,8 @@ async function startMachine<M>(
   options: ResolvedOptions<M>,
   stateMachine: StateMachine,
   platform: Platform,
-): Promise<{ readonly member: Member; readonly replica: Replica }> {
+  plain?: PlainMachine<object>,
+): Promise<StartedMember> {
   const { host, core, transport, clientTransport, storage, token, snapshotCount, compareStatesEvery, limits } = options;
   const { checks, urlRules = urlRulesOf(transport, options.insecure), onClosed = () => undefined } = platform;
   const { cluster, own } = clusterOf(options, urlRules);
@@ -94,10 +98,12 @@ async function startMachine<M>(
     identity = orThrow(await forceNewCluster(identity, request, { core, service: '', stateMachine, listen }));
     assembled = assemble();
   }
-  orThrow(await assembled.start());
   const { replica } = assembled;
+  const observers = observeReplica(replica, plain, host, onEvent);
+  orThrow(await assembled.start());
   const urlOf = (url: string): string => at(at(checkedMembers({ 'the member': url }, urlRules), 0).peerUrls, 0);
-  return { member: memberOf(replica, host, urlOf, onClosed), replica };
+  const member = memberOf(replica, host, urlOf, onClosed, observers);
+  return { member: plain === undefined ? member : stateMemberOf(member, plain, observers.changes), replica };
 }
 
 function codecOf<M>({ core, codec }: ResolvedOptions<M>): MessageCodec<M> {

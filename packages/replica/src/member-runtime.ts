@@ -134,9 +134,9 @@ export class MemberRuntime<M> implements Replica {
         return clientServer !== undefined;
       },
       onTenure: (listener) => tenures.listen(listener),
+      confirm: (done) => this.reads.confirm(done),
       progress: () => ({
         index: apply.visible,
-        ordinal: apply.midCommand ? apply.ordinal - 1 : apply.ordinal,
         hasLeader: member.role?.leader !== undefined && member.core?.status().isCutOff !== true,
       }),
     };

@@ -14,8 +14,13 @@ export interface ReplicaHooks {
    * ends. Returns a function that removes the listener.
    */
   onTenure(listener: (tenure: number | undefined) => void): () => void;
+  /**
+   * Calls `done` once this member has applied every command that was acknowledged before the call. It has no deadline, does not delay
+   * a shutdown, and never calls `done` if the member stops first.
+   */
+  confirm(done: () => void): void;
   /** Returns the parts of the status that are cheap enough to read for each request. */
-  progress(): { readonly index: Index; readonly ordinal: number; readonly hasLeader: boolean };
+  progress(): { readonly index: Index; readonly hasLeader: boolean };
 }
 
 /** Is told of everything that changes a replica's state. */

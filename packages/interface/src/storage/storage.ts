@@ -54,7 +54,7 @@ export type StorageMark = 'forced' | 'restoring' | 'restored';
 /** The result of {@link Storage.readMember}: what a storage records about its member. */
 export interface StoredMember {
   /** The member that the data belongs to. Undefined if the storage was never opened. */
-  readonly owner: Pick<Identity, 'clusterId' | 'member' | 'name' | 'protocol' | 'diskId'> | undefined;
+  readonly owner: Pick<Identity, 'clusterId' | 'member' | 'name' | 'protocol' | 'diskId' | 'machine'> | undefined;
   /** The configuration that was last passed to `rememberGenesis`, if any. */
   readonly genesis: Config | undefined;
   readonly marks: readonly StorageMark[];

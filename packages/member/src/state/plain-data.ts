@@ -2,10 +2,10 @@ import { describeValue } from '@quorate/interface';
 
 /**
  * What a value is used for, which decides what it may contain. A state must be restored from a snapshot exactly as it was, or
- * members diverge; commands and answers are only read as copies. An answer may contain `undefined` properties, because JSON omits
+ * members diverge; all other values are only read as copies. They may contain `undefined` properties, because JSON omits
  * them and they read as `undefined` again.
  */
-export type PlainKind = 'command' | 'answer' | 'state';
+export type PlainKind = 'command' | 'answer' | 'event' | 'state';
 
 const maxDepth = 1000;
 /** The path in an error is cut to this length, because keys may come from clients and be of any length. */
@@ -34,7 +34,8 @@ interface Traversal {
 function problemIn(value: unknown, kind: PlainKind, walk: Traversal): string | undefined {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return undefined;
   if (typeof value === 'number') return Number.isFinite(value) ? undefined : ` is ${value}`;
-  if (typeof value !== 'object') return value === undefined && kind === 'answer' ? undefined : ` is ${describeValue(value)}`;
+  if (typeof value !== 'object')
+    return value === undefined && mayBeUndefined(kind, walk) ? undefined : ` is ${describeValue(value)}`;
   const { seen, depth } = walk;
   if (seen.has(value)) return kind === 'state' ? ' is an object that occurs more than once in the state' : ' contains itself';
   if (depth === maxDepth) return ` is more than ${maxDepth} levels deep`;
@@ -44,6 +45,10 @@ function problemIn(value: unknown, kind: PlainKind, walk: Traversal): string | u
   const problem = Array.isArray(value) ? problemInList(value, kind, inside) : problemInObject(value, kind, inside);
   if (kind !== 'state') seen.delete(value);
   return problem;
+}
+
+function mayBeUndefined(kind: PlainKind, { depth }: Traversal): boolean {
+  return kind === 'answer' || (kind !== 'state' && depth > 0);
 }
 
 function problemInList(list: readonly unknown[], kind: PlainKind, inside: Traversal): string | undefined {

@@ -1,5 +1,6 @@
 import { argumentError, ConsensusError, crc32, decodeText, encodeText } from '@quorate/interface';
 import type { AnswerReader, ApplySink, SnapshotReader, StateMachine } from '@quorate/interface';
+import { initialNamed, machineNameOf } from './initial-state.ts';
 import { plainProblem } from './plain-data.ts';
 import type { PlainKind } from './plain-data.ts';
 import type { Output, StateDefinition } from './state-definition.ts';
@@ -7,6 +8,16 @@ import type { Output, StateDefinition } from './state-definition.ts';
 /** The state machine for a {@link StateDefinition}. `state()` returns the live state, which callers must not change. */
 export interface PlainMachine<State> extends StateMachine {
   state(): State;
+  /**
+   * Takes over the name of existing data, if only the key order of its initial state differs. Returns false if the data belongs to
+   * another state. Call it before the state machine is used.
+   */
+  readonly adoptName: (stored: string) => boolean;
+}
+
+/** What a {@link PlainMachine} emits for each event. As text, it shares nothing with the state. */
+export interface PlainEvent {
+  readonly json: string;
 }
 
 /** The read request that fetches the whole state. Any other request gets an empty reply, and serves only as a read barrier. */
@@ -21,30 +32,25 @@ export function plainMachine<State extends object, Command, Reply, Event extends
   let stateVersion = 1;
   let commands = 0;
   let sink: ApplySink | undefined;
-  const output: Output = { emit: (event) => sink?.emit(copyOfAnswer(event)) };
+  let name = machineNameOf(definition.name, initial);
+  const output = outputTo(() => sink);
 
-  const text = (): Uint8Array => {
-    const problem = plainProblem(state, 'state');
-    if (problem !== undefined) throw new TypeError(`${problem}. ${advice('state')}`);
-    return encodeText(JSON.stringify(state));
-  };
+  const text = (): Uint8Array => stateText(state);
 
   const upgrade = (version: number): void => {
     while (stateVersion < version) definition.upgrade?.(state, ++stateVersion);
   };
 
-  /** Wraps the reply for the caller, or returns an error if the reply or the state is not plain data. */
-  const answerOf = (reply: unknown): Answer => {
-    const problem = plainProblem(reply, 'answer');
-    if (problem !== undefined) return { error: `The command took effect, but its ${problem}. ${advice('answer')}` };
-    // The state is checked after commands 1, 2, 4, 8 and so on. A state that cannot be serialised usually shows that early, while
-    // it is small and cheap to check.
-    const unfit = isPowerOfTwo(commands) ? plainProblem(state, 'state') : undefined;
-    return unfit === undefined ? { reply } : { error: `After this command ${unfit}. ${advice('state')}` };
-  };
-
   return {
-    name: nameOf(definition.name, initial),
+    get name() {
+      return name;
+    },
+    adoptName(stored) {
+      const ordered = stored === name ? initial : initialNamed(stored, definition.name, initial);
+      if (ordered !== undefined && stored !== name) [name, state] = [stored, JSON.parse(ordered) as State];
+      return ordered !== undefined;
+    },
+    versionActivated: upgrade,
     version: definition.version ?? 1,
     state: () => state,
     ...preparing(definition),
@@ -58,12 +64,13 @@ export function plainMachine<State extends object, Command, Reply, Event extends
         // The promise is passed on so that the replica detects it and stops this member: changes after an `await` would happen at
         // a different moment on each member.
         if (isPromise(reply)) return reply as void;
-        answer = out.awaited ? answerOf(reply) : {};
+        answer = out.awaited ? answerOf(reply, state, commands) : {};
       } catch (error) {
         // A stack overflow depends on this member's stack depth, so catching it would let states diverge.
         if (error instanceof RangeError && error.message.includes('call stack')) throw error;
         answer = { error: `apply of ${definition.name} threw ${textOf(error)}` };
       }
+      sink = undefined;
       if (out.awaited) out.reply(encodeText(JSON.stringify(answer)));
     },
     query: (request) => (isWholeState(request) ? text() : new Uint8Array(0)),
@@ -82,6 +89,33 @@ export function plainMachine<State extends object, Command, Reply, Event extends
       };
     },
   };
+}
+
+/** Returns the `out` of `apply`. An invalid event throws on every member, whether anyone listens or not, so that states stay equal. */
+function outputTo(current: () => ApplySink | undefined): Output {
+  return {
+    emit(event) {
+      const sink = current();
+      if (sink === undefined) throw argumentError('emit() was called after apply() had returned. Call it within apply().');
+      sink.emit({ json: jsonOf(event, 'event') } satisfies PlainEvent);
+    },
+  };
+}
+
+function stateText(state: object): Uint8Array {
+  const problem = plainProblem(state, 'state');
+  if (problem !== undefined) throw new TypeError(`${problem}. ${advice('state')}`);
+  return encodeText(JSON.stringify(state));
+}
+
+/** Wraps the reply to the command number `count`, or returns an error if the reply or the state is not plain data. */
+function answerOf(reply: unknown, state: object, count: number): Answer {
+  const problem = plainProblem(reply, 'answer');
+  if (problem !== undefined) return { error: `The command took effect, but its ${problem}. ${advice('answer')}` };
+  // The state is checked after commands 1, 2, 4, 8 and so on. A state that cannot be serialised usually shows that early, while
+  // it is small and cheap to check.
+  const unfit = isPowerOfTwo(count) ? plainProblem(state, 'state') : undefined;
+  return unfit === undefined ? { reply } : { error: `After this command ${unfit}. ${advice('state')}` };
 }
 
 function preparing<Command>(
@@ -113,6 +147,11 @@ export function copyOfAnswer<Result>(result: Result): Result {
   return typeof result === 'object' || typeof result === 'function' ? (JSON.parse(jsonOf(result, 'answer')) as Result) : result;
 }
 
+/** Returns the JSON of a selector's result. Throws `E_USAGE` if it is not plain data. */
+export function answerText(result: unknown): string | undefined {
+  return result === undefined ? undefined : jsonOf(result, 'answer');
+}
+
 function jsonOf(value: unknown, kind: PlainKind): string {
   const problem = plainProblem(value, kind);
   if (problem !== undefined) throw argumentError(`${problem}. ${advice(kind)}`);
@@ -123,19 +162,10 @@ function advice(kind: PlainKind): string {
   const holds = {
     command: 'A command may contain',
     answer: 'A reply may contain',
+    event: 'An event may contain',
     state: 'A snapshot may contain each object only once, and',
   }[kind];
   return `${holds} only JSON values: objects, arrays, strings, finite numbers, booleans and null. Omit undefined values.`;
-}
-
-/**
- * Builds the state machine's name, which includes the initial state. Members with different initial states would diverge, and so
- * would a member that replays its log after the initial state was edited. With different names, such data is refused like that of
- * any other state machine.
- */
-function nameOf(name: string, initial: string): string {
-  const shown = initial.length <= 100 ? initial : `${initial.slice(0, 80)}… (CRC-32 ${crc32(encodeText(initial), 0)})`;
-  return `${name} from ${shown}`;
 }
 
 function chunkReader(text: Uint8Array): SnapshotReader & AnswerReader {

@@ -8,7 +8,7 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
   readonly name: string;
   /**
    * The state before the first command. Like `name`, it identifies the data: a directory or peer with a different initial state
-   * is refused (`E_SERVICE`). To change the shape of an existing state, use `upgrade`.
+   * is refused (`E_SERVICE`). Existing data keeps the key order that it was created with. To change the shape of an existing state, use `upgrade`.
    */
   readonly initial: State;
   /**
@@ -27,14 +27,13 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
    */
   readonly version?: number;
   /**
-   * Migrates the state in place from `version - 1` to `version`. It runs once, before the first command after all members have
-   * that version.
+   * Migrates the state in place from `version - 1` to `version`. It runs once, at the log entry that activates that version.
    */
   upgrade?(state: State, version: number): void;
 }
 
 /** The last argument of `apply`. Annotate it, as in `out: Output<JobEvent>`, to give the state's events a type. */
 export interface Output<Event extends object = object> {
-  /** Sends an event, which must be plain data, to the listeners of each member. Call it only while the command is applied. */
+  /** Sends a copy of an event to `events` and `subscribe` at each member. Throws if it is not plain data, or the command is over. */
   readonly emit: (event: Event) => void;
 }

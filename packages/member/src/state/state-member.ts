@@ -1,6 +1,9 @@
 import { checkCallback, checkCallOptions } from '@quorate/interface';
 import type { ReadReport, Stamp } from '@quorate/interface';
 import type { CallOptions, MemberCalls, ReadOptions } from '@quorate/replica';
+import type { LoggedEvent, StopSignalOptions } from '../changes/change-stream.ts';
+import type { MemberChanges } from '../changes/member-changes.ts';
+import { watchState } from '../changes/watch.ts';
 import { closable } from '../disposal.ts';
 import type { Closable } from '../disposal.ts';
 import type { Member } from '../member.ts';
@@ -11,7 +14,7 @@ import { readOnly } from './read-only.ts';
 
 /** A running member with a plain-data state. Commands, replies and results of reads must be representable as JSON. */
 export interface StateMember<State, Command, Reply, Event extends object = object>
-  extends Pick<Member, 'status' | 'transfer' | 'close'>, MemberCalls, Closable {
+  extends Pick<Member, 'status' | 'whileLeader' | 'transfer' | 'close'>, MemberCalls, Closable {
   /**
    * Replicates a command and resolves with what `apply` returned. Rejects with a `ConsensusError`: `outcome` says whether the command may
    * have taken effect. An error in `apply` gives `E_STATE_MACHINE`.
@@ -22,14 +25,29 @@ export interface StateMember<State, Command, Reply, Event extends object = objec
    * that was acknowledged before the call; with `consistency: 'local'`, only those that this member has applied.
    */
   read<Result>(look: (state: State) => Result, options?: ReadOptions): Promise<Result>;
-  /** Subscribes to the events of all commands, in log order, as this member applies them. Returns a function that unsubscribes. */
+  /**
+   * Iterates over what `selector` returns for the state: first for the current state, as a linearizable read sees it, and then each
+   * time the result differs. A slow consumer gets only the latest value. The iteration ends with `break`, the signal or `close`, and
+   * throws what the selector throws.
+   */
+  watch<Value>(selector: (state: State) => Value, options?: StopSignalOptions): AsyncIterableIterator<Value>;
+  /** Iterates over the events that `apply` emits from now on, as {@link Member.events} describes. */
+  events(options?: StopSignalOptions): AsyncIterableIterator<LoggedEvent<Event>>;
+  /**
+   * Calls `listener` synchronously after each command that this member applies, with its events, which may be none. Replayed history is
+   * left out, as are the commands in a snapshot from the leader. Returns a function that unsubscribes.
+   */
   subscribe(listener: (events: readonly Event[], stamp: Stamp) => void): () => void;
 }
 
 const nothing = new Uint8Array(0);
 
 /** Wraps the member that runs `machine`, so that its calls take and return plain data. */
-export function stateMemberOf(member: Member, machine: PlainMachine<object>): StateMember<object, unknown, unknown> {
+export function stateMemberOf(
+  member: Member,
+  machine: PlainMachine<object>,
+  changes: MemberChanges,
+): StateMember<object, unknown, unknown> {
   const { listMembers, reconfigure, addMember, removeMember, promoteMember, updateMember } = member;
   return closable({
     listMembers,
@@ -50,7 +68,15 @@ export function stateMemberOf(member: Member, machine: PlainMachine<object>): St
       for (const { method } of reports) options?.onServed?.({ method, index: member.status().applied });
       return copyOfAnswer(look(readOnly(machine.state())));
     },
-    subscribe: (listener) => member.subscribe(listener),
+    watch: (selector, options) =>
+      watchState(
+        selector,
+        options,
+        changes.sourceOf(() => machine.state()),
+      ),
+    events: (options) => member.events(options),
+    subscribe: (listener) => changes.subscribe(listener),
+    whileLeader: (task, options) => member.whileLeader(task, options),
     status: () => member.status(),
     transfer: (to) => member.transfer(to),
     close: () => member.close(),

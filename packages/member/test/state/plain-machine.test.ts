@@ -40,7 +40,6 @@ class User {
 describe('a command', () => {
   test.each<[string, unknown, string]>([
     ['nothing', undefined, 'command is undefined.'],
-    ['an undefined property', { key: 'a', value: undefined }, 'command.value is undefined.'],
     ['a hole in a list', { list: [1, undefined] }, 'command.list[1] is undefined.'],
     ['NaN', { 'a b': [Number.NaN] }, 'command["a b"][0] is NaN.'],
     ['an endless number', Infinity, 'command is Infinity.'],
@@ -59,6 +58,10 @@ describe('a command', () => {
     expect(() => encodeCommand(command)).toThrow(
       expect.objectContaining({ code: 'E_USAGE', outcome: 'not-applied', message: expect.stringContaining(text) as unknown }),
     );
+  });
+
+  test('may have a property that is undefined, which JSON omits', () => {
+    expect(decodeText(encodeCommand({ key: 'a', value: undefined, list: [{ at: undefined }] }))).toBe('{"key":"a","list":[{}]}');
   });
 
   test('may hold an object twice, and one without a prototype', () => {
@@ -186,7 +189,7 @@ describe('a read', () => {
     ['whether it changes', () => Object.freeze(view.items)],
   ])('cannot change %s', (_what, change) => {
     const before = JSON.stringify(state);
-    expect(change).toThrow(/passed to read\(\) must not modify the state/u);
+    expect(change).toThrow(/passed to read\(\) or watch\(\) must not modify the state/u);
     expect([JSON.stringify(state), Object.isFrozen(state.items)]).toEqual([before, false]);
   });
 

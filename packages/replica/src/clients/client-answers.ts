@@ -10,10 +10,15 @@ const nothing = new Uint8Array(0);
 const oldestCodeCount = consensusErrorCodes.indexOf('E_VERSION') + 1;
 const maxTextLength = 1000;
 
+/** False for newer codes, and for one that is not listed at all, as a `clientGuard` may make up. */
+function isKnownToAll(code: ConsensusError['code']): boolean {
+  const position = consensusErrorCodes.indexOf(code);
+  return position >= 0 && position < oldestCodeCount;
+}
+
 /** Returns the wire number of an error (see `ClientResults.codes`). */
 function wireCode({ code, outcome }: ConsensusError): number {
-  const number = consensusErrorCodes.indexOf(code) + 1;
-  const known = number > oldestCodeCount ? consensusErrorCodes.indexOf('E_USAGE') + 1 : number;
+  const known = consensusErrorCodes.indexOf(isKnownToAll(code) ? code : 'E_USAGE') + 1;
   return outcome === 'unknown' ? known + unknownOutcomeBit : known;
 }
 
@@ -22,7 +27,7 @@ function wireCode({ code, outcome }: ConsensusError): number {
  * would be too expensive under overload.
  */
 function wireText({ code, message }: ConsensusError): Uint8Array {
-  return consensusErrorCodes.indexOf(code) >= oldestCodeCount ? encodeText(message.slice(0, maxTextLength)) : nothing;
+  return isKnownToAll(code) ? nothing : encodeText(message.slice(0, maxTextLength));
 }
 
 /** The next large response for a client is built only once the client's send queue is below this size. */

@@ -18,6 +18,8 @@ export interface BackupReader<Machine extends StateMachine> extends Pick<
   readonly service: string;
   /** The state machine into which the backup is loaded. */
   readonly machine: Machine;
+  /** Called with the name of the backup's state machine, before it is compared with that of `machine`. */
+  readonly onName?: ((name: string) => unknown) | undefined;
 }
 
 /** A backup file whose checksum has been verified. */
@@ -94,9 +96,10 @@ async function check(path: string, file: number, format: BackupFormat): Promise<
 async function load<Machine extends StateMachine>(
   path: string,
   checked: CheckedFile,
-  { service, machine }: BackupReader<Machine>,
+  { service, machine, onName }: BackupReader<Machine>,
 ): Promise<LoadedBackup<Machine>> {
   const { info } = checked;
+  onName?.(info.stateMachine);
   const theirs = { service: info.service, name: info.stateMachine };
   const own = { service, name: machine.name };
   if (!isSameMachine(theirs, own)) {

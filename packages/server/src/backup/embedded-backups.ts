@@ -10,6 +10,7 @@ import { fileError } from '../offline/command-error.ts';
 import { withNewFile } from '../offline/new-file.ts';
 import { directoryRefusal, seedMember } from '../offline/seed-directory.ts';
 import { plainMachine, resolveDefinition, usage } from '@quorate/member/assembly';
+import type { PlainMachine } from '@quorate/member/assembly';
 import type { StateDefinition } from '@quorate/member';
 import { checkBackup, withBackup } from './backup-file.ts';
 import type { BackupInfo } from './backup-format.ts';
@@ -114,7 +115,8 @@ function load<Machine extends StateMachine, T>(
 ): Promise<T> {
   if (runningMachines.has(machine))
     throw usage('the given stateMachine belongs to a running member, whose state the backup would replace. Pass a new instance');
-  return onFile(path, () => withBackup(path, { service: '', machine, sources: "a member's backup()" }, use));
+  const { adoptName: onName } = machine as Partial<PlainMachine<object>>;
+  return onFile(path, () => withBackup(path, { service: '', machine, onName, sources: "a member's backup()" }, use));
 }
 
 function verified({ info, sha256 }: Pick<LoadedBackup, 'info' | 'sha256'>): VerifiedBackup {

@@ -1,0 +1,21 @@
+import { failure, isFailure } from '@quorate/interface';
+import type { Failure, Storage } from '@quorate/interface';
+import { readStored } from '../bootstrap/stored-member.ts';
+import type { PlainMachine } from './plain-machine.ts';
+
+/**
+ * Gives the state machine of the state `name` the key order of the data in a storage. Returns a failure if the initial state was
+ * edited in any other way. Other problems of the storage are left for the start to report.
+ */
+export async function adoptStoredName(
+  machine: PlainMachine<object>,
+  name: string,
+  storage: Storage,
+): Promise<Failure | undefined> {
+  const stored = await readStored(storage);
+  const written = isFailure(stored) ? undefined : stored.owner?.machine?.name;
+  if (written?.startsWith(`${name} from `) !== true || machine.adoptName(written)) return undefined;
+  const what = `the data was created with another initial state: it holds the state machine ${written}, but this program runs ${machine.name}`;
+  const advice = 'If you edited state.initial, undo that and use state.version and state.upgrade instead';
+  return failure('E_SERVICE', `${what}. ${advice}. The data was not changed.`, 78);
+}
