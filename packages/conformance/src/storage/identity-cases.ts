@@ -18,6 +18,8 @@ export const identityCases: readonly StorageCase[] = [
     needs: ['machineName'],
     check: knowsMachine,
   },
+  { name: 'a new storage records the state machine that first opens it', needs: ['machineName'], check: recordsFirstMachine },
+  { name: 'a member may change its name, and keeps its data', needs: [], check: renames },
   { name: 'a place that a newer format wrote is refused; an older one is taken over', needs: [], check: formats },
   { name: 'a place has one owner at a time, and is free after a close and after a crash', needs: [], check: locks },
   { name: 'a storage is closed as often as it is told to', needs: [], check: closesTwice },
@@ -97,7 +99,7 @@ async function knowsMachine(fixture: StorageFixture): Promise<void> {
   const older = await fixture.start();
   await older.close();
   const first = await fixture.start({ machine: store });
-  expectEqual(first.identity.machine, undefined, 'open does not record the state machine; only rememberMachine does');
+  expectEqual(first.identity.machine, undefined, 'in existing data, only rememberMachine records the state machine, and open does not');
   await fixture.callOnce<Failure | undefined>('rememberMachine', (done) => first.storage.rememberMachine?.(store, done));
   await fixture.callOnce<Failure | undefined>('rememberPeer', (done) => first.storage.rememberPeer(7, 'disk-7', done));
   expectEqual(
@@ -126,6 +128,20 @@ async function knowsMachine(fixture: StorageFixture): Promise<void> {
     [4, store],
     'an open without a service name is accepted if the state machine name matches',
   );
+}
+
+async function recordsFirstMachine(fixture: StorageFixture): Promise<void> {
+  const machine = { service: '', name: 'orders' };
+  expectEqual((await fixture.start({ machine })).identity.machine, machine, 'the first open records the state machine');
+  await fixture.harness.crash();
+  const other = await fixture.open(fixture.harness.storage(), { machine: { service: '', name: 'sessions' } });
+  expectEqual(refused(other, 'opening for another state machine').code, 'E_SERVICE', 'a rejected open reports the matching error code');
+}
+
+async function renames(fixture: StorageFixture): Promise<void> {
+  await fixture.start();
+  const { identity } = await fixture.restart({ name: 'renamed', newDiskId: 'other' });
+  expectEqual(identity.diskId, 'disk-1', 'opening under another name keeps the disk id');
 }
 
 async function formats(fixture: StorageFixture): Promise<void> {

@@ -1,7 +1,7 @@
 import { crc32, lastOf, noops, packPayloads, payloadOf, placeEntries } from '@quorate/interface';
-import type { EntryBatch } from '@quorate/interface';
-import { expectEqual, expectThat } from '../expectation.ts';
-import type { OpenStorage, StorageFixture } from './storage-fixture.ts';
+import type { EntryBatch, Storage } from '@quorate/interface';
+import { expectEqual, expectThat, unmet } from '../expectation.ts';
+import { succeeded, type OpenStorage, type StorageFixture } from './storage-fixture.ts';
 import { roundOf, sampleEntries, sampleMeta, textsOf } from './samples.ts';
 import type { StorageCase } from './storage-case.ts';
 
@@ -28,6 +28,7 @@ export const journalCases: readonly StorageCase[] = [
   { name: 'a journal keeps kinds, epochs, checksums and payloads as they are', needs: [], check: keepsEntries },
   { name: 'a journal reads at most the bytes asked for, but at least one entry', needs: [], check: readsWithinBounds },
   { name: 'a journal forgets what was compacted', needs: [], check: compacts },
+  { name: 'a journal never lowers its compaction point', needs: [], check: compactionStays },
   { name: 'a journal recovers the newest snapshot mark, and counts growth from it', needs: [], check: marks },
   {
     name: 'a journal applies the parts of a batch in their order: mark, truncation, entries, compaction',
@@ -38,6 +39,7 @@ export const journalCases: readonly StorageCase[] = [
   { name: 'a journal never lets the commit hint fall', needs: [], check: commitStays },
   { name: 'a journal finishes what is queued when it is closed', needs: [], check: finishesQueue },
   { name: 'a journal tells metrics in plain numbers and short texts', needs: [], check: stats },
+  { name: 'a journal tells metrics before it is opened and after it is closed', needs: [], check: statsWhileClosed },
 ];
 
 const texts = (instance: OpenStorage): Record<number, string> => textsOf(instance.recovered.tail);
@@ -254,6 +256,15 @@ async function compacts(fixture: StorageFixture): Promise<void> {
   );
 }
 
+async function compactionStays(fixture: StorageFixture): Promise<void> {
+  const instance = await fixture.start();
+  await instance.write({ entries: [sampleEntries(1, ['a', 'b', 'c', 'd'])], compactBelow: 3, commit: 4 });
+  await instance.write({ entries: [sampleEntries(2, ['b', 'c'])], compactBelow: 2, commit: 4 });
+  const rule = 'entries below the highest compactBelow stay compacted, even if they are written again';
+  expectEqual(await instance.readAll({ from: 2, to: 4 }), 'compacted', rule);
+  expectEqual((await fixture.restart()).recovered.runs, [run(3, 4, 1)], rule);
+}
+
 async function marks(fixture: StorageFixture): Promise<void> {
   const instance = await fixture.start();
   await instance.write({ entries: [sampleEntries(1, ['x'.repeat(5_000)])], commit: 1 });
@@ -324,4 +335,21 @@ async function stats(fixture: StorageFixture): Promise<void> {
     const plain = typeof value === 'number' ? Number.isFinite(value) : typeof value === 'string' && value.length < 100;
     expectThat(plain, `stats are plain numbers and short texts (${name}: ${String(value)})`);
   }
+}
+
+/** A member's status includes them from `Storage.open` on, and may be read after the member has stopped. */
+async function statsWhileClosed(fixture: StorageFixture): Promise<void> {
+  const expectStats = ({ journal }: Storage, when: string): void => {
+    try {
+      journal.stats();
+    } catch (error) {
+      throw unmet(`journal.stats() works ${when} (got ${String(error)})`);
+    }
+  };
+  const storage = fixture.harness.storage();
+  succeeded(await fixture.open(storage), 'open');
+  expectStats(storage, 'before the journal is opened');
+  const instance = await fixture.restart();
+  await instance.close();
+  expectStats(instance.storage, 'after close');
 }

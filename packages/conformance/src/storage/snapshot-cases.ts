@@ -18,6 +18,7 @@ export const snapshotCases: readonly StorageCase[] = [
     check: listsAndRemoves,
   },
   { name: 'a snapshot is not listed before it is finished', needs: [], check: hidesUnfinished },
+  { name: 'a snapshot that is being written outlasts removeAllBut and the end of another one', needs: [], check: sparesWriter },
   { name: 'an unfinished snapshot is resumed in the same life and after a close', needs: [], check: resumes },
   { name: 'an unfinished snapshot is resumed after a crash where it ended', needs: ['keepsPartials'], check: resumesAfterCrash },
   {
@@ -151,6 +152,20 @@ async function hidesUnfinished(fixture: StorageFixture): Promise<void> {
   target.abort();
   expectEqual(await ids(fixture, instance), [], 'an aborted snapshot is not listed');
   expectEqual(await ids(fixture, await fixture.restart()), [], 'an unfinished snapshot is not listed after a crash');
+}
+
+/** A member may take a snapshot of its own while it fetches a newer one. */
+async function sparesWriter(fixture: StorageFixture): Promise<void> {
+  const bytes = bytesOf(1_000);
+  const instance = await fixture.start();
+  const target = await writer(fixture, instance, sampleMeta(20));
+  await write(fixture, target, bytes.subarray(0, 600));
+  await keep(fixture, instance, 10, bytesOf(100, 2));
+  instance.snapshots.removeAllBut(['snap-10']);
+  await fixture.drain();
+  await write(fixture, target, bytes.subarray(600));
+  succeeded(await finish(fixture, target, crc32(bytes, 0)), 'finish');
+  expectEqual(await readWhole(fixture, instance, 'snap-20', 1_000), bytes, 'a snapshot keeps the bytes written before a clean-up');
 }
 
 async function resumes(fixture: StorageFixture): Promise<void> {

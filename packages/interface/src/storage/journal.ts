@@ -23,7 +23,10 @@ export interface JournalBatch {
    * changed.
    */
   readonly hardState?: Uint8Array;
-  /** Allows the journal to discard the entries below this index, at any later time. */
+  /**
+   * Allows the journal to discard the entries below this index, at any later time. It takes effect after `entries` are added,
+   * and the highest value so far applies.
+   */
   readonly compactBelow?: Index;
   /**
    * All entries up to this index are committed and stored here, so recovery may apply them at once. It never decreases, and may
@@ -108,7 +111,7 @@ export interface Journal {
    * due.
    */
   grownBytes(): number;
-  /** Returns numbers and short strings for status and metrics. */
+  /** Returns numbers and short strings for status and metrics. It may also be called before `open` and after `close`. */
   stats(): Readonly<Record<string, number | string>>;
   /**
    * The number of durable batches over all incarnations of this storage. It never decreases, even after truncation or compaction.

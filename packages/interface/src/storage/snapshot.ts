@@ -35,7 +35,7 @@ export interface SnapshotStore {
   list(done: (metas: readonly SnapshotMeta[] | Failure) => void): void;
   /**
    * Opens a snapshot for writing. If `resume` is true, it continues an interrupted write with the same id, even one from before a
-   * restart.
+   * restart. Several snapshots may be written at the same time.
    */
   writer(meta: SnapshotMeta, resume: boolean, done: (writer: SnapshotWriter | Failure) => void): void;
   /**
@@ -43,7 +43,10 @@ export interface SnapshotStore {
    * CRC-32 of exactly these bytes, it may pass that as `checksum`, so that the caller need not compute it again.
    */
   read(id: string, offset: number, maxBytes: number, done: (chunk: Uint8Array | Failure, checksum?: number) => void): void;
-  /** Deletes every snapshot whose id is not listed. */
+  /**
+   * Deletes every finished snapshot whose id is not listed. Unfinished ones that have no writer may be deleted once another
+   * snapshot is finished.
+   */
   removeAllBut(ids: readonly string[]): void;
 }
 

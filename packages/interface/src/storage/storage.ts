@@ -84,7 +84,11 @@ export interface Storage {
   setMark?(mark: StorageMark, isSet: boolean, done: (failure?: Failure) => void): void;
   /**
    * Locks the storage, creates or checks its identity, and durably increments the incarnation. It must complete before any of the
-   * members below is used.
+   * members below is used. A new storage records all of `expected`; an existing one records a higher `formatVersion`, and accepts any `name`.
+   *
+   * It changes nothing and fails with the exit code 78 if the storage is open elsewhere (`E_DATA_LOCKED`), has a higher
+   * `formatVersion` (`E_VERSION`), or records another `machine` (`E_SERVICE`), `protocol` (`E_PROTOCOL`), `clusterId`
+   * (`E_CLUSTER_ID`) or `member` (`E_MEMBER_ID`).
    */
   open(expected: ExpectedIdentity, done: (identity: Identity | Failure) => void): void;
   /** Durably records the disk id of a peer at first contact. */

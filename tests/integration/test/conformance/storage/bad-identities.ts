@@ -42,6 +42,16 @@ export const badIdentities: readonly BrokenStorage[] = [
     mustFail: ['an identity remembers the disks of its peers'],
   },
   {
+    what: 'records no state machine when it is new',
+    storage: (inner) => ({ open: ({ machine: _machine, ...expected }, done) => inner.open(expected, done) }),
+    mustFail: ['a new storage records the state machine that first opens it'],
+  },
+  {
+    what: 'takes another name for another member',
+    storage: (inner) => ({ open: (expected, done) => inner.open(expected.name === 'n1' ? expected : { ...expected, member: 1 }, done) }),
+    mustFail: ['a member may change its name, and keeps its data'],
+  },
+  {
     what: 'forgets whose data it has',
     storage: () => ({ rememberMachine: (_machine, done) => done() }),
     mustFail: ['a place knows whose data it has, and is refused to another service or state machine'],

@@ -218,6 +218,26 @@ export const badJournals: readonly BrokenStorage[] = [
     mustFail: ['a journal forgets what was compacted'],
   },
   {
+    what: 'reads from its latest compaction point, not its highest',
+    journal: (inner) => {
+      let below = 1;
+      return {
+        append: (batch) => ((below = batch.compactBelow ?? below), inner.append(batch)),
+        read: (range, maxBytes, done) =>
+          inner.read(range, maxBytes, (found) => done(found === 'compacted' && below > 1 && range.from >= below ? [] : found)),
+      };
+    },
+    mustFail: ['a journal never lowers its compaction point'],
+  },
+  {
+    what: 'has no metrics before it is opened',
+    journal: (inner) => {
+      let opened: Journal | undefined;
+      return { open: (done) => (opened = inner).open(done), stats: () => (opened as Journal).stats() };
+    },
+    mustFail: ['a journal tells metrics before it is opened and after it is closed'],
+  },
+  {
     what: 'calls nothing compacted',
     journal: (inner) => ({
       read: (range, maxBytes, done) => inner.read(range, maxBytes, (found) => done(found === 'compacted' ? [] : found)),

@@ -23,6 +23,21 @@ export const badSnapshots: readonly BrokenStorage[] = [
     mustFail: ['snapshots are listed with the newest first, and all but the named ones are removed'],
   },
   {
+    what: 'removes the bytes of a snapshot that is being written',
+    snapshots: (inner) => {
+      const [begun, emptied] = [new Set<string>(), new Set<string>()];
+      return {
+        writer: (meta, resume, done) => (begun.add(meta.id), inner.writer(meta, resume, done)),
+        removeAllBut(ids) {
+          for (const id of begun) if (!ids.includes(id)) emptied.add(id);
+          inner.removeAllBut(ids);
+        },
+        read: (id, offset, maxBytes, done) => (emptied.has(id) ? done(new Uint8Array(0)) : inner.read(id, offset, maxBytes, done)),
+      };
+    },
+    mustFail: ['a snapshot that is being written outlasts removeAllBut and the end of another one'],
+  },
+  {
     what: 'removes all snapshots',
     snapshots: (inner) => ({ removeAllBut: () => inner.removeAllBut([]) }),
     mustFail: ['snapshots are listed with the newest first, and all but the named ones are removed'],

@@ -1,0 +1,33 @@
+import { spawnSync } from 'node:child_process';
+import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { freePorts } from '@quorate/processes';
+import { expect, test } from 'vitest';
+import { example, needsAddon, scratch } from './example.ts';
+
+needsAddon();
+
+const root = join(example, '../../..');
+
+function run(cwd: string, program: string, ...words: string[]): string {
+  const { status, stdout, stderr } = spawnSync(program, words, { cwd, encoding: 'utf8' });
+  expect(status, stdout + stderr).toBe(0);
+  return stdout;
+}
+
+test('the plug-in has the types of the published contract', () => {
+  expect(run(example, process.execPath, join(root, 'node_modules/typescript/bin/tsc'))).toBe('');
+});
+
+test('the packed plug-in keeps a counter for a program in another project', async () => {
+  const project = scratch();
+  const installed = join(project, 'node_modules/quorate-storage-sqlite');
+  for (const folder of [installed, join(project, 'node_modules/@quorate')]) mkdirSync(folder, { recursive: true });
+  const tarball = run(project, 'npm', 'pack', '--silent', example).trim();
+  run(project, 'tar', '--extract', '--file', tarball, '--strip-components=1', '--directory', installed);
+  for (const name of ['@quorate/interface', '@quorate/server', 'better-sqlite3'])
+    symlinkSync(join(example, '../node_modules', name), join(project, 'node_modules', name));
+  copyFileSync(join(example, 'counter.mjs'), join(project, 'counter.mjs'));
+  const [port] = await freePorts(1);
+  for (const total of [1, 2]) expect(run(project, process.execPath, 'counter.mjs', `tcp://127.0.0.1:${port}`)).toBe(`The total is ${total}.\n`);
+});
