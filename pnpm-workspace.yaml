@@ -9,6 +9,7 @@ catalogMode: strict
 linkWorkspacePackages: false
 strictDepBuilds: true
 allowBuilds:
+  better-sqlite3: false
   zeromq: false
   protobufjs: false
 minimumReleaseAge: 4320
@@ -24,8 +25,10 @@ catalog:
   '@noble/hashes': 2.5.1
   '@node-rs/crc32': 1.10.8
   '@seriousme/openapi-schema-validator': 2.11.0
+  '@types/better-sqlite3': 9.6.0
   '@types/node': 20.19.43
   ajv: 8.20.0
+  better-sqlite3: 12.11.1
   dclint: 3.1.0
   dockerfile-utils: 0.16.3
   dot-properties: 1.1.2

@@ -18,7 +18,9 @@ if (!loads()) {
   const env = { ...process.env, ...headers, CFLAGS: ['-O1', ...unused].join(' '), CXXFLAGS: '-O1' };
   const { stdout, stderr, error } = spawnSync('npm', ['run', 'build-release'], { cwd, env, encoding: 'utf8' });
   if (!loads()) {
-    console.error(`${error?.message ?? stdout + stderr}\nbetter-sqlite3 could not be compiled. Install Python, make and a C++ compiler.`);
+    console.error(
+      `${error?.message ?? stdout + stderr}\nbetter-sqlite3 could not be compiled. Install Python, make and a C++ compiler.`,
+    );
     process.exitCode = 1;
   }
 }

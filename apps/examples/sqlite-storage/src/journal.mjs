@@ -77,7 +77,9 @@ export class SqliteJournal {
     const found = this.#database.transaction(() => {
       const rows = [];
       let bytes = 0;
-      for (const row of this.#database.sql('SELECT * FROM entries WHERE position BETWEEN ? AND ? ORDER BY position').iterate(from, to)) {
+      for (const row of this.#database
+        .sql('SELECT * FROM entries WHERE position BETWEEN ? AND ? ORDER BY position')
+        .iterate(from, to)) {
         bytes += row.bytes.length;
         if (bytes > maxBytes && rows.length > 0) break;
         rows.push(row);

@@ -38,7 +38,9 @@ export class SqliteSnapshots {
       },
       write(chunk, written) {
         const checksum = crc32(chunk);
-        const result = database.transaction(() => database.sql('REPLACE INTO chunks VALUES (?, ?, ?, ?)').run(meta.id, offset, checksum, chunk));
+        const result = database.transaction(() =>
+          database.sql('REPLACE INTO chunks VALUES (?, ?, ?, ?)').run(meta.id, offset, checksum, chunk),
+        );
         if (isFailure(result)) return written(result);
         offset += chunk.length;
         total = joinCrc32(total, checksum, chunk.length);
@@ -46,7 +48,9 @@ export class SqliteSnapshots {
       },
       finish: (checksum, finished) => {
         this.#writing.delete(meta.id);
-        finished(database.transaction(() => (checksum === total ? this.#finish({ ...meta, bytes: offset }) : this.#reject(meta.id))));
+        finished(
+          database.transaction(() => (checksum === total ? this.#finish({ ...meta, bytes: offset }) : this.#reject(meta.id))),
+        );
       },
       abort: () => void this.#writing.delete(meta.id),
     });
@@ -58,7 +62,9 @@ export class SqliteSnapshots {
       if (!this.#finished().some((meta) => meta.id === id))
         return failure('E_SNAP_MISSING', `${this.#database.path} has no snapshot ${id}. Use an id that list() returns.`, 65);
       // A read may return less than it was asked for, so it ends with the chunk that holds `offset`.
-      const row = this.#database.sql('SELECT * FROM chunks WHERE snapshot = ? AND start <= ? ORDER BY start DESC LIMIT 1').get(id, offset);
+      const row = this.#database
+        .sql('SELECT * FROM chunks WHERE snapshot = ? AND start <= ? ORDER BY start DESC LIMIT 1')
+        .get(id, offset);
       if (row === undefined) return new Uint8Array(0);
       return this.#database.verified(row, `snapshot ${id}`).subarray(offset - row.start, offset - row.start + maxBytes);
     });

@@ -57,7 +57,14 @@ class SqliteStorage {
     const database = this.#database;
     const { directory, path } = database;
     if (!existsSync(path)) return done({ owner: undefined, genesis: undefined, marks: [], directory });
-    done(this.#run(() => ({ owner: database.get('identity'), genesis: database.get('genesis'), marks: database.get('marks') ?? [], directory })));
+    done(
+      this.#run(() => ({
+        owner: database.get('identity'),
+        genesis: database.get('genesis'),
+        marks: database.get('marks') ?? [],
+        directory,
+      })),
+    );
   }
 
   /** @type {Required<Storage>['rememberGenesis']} */
@@ -95,7 +102,15 @@ class SqliteStorage {
   /** Checks that the data belongs to this member, and counts the start. @param {ExpectedIdentity} expected @returns {Identity | Failure} */
   #nextIdentity(expected) {
     const { clusterId, member, name, protocol, formatVersion, newDiskId, machine } = expected;
-    const fresh = { clusterId, member, protocol, diskId: newDiskId, incarnation: 0, peerDisks: new Map(), ...(machine && { machine }) };
+    const fresh = {
+      clusterId,
+      member,
+      protocol,
+      diskId: newDiskId,
+      incarnation: 0,
+      peerDisks: new Map(),
+      ...(machine && { machine }),
+    };
     const old = this.#database.get('identity') ?? fresh;
     /** @param {string} code @param {string} owner */
     const refuse = (code, owner) =>

@@ -54,7 +54,9 @@ test.skipIf(lacksStrace /* needs strace */)('syncs the log before it reports a w
   spawnSync('strace', [...trace, process.execPath, '--input-type=module', '--eval', program], { cwd: example });
   const calls = readFileSync(join(directory, 'trace'), 'utf8').split('\n');
   const beforeReports = calls.filter((_, i) => calls[i + 1]?.includes('"durable"'));
-  expect(beforeReports).toEqual(Array.from({ length: 3 }, () => expect.stringMatching(/^f(?:data)?sync\(.*member\.db-wal>\)/u) as string));
+  expect(beforeReports).toEqual(
+    Array.from({ length: 3 }, () => expect.stringMatching(/^f(?:data)?sync\(.*member\.db-wal>\)/u) as string),
+  );
 });
 
 test('reports a failed write once, and no later write as durable', () => {
@@ -75,7 +77,7 @@ test('returns no corrupt entry, snapshot or record', () => {
   const damaged = { code: 'E_DATA_DAMAGED', exit: 65 };
   const { write, journal, snapshots, storage } = open(directory);
   write(1);
-  const writer = result((done) => snapshots.writer(sampleMeta(1), false, done)) as SnapshotWriter;
+  const writer = result<unknown>((done) => snapshots.writer(sampleMeta(1), false, done)) as SnapshotWriter;
   writer.write(Uint8Array.of(1), () => writer.finish(crc32(Uint8Array.of(1), 0), () => {}));
   tamper(directory, `UPDATE entries SET bytes = x'00'; UPDATE chunks SET bytes = x'00'`);
   expect(result((done) => journal.read({ from: 1, to: 1 }, 100, done))).toMatchObject(damaged);

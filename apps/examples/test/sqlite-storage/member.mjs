@@ -12,7 +12,11 @@ const options = () => ({
   core: { raft, zab, 'multi-paxos': multiPaxos }[protocol]({ electionTimeoutMs: 400, heartbeatMs: 40 }),
   storage: sqliteStorage({ directory }),
   // The padding makes a snapshot span many chunks, whose sizes differ between sender and receiver.
-  state: { name: 'numbers', initial: { added: [], padding: 'x'.repeat(20_000) }, apply: (state, { add }) => void state.added.push(add) },
+  state: {
+    name: 'numbers',
+    initial: { added: [], padding: 'x'.repeat(20_000) },
+    apply: (state, { add }) => void state.added.push(add),
+  },
   snapshotCount: 50,
   limits: { core: { tailBytes: 1024 }, snapshotChunkBytes: 4096 },
   onEvent: (event) => event.type === 'snapshot' && snapshots.push(event.stage),

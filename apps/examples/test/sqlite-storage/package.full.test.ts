@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts } from '@quorate/processes';
 import { expect, test } from 'vitest';
@@ -15,6 +15,15 @@ function run(cwd: string, program: string, ...words: string[]): string {
   return stdout;
 }
 
+const guide = readFileSync(join(root, 'docs/guides/plug-ins.md'), 'utf8');
+
+test('the command of the guide does nothing once the addon is compiled', () => {
+  const [, ...words] = /^node .*build-addon.*$/mu.exec(guide)?.[0].split(' ') ?? [];
+  // Without a PATH, there is no compiler.
+  expect(spawnSync(process.execPath, words, { cwd: root, env: {} }).status).toBe(0);
+  expect(words).toHaveLength(1);
+});
+
 test('the plug-in has the types of the published contract', () => {
   expect(run(example, process.execPath, join(root, 'node_modules/typescript/bin/tsc'))).toBe('');
 });
@@ -29,5 +38,6 @@ test('the packed plug-in keeps a counter for a program in another project', asyn
     symlinkSync(join(example, '../node_modules', name), join(project, 'node_modules', name));
   copyFileSync(join(example, 'counter.mjs'), join(project, 'counter.mjs'));
   const [port] = await freePorts(1);
-  for (const total of [1, 2]) expect(run(project, process.execPath, 'counter.mjs', `tcp://127.0.0.1:${port}`)).toBe(`The total is ${total}.\n`);
+  for (const total of [1, 2])
+    expect(run(project, process.execPath, 'counter.mjs', `tcp://127.0.0.1:${port}`)).toBe(`The total is ${total}.\n`);
 });

@@ -10,7 +10,9 @@ test('the plug-in imports only Node, its own files, and the main entries of the 
     peerDependencies: object;
   };
   const imported = readdirSync(join(example, 'src'))
-    .flatMap((file) => [...readFileSync(join(example, 'src', file), 'utf8').matchAll(/\b(?:from|import|require) ?\(?'([^']+)'/gu)])
+    .flatMap((file) => [
+      ...readFileSync(join(example, 'src', file), 'utf8').matchAll(/\b(?:from|import|require) ?\(?'([^']+)'/gu),
+    ])
     .map(([, specifier = '']) => specifier)
     .filter((specifier) => !/^(?:node:|\.\/[\w-]+\.mjs$)/u.test(specifier) && specifier !== name);
   expect(new Set(imported)).toEqual(new Set(Object.keys({ ...dependencies, ...peerDependencies })));

@@ -99,7 +99,11 @@ async function knowsMachine(fixture: StorageFixture): Promise<void> {
   const older = await fixture.start();
   await older.close();
   const first = await fixture.start({ machine: store });
-  expectEqual(first.identity.machine, undefined, 'in existing data, only rememberMachine records the state machine, and open does not');
+  expectEqual(
+    first.identity.machine,
+    undefined,
+    'in existing data, only rememberMachine records the state machine, and open does not',
+  );
   await fixture.callOnce<Failure | undefined>('rememberMachine', (done) => first.storage.rememberMachine?.(store, done));
   await fixture.callOnce<Failure | undefined>('rememberPeer', (done) => first.storage.rememberPeer(7, 'disk-7', done));
   expectEqual(
@@ -135,7 +139,11 @@ async function recordsFirstMachine(fixture: StorageFixture): Promise<void> {
   expectEqual((await fixture.start({ machine })).identity.machine, machine, 'the first open records the state machine');
   await fixture.harness.crash();
   const other = await fixture.open(fixture.harness.storage(), { machine: { service: '', name: 'sessions' } });
-  expectEqual(refused(other, 'opening for another state machine').code, 'E_SERVICE', 'a rejected open reports the matching error code');
+  expectEqual(
+    refused(other, 'opening for another state machine').code,
+    'E_SERVICE',
+    'a rejected open reports the matching error code',
+  );
 }
 
 async function renames(fixture: StorageFixture): Promise<void> {

@@ -165,7 +165,11 @@ async function sparesWriter(fixture: StorageFixture): Promise<void> {
   await fixture.drain();
   await write(fixture, target, bytes.subarray(600));
   succeeded(await finish(fixture, target, crc32(bytes, 0)), 'finish');
-  expectEqual(await readWhole(fixture, instance, 'snap-20', 1_000), bytes, 'a snapshot keeps the bytes written before a clean-up');
+  expectEqual(
+    await readWhole(fixture, instance, 'snap-20', 1_000),
+    bytes,
+    'a snapshot keeps the bytes written before a clean-up',
+  );
 }
 
 async function resumes(fixture: StorageFixture): Promise<void> {

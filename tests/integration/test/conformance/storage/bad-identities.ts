@@ -48,7 +48,9 @@ export const badIdentities: readonly BrokenStorage[] = [
   },
   {
     what: 'takes another name for another member',
-    storage: (inner) => ({ open: (expected, done) => inner.open(expected.name === 'n1' ? expected : { ...expected, member: 1 }, done) }),
+    storage: (inner) => ({
+      open: (expected, done) => inner.open(expected.name === 'n1' ? expected : { ...expected, member: 1 }, done),
+    }),
     mustFail: ['a member may change its name, and keeps its data'],
   },
   {

@@ -32,7 +32,8 @@ export const badSnapshots: readonly BrokenStorage[] = [
           for (const id of begun) if (!ids.includes(id)) emptied.add(id);
           inner.removeAllBut(ids);
         },
-        read: (id, offset, maxBytes, done) => (emptied.has(id) ? done(new Uint8Array(0)) : inner.read(id, offset, maxBytes, done)),
+        read: (id, offset, maxBytes, done) =>
+          emptied.has(id) ? done(new Uint8Array(0)) : inner.read(id, offset, maxBytes, done),
       };
     },
     mustFail: ['a snapshot that is being written outlasts removeAllBut and the end of another one'],
