@@ -773,6 +773,9 @@ importers:
       '@quorate/interface':
         specifier: workspace:^
         version: link:../interface
+      '@quorate/member':
+        specifier: workspace:^
+        version: link:../member
       '@quorate/multi-paxos':
         specifier: workspace:^
         version: link:../multi-paxos

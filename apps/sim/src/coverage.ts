@@ -152,7 +152,9 @@ export const marks: readonly CoveragePoint[] = [
  * Returns the coverage points that apply to a protocol and a workload. The report lists those that were never reached, because
  * they were not tested.
  */
-export function marksOf(protocol: string, workload: string): readonly CoveragePoint[] {
+export function marksOf(protocol: string, workload: string | undefined): readonly CoveragePoint[] {
+  // The state of a config is no known workload, and its protocols vary.
+  if (workload === undefined) return commonMarks;
   return [...commonMarks, ...(ownMarks[protocol] ?? []), ...(workload === 'lock' ? [...lockMarks, ...zooKeeperMarks] : kvMarks)];
 }
 

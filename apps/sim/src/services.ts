@@ -54,5 +54,6 @@ export function serviceNamed(name: string): ServiceUnderTest | undefined {
 
 /** Returns the prefix for a run's file names. It includes the service unless that is the default one. */
 export function runName(protocol: string, service: string): string {
-  return service === kvUnderTest.name ? protocol : `${protocol}-${service}`;
+  // The names in a config may contain any character.
+  return (service === kvUnderTest.name ? protocol : `${protocol}-${service}`).replaceAll(/[^\w.-]+/gu, '-').slice(0, 100);
 }

@@ -4,4 +4,16 @@
  * @packageDocumentation
  */
 
-export type { Violation } from '@quorate/simulator';
+// Fuzzing a state under faults.
+export { fuzz } from './fuzz/fuzz.ts';
+export { FuzzError } from './fuzz/failure/fuzz-error.ts';
+export type {
+  FuzzCall,
+  FuzzClient,
+  FuzzOptions,
+  FuzzProtocol,
+  FuzzResult,
+  MachineFuzzOptions,
+  StateFuzzOptions,
+} from './fuzz/options.ts';
+export type { Random } from './fuzz/random.ts';

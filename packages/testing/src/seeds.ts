@@ -13,3 +13,7 @@ export type { SimulatedService } from './fuzz/simulation/setup.ts';
 // Shrinking a failure.
 export { shrinkPlan } from './fuzz/shrink/shrink-plan.ts';
 export type { ShrinkOptions, ShrinkResult, ShrinkStep } from './fuzz/shrink/shrink-plan.ts';
+
+// Running single seeds for the options of `fuzz`.
+export { Fuzzer } from './fuzz/fuzzer.ts';
+export type { FuzzedRun } from './fuzz/fuzzer.ts';

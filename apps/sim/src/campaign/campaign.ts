@@ -1,10 +1,14 @@
+import type { SubjectNames } from '../subject.ts';
+import { seedsOfShard } from './shard.ts';
+import type { Shard } from './shard.ts';
 import type { Executor } from './task.ts';
 import type { Totals } from './totals.ts';
 
 /** Which seeds to run, and how. */
-export interface Campaign {
-  readonly protocol: string;
-  readonly workload: string;
+export interface Campaign extends SubjectNames {
+  /** Returns the protocol of a seed. The protocols of a config take turns, and `protocol` then lists them. */
+  readonly protocolOf: (seed: number) => string;
+  readonly shard: Shard;
   readonly firstSeed: number;
   readonly seeds: number;
   readonly seconds: number;
@@ -24,23 +28,26 @@ export async function runCampaign(
   totals: Totals,
   progress: () => void = () => undefined,
 ): Promise<void> {
-  const { protocol, workload, firstSeed, seeds, seconds, twiceEvery, keepGoing, traceDirectory } = campaign;
+  const { workload, config, shard, firstSeed, seconds, twiceEvery, keepGoing, traceDirectory } = campaign;
+  const seeds = seedsOfShard(campaign.seeds, shard);
   let next = 0;
   const shouldContinue = (): boolean => next < seeds && (keepGoing || totals.failedSeeds === 0);
   const lane = async (): Promise<void> => {
     while (shouldContinue()) {
-      const i = next++;
+      const i = shard.index + shard.count * next++;
+      const protocol = campaign.protocolOf(firstSeed + i);
       const answer = await executor.run({
         kind: 'seed',
         protocol,
         workload,
+        ...(config !== undefined && { config }),
         seed: firstSeed + i,
         seconds,
         twice: i % twiceEvery === 0,
         traceDirectory,
       });
       if (answer?.kind !== 'seed') return;
-      totals.add(answer);
+      totals.add(config === undefined ? answer : { ...answer, failures: answer.failures.map((each) => ({ ...each, protocol })) });
       progress();
     }
   };

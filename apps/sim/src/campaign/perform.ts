@@ -2,74 +2,71 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { invariant } from '@quorate/interface';
 import type { BugInjectors, Plan } from '@quorate/simulator';
+import { loadConfig } from '../config.ts';
+import type { Config } from '../config.ts';
 import { injectedBugNamed } from '../injected-bugs/catalogue.ts';
 import { detectInjectedBug } from '../injected-bugs/detect.ts';
-import { nodeCrc32 } from '../node-crc32.ts';
 import { protocolNamed } from '../protocols.ts';
 import type { ProtocolUnderTest } from '../protocols.ts';
-import { planOf, runSeed } from '../run-seed.ts';
-import type { SeedReport, SeedRun } from '../run-seed.ts';
-import { runName, serviceNamed } from '../services.ts';
-import type { ServiceUnderTest } from '../services.ts';
+import type { SeedReport } from '../run-seed.ts';
+import { runName } from '../services.ts';
+import { serviceSubject, subjectOf } from '../subject.ts';
+import type { Subject } from '../subject.ts';
 import { traceText } from '../trace/trace-format.ts';
-import { tracedRun } from '../trace/traced-run.ts';
+import { traced } from '../trace/traced-run.ts';
 import type { Answer, Failure, SeedAnswer, SeedTask, Task } from './task.ts';
 
+/** The configs that this thread has loaded, by path. */
+const configs = new Map<string, Config>();
+
 /** Performs one task. The task contains everything that is needed, so that the result does not depend on the thread. */
-export function perform(task: Task): Answer {
-  const protocol = protocolNamed(task.protocol);
-  invariant(protocol !== undefined, 'the protocol name must have been validated with the flags');
-  switch (task.kind) {
-    case 'seed':
-      return performSeed(protocol, task);
-    case 'plan':
-      return { kind: 'plan', violations: runSeed(runOf(protocol, task)).violations };
-    default: {
-      const bug = injectedBugNamed(task.plant);
-      invariant(bug !== undefined, 'the injected bug must be one from the catalogue');
-      return { kind: 'injected-bug', report: detectInjectedBug(protocol, bug) };
-    }
+export async function perform(task: Task): Promise<Answer> {
+  if (task.kind === 'injected-bug') {
+    const [protocol, bug] = [protocolNamed(task.protocol), injectedBugNamed(task.plant)];
+    invariant(protocol !== undefined && bug !== undefined, 'the protocol and the injected bug must be known ones');
+    return { kind: 'injected-bug', report: detectInjectedBug(protocol, bug) };
   }
+  const subject = subjectOf(task, task.config === undefined ? undefined : await configAt(task.config));
+  if (task.kind === 'seed') return seedAnswer(subject, task);
+  const { violations, describe } = subject.run(task.plan);
+  return { kind: 'plan', violations, ...(describe && violations.length > 0 && { description: describe() }) };
 }
 
-function runOf(protocol: ProtocolUnderTest, { workload, plan }: { readonly workload: string; readonly plan: Plan }): SeedRun {
-  return { protocol, service: known(workload), plan, crc32: nodeCrc32 };
+async function configAt(path: string): Promise<Config> {
+  const config = configs.get(path) ?? (await loadConfig(path));
+  if ('problem' in config) throw new Error(config.problem);
+  configs.set(path, config);
+  return config;
 }
 
-function known(workload: string): ServiceUnderTest {
-  const service = serviceNamed(workload);
-  invariant(service !== undefined, 'the workload name must have been validated with the flags');
-  return service;
-}
-
-/** Runs one seed, and writes a trace if it fails. `plants` must return fresh bug injectors for each run. */
+/** Runs one seed of a service, and writes a trace if it fails. `plants` must return fresh bug injectors for each run. */
 export function performSeed(protocol: ProtocolUnderTest, task: SeedTask, plants?: () => BugInjectors): SeedAnswer {
-  const plan = planOf(protocol, task.seed, task.seconds);
-  const run = runOf(protocol, { workload: task.workload, plan });
-  const what = (): SeedRun => ({ ...run, ...(plants === undefined ? {} : { plants: plants() }) });
-  const report = runSeed(what());
+  return seedAnswer(serviceSubject(protocol, task.workload, plants), task);
+}
+
+function seedAnswer(subject: Subject, task: SeedTask): SeedAnswer {
+  const plan = subject.planOf(task.seed, task.seconds);
+  const report = subject.run(plan);
   const failures = report.violations.map(({ invariant: name, text, atMs }): Failure => ({
     seed: task.seed,
     invariant: name,
     text,
     atMs,
   }));
-  if (task.twice) failures.push(...checkTwice(report, runSeed(what())));
+  // A config's own code may be what is not deterministic, and then the violation says more.
+  const twice = task.twice && (task.config === undefined || failures.length === 0);
+  if (twice) failures.push(...checkTwice(report, subject.run(plan)));
   const { seed, ending, events, virtualMs, committed, operations, partitions, unknownPartitions, faults, marks } = report;
   const numbers = { seed, ending, events, virtualMs, committed, operations, partitions, unknownPartitions, faults, marks };
-  return { kind: 'seed', ...numbers, runs: task.twice ? 2 : 1, failures: withTrace(failures, task, what) };
+  const trace = failures.length === 0 ? '' : writeTrace(subject, plan, task);
+  return { kind: 'seed', ...numbers, runs: twice ? 2 : 1, failures: failures.map((failure) => ({ ...failure, trace })) };
 }
 
-function withTrace(
-  failures: readonly Failure[],
-  { protocol, workload, seed, traceDirectory }: SeedTask,
-  what: () => SeedRun,
-): readonly Failure[] {
-  if (failures.length === 0) return failures;
+function writeTrace(subject: Subject, plan: Plan, { protocol, workload, seed, traceDirectory }: SeedTask): string {
   const trace = join(traceDirectory, `${runName(protocol, workload)}-seed-${seed}.trace`);
   mkdirSync(traceDirectory, { recursive: true });
-  writeFileSync(trace, traceText(tracedRun(what()).lines));
-  return failures.map((failure) => ({ ...failure, trace }));
+  writeFileSync(trace, traceText(traced((hooks) => subject.run(plan, hooks)).lines));
+  return trace;
 }
 
 /**

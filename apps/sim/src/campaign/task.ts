@@ -1,15 +1,14 @@
 import type { FaultKind, InvariantName, Plan, SimulationResult, Violation } from '@quorate/simulator';
 import type { CoverageCounts } from '../coverage.ts';
 import type { BugDetectionReport } from '../injected-bugs/detect.ts';
+import type { SubjectNames } from '../subject.ts';
 
 /** One piece of work for a thread, as plain data. */
 export type Task = SeedTask | InjectedBugTask | PlanTask;
 
 /** Runs one seed and checks its result. */
-export interface SeedTask {
+export interface SeedTask extends SubjectNames {
   readonly kind: 'seed';
-  readonly protocol: string;
-  readonly workload: string;
   readonly seed: number;
   readonly seconds: number;
   /** If true, the seed is run twice and the two runs are compared. */
@@ -26,10 +25,8 @@ export interface InjectedBugTask {
 }
 
 /** Runs one plan, as a step of shrinking. */
-export interface PlanTask {
+export interface PlanTask extends SubjectNames {
   readonly kind: 'plan';
-  readonly protocol: string;
-  readonly workload: string;
   readonly plan: Plan;
 }
 
@@ -64,6 +61,8 @@ export interface InjectedBugAnswer {
 export interface PlanAnswer {
   readonly kind: 'plan';
   readonly violations: readonly Violation[];
+  /** The commands, the faults and the final state of a config's run that failed. */
+  readonly description?: string;
 }
 
 /** Runs tasks: in threads, or in the caller's own thread. */
@@ -78,6 +77,8 @@ export interface Executor {
 /** An invariant that was violated in the run of a seed, with the facts that are needed to reproduce it. */
 export interface Failure {
   readonly seed: number;
+  /** The protocol of this seed, in the run of a config. */
+  readonly protocol?: string;
   readonly invariant: InvariantName;
   readonly text: string;
   /** The virtual time of the violation. */

@@ -23,7 +23,8 @@ export class Totals {
   failedSeeds = 0;
   readonly faults: Record<FaultKind, number> = noFaults();
   readonly marks: CoverageCounts = noMarks();
-  private readonly kept: Failure[] = [];
+  /** The failures of the lowest seeds, in their order. */
+  failures: readonly Failure[] = [];
 
   add(answer: SeedAnswer): void {
     this.seeds += 1;
@@ -32,20 +33,23 @@ export class Totals {
     if (answer.ending === 'halted') this.halted += 1;
     this.events += answer.events * answer.runs;
     this.simulatedMs += answer.virtualMs * answer.runs;
-    this.committed += answer.committed;
-    this.operations += answer.operations;
-    this.partitions += answer.partitions;
-    this.unknownPartitions += answer.unknownPartitions;
-    for (const kind of faultKinds) this.faults[kind] += answer.faults[kind];
-    for (const mark of marks) this.marks[mark] += answer.marks[mark];
-    if (answer.failures.length === 0) return;
-    this.failedSeeds += 1;
-    for (const failure of answer.failures) if (this.kept.length < keptFailures) this.kept.push(failure);
+    if (answer.failures.length > 0) this.failedSeeds += 1;
+    this.addCounts(answer);
   }
 
-  /** The failures in the order of their seeds, because threads finish in any order. */
-  get failures(): readonly Failure[] {
-    return this.kept.toSorted((a, b) => a.seed - b.seed);
+  /** Adds the figures that the result of a seed and the report of a shard have in common. */
+  addCounts(
+    counts: Pick<SeedAnswer, 'committed' | 'operations' | 'partitions' | 'unknownPartitions' | 'faults' | 'marks' | 'failures'>,
+  ): void {
+    this.committed += counts.committed;
+    this.operations += counts.operations;
+    this.partitions += counts.partitions;
+    this.unknownPartitions += counts.unknownPartitions;
+    for (const kind of faultKinds) this.faults[kind] += counts.faults[kind];
+    for (const mark of marks) this.marks[mark] += counts.marks[mark];
+    if (counts.failures.length === 0) return;
+    // Threads and shards finish in any order, which must not decide what is kept.
+    this.failures = [...this.failures, ...counts.failures].toSorted((a, b) => a.seed - b.seed).slice(0, keptFailures);
   }
 }
 

@@ -30,7 +30,7 @@ export async function campaignCommand(
   for (const [protocol, workload] of protocolNames.flatMap((name) => serviceNames.map((service) => [name, service] as const))) {
     const name = runName(protocol, workload);
     const run = { protocol, workload, 'first-seed': firstSeed, 'keep-going': true, shrink: true, 'trace-dir': folder };
-    const report = await reportRun(new Map<string, FlagValue>([...values, ...Object.entries(run)]), executorFor, io);
+    const report = await reportRun({ values: new Map<string, FlagValue>([...values, ...Object.entries(run)]) }, executorFor, io);
     reports.push(report);
     writeFileSync(join(folder, `${name}.json`), `${JSON.stringify(report, undefined, 2)}\n`);
     writeFileSync(join(folder, `${name}.txt`), reportText(report));
@@ -48,7 +48,10 @@ function folderOf(out: string): string {
 
 function runLines(name: string, report: Report): readonly string[] {
   const { failures, speed } = report;
-  return [`${name}: ${verdictLine(report)}, in ${duration(speed.wallSeconds)}`, ...failures.flatMap(failureLines)];
+  return [
+    `${name}: ${verdictLine(report)}, in ${duration(speed.wallSeconds)}`,
+    ...failures.flatMap((failure) => failureLines(failure)),
+  ];
 }
 
 function summary(reports: readonly Report[], { stdout }: CommandIo): number {

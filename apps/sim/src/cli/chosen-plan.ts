@@ -1,47 +1,57 @@
-import { invariant } from '@quorate/interface';
 import type { FlagValue } from '@quorate/server/service';
 import type { Plan } from '@quorate/simulator';
-import { protocolNamed } from '../protocols.ts';
-import type { ProtocolUnderTest } from '../protocols.ts';
-import { serviceNamed } from '../services.ts';
-import type { ServiceUnderTest } from '../services.ts';
-import { planOf } from '../run-seed.ts';
+import type { Config } from '../config.ts';
 import { readPlanFile } from '../shrink/plan-file.ts';
+import { subjectOf } from '../subject.ts';
+import type { Subject } from '../subject.ts';
 
-/** The plan that `replay` or `shrink` runs: that of a seed, or that of a file. */
+/** The plan that `replay` or `shrink` runs: that of a seed, of a file, or of a config's `replay`. */
 export interface ChosenPlan {
-  readonly protocol: ProtocolUnderTest;
-  readonly service: ServiceUnderTest;
+  readonly subject: Subject;
   readonly plan: Plan;
   /** A warning to print before the run. */
   readonly note?: string;
 }
 
-/** Returns the plan that `--seed` or `--plan` selects, or the reason why the plan file cannot be used. */
-export function chosenPlan(
+/** Why no plan can be chosen. */
+interface Refusal {
+  readonly problem: string;
+  readonly exit: 64 | 65 | 74;
+}
+
+/** Returns the plan that `--seed`, `--plan` or the config selects, or the reason why there is none. */
+export async function chosenPlan(
   values: ReadonlyMap<string, FlagValue>,
-): ChosenPlan | { readonly problem: string; readonly exit: 65 | 74 } {
+  config: Config | undefined,
+): Promise<ChosenPlan | Refusal> {
   const path = String(values.get('plan'));
-  if (path === '') {
-    const protocol = known(String(values.get('protocol')));
-    const service = knownService(String(values.get('workload')));
-    return { protocol, service, plan: planOf(protocol, Number(values.get('seed')), Number(values.get('seconds'))) };
-  }
-  const file = readPlanFile(path);
+  if (path !== '') return planOfFile(path, values.get('workload'), config);
+  if (config !== undefined && !values.has('seed')) return planOfReplay(config);
+  const seed = Number(values.get('seed'));
+  const protocol = String(values.get('protocol') ?? config?.fuzzer.protocolOf(seed).name);
+  const subject = subjectOf({ protocol, workload: String(values.get('workload')) }, config);
+  return { subject, plan: subject.planOf(seed, Number(values.get('seconds'))) };
+}
+
+function planOfFile(path: string, workload: FlagValue | undefined, config: Config | undefined): ChosenPlan | Refusal {
+  const file = readPlanFile(path, config);
   if ('problem' in file) return file;
-  const chosen = { protocol: known(file.protocol), service: knownService(file.workload), plan: file.plan };
+  if (workload !== undefined && workload !== file.workload)
+    return { problem: `E_FLAG_CONFLICT: ${path} is a plan for the workload ${file.workload}. Remove --workload.`, exit: 64 };
+  const chosen = { subject: subjectOf(file, config), plan: file.plan };
   if (file.unknown.length === 0) return chosen;
   return { ...chosen, note: `${path}: ignoring fields that this version does not know: ${file.unknown.join(', ')}` };
 }
 
-function known(name: string): ProtocolUnderTest {
-  const protocol = protocolNamed(name);
-  invariant(protocol !== undefined, 'the name must have been validated when it was read');
-  return protocol;
-}
-
-function knownService(name: string): ServiceUnderTest {
-  const service = serviceNamed(name);
-  invariant(service !== undefined, 'the name must have been validated when it was read');
-  return service;
+async function planOfReplay(config: Config): Promise<ChosenPlan | Refusal> {
+  const { fuzzer, path } = config;
+  const { replay } = fuzzer.options;
+  if (replay === undefined)
+    return { problem: `E_FLAG_MISSING: pass either --seed N or --plan FILE, or set replay in ${path}.`, exit: 64 };
+  try {
+    const { protocol, plan } = await fuzzer.replayed(replay);
+    return { subject: subjectOf({ protocol: protocol.name, workload: fuzzer.name }, config), plan };
+  } catch (error) {
+    return { problem: `E_FORMAT: ${path}: ${(error as Error).message}`, exit: 65 };
+  }
 }

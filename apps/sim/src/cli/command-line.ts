@@ -1,12 +1,13 @@
 import { flagValues, parseSubcommand } from '@quorate/server/service';
 import type { FlagDefinition, FlagValue, Subcommand } from '@quorate/server/service';
-import { campaignFlags, highestSeed, replayFlags, runFlags, shrinkFlags } from './flag-tables.ts';
+import { parseShard } from '../campaign/shard.ts';
+import { campaignFlags, highestSeed, mergeFlags, replayFlags, runFlags, shrinkFlags } from './flag-tables.ts';
 
 const exits =
-  'Exit codes: 0 clean; 1 an invariant was violated, the injected bug was not detected, or too many history checks were inconclusive; 64 invalid command line; 65 or 74 invalid or unreadable plan file; 130 interrupted.';
+  'Exit codes: 0 clean; 1 an invariant was violated, the injected bug was not detected, or too many history checks were inconclusive; 64 invalid command line; 65 or 74 invalid or unreadable plan, config or reports; 130 interrupted.';
 
 /** The name of a subcommand: the first word of a command line. */
-export type CommandName = 'run' | 'campaign' | 'replay' | 'shrink';
+export type CommandName = 'run' | 'campaign' | 'replay' | 'shrink' | 'merge';
 
 const commands: Readonly<Record<CommandName, Subcommand>> = {
   run: {
@@ -19,6 +20,7 @@ const commands: Readonly<Record<CommandName, Subcommand>> = {
       exits,
       '',
       'Example: quorate-sim run --protocol raft --seeds 200 --keep-going --report report.json',
+      'Example: quorate-sim run --config queue.fuzz.mjs --seeds 1000',
     ],
   },
   campaign: {
@@ -45,6 +47,18 @@ const commands: Readonly<Record<CommandName, Subcommand>> = {
       'Example: quorate-sim shrink --protocol raft --seed 17 --out small.json && quorate-sim replay --plan small.json',
     ],
   },
+  merge: {
+    flags: mergeFlags,
+    operands: 'FILE…',
+    description: 'combines the reports of all shards into that of the whole run',
+    notes: [
+      'Each FILE holds what "run --shard I/N" wrote with --json or --report. Progress lines around a report are skipped.',
+      'Missing, repeated and mismatched shards are refused.',
+      exits,
+      '',
+      'Example: quorate-sim merge shard-0.json shard-1.json',
+    ],
+  },
 };
 
 const program = {
@@ -56,7 +70,12 @@ const program = {
 
 /** The result of parsing a command line. */
 export type CommandLine =
-  | { readonly kind: CommandName; readonly values: ReadonlyMap<string, FlagValue>; readonly given: ReadonlySet<string> }
+  | {
+      readonly kind: CommandName;
+      readonly values: ReadonlyMap<string, FlagValue>;
+      readonly given: ReadonlySet<string>;
+      readonly files: readonly string[];
+    }
   | { readonly kind: 'print'; readonly text: string }
   | { readonly kind: 'error'; readonly problems: readonly string[] };
 
@@ -64,15 +83,24 @@ export type CommandLine =
 export function parseCommandLine(argv: readonly string[], version: string): CommandLine {
   const line = parseSubcommand({ ...program, version }, argv);
   if (line.kind !== 'run') return line;
-  const { name, given } = line;
+  const { name, given, operands: files = [] } = line;
   const { flags } = commands[name];
   // Leave out flags that have no default and were not given. Text flags stay, with an empty value.
-  const table = flags.filter((flag) => flag.default !== '' || flag.kind === 'text' || given.values.has(flag.name));
+  const hasConfig = given.values.has('config');
+  // The defaults of these flags come from the config or the plan file.
+  const elsewhere = hasConfig ? ['protocol', 'workload'] : given.values.has('plan') ? ['workload'] : [];
+  const table = flags
+    .filter(
+      (flag) => given.values.has(flag.name) || ((flag.default !== '' || flag.kind === 'text') && !elsewhere.includes(flag.name)),
+    )
+    // A config has protocols of its own.
+    .map((flag): FlagDefinition => (hasConfig && flag.name === 'protocol' ? { ...flag, kind: 'text' } : flag));
   const { values, problems } = flagValues(table.map(withDefault), given);
   const wrong = [...given.problems, ...problems].map(({ code, text }) => `${code}: ${text}`);
   if (wrong.length === 0) wrong.push(...contradictions(name, values, new Set(given.values.keys())));
+  if (name === 'merge' && files.length === 0) wrong.push('E_FLAG_MISSING: merge needs the report files of the shards.');
   if (wrong.length > 0) return { kind: 'error', problems: wrong };
-  return { kind: name, values, given: new Set(given.values.keys()) };
+  return { kind: name, values, given: new Set(given.values.keys()), files };
 }
 
 // The flag parser rejects an empty default for an integer, so substitute a valid one. The given value overrides it.
@@ -81,14 +109,22 @@ function withDefault(flag: FlagDefinition): FlagDefinition {
 }
 
 function contradictions(name: CommandName, values: ReadonlyMap<string, FlagValue>, given: ReadonlySet<string>): string[] {
+  if (name === 'merge') return [];
+  if (given.has('config') && given.has('workload'))
+    return ['E_FLAG_CONFLICT: --workload cannot be combined with --config, which has its own workload. Remove one of them.'];
+  if (given.has('shard') && parseShard(String(values.get('shard'))) === undefined)
+    return [
+      `E_FLAG_VALUE: --shard must be I/N with I from 0 to N - 1, such as 0/4, but is ${JSON.stringify(values.get('shard'))}.`,
+    ];
   if (name === 'run' || name === 'campaign') {
     // Compare differences, because a sum above 2^53 would be rounded.
-    if (Number(values.get('seeds')) - 1 <= highestSeed - Number(values.get('first-seed') ?? 0)) return [];
+    if (given.has('config') || Number(values.get('seeds')) - 1 <= highestSeed - Number(values.get('first-seed') ?? 0)) return [];
     return [
       'E_FLAG_RANGE: --first-seed and --seeds go past the highest seed, 2^53 - 1. Choose a lower first seed, or fewer seeds.',
     ];
   }
-  if (!given.has('seed') && !given.has('plan')) return [`E_FLAG_MISSING: ${name} needs either --seed N or --plan FILE.`];
+  if (!['seed', 'plan', 'config'].some((flag) => given.has(flag)))
+    return [`E_FLAG_MISSING: ${name} needs either --seed N or --plan FILE.`];
   if (given.has('plan')) {
     const idle = ['seed', 'seconds', 'protocol'].filter((flag) => given.has(flag));
     if (idle.length > 0)

@@ -42,6 +42,17 @@ const plan: FlagDefinition = {
   default: '',
   help: 'a plan file that shrink wrote, instead of a seed',
 };
+const config: FlagDefinition = {
+  name: 'config',
+  kind: 'text',
+  default: '',
+  placeholder: 'FILE',
+  help: 'a module whose default export is the argument of fuzz: tests your own state, with its settings as the defaults',
+};
+const output: readonly FlagDefinition[] = [
+  { name: 'report', kind: 'text', default: '', help: 'also write the report to this file, as JSON' },
+  { name: 'json', kind: 'switch', default: 'false', help: 'write the report to stdout as JSON' },
+];
 const budget: FlagDefinition = {
   name: 'shrink-runs',
   kind: 'integer',
@@ -74,6 +85,14 @@ export const runFlags: readonly FlagDefinition[] = [
   },
   seconds,
   workload,
+  config,
+  {
+    name: 'shard',
+    kind: 'text',
+    default: '',
+    placeholder: 'I/N',
+    help: 'run only part I of N of the seeds, with I from 0; merge combines the reports',
+  },
   jobs,
   { name: 'keep-going', kind: 'switch', default: 'false', help: 'continue with the remaining seeds after a failure' },
   {
@@ -90,9 +109,11 @@ export const runFlags: readonly FlagDefinition[] = [
     default: '',
     help: 'folder for the traces and plans of failures; by default a new temporary folder',
   },
-  { name: 'report', kind: 'text', default: '', help: 'also write the report to this file, as JSON' },
-  { name: 'json', kind: 'switch', default: 'false', help: 'write the report to stdout as JSON' },
+  ...output,
 ];
+
+/** The flags of `merge`. */
+export const mergeFlags: readonly FlagDefinition[] = output;
 
 /** The flags of `campaign`. */
 export const campaignFlags: readonly FlagDefinition[] = [
@@ -129,6 +150,7 @@ export const replayFlags: readonly FlagDefinition[] = [
   seed,
   seconds,
   workload,
+  config,
   plan,
   { name: 'trace', kind: 'text', default: '-', help: 'file for the trace; - writes the trace to stdout' },
   {
@@ -146,6 +168,7 @@ export const shrinkFlags: readonly FlagDefinition[] = [
   seed,
   seconds,
   workload,
+  config,
   plan,
   budget,
   {

@@ -1,20 +1,19 @@
 import { writeFileSync } from 'node:fs';
-import type { FlagValue } from '@quorate/server/service';
 import { invariantDescriptions } from '@quorate/simulator';
 import { traceJsonLines, traceText } from '../trace/trace-format.ts';
-import { tracedRun } from '../trace/traced-run.ts';
+import { traced } from '../trace/traced-run.ts';
 import { chosenPlan } from './chosen-plan.ts';
-import type { CommandIo } from './command-io.ts';
+import type { CommandInput, CommandIo } from './command-io.ts';
 
 /** `quorate-sim replay`: runs one plan again and prints its trace. Returns the exit code. */
-export function replayCommand(values: ReadonlyMap<string, FlagValue>, { stdout, stderr }: CommandIo): number {
-  const chosen = chosenPlan(values);
+export async function replayCommand({ values, config }: CommandInput, { stdout, stderr }: CommandIo): Promise<number> {
+  const chosen = await chosenPlan(values, config);
   if ('problem' in chosen) {
     stderr(`${chosen.problem}\n`);
     return chosen.exit;
   }
   if (chosen.note !== undefined) stderr(`${chosen.note}\n`);
-  const { report, lines } = tracedRun(chosen);
+  const { report, lines } = traced((hooks) => chosen.subject.run(chosen.plan, hooks));
   const text = values.get('trace-format') === 'jsonl' ? traceJsonLines(lines) : traceText(lines);
   const path = String(values.get('trace'));
   if (path === '-') stdout(text);
@@ -23,6 +22,7 @@ export function replayCommand(values: ReadonlyMap<string, FlagValue>, { stdout, 
   stderr(
     `seed ${report.seed}: ${report.events} events, ${(report.virtualMs / 1000).toFixed(1)} simulated s, trace hash ${report.traceHash}, ${lines.length} lines of trace${where}\n`,
   );
+  if (report.describe !== undefined) stderr(`${report.describe()}\n`);
   for (const { invariant, atMs, text: what } of report.violations)
     stderr(`${invariant} at ${atMs.toFixed(1)} ms: ${what}\n  claim:  ${invariantDescriptions[invariant]}\n`);
   if (report.violations.length === 0) stderr(`no invariant was violated; final cluster state: ${report.ending}\n`);

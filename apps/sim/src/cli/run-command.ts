@@ -5,18 +5,22 @@ import { fileURLToPath } from 'node:url';
 import type { FlagValue } from '@quorate/server/service';
 import { runCampaign } from '../campaign/campaign.ts';
 import type { Campaign } from '../campaign/campaign.ts';
+import { parseShard, seedsOfShard, wholeRun } from '../campaign/shard.ts';
 import type { Executor, Failure } from '../campaign/task.ts';
 import { Totals } from '../campaign/totals.ts';
+import type { Config } from '../config.ts';
 import { injectedBugFor } from '../injected-bugs/catalogue.ts';
 import type { BugDetectionReport } from '../injected-bugs/detect.ts';
 import { checkoutOf } from '../report/checkout.ts';
 import { reportText } from '../report/report-text.ts';
 import { exitCodeOf, reportOf } from '../report/report.ts';
-import type { Report } from '../report/report.ts';
+import type { Report, ShrunkFailure } from '../report/report.ts';
 import { runName } from '../services.ts';
-import type { CommandIo } from './command-io.ts';
+import { subjectOf } from '../subject.ts';
+import type { CommandInput, CommandIo } from './command-io.ts';
 import { ProgressMeter } from './progress-meter.ts';
 import { shrinkFailure } from './shrink-command.ts';
+import type { ShrinkContext } from './shrink-command.ts';
 
 /** Without `--replay-twice`, every 20th seed is run twice. */
 const sampleEvery = 20;
@@ -24,12 +28,12 @@ const sampleEvery = 20;
 /**
  * `quorate-sim run`: checks that an injected bug is detected, then runs the seeds and prints the report. Returns the exit code.
  */
-export async function runCommand(
-  values: ReadonlyMap<string, FlagValue>,
-  executorFor: (jobs: number) => Executor,
-  io: CommandIo,
-): Promise<number> {
-  const report = await reportRun(values, executorFor, io);
+export async function runCommand(input: CommandInput, executorFor: (jobs: number) => Executor, io: CommandIo): Promise<number> {
+  return printReport(await reportRun(input, executorFor, io), input.values, io);
+}
+
+/** Writes a report as `--report` and `--json` ask. Returns its exit code. */
+export function printReport(report: Report, values: ReadonlyMap<string, FlagValue>, io: CommandIo): number {
   const json = `${JSON.stringify(report, undefined, 2)}\n`;
   const file = String(values.get('report'));
   if (file !== '') writeFileSync(file, json);
@@ -38,13 +42,11 @@ export async function runCommand(
 }
 
 /** Runs the seeds that the flags select, and returns the report. */
-export async function reportRun(
-  values: ReadonlyMap<string, FlagValue>,
-  executorFor: (jobs: number) => Executor,
-  io: CommandIo,
-): Promise<Report> {
-  const campaign = campaignOf(values);
-  const jobs = Math.min(Number(values.get('jobs')), campaign.seeds);
+export async function reportRun(input: CommandInput, executorFor: (jobs: number) => Executor, io: CommandIo): Promise<Report> {
+  const { values, config } = input;
+  const campaign = campaignOf(input);
+  const seeds = seedsOfShard(campaign.seeds, campaign.shard);
+  const jobs = Math.min(Number(values.get('jobs')), Math.max(seeds, 1));
   const executor = executorFor(jobs);
   const totals = new Totals();
   const beganMs = io.wallMs();
@@ -54,16 +56,23 @@ export async function reportRun(
     void executor.close();
   });
   try {
-    const plant = await checkInjectedBug(campaign, executor, io);
-    const meter = new ProgressMeter(campaign.seeds, io, totals);
-    if (plant?.found !== undefined) await runCampaign(campaign, executor, totals, () => meter.tick());
+    // The injected bugs are those of the services, and say nothing about the checks of a config.
+    const plant = config === undefined ? await checkInjectedBug(campaign, executor, io) : undefined;
+    const meter = new ProgressMeter(seeds, io, totals);
+    if (config !== undefined || plant?.found !== undefined) await runCampaign(campaign, executor, totals, () => meter.tick());
     meter.end();
-    const plans =
-      values.get('shrink') === true
-        ? await shrinkAll(campaign, { executor, totals, io, mostRuns: Number(values.get('shrink-runs')) })
-        : new Map<number, string>();
+    const context = { executor, io, mostRuns: Number(values.get('shrink-runs')) };
+    const plans = await shrinkAll(values.get('shrink') === true ? totals.failures : [], { campaign, config }, context);
+    const { shard, ...settings } = campaign;
+    const whole = {
+      seeds: campaign.seeds,
+      version: io.version,
+      replayTwice: campaign.twiceEvery === 1,
+      keepGoing: campaign.keepGoing,
+    };
     return reportOf(totals, {
-      ...campaign,
+      ...settings,
+      ...(shard !== wholeRun && { shard: { ...shard, ...whole, ...(config && { configChecksum: config.checksum }) } }),
       checkout: checkoutOf(fileURLToPath(new URL('.', import.meta.url))),
       jobs,
       cpuSeconds: meter.cpuSeconds,
@@ -78,11 +87,15 @@ export async function reportRun(
   }
 }
 
-function campaignOf(values: ReadonlyMap<string, FlagValue>): Campaign {
+function campaignOf({ values, config }: CommandInput): Campaign {
   const folder = String(values.get('trace-dir'));
+  const only = values.get('protocol');
   return {
-    protocol: String(values.get('protocol')),
-    workload: String(values.get('workload')),
+    protocol: String(only ?? config?.fuzzer.protocols.map(({ name }) => name).join(', ')),
+    protocolOf: (seed) => String(only ?? config?.fuzzer.protocolOf(seed).name),
+    workload: config?.fuzzer.name ?? String(values.get('workload')),
+    ...(config && { config: config.path }),
+    shard: parseShard(String(values.get('shard'))) ?? wholeRun,
     firstSeed: Number(values.get('first-seed')),
     seeds: Number(values.get('seeds')),
     seconds: Number(values.get('seconds')),
@@ -109,22 +122,21 @@ async function checkInjectedBug(
 
 /** Shrinks the first failure of each invariant. A failure of the run itself has no plan that could be shrunk. */
 async function shrinkAll(
-  { protocol, workload, seconds, traceDirectory }: Campaign,
-  {
-    executor,
-    totals,
-    io,
-    mostRuns,
-  }: { readonly executor: Executor; readonly totals: Totals; readonly io: CommandIo; readonly mostRuns: number },
-): Promise<ReadonlyMap<number, string>> {
+  failures: readonly Failure[],
+  { campaign, config }: { readonly campaign: Campaign; readonly config: Config | undefined },
+  context: Omit<ShrinkContext, 'out'>,
+): Promise<ReadonlyMap<number, ShrunkFailure>> {
+  const { workload, seconds, traceDirectory } = campaign;
   const first = new Map<string, Failure>();
-  for (const failure of totals.failures) if (!first.has(failure.invariant)) first.set(failure.invariant, failure);
-  const plans = new Map<number, string>();
+  for (const failure of failures) if (!first.has(failure.invariant)) first.set(failure.invariant, failure);
+  const plans = new Map<number, ShrunkFailure>();
   for (const { seed, invariant } of first.values()) {
     if (invariant === 'determinism' || invariant === 'process' || plans.has(seed)) continue;
+    const protocol = campaign.protocolOf(seed);
+    const subject = subjectOf({ protocol, workload }, config);
     const out = join(traceDirectory, `${runName(protocol, workload)}-seed-${seed}.plan.json`);
-    const shrunk = await shrinkFailure({ protocol, workload, seed, seconds }, { executor, io, mostRuns, out });
-    if (shrunk) plans.set(seed, out);
+    const small = await shrinkFailure(subject.names, subject.planOf(seed, seconds), { ...context, out });
+    if (small !== undefined) plans.set(seed, { plan: out, ...(small.text !== undefined && { shrunk: small.text }) });
   }
   return plans;
 }

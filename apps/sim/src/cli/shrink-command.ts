@@ -2,28 +2,19 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { invariant } from '@quorate/interface';
-import type { FlagValue } from '@quorate/server/service';
-import type { Plan, Violation } from '@quorate/simulator';
+import type { Plan } from '@quorate/simulator';
 import { shrinkPlan } from '@quorate/testing/seeds';
-import type { Executor } from '../campaign/task.ts';
-import { protocolNamed } from '../protocols.ts';
+import type { Executor, PlanAnswer } from '../campaign/task.ts';
 import { checkoutOf } from '../report/checkout.ts';
-import { planOf } from '../run-seed.ts';
+import { planCommandOf } from '../report/report.ts';
 import { runName } from '../services.ts';
 import { writePlanFile } from '../shrink/plan-file.ts';
+import type { SubjectNames } from '../subject.ts';
 import { chosenPlan } from './chosen-plan.ts';
-import type { CommandIo } from './command-io.ts';
+import type { CommandInput, CommandIo } from './command-io.ts';
 
-/** The names of the protocol and the service of a run. */
-interface Subject {
-  readonly protocol: string;
-  readonly workload: string;
-}
-
-/** Where and for how long to shrink: the executor, the maximum number of runs, and the path of the resulting plan file. */
 /** The executor for the runs, the maximum number of runs, and the path of the resulting plan file. */
-interface ShrinkContext {
+export interface ShrinkContext {
   readonly executor: Executor;
   readonly io: CommandIo;
   readonly mostRuns: number;
@@ -35,11 +26,11 @@ interface ShrinkContext {
  * invariant, and 0 if there is nothing to shrink.
  */
 export async function shrinkCommand(
-  values: ReadonlyMap<string, FlagValue>,
+  { values, config }: CommandInput,
   executorFor: (jobs: number) => Executor,
   io: CommandIo,
 ): Promise<number> {
-  const chosen = chosenPlan(values);
+  const chosen = await chosenPlan(values, config);
   if ('problem' in chosen) {
     io.stderr(`${chosen.problem}\n`);
     return chosen.exit;
@@ -52,21 +43,13 @@ export async function shrinkCommand(
     void executor.close();
   });
   try {
+    const { names } = chosen.subject;
     const asked = String(values.get('out'));
-    const out =
-      asked === ''
-        ? join(
-            mkdtempSync(join(tmpdir(), 'quorate-sim-')),
-            `${runName(chosen.protocol.name, chosen.service.name)}-seed-${chosen.plan.seed}.plan.json`,
-          )
-        : asked;
-    const shrunk = await shrinkOne({ protocol: chosen.protocol.name, workload: chosen.service.name }, chosen.plan, {
-      executor,
-      io,
-      mostRuns: Number(values.get('shrink-runs')),
-      out,
-    });
-    if (shrunk !== undefined) io.stdout(`${JSON.stringify(shrunk, undefined, 2)}\n`);
+    const name = `${runName(names.protocol, names.workload)}-seed-${chosen.plan.seed}.plan.json`;
+    const out = asked === '' ? join(mkdtempSync(join(tmpdir(), 'quorate-sim-')), name) : asked;
+    const shrunk = await shrinkFailure(names, chosen.plan, { executor, io, mostRuns: Number(values.get('shrink-runs')), out });
+    if (shrunk?.text !== undefined) io.stderr(`${shrunk.text}\n`);
+    if (shrunk !== undefined) io.stdout(`${JSON.stringify(shrunk.plan, undefined, 2)}\n`);
     if (interrupted) return 130;
     return shrunk === undefined ? 0 : 1;
   } finally {
@@ -75,57 +58,54 @@ export async function shrinkCommand(
   }
 }
 
-/** Shrinks the failure of a seed. Resolves with true if a plan was written. */
+/**
+ * Shrinks a failing plan and writes it to `out`. Resolves with that plan and, for a config, the description of its run; or with
+ * undefined if the plan does not fail.
+ */
 export async function shrinkFailure(
-  { protocol, workload, seed, seconds }: Subject & { readonly seed: number; readonly seconds: number },
-  context: ShrinkContext,
-): Promise<boolean> {
-  const known = protocolNamed(protocol);
-  invariant(known !== undefined, 'the protocol of a failed seed must exist');
-  return (await shrinkOne({ protocol, workload }, planOf(known, seed, seconds), context)) !== undefined;
-}
-
-async function shrinkOne(
-  subject: Subject,
+  names: SubjectNames,
   plan: Plan,
   { executor, io, mostRuns, out }: ShrinkContext,
-): Promise<Plan | undefined> {
-  const violationsOf = async (candidate: Plan): Promise<readonly Violation[]> => {
-    const answer = await executor.run({ kind: 'plan', ...subject, plan: candidate });
-    return answer?.kind === 'plan' ? answer.violations : [];
+): Promise<{ readonly plan: Plan; readonly text: string | undefined } | undefined> {
+  const answerTo = async (candidate: Plan): Promise<PlanAnswer> => {
+    const answer = await executor.run({ kind: 'plan', ...names, plan: candidate });
+    return answer?.kind === 'plan' ? answer : { kind: 'plan', violations: [] };
   };
-  const [broken] = await violationsOf(plan);
+  let smallest = await answerTo(plan);
+  const [broken] = smallest.violations;
   if (broken === undefined) {
     io.stderr(`seed ${plan.seed} violates no invariant: there is nothing to shrink\n`);
     return undefined;
   }
-  io.stderr(
-    `shrinking ${broken.invariant} of seed ${plan.seed}: ${plan.actions.length} faults, ${plan.voters} voters, ${plan.chaosMs} ms\n`,
-  );
-  const {
-    plan: small,
-    runs,
-    minimal,
-  } = await shrinkPlan(plan, {
+  io.stderr(`shrinking ${broken.invariant} of seed ${plan.seed}: ${sizeOf(plan)}\n`);
+  const result = await shrinkPlan(plan, {
     mostRuns,
     failedAtMs: broken.atMs,
-    stillFails: async (candidate) =>
-      (await violationsOf(candidate)).some((violation) => violation.invariant === broken.invariant),
+    stillFails: async (candidate) => {
+      const answer = await answerTo(candidate);
+      const fails = answer.violations.some(({ invariant }) => invariant === broken.invariant);
+      if (fails) smallest = answer;
+      return fails;
+    },
     onRun: (step) => {
-      if (!step.smaller) return;
-      const { actions, voters, chaosMs } = step.plan;
-      io.stderr(`  run ${step.runs}: ${step.what}; left: ${actions.length} faults, ${voters} voters, ${chaosMs} ms\n`);
+      if (step.smaller) io.stderr(`  run ${step.runs}: ${step.what}; left: ${sizeOf(step.plan)}\n`);
     },
   });
   const { commit, dirty } = checkoutOf(fileURLToPath(new URL('.', import.meta.url)));
-  const text = broken.text.split('\n')[0] ?? '';
   writePlanFile(out, {
-    ...subject,
+    protocol: names.protocol,
+    workload: names.workload,
     commit: dirty ? `${commit} and changes` : commit,
     invariant: broken.invariant,
-    text,
-    plan: small,
+    text: broken.text.split('\n')[0] ?? '',
+    plan: result.plan,
   });
-  io.stderr(`${minimal ? 'smallest' : 'smallest so far'} after ${runs} runs: ${out}\n  npx quorate-sim replay --plan ${out}\n`);
-  return small;
+  const how = result.minimal ? 'smallest' : 'smallest so far';
+  io.stderr(`${how} after ${result.runs} runs: ${out}\n  ${planCommandOf(out, names.config)}\n`);
+  const { description, violations } = smallest;
+  return { plan: result.plan, text: description === undefined ? undefined : `${violations[0]?.text}\n${description}` };
+}
+
+function sizeOf({ calls, actions, voters, chaosMs }: Plan): string {
+  return `${calls === undefined ? '' : `${calls.length} calls, `}${actions.length} faults, ${voters} voters, ${chaosMs} ms`;
 }

@@ -1,7 +1,10 @@
 import type { Executor } from '../campaign/task.ts';
+import { loadConfig } from '../config.ts';
 import { campaignCommand } from './campaign-command.ts';
-import type { CommandIo } from './command-io.ts';
+import type { CommandInput, CommandIo } from './command-io.ts';
 import { parseCommandLine } from './command-line.ts';
+import { valuesWithConfig } from './config-values.ts';
+import { mergeCommand } from './merge-command.ts';
 import { replayCommand } from './replay-command.ts';
 import { runCommand } from './run-command.ts';
 import { shrinkCommand } from './shrink-command.ts';
@@ -12,23 +15,28 @@ const usage = 64;
 export async function simProgram(
   argv: readonly string[],
   executorFor: (jobs: number) => Executor,
-  io: CommandIo & { readonly version: string },
+  io: CommandIo,
 ): Promise<number> {
   const line = parseCommandLine(argv, io.version);
-  switch (line.kind) {
-    case 'print':
-      io.stdout(line.text);
-      return 0;
-    case 'error':
-      for (const problem of line.problems) io.stderr(`${problem}\n`);
-      return usage;
-    case 'campaign':
-      return campaignCommand(line.values, executorFor, io);
-    case 'run':
-      return runCommand(line.values, executorFor, io);
-    case 'replay':
-      return replayCommand(line.values, io);
-    default:
-      return shrinkCommand(line.values, executorFor, io);
+  const refuse = (problems: readonly string[], exit: number): number => {
+    for (const problem of problems) io.stderr(`${problem}\n`);
+    return exit;
+  };
+  if (line.kind === 'print') {
+    io.stdout(line.text);
+    return 0;
   }
+  if (line.kind === 'error') return refuse(line.problems, usage);
+  if (line.kind === 'campaign') return campaignCommand(line.values, executorFor, io);
+  if (line.kind === 'merge') return mergeCommand(line.values, line.files, io);
+  let input: CommandInput = { values: line.values };
+  if (line.given.has('config')) {
+    const config = await loadConfig(String(line.values.get('config')));
+    if ('problem' in config) return refuse([config.problem], config.exit);
+    const values = valuesWithConfig(line, config);
+    if (typeof values === 'string') return refuse([values], usage);
+    input = { values, config };
+  }
+  if (line.kind === 'run') return runCommand(input, executorFor, io);
+  return line.kind === 'replay' ? replayCommand(input, io) : shrinkCommand(input, executorFor, io);
 }

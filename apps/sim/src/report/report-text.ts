@@ -1,26 +1,28 @@
 import { duration } from '../campaign/progress.ts';
 import { describeCheckout } from './checkout.ts';
 import type { Report, ReportedFailure } from './report.ts';
-import { unknownShare } from './report.ts';
+import { planCommandOf, unknownShare } from './report.ts';
 
 /** Formats a report for people. The verdict comes last, so that it ends up next to the shell prompt. */
 export function reportText(report: Report): string {
   const parts = [head(report), counts('faults that took effect', report.faults), counts('situations reached', report.marks)];
   if (report.marksNeverReached.length > 0) parts.push(['never reached:', ...report.marksNeverReached.map((mark) => `  ${mark}`)]);
   parts.push(['not covered by any plan:', ...report.restrictions.map((text) => `  ${text}`)]);
-  parts.push(injectedBugLines(report), ...report.failures.map(failureLines), [verdictLine(report)]);
+  if (report.config === undefined) parts.push(injectedBugLines(report));
+  parts.push(...report.failures.map((failure) => failureLines(failure, report.config)), [verdictLine(report)]);
   return `${parts.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 
 function head(report: Report): string[] {
-  const { seeds, speed, endings, histories } = report;
-  const last = seeds.first + Math.max(seeds.done - 1, 0);
+  const { seeds, speed, endings, histories, shard } = report;
+  const last = seeds.first + Math.max((shard?.seeds ?? seeds.done) - 1, 0);
+  const part = shard === undefined ? '' : `shard ${shard.index}/${shard.count} of `;
   const unknown = `${histories.unknown} of ${histories.judged} history checks inconclusive (allowed: ${unknownShare * 100} %)`;
   return [
     `${report.protocol}, ${report.workload}, commit ${describeCheckout(report)}`,
-    `${seeds.done} of ${seeds.asked} seeds (${seeds.first} to ${last}), ${report.secondsPerSeed} s of faults each; ${seeds.twice} of them run twice`,
+    `${seeds.done} of ${seeds.asked} seeds (${part}${seeds.first} to ${last}), ${report.secondsPerSeed} s of faults each; ${seeds.twice} of them run twice`,
     `${endings.live} recovered, ${endings.halted} halted safely without a majority, ${seeds.failed} failed`,
-    `${report.operations} operations checked, ${report.committed} entries committed, ${unknown}`,
+    `${report.operations} operations checked, ${report.committed} entries committed${report.config === undefined ? `, ${unknown}` : ''}`,
     `${speed.simulatedSeconds.toFixed(0)} simulated s in ${speed.cpuSeconds.toFixed(1)} CPU s and ${duration(speed.wallSeconds)}: ` +
       `${speed.simulatedSecondsPerCpuSecond.toFixed(1)} simulated s per CPU s with ${speed.jobs} threads`,
     `${speed.events} events, ${speed.eventsPerCpuSecond.toFixed(0)} per CPU s, ${speed.microsecondsPerEvent.toFixed(1)} µs each`,
@@ -43,26 +45,28 @@ function injectedBugLines({ plant }: Report): string[] {
 }
 
 /** Formats a failure, with the command that reproduces it. */
-export function failureLines(failure: ReportedFailure): string[] {
-  const { seed, commit, invariant, claim, atMs, text, reproduce, trace, plan } = failure;
+export function failureLines(failure: ReportedFailure, config?: string): string[] {
+  const { seed, commit, invariant, claim, atMs, text, reproduce, trace, plan, shrunk } = failure;
   return [
     `seed ${seed}, commit ${commit.slice(0, 12)}: ${invariant} at ${atMs.toFixed(1)} ms`,
     `  ${text.replaceAll('\n', '\n  ')}`,
     `  claim:  ${claim}`,
     `  again:  ${reproduce}`,
     ...(trace === undefined ? [] : [`  trace:  ${trace}`]),
-    ...(plan === undefined ? [] : [`  smaller: npx quorate-sim replay --plan ${plan}`]),
+    ...(plan === undefined ? [] : [`  smaller: ${planCommandOf(plan, config)}`]),
+    ...(shrunk === undefined ? [] : [`    ${shrunk.replaceAll('\n', '\n    ')}`]),
   ];
 }
 
 /** The verdict of a run in one line. */
-export function verdictLine({ verdict, seeds, histories }: Report): string {
+export function verdictLine({ verdict, seeds, histories, config }: Report): string {
   switch (verdict) {
     case 'clean':
       return `clean: ${seeds.done} seeds`;
     case 'violations':
       return `VIOLATIONS: ${seeds.failed} of ${seeds.done} seeds failed`;
     case 'void':
+      if (config !== undefined) return 'VOID: no command was applied, so nothing was tested';
       return 'VOID: the checks missed the injected bug, so they may miss real ones';
     case 'unknown':
       return `UNKNOWN: ${histories.unknown} of ${histories.judged} history checks were inconclusive; at most ${histories.unknownAllowed} are allowed`;

@@ -1,19 +1,25 @@
 import { invariantDescriptions } from '@quorate/simulator';
 import type { FaultKind } from '@quorate/simulator';
+import { seedsOfShard, wholeRun } from '../campaign/shard.ts';
+import type { Shard } from '../campaign/shard.ts';
 import type { Failure } from '../campaign/task.ts';
 import type { Totals } from '../campaign/totals.ts';
 import { marksOf } from '../coverage.ts';
 import type { CoverageCounts, CoveragePoint } from '../coverage.ts';
 import type { BugDetectionReport } from '../injected-bugs/detect.ts';
 import { kvUnderTest } from '../services.ts';
+import type { SubjectNames } from '../subject.ts';
 import type { Checkout } from './checkout.ts';
+
+/** This restriction does not hold for the seeds of a config. */
+const fixedMembership = 'membership changes, in seeds below 1000000 and in even seeds from 2000000';
 
 /** Faults that no plan contains. A clean report says nothing about them. */
 const restrictions: readonly string[] = [
   'bit rot in the last batch of a journal: recovery could not tell it from a torn write',
   'a torn batch whose end marker survives: recovery could not tell it from corruption',
   'corrupt disks on a majority: corrupt entries are not repaired from other members, so a member with a corrupt disk stays down',
-  'membership changes, in seeds below 1000000 and in even seeds from 2000000',
+  fixedMembership,
   'retries of commands without a session: only sessions guarantee that a retried command is applied once',
 ];
 
@@ -23,21 +29,35 @@ const restrictions: readonly string[] = [
  */
 export const unknownShare = 0.005;
 
+/** The result of shrinking a failure. */
+export interface ShrunkFailure {
+  /** The path of the smallest failing plan that was found. */
+  readonly plan: string;
+  /** For a config: that plan's violation, commands and faults. */
+  readonly shrunk?: string;
+}
+
+/** A shard, with those settings of the whole run that the report does not have elsewhere. */
+export interface ReportedShard extends Shard {
+  readonly seeds: number;
+  readonly version: string;
+  readonly replayTwice: boolean;
+  readonly keepGoing: boolean;
+  readonly configChecksum?: string;
+}
+
 /** A failure with the facts that the report adds. */
-export interface ReportedFailure extends Failure {
+export interface ReportedFailure extends Failure, Partial<ShrunkFailure> {
   /** The description of the violated invariant. */
   readonly claim: string;
   readonly commit: string;
   /** The command that reproduces the failure. */
   readonly reproduce: string;
-  /** The path of the smallest failing plan that was found. */
-  readonly plan?: string;
 }
 
 /** The settings of a run, and the time that it took. */
-export interface RunFacts {
-  readonly protocol: string;
-  readonly workload: string;
+export interface RunFacts extends SubjectNames {
+  readonly shard?: ReportedShard;
   readonly checkout: Checkout;
   readonly firstSeed: number;
   readonly seeds: number;
@@ -46,19 +66,21 @@ export interface RunFacts {
   readonly cpuSeconds: number;
   readonly wallSeconds: number;
   readonly interrupted: boolean;
-  /** The result of the check with the injected bug, or undefined if the run was interrupted before it finished. */
+  /** The result of the check with the injected bug, or undefined if the run was interrupted first or has a config. */
   readonly plant: BugDetectionReport | undefined;
   readonly traceDirectory: string;
-  /** The paths of shrunk plans, by seed. */
-  readonly plans: ReadonlyMap<number, string>;
+  /** The shrunk failures, by seed. */
+  readonly plans: ReadonlyMap<number, ShrunkFailure>;
 }
 
 /** The results of a run, as plain data. */
-export interface Report {
-  /** `void` means that the injected bug was not detected, and `unknown` that too many history checks were inconclusive. */
+export interface Report extends SubjectNames {
+  /**
+   * `void` means that the injected bug was not detected or that no command of a config was applied, and `unknown` that too many
+   * history checks were inconclusive.
+   */
   readonly verdict: 'clean' | 'violations' | 'void' | 'unknown' | 'interrupted';
-  readonly protocol: string;
-  readonly workload: string;
+  readonly shard?: ReportedShard;
   readonly commit: string;
   readonly dirty: boolean;
   readonly seeds: {
@@ -97,14 +119,23 @@ export function reportOf(totals: Totals, facts: RunFacts): Report {
   const { protocol, workload, checkout, firstSeed, seeds, seconds, jobs, cpuSeconds, wallSeconds, plant, plans, traceDirectory } =
     facts;
   const { events } = totals;
-  const own = marksOf(protocol, workload);
+  const { config, shard } = facts;
+  const own = marksOf(protocol, config === undefined ? workload : undefined);
   const simulatedSeconds = totals.simulatedMs / 1000;
   const report = {
     protocol,
     workload,
+    ...(config !== undefined && { config }),
+    ...(shard && { shard }),
     commit: checkout.commit,
     dirty: checkout.dirty,
-    seeds: { first: firstSeed, asked: seeds, done: totals.seeds, twice: totals.seedsTwice, failed: totals.failedSeeds },
+    seeds: {
+      first: firstSeed,
+      asked: seedsOfShard(seeds, shard ?? wholeRun),
+      done: totals.seeds,
+      twice: totals.seedsTwice,
+      failed: totals.failedSeeds,
+    },
     endings: { live: totals.live, halted: totals.halted },
     secondsPerSeed: seconds,
     speed: {
@@ -129,7 +160,7 @@ export function reportOf(totals: Totals, facts: RunFacts): Report {
     marksNeverReached: own.filter((mark) => totals.marks[mark] === 0),
     plant,
     failures: totals.failures.map((failure) => reported(failure, facts, plans.get(failure.seed))),
-    restrictions,
+    restrictions: restrictions.filter((text) => config === undefined || text !== fixedMembership),
     traceDirectory,
   };
   return { verdict: verdictOf(totals, facts, report.histories), ...report };
@@ -141,22 +172,33 @@ export function exitCodeOf({ verdict }: Report): number {
   return verdict === 'interrupted' ? 130 : 1;
 }
 
-function verdictOf(totals: Totals, { interrupted, plant }: RunFacts, histories: Report['histories']): Report['verdict'] {
+function verdictOf(totals: Totals, { interrupted, plant, config }: RunFacts, histories: Report['histories']): Report['verdict'] {
   if (interrupted) return 'interrupted';
-  if (plant === undefined || plant.found === undefined) return 'void';
+  if (config === undefined && plant?.found === undefined) return 'void';
   if (totals.failedSeeds > 0) return 'violations';
+  if (config !== undefined && totals.seeds > 0 && totals.operations === 0) return 'void';
   return histories.unknown > histories.unknownAllowed ? 'unknown' : 'clean';
 }
 
-function reported(
-  failure: Failure,
-  { checkout, protocol, workload, seconds }: RunFacts,
-  plan: string | undefined,
-): ReportedFailure {
-  const service = workload === kvUnderTest.name ? '' : ` --workload ${workload}`;
-  const reproduce = `npx quorate-sim replay --protocol ${protocol}${service} --seed ${failure.seed} --seconds ${seconds}`;
-  const claim = invariantDescriptions[failure.invariant];
-  return { ...failure, claim, commit: checkout.commit, reproduce, ...(plan === undefined ? {} : { plan }) };
+function reported(failure: Failure, facts: RunFacts, shrunk: ShrunkFailure | undefined): ReportedFailure {
+  const { checkout, config, workload, seconds } = facts;
+  const protocol = shellWord(failure.protocol ?? facts.protocol);
+  const service = config !== undefined || workload === kvUnderTest.name ? '' : ` --workload ${workload}`;
+  const reproduce = `${replayCommandOf(config)} --protocol ${protocol}${service} --seed ${failure.seed} --seconds ${seconds}`;
+  return { ...failure, claim: invariantDescriptions[failure.invariant], commit: checkout.commit, reproduce, ...shrunk };
+}
+
+/** Returns the command line that replays the plan in a file. */
+export function planCommandOf(path: string, config: string | undefined): string {
+  return `${replayCommandOf(config)} --plan ${shellWord(path)}`;
+}
+
+function replayCommandOf(config: string | undefined): string {
+  return `npx quorate-sim replay${config === undefined ? '' : ` --config ${shellWord(config)}`}`;
+}
+
+function shellWord(text: string): string {
+  return /^[\w@+=:,./-]+$/u.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }
 
 function ratio(a: number, b: number): number {

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { readJsonFile } from '@quorate/server/service';
 import type { Plan } from '@quorate/simulator';
+import type { Config } from '../config.ts';
 import { protocolNames } from '../protocols.ts';
 import { serviceNames } from '../services.ts';
 import { isRecord, shapedPlan } from './plan-shape.ts';
@@ -29,7 +30,7 @@ export interface ReadPlan extends PlanFile {
 }
 
 /** Reads a plan file, or returns what is wrong with it. Missing fields get the values of a plan without faults. */
-export function readPlanFile(path: string): ReadPlan | { readonly problem: string; readonly exit: 65 | 74 } {
+export function readPlanFile(path: string, config?: Config): ReadPlan | { readonly problem: string; readonly exit: 65 | 74 } {
   const read = readJsonFile(path);
   if ('problem' in read) {
     const code = read.exit === 74 ? 'E_PLAN_READ' : 'E_PLAN_FORMAT';
@@ -40,10 +41,17 @@ export function readPlanFile(path: string): ReadPlan | { readonly problem: strin
     exit: 65,
   });
   const { protocol, workload, plan, ...about } = (isRecord(read.value) ? read.value : {}) as Partial<PlanFile>;
-  if (protocol === undefined || !protocolNames.includes(protocol))
-    return wrong(`protocol is ${JSON.stringify(protocol)}, but must be one of ${protocolNames.join(', ')}`);
-  if (workload === undefined || !serviceNames.includes(workload))
-    return wrong(`workload is ${JSON.stringify(workload)}, but must be one of ${serviceNames.join(', ')}`);
+  if (isRecord(plan) && 'calls' in plan !== (config !== undefined)) {
+    const advice =
+      config === undefined ? 'is the plan of a config. Pass that with --config' : 'is not the plan of a config. Remove --config';
+    return { problem: `E_PLAN_FORMAT: ${path} ${advice}.`, exit: 65 };
+  }
+  const protocols = config?.fuzzer.protocols.map(({ name }) => name) ?? protocolNames;
+  const workloads = config === undefined ? serviceNames : [config.fuzzer.name];
+  if (protocol === undefined || !protocols.includes(protocol))
+    return wrong(`protocol is ${JSON.stringify(protocol)}, but must be one of ${protocols.join(', ')}`);
+  if (workload === undefined || !workloads.includes(workload))
+    return wrong(`workload is ${JSON.stringify(workload)}, but must be one of ${workloads.join(', ')}`);
   const shaped = shapedPlan(plan);
   if ('problem' in shaped) return wrong(shaped.problem);
   return { commit: '', invariant: '', text: '', ...about, protocol, workload, ...shaped };

@@ -2,7 +2,12 @@ import { faultKinds, referencePlan } from '@quorate/simulator';
 import type { Plan } from '@quorate/simulator';
 
 /** The optional fields of a plan. */
-const optionalFields: Readonly<Record<OptionalKey<Plan>, true>> = { distancesMs: true, nodeShare: true, spares: true };
+const optionalFields: Readonly<Record<OptionalKey<Plan>, true>> = {
+  calls: true,
+  distancesMs: true,
+  nodeShare: true,
+  spares: true,
+};
 
 type OptionalKey<T> = { [K in keyof T]-?: undefined extends T[K] ? K : never }[keyof T];
 
@@ -19,7 +24,7 @@ export function shapedPlan(
     if (typeof number !== 'number') return { problem: `plan.${name} is ${JSON.stringify(number)}, but must be a number` };
   const defaults = referencePlan(Number(seed), Number(chaosMs));
   const plan = completed(defaults, value) as Plan;
-  const problem = differenceOf(defaults, plan, 'plan') ?? actionsProblem(plan.actions);
+  const problem = differenceOf(defaults, plan, 'plan') ?? actionsProblem(plan.actions) ?? callsProblem(plan.calls);
   return problem === undefined
     ? { plan, unknown: unknownFields({ ...defaults, ...optionalFields }, value, 'plan') }
     : { problem };
@@ -51,7 +56,7 @@ function unknownFields(defaults: object, got: object, path: string): readonly st
 }
 
 /** Describes the first field whose type differs from that of the default. */
-function differenceOf(like: unknown, got: unknown, path: string): string | undefined {
+export function differenceOf(like: unknown, got: unknown, path: string): string | undefined {
   if (Array.isArray(like)) return Array.isArray(got) ? undefined : `${path} must be an array`;
   if (!isRecord(like))
     return typeof got === typeof like ? undefined : `${path} is ${JSON.stringify(got)}, but must be a ${typeof like}`;
@@ -61,6 +66,13 @@ function differenceOf(like: unknown, got: unknown, path: string): string | undef
     if (found !== undefined) return found;
   }
   return undefined;
+}
+
+function callsProblem(calls: unknown = []): string | undefined {
+  if (!Array.isArray(calls)) return 'plan.calls must be an array';
+  const isCount = (value: unknown): boolean => Number.isInteger(value) && Number(value) >= 0;
+  const i = calls.findIndex((call) => !isRecord(call) || ![call['id'], call['atMs'], call['client']].every(isCount));
+  return i < 0 ? undefined : `plan.calls[${i}] must have the whole numbers id, atMs and client`;
 }
 
 function actionsProblem(actions: Plan['actions']): string | undefined {

@@ -15,15 +15,17 @@ export interface TracedRun {
  * Runs a plan like `runSeed`, and also records its events. Recording does not change the run. It uses Node's CRC-32 by default.
  */
 export function tracedRun(run: Omit<SeedRun, 'watch' | 'told'>): TracedRun {
+  return traced((hooks) => runSeed({ crc32: nodeCrc32, ...run, ...hooks }));
+}
+
+/** Records the events of the run that `start` makes with the given hooks. */
+export function traced<Report extends SeedReport>(
+  start: (hooks: Pick<SeedRun, 'watch' | 'told'>) => Report,
+): TracedRun & { readonly report: Report } {
   const lines: TraceLine[] = [];
   const write = (line: TraceLine): void => void lines.push(line);
   let unknown: readonly UnknownCall[] = [];
-  const report = runSeed({
-    crc32: nodeCrc32,
-    ...run,
-    watch: (scene) => [tracer(scene, write)],
-    told: (calls) => (unknown = calls),
-  });
+  const report = start({ watch: (scene) => [tracer(scene, write)], told: (calls) => (unknown = calls) });
   for (const call of unknown) write(unknownCall(call));
   for (const { atMs, invariant, text } of report.violations)
     write({ atMs, who: 'world', what: 'VIOLATION', text: `${invariant}: ${text}` });

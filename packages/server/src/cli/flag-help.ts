@@ -6,6 +6,8 @@ const maxNameWidth = 46;
 export interface HelpTexts {
   readonly name: string;
   readonly description: string;
+  /** The placeholder for the arguments after the flags. Default: there are none. */
+  readonly operands?: string;
   /** Further usage lines for `--help`, each without the program's name. */
   readonly otherUsages?: readonly string[];
   /** The lines below the table. Default: notes on a member's environment variables and exit codes. */
@@ -29,7 +31,7 @@ export function flagHelp(command: HelpTexts, table: readonly FlagDefinition[]): 
   return [
     `${command.name}: ${command.description}`,
     '',
-    `Usage: ${command.name} [flags]`,
+    `Usage: ${command.name} [flags]${command.operands === undefined ? '' : ` ${command.operands}`}`,
     ...(command.otherUsages ?? []).map((usage) => `       ${command.name} ${usage}`),
     '',
     line(['flag', 'default', 'meaning']),

@@ -1,13 +1,15 @@
 import { flagHelp } from './flag-help.ts';
 import type { FlagDefinition } from './flag-table.ts';
 import { nearest } from './nearest.ts';
-import { type GivenFlags, parseFlags } from './parse-flags.ts';
+import { type GivenFlags, parseFlagsWith } from './parse-flags.ts';
 
 /** The flags and help texts of one subcommand. */
 export interface Subcommand {
   /** One line that says what the subcommand does. */
   readonly description: string;
   readonly flags: readonly FlagDefinition[];
+  /** The placeholder in `--help` for arguments that are not flags, such as `FILE…`. Default: such arguments are refused. */
+  readonly operands?: string;
   /** The lines that `--help` prints below the table of flags. */
   readonly notes: readonly string[];
 }
@@ -25,7 +27,7 @@ export interface SubcommandProgram<Name extends string> {
 
 /** What a command line asks for: to run a subcommand, to print the help or the version, or nothing because it is invalid. */
 export type SubcommandLine<Name extends string> =
-  | { readonly kind: 'run'; readonly name: Name; readonly given: GivenFlags }
+  | { readonly kind: 'run'; readonly name: Name; readonly given: GivenFlags; readonly operands?: readonly string[] }
   | { readonly kind: 'print'; readonly text: string }
   | { readonly kind: 'error'; readonly problems: readonly string[] };
 
@@ -47,9 +49,10 @@ export function parseSubcommand<Name extends string>(
   if (found === undefined)
     return { kind: 'error', problems: [`E_COMMAND: ${unknownCommand(word, Object.keys(program.commands))}`] };
   const { name, command, rest } = found;
-  const given = parseFlags(command.flags, { argv: rest, env: {} });
+  const syntax = { maxPositionals: command.operands === undefined ? 0 : Infinity };
+  const { positionals, foreign: _, ...given } = parseFlagsWith(command.flags, { argv: rest, env: {} }, syntax);
   if (given.asked === 'version') return version;
-  if (given.asked === 'run') return { kind: 'run', name, given };
+  if (given.asked === 'run') return { kind: 'run', name, given, ...(positionals.length > 0 && { operands: positionals }) };
   return { kind: 'print', text: flagHelp({ ...command, name: `${program.name} ${name}` }, command.flags) };
 }
 

@@ -49,6 +49,12 @@ export const invariantDescriptions = {
   'legal-messages': 'No ZAB member receives a message that is malformed or not allowed in its current phase.',
   'ordered-links': 'A FIFO link delivers every frame once, in order.',
   'errors-answered': 'The client library reports errors through its callbacks and never throws.',
+  'state-invariant': 'The `invariant` given to `fuzz` holds after every command.',
+  'client-history': 'The `history` check given to `fuzz` accepts the calls of all clients.',
+  'deterministic-apply': 'The same commands give the same state, replies and events, whenever they are applied.',
+  'apply-returns': '`apply` returns a valid reply synchronously, and never throws.',
+  'whole-snapshots': 'A state that is restored from a snapshot equals the original, and behaves like it.',
+  'true-replies': 'An acknowledged command was applied and gave that reply; one that failed as not applied never is.',
   determinism: 'Two runs of the same seed are identical, event by event.',
   process: 'Every simulation run terminates without throwing an exception.',
 } as const;

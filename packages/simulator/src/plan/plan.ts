@@ -46,6 +46,15 @@ export interface Plan {
   readonly wipesMajority: boolean;
   readonly enabled: readonly FaultKind[];
   readonly actions: readonly Action[];
+  /** The calls of the clients, for a workload that follows the plan so that they can be shrunk. Default: the workload decides. */
+  readonly calls?: readonly PlannedCall[];
+}
+
+/** A call that a client makes at `atMs`, or as soon as its earlier calls have ended. `id` is the key of its random numbers. */
+export interface PlannedCall {
+  readonly id: number;
+  readonly atMs: number;
+  readonly client: number;
 }
 
 /** How the disks behave while no fault is active. */

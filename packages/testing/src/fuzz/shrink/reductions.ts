@@ -16,9 +16,14 @@ export function reducedPlans(plan: Plan): readonly Reduction[] {
   return all.filter((reduction) => JSON.stringify(reduction.plan) !== now);
 }
 
+/** The same calls on a single member without faults. */
+export function singleMember(plan: Plan): Plan {
+  return { ...withMembers(plan, 1, 0), spares: 0, actions: [] };
+}
+
 function shorterRun(plan: Plan): readonly Reduction[] {
-  const { actions, chaosMs } = plan;
-  const lastMs = actions.reduce((latest, { atMs }) => Math.max(latest, atMs), 0);
+  const { actions, calls = [], chaosMs } = plan;
+  const lastMs = [...actions, ...calls].reduce((latest, { atMs }) => Math.max(latest, atMs), 0);
   return [lastMs + 1, lastMs + 1000, chaosMs / 2, (chaosMs * 3) / 4]
     .map((ms) => Math.max(shortestChaosMs, Math.ceil(ms)))
     .filter((ms) => ms < chaosMs && ms > lastMs)
@@ -34,6 +39,8 @@ function smallerCluster(plan: Plan): readonly Reduction[] {
     if (clients < workload.clients)
       reductions.push({ what: `${clients} clients`, plan: { ...plan, workload: { ...workload, clients } } });
   }
+  // The other two settings have no effect on planned calls.
+  if (plan.calls !== undefined) return reductions;
   const operationsPerSecond = Math.max(1, Math.floor(workload.operationsPerSecond / 2));
   reductions.push({
     what: `${operationsPerSecond} operations per second`,

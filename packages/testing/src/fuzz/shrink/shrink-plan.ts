@@ -1,5 +1,5 @@
 import type { Plan } from '@quorate/simulator';
-import { reducedPlans } from './reductions.ts';
+import { reducedPlans, singleMember } from './reductions.ts';
 
 const firstCutMs = 1000;
 
@@ -32,7 +32,7 @@ export interface ShrinkResult {
 }
 
 /**
- * Shrinks a failing plan for as long as it keeps failing. It first removes faults (ddmin: Zeller and Hildebrandt, 2002). Then it
+ * Shrinks a failing plan for as long as it keeps failing. It first removes faults and planned calls (ddmin: Zeller and Hildebrandt, 2002). Then it
  * shortens the run, removes members and clients, shortens the remaining faults, and resets unusual settings. It repeats these
  * steps until none helps or `mostRuns` is reached. If `stillFails` throws, the promise rejects.
  *
@@ -45,13 +45,16 @@ export interface ShrinkResult {
 export async function shrinkPlan(plan: Plan, options: ShrinkOptions): Promise<ShrinkResult> {
   const search = new Search(plan, options);
   await search.tryPlan(cutAfter(plan, options.failedAtMs), 'cut after the failure');
+  // Most mistakes in a user's state need no cluster, and a run without one is the cheapest.
+  if (plan.calls !== undefined) await search.tryPlan(singleMember(search.best), 'one member without faults');
   // A violation found by the final checks may have happened early, so try short prefixes. A short plan also makes all later runs
   // cheap.
   const { best } = search;
   for (let ms = firstCutMs; ms < search.best.chaosMs; ms *= 2) await search.tryPlan(cutAfter(best, ms), `cut after ${ms} ms`);
   for (let before: Plan | undefined; before !== search.best && !search.isOver;) {
     before = search.best;
-    await shrinkActions(search);
+    await shrinkList(search, 'actions');
+    await shrinkList(search, 'calls');
     await reduce(search);
   }
   return { plan: search.best, runs: search.runs, minimal: !search.isOver };
@@ -87,15 +90,15 @@ class Search {
   }
 }
 
-/** Removes halves of the faults, then quarters, and finally single faults. */
-async function shrinkActions(search: Search): Promise<void> {
-  for (let size = Math.ceil(search.best.actions.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    for (let from = 0; from < search.best.actions.length;) {
-      const { actions } = search.best;
-      const rest = [...actions.slice(0, from), ...actions.slice(from + size)];
+/** Removes halves of the faults or calls, then quarters, and finally single ones. */
+async function shrinkList(search: Search, list: 'actions' | 'calls'): Promise<void> {
+  const items = (): readonly unknown[] => search.best[list] ?? [];
+  for (let size = Math.ceil(items().length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
+    for (let from = 0; from < items().length && !search.isOver;) {
+      const { length } = items();
       const dropped = await search.tryPlan(
-        { ...search.best, actions: rest },
-        `drop ${Math.min(size, actions.length - from)} of ${actions.length} faults`,
+        { ...search.best, [list]: items().toSpliced(from, size) },
+        `drop ${Math.min(size, length - from)} of ${length} ${list === 'actions' ? 'faults' : list}`,
       );
       if (!dropped) from += size;
     }
@@ -115,5 +118,11 @@ async function reduce(search: Search): Promise<void> {
 function cutAfter(plan: Plan, failedAtMs: number | undefined): Plan {
   if (failedAtMs === undefined) return plan;
   const chaosMs = Math.min(plan.chaosMs, Math.ceil(failedAtMs) + 1);
-  return { ...plan, chaosMs, actions: plan.actions.filter(({ atMs }) => atMs <= chaosMs) };
+  const isEarlier = ({ atMs }: { readonly atMs: number }): boolean => atMs <= chaosMs;
+  return {
+    ...plan,
+    chaosMs,
+    actions: plan.actions.filter(isEarlier),
+    ...(plan.calls && { calls: plan.calls.filter(isEarlier) }),
+  };
 }

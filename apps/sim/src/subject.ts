@@ -1,0 +1,71 @@
+import { invariant } from '@quorate/interface';
+import type { BugInjectors, Plan } from '@quorate/simulator';
+import type { Config } from './config.ts';
+import { Coverage } from './coverage.ts';
+import { nodeCrc32 } from './node-crc32.ts';
+import { protocolNamed } from './protocols.ts';
+import type { ProtocolUnderTest } from './protocols.ts';
+import { planOf, runSeed } from './run-seed.ts';
+import type { SeedReport, SeedRun } from './run-seed.ts';
+import { serviceNamed } from './services.ts';
+
+/** What a run tests, as plain data: a protocol with one of the services, or with the state of a config. */
+export interface SubjectNames {
+  readonly protocol: string;
+  readonly workload: string;
+  /** The path of the config. */
+  readonly config?: string;
+}
+
+/** What a run tests. */
+export interface Subject {
+  readonly names: SubjectNames;
+  planOf(seed: number, seconds: number): Plan;
+  /** Runs a plan. With a config, `describe` returns the commands, the faults and the final state. */
+  run(plan: Plan, hooks?: Pick<SeedRun, 'watch' | 'told'>): SeedReport & { readonly describe?: () => string };
+}
+
+/** Returns the subject of names that have been validated. */
+export function subjectOf({ protocol, workload }: SubjectNames, config: Config | undefined): Subject {
+  if (config !== undefined) return configSubject(config, protocol);
+  const known = protocolNamed(protocol);
+  invariant(known !== undefined, 'the protocol name must have been validated when it was read');
+  return serviceSubject(known, workload);
+}
+
+/** Returns the subject for one of the services. `plants` must return fresh bug injectors for each run. */
+export function serviceSubject(protocol: ProtocolUnderTest, workload: string, plants?: () => BugInjectors): Subject {
+  const service = serviceNamed(workload);
+  invariant(service !== undefined, 'the workload name must have been validated when it was read');
+  return {
+    names: { protocol: protocol.name, workload },
+    planOf: (seed, seconds) => planOf(protocol, seed, seconds),
+    run: (plan, hooks) => runSeed({ protocol, service, plan, crc32: nodeCrc32, ...hooks, ...(plants && { plants: plants() }) }),
+  };
+}
+
+function configSubject({ fuzzer, path }: Config, name: string): Subject {
+  const protocol = fuzzer.protocolNamed(name);
+  invariant(protocol !== undefined, 'the protocol name must have been validated with the config');
+  return {
+    names: { protocol: name, workload: fuzzer.name, config: path },
+    planOf: (seed, seconds) => fuzzer.planOf(protocol, seed, seconds),
+    run(plan, hooks) {
+      const coverage = new Coverage();
+      const run = fuzzer.run(protocol, plan, {
+        crc32: nodeCrc32,
+        watch: (scene) => [coverage.observer(scene), ...(hooks?.watch?.(scene) ?? [])],
+      });
+      return {
+        ...run,
+        // Further violations of the same event are consequences of the first.
+        violations: run.violations.slice(0, 1),
+        seed: plan.seed,
+        marks: coverage.counts,
+        operations: run.applied,
+        partitions: 0,
+        unknownPartitions: 0,
+      };
+    },
+  };
+}

@@ -1,0 +1,182 @@
+import { at } from '@quorate/interface';
+import type { ConsensusError, Stamp, StateMachine } from '@quorate/interface';
+import { drawKinds } from '@quorate/simulator';
+import type { Observer, PlannedCall, SimulationContext, Workload } from '@quorate/simulator';
+import { valueText } from '../failure/value-text.ts';
+import type { FuzzCall } from '../options.ts';
+import { randomOf } from '../random.ts';
+import type { ResolvedFuzzOptions } from '../resolve-options.ts';
+import { Clients } from '../simulation/clients.ts';
+import { attempt, check, Finding, refusePromise } from './finding.ts';
+import { areEqual, Model } from './model.ts';
+import { leaderTask, numbered, numberedMachine } from './numbered-machine.ts';
+import type { Subject } from './subject.ts';
+
+/** A command of a client or of a leader task, and what became of it. */
+export interface CommandRecord {
+  /** Undefined for the command of a leader task. */
+  readonly client: number | undefined;
+  readonly command: unknown;
+  readonly startMs: number;
+  /** The position among the applied commands, from 1. */
+  position?: number;
+  reply?: Uint8Array;
+  /** What the client learned, once the call has ended. */
+  call?: FuzzCall<unknown, unknown>;
+}
+
+/** The workload of one run: it sends the user's commands, and checks the state, the replies and the history. */
+export class FuzzRun implements Workload {
+  readonly subject: Subject;
+  readonly scene: SimulationContext;
+  readonly model: Model;
+  /** In the order of their starts. */
+  readonly commands: CommandRecord[] = [];
+  readonly faults: { readonly atMs: number; readonly text: string }[] = [];
+  /** The number of commands that were applied. */
+  applied = 0;
+  readonly observer: Observer = {
+    struck: ({ kind, forMs }, target) => {
+      const text = `${kind}, n${target}${forMs > 0 ? `, for ${Math.round(forMs)} ms` : ''}`;
+      this.faults.push({ atMs: this.nowMs, text });
+    },
+  };
+  private readonly options: ResolvedFuzzOptions;
+  private readonly senders: Clients;
+  private readonly byId = new Map<number, CommandRecord>();
+  private readonly byClient: FuzzCall<unknown, unknown>[][];
+  private appliedIndex = 0;
+
+  constructor(subject: Subject, options: ResolvedFuzzOptions, scene: SimulationContext) {
+    this.subject = subject;
+    this.options = options;
+    this.scene = scene;
+    this.model = new Model(subject, options.invariant);
+    this.senders = new Clients(scene, {
+      start: (call, client) => this.guarded(() => this.start(call, client)),
+      end: ({ id }, error, reply) => this.guarded(() => this.end(id, error, reply)),
+    });
+    this.byClient = this.clients.map(() => []);
+  }
+
+  get clients(): Workload['clients'] {
+    return this.senders.processes;
+  }
+
+  get pending(): number {
+    return this.senders.pending;
+  }
+
+  begin(): void {
+    this.senders.begin();
+  }
+
+  rest(): void {
+    this.senders.rest();
+  }
+
+  succeededSince(sinceMs: number): number {
+    return this.senders.succeededSince(sinceMs);
+  }
+
+  /** The calls of all clients. One that has not ended has an unknown outcome. */
+  history(): readonly FuzzCall<unknown, unknown>[] {
+    return this.commands
+      .filter(({ client }) => client !== undefined)
+      .map((record) => record.call ?? { ...this.endedNow(record), outcome: 'unknown', code: 'E_TIMEOUT' });
+  }
+
+  check(): void {
+    const { history } = this.options;
+    this.guarded(() => {
+      this.model.finish();
+      if (history !== undefined) check('client-history', 'the history check', () => history(this.history(), this.model.state));
+    });
+  }
+
+  /** Creates the state machine of one member. */
+  stateMachine(): StateMachine & { stateHash(): number } {
+    const machine = this.subject.create();
+    const hash = (): number | undefined => attempt('whole-snapshots', 'hashing the state', () => machine.stateHash?.());
+    return {
+      ...numberedMachine(machine, (id, command, stamp) => this.guarded(() => this.applying(id, command, stamp))),
+      stateHash: () => this.guarded(hash) ?? 0,
+    };
+  }
+
+  private get nowMs(): number {
+    return this.scene.world.time.nowMs;
+  }
+
+  /** Runs a check unless one has failed already, and records its finding as a violation. */
+  private guarded<Result>(run: () => Result): Result | undefined {
+    const { world, nemesis } = this.scene;
+    if (world.ledger.violations.length > 0) return undefined;
+    try {
+      return run();
+    } catch (error) {
+      if (!(error instanceof Finding)) throw error;
+      // After a stale data directory has forked the history, there is no single order of commands to check against.
+      if (!nemesis.copies.isDivided) world.ledger.violate(error.invariant, error.message);
+      return undefined;
+    }
+  }
+
+  private start({ id }: PlannedCall, client: number): Uint8Array | undefined {
+    const { subject, options, scene } = this;
+    // Each call has its own random numbers, so it keeps its command when the shrinker removes other calls.
+    const random = randomOf(scene.world.chance.stream(drawKinds.workload, id + 1));
+    const drawn = attempt('process', 'command', () => options.command(random, { client, id, calls: at(this.byClient, client) }));
+    if (drawn === undefined) return undefined;
+    refusePromise('process', 'command', drawn);
+    const bytes = attempt('process', 'encoding the result of command', () => subject.encodeCommand(drawn));
+    const record = { client, command: subject.decodeCommand(bytes), startMs: this.nowMs };
+    this.commands.push(record);
+    this.byId.set(id, record);
+    return numbered(id, bytes);
+  }
+
+  /** Gives the model each command when the first member applies it. */
+  private applying(id: number, command: Uint8Array, stamp: Stamp): void {
+    if (stamp.index <= this.appliedIndex) return;
+    this.appliedIndex = stamp.index;
+    if (id === leaderTask)
+      this.commands.push({ client: undefined, command: this.subject.decodeCommand(command), startMs: this.nowMs });
+    const record = id === leaderTask ? this.commands.at(-1) : this.byId.get(id);
+    if (record === undefined) throw new Finding('true-replies', `entry ${stamp.index} holds a command that no client sent`);
+    if (record.position !== undefined)
+      throw new Finding('exactly-once', `${valueText(record.command)} was sent once, but applied again at entry ${stamp.index}`);
+    record.position = ++this.applied;
+    this.model.apply(command, stamp, (reply) => (record.reply = reply));
+    if (record.call?.outcome === 'not-applied') throw appliedAnyway(record);
+  }
+
+  private end(id: number, error: ConsensusError | undefined, reply: Uint8Array): void {
+    const record = this.byId.get(id) as CommandRecord;
+    const ended = this.endedNow(record);
+    if (error === undefined) record.call = { ...ended, outcome: 'applied', reply: this.checkedReply(record, reply) };
+    else record.call = { ...ended, outcome: error.outcome === 'not-applied' ? 'not-applied' : 'unknown', code: error.code };
+    at(this.byClient, ended.client).push(record.call);
+    if (record.call.outcome === 'not-applied' && record.position !== undefined) throw appliedAnyway(record);
+  }
+
+  private endedNow({
+    client = 0,
+    command,
+    startMs,
+  }: CommandRecord): Omit<FuzzCall<unknown, unknown>, 'outcome' | 'reply' | 'code'> {
+    return { client, type: (command as { readonly type?: unknown } | null)?.type, command, startMs, endMs: this.nowMs };
+  }
+
+  private checkedReply({ command, reply: expected }: CommandRecord, bytes: Uint8Array): unknown {
+    if (expected === undefined) throw new Finding('true-replies', `${valueText(command)} was acknowledged, but never applied`);
+    const reply = attempt('true-replies', 'decoding a reply', () => this.subject.decodeReply(bytes));
+    if (areEqual(expected, bytes)) return reply;
+    const replies = `${valueText(reply)}, but the committed commands give ${valueText(this.subject.decodeReply(expected))}`;
+    throw new Finding('true-replies', `the reply to ${valueText(command)} was ${replies}`);
+  }
+}
+
+function appliedAnyway({ command, call }: CommandRecord): Finding {
+  return new Finding('true-replies', `${valueText(command)} was applied, but failed with ${call?.code} as not applied`);
+}

@@ -1,0 +1,59 @@
+import { argumentError, decodeText, describeValue, isBytes } from '@quorate/interface';
+import type { StateMachine } from '@quorate/interface';
+import type { StateDefinition } from '@quorate/member';
+import { decodeReply, encodeCommand, plainMachine } from '@quorate/member/assembly';
+
+/** A plain state or a state machine, as the checks see it. */
+export interface Subject {
+  readonly name: string;
+  /** True for a plain state, whose fingerprint is its JSON. */
+  readonly isPlain: boolean;
+  create(): StateMachine;
+  /** Returns what the user's checks get as the state. */
+  stateOf(machine: StateMachine): unknown;
+  /** Returns a text that is equal for equal states, or undefined if states cannot be compared. */
+  fingerprint(machine: StateMachine): string | undefined;
+  /** Throws if the value is no valid command. */
+  encodeCommand(command: unknown): Uint8Array;
+  decodeCommand(bytes: Uint8Array): unknown;
+  /** Throws if the bytes report that `apply` failed. */
+  decodeReply(bytes: Uint8Array): unknown;
+}
+
+/** The subject for the option `state`. */
+export function plainSubject(definition: StateDefinition<object, unknown, unknown>): Subject {
+  const stateOf = (machine: StateMachine): unknown => (machine as ReturnType<typeof plainMachine>).state();
+  return {
+    name: definition.name,
+    isPlain: true,
+    create: () => plainMachine(definition),
+    stateOf,
+    fingerprint: (machine) => JSON.stringify(stateOf(machine)),
+    encodeCommand,
+    decodeCommand: (bytes): unknown => JSON.parse(decodeText(bytes) ?? ''),
+    decodeReply,
+  };
+}
+
+/** The subject for the option `stateMachine`. Throws `E_USAGE` unless `create` returns a new state machine at each call. */
+export function machineSubject(create: () => StateMachine): Subject {
+  const first = create() as Partial<StateMachine> | undefined;
+  const missing = (['apply', 'query', 'snapshot', 'restore'] as const).filter((name) => typeof first?.[name] !== 'function');
+  if (missing.length > 0)
+    throw argumentError(`stateMachine must return a state machine, but its result has no ${missing.join(', ')}.`);
+  if (create() === first)
+    throw argumentError('stateMachine must return a new state machine at each call: each member needs its own.');
+  return {
+    name: String(first?.name),
+    isPlain: false,
+    create,
+    stateOf: (machine) => machine,
+    fingerprint: (machine) => machine.stateHash?.().toString(),
+    encodeCommand(command) {
+      if (isBytes(command)) return command;
+      throw argumentError(`a state machine's command must be a Uint8Array, but is ${describeValue(command)}.`);
+    },
+    decodeCommand: (bytes) => new Uint8Array(bytes),
+    decodeReply: (bytes) => new Uint8Array(bytes),
+  };
+}

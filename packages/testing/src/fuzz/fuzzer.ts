@@ -1,0 +1,95 @@
+import { at, crc32, encodeText } from '@quorate/interface';
+import type { Crc32, StateMachine } from '@quorate/interface';
+import { wholeState } from '@quorate/member/assembly';
+import { referencePlan, simulate } from '@quorate/simulator';
+import type { Observer, Plan, SimulationContext, SimulationResult } from '@quorate/simulator';
+import { FuzzRun } from './checks/fuzz-run.ts';
+import { noop, numbered } from './checks/numbered-machine.ts';
+import { machineSubject, plainSubject } from './checks/subject.ts';
+import type { Subject } from './checks/subject.ts';
+import { replayedPlan } from './failure/replay-token.ts';
+import { runText } from './failure/run-text.ts';
+import type { FuzzCall } from './options.ts';
+import { resolveFuzzOptions, simulated } from './resolve-options.ts';
+import type { ResolvedFuzzOptions } from './resolve-options.ts';
+import { fuzzPlan } from './simulation/fuzz-plan.ts';
+import type { SimulatedProtocol } from './simulation/protocols.ts';
+import { codecOf, simulationSetup } from './simulation/setup.ts';
+
+/** The result of one run of a {@link Fuzzer}. */
+export interface FuzzedRun extends SimulationResult {
+  /** The number of the user's commands that were applied. */
+  readonly applied: number;
+  readonly calls: readonly FuzzCall<unknown, unknown>[];
+  /** Describes the commands, the faults and the final state for people. */
+  readonly describe: () => string;
+}
+
+/** Runs single seeds for the options of `fuzz`. */
+export class Fuzzer {
+  /** The name of the state or state machine. */
+  readonly name: string;
+  readonly protocols: readonly SimulatedProtocol[];
+  readonly options: ResolvedFuzzOptions;
+  private readonly subject: Subject;
+
+  /** Throws `E_USAGE` for invalid options. */
+  constructor(given: unknown) {
+    const options = resolveFuzzOptions(given);
+    const { state, stateMachine } = options;
+    this.options = options;
+    this.subject = state === undefined ? machineSubject(stateMachine as () => StateMachine) : plainSubject(state);
+    this.name = this.subject.name;
+    this.protocols = options.protocols.map(simulated);
+    for (const protocol of this.protocols) codecOf(protocol, referencePlan(0, 0));
+  }
+
+  /** Returns the protocol whose turn it is at this seed. Seed 1 has the first one. */
+  protocolOf(seed: number): SimulatedProtocol {
+    const { length } = this.protocols;
+    return at(this.protocols, ((seed % length) + length - 1) % length);
+  }
+
+  protocolNamed(name: string): SimulatedProtocol | undefined {
+    return this.protocols.find((protocol) => protocol.name === name);
+  }
+
+  planOf(protocol: SimulatedProtocol, seed: number, seconds: number): Plan {
+    return fuzzPlan(protocol, { seed, seconds, skipFaults: this.options.skipFaults });
+  }
+
+  /** Rebuilds the shrunk plan that a value of the option `replay` stands for. Rejects with `E_USAGE` if it cannot. */
+  async replayed(token: string): Promise<{ readonly protocol: SimulatedProtocol; readonly plan: Plan }> {
+    const { protocol, plan } = await replayedPlan(token, (name, seed, seconds) => {
+      const named = this.protocolNamed(name);
+      return named && this.planOf(named, seed, seconds);
+    });
+    return { protocol: this.protocolNamed(protocol) as SimulatedProtocol, plan };
+  }
+
+  /** Runs one plan synchronously. Violations are returned, not thrown. `watch` adds observers, which also get the cores' traces. */
+  run(
+    protocol: SimulatedProtocol,
+    plan: Plan,
+    extra: { readonly crc32?: Crc32; readonly watch?: (scene: SimulationContext) => readonly Observer[] } = {},
+  ): FuzzedRun {
+    const { subject, options } = this;
+    // The simulator creates the workload before it starts a member.
+    let run!: FuzzRun;
+    const result = simulate({
+      ...simulationSetup(protocol, plan, {
+        stateMachine: () => run.stateMachine(),
+        storage: options.storage,
+        // The run tells repeated commands by their numbers.
+        isUnique: () => false,
+        loadCommand: (ordinal, bytes) => numbered(noop, encodeText(String(ordinal).padEnd(bytes))),
+        ...(subject.isPlain && { wholeRead: () => wholeState }),
+      }),
+      crc32: extra.crc32 ?? crc32,
+      tracing: extra.watch !== undefined,
+      workload: (scene) => (run = new FuzzRun(subject, options, scene)),
+      observers: extra.watch ?? (() => []),
+    });
+    return { ...result, applied: run.applied, calls: run.history(), describe: () => runText(run) };
+  }
+}

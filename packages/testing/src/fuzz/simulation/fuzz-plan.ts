@@ -1,0 +1,42 @@
+import { createRandomSource, drawKinds, drawPlan } from '@quorate/simulator';
+import type { Action, FaultKind, Plan, PlannedCall } from '@quorate/simulator';
+import { needsFifo } from './protocols.ts';
+import type { SimulatedProtocol } from './protocols.ts';
+
+/** `drawPlan` adds scenarios to seeds from this one on, and membership changes to the odd ones among them. */
+const seedWithAllFaults = 5_000_000;
+
+/** The settings that decide the plan of a run. */
+export interface PlanSettings {
+  readonly seed: number;
+  readonly seconds: number;
+  readonly skipFaults: readonly FaultKind[];
+}
+
+/** Draws a plan in which every kind of fault can occur, whatever the seed, together with the calls of its clients. */
+export function fuzzPlan(protocol: SimulatedProtocol, { seed, seconds, skipFaults }: PlanSettings): Plan {
+  const random = createRandomSource(seed);
+  const next = random.stream(drawKinds.workload);
+  const choice = { seed: seedWithAllFaults + (next() < 0.3 ? 1 : 0), chaosMs: seconds * 1000, needsFifo: needsFifo(protocol) };
+  const plan = drawPlan(random, choice);
+  const machines = plan.voters + plan.learners + (plan.spares ?? 0);
+  // On a ring of three, all members are neighbours.
+  const effective = (action: Action): Action =>
+    action.kind === 'ring' && machines <= 3 ? { ...action, kind: 'bridge' } : action;
+  return {
+    ...plan,
+    seed,
+    // The simulator's time limits must follow a core that has a timeout of its own.
+    electionTimeoutMs: protocol.core(plan).electionTimeoutMs ?? plan.electionTimeoutMs,
+    wipesMajority: plan.wipesMajority && !skipFaults.includes('wipe'),
+    actions: plan.actions.map(effective).filter(({ kind }) => !skipFaults.includes(kind)),
+    calls: drawCalls(plan, next),
+  };
+}
+
+function drawCalls({ chaosMs, workload }: Plan, next: () => number): readonly PlannedCall[] {
+  // Half of the plan's rate keeps a run short.
+  const length = Math.ceil((chaosMs / 1000) * (workload.operationsPerSecond / 2));
+  const times = Array.from({ length }, () => Math.floor(next() * chaosMs)).toSorted((a, b) => a - b);
+  return times.map((atMs, id) => ({ id, atMs, client: Math.floor(next() * workload.clients) }));
+}
