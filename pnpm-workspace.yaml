@@ -38,6 +38,7 @@ catalog:
   jose: 6.3.1
   knip: 6.44.2
   kubernetes-models: 4.5.1
+  long: 5.3.2
   oxfmt: 0.79.0
   oxlint: 1.94.0
   oxlint-tsgolint: 7.0.2007

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import protobuf from 'protobufjs';
 import { etcdSchemaOf } from './etcd-schema.mjs';
 import { typescriptOf } from './typescript.mjs';
+import { wireFormatSource } from './wire-format.mjs';
 
 const here = resolve(dirname(fileURLToPath(import.meta.url)), '..');
 const sources = [
@@ -25,6 +26,7 @@ for (const { name, path, required } of sources) {
   write(name, typescriptOf(root, { source: path, required }));
 }
 write('etcd-schema', etcdSchemaOf(readFileSync(join(here, 'proto/etcd.proto'), 'utf8')));
+write('wire-format', wireFormatSource());
 
 function write(name, text) {
   const target = join(here, `src/generated/${name}.ts`);

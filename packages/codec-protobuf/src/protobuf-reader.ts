@@ -1,4 +1,4 @@
-import protobuf from 'protobufjs/minimal.js';
+import { Reader } from './generated/wire-format.ts';
 
 /** Limits on decoding, so that a small malicious input cannot use up the stack or much memory. */
 export interface DecodeLimits {
@@ -23,7 +23,7 @@ const maxSafe = Number.MAX_SAFE_INTEGER;
  * A protobufjs reader that limits depth and item count, and reads 64-bit fields without `Long` objects. Bytes fields are views of
  * the input. Its methods throw on malformed input, so catch errors when reading remote bytes, as `MessageType.decode` does.
  */
-export class ProtobufReader extends protobuf.Reader {
+export class ProtobufReader extends Reader {
   private depthLeft: number;
   private itemsLeft: number;
   // The two halves of the last 64-bit varint.

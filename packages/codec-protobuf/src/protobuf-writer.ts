@@ -1,7 +1,7 @@
-import protobuf from 'protobufjs/minimal.js';
+import { Writer } from './generated/wire-format.ts';
 
 /** A protobufjs writer. Create one with {@link createWriter}. Its `finish()` returns a copy that the caller owns. */
-export type ProtobufWriter = protobuf.Writer;
+export type ProtobufWriter = Writer;
 
 const slabBytes = 16_384;
 const enoughBytes = 512;
@@ -11,7 +11,7 @@ let slab: ProtobufWriter = newSlab();
 
 /** Creates an empty writer. */
 export function createWriter(): ProtobufWriter {
-  return protobuf.Writer.create();
+  return Writer.create();
 }
 
 /**
