@@ -63,6 +63,9 @@ catalogs:
     kubernetes-models:
       specifier: 4.5.1
       version: 4.5.1
+    long:
+      specifier: 5.3.2
+      version: 5.3.2
     oxc-parser:
       specifier: 0.159.0
       version: 0.159.0
@@ -128,9 +131,9 @@ importers:
       jose:
         specifier: 6.3.1
         version: 6.3.1
-      protobufjs:
-        specifier: 8.8.1
-        version: 8.8.1
+      long:
+        specifier: 5.3.2
+        version: 5.3.2
       yaml:
         specifier: 2.9.1
         version: 2.9.1
@@ -414,9 +417,9 @@ importers:
       '@quorate/interface':
         specifier: workspace:^
         version: link:../interface
-      protobufjs:
+      long:
         specifier: 'catalog:'
-        version: 8.8.1
+        version: 5.3.2
     devDependencies:
       '@quorate/conformance':
         specifier: workspace:^
@@ -427,6 +430,9 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      protobufjs:
+        specifier: 'catalog:'
+        version: 8.8.1
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
@@ -1040,6 +1046,48 @@ importers:
       yaml:
         specifier: 'catalog:'
         version: 2.9.1
+
+  tests/runtimes:
+    devDependencies:
+      '@quorate/chromium':
+        specifier: workspace:^
+        version: link:../support/chromium
+      '@quorate/host':
+        specifier: workspace:^
+        version: link:../../packages/host
+      '@quorate/member':
+        specifier: workspace:^
+        version: link:../../packages/member
+      '@quorate/processes':
+        specifier: workspace:^
+        version: link:../support/processes
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../../packages/raft
+      '@quorate/server':
+        specifier: workspace:^
+        version: link:../../packages/server
+      '@quorate/storage-file':
+        specifier: workspace:^
+        version: link:../../packages/storage-file
+      '@quorate/storage-memory':
+        specifier: workspace:^
+        version: link:../../packages/storage-memory
+      '@quorate/transport-memory':
+        specifier: workspace:^
+        version: link:../../packages/transport-memory
+      '@quorate/transport-tcp':
+        specifier: workspace:^
+        version: link:../../packages/transport-tcp
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      vite:
+        specifier: 'catalog:'
+        version: 8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1)
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
 
   tests/support/chromium:
     dependencies:

@@ -5,7 +5,7 @@ import { root, workspaceFolders } from '../setup/repository.mjs';
 import { testSettings } from './test-settings.ts';
 
 const services = ['apps/bench', 'apps/examples', 'apps/kv', 'apps/lock', 'packages/server', 'tests/browser', 'tests/interop'];
-const integration = ['tests/integration'];
+const integration = ['tests/integration', 'tests/runtimes'];
 
 // All tests of the repository, in one run. `npm test -- --filter` passes the chosen packages in QUORATE_TEST_FOLDERS.
 export default defineConfig(({ mode }) => {

@@ -1,0 +1,32 @@
+// One member, which a test controls: each line of the standard input is a request, and each line of the output its answer.
+import process from 'node:process';
+import { createInterface } from 'node:readline';
+
+const { program, ...settings } = JSON.parse(process.argv[2]);
+const { open } = await import(program);
+const member = await open(settings);
+const patient = { timeoutMs: 30_000 };
+
+const requests = {
+  add: ({ count }) => Promise.all(Array.from({ length: count }, () => member.execute({ add: 1 }, patient))),
+  total: () => member.read((state) => state.total, patient),
+  status: () => member.status(),
+  leads: () => member.status().ready,
+  backup: ({ file }) => member.backup(file, patient),
+  connect: async ({ url }) => {
+    const { connect } = await import('@quorate/server');
+    const client = connect(url);
+    return client.execute({ add: 1 }, patient).finally(() => client.close());
+  },
+};
+
+for await (const line of createInterface({ input: process.stdin })) {
+  const request = JSON.parse(line);
+  try {
+    console.log(JSON.stringify({ result: await requests[request.type](request) }));
+  } catch (error) {
+    console.log(JSON.stringify({ error: `${error.code}: ${error.message}` }));
+  }
+}
+// The process must end by itself after this.
+await member[Symbol.asyncDispose]();

@@ -1,0 +1,58 @@
+import { join } from 'node:path';
+import { expect, test, vi, type TestContext } from 'vitest';
+import { commandOf, membersOf, outputOf, runtimes, scratchFolder, startMember } from './fixtures/runtimes.ts';
+import type { MemberProcess, Runtime } from './fixtures/runtimes.ts';
+
+/**
+ * Runs one member on each of these runtimes, with TCP and files. Kills the leader, writes enough for a snapshot and restarts it. Then
+ * kills all, and starts each directory on the next runtime.
+ */
+async function survivesKills(on: readonly Runtime[], context: TestContext): Promise<void> {
+  const commands: (readonly string[])[] = [];
+  for (const runtime of on) commands.push(await commandOf(runtime, context));
+  const folder = scratchFolder();
+  const members = await membersOf(on.length);
+  const start = (i: number, shift = 0): MemberProcess => {
+    const settings = { name: `n${i + 1}`, members, directory: join(folder, `n${i + 1}`), snapshotCount: 50 };
+    return startMember(commands[(i + shift) % on.length] ?? [], 'tcp-and-files.mjs', settings);
+  };
+  const askAll = <Result>(asked: readonly MemberProcess[], type: string, fields?: object): Promise<Result[]> =>
+    Promise.all(asked.map((member) => member.ask<Result>(type, fields)));
+
+  const running = on.map((_, i) => start(i));
+  await askAll(running, 'add', { count: 20 });
+  const leader = await vi.waitFor(async () => {
+    const found = (await askAll<boolean>(running, 'leads')).indexOf(true);
+    expect(found).not.toBe(-1);
+    return found;
+  }, 30_000);
+  await running[leader]?.kill();
+  const others = running.toSpliced(leader, 1);
+  // A read waits for the new leader. A command that is sent to the dead one would have an unknown outcome.
+  await askAll(others, 'total');
+  await askAll(others, 'add', { count: 100 });
+  running[leader] = start(leader);
+  const totals = on.map(() => on.length * 20 + others.length * 100);
+  expect(await askAll(running, 'total')).toEqual(totals);
+
+  await Promise.all(running.map((member) => member.kill()));
+  const again = on.map((_, i) => start(i, 1));
+  expect(await askAll(again, 'total')).toEqual(totals);
+  expect(await Promise.all(again.map((member) => member.close()))).toEqual(on.map(() => 0));
+  expect([...running, ...again].map((member) => member.log()).join('')).toBe('');
+}
+
+// The first run also downloads the runtimes.
+const timeout = 300_000;
+
+test.for(runtimes)('three processes on %s keep their commands when they are killed', { timeout }, (runtime, context) =>
+  survivesKills([runtime, runtime, runtime], context),
+);
+
+test('all runtimes form one cluster, and open each other’s directories', { timeout }, (context) =>
+  survivesKills(runtimes, context),
+);
+
+test.for(['bun', 'deno'] as const)('the program for browsers also runs on %s, and ends', async (runtime, context) => {
+  expect(await outputOf(await commandOf(runtime, context), 'in-memory.mjs')).toBe('total 7\n');
+});
