@@ -959,6 +959,9 @@ importers:
       '@quorate/lock':
         specifier: workspace:^
         version: link:../../apps/lock
+      '@quorate/member':
+        specifier: workspace:^
+        version: link:../../packages/member
       '@quorate/multi-paxos':
         specifier: workspace:^
         version: link:../../packages/multi-paxos

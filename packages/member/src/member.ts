@@ -9,7 +9,7 @@ import { errorOf } from './errors/failures.ts';
 import type { Leadership } from './leader-task/while-leader.ts';
 
 /** A running member with a state machine. It offers a replica's `execute`, `read`, `subscribe` and `status`, the membership calls and `close`. */
-export interface Member extends Omit<Replica, 'start' | 'stop' | 'hooks'>, MemberCalls, Closable {
+export interface Member extends Omit<Replica, 'start' | 'stop' | 'moveLeader' | 'hooks'>, MemberCalls, Closable {
   /**
    * Iterates over copies of the events that `apply` emits from now on, in log order. History that the member replays after its start
    * is left out. The iteration ends with `break`, the signal or `close`. It throws `E_COMPACTED` instead of skipping events: if the
@@ -29,6 +29,15 @@ export interface Member extends Omit<Replica, 'start' | 'stop' | 'hooks'>, Membe
    * ```
    */
   whileLeader(task: (leadership: Leadership) => unknown, options?: StopSignalOptions): Promise<void>;
+  /**
+   * Moves leadership to the named voter, or without a name to the other voter that has applied the most. Call it on any member. It
+   * resolves with the new leader's name once that member leads.
+   *
+   * Rejects with `E_NOT_MEMBER` for an unknown name, `E_USAGE` for a learner, `E_UNAVAILABLE` if the target is down, `E_NOT_CAUGHT_UP`
+   * if it lags behind, `E_VERSION` if the leader runs an older release, and `E_NO_LEADER` or `E_TIMEOUT` after `timeoutMs` (default:
+   * `limits.requestTimeoutMs`). If the error's `outcome` is `unknown`, leadership may have moved or still may.
+   */
+  transferLeadership(name?: string, options?: CallOptions): Promise<string>;
   /**
    * Shuts down gracefully: transfers leadership, finishes the committed commands, and closes files and sockets. It may be called
    * more than once.
@@ -74,6 +83,7 @@ export function memberOf(
     capture: (...capture) => replica.capture?.(...capture),
     changeMembers,
     transfer: (to) => replica.transfer(to),
+    transferLeadership: (name, options) => (replica as Required<Replica>).transferLeadership(name, options),
     close: () => {
       changes.stopped(undefined);
       closing ??= close().finally(onClosed);

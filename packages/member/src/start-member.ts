@@ -1,5 +1,4 @@
 import { protobufCodec } from '@quorate/codec-protobuf';
-import { at } from '@quorate/interface';
 import type { MessageCodec, StateMachine } from '@quorate/interface';
 import type { Replica, ReplicaEvent } from '@quorate/replica';
 import { assembleMember } from './bootstrap/assemble-member.ts';
@@ -13,7 +12,8 @@ import { emitWarning, orThrow, throwLater } from './errors/failures.ts';
 import { inOptionTerms } from './errors/option-terms.ts';
 import { memberOf } from './member.ts';
 import type { Member } from './member.ts';
-import { checkedMembers, clusterOf, exposureWarning, urlRulesOf, usage } from './options/member-addresses.ts';
+import { joinRulesOf, joinSettingsOf } from './options/join-options.ts';
+import { clusterOf, exposureWarning, peerUrlOf, urlRulesOf, usage } from './options/member-addresses.ts';
 import type { UrlRules } from './options/member-addresses.ts';
 import type { ResolvedOptions } from './options/member-options.ts';
 import { plainMachine } from './state/plain-machine.ts';
@@ -27,7 +27,7 @@ export interface Platform {
   readonly checks?: MachineChecks;
   /** Default: the rules for a transport that the caller supplied. */
   readonly urlRules?: UrlRules;
-  /** Creates a transport that only dials, with which a member that has `existing: true` asks the running members. */
+  /** Creates a transport that only dials, with which a member that has `join` or `existing: true` asks the running members. */
   readonly joinTransport?: IdentityRequest['joinTransport'];
   readonly onClosed?: () => void;
 }
@@ -66,7 +66,9 @@ async function startMachine<M>(
   const codec = codecOf(options);
   const onEvent = eventHandlerOf(options);
   const report = (text: string): void => onEvent({ type: 'log', level: 'warn', text, peer: undefined });
-  const request = { ...own, token, cluster, storage, host, checks, joinTransport: joinTransportOf(options, platform), report };
+  const join = joinSettingsOf(options, own, stateMachine, urlRules);
+  const joinTransport = joinTransportOf(options, join !== undefined, platform);
+  const request = { ...own, token, cluster, storage, host, checks, join, joinTransport, report };
   for (const option of options.insecure ? [] : (['transport', 'clientTransport'] as const)) {
     const warning = exposureWarning(option, options[option]);
     if (warning === undefined) continue;
@@ -83,6 +85,8 @@ async function startMachine<M>(
       transport,
       ...(clientTransport === undefined ? {} : { clientTransport }),
       clientGuard: options.clientGuard,
+      allowJoin: joinRulesOf(options, urlRules),
+      preferredLeader: options.preferredLeader,
       stateMachine,
       snapshotCount,
       compareStatesEvery,
@@ -101,7 +105,7 @@ async function startMachine<M>(
   const { replica } = assembled;
   const observers = observeReplica(replica, plain, host, onEvent);
   orThrow(await assembled.start());
-  const urlOf = (url: string): string => at(at(checkedMembers({ 'the member': url }, urlRules), 0).peerUrls, 0);
+  const urlOf = (url: string): string => peerUrlOf(url, 'the member', urlRules);
   const member = memberOf(replica, host, urlOf, onClosed, observers);
   return { member: plain === undefined ? member : stateMemberOf(member, plain, observers.changes), replica };
 }
@@ -127,11 +131,17 @@ function eventHandlerOf<M>({ host, onEvent, onFailure }: ResolvedOptions<M>): (e
   };
 }
 
-function joinTransportOf<M>({ existing = false }: ResolvedOptions<M>, platform: Platform): IdentityRequest['joinTransport'] {
-  if (typeof existing === 'object') return () => Promise.resolve(existing);
-  if (existing && platform.joinTransport === undefined)
+function joinTransportOf<M>(
+  { existing = false, joinTransport }: ResolvedOptions<M>,
+  joins: boolean,
+  platform: Platform,
+): IdentityRequest['joinTransport'] {
+  if (!joins && existing === false) return undefined;
+  const given = typeof existing === 'object' ? existing : joinTransport;
+  if (given !== undefined) return () => Promise.resolve(given);
+  if (platform.joinTransport === undefined)
     throw usage(
-      'a transport can be started only once: to join with a custom transport, pass a second one as the option "existing"',
+      `a transport can be started only once: to join with a custom transport, pass a second one as the option "${joins ? 'joinTransport' : 'existing'}"`,
     );
-  return existing ? platform.joinTransport : undefined;
+  return platform.joinTransport;
 }

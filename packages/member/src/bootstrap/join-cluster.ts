@@ -1,9 +1,10 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { decodeConfig, failure, isFailure, parseFrame } from '@quorate/interface';
-import type { Failure, LinkId, Transport, TransportHandlers } from '@quorate/interface';
+import type { Failure, Hello, LinkId, Transport, TransportHandlers } from '@quorate/interface';
 import type { MemberIdentity, IdentityRequest } from './member-identity.ts';
 
-type AssignedIdentity = Pick<MemberIdentity, 'self' | 'clusterId' | 'genesis'>;
+/** The part of its identity that a new member gets from the running cluster. */
+export type AssignedIdentity = Pick<MemberIdentity, 'self' | 'clusterId' | 'genesis'>;
 
 /** A request to join. `directory` is the location of the storage, for error messages. */
 type JoinRequest = IdentityRequest & { readonly directory: string | undefined };
@@ -50,13 +51,25 @@ export async function joinCluster(
   return result;
 }
 
+/** The hello of a process that is not a member yet. */
+export const anonymousHello: Hello = {
+  kind: 'hello',
+  role: 'client',
+  clusterId: '',
+  member: 0,
+  diskId: '',
+  incarnation: 0,
+  protocol: '',
+  minVersion: 1,
+  maxVersion: 1,
+};
+
 const ignore = (): void => undefined;
 
 function clientHandlers({ name, peerUrls }: IdentityRequest): Omit<TransportHandlers, 'frame' | 'trouble'> {
-  const nobody = { clusterId: '', member: 0, diskId: '', incarnation: 0, protocol: '', minVersion: 1, maxVersion: 1 };
   return {
     self: 0,
-    hello: runtimeCodec.encode({ kind: 'hello', role: 'client', ...nobody, presence: { name, peerUrls, configId: 0 } }),
+    hello: runtimeCodec.encode({ ...anonymousHello, presence: { name, peerUrls, configId: 0 } }),
     admit(bytes) {
       const hello = runtimeCodec.decode(bytes);
       if (hello?.kind !== 'hello') return { refuse: 'E_PROTOCOL: no member answers at this address.' };

@@ -3,9 +3,11 @@ import type { Failure, Host, Storage, StoredMember, Transport } from '@quorate/i
 import type { ReplicaOptions } from '@quorate/replica';
 import { clusterIdOf, genesisOf, memberId } from './member-ids.ts';
 import type { ClusterMember } from './member-ids.ts';
+import { askToJoin } from './ask-to-join.ts';
+import type { JoinSettings } from './ask-to-join.ts';
 import { joinCluster } from './join-cluster.ts';
 import type { MachineChecks } from './machine-checks.ts';
-import { missingMethods, readStored, rememberGenesis, setMark } from './stored-member.ts';
+import { missingMethods, readStored, rememberGenesis, setMark, unsupported } from './stored-member.ts';
 
 /** The identity of a member in its cluster, in the form of replica options. */
 export type MemberIdentity = Required<
@@ -21,6 +23,8 @@ export interface IdentityRequest extends ClusterMember {
   readonly checks?: MachineChecks | undefined;
   /** Creates the transport for asking a running cluster. If absent, an empty directory starts a new cluster. */
   readonly joinTransport?: (() => Promise<Transport | Failure>) | undefined;
+  /** If set, an empty storage asks these members to add it. Otherwise it must have been added already. */
+  readonly join?: JoinSettings | undefined;
   readonly report: (text: string) => void;
 }
 
@@ -43,6 +47,11 @@ export async function resolveIdentity(request: IdentityRequest): Promise<MemberI
   };
   if (stored.owner !== undefined) return storedIdentity(stored.owner, stored, fresh, request);
   if (joinTransport === undefined) return fresh;
+  if (request.join !== undefined) {
+    const transport = unsupported('the option "join"', storage) ?? (await joinTransport());
+    const added = isFailure(transport) ? transport : await askToJoin(request, request.join, transport);
+    return isFailure(added) ? added : ((await rememberGenesis(storage, added.genesis)) ?? { ...fresh, ...added });
+  }
   const joined = await joinCluster({ ...request, directory: stored.directory }, joinTransport);
   const missing = missingMethods(storage).join(', ');
   const limitation = `A storage without ${missing} cannot store the identity of an added member, so that member cannot restart.`;

@@ -1,4 +1,4 @@
-import { ConsensusError } from '@quorate/interface';
+import { at, ConsensusError } from '@quorate/interface';
 import type { Transport } from '@quorate/interface';
 import type { ClusterMember } from '../bootstrap/member-ids.ts';
 import { isLoopback, parseMemberUrl, peerSchemes } from './member-url.ts';
@@ -32,7 +32,7 @@ export function clusterOf(
 }
 
 /** Returns the members with normalised URLs. Throws `E_USAGE` if a URL is invalid, or is beyond loopback without protection. */
-export function checkedMembers(members: Readonly<Record<string, string>>, rules: UrlRules): readonly ClusterMember[] {
+function checkedMembers(members: Readonly<Record<string, string>>, rules: UrlRules): readonly ClusterMember[] {
   const problems: string[] = [];
   const result = Object.entries(members).map(([name, url]): ClusterMember => {
     // A custom transport may have its own form of addresses, and its own rules about access.
@@ -44,6 +44,11 @@ export function checkedMembers(members: Readonly<Record<string, string>>, rules:
   if (new Set(result.map(({ peerUrls }) => peerUrls[0])).size < result.length) problems.push('two members have the same URL');
   if (problems.length > 0) throw usage(problems.join('; '));
   return result;
+}
+
+/** Returns a normalised peer URL. Throws `E_USAGE` if it is not allowed; `of` names its owner. */
+export function peerUrlOf(url: string, of: string, rules: UrlRules): string {
+  return at(at(checkedMembers({ [of]: url }, rules), 0).peerUrls, 0);
 }
 
 /** Checks one URL. `of` names its owner, and `missingSecurity` is as in {@link UrlRules}. */

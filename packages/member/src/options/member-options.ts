@@ -44,6 +44,30 @@ export interface MemberOptions<M> {
    */
   readonly existing?: boolean | Transport;
   /**
+   * The peer URL of a running member, or of several. A member with an empty storage asks there to be added, catches up and becomes
+   * a voter; `members` needs only its own URL. A storage with data ignores this option. Opening fails with `E_PERMISSION` unless the
+   * asked member has `allowJoin`, with `E_MEMBER_EXISTS` if the name or URL is taken, and with `E_CLUSTER_STATE` after
+   * `joinTimeoutMs`. Default: an empty storage starts a new cluster.
+   */
+  readonly join?: string | readonly string[];
+  /** How many milliseconds to keep asking the members in `join`. It does not limit catching up. Default 30 000. */
+  readonly joinTimeoutMs?: number;
+  /**
+   * A second transport that need not listen, with which to ask the members in `join`. It is required if you give a `transport`,
+   * because a transport can be started only once.
+   */
+  readonly joinTransport?: Transport;
+  /**
+   * Lets other processes add themselves to the cluster by naming this member in `join`. They need the same `token`, and must pass
+   * the authentication of peers. Default false.
+   */
+  readonly allowJoin?: boolean;
+  /**
+   * The name of the voter that should lead whenever it is healthy and has caught up. Give all members the same name. Default: no
+   * preference.
+   */
+  readonly preferredLeader?: string;
+  /**
    * Recovers from the loss of a majority by starting a new one-member cluster with this member's data. Set it for one start
    * only. Default false.
    */
@@ -110,6 +134,11 @@ const isObject = (value: unknown): boolean => typeof value === 'object' && !Arra
 const optional = {
   ...defaults,
   existing: undefined,
+  join: undefined,
+  joinTimeoutMs: undefined,
+  joinTransport: undefined,
+  allowJoin: undefined,
+  preferredLeader: undefined,
   forceNewCluster: undefined,
   standbys: undefined,
   healAfterMs: undefined,
@@ -137,6 +166,14 @@ const rules = {
     words: 'true, false, or a transport',
     accepts: (value) => typeof value === 'boolean' || typeof (value as Transport).start === 'function',
   },
+  join: {
+    words: 'the peer URL of a running member, or a list of them',
+    accepts: (value) => [value].flat().every((url) => typeof url === 'string'),
+  },
+  joinTimeoutMs: { wholeFrom: 1 },
+  joinTransport: { having: ['start', 'close'] },
+  allowJoin: { oneOf: [true, false] },
+  preferredLeader: { words: 'the name of a member', accepts: (value) => typeof value === 'string' && value !== '' },
   forceNewCluster: { oneOf: [true, false] },
   standbys: {
     words: 'a list of names',

@@ -14,7 +14,7 @@ import { readOnly } from './read-only.ts';
 
 /** A running member with a plain-data state. Commands, replies and results of reads must be representable as JSON. */
 export interface StateMember<State, Command, Reply, Event extends object = object>
-  extends Pick<Member, 'status' | 'whileLeader' | 'transfer' | 'close'>, MemberCalls, Closable {
+  extends Pick<Member, 'status' | 'whileLeader' | 'transfer' | 'transferLeadership' | 'close'>, MemberCalls, Closable {
   /**
    * Replicates a command and resolves with what `apply` returned. Rejects with a `ConsensusError`: `outcome` says whether the command may
    * have taken effect. An error in `apply` gives `E_STATE_MACHINE`.
@@ -79,6 +79,7 @@ export function stateMemberOf(
     whileLeader: (task, options) => member.whileLeader(task, options),
     status: () => member.status(),
     transfer: (to) => member.transfer(to),
+    transferLeadership: (name, options) => member.transferLeadership(name, options),
     close: () => member.close(),
   } satisfies Omit<StateMember<object, unknown, unknown>, keyof Closable>);
 }

@@ -15,6 +15,12 @@ export interface MemberOptions<M> extends Omit<portable.MemberOptions<M>, 'core'
   readonly directory?: string;
   /** The transport between members. Default: TCP on this member's URL in `members`. Another transport may define its own URL schemes. */
   readonly transport?: Transport;
+  /**
+   * The URL at which this member listens for the others, such as `tcp://0.0.0.0:7001` in a container. They still dial its URL in
+   * `members`, and check its certificate against that one. Beyond loopback it needs `peerTls`, `peerCurve` or `insecure`. Default:
+   * its URL in `members`.
+   */
+  readonly listenUrl?: string;
   /** Where the member keeps its data. Default: files in `directory`. */
   readonly storage?: Storage;
   /** The URL at which clients (`connect`) reach this member, such as `tcp://127.0.0.1:8001`. Default: no listener for clients. */
@@ -66,6 +72,7 @@ function filesRule(...names: readonly (keyof TlsOptions | keyof CurveOptions)[])
 
 const rules = {
   directory: { words: 'a path', accepts: (value) => typeof value === 'string' && value !== '' },
+  listenUrl: { type: 'string' },
   clientUrl: { type: 'string' },
   peerTls: filesRule('certFile', 'keyFile', 'trustedCaFile'),
   peerCurve: filesRule('keyFile', 'trustedKeysFile'),

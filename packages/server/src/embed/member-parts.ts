@@ -1,7 +1,7 @@
 import { isFailure } from '@quorate/interface';
 import type { CoreKind, Failure, Host, StateMachine, Storage, Transport } from '@quorate/interface';
 import * as assembly from '@quorate/member/assembly';
-import { inOptionTerms, urlProblems, urlRulesOf, usage } from '@quorate/member/assembly';
+import { inOptionTerms, peerUrlOf, urlProblems, urlRulesOf, usage } from '@quorate/member/assembly';
 import type { UrlRules } from '@quorate/member/assembly';
 import { clientLinkBounds, linkBounds } from '@quorate/replica';
 import { loadProtocol, loadStorage, loadTransport } from '../bootstrap/load-parts.ts';
@@ -37,6 +37,18 @@ export function clusterOf<M>(
       ? { allowsOtherSchemes: false, missingSecurity: isProtected ? undefined : 'peerTls' }
       : urlRulesOf(transport, insecure);
   return { ...assembly.clusterOf(options, urlRules), urlRules };
+}
+
+/** Returns the URLs at which the default transport listens for members. Throws `E_USAGE` if `listenUrl` is not allowed. */
+export function listenUrlsOf<M>(
+  { listenUrl, transport }: ResolvedOptions<M>,
+  advertised: readonly string[],
+  rules: UrlRules,
+): readonly string[] {
+  if (listenUrl === undefined) return advertised;
+  if (transport !== undefined)
+    throw usage('the options "listenUrl" and "transport" cannot be used together: tell the transport where to listen');
+  return [peerUrlOf(listenUrl, 'the option "listenUrl"', rules)];
 }
 
 /** Loads the default transport between members: TCP, or ZeroMQ for CURVE. */

@@ -6,12 +6,14 @@ import type { BackupInfo } from '../backup/backup-format.ts';
 import type { BackupOptions } from '../backup/backup-stream.ts';
 import { saveBackup } from '../backup/embedded-backups.ts';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
+import { checkJoinAuthority } from './join-authority.ts';
 import { resolveServerOptions } from './member-options.ts';
 import type { MemberOptions, StateMemberOptions } from './member-options.ts';
 import {
   clientTransportOf,
   clusterOf,
   coreOf,
+  listenUrlsOf,
   loadPeerTransport,
   partOrThrow,
   runningMachines,
@@ -57,9 +59,11 @@ export async function openMember(given: object): Promise<object> {
   const options = resolveServerOptions(given);
   const { host = nodeHost(), stateMachine } = options;
   const { own, urlRules } = clusterOf(options);
+  const listen = listenUrlsOf(options, own.peerUrls, urlRules);
   const core = await coreOf(options);
-  const transport = options.transport ?? partOrThrow(await loadPeerTransport(options, own.peerUrls));
+  const transport = options.transport ?? partOrThrow(await loadPeerTransport(options, listen));
   const clientTransport = await clientTransportOf(options);
+  checkJoinAuthority(options);
   const { storage } = await storageOf(options, host);
   const { member, replica } = await startMember(
     { ...options, host, core, transport, storage, ...(clientTransport && { clientTransport }) },

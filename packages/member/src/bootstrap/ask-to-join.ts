@@ -1,0 +1,133 @@
+import { runtimeCodec } from '@quorate/codec-protobuf';
+import { decodeConfig, failure, parseFrame } from '@quorate/interface';
+import type { Failure, Host, StateMachine, Transport, TransportFailure, TransportHandlers } from '@quorate/interface';
+import { anonymousHello } from './join-cluster.ts';
+import type { AssignedIdentity } from './join-cluster.ts';
+import type { IdentityRequest } from './member-identity.ts';
+
+/** Whom a new member asks to add it, and what it tells them about its program. */
+export interface JoinSettings {
+  readonly urls: readonly string[];
+  readonly timeoutMs: number;
+  readonly protocol: string;
+  readonly stateMachine: Pick<StateMachine, 'name' | 'version'>;
+}
+
+/** The outcome of asking once: an identity, a text of the form `E_NAME: text`, or undefined if the transport gave no reason. */
+type Answer = AssignedIdentity | string | undefined;
+
+/** A member answers within 5 s, even if it has no quorum. */
+const answerMs = 7000;
+const retryMs = 200;
+
+/** The refusals that a member would repeat. Anything else may pass, for example while the cluster starts or elects a leader. */
+const finalRefusal = /^E_(?:PERMISSION|CLUSTER_ID|PROTOCOL|SERVICE|VERSION|TLS_IDENTITY|MEMBER_EXISTS|TOO_LARGE|USAGE): /u;
+
+const oldRelease =
+  'E_VERSION: the member runs a release that cannot let members join by themselves. Upgrade it and open it with { allowJoin: true }, or call addMember and open the new member with the option "existing".';
+
+/**
+ * Asks the members at the given URLs in turn to add this one, until one does, all have refused for good, or the time is up.
+ * Asking again is harmless, because a member that was already added gets the same id.
+ */
+export async function askToJoin(
+  request: IdentityRequest,
+  settings: JoinSettings,
+  transport: Transport,
+): Promise<AssignedIdentity | Failure> {
+  let receive: (answer: Answer) => void = () => undefined;
+  const ask = async (url: string, untilMs: number): Promise<Answer> => {
+    const answer = new Promise<Answer>((resolve) => (receive = resolve));
+    const timer = request.host.at(untilMs, () => receive(undefined));
+    // Each URL has its own id, because a transport limits the rate of its warnings for each peer.
+    transport.setPeers([{ id: settings.urls.indexOf(url) + 1, urls: [url] }]);
+    await answer;
+    timer.cancel();
+    transport.setPeers([]);
+    return answer;
+  };
+  const handlers = handlersOf(request, settings, (answer) => receive(answer));
+  const problem = await new Promise<TransportFailure | undefined>((resolve) => transport.start(handlers, resolve));
+  const result = problem === undefined ? await askInTurn(request, settings, ask) : failure(problem.code, problem.text, 78);
+  await new Promise<void>((resolve) => transport.close(resolve));
+  return result;
+}
+
+async function askInTurn(
+  { host, report }: IdentityRequest,
+  { urls, timeoutMs }: JoinSettings,
+  ask: (url: string, untilMs: number) => Promise<Answer>,
+): Promise<AssignedIdentity | Failure> {
+  const deadlineMs = host.monotonicMs() + timeoutMs;
+  const waiting = [...urls];
+  const reasons = new Map<string, string>();
+  for (let url = waiting.shift(); url !== undefined; url = waiting.shift()) {
+    const answer = await ask(url, Math.min(deadlineMs, host.monotonicMs() + answerMs));
+    if (typeof answer === 'object') return answer;
+    if (answer !== undefined && finalRefusal.test(answer)) {
+      const [code = '', ...text] = answer.split(': ');
+      if (waiting.length === 0) return failure(code, `cannot join through ${url}: ${text.join(': ')}`, 78);
+    } else waiting.push(url);
+    if (answer !== undefined && answer !== reasons.get(url)) report(`cannot join through ${url} yet: ${answer}`);
+    if (answer !== undefined) reasons.set(url, answer);
+    // The pause also lets the events of the last connection pass, so that they are not taken for the next answer.
+    await pause(host, retryMs);
+    if (host.monotonicMs() >= deadlineMs) break;
+  }
+  const why = urls.map((url) => `${url}: ${reasons.get(url) ?? 'no answer'}`).join('; ');
+  return failure(
+    'E_CLUSTER_STATE',
+    `no member added this one within ${timeoutMs} ms (${why}). Check that the option "join" has the peer URL of a running member, and that a majority of the cluster runs.`,
+    78,
+  );
+}
+
+function pause(host: Host, delayMs: number): Promise<void> {
+  return new Promise((resolve) => void host.at(host.monotonicMs() + delayMs, resolve));
+}
+
+function handlersOf(
+  { name, peerUrls, token }: IdentityRequest,
+  { protocol, stateMachine }: JoinSettings,
+  receive: (answer: Answer) => void,
+): TransportHandlers {
+  const machine = { service: '', name: stateMachine.name, version: stateMachine.version, versionInForce: 0 };
+  return {
+    self: 0,
+    hello: runtimeCodec.encode({
+      ...anonymousHello,
+      protocol,
+      machine,
+      presence: { name, peerUrls, configId: 0 },
+      join: { token },
+    }),
+    admit(bytes) {
+      const hello = runtimeCodec.decode(bytes);
+      if (hello?.kind === 'hello' && hello.takesJoins === true)
+        return { peer: hello.member, kind: 'member', incarnation: hello.incarnation };
+      const refuse = hello?.kind === 'hello' ? oldRelease : 'E_PROTOCOL: no member answers at this address.';
+      receive(refuse);
+      return { refuse };
+    },
+    frame: (_link, bytes) => receive(answerIn(bytes, peerUrls)),
+    // The first release takes the request for a native client that has dialled the wrong port.
+    trouble: (_peer, text) => receive(text.startsWith('E_PROTOCOL: this address is for members') ? oldRelease : text),
+    unreachable: () => receive(undefined),
+    linkDown: () => receive(undefined),
+    linkUp: () => undefined,
+    drained: () => undefined,
+  };
+}
+
+function answerIn(bytes: Uint8Array, peerUrls: readonly string[]): Answer {
+  const frame = parseFrame(bytes);
+  const message = frame && runtimeCodec.decode(frame.head);
+  if (message?.kind === 'change-refused') return `${message.code}: ${message.text}`;
+  const genesis = frame && decodeConfig(frame.rest);
+  const own = genesis?.members.find(
+    (info) => genesis.learners.includes(info.id) && info.becomes?.leaves !== true && info.peerUrls.join() === peerUrls.join(),
+  );
+  if (message?.kind !== 'members' || genesis === undefined || own === undefined)
+    return 'E_PROTOCOL: the member sent a reply that cannot be decoded. Upgrade the older side.';
+  return { self: own.id, clusterId: message.clusterId, genesis };
+}

@@ -1,0 +1,44 @@
+import { ConsensusError } from '@quorate/interface';
+import type { StateMachine } from '@quorate/interface';
+import type { ReplicaOptions } from '@quorate/replica';
+import type { JoinSettings } from '../bootstrap/ask-to-join.ts';
+import type { ClusterMember } from '../bootstrap/member-ids.ts';
+import { peerUrlOf, usage } from './member-addresses.ts';
+import type { UrlRules } from './member-addresses.ts';
+import type { ResolvedOptions } from './member-options.ts';
+
+/** Long enough for a cluster that is started together with the new member to elect its first leader. */
+const defaultJoinTimeoutMs = 30_000;
+
+/** Returns whom a member with an empty storage asks to add it, or undefined if it does not join by itself. */
+export function joinSettingsOf<M>(
+  options: ResolvedOptions<M>,
+  own: ClusterMember,
+  stateMachine: StateMachine,
+  rules: UrlRules,
+): JoinSettings | undefined {
+  const { join, existing = false, forceNewCluster, core, joinTimeoutMs = defaultJoinTimeoutMs } = options;
+  // Forcing needs a storage with data. With an empty one it must fail before anybody is asked.
+  if (join === undefined || forceNewCluster === true) return undefined;
+  if (existing !== false) throw usage('the options "join" and "existing" cannot be used together: remove one');
+  const urls = [join].flat().map((url) => peerUrlOf(url, 'the option "join"', rules));
+  const others = [...new Set(urls)].filter((url) => !own.peerUrls.includes(url));
+  if (others.length === 0)
+    throw usage('the option "join" needs the peer URL of another member. The first member of a cluster starts without it');
+  return { urls: others, timeoutMs: joinTimeoutMs, protocol: core.protocol, stateMachine };
+}
+
+/** Returns the replica's option `allowJoin`. A joiner's URL must satisfy the same rules as one that is given to `addMember`. */
+export function joinRulesOf<M>({ allowJoin, token }: ResolvedOptions<M>, rules: UrlRules): ReplicaOptions<M>['allowJoin'] {
+  const urlProblem = (url: string): string | undefined => {
+    try {
+      const normal = peerUrlOf(url, 'the new member', rules);
+      // Names and URLs are compared as text, so another spelling could hide that a URL is taken.
+      return normal === url ? undefined : `write it as ${normal}.`;
+    } catch (error) {
+      if (error instanceof ConsensusError) return error.message.replace('E_USAGE: ', '');
+      throw error;
+    }
+  };
+  return allowJoin === true ? { token, urlProblem } : undefined;
+}
