@@ -22,6 +22,7 @@ export type { PlainMachine } from './state/plain-machine.ts';
 // Identity and start.
 export { startMember } from './start-member.ts';
 export type { Platform, StartedMember } from './start-member.ts';
+export { runningMachines } from './running-machines.ts';
 export type { MachineChecks } from './bootstrap/machine-checks.ts';
 export { assembleMember, defaultHealAfterMs } from './bootstrap/assemble-member.ts';
 export type { AssembledMember } from './bootstrap/assemble-member.ts';

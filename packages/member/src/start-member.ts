@@ -16,6 +16,7 @@ import { joinRulesOf, joinSettingsOf } from './options/join-options.ts';
 import { clusterOf, exposureWarning, peerUrlOf, urlRulesOf, usage } from './options/member-addresses.ts';
 import type { UrlRules } from './options/member-addresses.ts';
 import type { ResolvedOptions } from './options/member-options.ts';
+import { runningMachines } from './running-machines.ts';
 import { plainMachine } from './state/plain-machine.ts';
 import type { PlainMachine } from './state/plain-machine.ts';
 import { adoptStoredName } from './state/stored-name.ts';
@@ -29,7 +30,6 @@ export interface Platform {
   readonly urlRules?: UrlRules;
   /** Creates a transport that only dials, with which a member that has `join` or `existing: true` asks the running members. */
   readonly joinTransport?: IdentityRequest['joinTransport'];
-  readonly onClosed?: () => void;
 }
 
 /** A member of either kind, and the replica inside it. */
@@ -61,7 +61,7 @@ async function startMachine<M>(
   plain?: PlainMachine<object>,
 ): Promise<StartedMember> {
   const { host, core, transport, clientTransport, storage, token, snapshotCount, compareStatesEvery, limits } = options;
-  const { checks, urlRules = urlRulesOf(transport, options.insecure), onClosed = () => undefined } = platform;
+  const { checks, urlRules = urlRulesOf(transport, options.insecure) } = platform;
   const { cluster, own } = clusterOf(options, urlRules);
   const codec = codecOf(options);
   const onEvent = eventHandlerOf(options);
@@ -105,6 +105,8 @@ async function startMachine<M>(
   const { replica } = assembled;
   const observers = observeReplica(replica, plain, host, onEvent);
   orThrow(await assembled.start());
+  runningMachines().add(stateMachine);
+  const onClosed = (): void => void runningMachines().delete(stateMachine);
   const urlOf = (url: string): string => peerUrlOf(url, 'the member', urlRules);
   const member = memberOf(replica, host, urlOf, onClosed, observers);
   return { member: plain === undefined ? member : stateMemberOf(member, plain, observers.changes), replica };

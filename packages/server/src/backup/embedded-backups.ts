@@ -2,14 +2,14 @@ import type { Writable } from 'node:stream';
 import { argumentError } from '@quorate/interface';
 import type { CoreKind, StateMachine } from '@quorate/interface';
 import type { Replica } from '@quorate/replica';
-import { clusterOf, coreOf, partOrThrow, runningMachines, storageOf } from '../embed/member-parts.ts';
+import { clusterOf, coreOf, partOrThrow, storageOf } from '../embed/member-parts.ts';
 import { resolveServerOptions } from '../embed/member-options.ts';
 import type { MemberOptions, StateMemberOptions } from '../embed/member-options.ts';
 import { nodeHost } from '@quorate/host/node';
 import { fileError } from '../offline/command-error.ts';
 import { withNewFile } from '../offline/new-file.ts';
 import { directoryRefusal, seedMember } from '../offline/seed-directory.ts';
-import { plainMachine, resolveDefinition, usage } from '@quorate/member/assembly';
+import { plainMachine, resolveDefinition, usage, runningMachines } from '@quorate/member/assembly';
 import type { PlainMachine } from '@quorate/member/assembly';
 import type { StateDefinition } from '@quorate/member';
 import { checkBackup, withBackup } from './backup-file.ts';
@@ -113,7 +113,7 @@ function load<Machine extends StateMachine, T>(
   machine: Machine,
   use: (backup: LoadedBackup<Machine>) => T | Promise<T>,
 ): Promise<T> {
-  if (runningMachines.has(machine))
+  if (runningMachines().has(machine))
     throw usage('the given stateMachine belongs to a running member, whose state the backup would replace. Pass a new instance');
   const { adoptName: onName } = machine as Partial<PlainMachine<object>>;
   return onFile(path, () => withBackup(path, { service: '', machine, onName, sources: "a member's backup()" }, use));

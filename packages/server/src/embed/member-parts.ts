@@ -1,5 +1,5 @@
 import { isFailure } from '@quorate/interface';
-import type { CoreKind, Failure, Host, StateMachine, Storage, Transport } from '@quorate/interface';
+import type { CoreKind, Failure, Host, Storage, Transport } from '@quorate/interface';
 import * as assembly from '@quorate/member/assembly';
 import { inOptionTerms, peerUrlOf, urlProblems, urlRulesOf, usage } from '@quorate/member/assembly';
 import type { UrlRules } from '@quorate/member/assembly';
@@ -7,9 +7,6 @@ import { clientLinkBounds, linkBounds } from '@quorate/replica';
 import { loadProtocol, loadStorage, loadTransport } from '../bootstrap/load-parts.ts';
 import { orThrow } from '../offline/command-error.ts';
 import type { ResolvedOptions } from './member-options.ts';
-
-/** The state machines of open members. Loading a backup into one of them would destroy its state, and is refused. */
-export const runningMachines: WeakSet<StateMachine> = new WeakSet();
 
 /** Returns the storage of an embedded member. `directory` is undefined if the caller supplied the storage. */
 export async function storageOf<M>(

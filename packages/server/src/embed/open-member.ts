@@ -9,16 +9,7 @@ import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { checkJoinAuthority } from './join-authority.ts';
 import { resolveServerOptions } from './member-options.ts';
 import type { MemberOptions, StateMemberOptions } from './member-options.ts';
-import {
-  clientTransportOf,
-  clusterOf,
-  coreOf,
-  listenUrlsOf,
-  loadPeerTransport,
-  partOrThrow,
-  runningMachines,
-  storageOf,
-} from './member-parts.ts';
+import { clientTransportOf, clusterOf, coreOf, listenUrlsOf, loadPeerTransport, partOrThrow, storageOf } from './member-parts.ts';
 
 /** A running member with a state machine: the one of `@quorate/member`, with `backup`. */
 export interface Member extends portable.Member {
@@ -57,7 +48,7 @@ export async function openMember<State extends object, Command, Reply, M = never
 export async function openMember<M = never>(given: MemberOptions<M>): Promise<Member>;
 export async function openMember(given: object): Promise<object> {
   const options = resolveServerOptions(given);
-  const { host = nodeHost(), stateMachine } = options;
+  const { host = nodeHost() } = options;
   const { own, urlRules } = clusterOf(options);
   const listen = listenUrlsOf(options, own.peerUrls, urlRules);
   const core = await coreOf(options);
@@ -71,10 +62,8 @@ export async function openMember(given: object): Promise<object> {
       checks: nodeChecks,
       urlRules,
       joinTransport: options.transport === undefined ? () => loadPeerTransport(options, []) : undefined,
-      onClosed: () => stateMachine && runningMachines.delete(stateMachine),
     },
   );
-  if (stateMachine !== undefined) runningMachines.add(stateMachine);
   const backup: Member['backup'] = (target, backupOptions) => saveBackup(replica, target, backupOptions);
   return Object.assign(member, { backup });
 }

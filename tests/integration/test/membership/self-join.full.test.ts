@@ -105,20 +105,18 @@ test.each(protocols)(
   },
 );
 
-test.each<[Options, RegExp]>([
-  [
-    { listenUrl: 'tcp://0.0.0.0:7001' },
-    /^E_USAGE: .*0\.0\.0\.0:7001 of the option "listenUrl" is not a loopback address.*peerTls/u,
-  ],
-  [{ listenUrl: '7001' }, /^E_USAGE: the URL of the option "listenUrl"/u],
-  [
-    { allowJoin: true, peerTls: peers('n1'), clientUrl: 'tcp://127.0.0.1:7002', clientTls: peers('server') },
-    /^E_USAGE: .*any client could become a member/u,
-  ],
-])('unsafe options are refused before there is a directory (%#)', async (options, refusal) => {
+test('unsafe options are refused before there is a directory', async () => {
+  const [url = '', clientUrl = ''] = await freeUrls(2);
   const directory = newDirectory();
-  await expect(open('n1', 'tcp://127.0.0.1:7001', { directory, ...options })).rejects.toThrow(refusal);
+  const attempt = (options: Options) => expect(open('n1', url, { directory, ...options })).rejects;
+  await attempt({ listenUrl: url.replace('127.0.0.1', '0.0.0.0') }).toThrow(
+    /^E_USAGE: .*"listenUrl" is not a loopback address.*peerTls/u,
+  );
+  await attempt({ listenUrl: 'tcp://' }).toThrow(/^E_USAGE: the URL of the option "listenUrl"/u);
+  const shared = { allowJoin: true, peerTls: peers('n1'), clientUrl, clientTls: peers('server') };
+  await attempt(shared).toThrow(/^E_USAGE: .*any client could become a member/u);
   expect(existsSync(directory)).toBe(false);
+  await open('n1', url, { ...shared, peerTls: { ...shared.peerTls, allowedCommonNames: ['n1'] } });
 });
 
 test('only an allowed peer certificate for the joiner’s own host lets it join', { timeout: 60_000 }, async () => {
