@@ -11,6 +11,7 @@ export type { ServiceProcess } from './run-service.ts';
 export type {
   ServiceDefinition,
   ServiceDefaults,
+  ServiceParts,
   ServiceContext,
   StateMachineContext,
   ServiceListener,

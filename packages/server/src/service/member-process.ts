@@ -7,7 +7,7 @@ import { assembleMember, forceNewCluster, resolveIdentity } from '@quorate/membe
 import type { AssembledMember, IdentityRequest, MemberIdentity } from '@quorate/member/assembly';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { loadProtocol, loadStorage, loadTransport } from '../bootstrap/load-parts.ts';
-import type { ProtocolParts } from '../bootstrap/load-parts.ts';
+import type { ProtocolParts, TransportOptions } from '../bootstrap/load-parts.ts';
 import { tuneHeapHeadroom } from './heap-headroom.ts';
 import { healthOf } from '../observability/health.ts';
 import { listenProblem } from '../http/listen-problem.ts';
@@ -22,7 +22,14 @@ import { nodeHost } from '@quorate/host/node';
 import type { NodeHost } from '@quorate/host/node';
 import { watchProcess } from './process-events.ts';
 import { notifySystemd } from './notify-systemd.ts';
-import type { ServiceListener, Health, ServiceContext, ServiceDefinition, StateMachineContext } from './service-definition.ts';
+import type {
+  ServiceListener,
+  Health,
+  ServiceContext,
+  ServiceDefinition,
+  ServiceParts,
+  StateMachineContext,
+} from './service-definition.ts';
 import { waitForHealth } from './wait-for-health.ts';
 
 /** The outputs of a running member. */
@@ -39,6 +46,8 @@ interface Network {
   readonly clientTransport?: Transport;
 }
 
+type LoadTransport = (options: TransportOptions) => Promise<Transport | Failure>;
+
 /**
  * The time limit for a graceful shutdown, including closing the listeners and transferring leadership. It is below the ten
  * seconds after which supervisors commonly kill a process.
@@ -47,8 +56,13 @@ const stopMs = 8000;
 const closeListenersMs = 2000;
 
 /** Assembles a member from its flags, runs it until a signal or a failure, and resolves with the exit code. */
-export async function runMember(definition: ServiceDefinition, flags: MemberFlags, output: MemberOutput): Promise<number> {
-  const run = new MemberProcess(definition, flags, output);
+export async function runMember(
+  definition: ServiceDefinition,
+  flags: MemberFlags,
+  output: MemberOutput,
+  parts: ServiceParts,
+): Promise<number> {
+  const run = new MemberProcess(definition, flags, output, parts);
   const unwatch = watchProcess({
     stop: (signal) => run.stop(signal),
     crashed: (text) => run.fail(failure('E_INTERNAL', text, 70)),
@@ -66,6 +80,7 @@ class MemberProcess {
   readonly #definition: ServiceDefinition;
   readonly #flags: MemberFlags;
   readonly #output: MemberOutput;
+  readonly #parts: ServiceParts;
   readonly #host: NodeHost = nodeHost();
   #finish: (code: number) => void = () => undefined;
   #replica: Replica | undefined;
@@ -75,7 +90,8 @@ class MemberProcess {
   #stopping = false;
   #finished = false;
 
-  constructor(definition: ServiceDefinition, flags: MemberFlags, output: MemberOutput) {
+  constructor(definition: ServiceDefinition, flags: MemberFlags, output: MemberOutput, parts: ServiceParts) {
+    this.#parts = parts;
     this.#definition = definition;
     this.#flags = flags;
     this.#output = output;
@@ -118,11 +134,17 @@ class MemberProcess {
   }
 
   async #start(): Promise<void> {
-    const parts = await loadProtocol(this.#flags.protocol, this.#flags);
+    const parts = await (this.#parts.protocol?.() ?? loadProtocol(this.#flags.protocol, this.#flags));
     if (isFailure(parts)) return this.fail(parts);
     const network = await this.#loadNetwork();
     if (isFailure(network)) return this.fail(network);
-    const request = identityRequestOf(this.#flags, await this.#loadStorage(), this.#host, this.#output.logger);
+    const request = identityRequestOf(
+      this.#flags,
+      await this.#loadStorage(),
+      this.#host,
+      this.#output.logger,
+      this.#loadPeerTransport,
+    );
     const identity = await this.#resolveIdentity(request, parts);
     if (isFailure(identity)) return this.fail(identity);
     const context = this.#stateContext(identity);
@@ -212,15 +234,18 @@ class MemberProcess {
     // The service's observer is attached later, because it needs the member's identity, which is read from this storage.
     const onSync =
       this.#definition.observeSyncs === undefined ? undefined : (durationMs: number): void => this.#onSync?.(durationMs);
-    return loadStorage(storage, { directory, host: this.#host, report, onSync });
+    return this.#parts.storage?.(directory, this.#host) ?? loadStorage(storage, { directory, host: this.#host, report, onSync });
   }
+
+  readonly #loadPeerTransport: LoadTransport = (options) =>
+    this.#parts.transport?.(options.listen, this.#host) ?? loadTransport(this.#flags.transport, options);
 
   async #loadNetwork(): Promise<Network | Failure> {
     const flags = this.#flags;
     const limits = memberLimits(flags, this.#definition.largestRequestBytes?.(flags) ?? 0, processMemory());
     const bounds = linkBounds(limits);
     const forPeers = { listen: flags.listenPeerUrls, tls: flags.peerTls, curve: flags.peerCurve, ...bounds };
-    const transport = await loadTransport(flags.transport, forPeers);
+    const transport = await this.#loadPeerTransport(forPeers);
     if (isFailure(transport)) return transport;
     const native = flags.listenNativeUrls;
     const forClients = { listen: native, tls: flags.clientTls, ...clientLinkBounds(limits) };
@@ -348,7 +373,13 @@ class MemberProcess {
   }
 }
 
-function identityRequestOf(flags: MemberFlags, storage: Storage, host: NodeHost, logger: Logger): IdentityRequest {
+function identityRequestOf(
+  flags: MemberFlags,
+  storage: Storage,
+  host: NodeHost,
+  logger: Logger,
+  load: LoadTransport,
+): IdentityRequest {
   const { name, initialAdvertisePeerUrls: peerUrls, initialClusterToken: token, initialCluster: cluster } = flags;
   const forPeers = { listen: [], tls: flags.peerTls, curve: flags.peerCurve, ...linkBounds({}) };
   return {
@@ -359,7 +390,7 @@ function identityRequestOf(flags: MemberFlags, storage: Storage, host: NodeHost,
     storage,
     host,
     checks: nodeChecks,
-    joinTransport: flags.initialClusterState === 'existing' ? () => loadTransport(flags.transport, forPeers) : undefined,
+    joinTransport: flags.initialClusterState === 'existing' ? () => load(forPeers) : undefined,
     report: (text) => logger.warn(text),
   };
 }

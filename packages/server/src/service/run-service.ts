@@ -15,7 +15,7 @@ import { runSubcommand, usagesOf } from '../offline/run-command.ts';
 import type { OfflineCommand } from '../offline/run-command.ts';
 import { versionLine } from '../cli/subcommands.ts';
 import type { Problem } from '../cli/problem.ts';
-import type { ServiceDefinition } from './service-definition.ts';
+import type { ServiceDefinition, ServiceParts } from './service-definition.ts';
 
 /** The arguments, environment and output streams of a service. Each defaults to that of the process. */
 export interface ServiceProcess {
@@ -24,6 +24,8 @@ export interface ServiceProcess {
   readonly env?: Readonly<Record<string, string | undefined>>;
   readonly stdout?: (text: string) => void;
   readonly stderr?: (text: string) => void;
+  /** Parts that the member uses instead of those that its flags select. The subcommands for backups ignore them. Default: none. */
+  readonly parts?: ServiceParts;
 }
 
 /**
@@ -67,7 +69,7 @@ export async function runService(definition: ServiceDefinition, io: ServiceProce
   for (const note of given.notes ?? []) log.logger.info(note);
   for (const warning of resolved.warnings) log.logger.warn(warning);
   try {
-    return await runMember(definition, resolved.flags, log);
+    return await runMember(definition, resolved.flags, log, io.parts ?? {});
   } finally {
     log.close();
   }

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Config, Host, MemberId, StateMachine } from '@quorate/interface';
+import type { Config, CoreKind, Host, MemberId, MessageCodec, StateMachine, Storage, Transport } from '@quorate/interface';
 import type { ClientGuard, Replica } from '@quorate/replica';
 import type { BackupDefinition } from '../backup/backup-definition.ts';
 import type { FlagDefinition } from '../cli/flag-table.ts';
@@ -63,6 +63,16 @@ export interface ServiceDefinition {
   readonly notifyFollowersFirst?: boolean;
   /** Returns a function that receives the duration of each journal sync, for a metric of the service. */
   observeSyncs?(context: StateMachineContext): (durationMs: number) => void;
+}
+
+/** Creates a member's replaceable parts. A function that throws or rejects stops the member with `E_INTERNAL`. */
+export interface ServiceParts {
+  /** Replaces `--protocol`. */
+  protocol?(): Promise<{ readonly core: CoreKind<never>; readonly codec: MessageCodec<never> }>;
+  /** Replaces `--transport`. A member that joins a cluster calls it a second time, with no URLs to listen on. */
+  transport?(listen: readonly string[], host: Host): Promise<Transport>;
+  /** Replaces `--storage`. `directory` is `--data-dir`. */
+  storage?(directory: string, host: Host): Promise<Storage>;
 }
 
 /** The defaults of flags that differ from service to service. */
