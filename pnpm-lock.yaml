@@ -165,6 +165,9 @@ importers:
       '@quorate/lock':
         specifier: workspace:^
         version: link:../lock
+      '@quorate/member':
+        specifier: workspace:^
+        version: link:../../packages/member
       '@quorate/multi-paxos':
         specifier: workspace:^
         version: link:../../packages/multi-paxos

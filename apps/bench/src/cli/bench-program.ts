@@ -4,7 +4,6 @@ import { compareCommand } from './compare-command.ts';
 import { overloadCommand } from './overload-command.ts';
 import { reportCommand } from './report-command.ts';
 import { scorecardCommand } from './scorecard-command.ts';
-import { simulatedCommand } from './simulated-command.ts';
 import { internalExit, usageExit } from './exit-codes.ts';
 import type { CommandIo } from './command-io.ts';
 import { versusCommand } from './versus-command.ts';
@@ -23,9 +22,7 @@ export async function benchProgram(argv: readonly string[], io: CommandIo): Prom
       case 'calibrate':
         return await calibrateCommand(argv, line.values, io);
       case 'compare':
-        return line.values.get('simulated') === true
-          ? await simulatedCommand(line.values, io)
-          : await compareCommand(argv, line.values, io);
+        return await compareCommand(argv, line, io);
       case 'overload':
         return await overloadCommand(argv, line.values, io);
       case 'report':

@@ -27,11 +27,13 @@ const commands: Readonly<Record<CommandName, Command>> = {
     notes: [
       'Each round runs every system once, so that changes in machine load affect all alike. Two systems are compared by the ratio of',
       'their rounds, with a confidence interval. The default run takes less than an hour and detects differences of 10 %.',
+      'With --config, a file lists the systems and workloads, which may be your own. A faulty one is reported, and has no figures.',
       'With --simulated the protocols run in virtual time, and the result depends only on the seed.',
       'Progress goes to stderr, the result to stdout. Ctrl-C stops all processes and reports what was measured so far.',
-      exits,
+      exits.replace('69 a program is missing', '65 invalid config'),
       '',
       'Example: quorate-bench compare --protocols raft,zab --storages file --workloads put --json result.json',
+      'Example: quorate-bench compare --config bench.mjs --html report.html',
     ],
     presets: {
       quick: {
@@ -47,6 +49,7 @@ const commands: Readonly<Record<CommandName, Command>> = {
         seconds: '1',
         'warm-up': '2',
         'failover-trials': '1',
+        'load-steps': '0',
         'detector-seconds': '5',
       },
     },
@@ -110,7 +113,11 @@ export function parseCommandLine(argv: readonly string[], version: string): Comm
   const { name, given } = line;
   const { flags, presets } = commands[name];
   const chosen = Object.keys(presets).filter((preset) => given.values.get(preset)?.text === 'true');
-  const preset = presets[chosen[0] ?? ''] ?? {};
+  // Failure detectors have nothing to do with the systems of a config.
+  const preset: Command['presets'][string] = {
+    ...presets[chosen[0] ?? ''],
+    ...(given.values.has('config') && { 'detector-seconds': '0' }),
+  };
   const table = flags.map((flag) => ({ ...flag, default: preset[flag.name] ?? flag.default }));
   const { values, problems } = flagValues(table, given);
   const wrong = [...given.problems, ...problems].map(({ code, text }) => `${code}: ${text}`);
@@ -142,10 +149,26 @@ function contradictions(values: ReadonlyMap<string, FlagValue>): string[] {
   ];
 }
 
-/** Rejects flags that have no effect with `--simulated`, which takes only the seed and the output files. */
+/** The flags that apply in virtual time if there is a config. */
+const simulatedConfigFlags = [
+  'config',
+  'protocols',
+  'workloads',
+  'members',
+  'key-bytes',
+  'value-bytes',
+  'keys',
+  'failover-trials',
+  'election-timeout',
+  'heartbeat-interval',
+  'hang-timeout',
+];
+
+/** Rejects flags that have no effect with `--simulated`. */
 function simulatedConflicts(values: ReadonlyMap<string, FlagValue>, given: readonly string[]): string[] {
   if (values.get('simulated') !== true) return [];
-  const unused = given.filter((name) => !['simulated', 'seed', 'json', 'html', 'markdown'].includes(name));
+  const used = ['simulated', 'seed', 'json', 'html', 'markdown', ...(given.includes('config') ? simulatedConfigFlags : [])];
+  const unused = given.filter((name) => !used.includes(name));
   return unused.map((name) => `E_FLAG_CONFLICT: --${name} cannot be combined with --simulated. Leave one of them out.`);
 }
 

@@ -1,55 +1,71 @@
 import { setImmediate } from 'node:timers/promises';
 import type { FlagValue } from '@quorate/server/service';
+import { combinedSystems, describeSystems } from '../config/describe-config.ts';
+import type { ConfigDescription } from '../config/describe-config.ts';
 import type { BenchRun } from '../measure/bench-run.ts';
-import { Interrupted } from '../measure/child-processes.ts';
+import { ChildProcesses, Interrupted } from '../measure/child-processes.ts';
 import { planCompare } from '../studies/compare/compare-plan.ts';
 import type { CompareChoices } from '../studies/compare/compare-plan.ts';
 import { runCompare } from '../studies/compare/run-compare.ts';
+import { simulateConfig } from '../studies/configured/simulate-config.ts';
+import type { ConfigSimulation } from '../studies/configured/simulate-config.ts';
 import { compareBriefly } from '../studies/simulated/compare-briefly.ts';
-import { memberProgram } from '../systems/cluster/quorate-cluster.ts';
 import { listOf } from './command-line.ts';
+import { filesExit, interruptedExit, usageExit } from './exit-codes.ts';
+import { ProgressBar } from './progress-bar.ts';
+import { readConfig } from './read-config.ts';
 import { runCommand } from './run-command.ts';
 import { runSettings } from './run-settings.ts';
+import { simulatedCommand } from './simulated-command.ts';
 import type { CommandIo } from './command-io.ts';
+import { writeReport } from './write-report.ts';
 
-/** Runs `quorate-bench compare`. Returns the exit code. */
-export function compareCommand(argv: readonly string[], values: ReadonlyMap<string, FlagValue>, io: CommandIo): Promise<number> {
+type Values = ReadonlyMap<string, FlagValue>;
+
+/** Runs `quorate-bench compare`. `given` are the flags on the command line. Returns the exit code. */
+export async function compareCommand(
+  argv: readonly string[],
+  { values, given }: { readonly values: Values; readonly given: ReadonlySet<string> },
+  io: CommandIo,
+): Promise<number> {
+  const file = String(values.get('config'));
+  const isSimulated = values.get('simulated') === true;
+  if (isSimulated && !given.has('config')) return simulatedCommand(values, io);
+  const hangMs = Number(values.get('hang-timeout')) * 1000;
+  const config = given.has('config') ? await readConfig(file, given, hangMs) : undefined;
+  if (config !== undefined && 'problems' in config) {
+    for (const problem of config.problems) io.stderr(`${problem}\n`);
+    return config.exit;
+  }
   const settings = runSettings(values);
-  const choices = compareChoices(values, io.version);
-  const plan = planCompare(choices);
+  const choices = compareChoices(values, io.version, config);
   const sizes = {
     keyBytes: Number(values.get('key-bytes')),
     valueBytes: Number(values.get('value-bytes')),
     keys: Number(values.get('keys')),
   };
-  return runCommand(
-    {
-      command: 'compare',
-      argv,
-      values,
-      settings,
-      calibrateMs: values.get('short') === true ? 250 : settings.quick ? 500 : 2000,
-      measure: async (run) => {
-        await simulateAnswers(run, io.version);
-        await runCompare(run, {
-          plan,
-          sizes,
-          inFlight: choices.inFlight,
-          programOf: ({ system }) => memberProgram(system.service),
-        });
-      },
-    },
-    io,
-  );
+  const simulation = { ...choices, sizes, hangMs };
+  if (isSimulated) return simulatedConfigCommand(simulation, values, io);
+  const measure = async (run: BenchRun): Promise<void> => {
+    // Virtual time occupies a core, so no cluster may be measured at the same time.
+    await (config === undefined ? simulateAnswers(run, io.version) : simulateSystems(run, simulation));
+    await runCompare(run, { plan: planCompare(choices), sizes, inFlight: choices.inFlight, hangMs });
+  };
+  const calibrateMs = values.get('short') === true ? 250 : settings.quick ? 500 : 2000;
+  return runCommand({ command: 'compare', argv, values, settings, calibrateMs, measure }, io);
 }
 
-/** Reads the choices for a comparison from the flags of `compare`. */
-export function compareChoices(values: ReadonlyMap<string, FlagValue>, version: string): CompareChoices {
-  return {
+/** Reads the choices for a comparison from the config, and from the flags of `compare` where the config is silent. */
+export function compareChoices(values: Values, version: string, config?: ConfigDescription): CompareChoices {
+  const parts = {
     protocols: listOf(values, 'protocols'),
     transports: listOf(values, 'transports'),
     storages: listOf(values, 'storages'),
-    workloads: listOf(values, 'workloads'),
+  };
+  return {
+    systems: config?.systems ?? describeSystems(combinedSystems(parts)),
+    isNamed: config !== undefined,
+    workloads: config?.workloads ?? listOf(values, 'workloads').map((workload) => ({ workload })),
     loops: listOf(values, 'loops'),
     members: Number(values.get('members')),
     inFlight: Number(values.get('in-flight')),
@@ -58,7 +74,43 @@ export function compareChoices(values: ReadonlyMap<string, FlagValue>, version: 
   };
 }
 
-/** Adds the short comparison in virtual time to a run. It occupies a core, so no cluster may be measured at the same time. */
+/** Runs `quorate-bench compare --simulated --config FILE`. */
+async function simulatedConfigCommand(simulation: ConfigSimulation, values: Values, io: CommandIo): Promise<number> {
+  const run = { settings: runSettings(values), children: new ChildProcesses(), progress: new ProgressBar(io) };
+  const removeHandlers = io.onInterrupt(() => run.children.interrupt());
+  try {
+    const result = await simulateConfig(run, simulation).finally(() => run.progress.end());
+    if (!writeReport({ simulatedSystems: result }, result, values, io)) return filesExit;
+    if (result.leftOut.some(({ fault }) => fault !== undefined)) return 1;
+    if (result.rows.length > 0) return 0;
+    io.stderr('E_FLAG_CONFLICT: nothing in the config can run in virtual time. Leave out --simulated.\n');
+    return usageExit;
+  } catch (error) {
+    if (!(error instanceof Interrupted)) throw error;
+    io.stderr('The comparison was interrupted, so there is no report.\n');
+    return interruptedExit;
+  } finally {
+    removeHandlers();
+  }
+}
+
+/** Adds a config's systems in virtual time to a run, and a warning for each core that ignores the timers of the flags. */
+async function simulateSystems(run: BenchRun, simulation: ConfigSimulation): Promise<void> {
+  for (const { name, electionTimeoutMs: own } of simulation.systems)
+    if (own !== undefined && own !== run.settings.electionTimeoutMs)
+      run.warnings.push({
+        code: 'machine',
+        cell: undefined,
+        text: `The core of ${name} has its own election timeout of ${own} ms. To give it the timers of the flags, create it in a function, from the argument timers`,
+      });
+  const simulated = await simulateConfig(run, simulation);
+  const faults = simulated.leftOut.filter(({ fault }) => fault !== undefined);
+  run.simulatedSystems = { ...simulated, leftOut: simulated.leftOut.filter((one) => !faults.includes(one)) };
+  run.notMeasured.push(...faults);
+  run.incomplete ||= faults.length > 0;
+}
+
+/** Adds the short comparison of the protocols in virtual time to a run. */
 async function simulateAnswers(run: BenchRun, version: string): Promise<void> {
   const { progress, children } = run;
   progress.expect(1, 8);

@@ -1,12 +1,10 @@
 import { tmpdir } from 'node:os';
 import type { FlagDefinition } from '@quorate/server/service';
+import { protocolNames, storageNames, transportNames } from '../config/part-names.ts';
 import { partNames } from '../studies/versus/scorecard/rows.ts';
 import { workloadNames } from '../measure/workload/workload.ts';
 
-/** The values of `--protocols`, `--transports`, `--storages` and `--loops`. Members refuse a transport that is not installed. */
-export const protocolNames: readonly string[] = ['raft', 'multi-paxos', 'zab'];
-export const transportNames: readonly string[] = ['tcp', 'zeromq'];
-export const storageNames: readonly string[] = ['file', 'memory'];
+/** The values of `--loops`. */
 export const loopNames: readonly string[] = ['closed', 'open'];
 
 const outputs: readonly FlagDefinition[] = [
@@ -72,10 +70,17 @@ export const calibrateFlags: readonly FlagDefinition[] = [
 /** The flags of `compare`. The defaults fit as many rounds as possible into an hour, because a busy machine needs many rounds. */
 export const compareFlags: readonly FlagDefinition[] = [
   {
+    name: 'config',
+    kind: 'text',
+    default: '',
+    placeholder: 'FILE',
+    help: 'an ES module whose default export { systems, workloads } says what to compare, with parts and states of your own',
+  },
+  {
     name: 'simulated',
     kind: 'switch',
     default: 'false',
-    help: 'run in virtual time: the same --seed gives identical results; takes only --seed and the output files',
+    help: 'run only in virtual time: the same --seed gives identical results; without --config, takes only --seed and the output files',
   },
   list('protocols', protocolNames, 'protocols to compare; the first is the baseline for ratios'),
   list('transports', transportNames, 'transports between members', 'tcp'),
@@ -102,6 +107,11 @@ export const compareFlags: readonly FlagDefinition[] = [
     { default: 0, min: 0, max: 10_000_000 },
     "operations per second of the open loop; 0: half of the slowest system's throughput in the closed loop",
   ),
+  integer(
+    'load-steps',
+    { default: 5, min: 0, max: 100 },
+    "offered loads at which latency is measured, in equal steps up to each system's throughput in the closed loop; 0: none",
+  ),
   integer('key-bytes', { default: 16, min: 8, max: 65_536 }, 'key size in bytes'),
   integer('value-bytes', { default: 256, min: 1, max: 1_048_576 }, 'value size in bytes'),
   integer('keys', { default: 10_000, min: 1, max: 10_000_000 }, 'number of distinct keys'),
@@ -117,6 +127,7 @@ export const compareFlags: readonly FlagDefinition[] = [
     { default: 100, min: 1, max: 60_000 },
     'heartbeat interval of the members, in milliseconds; less than half of the election timeout',
   ),
+  integer('hang-timeout', { default: 20, min: 1, max: 3600 }, 'seconds without progress after which a part counts as hung'),
   seed,
   quick,
   short,

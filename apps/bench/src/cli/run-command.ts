@@ -8,7 +8,7 @@ import { ChildProcesses, Interrupted } from '../measure/child-processes.ts';
 import { resultFormat } from '../report/result/bench-result.ts';
 import type { BenchResult, RunSettings } from '../report/result/bench-result.ts';
 import { checkPerfRatios } from '../studies/versus/check-perf.ts';
-import { transportNames } from './flag-tables.ts';
+import { transportNames } from '../config/part-names.ts';
 import { filesExit, interruptedExit } from './exit-codes.ts';
 import { ProgressBar } from './progress-bar.ts';
 import type { CommandIo } from './command-io.ts';
@@ -120,6 +120,8 @@ async function resultOf(
     cells,
     groups,
     failovers,
+    ...(run.loadCurves && { loadCurves: run.loadCurves }),
+    ...(run.simulatedSystems && { simulatedSystems: run.simulatedSystems }),
     detectors,
     ...(simulated && { simulated }),
     ...(run.scorecard && { scorecard: run.scorecard }),

@@ -19,6 +19,7 @@ export function runSettings(values: ReadonlyMap<string, FlagValue>): RunSettings
     repeats: number('repeats', 0),
     measureSeconds: number('seconds', 0),
     warmUp: { windowSeconds: short ? 0.25 : 0.5, windows: 5, slopeLimit: 0.02, mostSeconds: number('warm-up', 0) },
+    ...(values.has('load-steps') && { loadSteps: number('load-steps', 0) }),
     failoverTrials: number('failover-trials', 0),
     detectorSeconds: number('detector-seconds', 0),
     electionTimeoutMs: number('election-timeout', 1000),

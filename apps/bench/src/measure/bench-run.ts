@@ -3,6 +3,8 @@ import type { Cell } from '../report/result/cell.ts';
 import type { DetectorStudy } from '../report/result/detectors.ts';
 import type { FailoverCell } from '../report/result/failover.ts';
 import type { Group } from '../report/result/group.ts';
+import type { LoadCurve } from '../report/result/load-curve.ts';
+import type { SimulatedSystems } from '../report/result/simulated-systems.ts';
 import type { CheckPerf } from '../report/result/check-perf.ts';
 import type { NotMeasured, Warning } from '../report/result/warning.ts';
 import type { Scorecard } from '../report/result/scorecard.ts';
@@ -21,6 +23,8 @@ export interface BenchRun {
   readonly cells: Cell[];
   readonly groups: Group[];
   readonly failovers: FailoverCell[];
+  loadCurves?: LoadCurve[];
+  simulatedSystems?: SimulatedSystems;
   detectors: DetectorStudy | undefined;
   simulated: SimulatedAnswers | undefined;
   scorecard?: Scorecard;

@@ -1,5 +1,6 @@
 import type { Cell, Repeat } from '../report/result/cell.ts';
-import type { Group, Ratio, RatioMetric } from '../report/result/group.ts';
+import type { Group, PartRanking, RankedCell, Ratio, RatioMetric } from '../report/result/group.ts';
+import { partsOf } from '../report/systems.ts';
 import { pairedRatio } from './statistics/paired-ratio.ts';
 import { rank } from './statistics/ranking.ts';
 
@@ -25,18 +26,28 @@ export function buildGroup(head: { readonly id: string; readonly text: string },
   // Lock handovers are ranked by latency, because their rate also includes the reference commits between them.
   const byRate = first.loop.kind === 'closed' && first.handOver === undefined;
   const rankedBy = byRate ? 'operationsPerSecond' : 'p50Ms';
-  // Order by paired ratios. On a shared machine, the systems' own medians can give a different order.
-  const beside = ({ id }: Cell): number =>
-    ratios.find(({ metric, of, to }) => metric === rankedBy && of === id && to === first.id)?.median ?? 1;
-  const contest = cells.filter(({ verdict }) => verdict.rankable).map((cell) => ({ id: cell.id, figure: beside(cell) }));
-  return {
-    ...head,
-    durability,
-    cells: cells.map(({ id }) => id),
-    ratios,
-    rankedBy,
-    ranking: rank({ cells: contest, metric: rankedBy, ratios }),
+  const ranked = (some: readonly Cell[]): readonly RankedCell[] => {
+    // Order by paired ratios. On a shared machine, the systems' own medians can give a different order.
+    const beside = ({ id }: Cell): number =>
+      ratios.find(({ metric, of, to }) => metric === rankedBy && of === id && to === some[0]?.id)?.median ?? 1;
+    const contest = some.filter(({ verdict }) => verdict.rankable).map((cell) => ({ id: cell.id, figure: beside(cell) }));
+    return rank({ cells: contest, metric: rankedBy, ratios });
   };
+  const byPart = parts.flatMap((part) =>
+    differingIn(part, cells).map((some): PartRanking => ({ part, cells: some.map(({ id }) => id), ranking: ranked(some) })),
+  );
+  const ids = cells.map(({ id }) => id);
+  return { ...head, durability, cells: ids, ratios, rankedBy, ranking: ranked(cells), ...(byPart.length > 0 && { byPart }) };
+}
+
+const parts = ['protocol', 'transport', 'storage'] as const;
+
+/** Returns the sets of cells whose systems differ in this part and in nothing else. */
+function differingIn(part: PartRanking['part'], cells: readonly Cell[]): readonly (readonly Cell[])[] {
+  const restOf = ({ system }: Cell): string => JSON.stringify([system.product, system.door, { ...partsOf(system), [part]: '' }]);
+  return [...new Set(cells.map(restOf))]
+    .map((rest) => cells.filter((cell) => restOf(cell) === rest))
+    .filter((some) => new Set(some.map(({ system }) => partsOf(system)[part])).size > 1);
 }
 
 function ratioBetween(metric: RatioMetric, of: Cell, to: Cell): Ratio | undefined {

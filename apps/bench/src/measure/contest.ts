@@ -1,10 +1,11 @@
 import type { RunningCluster } from '../systems/cluster/running-cluster.ts';
-import type { ConnectionPlan } from './load/load-plan.ts';
+import type { WorkloadDescription } from '../config/describe-config.ts';
+import type { ConnectionPlan, LoadPlan } from './load/load-plan.ts';
 import type { LoopSettings, SystemUnderTest } from '../report/result/cell.ts';
 import type { Cell } from '../report/result/cell.ts';
 import type { WorkloadSizes } from './workload/workload.ts';
 import { seededRandom } from './statistics/random.ts';
-import { workloadNamed } from './workload/workload-named.ts';
+import { ownSettings, workloadNamed } from './workload/workload-named.ts';
 import type { BenchRun } from './bench-run.ts';
 import { buildCell } from './build-cell.ts';
 import type { Round } from './build-cell.ts';
@@ -12,21 +13,21 @@ import { Interrupted } from './child-processes.ts';
 import { interleave } from './shuffle.ts';
 import { buildGroup } from './build-group.ts';
 import { measureOnce } from './measure-once.ts';
+import { isDisqualified, recordFailure } from './record-failure.ts';
+import type { LoadedCluster } from './under-load.ts';
 
 /** A system, how to start it, and how its clients connect. */
-export interface Contestant {
+export interface Contestant extends LoadedCluster {
   readonly system: SystemUnderTest;
   /** The prefix of its cells' ids. */
   readonly key: string;
-  readonly start: () => Promise<RunningCluster>;
   readonly connection: (cluster: RunningCluster) => Promise<ConnectionPlan>;
 }
 
 /** A contest: several systems that are measured in alternation under the same load. */
-export interface ContestOptions {
+export interface ContestOptions extends WorkloadDescription {
   readonly id: string;
   readonly text: string;
-  readonly workload: string;
   readonly sizes: WorkloadSizes;
   readonly loop: LoopSettings;
   readonly contestants: readonly Contestant[];
@@ -52,18 +53,31 @@ export function secondsOfMeasurement({ measureSeconds, warmUp, electionTimeoutMs
   return measureSeconds + warmUp.windowSeconds * (warmUp.windows + 2) + 2 + electionTimeoutMs / 1000;
 }
 
+/** Durability is checked in the first round, and then in every this many, because a restart takes as long as a measurement. */
+const roundsPerKill = 5;
+
+/** Estimates what the checks of durability add to the average measurement. */
+export function durabilitySeconds({ repeats, electionTimeoutMs }: BenchRun['settings']): number {
+  return repeats === 0 ? 0 : (Math.ceil(repeats / roundsPerKill) / repeats) * (0.5 + electionTimeoutMs / 1000);
+}
+
 /**
  * Measures all systems round by round, in random order within each round; the statistics of the ratios rely on that. Adds the
- * cells and their group to the run, even if it is interrupted. Failed rounds are reported, and a system is dropped after three.
+ * cells and their group to the run, even if it is interrupted. Failed rounds are reported, and a system is dropped after three, or
+ * after one fault.
  */
 export async function runContest(run: BenchRun, options: ContestOptions): Promise<readonly Cell[]> {
   const { settings, progress } = run;
   const rounds = new Map(options.contestants.map(({ key }) => [key, [] as Round[]]));
-  const left = new Set(options.contestants);
-  const random = seededRandom(settings.seed);
   const failures: Contestant[] = [];
+  const first = run.cells.length;
   try {
-    for (const [contestant, round] of interleave(left, settings.repeats, random)) {
+    for (const [contestant, round] of interleave(options.contestants, settings.repeats, seededRandom(settings.seed))) {
+      const subject = { system: contestant.system, workload: options.workload };
+      if (failures.filter((one) => one === contestant).length === maxFailures || isDisqualified(run, subject)) {
+        progress.skip(1);
+        continue;
+      }
       progress.begin(`${options.text}: ${contestant.system.label}, round ${round + 1} of ${settings.repeats}`);
       try {
         rounds.get(contestant.key)?.push({ round, ...(await measure(run, { options, contestant, round })) });
@@ -71,44 +85,51 @@ export async function runContest(run: BenchRun, options: ContestOptions): Promis
       } catch (error) {
         if (error instanceof Interrupted) throw error;
         failures.push(contestant);
-        const isOut = failures.filter((one) => one === contestant).length === maxFailures;
-        if (isOut) left.delete(contestant);
-        progress.skip(isOut ? settings.repeats - round : 1);
-        recordFailure(run, `${contestant.system.label}, ${options.text}, round ${round + 1}`, error);
+        progress.skip(1);
+        recordFailure(run, `${contestant.system.label}, ${options.text}, round ${round + 1}`, error, subject);
       }
     }
   } finally {
     conclude(run, options, rounds);
   }
-  return run.cells.slice(-options.contestants.length);
+  return run.cells.slice(first);
 }
 
-/** Records a failed measurement, and marks the run as incomplete. */
-export function recordFailure(run: BenchRun, what: string, error: unknown): void {
-  const why = error instanceof Error ? error.message : String(error);
-  run.notMeasured.push({ what, why });
-  run.incomplete = true;
-  run.progress.note(`not measured: ${what}: ${why}`);
+/** One system in one round of a contest. */
+interface Entry {
+  readonly options: ContestOptions;
+  readonly contestant: Contestant;
+  readonly round: number;
 }
 
-function measure(
-  run: BenchRun,
-  { options, contestant, round }: { readonly options: ContestOptions; readonly contestant: Contestant; readonly round: number },
-): ReturnType<typeof measureOnce> {
+/** Returns the load of one round. */
+export async function loadPlanOf(
+  { settings }: BenchRun,
+  { options, contestant, round }: Entry,
+  cluster: RunningCluster,
+): Promise<LoadPlan> {
+  const { workload, own, sizes, loop } = options;
+  return {
+    workload,
+    ...(own && { own }),
+    sizes,
+    loop,
+    connection: await contestant.connection(cluster),
+    warmUp: settings.warmUp,
+    timeoutMs: operationTimeoutMs,
+    // All systems get the same seed in a round.
+    seed: settings.seed + round,
+  };
+}
+
+function measure(run: BenchRun, entry: Entry): ReturnType<typeof measureOnce> {
   const { settings, directory, children, wallMs } = run;
+  const { contestant, round } = entry;
   return measureOnce({
-    start: contestant.start,
-    load: async (cluster) => ({
-      workload: options.workload,
-      sizes: options.sizes,
-      loop: options.loop,
-      connection: await contestant.connection(cluster),
-      warmUp: settings.warmUp,
-      timeoutMs: operationTimeoutMs,
-      // All systems get the same seed in a round.
-      seed: settings.seed + round,
-    }),
+    ...contestant,
+    load: (cluster) => loadPlanOf(run, entry, cluster),
     seconds: settings.measureSeconds,
+    checksDurability: contestant.system.durability === 'synced' && round % roundsPerKill === 0,
     directory,
     limits: settings.limits,
     children,
@@ -118,10 +139,11 @@ function measure(
 
 function conclude(run: BenchRun, options: ContestOptions, rounds: ReadonlyMap<string, readonly Round[]>): void {
   const { settings } = run;
-  const workload = workloadNamed(options.workload, options.sizes).settings;
+  const { workload: name, own, sizes } = options;
+  const workload = own === undefined ? workloadNamed(name, sizes).settings : ownSettings(name, own);
   const cells = options.contestants.flatMap(({ key, system }) => {
     const measured = rounds.get(key) ?? [];
-    if (measured.length === 0) return [];
+    if (measured.length === 0 || isDisqualified(run, { system, workload: name })) return [];
     return [buildCell({ id: `${key}-${options.id}`, system, workload, loop: options.loop, rounds: measured, settings })];
   });
   if (cells.length === 0) return;

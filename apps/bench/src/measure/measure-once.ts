@@ -1,5 +1,5 @@
 import type { RunningCluster } from '../systems/cluster/running-cluster.ts';
-import { LoadGenerator } from './load/load-generator.ts';
+import type { LoadGenerator } from './load/load-generator.ts';
 import type { LoadPlan } from './load/load-plan.ts';
 import type { RankingLimits } from '../report/result/bench-result.ts';
 import type { Repeat } from '../report/result/cell.ts';
@@ -11,13 +11,16 @@ import { cpuShares, readCpu } from './cpu-shares.ts';
 import type { CpuReading } from './cpu-shares.ts';
 import { percentileMs } from './merge-latencies.ts';
 import { probeMs } from './probe.ts';
+import { underLoad } from './under-load.ts';
+import type { LoadedCluster } from './under-load.ts';
 
 /** One measurement: a fresh cluster under one load. */
-export interface MeasureOptions {
-  readonly start: () => Promise<RunningCluster>;
+export interface MeasureOptions extends LoadedCluster {
   /** Builds the load plan once the cluster's endpoints are known. */
   readonly load: (cluster: RunningCluster) => Promise<LoadPlan>;
   readonly seconds: number;
+  /** True to kill all members afterwards, and check that they kept their writes. It needs a cluster with a supervisor. */
+  readonly checksDurability?: boolean;
   readonly directory: string;
   readonly limits: RankingLimits;
   readonly children: ChildProcesses;
@@ -42,19 +45,20 @@ export async function measureOnce(options: MeasureOptions): Promise<Measured> {
   const { children } = options;
   const startedAt = new Date(options.wallMs()).toISOString();
   const probeBeforeMs = probeMs(options.directory);
-  const found = await children.using(options.start, (cluster) =>
-    children.using(
-      () => new LoadGenerator(),
-      async (generator) => {
-        const warmUp = await generator.ask('warmUp', await options.load(cluster));
-        const before = await reading(cluster, generator);
-        const measured = await generator.ask('measure', { seconds: options.seconds });
-        const after = await reading(cluster, generator);
-        await generator.ask('stop', undefined);
-        return { warmUp, before, measured, after };
-      },
-    ),
-  );
+  const found = await underLoad(children, options, async (cluster, generator) => {
+    const warmUp = await generator.ask('warmUp', await options.load(cluster));
+    const before = await reading(cluster, generator);
+    const measured = await generator.ask('measure', { seconds: options.seconds });
+    const after = await reading(cluster, generator);
+    const { supervisor } = cluster;
+    await supervisor?.checkProgress();
+    // A ratio with a throughput of 0 is undefined.
+    if (supervisor !== undefined && measured.succeeded === 0) throw new Error(`no operation succeeded in ${options.seconds} s`);
+    // The load still runs at the kill, because the latest writes are the ones that a faulty storage loses.
+    const isKilled = supervisor !== undefined && options.checksDurability === true;
+    await (isKilled ? supervisor.checkDurability(() => generator.close()) : generator.ask('stop', undefined));
+    return { warmUp, before, measured, after, isKilled };
+  });
   const { warmUp, before, measured, after } = found;
   const shares = { ...cpuShares(before.cpu, after.cpu), probeBeforeMs, probeAfterMs: probeMs(options.directory) };
   const { intended, succeeded, failed, unknown, handOver } = measured;
@@ -76,6 +80,7 @@ export async function measureOnce(options: MeasureOptions): Promise<Measured> {
           wakeUpsPerRelease: handOver.wakeUps / succeeded,
         },
       }),
+      ...(found.isKilled && { survivedKill: true }),
       disturbance: { ...shares, reasons: disturbanceReasons(shares, options.limits) },
     },
     latency: measured.latency,

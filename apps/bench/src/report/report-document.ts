@@ -10,6 +10,10 @@ import { calibrationSection } from './sections/calibration.ts';
 import { costSection } from './sections/cost.ts';
 import { detectorSection, measuredDetectors, simulatedDetectors } from './sections/detectors.ts';
 import { checksOf, caveatsSection } from './sections/caveats.ts';
+import { faultsId, faultsSection } from './sections/faults.ts';
+import { loadCurveSection } from './sections/load-curves.ts';
+import { partsSection } from './sections/parts.ts';
+import { simulatedSystemsSection } from './sections/simulated-systems.ts';
 import { failoverSection } from './sections/failover.ts';
 import { lockHandoverSection } from './sections/lock-handover.ts';
 import { latencySection } from './sections/latency.ts';
@@ -36,9 +40,12 @@ export function reportDocument(source: ReportSource): ReportDocument {
     const others = [...(simulated === undefined ? [] : simulatedSections(simulated)), detectors && detectorSection(detectors)];
     return { ...page, sections: [...page.sections, ...others.flatMap((section) => section ?? [])].map(withoutEmptyColumns) };
   }
+  const systems = source.simulatedSystems ?? measured?.simulatedSystems;
   const sections = [
+    faultsSection([...(measured?.notMeasured ?? []), ...(systems?.leftOut ?? [])]),
     answerSection({ measured, exact: simulated ?? measured?.simulated }),
     ...(measured === undefined ? [] : measuredSections(measured)),
+    systems === undefined ? undefined : simulatedSystemsSection(systems),
     ...(simulated === undefined ? [] : simulatedSections(simulated)),
     detectors === undefined ? undefined : detectorSection(detectors),
     ...(measured === undefined ? [] : closingSections(measured)),
@@ -47,9 +54,9 @@ export function reportDocument(source: ReportSource): ReportDocument {
   return { ...headline(source), sections: sections.flatMap((section) => section ?? []).map(withoutEmptyColumns) };
 }
 
-/** Keeps only the summary and the list of what was not measured. */
+/** Keeps only the faults, the summary and the list of what was not measured. */
 export function answersOnly(document: ReportDocument): ReportDocument {
-  return { ...document, sections: document.sections.filter(({ id }) => id === answerId || id === missingId) };
+  return { ...document, sections: document.sections.filter(({ id }) => [faultsId, answerId, missingId].includes(id)) };
 }
 
 /** Removes the empty columns from a section's tables. */
@@ -71,7 +78,9 @@ function isEmpty(cell: Cell | undefined): boolean {
 function measuredSections(result: BenchResult): readonly (Section | undefined)[] {
   const hasCells = result.cells.length > 0;
   return [
+    partsSection(result),
     hasCells ? throughputSection(result) : undefined,
+    loadCurveSection(result),
     hasCells ? latencySection(result) : undefined,
     lockHandoverSection(result),
     failoverSection(result),
@@ -86,7 +95,7 @@ function closingSections(result: BenchResult): readonly (Section | undefined)[] 
     caveatsSection(checksOf(result)),
     calibrationSection(result),
     machineSection(result),
-    missingSection(result.notMeasured),
+    missingSection(result.notMeasured.filter(({ fault }) => fault === undefined)),
   ];
 }
 
@@ -101,18 +110,29 @@ function simulatedSections(result: SimulatedResult): readonly (Section | undefin
   ];
 }
 
-function headline({ measured, simulated }: ReportSource): Pick<ReportDocument, 'title' | 'subtitle'> {
+function headline({ measured, simulated, simulatedSystems }: ReportSource): Pick<ReportDocument, 'title' | 'subtitle'> {
+  if (measured === undefined && simulatedSystems !== undefined) {
+    const { rows, seed, version } = simulatedSystems;
+    const names = listed([...new Set(rows.map(({ system }) => system))]);
+    return { title: `${names === '' ? 'No system' : names} in virtual time`, subtitle: `Seed ${seed}, quorate-bench ${version}` };
+  }
   if (measured === undefined)
     return {
       title: 'Raft, Multi-Paxos and ZAB in virtual time',
       subtitle: simulated === undefined ? '' : `Seed ${simulated.seed}, quorate-bench ${simulated.version}`,
     };
   const systems = [...measured.cells, ...measured.failovers].map(({ system }) => system);
-  const names = systems.map(({ product, protocol, label }) => (product === 'quorate' ? protocolName(protocol) : label));
+  const names = systems.map(
+    ({ product, protocol, label, name }) => name ?? (product === 'quorate' ? protocolName(protocol) : label),
+  );
   const own = [...new Set(names)];
-  const compared = measured.simulated === undefined && simulated === undefined ? own : protocolsByName;
+  const compared = (measured.simulated ?? simulated) === undefined || systems[0]?.name !== undefined ? own : protocolsByName;
   const title =
-    own.length === 0 ? 'Calibration of this machine' : `${listed(compared)}${compared.length > 1 ? ', compared' : ''}`;
+    own.length === 0
+      ? measured.notMeasured.some(({ fault }) => fault)
+        ? 'No system could be measured'
+        : 'Calibration of this machine'
+      : `${listed(compared)}${compared.length > 1 ? ', compared' : ''}`;
   return { title, subtitle: readableTime(measured.startedAt) };
 }
 

@@ -1,11 +1,14 @@
 import type { BenchResult } from './result/bench-result.ts';
 import type { DetectorRow } from './result/detectors.ts';
+import type { SimulatedSystems } from './result/simulated-systems.ts';
 import type { SimulatedResult } from '../studies/simulated/simulated-result.ts';
 
 /** Results that a report is made from. Each is optional. */
 export interface ReportSource {
   readonly measured?: BenchResult;
   readonly simulated?: SimulatedResult;
+  /** The result of `compare --simulated --config`. */
+  readonly simulatedSystems?: SimulatedSystems;
   /** One row for each failure detector, scenario and interval. */
   readonly detectors?: readonly DetectorRow[];
 }

@@ -1,5 +1,5 @@
 import type { BenchResult } from './result/bench-result.ts';
-import type { Cell, SystemUnderTest, VerdictReason } from './result/cell.ts';
+import type { Cell, PartNames, SystemUnderTest, VerdictReason } from './result/cell.ts';
 import type { MeasuredVariant } from '../studies/simulated/simulated-result.ts';
 
 /** The display name of each protocol. */
@@ -29,7 +29,12 @@ export function variantSlot({ protocol, option }: MeasuredVariant): number {
   return protocolSlot(protocol) + (option === '' ? 0 : 4);
 }
 
-/** Returns a function that names a system by its protocol, plus whatever else distinguishes the systems of this result. */
+/** Returns the names of a system's parts. */
+export function partsOf({ protocol, transport, storage, storageName }: SystemUnderTest): PartNames {
+  return { protocol, transport, storage: storageName ?? storage };
+}
+
+/** Returns a function that names a system as its config does, or else by its protocol, plus whatever else distinguishes the systems of this result. */
 export function systemNames(result: BenchResult): (system: SystemUnderTest) => string {
   const own = [...result.cells, ...result.failovers].map(({ system }) => system).filter(({ product }) => product === 'quorate');
   const differ = (what: 'transport' | 'door' | 'service', among = own): boolean =>
@@ -41,8 +46,8 @@ export function systemNames(result: BenchResult): (system: SystemUnderTest) => s
     'door',
     own.filter(({ service }) => service === undefined),
   );
-  return ({ label, product, protocol, transport, door, service }) => {
-    if (product !== 'quorate') return label;
+  return ({ label, name, product, protocol, transport, door, service }) => {
+    if (product !== 'quorate' || name !== undefined) return label;
     const rest = [
       ...(transports ? [transport] : []),
       ...(apisDiffer && service === undefined ? [door] : []),

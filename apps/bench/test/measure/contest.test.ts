@@ -7,6 +7,7 @@ import { runContest } from '../../src/measure/contest.ts';
 import { shuffled } from '../../src/measure/shuffle.ts';
 import { seededRandom } from '../../src/measure/statistics/random.ts';
 import { quietRun, shortSettings } from '../fixtures/bench-run.ts';
+import { builtInChoices } from '../fixtures/compare-choices.ts';
 
 let directory = '';
 beforeEach(() => (directory = mkdtempSync(join(tmpdir(), 'quorate-bench-test-'))));
@@ -14,8 +15,7 @@ afterEach(() => rmSync(directory, { recursive: true }));
 
 it('reports failed rounds, and drops a system after the third', async () => {
   const run = quietRun(directory, shortSettings({ repeats: 10 }));
-  const choices = { protocols: ['raft'], transports: ['tcp'], storages: ['file'], workloads: ['put'], loops: ['closed'] };
-  const [planned] = planCompare({ ...choices, members: 3, inFlight: 1, rate: 0, version: '0.0.0' }).systems;
+  const [planned] = planCompare(builtInChoices()).systems;
   if (planned === undefined) throw new Error('nothing is planned');
   await runContest(run, {
     id: 'put',

@@ -3,12 +3,12 @@ import { parseCommandLine } from '../../src/cli/command-line.ts';
 import { compareChoices } from '../../src/cli/compare-command.ts';
 import { runSettings } from '../../src/cli/run-settings.ts';
 import { planCompare, rateFrom } from '../../src/studies/compare/compare-plan.ts';
-import type { CompareChoices } from '../../src/studies/compare/compare-plan.ts';
 import { expectedSteps } from '../../src/studies/compare/run-compare.ts';
 import { buildGroup } from '../../src/measure/build-group.ts';
 import type { Cell } from '../../src/report/result/cell.ts';
+import { builtInChoices } from '../fixtures/compare-choices.ts';
 
-const choices: CompareChoices = {
+const choices = {
   protocols: ['raft', 'multi-paxos', 'zab'],
   transports: ['tcp', 'zeromq'],
   storages: ['file', 'memory'],
@@ -20,9 +20,11 @@ const choices: CompareChoices = {
   version: '1.2.3',
 };
 
+const planFor = (given: typeof choices) => planCompare(builtInChoices(given));
+
 describe('a comparison', () => {
   it('never compares file storage with memory storage', () => {
-    const { contests, systems } = planCompare(choices);
+    const { contests, systems } = planFor(choices);
     expect(systems).toHaveLength(24);
     for (const { systems: together } of contests) {
       expect(together).toHaveLength(6);
@@ -44,26 +46,31 @@ describe('a comparison', () => {
 
   it('starts each service for its own workloads, and only those that are asked for', () => {
     const services = (workload: string) =>
-      planCompare(choices)
+      planFor(choices)
         .contests.filter((contest) => contest.workload === workload)
         .flatMap(({ systems }) => systems.map(({ system: { service = 'kv', door } }) => `${service} by ${door}`));
     expect(new Set(services('put'))).toEqual(new Set(['kv by native']));
     expect(new Set(services('lock'))).toEqual(new Set(['lock by native']));
     expect(new Set(services('lock-handover'))).toEqual(new Set(['lock by http']));
-    const { systems } = planCompare({ ...choices, workloads: ['lock-handover'] });
+    const { systems } = planFor({ ...choices, workloads: ['lock-handover'] });
     expect(systems.map(({ system }) => system.service)).toEqual(Array.from({ length: 12 }, () => 'lock'));
   });
 
   it('plans one lock handover contest, whatever loops are requested', () => {
-    const { contests } = planCompare({ ...choices, workloads: ['lock-handover'], storages: ['file'], loops: ['open'], rate: 5 });
+    const { contests } = planFor({ ...choices, workloads: ['lock-handover'], storages: ['file'], loops: ['open'], rate: 5 });
     expect(contests).toMatchObject([{ text: 'lock-handover, 100 waiters, synced', loop: { kind: 'closed', inFlight: 1 } }]);
+  });
+
+  it('runs the closed loop first, in whatever order the loops are given', () => {
+    const { contests } = planFor({ ...choices, workloads: ['put'], storages: ['file'], loops: ['open', 'closed'] });
+    expect(contests.map(({ id }) => id)).toEqual(['synced-put-closed', 'synced-put-open']);
   });
 
   it('takes the rate of the open loop from the slowest system, or from the user', () => {
     const rate = (median: number) => ({ operationsPerSecond: { median } });
     expect(rateFrom([rate(1000), rate(301), rate(800)])).toMatchObject({ kind: 'open', ratePerSecond: 151 });
-    expect(planCompare(choices).contests[1]?.loop).toBeUndefined();
-    expect(planCompare({ ...choices, rate: 500 }).contests[1]?.loop).toMatchObject({ ratePerSecond: 500, chosen: 'by --rate' });
+    expect(planFor(choices).contests[1]?.loop).toBeUndefined();
+    expect(planFor({ ...choices, rate: 500 }).contests[1]?.loop).toMatchObject({ ratePerSecond: 500, chosen: 'by --rate' });
   });
 });
 

@@ -1,9 +1,8 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { memberProgram, startQuorate } from '../../src/systems/cluster/quorate-cluster.ts';
+import { startSystem } from '../../src/systems/member/system-cluster.ts';
 import { planCompare } from '../../src/studies/compare/compare-plan.ts';
 import { runCompare } from '../../src/studies/compare/run-compare.ts';
 import { heartbeatIntervalsMs } from '../../src/studies/detectors/detector-study.ts';
@@ -12,34 +11,20 @@ import { runContest } from '../../src/measure/contest.ts';
 import { reportDocument } from '../../src/report/report-document.ts';
 import { terminalReport } from '../../src/report/terminal.ts';
 import { quietRun, shortSettings } from '../fixtures/bench-run.ts';
+import { builtInChoices } from '../fixtures/compare-choices.ts';
+import { runConfig, sizes } from '../fixtures/run-config.ts';
 import { sampleResult } from '../fixtures/sample-result.ts';
-
-const slowMember = fileURLToPath(new URL('../fixtures/slow-member.mjs', import.meta.url));
-const sizes = { keyBytes: 16, valueBytes: 64, keys: 100 };
 
 let directory = '';
 beforeEach(() => (directory = mkdtempSync(join(tmpdir(), 'quorate-bench-test-'))));
 afterEach(() => rmSync(directory, { recursive: true }));
 
-const choices = {
-  protocols: ['raft', 'multi-paxos'],
-  transports: ['tcp'],
-  storages: ['memory'],
-  workloads: ['put'],
-  loops: ['closed'],
-  members: 3,
-  inFlight: 16,
-  rate: 0,
-  version: '0.0.0',
-};
+const load = { sizes, inFlight: 16, hangMs: 60_000 };
 
 it('detects a delay of one millisecond injected into one core', async () => {
   // Use enough rounds that one of them may be disturbed on a busy machine.
   const run = quietRun(directory, shortSettings({ repeats: 8 }));
-  const plan = planCompare(choices);
-  // The second system equals the first, except for the injected millisecond.
-  const programOf = ({ key }: { readonly key: string }): string => (key.startsWith('multi-paxos') ? slowMember : memberProgram());
-  await runCompare(run, { plan, sizes, inFlight: choices.inFlight, programOf });
+  await runConfig(run, 'slow-core');
   expect(run.notMeasured).toMatchObject([{ what: 'failover' }, { what: 'failure detectors' }]);
   expect(run.incomplete).toBe(false);
   const [plain, slow] = run.cells;
@@ -63,8 +48,7 @@ it('detects a delay of one millisecond injected into one core', async () => {
 
 it('the phases of a failover add up to its total', async () => {
   const run = quietRun(directory, shortSettings({ failoverTrials: 1, repeats: 0 }));
-  const plan = planCompare({ ...choices, protocols: ['zab'], storages: ['file'] });
-  await runCompare(run, { plan, sizes, inFlight: choices.inFlight, programOf: () => memberProgram() });
+  await runCompare(run, { ...load, plan: planCompare(builtInChoices({ protocols: ['zab'] })) });
   const [trial] = run.failovers[0]?.trials ?? [];
   if (trial === undefined) throw new Error(`there is no trial: ${JSON.stringify(run.notMeasured)}`);
   expect(trial.leader).not.toBe(trial.killed);
@@ -75,14 +59,11 @@ it('the phases of a failover add up to its total', async () => {
 
 it('a small comparison of both services hands a lock over with one wake-up per release', async () => {
   const run = quietRun(directory, shortSettings({ repeats: 1, detectorSeconds: 1 }));
-  const plan = planCompare({ ...choices, protocols: ['zab'], workloads: ['put', 'lock', 'lock-handover'] });
+  const plan = planCompare(
+    builtInChoices({ protocols: ['zab'], storages: ['memory'], workloads: ['put', 'lock', 'lock-handover'] }),
+  );
   // There are fewer locks than operations in flight, and still no two may contend.
-  await runCompare(run, {
-    plan,
-    sizes: { ...sizes, keys: 5 },
-    inFlight: choices.inFlight,
-    programOf: ({ system }) => memberProgram(system.service),
-  });
+  await runCompare(run, { ...load, plan, sizes: { ...sizes, keys: 5 } });
   expect(run.notMeasured).toMatchObject([{ what: 'failover' }]);
   // Heartbeats arrived from all processes, so every detector has a result for every interval.
   const { rows = [], peers } = run.detectors ?? {};
@@ -114,11 +95,11 @@ it('a small comparison of both services hands a lock over with one wake-up per r
 it('an interrupt stops every process, and leaves no folder behind', async () => {
   // The measurement outlasts the test, so the interrupt must take effect while it runs.
   const run = quietRun(directory, shortSettings({ measureSeconds: 3600 }));
-  const [planned] = planCompare(choices).systems;
+  const [planned] = planCompare(builtInChoices()).systems;
   if (planned === undefined) throw new Error('nothing is planned');
   const pids: number[] = [];
-  const start = async (): ReturnType<typeof startQuorate> => {
-    const cluster = await startQuorate({ system: planned.system, program: memberProgram(), directory, timing: run.settings });
+  const start = async (): ReturnType<typeof startSystem> => {
+    const cluster = await startSystem({ ...planned, ...load, workload: { workload: 'put' }, directory, timing: run.settings });
     pids.push(...cluster.pids());
     setTimeout(() => run.children.interrupt(), 300);
     return cluster;

@@ -36,6 +36,7 @@ export class LoadDriver {
   #wakeUps = 0;
   #measuring = false;
   #running = false;
+  #isOpen = false;
   #inFlight = 0;
   #arrivals: Arrivals = () => 0;
   #beganMs = 0;
@@ -73,6 +74,12 @@ export class LoadDriver {
     return { succeeded: this.#counts.succeeded, cpuSeconds: (user + system) / 1e6 };
   }
 
+  /** Turns the running load into an open loop with Poisson arrivals at this rate, and waits for the given time. */
+  async offer(ratePerSecond: number, settleSeconds: number): Promise<void> {
+    this.#schedule({ ratePerSecond, arrivals: 'exponential' });
+    await sleep(settleSeconds * 1000);
+  }
+
   /** Measures the running load for the given time. */
   async measure(seconds: number): Promise<LoadMeasurement> {
     const before = { ...this.#counts };
@@ -95,7 +102,7 @@ export class LoadDriver {
       unknown: unknown - before.unknown,
       windowsPerSecond,
       latency: encodeIntoCompressedBase64(this.#latency),
-      latencyFromSend: this.#plan.loop.kind === 'open' ? encodeIntoCompressedBase64(this.#fromSend) : undefined,
+      latencyFromSend: this.#isOpen ? encodeIntoCompressedBase64(this.#fromSend) : undefined,
       handOver: this.#commits.totalCount === 0 ? undefined : { commitLatency, wakeUps: this.#wakeUps },
     };
   }
@@ -139,16 +146,22 @@ export class LoadDriver {
       for (let i = 0; i < loop.inFlight; i++) this.#sendClosed();
       return;
     }
+    this.#schedule(loop);
+  }
+
+  #schedule(loop: Parameters<typeof arrivalsOf>[0]): void {
     this.#arrivals = arrivalsOf(loop, this.#random);
     this.#beganMs = performance.now();
     this.#nextMs = this.#beganMs + this.#arrivals();
+    if (this.#isOpen) return;
+    this.#isOpen = true;
     this.#tick();
   }
 
   #sendClosed(): void {
     this.#counts.intended++;
     this.#send(performance.now(), () => {
-      if (this.#running) this.#sendClosed();
+      if (this.#running && !this.#isOpen) this.#sendClosed();
     });
   }
 
@@ -193,7 +206,7 @@ export class LoadDriver {
   #record({ intendedMs, sentMs, handOver }: Success): void {
     const now = performance.now();
     recordMs(this.#latency, handOver?.handOverMs ?? now - intendedMs);
-    if (this.#plan.loop.kind === 'open') recordMs(this.#fromSend, now - sentMs);
+    if (this.#isOpen) recordMs(this.#fromSend, now - sentMs);
     if (handOver === undefined) return;
     recordMs(this.#commits, handOver.commitMs);
     this.#wakeUps += handOver.wakeUps;

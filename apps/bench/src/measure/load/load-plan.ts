@@ -1,11 +1,11 @@
+import type { WorkloadDescription } from '../../config/describe-config.ts';
 import type { LoopSettings } from '../../report/result/cell.ts';
 import type { WarmUpSettings } from '../../report/result/bench-result.ts';
 import type { SliceCounts, SlicePlan } from '../slices/slice-plan.ts';
 import type { WorkloadSizes } from '../workload/workload.ts';
 
 /** The configuration of a load process. It must be plain JSON, because it is sent over IPC. */
-export interface LoadPlan {
-  readonly workload: string;
+export interface LoadPlan extends WorkloadDescription {
   readonly sizes: WorkloadSizes;
   readonly loop: LoopSettings;
   readonly connection: ConnectionPlan;
@@ -33,6 +33,8 @@ export interface LoadRequests {
   warmUp: { readonly plan: LoadPlan; readonly answer: WarmUpReport };
   /** Returns the current counters. */
   reading: { readonly plan: undefined; readonly answer: LoadReading };
+  /** Turns the running load into an open loop with this rate, and lets it settle. */
+  offer: { readonly plan: { readonly ratePerSecond: number; readonly settleSeconds: number }; readonly answer: null };
   /** Measures the running load for the given time. */
   measure: { readonly plan: { readonly seconds: number }; readonly answer: LoadMeasurement };
   /** Starts recording every operation. */

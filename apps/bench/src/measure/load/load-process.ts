@@ -1,3 +1,7 @@
+import type { ConsensusError } from '@quorate/interface';
+import type { OwnWorkload } from '../../config/describe-config.ts';
+import { reportFatal, serveRequests } from '../child/serve-requests.ts';
+import type { Random } from '../statistics/random.ts';
 import { leaseLoad } from '../slices/lease-load.ts';
 import { requestWorkers } from '../slices/request-workers.ts';
 import { runWorkers } from '../slices/run-workers.ts';
@@ -10,18 +14,11 @@ import { serviceOf } from '../workload/workload.ts';
 import type { Workload } from '../workload/workload.ts';
 import { grpcTarget } from './grpc-target.ts';
 import { LoadDriver } from './load-driver.ts';
-import type { LoadPlan } from './load-plan.ts';
+import type { LoadPlan, LoadRequests } from './load-plan.ts';
 import { handOverTarget } from './lock-handover-target.ts';
 import { lockTarget } from './lock-target.ts';
 import { nativeTarget } from './native-target.ts';
 import type { Target } from './target.ts';
-
-/** A request from the parent process. */
-interface Request {
-  readonly id: number;
-  readonly what: string;
-  readonly args: unknown;
-}
 
 let driver: LoadDriver | undefined;
 let sliced: SlicedLoad | undefined;
@@ -31,29 +28,51 @@ function started(): LoadDriver {
   return driver;
 }
 
-const handlers: Readonly<Record<string, (args: unknown) => unknown>> = {
-  warmUp: async (args) => {
-    const plan = args as LoadPlan;
-    const workload = workloadNamed(plan.workload, plan.sizes);
+serveRequests<LoadRequests>({
+  warmUp: async (plan) => {
+    const { workload: name, own, sizes } = plan;
+    const workload = own === undefined ? workloadNamed(name, sizes) : await ownWorkload(name, own);
     driver = new LoadDriver(plan, workload, await targetOf(plan, workload));
     return driver.warmUp();
   },
   reading: () => started().reading(),
-  measure: (args) => started().measure((args as { readonly seconds: number }).seconds),
+  offer: ({ ratePerSecond, settleSeconds }) => started().offer(ratePerSecond, settleSeconds),
+  measure: ({ seconds }) => started().measure(seconds),
   watch: () => started().watch(),
   history: () => started().history(),
-  open: async (args) => void (sliced = await openLoad(args as SlicePlan)),
-  slice: async (args) => {
+  open: async (plan) => void (sliced = await openLoad(plan)),
+  slice: async ({ durationMs }) => {
     if (sliced === undefined) throw new Error('the load has not been started');
     const before = process.cpuUsage();
-    const counts = await sliced((args as { readonly durationMs: number }).durationMs);
+    const counts = await sliced(durationMs);
     const { user, system } = process.cpuUsage(before);
     return { ...counts, loadCpuSeconds: (user + system) / 1e6 };
   },
   stop: () => started().stop(),
-};
+});
 
-function targetOf({ workload: name, connection, timeoutMs, loop }: LoadPlan, workload: Workload): Target | Promise<Target> {
+/** Loads a user's workload. Its faults end the process, because they arise in the client's callbacks, which swallow exceptions. */
+async function ownWorkload(name: string, own: OwnWorkload): Promise<Workload> {
+  const workload = await (await import('../workload/own-workload.ts')).ownWorkload(name, own);
+  const fatal =
+    <A, R>(run: (argument: A) => R) =>
+    (argument: A): R => {
+      try {
+        return run(argument);
+      } catch (error) {
+        reportFatal(error);
+        throw error;
+      }
+    };
+  return {
+    ...workload,
+    rejected: fatal((error: ConsensusError) => workload.rejected?.(error)),
+    operation: fatal((random: Random) => workload.operation(random)),
+    decode: fatal((reply: Uint8Array) => workload.decode(reply)),
+  };
+}
+
+function targetOf({ workload: name, own, connection, timeoutMs, loop }: LoadPlan, workload: Workload): Target | Promise<Target> {
   const inFlight = loop.kind === 'closed' ? loop.inFlight : 1024;
   const { keys: names, keyBytes: nameLength } = workload.settings;
   switch (connection.kind) {
@@ -62,23 +81,9 @@ function targetOf({ workload: name, connection, timeoutMs, loop }: LoadPlan, wor
     case 'grpc':
       return grpcTarget(connection);
     default:
-      return serviceOf(name) === 'lock'
+      return own === undefined && serviceOf(name) === 'lock'
         ? lockTarget({ ...connection, timeoutMs, inFlight, names, nameLength })
         : nativeTarget(connection, { timeoutMs, workload, inFlight });
-  }
-}
-
-// Exit with the parent, so that no load process is orphaned.
-process.on('disconnect', () => process.exit());
-process.on('message', ({ id, what, args }: Request) => {
-  void answer(what, args).then((reply) => process.send?.({ id, ...reply }));
-});
-
-async function answer(what: string, args: unknown): Promise<{ readonly result: unknown } | { readonly error: string }> {
-  try {
-    return { result: (await handlers[what]?.(args)) ?? null };
-  } catch (error) {
-    return { error: error instanceof Error ? error.message : String(error) };
   }
 }
 

@@ -40,8 +40,9 @@ export function nativeTarget(
 ): Target {
   const client = nativeClient(endpoints, inFlight);
   const outcomeOf = (error: ConsensusError | undefined, reply: Uint8Array | undefined): OperationOutcome => {
-    if (error !== undefined) return outcomeOfError(error);
-    return reply !== undefined && workload.decode(reply) ? 'succeeded' : 'failed';
+    if (error === undefined) return reply !== undefined && workload.decode(reply) ? 'succeeded' : 'failed';
+    workload.rejected?.(error);
+    return outcomeOfError(error);
   };
   return {
     send({ body, isRead }, done) {

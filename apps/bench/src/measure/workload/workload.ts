@@ -1,3 +1,4 @@
+import type { ConsensusError } from '@quorate/interface';
 import type { WorkloadSettings } from '../../report/result/cell.ts';
 import type { Random } from '../statistics/random.ts';
 
@@ -16,6 +17,8 @@ export interface Workload {
   operation(random: Random): Operation;
   /** True if a reply to the native client reports success. */
   decode(reply: Uint8Array): boolean;
+  /** Receives each error of the native client. */
+  rejected?(error: ConsensusError): void;
 }
 
 /** The number and sizes of a workload's keys and values. */

@@ -31,6 +31,7 @@ export const answerId = 'answer';
 function sourcesText({ measured, exact }: AnswerSource): string {
   const counted =
     'Virtual time: production code in a simulator where only messages take time; the figures are the same on every machine.';
-  const here = 'This machine: real processes with their data on its disk.';
+  const isDurable = measured?.cells.length === 0 || measured?.cells.some(({ system }) => system.durability === 'synced');
+  const here = `This machine: real processes ${isDurable === true ? 'with their data on its disk' : 'whose data is not durable'}.`;
   return [...(exact === undefined ? [] : [counted]), ...(measured === undefined ? [] : [here])].join(' ');
 }

@@ -15,19 +15,21 @@ export interface Contest {
 }
 
 /**
- * Selects the contests with the first transport and the first kind of durability. The others appear only in the detailed tables.
+ * Selects the contests with the first kind of durability, and of built-in systems those with the first transport. The others appear
+ * only in the detailed tables.
  */
 export function contestsOf(result: BenchResult): readonly Contest[] {
   const fast = result.cells.filter(isFast);
   const first = fast.find(({ system }) => system.product === 'quorate');
   if (first === undefined) return [];
   const { transport, durability } = first.system;
-  const isShown = ({ system }: Cell): boolean => system.transport === transport || system.product !== 'quorate';
+  const isShown = ({ system }: Cell): boolean =>
+    system.name !== undefined || system.transport === transport || system.product !== 'quorate';
   return result.groups.flatMap((group) => {
     const cells = fast.filter((cell) => group.cells.includes(cell.id) && isShown(cell));
     const [one] = cells;
     if (one === undefined || group.durability !== durability) return [];
-    return [{ group, cells, ...operationNames(one.workload.name), ...styles(result, cells) }];
+    return [{ group, cells, ...operationNames(one.workload), ...styles(result, cells) }];
   });
 }
 
@@ -35,15 +37,15 @@ function isFast({ loop, handOver }: Cell): boolean {
   return loop.kind === 'closed' && handOver === undefined;
 }
 
-function operationNames(workload: string): Pick<Contest, 'operation' | 'operations'> {
-  const operation = workload === 'mixed' ? 'operation' : workload;
+function operationNames({ name, own }: Cell['workload']): Pick<Contest, 'operation' | 'operations'> {
+  const operation = own === true ? `${name} operation` : name === 'mixed' ? 'operation' : name;
   return { operation, operations: `${operation}s` };
 }
 
 /** Chooses names and colors. If the systems differ only in their protocol, they take the protocol's name and color. */
 function styles(result: BenchResult, cells: readonly Cell[]): Pick<Contest, 'nameOf' | 'slotOf'> {
   const protocols = new Set(cells.map(({ system }) => system.protocol));
-  if (protocols.size === cells.length)
+  if (protocols.size === cells.length && cells.every(({ system }) => system.name === undefined))
     return {
       nameOf: ({ system }) => protocolName(system.protocol),
       slotOf: ({ system }) => protocolSlot(system.protocol),

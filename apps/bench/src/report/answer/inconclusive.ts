@@ -10,6 +10,8 @@ export function inconclusiveText(result: BenchResult): string | undefined {
   const { repeats } = result.settings;
   const contests = contestsOf(result).filter(({ cells }) => cells.length > 1);
   if (contests.length === 0) return undefined;
+  if (repeats < minRounds && result.cells.some(({ system }) => system.name !== undefined))
+    return `${counted(repeats, 'round')} cannot show which system is faster: these differences may be noise. A ranking needs --repeats ${minRounds} or more.`;
   if (repeats < minRounds)
     return `${counted(repeats, 'round')} cannot show which protocol is faster: these differences may be noise. For a ranking, which takes up to an hour, run: npx quorate-bench compare`;
   const parts = contests.flatMap(equalsIn);

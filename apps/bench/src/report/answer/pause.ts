@@ -1,9 +1,8 @@
-import type { FailoverCell } from '../result/failover.ts';
 import type { FailoverRow, SimulatedAnswers } from '../../studies/simulated/simulated-result.ts';
 import { median } from '../../measure/statistics/median.ts';
 import type { BarGroup, Question } from '../document.ts';
 import { counted, duration, exactMs, listed, plain } from '../format.ts';
-import { protocolName } from '../systems.ts';
+import { protocolName, systemSlots } from '../systems.ts';
 import { interquartileRange, protocolBar, defaultRows } from './answer-source.ts';
 import type { AnswerSource } from './answer-source.ts';
 
@@ -11,7 +10,7 @@ import type { AnswerSource } from './answer-source.ts';
 export function pauseQuestion({ measured, exact }: AnswerSource): Question | undefined {
   const groups = [
     ...(exact === undefined ? [] : [exactPause(exact, 'killed'), exactPause(exact, 'power lost')]),
-    ...machinePause(measured?.failovers ?? []),
+    ...machinePause(measured),
   ];
   return groups.length === 0
     ? undefined
@@ -29,22 +28,22 @@ function exactPause({ failovers }: SimulatedAnswers, loss: FailoverRow['loss']):
 }
 
 /**
- * Builds the bars for real failovers. It shows only the first service and transport, because elections do not depend on the
+ * Builds the bars for real failovers. Of built-in systems it shows only the first service and transport, because elections do not depend on the
  * service.
  */
-function machinePause(failovers: readonly FailoverCell[]): readonly BarGroup[] {
-  const [first] = failovers;
-  if (first === undefined) return [];
+function machinePause(measured: AnswerSource['measured']): readonly BarGroup[] {
+  const first = measured?.failovers[0];
+  if (measured === undefined || first === undefined) return [];
   const { service, transport } = first.system;
-  const bars = failovers.flatMap(({ system, gapMs, trials }) => {
-    if (gapMs === undefined || system.service !== service || system.transport !== transport) return [];
-    return [
-      protocolBar(system.protocol, {
-        value: gapMs.median,
-        text: duration(gapMs.median),
-        ...interquartileRange(trials.map((trial) => trial.gapMs)),
-      }),
-    ];
+  const bars = measured.failovers.flatMap(({ system, gapMs, trials }) => {
+    if (gapMs === undefined) return [];
+    const figure = {
+      value: gapMs.median,
+      text: duration(gapMs.median),
+      ...interquartileRange(trials.map((trial) => trial.gapMs)),
+    };
+    if (system.name !== undefined) return [{ label: system.name, slot: systemSlots(measured)(system), ...figure }];
+    return system.service === service && system.transport === transport ? [protocolBar(system.protocol, figure)] : [];
   });
   const label = `${losses.killed}, ${counted(first.trials.length, 'trial')}`;
   return bars.length === 0 ? [] : [{ label, source: 'this machine', unit: 'ms', bars }];
@@ -52,7 +51,7 @@ function machinePause(failovers: readonly FailoverCell[]): readonly BarGroup[] {
 
 /** Summarizes in one sentence how long writes paused on this machine after the leader was killed. */
 export function measuredPauseSentence({ measured }: AnswerSource): string | undefined {
-  const pausesMs = machinePause(measured?.failovers ?? []).flatMap(({ bars }) => bars.map(({ value }) => value));
+  const pausesMs = machinePause(measured).flatMap(({ bars }) => bars.map(({ value }) => value));
   if (pausesMs.length === 0) return undefined;
   const [shortest, longest] = [duration(Math.min(...pausesMs)), duration(Math.max(...pausesMs))];
   const range = shortest === longest ? longest : `${shortest} to ${longest}`;

@@ -3,6 +3,8 @@ import type { Cell } from './cell.ts';
 import type { DetectorStudy } from './detectors.ts';
 import type { FailoverCell } from './failover.ts';
 import type { Group, Ratio } from './group.ts';
+import type { LoadCurve } from './load-curve.ts';
+import type { SimulatedSystems } from './simulated-systems.ts';
 import type { Machine } from './machine.ts';
 import type { CheckPerf } from './check-perf.ts';
 import type { Scorecard } from './scorecard.ts';
@@ -37,9 +39,13 @@ export interface BenchResult {
   /** Cells that may be compared with each other, with their ratios and ranking. A cell is in exactly one group. */
   readonly groups: readonly Group[];
   readonly failovers: readonly FailoverCell[];
+  /** Latency against offered load. Only `compare` measures it, unless `--load-steps` is 0. */
+  readonly loadCurves?: readonly LoadCurve[];
+  /** The systems of `compare --config` in virtual time. */
+  readonly simulatedSystems?: SimulatedSystems;
   /** The failure detector study. Only `compare` runs it, unless `--detector-seconds` is 0. */
   readonly detectors: DetectorStudy | undefined;
-  /** A short comparison in virtual time. Only `compare` includes it. */
+  /** A short comparison in virtual time. Only `compare` without a config includes it. */
   readonly simulated?: SimulatedAnswers;
   /** The measurements of `versus --all`. Absent for other commands. */
   readonly scorecard?: Scorecard;
@@ -59,6 +65,8 @@ export interface RunSettings {
   /** The duration of one measurement, excluding its warm-up. */
   readonly measureSeconds: number;
   readonly warmUp: WarmUpSettings;
+  /** The number of offered loads in a latency curve. 0 or absent: no curves. */
+  readonly loadSteps?: number;
   readonly failoverTrials: number;
   /** How long heartbeats are recorded for the failure detector study. 0 disables it. */
   readonly detectorSeconds: number;

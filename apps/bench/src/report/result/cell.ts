@@ -33,10 +33,15 @@ export interface SystemUnderTest {
   readonly product: 'quorate' | 'etcd';
   /** Name of the system in the reports of this run, such as `raft · tcp`. */
   readonly label: string;
+  /** The system's name, if the run had a config. */
+  readonly name?: string;
   readonly version: string;
   readonly protocol: string;
   readonly transport: string;
+  /** `file` stands for any durable storage, and `memory` for any other. */
   readonly storage: 'file' | 'memory';
+  /** The name of the storage, if it is not that in `storage`. */
+  readonly storageName?: string;
   /**
    * `synced`: a majority has a write on disk before the response. `memory`: data is lost with the processes. The two are never
    * compared.
@@ -51,6 +56,13 @@ export interface SystemUnderTest {
   readonly members: number;
 }
 
+/** The names of a system's parts. `protocol` includes its options and its codec. */
+export interface PartNames {
+  readonly protocol: string;
+  readonly transport: string;
+  readonly storage: string;
+}
+
 /** Settings of a workload: the sizes of keys and values, the number of keys, and the share of reads. */
 export interface WorkloadSettings {
   readonly name: string;
@@ -61,6 +73,8 @@ export interface WorkloadSettings {
   readonly keys: number;
   /** The share of operations that are reads, from 0 to 1. */
   readonly readShare: number;
+  /** True for a workload that a config defines. Its sizes and its number of keys are 0. */
+  readonly own?: boolean;
 }
 
 /** When clients send. A closed loop sends the next request after a response; an open loop follows a fixed schedule. */
@@ -92,6 +106,8 @@ export interface Repeat {
   readonly cost: CommitCost | undefined;
   /** Present only for the `lock-handover` workload. */
   readonly handOver?: HandOverRepeat;
+  /** True if all members were killed afterwards, and had every acknowledged write after their restart. Absent if not checked. */
+  readonly survivedKill?: boolean;
   readonly disturbance: Disturbance;
 }
 

@@ -1,4 +1,4 @@
-import type { SystemUnderTest } from './cell.ts';
+import type { PartNames, SystemUnderTest } from './cell.ts';
 
 /** Cells with the same workload, loop and durability. Cells are compared only within their group. */
 export interface Group {
@@ -14,6 +14,15 @@ export interface Group {
   /**
    * The rankable cells, best first. A cell shares a rank if it does not differ significantly from the first cell with that rank.
    */
+  readonly ranking: readonly RankedCell[];
+  /** A ranking for each set of systems that differ in only one part. Absent if there is no such set. */
+  readonly byPart?: readonly PartRanking[];
+}
+
+/** Cells whose systems are the same except for one part, ranked like their group. */
+export interface PartRanking {
+  readonly part: keyof PartNames;
+  readonly cells: readonly string[];
   readonly ranking: readonly RankedCell[];
 }
 

@@ -18,4 +18,16 @@ export interface Warning {
 export interface NotMeasured {
   readonly what: string;
   readonly why: string;
+  /** Present if the reason is a defect of a system or a workload. The result then has no figures for it. */
+  readonly fault?: FaultReport;
 }
+
+/** A system or a workload that is faulty. */
+export interface FaultReport {
+  readonly of: 'system' | 'workload';
+  readonly name: string;
+  readonly kind: FaultKind;
+}
+
+/** `threw` includes a process that exits. Only the simulator checks invariants. */
+export type FaultKind = 'threw' | 'hung' | 'lost-writes' | 'violated-invariant';

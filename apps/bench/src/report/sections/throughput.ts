@@ -55,7 +55,7 @@ function cellRow(result: BenchResult, group: Group, cell: MeasuredCell): Row {
 /**
  * Formats a ratio, and flags it if its interval includes 1. Unrankable cells need no flag here, because their whole row has one.
  */
-function ratioCell({ median, low, high, verdict }: Ratio): Cell {
+export function ratioCell({ median, low, high, verdict }: Ratio): Cell {
   const text = `${ratioText(median)}, ${interval(ratioText(low), ratioText(high))}`;
   return verdict === 'no-difference' ? { text, flag: 'unranked' } : text;
 }

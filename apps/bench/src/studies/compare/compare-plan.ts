@@ -1,13 +1,14 @@
+import type { SystemDescription, WorkloadDescription } from '../../config/describe-config.ts';
 import type { LoopSettings, SystemUnderTest } from '../../report/result/cell.ts';
 import { handOverWaiters } from '../../measure/workload/lock-workload.ts';
 import { serviceOf } from '../../measure/workload/workload.ts';
 
 /** The user's choices for a comparison. */
 export interface CompareChoices {
-  readonly protocols: readonly string[];
-  readonly transports: readonly string[];
-  readonly storages: readonly string[];
-  readonly workloads: readonly string[];
+  readonly systems: readonly SystemDescription[];
+  /** True if reports call the systems by their names, and not by their parts. */
+  readonly isNamed: boolean;
+  readonly workloads: readonly WorkloadDescription[];
   readonly loops: readonly string[];
   readonly members: number;
   readonly inFlight: number;
@@ -17,10 +18,9 @@ export interface CompareChoices {
 }
 
 /** A contest: several systems that are measured in alternation under the same load. */
-export interface PlannedContest {
+export interface PlannedContest extends WorkloadDescription {
   readonly id: string;
   readonly text: string;
-  readonly workload: string;
   readonly systems: readonly PlannedSystem[];
   /** Undefined for an open loop whose rate is derived from the preceding contest. */
   readonly loop: LoopSettings | undefined;
@@ -30,6 +30,7 @@ export interface PlannedContest {
 export interface PlannedSystem {
   readonly key: string;
   readonly system: SystemUnderTest;
+  readonly description: SystemDescription;
 }
 
 /** Contests and systems that a comparison measures. */
@@ -39,32 +40,36 @@ export interface ComparePlan {
   readonly systems: readonly PlannedSystem[];
 }
 
-const durabilityTexts = { synced: 'synced', memory: 'in memory' } as const;
-
 /** Plans one contest for each combination of durability, workload and kind of loop. */
 export function planCompare(choices: CompareChoices): ComparePlan {
-  const services = [...new Set(choices.workloads.map(serviceOf))];
-  const systems = services.flatMap((service) => systemsOf(choices, service));
+  const serviceFor = ({ workload, own }: WorkloadDescription): 'kv' | 'lock' => (own === undefined ? serviceOf(workload) : 'kv');
+  const systems = [...new Set(choices.workloads.map(serviceFor))].flatMap((service) => systemsOf(choices, service));
+  // The closed loop comes first, because it gives the open loop its rate.
+  const loops = ['closed', 'open'].filter((kind) => choices.loops.includes(kind));
   const contests = (['synced', 'memory'] as const).flatMap((durability) => {
     const equal = systems.filter(({ system }) => system.durability === durability);
     if (equal.length === 0) return [];
-    return choices.workloads.flatMap((workload) => {
-      const ofService = equal.filter(({ system }) => (system.service ?? 'kv') === serviceOf(workload));
-      if (workload === 'lock-handover') return [handOverContest(durability, ofService)];
-      return choices.loops.map((kind): PlannedContest => {
-        const loop = loopOf(kind, choices);
+    return choices.workloads.flatMap((load) => {
+      const ofService = equal.filter(({ system }) => (system.service ?? 'kv') === serviceFor(load));
+      if (load.own === undefined && load.workload === 'lock-handover') return [handOverContest(durability, ofService)];
+      return loops.map((kind): PlannedContest => {
         const how = kind === 'closed' ? `closed loop with ${choices.inFlight} in flight` : 'open loop';
         return {
-          id: `${durability}-${workload}-${kind}`,
-          text: `${workload}, ${how}, ${durabilityTexts[durability]}`,
-          workload,
+          ...load,
+          id: `${durability}-${load.workload}-${kind}`,
+          text: `${load.workload}, ${how}, ${durabilityText(durability, ofService)}`,
           systems: ofService,
-          loop,
+          loop: loopOf(kind, choices),
         };
       });
     });
   });
   return { contests, systems };
+}
+
+function durabilityText(durability: 'synced' | 'memory', systems: readonly PlannedSystem[]): string {
+  if (systems.some(({ system }) => system.name !== undefined)) return durability === 'synced' ? 'durable' : 'not durable';
+  return durability === 'synced' ? 'synced' : 'in memory';
 }
 
 /**
@@ -75,9 +80,9 @@ function handOverContest(durability: 'synced' | 'memory', systems: readonly Plan
   const client = 'HTTP/1.1, a connection for each client';
   return {
     id: `${durability}-lock-handover`,
-    text: `lock-handover, ${handOverWaiters} waiters, ${durabilityTexts[durability]}`,
+    text: `lock-handover, ${handOverWaiters} waiters, ${durabilityText(durability, systems)}`,
     workload: 'lock-handover',
-    systems: systems.map(({ key, system }) => ({ key, system: { ...system, door: 'http', client } })),
+    systems: systems.map((planned) => ({ ...planned, system: { ...planned.system, door: 'http', client } })),
     loop: { kind: 'closed', inFlight: 1 },
   };
 }
@@ -102,29 +107,27 @@ function loopOf(kind: string, { inFlight, rate }: CompareChoices): LoopSettings 
   return { kind: 'open', ratePerSecond: rate, arrivals: 'exponential', chosen: 'by --rate' };
 }
 
-function systemsOf(
-  { protocols, transports, storages, members, version }: CompareChoices,
-  service: 'kv' | 'lock',
-): readonly PlannedSystem[] {
+function systemsOf({ systems, isNamed, members, version }: CompareChoices, service: 'kv' | 'lock'): readonly PlannedSystem[] {
   const marks = service === 'kv' ? [] : [service];
-  return storages.flatMap((storage) =>
-    transports.flatMap((transport) =>
-      protocols.map((protocol) => ({
-        key: [protocol, transport, storage, ...marks].join('-'),
-        system: {
-          product: 'quorate' as const,
-          label: [protocol, transport, ...(storage === 'memory' ? ['memory'] : []), ...marks].join(' · '),
-          version,
-          protocol,
-          transport,
-          storage: storage === 'memory' ? ('memory' as const) : ('file' as const),
-          durability: storage === 'memory' ? ('memory' as const) : ('synced' as const),
-          ...(service === 'lock' && { service }),
-          door: 'native' as const,
-          client: '@quorate/client, one connection',
-          members,
-        },
-      })),
-    ),
-  );
+  return systems.map((description) => {
+    const { name, parts, durable } = description;
+    const { protocol, transport } = parts;
+    const storage = durable ? 'file' : 'memory';
+    const system: SystemUnderTest = {
+      product: 'quorate',
+      label: isNamed ? name : [protocol, transport, ...(durable ? [] : ['memory']), ...marks].join(' · '),
+      ...(isNamed && { name }),
+      version,
+      protocol,
+      transport,
+      storage,
+      ...(parts.storage !== storage && { storageName: parts.storage }),
+      durability: durable ? 'synced' : 'memory',
+      ...(service === 'lock' && { service }),
+      door: 'native',
+      client: '@quorate/client, one connection',
+      members,
+    };
+    return { key: [name, ...marks].join('-'), system, description };
+  });
 }

@@ -1,9 +1,11 @@
 import { cpuSecondsOf } from '../../systems/cluster/process-cpu.ts';
 import type { Leadership, RunningCluster } from '../../systems/cluster/running-cluster.ts';
-import { LoadGenerator } from '../../measure/load/load-generator.ts';
+import type { WorkloadDescription } from '../../config/describe-config.ts';
+import { underLoad } from '../../measure/under-load.ts';
+import type { LoadGenerator } from '../../measure/load/load-generator.ts';
 import type { BenchRun } from '../../measure/bench-run.ts';
 import { Interrupted } from '../../measure/child-processes.ts';
-import { recordFailure } from '../../measure/contest.ts';
+import { isDisqualified, recordFailure } from '../../measure/record-failure.ts';
 import type { Contestant, ExpectedSteps } from '../../measure/contest.ts';
 import { cpuShares, readCpu } from '../../measure/cpu-shares.ts';
 import type { RunSettings } from '../../report/result/bench-result.ts';
@@ -15,7 +17,7 @@ import type { WorkloadSizes } from '../../measure/workload/workload.ts';
 import { failoverTimes } from './failover-times.ts';
 
 /** The system whose leader is killed repeatedly, and the load that it runs meanwhile. */
-export interface FailoverOptions {
+export interface FailoverOptions extends WorkloadDescription {
   readonly contestant: Contestant;
   readonly sizes: WorkloadSizes;
   readonly ratePerSecond: number;
@@ -48,37 +50,37 @@ export async function measureFailover(run: BenchRun, options: FailoverOptions): 
     progress.done();
     left--;
   };
-  if (system.storage === 'memory') {
-    progress.skip(settings.failoverTrials + 1);
+  const subject = { system, workload: options.workload };
+  if (isDisqualified(run, subject)) return progress.skip(left);
+  if (system.durability === 'memory' || system.members < 3) {
+    progress.skip(left);
     run.notMeasured.push({
       what: `failover of ${system.label}`,
-      why: 'a member with memory storage loses its data when killed, and cannot rejoin',
+      why:
+        system.members < 3
+          ? 'fewer than three members have no majority without their leader'
+          : 'a member that is not durable loses its data when killed, and cannot rejoin',
     });
     return;
   }
   try {
-    await children.using(contestant.start, (cluster) =>
-      children.using(
-        () => new LoadGenerator(),
-        async (generator) => {
-          progress.begin(`failover: ${system.label}, warming up`);
-          await warmUp(run, options, { cluster, generator });
-          done();
-          while (trials.length < settings.failoverTrials) {
-            progress.begin(`failover: ${system.label}, trial ${trials.length + 1} of ${settings.failoverTrials}`);
-            const dead = trials.at(-1)?.killed;
-            if (dead !== undefined) await restartMember(cluster, dead);
-            trials.push(await oneTrial(run, cluster, generator));
-            done();
-          }
-          await generator.ask('stop', undefined);
-        },
-      ),
-    );
+    progress.begin(`failover: ${system.label}, warming up`);
+    await underLoad(children, contestant, async (cluster, generator) => {
+      await warmUp(run, options, { cluster, generator });
+      done();
+      while (trials.length < settings.failoverTrials) {
+        progress.begin(`failover: ${system.label}, trial ${trials.length + 1} of ${settings.failoverTrials}`);
+        const dead = trials.at(-1)?.killed;
+        if (dead !== undefined) await restartMember(cluster, dead);
+        trials.push(await oneTrial(run, cluster, generator));
+        done();
+      }
+      await generator.ask('stop', undefined);
+    });
   } catch (error) {
     progress.skip(left);
     if (error instanceof Interrupted) throw error;
-    recordFailure(run, `failover of ${system.label} after ${trials.length} trials`, error);
+    recordFailure(run, `failover of ${system.label} after ${trials.length} trials`, error, subject);
   } finally {
     if (trials.length > 0) {
       const cell = cellOf(run, { id: `${key}-failover`, system, ratePerSecond, trials });
@@ -94,10 +96,15 @@ interface Stage {
   readonly generator: LoadGenerator;
 }
 
-async function warmUp(run: BenchRun, { contestant, sizes, ratePerSecond }: FailoverOptions, stage: Stage): Promise<void> {
+async function warmUp(
+  run: BenchRun,
+  { contestant, workload, own, sizes, ratePerSecond }: FailoverOptions,
+  stage: Stage,
+): Promise<void> {
   const { settings } = run;
   await stage.generator.ask('warmUp', {
-    workload: contestant.system.service === 'lock' ? 'lock' : 'put',
+    workload,
+    ...(own && { own }),
     sizes: { ...sizes, keys: Math.min(sizes.keys, 1000) },
     loop: { kind: 'open', ratePerSecond, arrivals: 'uniform', chosen: 'a third of the throughput, at most 2000' },
     connection: await contestant.connection(stage.cluster),

@@ -1,15 +1,18 @@
-import { startQuorate } from '../../systems/cluster/quorate-cluster.ts';
+import type { WorkloadDescription } from '../../config/describe-config.ts';
+import { startSystem } from '../../systems/member/system-cluster.ts';
 import { detectorSteps, measureDetectors } from '../detectors/measure-detectors.ts';
 import type { BenchRun } from '../../measure/bench-run.ts';
-import { Interrupted } from '../../measure/child-processes.ts';
-import { recordFailure, runContest, secondsOfMeasurement } from '../../measure/contest.ts';
+import { durabilitySeconds, runContest, secondsOfMeasurement } from '../../measure/contest.ts';
 import type { Contestant, ExpectedSteps } from '../../measure/contest.ts';
+import { isDisqualified, withdrawFaulty } from '../../measure/record-failure.ts';
 import type { RunSettings } from '../../report/result/bench-result.ts';
 import type { Cell } from '../../report/result/cell.ts';
+import { serviceOf } from '../../measure/workload/workload.ts';
 import type { WorkloadSizes } from '../../measure/workload/workload.ts';
 import { rateFrom } from './compare-plan.ts';
-import type { ComparePlan, PlannedSystem } from './compare-plan.ts';
+import type { ComparePlan, PlannedContest, PlannedSystem } from './compare-plan.ts';
 import { failoverSteps, measureFailover } from './measure-failover.ts';
+import { loadCurveSteps, measureLoadCurves } from './measure-load-curves.ts';
 
 /** A comparison to run: its plan, and the settings of the load. */
 export interface CompareOptions {
@@ -17,98 +20,90 @@ export interface CompareOptions {
   readonly sizes: WorkloadSizes;
   /** Operations in flight in the load that runs while heartbeats are recorded. */
   readonly inFlight: number;
-  /** Returns the executable for a system's members. Tests substitute one with an injected bug. */
-  readonly programOf: (system: PlannedSystem) => string;
+  /** How long a process may make no progress before it counts as hung. */
+  readonly hangMs: number;
 }
 
 /** Runs all measurements of a plan and adds their results to `run`. Rejects with `Interrupted` if the user interrupts it. */
 export async function runCompare(run: BenchRun, options: CompareOptions): Promise<void> {
-  const { plan } = options;
-  const { progress, settings } = run;
-  const available = await findAvailable(run, options);
-  const contests = plan.contests.map((contest) => ({
-    ...contest,
-    systems: contest.systems.filter(({ key }) => available.has(key)),
-  }));
-  const systems = plan.systems.filter(({ key }) => available.has(key));
-  for (const { steps, secondsEach } of expectedSteps({ contests, systems }, settings)) progress.expect(steps, secondsEach);
-  let before: readonly Cell[] = [];
-  for (const { systems: taking, loop, ...contest } of contests) {
-    if (taking.length === 0) continue;
-    const chosen = loop ?? rateFrom(before);
-    const contestants = taking.map((planned) => contestantOf(run, options, planned));
-    const text = chosen.kind === 'open' ? `${contest.text} at ${chosen.ratePerSecond} per second` : contest.text;
-    before = await runContest(run, { ...contest, text, sizes: options.sizes, loop: chosen, contestants });
+  for (const { steps, secondsEach } of expectedSteps(options.plan, run.settings)) run.progress.expect(steps, secondsEach);
+  try {
+    await runContests(run, options);
+    await runStudies(run, options);
+  } finally {
+    withdrawFaulty(run);
   }
-  if (settings.failoverTrials === 0) run.notMeasured.push({ what: 'failover', why: 'disabled by --failover-trials 0' });
-  else
-    for (const planned of failoverSystems(systems)) {
-      const rate = failoverRate(run.cells, planned);
-      await measureFailover(run, { contestant: contestantOf(run, options, planned), sizes: options.sizes, ratePerSecond: rate });
+}
+
+async function runContests(run: BenchRun, options: CompareOptions): Promise<void> {
+  let before: readonly Cell[] = [];
+  for (const planned of options.plan.contests) {
+    const { systems, loop, ...contest } = planned;
+    // The rate of an open loop comes from the closed loop before it, whose failure has been reported.
+    if (loop === undefined && before.length === 0) {
+      run.progress.skip(systems.length * run.settings.repeats);
+      continue;
     }
-  const [first] = systems;
+    const chosen = loop ?? rateFrom(before);
+    const contestants = systems.map((system) => contestantOf(run, options, system, contest));
+    const text = chosen.kind === 'open' ? `${contest.text} at ${chosen.ratePerSecond} per second` : contest.text;
+    const measured = { ...contest, text, sizes: options.sizes, loop: chosen, contestants };
+    before = await runContest(run, measured);
+    if (hasCurves(planned)) await measureLoadCurves(run, measured, before);
+  }
+}
+
+/** Runs failovers and the study of failure detectors. One workload is enough, because neither depends on the state machine. */
+async function runStudies(run: BenchRun, options: CompareOptions): Promise<void> {
+  const { plan, sizes, inFlight } = options;
+  const isSound = ({ system }: PlannedSystem, { workload }: WorkloadDescription): boolean =>
+    !isDisqualified(run, { system, workload });
+  const first = plan.contests.find((contest) => contest.systems.some((system) => isSound(system, contest)));
   if (first === undefined) return;
-  const { sizes, inFlight } = options;
-  await measureDetectors(run, { contestant: contestantOf(run, options, first), sizes, inFlight });
+  const { own } = first;
+  const load =
+    own === undefined ? { workload: serviceOf(first.workload) === 'lock' ? 'lock' : 'put' } : { workload: first.workload, own };
+  const systems = plan.systems.filter(({ system }) => system.service === first.systems[0]?.system.service);
+  if (run.settings.failoverTrials === 0) run.notMeasured.push({ what: 'failover', why: 'disabled by --failover-trials 0' });
+  else
+    for (const planned of systems) {
+      const contestant = contestantOf(run, options, planned, load);
+      await measureFailover(run, { ...load, contestant, sizes, ratePerSecond: failoverRate(run.cells, planned) });
+    }
+  const sound = systems.find((system) => isSound(system, load));
+  if (sound !== undefined)
+    await measureDetectors(run, { ...load, contestant: contestantOf(run, options, sound, load), sizes, inFlight });
 }
 
-/** Estimates the progress steps of a plan, in the order in which they run. */
-export function expectedSteps(
-  { contests, systems }: Pick<ComparePlan, 'contests' | 'systems'>,
-  settings: RunSettings,
-): readonly ExpectedSteps[] {
-  const steps = contests.reduce((sum, contest) => sum + contest.systems.length * settings.repeats, 0);
-  const failovers = failoverSystems(systems).flatMap(() => failoverSteps(settings));
-  const detectors = systems.length === 0 ? [] : detectorSteps(settings);
-  return [{ steps, secondsEach: secondsOfMeasurement(settings) }, ...failovers, ...detectors];
+function hasCurves({ loop, systems }: PlannedContest): boolean {
+  return loop?.kind === 'closed' && systems[0]?.system.door === 'native';
 }
 
-/** Selects the systems for failover trials. One service is enough, because elections do not depend on the state machine. */
-function failoverSystems(systems: readonly PlannedSystem[]): readonly PlannedSystem[] {
-  return systems.filter(({ system }) => system.service === systems[0]?.system.service);
+/** Estimates the progress steps of a plan. */
+export function expectedSteps({ contests, systems }: ComparePlan, settings: RunSettings): readonly ExpectedSteps[] {
+  const count = (some: readonly PlannedContest[]): number => some.reduce((sum, contest) => sum + contest.systems.length, 0);
+  const failovers = systems.filter(({ system }) => system.service === systems[0]?.system.service);
+  return [
+    { steps: count(contests) * settings.repeats, secondsEach: secondsOfMeasurement(settings) + durabilitySeconds(settings) },
+    loadCurveSteps(settings, count(contests.filter(hasCurves))),
+    ...failovers.flatMap(() => failoverSteps(settings)),
+    ...detectorSteps(settings),
+  ];
 }
 
 function contestantOf(
   { directory, settings: timing }: BenchRun,
-  { programOf }: CompareOptions,
-  planned: PlannedSystem,
+  { hangMs }: CompareOptions,
+  { key, system, description }: PlannedSystem,
+  { workload, own }: WorkloadDescription,
 ): Contestant {
-  const { key, system } = planned;
   return {
     key,
     system,
-    start: () => startQuorate({ system, program: programOf(planned), directory, timing }),
+    start: () => startSystem({ description, system, workload: { workload, ...(own && { own }) }, directory, timing, hangMs }),
+    loadGuard: own && { of: 'workload', hangMs },
     connection: async (cluster) => ({ kind: system.door === 'http' ? 'http' : 'native', endpoints: await cluster.leaderFirst() }),
   };
-}
-
-/**
- * Starts one system per transport and returns the keys of the usable systems. A missing transport is thus reported at once, not
- * an hour later.
- */
-async function findAvailable(run: BenchRun, options: CompareOptions): Promise<ReadonlySet<string>> {
-  const { progress, children } = run;
-  const { systems } = options.plan;
-  const available = new Set<string>();
-  const transports = [...new Set(systems.map(({ system }) => system.transport))];
-  progress.expect(transports.length, 2);
-  for (const transport of transports) {
-    const [planned, ...others] = systems.filter(({ system }) => system.transport === transport);
-    if (planned === undefined) continue;
-    progress.begin(`trying ${transport}`);
-    try {
-      await children.using(contestantOf(run, options, planned).start, () => Promise.resolve());
-      for (const { key } of [planned, ...others]) available.add(key);
-    } catch (error) {
-      if (error instanceof Interrupted) throw error;
-      const refusal = /^E_TRANSPORT: .*$/mu.exec(error instanceof Error ? error.message : '');
-      // A transport that is not installed is listed in the report, but does not make the run fail.
-      if (refusal === null) recordFailure(run, `transport ${transport}`, error);
-      else run.notMeasured.push({ what: `transport ${transport}`, why: refusal[0] });
-    }
-    progress.done();
-  }
-  return available;
 }
 
 const lowestFailoverRate = 200;

@@ -1,7 +1,9 @@
-import { LoadGenerator } from '../../measure/load/load-generator.ts';
+import type { WorkloadDescription } from '../../config/describe-config.ts';
+import { transportNames } from '../../config/part-names.ts';
+import { underLoad } from '../../measure/under-load.ts';
 import type { BenchRun } from '../../measure/bench-run.ts';
 import { Interrupted } from '../../measure/child-processes.ts';
-import { recordFailure } from '../../measure/contest.ts';
+import { recordFailure } from '../../measure/record-failure.ts';
 import type { Contestant, ExpectedSteps } from '../../measure/contest.ts';
 import type { RunSettings } from '../../report/result/bench-result.ts';
 import { seededRandom } from '../../measure/statistics/random.ts';
@@ -10,7 +12,7 @@ import { detectorRows } from './detector-study.ts';
 import { recordHeartbeats } from './record-heartbeats.ts';
 
 /** The load that runs while heartbeats are recorded. */
-export interface DetectorOptions {
+export interface DetectorOptions extends WorkloadDescription {
   readonly contestant: Contestant;
   readonly sizes: WorkloadSizes;
   readonly inFlight: number;
@@ -32,9 +34,10 @@ export function detectorSteps({ warmUp, electionTimeoutMs, detectorSeconds }: Ru
  */
 export async function measureDetectors(run: BenchRun, options: DetectorOptions): Promise<void> {
   const { settings, progress, children } = run;
-  const { contestant, inFlight } = options;
-  const { label, transport, service } = contestant.system;
-  const workload = service === 'lock' ? 'lock' : 'put';
+  const { contestant, inFlight, workload, own } = options;
+  const { system } = contestant;
+  const { label } = system;
+  const transport = transportNames.includes(system.transport) ? system.transport : 'tcp';
   const load = `${workload} of ${label}, ${inFlight} in flight`;
   if (settings.detectorSeconds === 0) {
     run.notMeasured.push({ what: 'failure detectors', why: 'disabled by --detector-seconds 0' });
@@ -42,27 +45,23 @@ export async function measureDetectors(run: BenchRun, options: DetectorOptions):
   }
   progress.begin(`heartbeats under load: ${load}`);
   try {
-    const traces = await children.using(contestant.start, (cluster) =>
-      children.using(
-        () => new LoadGenerator(),
-        async (generator) => {
-          await generator.ask('warmUp', {
-            workload,
-            sizes: options.sizes,
-            loop: { kind: 'closed', inFlight },
-            connection: await contestant.connection(cluster),
-            warmUp: settings.warmUp,
-            timeoutMs: 10_000,
-            seed: settings.seed,
-          });
-          const recorded = await recordHeartbeats({ transport, senders }, children, async () => {
-            await generator.ask('measure', { seconds: settings.detectorSeconds });
-          });
-          await generator.ask('stop', undefined);
-          return recorded;
-        },
-      ),
-    );
+    const traces = await underLoad(children, contestant, async (cluster, generator) => {
+      await generator.ask('warmUp', {
+        workload,
+        ...(own && { own }),
+        sizes: options.sizes,
+        loop: { kind: 'closed', inFlight },
+        connection: await contestant.connection(cluster),
+        warmUp: settings.warmUp,
+        timeoutMs: 10_000,
+        seed: settings.seed,
+      });
+      const recorded = await recordHeartbeats({ transport, senders }, children, async () => {
+        await generator.ask('measure', { seconds: settings.detectorSeconds });
+      });
+      await generator.ask('stop', undefined);
+      return recorded;
+    });
     const random = seededRandom(settings.seed);
     const rows = traces.flatMap((trace) => detectorRows({ scenario: 'this machine under load', trace }, random));
     run.detectors = { seconds: settings.detectorSeconds, peers: senders, load, rows };
@@ -70,6 +69,6 @@ export async function measureDetectors(run: BenchRun, options: DetectorOptions):
   } catch (error) {
     if (error instanceof Interrupted) throw error;
     progress.skip(1);
-    recordFailure(run, 'failure detectors', error);
+    recordFailure(run, 'failure detectors', error, { system, workload });
   }
 }

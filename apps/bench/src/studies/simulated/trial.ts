@@ -56,8 +56,8 @@ export function runTrial(trial: Trial): void {
   if (first !== undefined) throw new Error(`${first.invariant}: ${first.text}`);
 }
 
-// CPU and disks take no virtual time, so that only message delays are measured.
-function planOf(trial: Trial): Plan {
+/** Returns the simulator's plan for a trial. CPU and disks take no virtual time, so that only message delays are measured. */
+export function planOf(trial: Omit<Trial, 'variant' | 'script' | 'observer'>): Plan {
   const { seed, voters, lengthMs, electionTimeoutMs, heartbeatMs, delayMs, distancesMs, bandwidth } = trial;
   const { jitterMs = 0, loss = 0, delivery = 'fifo' } = trial;
   const base = referencePlan(seed, lengthMs);
@@ -95,8 +95,8 @@ function assemblyOf({ protocol, core }: Variant, plan: Plan): Assembly {
   };
 }
 
-// A workload without clients: only the script sends commands, and liveness is not checked.
-function scripted(context: SimulationContext, script: (context: SimulationContext) => void): Workload {
+/** Returns a workload without clients: only the script sends commands, and liveness is not checked. */
+export function scripted(context: SimulationContext, script: (context: SimulationContext) => void): Workload {
   return {
     clients: [],
     pending: 0,

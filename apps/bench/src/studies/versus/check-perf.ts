@@ -1,6 +1,6 @@
 import type { BenchRun } from '../../measure/bench-run.ts';
 import { Interrupted } from '../../measure/child-processes.ts';
-import { recordFailure } from '../../measure/contest.ts';
+import { recordFailure } from '../../measure/record-failure.ts';
 import { interleave } from '../../measure/shuffle.ts';
 import { pairedRatio } from '../../measure/statistics/paired-ratio.ts';
 import { seededRandom } from '../../measure/statistics/random.ts';

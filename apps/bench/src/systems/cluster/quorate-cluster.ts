@@ -52,6 +52,34 @@ export async function startQuorate({ system, program, directory, timing }: Clust
   return new QuorateCluster(system, cluster);
 }
 
+/** The metrics of one member. */
+export interface MemberPage {
+  readonly name: string;
+  readonly pid: number;
+  readonly lines: readonly MetricLine[];
+}
+
+/** Reads a member's counters from its metrics. */
+export function countersOf({ name, pid, lines }: MemberPage): MemberCounters {
+  return {
+    name,
+    leads: sumOf(lines, 'quorate_is_leader') === 1,
+    cpuSeconds: sumOf(lines, 'process_cpu_seconds_total') ?? processCpuSeconds(pid) ?? Number.NaN,
+    messagesByKind: byLabel(lines, 'quorate_messages_sent_total', 'kind'),
+    bytes: sumOf(lines, 'quorate_member_bytes_out_total'),
+    syncs: sumOf(lines, 'quorate_journal_syncs'),
+  };
+}
+
+/** Finds the leader and the times of its election in the members' metrics. Returns undefined if there is no leader. */
+export function leadershipOf(pages: readonly MemberPage[]): Leadership | undefined {
+  const leading = pages.find(({ lines }) => sumOf(lines, 'quorate_is_leader') === 1);
+  if (leading === undefined) return undefined;
+  const stages = byLabel(leading.lines, 'quorate_leadership_timestamp_seconds', 'stage') ?? {};
+  const ms = (stage: string): number | undefined => (stages[stage] === undefined ? undefined : stages[stage] * 1000);
+  return { leader: leading.name, suspectedAtMs: ms('suspected'), electedAtMs: ms('elected'), readyAtMs: ms('ready') };
+}
+
 const leaderWithinMs = 10_000;
 const pollMs = 50;
 
@@ -82,15 +110,7 @@ class QuorateCluster implements RunningCluster {
   }
 
   async counters(): Promise<readonly MemberCounters[]> {
-    const pages = await this.#pages();
-    return pages.map(({ name, pid, lines }) => ({
-      name,
-      leads: sumOf(lines, 'quorate_is_leader') === 1,
-      cpuSeconds: sumOf(lines, 'process_cpu_seconds_total') ?? processCpuSeconds(pid) ?? Number.NaN,
-      messagesByKind: byLabel(lines, 'quorate_messages_sent_total', 'kind'),
-      bytes: sumOf(lines, 'quorate_member_bytes_out_total'),
-      syncs: sumOf(lines, 'quorate_journal_syncs'),
-    }));
+    return (await this.#pages()).map(countersOf);
   }
 
   pids(): readonly number[] {
@@ -98,11 +118,7 @@ class QuorateCluster implements RunningCluster {
   }
 
   async leadership(): Promise<Leadership | undefined> {
-    const leading = (await this.#pages()).find(({ lines }) => sumOf(lines, 'quorate_is_leader') === 1);
-    if (leading === undefined) return undefined;
-    const stages = byLabel(leading.lines, 'quorate_leadership_timestamp_seconds', 'stage') ?? {};
-    const ms = (stage: string): number | undefined => (stages[stage] === undefined ? undefined : stages[stage] * 1000);
-    return { leader: leading.name, suspectedAtMs: ms('suspected'), electedAtMs: ms('elected'), readyAtMs: ms('ready') };
+    return leadershipOf(await this.#pages());
   }
 
   async kill(member: string): Promise<void> {
@@ -121,7 +137,7 @@ class QuorateCluster implements RunningCluster {
     return this.#cluster.close();
   }
 
-  #pages(): Promise<readonly { readonly name: string; readonly pid: number; readonly lines: readonly MetricLine[] }[]> {
+  #pages(): Promise<readonly MemberPage[]> {
     return Promise.all(
       this.#up().map(async ({ pid, plan: { name, clientPort } }) => ({
         name,

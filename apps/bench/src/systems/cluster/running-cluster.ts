@@ -18,9 +18,21 @@ export interface Leadership {
   readonly readyAtMs: number | undefined;
 }
 
+/** Detects the faults of a cluster's parts. Each method rejects with a `Fault`. */
+export interface Supervisor {
+  /** Waits until all members are healthy, then runs `work`. Rejects as soon as a member exits or its event loop stays blocked. */
+  during<T>(work: () => Promise<T>): Promise<T>;
+  /** Checks that every member still commits and applies entries. */
+  checkProgress(): Promise<void>;
+  /** Kills all members, calls `stopLoad`, restarts them, and checks that no acknowledged write is missing. It ends the cluster's use. */
+  checkDurability(stopLoad: () => Promise<void>): Promise<void>;
+}
+
 /** The running processes of one system under test. */
 export interface RunningCluster {
   readonly system: SystemUnderTest;
+  /** Present if the cluster may contain a user's parts. It is then ready only within `supervisor.during`. */
+  readonly supervisor?: Supervisor;
   /** The members' URLs for the client protocol that the system uses. */
   readonly endpoints: readonly string[];
   /** Returns the endpoints, with the leader's first. */

@@ -99,7 +99,8 @@ export async function startCluster(options: MemberClusterOptions): Promise<Membe
   };
 }
 
-async function planCluster(directory: string, options: MemberClusterOptions): Promise<ClusterPlan> {
+/** Chooses the members' names, ports and directories. */
+export async function planCluster(directory: string, options: MemberClusterOptions): Promise<ClusterPlan> {
   const { program, size, protocol = 'raft', transport = 'tcp', storage = 'file', native = false, extraFlags = [] } = options;
   const ports = await freePorts(size * 4);
   const members = Array.from({ length: size }, (_, position) => {

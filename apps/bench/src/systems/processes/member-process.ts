@@ -72,7 +72,8 @@ export function startMember(cluster: ClusterPlan, plan: MemberPlan): MemberProce
   };
 }
 
-function memberFlags(cluster: ClusterPlan, plan: MemberPlan): string[] {
+/** Returns the command line of one member. */
+export function memberFlags(cluster: ClusterPlan, plan: MemberPlan): string[] {
   const initial = cluster.members.map(({ name, peerPort }) => `${name}=tcp://127.0.0.1:${peerPort}`).join(',');
   const client = `http://127.0.0.1:${plan.clientPort}`;
   const listeners =

@@ -2,7 +2,7 @@ import { bareSocket } from '../../../measure/calibrate/pipe.ts';
 import { loopback } from '../../../measure/calibrate/loopback.ts';
 import type { BenchRun } from '../../../measure/bench-run.ts';
 import { Interrupted } from '../../../measure/child-processes.ts';
-import { recordFailure } from '../../../measure/contest.ts';
+import { recordFailure } from '../../../measure/record-failure.ts';
 import type { Scorecard } from '../../../report/result/scorecard.ts';
 import { seededRandom } from '../../../measure/statistics/random.ts';
 import { versusSizes } from '../run-versus.ts';

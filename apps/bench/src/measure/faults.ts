@@ -1,0 +1,23 @@
+import type { FaultKind, FaultReport } from '../report/result/warning.ts';
+
+/** A defect of a system or a workload. Unlike after other errors, the measurement is not repeated, and no figure is reported. */
+export class Fault extends Error {
+  override readonly name = 'Fault';
+  readonly kind: FaultKind;
+  readonly of: FaultReport['of'];
+
+  constructor(kind: FaultKind, text: string, of: FaultReport['of'] = 'system') {
+    super(text);
+    this.kind = kind;
+    this.of = of;
+  }
+}
+
+/** Describes what was thrown in one line, with the innermost place outside Node itself. */
+export function errorText(error: unknown): string {
+  if (error instanceof Fault) return error.message;
+  if (!(error instanceof Error)) return typeof error === 'object' ? JSON.stringify(error) : String(error as string);
+  const frames = (error.stack ?? '').split('\n').filter((line) => /^\s+at /u.test(line) && !/[ (]node:/u.test(line));
+  const place = frames.map((line) => /([^\s/\\(]+:\d+):\d+\)?$/u.exec(line)?.[1]).find((one) => one !== undefined);
+  return `${error.name}: ${error.message.replaceAll(/\s*\n\s*/gu, ' ')}${place === undefined ? '' : ` (${place})`}`;
+}

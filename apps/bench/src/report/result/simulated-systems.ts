@@ -1,0 +1,34 @@
+import type { NotMeasured } from './warning.ts';
+
+/** The format identifier of {@link SimulatedSystems}. */
+export const simulatedSystemsFormat = 'quorate-bench-simulated-systems/1';
+
+/** The systems and workloads of a config in virtual time: plain JSON, the same bytes for equal seeds. */
+export interface SimulatedSystems {
+  readonly format: typeof simulatedSystemsFormat;
+  /** The version of `@quorate/bench` that produced the result. */
+  readonly version: string;
+  readonly seed: number;
+  readonly members: number;
+  /** The one-way delay of every message. Code and disks take no time. */
+  readonly delayMs: number;
+  readonly rows: readonly SimulatedRow[];
+  /** The systems and workloads that cannot run in virtual time, or that had a fault there. */
+  readonly leftOut: readonly NotMeasured[];
+}
+
+/** One system under one workload. Costs are per operation, with one operation at a time at the leader. */
+export interface SimulatedRow {
+  readonly system: string;
+  readonly workload: string;
+  readonly latencyMs: number;
+  /** Protocol messages between members, including heartbeats. `bytes` is their size. */
+  readonly messages: number;
+  readonly bytes: number;
+  /** Journal syncs, of all members together. */
+  readonly syncs: number;
+  /** For each trial, the time from killing the leader's process until an operation succeeds. Empty with fewer than three members. */
+  readonly killedPausesMs: readonly number[];
+  /** The same if the leader's machine falls silent. */
+  readonly silentPausesMs: readonly number[];
+}

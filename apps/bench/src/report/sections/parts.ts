@@ -1,0 +1,86 @@
+import type { Block, Row, Section } from '../document.ts';
+import { columns, prose } from '../document.ts';
+import { capital, duration, listed, rate } from '../format.ts';
+import type { BenchResult } from '../result/bench-result.ts';
+import type { Cell } from '../result/cell.ts';
+import type { Group, PartRanking } from '../result/group.ts';
+import { cellNamed, isFlawed, partsOf, systemNames } from '../systems.ts';
+import { ratioCell } from './throughput.ts';
+
+/**
+ * Builds the section that lists each system's parts, and ranks protocols, transports and storages. Returns undefined for built-in
+ * systems that differ only in their protocol, because the throughput table then says the same.
+ */
+export function partsSection(result: BenchResult): Section | undefined {
+  const own = result.cells.filter(({ system }) => system.product === 'quorate');
+  const others = new Set(own.map(({ system }) => `${system.transport} ${system.storage}`));
+  if (others.size < 2 && own.every(({ system }) => system.name === undefined)) return undefined;
+  const rankings = result.groups.flatMap((group) => (group.byPart ?? []).map((one) => rankingTable(result, group, one)));
+  return {
+    id: 'parts',
+    heading: 'Systems and their parts',
+    brief: true,
+    blocks: [systemTable(result, own), ...notes(result, own), ...rankings],
+  };
+}
+
+function systemTable(result: BenchResult, cells: readonly Cell[]): Block {
+  const nameOf = systemNames(result);
+  const keyOf = ({ system }: Cell): string => `${nameOf(system)} ${system.durability}`;
+  const rows = [...new Set(cells.map(keyOf))].flatMap((key): Row[] => {
+    const alike = cells.filter((cell) => keyOf(cell) === key);
+    const system = alike[0]?.system;
+    if (system === undefined) return [];
+    const { protocol, transport, storage } = partsOf(system);
+    const kills = alike.flatMap(({ repeats }) => repeats).filter(({ survivedKill }) => survivedKill === true).length;
+    const checked = kills === 0 ? 'not checked' : `kept all writes in ${kills === 1 ? '1 kill' : `${kills} kills`}`;
+    return [{ cells: [nameOf(system), protocol, transport, storage, system.durability === 'synced' ? checked : 'not durable'] }];
+  });
+  return {
+    kind: 'table',
+    caption: 'Systems',
+    columns: columns('system', 'protocol', 'transport', 'storage', 'durability'),
+    rows,
+  };
+}
+
+function notes(result: BenchResult, cells: readonly Cell[]): readonly Block[] {
+  const names = (some: readonly Cell[]): string[] => [...new Set(some.map(({ system }) => systemNames(result)(system)))];
+  const isPaired = ({ id }: Cell): boolean => result.groups.some(({ byPart }) => byPart?.some((one) => one.cells.includes(id)));
+  const hasRivals = ({ id }: Cell): boolean => result.groups.some((group) => group.cells.length > 1 && group.cells.includes(id));
+  const alone = names(cells.filter((cell) => hasRivals(cell) && !isPaired(cell)));
+  const sentences = [
+    cells.some(({ system }) => system.durability === 'synced') &&
+      'A kill ends all members under load with SIGKILL and restarts them. It spares the page cache, so it cannot reveal a missing sync.',
+    cells.some(({ system }) => system.durability === 'memory') &&
+      'A system that is not durable may lose acknowledged writes, and is ranked only against others of its kind.',
+    alone.length > 0 && `No other system differs in exactly one part from ${listed(alone)}, so only the whole system is ranked.`,
+  ].filter((sentence) => sentence !== false);
+  return [prose(sentences.join(' '))];
+}
+
+function rankingTable(result: BenchResult, group: Group, { part, cells: ids, ranking }: PartRanking): Block {
+  const cells = ids.flatMap((id) => cellNamed(result, id) ?? []);
+  const placeOf = ({ id }: Cell): number | undefined => ranking.find(({ cell }) => cell === id)?.place;
+  const rows = cells
+    .toSorted((a, b) => (placeOf(a) ?? cells.length) - (placeOf(b) ?? cells.length))
+    .map((cell): Row => {
+      const place = placeOf(cell);
+      const isShared = ranking.filter((one) => one.place === place).length > 1;
+      const ratio = group.ratios.find(({ metric, of, to }) => metric === group.rankedBy && of === cell.id && to === ids[0]);
+      const figures = [
+        rate(cell.operationsPerSecond.median),
+        duration(cell.latency.p50Ms),
+        ratio === undefined ? '' : ratioCell(ratio),
+      ];
+      const names = [partsOf(cell.system)[part], systemNames(result)(cell.system)];
+      return {
+        cells: [place === undefined ? '–' : `${place}${isShared ? ' =' : ''}`, ...names, ...figures],
+        unranked: isFlawed(cell.verdict.reasons),
+      };
+    });
+  const base = cells[0] && partsOf(cells[0].system);
+  const same = Object.entries(base ?? {}).flatMap(([field, name]) => (field === part ? [] : [name]));
+  const caption = `${capital(part)}s with ${listed(same)}: ${group.text}`;
+  return { kind: 'table', caption, columns: columns('rank', part, 'system', '>operations', '>p50', `>÷ ${base?.[part]}`), rows };
+}

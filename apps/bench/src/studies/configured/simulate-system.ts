@@ -1,0 +1,81 @@
+import { kvStateMachine } from '@quorate/kv/state-machine';
+import type { Storage } from '@quorate/interface';
+import { peerUrl } from '@quorate/simulator';
+import { fileStorage } from '@quorate/storage-file';
+import type { StorageContext, System } from '../../config/bench-config.ts';
+import { checkedPart, createProtocol } from '../../config/create-parts.ts';
+import type { Protocol } from '../../config/create-parts.ts';
+import type { SystemDescription, WorkloadDescription } from '../../config/describe-config.ts';
+import { loadSystem } from '../../config/load-config.ts';
+import { Fault, errorText } from '../../measure/faults.ts';
+import { seededRandom } from '../../measure/statistics/random.ts';
+import { ownWorkload } from '../../measure/workload/own-workload.ts';
+import { storeWorkload } from '../../measure/workload/store-workload.ts';
+import type { WorkloadSizes } from '../../measure/workload/workload.ts';
+import { runSystemTrial } from '../simulated/system-trial.ts';
+import type { SystemTrial, TrialOutcome } from '../simulated/system-trial.ts';
+
+/** One trial of a system in virtual time. */
+export interface SimulationRequest
+  extends WorkloadDescription, Pick<SystemTrial, 'voters' | 'seed' | 'times' | 'operations' | 'loss'> {
+  readonly system: SystemDescription;
+  readonly sizes: WorkloadSizes;
+}
+
+/** Runs one trial with the parts of a config. It runs in a child process. Rejects with a `Fault`. */
+export async function simulateSystem(request: SimulationRequest): Promise<Extract<TrialOutcome, { pauseMs: number }>> {
+  const { config, name, builtIn } = request.system;
+  const system = config === undefined ? ({ core: builtIn.protocol } as System) : await loadSystem(config, name);
+  const workload =
+    request.own === undefined
+      ? { ...storeWorkload(request.workload, request.sizes), stateMachine: () => kvStateMachine() }
+      : await ownWorkload(request.workload, request.own);
+  const members = Array.from({ length: request.voters }, (_, position) => `n${position + 1}`);
+  const contexts = members.map((member) => ({ name: member, members, timers: request.times }));
+  const protocols = await Promise.all(contexts.map((context) => createProtocol(system, context)));
+  const random = seededRandom(request.seed);
+  // The simulator and the replica catch exceptions, so the first fault is kept here.
+  let fault: Error | undefined;
+  const watched = <T>(run: () => T): T => {
+    try {
+      return run();
+    } catch (error) {
+      fault ??= error instanceof Fault ? error : new Fault('threw', errorText(error));
+      throw fault;
+    }
+  };
+  const outcome = watched(() =>
+    runSystemTrial({
+      ...request,
+      times: { ...request.times, electionTimeoutMs: protocols[0]?.core.electionTimeoutMs ?? request.times.electionTimeoutMs },
+      parts: ({ member, host, disk }) =>
+        watched(() => {
+          const own = { name: `n${member}`, members, timers: request.times, url: peerUrl(member), directory: 'data', host, disk };
+          return {
+            ...(protocols[member - 1] as Protocol),
+            storage: storageOf(system, own),
+            stateMachine: workload.stateMachine(),
+          };
+        }),
+      operation: () => watched(() => workload.operation(random)),
+      rejected: (error) => watched(() => workload.rejected?.(error)),
+      replied: (reply) => void watched(() => workload.decode(reply)),
+    }),
+  );
+  if (fault !== undefined) throw fault;
+  if ('stalled' in outcome) throw new Fault('hung', outcome.stalled);
+  if ('pauseMs' in outcome) return outcome;
+  const isOwnMachine = request.own !== undefined && outcome.violated.includes('E_STATE_MACHINE');
+  const hasThrown = isOwnMachine || /Error\b/u.test(outcome.violated);
+  throw new Fault(
+    hasThrown ? 'threw' : 'violated-invariant',
+    outcome.violated.split('\n', 2).join(' '),
+    isOwnMachine ? 'workload' : 'system',
+  );
+}
+
+function storageOf({ storage }: System, context: StorageContext): Storage {
+  if (typeof storage === 'function') return checkedPart('storage', storage(context));
+  const { directory, disk, host } = context;
+  return fileStorage({ directory, disk, host, segmentBytes: 65_536 });
+}

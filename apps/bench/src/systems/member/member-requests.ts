@@ -1,0 +1,39 @@
+import type { ProtocolContext } from '../../config/bench-config.ts';
+import type { SystemDescription, WorkloadDescription } from '../../config/describe-config.ts';
+
+/** Everything that a member of `compare` is started with. */
+export interface MemberStart extends WorkloadDescription, ProtocolContext {
+  readonly system: SystemDescription;
+  /** The flags of the service. */
+  readonly argv: readonly string[];
+  readonly url: string;
+  readonly directory: string;
+  /** True if the member must add no command of its own to the log: it opens no listeners and runs no leader tasks. */
+  readonly isQuiet: boolean;
+}
+
+/** How far a member has come. */
+export interface MemberReport {
+  /** Why the member is not healthy, or what it is doing during its start. Absent if it is healthy. */
+  readonly problem?: string;
+  /** True if it leads, and has applied everything that earlier leaders committed. */
+  readonly isSettled: boolean;
+  /** The last index in its log. */
+  readonly last: number;
+  readonly applied: number;
+  /** The number of commands that it has applied. */
+  readonly ordinal: number;
+  /** The number of frames from its peers that it could not decode. */
+  readonly malformed: number;
+}
+
+/** The requests that a member's process accepts. */
+export interface MemberRequests {
+  /** Begins to start the member, without waiting for it. */
+  start: { readonly plan: MemberStart; readonly answer: null };
+  report: { readonly plan: undefined; readonly answer: MemberReport };
+  /** Returns the member's metrics, in the Prometheus text format. */
+  metrics: { readonly plan: undefined; readonly answer: string };
+  /** Returns a last report, and kills the process with SIGKILL. */
+  crash: { readonly plan: undefined; readonly answer: MemberReport };
+}

@@ -1,0 +1,236 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { SystemDescription, WorkloadDescription } from '../../config/describe-config.ts';
+import { RequestChild } from '../../measure/child/request-child.ts';
+import { Fault } from '../../measure/faults.ts';
+import type { SystemUnderTest } from '../../report/result/cell.ts';
+import { parseMetrics } from '../cluster/metrics-page.ts';
+import { countersOf, leadershipOf } from '../cluster/quorate-cluster.ts';
+import type { MemberPage, MemberTiming } from '../cluster/quorate-cluster.ts';
+import type { Leadership, MemberCounters, RunningCluster, Supervisor } from '../cluster/running-cluster.ts';
+import { planCluster } from '../processes/member-cluster.ts';
+import { memberFlags } from '../processes/member-process.ts';
+import type { ClusterPlan, MemberPlan } from '../processes/member-process.ts';
+import type { MemberReport, MemberRequests } from './member-requests.ts';
+
+/** A cluster of one system, with the state of one workload. */
+export interface SystemClusterOptions {
+  readonly description: SystemDescription;
+  readonly system: SystemUnderTest;
+  readonly workload: WorkloadDescription;
+  /** The parent directory for the members' data. */
+  readonly directory: string;
+  readonly timing: MemberTiming;
+  /** How long a member may make no progress before it counts as hung. */
+  readonly hangMs: number;
+}
+
+/** Starts the members' processes. It does not wait for the members: `supervisor.during` does. */
+export async function startSystem(options: SystemClusterOptions): Promise<RunningCluster> {
+  const { description, system, timing } = options;
+  const directory = await mkdtemp(join(options.directory, 'quorate-cluster-'));
+  const extraFlags = [`--election-timeout=${timing.electionTimeoutMs}`, `--heartbeat-interval=${timing.heartbeatMs}`];
+  const kind = { ...description.builtIn, service: system.service ?? 'kv', native: true } as const;
+  const plan = await planCluster(directory, { program: '', size: system.members, ...kind, extraFlags });
+  return new SystemCluster(options, plan, directory);
+}
+
+type Member = RequestChild<MemberRequests>;
+type NamedReport = MemberReport & { readonly name: string };
+
+const pollMs = 25;
+
+class SystemCluster implements RunningCluster {
+  readonly system: SystemUnderTest;
+  readonly supervisor: Supervisor;
+  readonly #options: SystemClusterOptions;
+  readonly #plan: ClusterPlan;
+  readonly #directory: string;
+  /** The members that should be running. */
+  readonly #members = new Map<string, Member>();
+  readonly #started: Member[] = [];
+  readonly #failed: Promise<Error>;
+  #fail: (reason: Error) => void = () => undefined;
+  #phase = 'at the start';
+  #isClosed = false;
+
+  constructor(options: SystemClusterOptions, plan: ClusterPlan, directory: string) {
+    this.system = options.system;
+    this.#options = options;
+    this.#plan = plan;
+    this.#directory = directory;
+    this.#failed = new Promise((resolve) => (this.#fail = resolve));
+    this.supervisor = {
+      during: (work) => this.#during(work),
+      checkProgress: () => this.#checkProgress(),
+      checkDurability: (stopLoad) => this.#checkDurability(stopLoad),
+    };
+    for (const member of plan.members) this.#start(member, false);
+  }
+
+  get endpoints(): readonly string[] {
+    return this.#plan.members.map(({ nativePort, clientPort }) =>
+      this.system.door === 'native' ? `tcp://127.0.0.1:${nativePort}` : `http://127.0.0.1:${clientPort}`,
+    );
+  }
+
+  async leaderFirst(): Promise<readonly string[]> {
+    const { name } = await this.#settledLeader();
+    const leader = this.#plan.members.findIndex((member) => member.name === name);
+    return [...this.endpoints.slice(leader), ...this.endpoints.slice(0, leader)];
+  }
+
+  async counters(): Promise<readonly MemberCounters[]> {
+    return (await this.#pages()).map(countersOf);
+  }
+
+  pids(): readonly number[] {
+    return [...this.#members.values()].map(({ pid }) => pid);
+  }
+
+  async leadership(): Promise<Leadership | undefined> {
+    return leadershipOf(await this.#pages());
+  }
+
+  async kill(name: string): Promise<void> {
+    const member = this.#members.get(name);
+    this.#members.delete(name);
+    await member?.close();
+  }
+
+  async restart(name: string): Promise<void> {
+    for (const member of this.#plan.members) if (member.name === name) this.#start(member, false);
+    await this.#untilHealthy();
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.all(this.#started.map((member) => member.close()));
+    await rm(this.#directory, { recursive: true, force: true });
+  }
+
+  #start(plan: MemberPlan, isQuiet: boolean): void {
+    if (this.#isClosed) throw new Error('the cluster was stopped');
+    const { description: system, workload, timing, hangMs } = this.#options;
+    const { name, directory } = plan;
+    const guard = { of: 'system', hangMs } as const;
+    const member: Member = new RequestChild({ module: 'systems/member/member-program', name: `member ${name}`, guard });
+    this.#members.set(name, member);
+    this.#started.push(member);
+    void member.ended.then((reason) => this.#members.get(name) === member && this.#fail(reason));
+    const timers = { electionTimeoutMs: timing.electionTimeoutMs, heartbeatMs: timing.heartbeatMs };
+    const members = this.#plan.members.map((one) => one.name);
+    const argv = [...memberFlags(this.#plan, plan), '--log-level=warn'];
+    const url = `tcp://127.0.0.1:${plan.peerPort}`;
+    member.ask('start', { ...workload, system, name, members, timers, argv, url, directory, isQuiet }).catch(this.#fail);
+  }
+
+  async #during<T>(work: () => Promise<T>): Promise<T> {
+    const run = async (): Promise<T> => {
+      await this.#untilHealthy();
+      this.#phase = 'under load';
+      try {
+        return await work();
+      } catch (error) {
+        // A client's timeout is only a symptom if the cluster hangs.
+        if (!(error instanceof Fault)) await this.#checkProgress();
+        throw error;
+      }
+    };
+    try {
+      return await Promise.race([run(), this.#failed.then((reason) => Promise.reject(reason))]);
+    } catch (error) {
+      throw error instanceof Fault ? this.#explained(error) : error;
+    }
+  }
+
+  #explained({ kind, message, of }: Fault): Error {
+    // Ports are chosen before the members listen, so another program can take one.
+    if (/E_ADDRESS_IN_USE/u.test(message)) return new Error(message);
+    const isOwnMachine = this.#options.workload.own !== undefined && /E_STATE_MACHINE/u.test(message);
+    return new Fault(kind, `${this.#phase}, ${message}`, isOwnMachine ? 'workload' : of);
+  }
+
+  /** Waits until every member has applied what is in the leader's log now. A majority can hide a member that hangs. */
+  async #checkProgress(): Promise<void> {
+    const { last } = await this.#settledLeader();
+    const reports = await this.#until(({ applied }) =>
+      applied >= last ? undefined : `has applied ${applied} of ${last} entries`,
+    );
+    const confused = reports.find(({ malformed }) => malformed > 0);
+    if (confused === undefined) return;
+    const log = this.#members.get(confused.name)?.logSuffix();
+    throw new Fault('threw', `member ${confused.name} could not decode ${confused.malformed} messages of its peers${log}`);
+  }
+
+  /**
+   * Kills all members at once, restarts them, and compares the number of commands. A member applies a command only once it is
+   * committed, which is also when the leader acknowledges it. The restarted members add no commands, so none can hide a lost one.
+   */
+  async #checkDurability(stopLoad: () => Promise<void>): Promise<void> {
+    const members = [...this.#members.values()];
+    this.#members.clear();
+    const before = await Promise.all(members.map((member) => member.ask('crash', undefined)));
+    await Promise.all([stopLoad(), ...members.map((member) => member.close())]);
+    this.#phase = 'after all members were killed and restarted';
+    for (const member of this.#plan.members) this.#start(member, true);
+    const acknowledged = Math.max(...before.map(({ ordinal }) => ordinal));
+    const { ordinal } = await this.#settledLeader();
+    if (ordinal < acknowledged)
+      throw new Fault(
+        'lost-writes',
+        `${acknowledged - ordinal} of ${acknowledged} acknowledged writes were missing. If the system is not meant to be durable, set durable: false.`,
+      );
+    await this.#checkProgress();
+  }
+
+  async #untilHealthy(): Promise<void> {
+    await this.#until(({ problem }) => (problem === undefined ? undefined : `is not ready (${problem})`));
+  }
+
+  async #settledLeader(): Promise<NamedReport> {
+    const reports = await this.#until(({ problem = 'none has committed an entry' }, all) =>
+      all.some(({ isSettled }) => isSettled) ? undefined : `has no working leader (${problem})`,
+    );
+    return reports.find(({ isSettled }) => isSettled) as NamedReport;
+  }
+
+  /** Polls the members until none has a problem. Throws a `Fault` if one with a problem applies no entry for too long. */
+  async #until(
+    problemOf: (report: NamedReport, all: readonly NamedReport[]) => string | undefined,
+  ): Promise<readonly NamedReport[]> {
+    const { hangMs, timing, description } = this.#options;
+    // An election may need several timeouts.
+    const limitMs = hangMs + 3 * (description.electionTimeoutMs ?? timing.electionTimeoutMs);
+    let progress = '';
+    let sinceMs = 0;
+    for (;;) {
+      const reports = await Promise.all(
+        [...this.#members].map(async ([name, member]) => ({ name, ...(await member.ask('report', undefined)) })),
+      );
+      const late = reports.find((report) => problemOf(report, reports) !== undefined);
+      if (late === undefined) return reports;
+      const now = `${late.name} ${late.applied}`;
+      if (now !== progress) [progress, sinceMs] = [now, performance.now()];
+      if (performance.now() - sinceMs > limitMs) {
+        const waited = `made no progress for ${Math.round(limitMs / 1000)} s`;
+        throw new Fault(
+          'hung',
+          `member ${late.name} ${waited} and ${problemOf(late, reports)}${this.#members.get(late.name)?.logSuffix()}`,
+        );
+      }
+      await sleep(pollMs);
+    }
+  }
+
+  #pages(): Promise<readonly MemberPage[]> {
+    return Promise.all(
+      [...this.#members].map(async ([name, member]) => ({
+        name,
+        pid: member.pid,
+        lines: parseMetrics(await member.ask('metrics', undefined)),
+      })),
+    );
+  }
+}

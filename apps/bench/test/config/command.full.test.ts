@@ -1,0 +1,77 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, expect, it } from 'vitest';
+import type { BenchResult, SimulatedSystems } from '../../src/index.ts';
+import { configPath } from '../fixtures/run-config.ts';
+
+const program = fileURLToPath(new URL('../../bin/quorate-bench.mjs', import.meta.url));
+const directory = mkdtempSync(join(tmpdir(), 'quorate-bench-test-'));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+function bench(...argv: readonly string[]): Promise<{ code: unknown; stdout: string; stderr: string }> {
+  return new Promise((resolve) =>
+    execFile(process.execPath, [program, ...argv], { cwd: directory }, (error, stdout, stderr) =>
+      resolve({ code: error?.code ?? 0, stdout, stderr }),
+    ),
+  );
+}
+
+const read = (file: string): string => readFileSync(join(directory, file), 'utf8');
+
+it("measures the guide's config with real processes and in virtual time", async () => {
+  const brief = '--short --repeats 1 --warm-up 1 --failover-trials 0 --detector-seconds 0 --election-timeout 300'.split(' ');
+  const { code, stdout, stderr } = await bench('compare', '--config', configPath('variants'), ...brief, '--json', 'real.json');
+  expect(code, stderr).toBe(0);
+  const { cells, groups, simulatedSystems } = JSON.parse(read('real.json')) as BenchResult;
+  expect(cells.map(({ system }) => system.label)).toEqual(['raft', 'no pre-vote', 'small segments']);
+  expect(groups[0]?.byPart?.map(({ part }) => part)).toEqual(['protocol', 'storage']);
+  expect(simulatedSystems?.rows.map(({ system }) => system)).toEqual(['raft', 'no pre-vote']);
+  expect(stdout).toMatch(/small segments +raft +tcp +small segments +kept all writes in 1 kill/u);
+}, 120_000);
+
+it('runs the pure systems in virtual time, and says why the others are missing', async () => {
+  const flags = ['--simulated', '--failover-trials', '1', '--json', 'virtual.json'];
+  const { code, stdout } = await bench('compare', '--config', configPath('virtual-time'), ...flags);
+  expect(code).toBe(1);
+  const { rows, leftOut } = JSON.parse(read('virtual.json')) as SimulatedSystems;
+  // Three members exchange a request, a response and a commit notice with each follower, in one round trip.
+  expect(rows.map(({ system, latencyMs, messages, syncs }) => [system, latencyMs, Math.round(messages), syncs])).toEqual([
+    ['raft', 2, 6, 3],
+    ['no pre-vote', 2, 6, 3],
+    ['own protocol', 2, 4, 3],
+  ]);
+  // Without pre-votes, followers wait for their election timeout.
+  expect(rows.map(({ killedPausesMs: [pauseMs = NaN] }) => pauseMs > 900)).toEqual([false, true, false]);
+  expect(leftOut.map(({ what, fault }) => fault?.kind ?? what)).toEqual([
+    'system own storage',
+    'system own transport',
+    'system volatile',
+    'workload lock',
+    'threw',
+    'hung',
+  ]);
+  expect(stdout).toMatch(/^FAULTS\n\n\* The system “throws” threw an error\. In virtual time, .*injected/u);
+  expect(stdout).toMatch(/Left out: the system own storage\. Its storage may do real I\/O/u);
+  expect(await bench('report', '--simulated', 'virtual.json')).toMatchObject({ code: 0, stdout });
+}, 120_000);
+
+it.each([
+  ['throw new Error("broken");', 65, /^E_CONFIG: \S+ cannot be imported: Error: broken \(\S+\.mjs:1\)/u],
+  ['\nexport default {,};', 65, /^E_CONFIG: .*SyntaxError.*\(line 2\)/u],
+  ['setInterval(() => {}, 1000); await new Promise(() => {});', 65, /^E_CONFIG: .*did not finish within 2 s/u],
+  ['setInterval(() => {}, 1000); export const systems = {};', 65, /^E_CONFIG: .*the default export is missing/u],
+  ['export default { systems: { raft: {} } };', 64, /^E_FLAG_CONFLICT: --protocols has no effect/u],
+])(
+  'refuses the config %j',
+  async (text, exit, error) => {
+    writeFileSync(join(directory, 'wrong.mjs'), text);
+    const timeout = text.includes('await') ? '2' : '60';
+    const { code, stderr } = await bench('compare', '--config', 'wrong.mjs', '--protocols', 'zab', '--hang-timeout', timeout);
+    expect(stderr).toMatch(error);
+    expect(code).toBe(exit);
+  },
+  60_000,
+);
