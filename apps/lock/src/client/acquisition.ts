@@ -4,7 +4,7 @@ import { ClientLock } from './held-lock.ts';
 import { LockClientError } from './lock-client-error.ts';
 import type { QueueTicket, LocalQueues } from './local-queues.ts';
 import { responseTimeoutMs, pathOf, type ResourceKind } from './api-path.ts';
-import { linked, maxTimerMs } from './timers.ts';
+import { keepProcessAlive, linked, maxTimerMs } from './timers.ts';
 import type { SessionManager } from './session-manager.ts';
 import type { TaskSet } from './task-set.ts';
 
@@ -45,6 +45,7 @@ export async function acquireLock(parts: AcquireDependencies, wanted: AcquireReq
     scope.abort(new LockClientError('E_TIMEOUT', text, 'unknown'));
   };
   const timer = wanted.timeoutMs === Infinity ? undefined : setTimeout(onTimeout, Math.min(wanted.timeoutMs, maxTimerMs));
+  const allowExit = keepProcessAlive();
   try {
     scope.signal.throwIfAborted();
     return await enter(parts, wanted, scope.signal);
@@ -55,6 +56,7 @@ export async function acquireLock(parts: AcquireDependencies, wanted: AcquireReq
     });
   } finally {
     clearTimeout(timer);
+    allowExit();
     scope.unlink();
   }
 }

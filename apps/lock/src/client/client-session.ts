@@ -1,7 +1,7 @@
 import type { EndpointCaller } from './endpoint-caller.ts';
 import { LockClientError } from './lock-client-error.ts';
 import type { LockClientEvent } from './options.ts';
-import { maxTimerMs, monotonicMs, sleep } from './timers.ts';
+import { maxTimerMs, monotonicMs, setBackgroundTimeout, sleep } from './timers.ts';
 
 /** What a {@link ClientSession} is created from. */
 export interface SessionSetup {
@@ -89,7 +89,7 @@ export class ClientSession {
     const { caller, ttlMs, signal } = this;
     let sentMs = this.acknowledgedMs;
     while (this.check()) {
-      await sleep(sentMs + ttlMs / 3 - monotonicMs(), signal);
+      await sleep(sentMs + ttlMs / 3 - monotonicMs(), signal, { background: true });
       if (!this.check()) return;
       sentMs = monotonicMs();
       try {
@@ -99,6 +99,7 @@ export class ClientSession {
           signal,
           attemptMs: Math.max(ttlMs / 4, minAttemptMs),
           untilMs: () => this.deadlineMs,
+          background: true,
         });
         this.takeKey(answer.body['sessionKey']);
         if (this.check()) this.renew((sentMs = answer.sentMs));
@@ -146,7 +147,7 @@ export class ClientSession {
   private arm(): void {
     clearTimeout(this.timer);
     const atMs = this.inJeopardy ? this.deadlineMs : this.acknowledgedMs + this.ttlMs / 2;
-    this.timer = setTimeout(this.due, Math.min(Math.max(atMs - monotonicMs(), 0), maxTimerMs));
+    this.timer = setBackgroundTimeout(this.due, Math.min(Math.max(atMs - monotonicMs(), 0), maxTimerMs));
   }
 
   private readonly due = (): void => {

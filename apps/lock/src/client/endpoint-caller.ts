@@ -12,6 +12,8 @@ export interface CallPlan {
   readonly attemptMs: number;
   /** Returns the deadline after which no new attempt starts. It is a function because session renewals extend the deadline. */
   readonly untilMs: () => number;
+  /** If true, the process may end between two attempts. Default false. */
+  readonly background?: boolean;
 }
 
 /** The response to a call. */
@@ -69,7 +71,7 @@ export class EndpointCaller {
     for (let attempt = 0; ; attempt++) {
       if (attempt > 0 && attempt % this.endpoints.length === 0) {
         const backoffMs = Math.min(maxBackoffMs, initialBackoffMs * 2 ** (attempt / this.endpoints.length));
-        await sleep(backoffMs * (0.5 + Math.random() / 2), plan.signal);
+        await sleep(backoffMs * (0.5 + Math.random() / 2), plan.signal, plan);
       }
       plan.signal.throwIfAborted();
       if (attempt > 0 && monotonicMs() >= plan.untilMs()) throw this.unavailableError(last, unknown);

@@ -3,7 +3,7 @@ import { responseTimeoutMs, pathOf, type ResourceKind } from './api-path.ts';
 import type { EndpointCaller } from './endpoint-caller.ts';
 import { LockClientError } from './lock-client-error.ts';
 import type { QueueTicket } from './local-queues.ts';
-import { monotonicMs, onAbort } from './timers.ts';
+import { keepProcessAlive, monotonicMs, onAbort } from './timers.ts';
 
 /** A lock that this client holds, or has held. */
 export interface HeldLock {
@@ -51,6 +51,7 @@ export class ClientLock implements HeldLock {
   readonly signal: AbortSignal;
   private readonly parts: ClientLockParts;
   private readonly controller = new AbortController();
+  private readonly allowExit = keepProcessAlive();
   private readonly forget: () => void;
   private released: Promise<boolean> | undefined;
 
@@ -121,6 +122,7 @@ export class ClientLock implements HeldLock {
 
   private leave(): void {
     this.forget();
+    this.allowExit();
     this.parts.ticket?.leave();
   }
 }

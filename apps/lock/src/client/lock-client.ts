@@ -32,7 +32,10 @@ export interface TokenCheck {
   readonly newest: number;
 }
 
-/** A client of the lock service. All of its locks share one session, which the first acquire opens. */
+/**
+ * A client of the lock service. All of its locks share one session, which the first acquire opens. The client keeps the process
+ * alive only while it holds a lock or a call is pending.
+ */
 export interface LockClient {
   /**
    * Waits for a lock and resolves once it is held. If the session expires during the wait, the client continues in a new one.

@@ -83,6 +83,8 @@ export class SessionManager {
         signal: this.signal,
         attemptMs: Math.min(ttlMs, openTimeoutMs),
         untilMs: () => Infinity,
+        // The acquires that wait for the session keep the process alive, and all of them may give up.
+        background: true,
       });
       const session = new ClientSession({
         caller: this.caller,

@@ -25,8 +25,27 @@ export function onAbort(signal: AbortSignal, run: () => void): () => void {
   return () => void all.delete(run);
 }
 
-/** Resolves after a time, or as soon as the signal fires. Never rejects. */
-export function sleep(ms: number, signal: AbortSignal): Promise<void> {
+/** Like `setTimeout`, but the timer does not keep the process alive. */
+export function setBackgroundTimeout(run: () => void, ms: number): ReturnType<typeof setTimeout> {
+  const timer = setTimeout(run, ms);
+  // Timers are objects in Node and Bun, and numbers in browsers and Deno.
+  if (typeof timer === 'object') timer.unref();
+  else (globalThis as { readonly Deno?: { unrefTimer(id: number): void } }).Deno?.unrefTimer(timer);
+  return timer;
+}
+
+/** Keeps the process alive until the returned function is called. */
+export function keepProcessAlive(): () => void {
+  const timer = setInterval(() => undefined, maxTimerMs);
+  return () => clearInterval(timer);
+}
+
+/** Resolves after a time, or as soon as the signal fires. Never rejects. In the `background`, it does not keep the process alive. */
+export function sleep(
+  ms: number,
+  signal: AbortSignal,
+  { background = false }: { readonly background?: boolean } = {},
+): Promise<void> {
   return new Promise((resolve) => {
     if (signal.aborted || ms <= 0) {
       resolve();
@@ -37,7 +56,7 @@ export function sleep(ms: number, signal: AbortSignal): Promise<void> {
       forget();
       resolve();
     };
-    const timer = setTimeout(end, Math.min(ms, maxTimerMs));
+    const timer = (background ? setBackgroundTimeout : setTimeout)(end, Math.min(ms, maxTimerMs));
     const forget = onAbort(signal, end);
   });
 }
