@@ -1,3 +1,4 @@
+import { recognizeCopies } from './error-brand.ts';
 import type { MemberId } from './identifiers.ts';
 
 /**
@@ -48,21 +49,24 @@ export type ConsensusErrorCode = (typeof consensusErrorCodes)[number];
 export type Outcome = 'not-applied' | 'unknown';
 
 /**
- * The error that commands, reads and membership changes fail with. Check its `code` instead of using `instanceof`, because a
- * process may load two copies of this package.
+ * The error that commands, reads and membership changes fail with. `instanceof` also accepts the errors of another copy of this
+ * package, whose `code` may be one that a newer version has added.
  *
  * @example
  * ```ts
  * try {
  *   await member.execute(command);
  * } catch (error) {
- *   const { code, outcome } = error as ConsensusError;
- *   if (code === 'E_OVERLOADED' && outcome === 'not-applied') retryLater(command);
+ *   if (error instanceof ConsensusError && error.outcome === 'not-applied') retryLater(command);
  *   else throw error;
  * }
  * ```
  */
 export class ConsensusError extends Error {
+  static {
+    recognizeCopies(this, '@quorate/interface.ConsensusError');
+  }
+
   override readonly name = 'ConsensusError';
   /** What went wrong. The message begins with this code. */
   readonly code: ConsensusErrorCode;

@@ -1,8 +1,14 @@
+import { recognizeCopies } from '../error-brand.ts';
+
 /**
  * Thrown when an assertion fails, which always means a bug. It stops the member with exit code 70; no code catches it and
  * continues.
  */
 export class InvariantViolation extends Error {
+  static {
+    recognizeCopies(this, '@quorate/interface.InvariantViolation');
+  }
+
   override readonly name = 'InvariantViolation';
 }
 

@@ -2,6 +2,8 @@ import { isFailure } from '@quorate/interface';
 import type { ExitCode, Failure } from '@quorate/interface';
 import type { Problem } from '../cli/problem.ts';
 
+const brand = Symbol.for('@quorate/server.CommandError');
+
 /** An error that ends a subcommand with a message for the user and an exit code. */
 export class CommandError extends Error {
   /** The error code, such as `E_BACKUP_DAMAGED`. */
@@ -12,7 +14,13 @@ export class CommandError extends Error {
     super(`${code}: ${text}`);
     this.code = code;
     this.exit = exit;
+    Object.defineProperty(this, brand, { value: true });
   }
+}
+
+/** True for a {@link CommandError} of any copy of this package: a service may depend on another version than the program that runs it. */
+export function isCommandError(error: Error): error is CommandError {
+  return brand in error;
 }
 
 /** Returns `result`, or throws a {@link CommandError} if it is a failure. */

@@ -1,7 +1,7 @@
 import { flagHelp } from '../cli/flag-help.ts';
 import type { FlagDefinition } from '../cli/flag-table.ts';
 import { findSubcommand, versionLine } from '../cli/subcommands.ts';
-import { CommandError, fileError } from './command-error.ts';
+import { CommandError, fileError, isCommandError } from './command-error.ts';
 
 /** A subcommand that a service's program runs instead of a member: `PROGRAM NAME PATH [flags]`. */
 export interface OfflineCommand {
@@ -71,6 +71,6 @@ async function runCommand(name: string, command: OfflineCommand, argv: readonly 
 }
 
 function explained(error: Error): CommandError {
-  if (error instanceof CommandError) return error;
+  if (isCommandError(error)) return error;
   return fileError(error) ?? new CommandError('E_INTERNAL', error.stack ?? error.message, 70);
 }
