@@ -50,6 +50,7 @@ catalog:
   turbo: 2.11.11
   typedoc: 0.28.20
   typescript: 7.0.2
+  verdaccio: 6.8.0
   vite: 8.3.8
   vitest: 4.1.12
   yaml: 2.9.1

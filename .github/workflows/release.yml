@@ -1,4 +1,4 @@
-# Changesets that wait on `main` become a pull request with the next version and the changelogs. Merging it publishes.
+# Changesets that wait on `main` become a pull request with the next versions and the changelogs. Merging it publishes those packages.
 # The order of a release, and what the first version of a new name needs, is in .changeset/README.md.
 name: Release
 on:
@@ -34,4 +34,3 @@ jobs:
           title: 'Release'
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
-          NPM_CONFIG_PROVENANCE: 'true'

@@ -1,11 +1,12 @@
 import { join } from 'node:path';
-import { inParallel } from './child.mjs';
 import { installConsumers, tryConsumers } from './consumers.mjs';
+import { inspectTarball } from './inspect-tarball.mjs';
 import { tryGitUrl, tryOnePackage } from './one-package.mjs';
-import { publicPackages } from './public-packages.mjs';
+import { publicPackages, readManifest } from './public-packages.mjs';
+import { trySmallMember } from './small-member.mjs';
 import { stageRelease } from './stage.mjs';
-import { inspectTarball, packAll, tarballOf } from './tarballs.mjs';
-import { checkVersions } from './versions.mjs';
+import { packAll, packBundle, tarballOf } from './tarballs.mjs';
+import { tryTwoReleases } from './two-releases.mjs';
 
 /**
  * Runs all checks before a release, for the public packages of a tree. `directory` is an empty folder outside the tree.
@@ -15,11 +16,16 @@ import { checkVersions } from './versions.mjs';
  * @returns {Promise<{ title: string, problems: readonly string[], files?: readonly string[], note?: string | undefined }[]>}
  */
 export async function checkRelease(root, directory) {
+  // The checks of Quorate's own packages need its root, which is the bundle.
+  const hasBundle = readManifest(root).private !== true;
   // These run in parallel, because they are independent and most of their steps use one core.
-  return (await Promise.all([checkTarballs(root, directory), tryGitUrl(root, join(directory, 'git URL'))])).flat();
+  const parts = [checkTarballs(root, directory, hasBundle), hasBundle ? tryGitUrl(root, join(directory, 'git URL')) : []];
+  return (await Promise.all(parts))
+    .flat()
+    .map(({ problem, ...result }) => ({ problems: problem === undefined ? [] : [problem], ...result }));
 }
 
-async function checkTarballs(root, directory) {
+async function checkTarballs(root, directory, hasBundle) {
   const stage = join(directory, 'stage');
   const tarballs = join(directory, 'tarballs');
   const packages = publicPackages(root);
@@ -29,23 +35,22 @@ async function checkTarballs(root, directory) {
     const started = performance.now();
     const problem = await work;
     const note = `${((performance.now() - started) / 1000).toFixed(1)} s`;
-    results.push({ title, note, problems: problem === undefined ? [] : [problem] });
+    results.push({ title, note, problem });
     return problem === undefined;
   };
-  results.push({ title: 'versions move together', ...(await checkVersions(root, join(directory, 'versions'))) });
   if (!(await step('builds from an empty dist', stageRelease(root, stage)))) return results;
   if (!(await step(`packs ${packages.length} packages`, packAll(stage, tarballs)))) return results;
-  const inspected = await inParallel(packages, 2, async ({ folder, manifest }) => {
-    const { packed, problems } = await inspectTarball(stage, folder, manifest, tarballOf(tarballs, manifest));
-    return { title: `${manifest.name} ${manifest.version}`, note: `${packed.length} files`, files: packed, problems };
-  });
-  results.push(...inspected);
-  const consumers = join(directory, 'consumers');
-  const installed = installConsumers({ stage, tarballs, directory: consumers, packages });
-  if (!(await step('installs into empty consumers', installed))) return results;
-  const tried = await tryConsumers({ root, stage, directory: consumers, packages });
-  for (const { title, problem, note } of tried) results.push({ title, note, problems: problem === undefined ? [] : [problem] });
-  const one = await tryOnePackage({ stage, tarballs, directory: join(directory, 'npm') });
-  for (const { title, problem } of one) results.push({ title, problems: problem === undefined ? [] : [problem] });
-  return results;
+  if (hasBundle && !(await step('packs the bundle', packBundle(stage, tarballs)))) return results;
+  for (const { folder, manifest } of packages) {
+    const { packed, problems } = await inspectTarball(stage, folder, tarballOf(tarballs, manifest));
+    results.push({ title: `${manifest.name} ${manifest.version}`, note: `${packed.length} files`, files: packed, problems });
+  }
+  const within = (name) => ({ root, stage, tarballs, packages, directory: join(directory, name) });
+  const useAll = async () => {
+    const installed = await step('installs into empty consumers', installConsumers(within('consumers')));
+    const tried = installed ? await tryConsumers(within('consumers')) : [];
+    return hasBundle ? [...tried, ...(await tryOnePackage(within('npm'))), ...(await trySmallMember(within('member')))] : tried;
+  };
+  const used = await Promise.all([useAll(), hasBundle ? tryTwoReleases(within('registry')) : []]);
+  return [...results, ...used.flat()];
 }

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { inParallel, runChild } from './child.mjs';
 import { loadWithImport, loadWithRequire, typeScriptSettings, typesOfAll, typesOfAllFromCommonJs } from './consumer-programs.mjs';
 import { firstExample } from './first-example.mjs';
-import { entriesOf } from './public-packages.mjs';
+import { entriesOf, writeJson } from './public-packages.mjs';
 import { tarballOf } from './tarballs.mjs';
 import { installed, thirdParties } from './third-party.mjs';
 
@@ -98,8 +98,4 @@ function readExample(stage, folder) {
 
 function nameOf(folder) {
   return `example-${folder.replaceAll('/', '-')}`;
-}
-
-function writeJson(file, value) {
-  writeFileSync(file, `${JSON.stringify(value, undefined, 2)}\n`);
 }

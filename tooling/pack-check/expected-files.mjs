@@ -1,13 +1,10 @@
 /**
- * The exact list of files in a package's tarball: each source file with the compiler's four outputs, the other files in the manifest, and
+ * The exact list of files in a package's tarball: the JavaScript and the declarations of each source, the other files in the manifest, and
  * the three files that every package contains.
  */
 export function expectedFiles(sources, others) {
   const files = new Set(['package.json', 'README.md', 'LICENSE', ...others]);
-  for (const source of sources) {
-    files.add(`src/${source}`);
-    for (const output of outputsOf(source)) files.add(`dist/${output}`);
-  }
+  for (const source of sources) for (const output of outputsOf(source)) files.add(`dist/${output}`);
   return [...files].toSorted(byName);
 }
 
@@ -21,7 +18,7 @@ export function compareFiles(packed, expected) {
 function outputsOf(source) {
   if (!source.endsWith('.ts') || source.endsWith('.d.ts')) return [];
   const stem = source.slice(0, -3);
-  return [`${stem}.js`, `${stem}.js.map`, `${stem}.d.ts`, `${stem}.d.ts.map`];
+  return [`${stem}.js`, `${stem}.d.ts`];
 }
 
 /** Compares texts by their code units, so that the order does not depend on the machine's language. */

@@ -1,14 +1,16 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
-import { assemble, exportsOf } from '@quorate/setup/one-package.mjs';
+import { exportsOf } from '@quorate/setup/one-package.mjs';
 import { runChild } from './child.mjs';
-import { publicPackages } from './public-packages.mjs';
+import { linkProblems } from './inspect-tarball.mjs';
+import { publicPackages, readManifest } from './public-packages.mjs';
 import { tarballOf } from './tarballs.mjs';
 
 /** An installation from a git URL fetches the tools and builds all packages. */
 const limitMs = 600_000;
+const version = ['quorate-kv', '--', '--version'];
 /** A short measurement of one protocol. It starts real members and clients from the place where npm installed them. */
 const measure = ['compare', '--protocols=raft', '--transports=tcp', '--storages=file', '--workloads=put', '--loops=closed'];
 const briefly = ['--repeats=1', '--seconds=1', '--warm-up=1', '--failover-trials=0', '--detector-seconds=0'];
@@ -20,33 +22,29 @@ const briefly = ['--repeats=1', '--seconds=1', '--warm-up=1', '--failover-trials
  * @returns {Promise<{ title: string, problem: string | undefined }[]>}
  */
 export async function tryOnePackage({ stage, tarballs, directory }) {
-  const manifest = JSON.parse(readFileSync(join(stage, 'package.json'), 'utf8'));
-  if (manifest.private === true) return [];
+  const manifest = readManifest(stage);
   const folders = publicPackages(stage).map(({ folder }) => folder);
-  assemble(stage, folders);
-  const results = [
+  const tarball = tarballOf(tarballs, manifest);
+  const commands = [version, ['quorate-bench', '--', ...measure, ...briefly]];
+  return [
     { title: `${manifest.name} exports every package`, problem: exportsProblem(manifest, exportsOf(stage, folders)) },
+    { title: `${manifest.name} has no broken links`, problem: linkProblems(tarball).join('\n') || undefined },
+    { title: `${manifest.name} from its tarball, with npm alone`, problem: await tryInstalled(directory, tarball, commands) },
   ];
-  const packed = await npm(['pack', '--ignore-scripts', '--pack-destination', tarballs], stage);
-  results.push({ title: `packs ${manifest.name}`, problem: packed.problem });
-  if (packed.problem !== undefined) return results;
-  const problem = await tryInstalled(directory, tarballOf(tarballs, manifest));
-  return [...results, { title: `${manifest.name} from its tarball, with npm alone`, problem }];
 }
 
 /**
- * The same from a git URL of the last commit, which npm builds itself.
+ * Installs it from a git URL of the last commit, which npm builds itself into the same files.
  *
  * @param {string} root
  * @param {string} place
- * @returns {Promise<{ title: string, problems: readonly string[] }[]>}
+ * @returns {Promise<{ title: string, problem: string | undefined }[]>}
  */
 export async function tryGitUrl(root, directory) {
-  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  if (manifest.private === true) return [];
+  const manifest = readManifest(root);
   const commit = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim();
-  const problem = await tryInstalled(directory, `git+file://${root}#${commit}`);
-  return [{ title: `${manifest.name} from its git URL, with npm alone`, problems: problem === undefined ? [] : [problem] }];
+  const problem = await tryInstalled(directory, `git+file://${root}#${commit}`, [version, ['quorate-bench', '--', '--version']]);
+  return [{ title: `${manifest.name} from its git URL, with npm alone`, problem }];
 }
 
 function exportsProblem({ exports }, expected) {
@@ -54,13 +52,12 @@ function exportsProblem({ exports }, expected) {
   return `write this into the package.json of the root:\n"exports": ${JSON.stringify(expected, undefined, 2)}`;
 }
 
-async function tryInstalled(cwd, source) {
+async function tryInstalled(cwd, source, commands) {
   mkdirSync(cwd, { recursive: true });
   writeFileSync(join(cwd, 'package.json'), '{ "private": true }\n');
   for (const args of [
     ['install', '--no-audit', '--no-fund', source],
-    ['exec', '--offline', 'quorate-kv', '--', '--version'],
-    ['exec', '--offline', 'quorate-bench', '--', ...measure, ...briefly],
+    ...commands.map((command) => ['exec', '--offline', ...command]),
   ]) {
     const { problem } = await npm(args, cwd);
     if (problem !== undefined) return problem;

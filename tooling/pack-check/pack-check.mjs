@@ -1,7 +1,7 @@
 // npm run release:dry: builds, packs, inspects, installs and uses the packages of a release. Publishes nothing.
 //   --list     the files of every tarball
 //   --keep     leaves the stage and the consumers where they are, and says where
-import { cpSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import process from 'node:process';
@@ -17,6 +17,7 @@ Object.assign(process.env, await environmentWithPnpm(readJson('package.json').pa
 const keep = process.argv.includes('--keep');
 // Node resolves symbolic links, so the real path is needed.
 const directory = mkdtempSync(join(realpathSync(tmpdir()), 'quorate-release-'));
+for (const name of ['tarballs', 'failed-tarballs']) rmSync(join(root, '.cache', name), { recursive: true, force: true });
 try {
   const generate = ['exec', 'turbo', 'run', 'generate', '--output-logs=errors-only'];
   const { problem } = await runChild('pnpm', generate, { cwd: root, limitMs: 120_000 });
@@ -30,8 +31,9 @@ try {
   }
   process.stdout.write(failed === 0 ? `${results.length} checks: ready to publish\n` : `${failed} of ${results.length} failed\n`);
   process.exitCode = failed > 0 ? 1 : 0;
-  rmSync(join(root, '.cache', 'tarballs'), { recursive: true, force: true });
-  cpSync(join(directory, 'tarballs'), join(root, '.cache', 'tarballs'), { recursive: true });
+  // release:publish takes what is in .cache/tarballs, so tarballs that failed go elsewhere.
+  const kept = join(root, '.cache', failed === 0 ? 'tarballs' : 'failed-tarballs');
+  if (existsSync(join(directory, 'tarballs'))) cpSync(join(directory, 'tarballs'), kept, { recursive: true });
 } finally {
   if (keep) process.stdout.write(`kept: ${directory}\n`);
   else rmSync(directory, { recursive: true, force: true });

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { byName } from './expected-files.mjs';
 
@@ -19,8 +19,7 @@ export function workspacePackages(root) {
     for (const name of readdirSync(join(root, area)).toSorted(byName)) {
       const folder = `${area}/${name}`;
       if (!existsSync(join(root, folder, 'package.json'))) continue;
-      const manifest = JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8'));
-      found.push({ folder, manifest });
+      found.push({ folder, manifest: readManifest(join(root, folder)) });
     }
   }
   return found;
@@ -41,4 +40,14 @@ export function filesBelow(folder) {
       .slice(folder.length + 1)
       .replaceAll('\\', '/'),
   );
+}
+
+/** The package.json of a folder. */
+export function readManifest(directory) {
+  return JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8'));
+}
+
+/** Writes a value as indented JSON. */
+export function writeJson(file, value) {
+  writeFileSync(file, `${JSON.stringify(value, undefined, 2)}\n`);
 }

@@ -2,7 +2,7 @@
  * Orders the packages of a release so that each comes after its dependencies. An interrupted release then leaves no package on the registry
  * that cannot be installed.
  *
- * @template {{ name: string, dependencies?: Record<string, string> }} M
+ * @template {{ name: string, dependencies?: Record<string, string>, optionalDependencies?: Record<string, string> }} M
  * @param {readonly M[]} manifests
  * @returns {M[]}
  */
@@ -11,7 +11,7 @@ export function publishOrder(manifests) {
   const add = (manifest, above) => {
     if (ordered.includes(manifest)) return;
     if (above.includes(manifest.name)) throw new Error(`packages depend on each other: ${[...above, manifest.name].join(' → ')}`);
-    for (const name of Object.keys(manifest.dependencies ?? {})) {
+    for (const name of Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies })) {
       const dependency = manifests.find((one) => one.name === name);
       if (dependency !== undefined) add(dependency, [...above, manifest.name]);
     }

@@ -1,62 +1,93 @@
-// npm run release:publish: puts the tarballs that "npm run release:dry" has made and checked on the registry, dependencies first, and
-// tags them. Published packages are skipped, so that an interrupted release can be continued.
-//   --dry-run     only prints its steps and does not ask the registry
+// npm run release:publish: publishes the tarballs that "npm run release:dry" has made and checked, dependencies first, and tags them
+// in git. Versions that the registry has are skipped, so that only changed packages are released, and a failed run can be repeated.
 // The tarballs are published, not the packages: changesets would pack up to ten at a time, and each packing empties a `dist` that the
 // next one's compiler reads.
-import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import process from 'node:process';
-import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { Problem, runMain } from '@quorate/setup/problem.mjs';
 import { runChild } from './child.mjs';
-import { publicPackages } from './public-packages.mjs';
+import { runChangesets, waitingChangesets } from './next-versions.mjs';
+import { provenanceFlags } from './provenance.mjs';
+import { publicPackages, readManifest } from './public-packages.mjs';
 import { publishOrder } from './publish-order.mjs';
 import { tarballOf } from './tarballs.mjs';
 
-const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
+const root = process.cwd();
 const tarballs = join(root, '.cache', 'tarballs');
 const limitMs = 300_000;
-const dryRun = process.argv.includes('--dry-run');
+const scopeSetting = '@quorate:registry';
+const again = 'fix that and run the command again. It skips what is published.';
 
-process.exitCode = await publishAll();
-
-async function publishAll() {
-  const whole = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  const manifests = [...publishOrder(publicPackages(root).map(({ manifest }) => manifest)), whole];
-  const missing = manifests.filter((manifest) => !existsSync(tarballOf(tarballs, manifest)));
-  if (missing.length > 0)
-    return complain(`no tarball of ${missing[0].name} ${missing[0].version}: run "npm run release:dry" first`);
-  for (const manifest of manifests) {
-    const title = `${manifest.name}@${manifest.version}`;
-    if (dryRun) {
-      process.stdout.write(`would publish ${title}\n`);
-      continue;
-    }
-    const there = await isPublished(title);
-    if (typeof there === 'string') return complain(there);
-    if (there) {
-      process.stdout.write(`${title} is there already\n`);
-      continue;
-    }
-    const args = ['publish', tarballOf(tarballs, manifest), '--access', 'public'];
-    const { problem } = await runChild('npm', args, { cwd: tarballs, limitMs });
-    if (problem !== undefined) return complain(problem);
-    process.stdout.write(`published ${title}\n`);
-  }
-  if (dryRun) return 0;
+await runMain(async () => {
+  const options = readOptions();
+  const manifests = [...publishOrder(publicPackages(root).map(({ manifest }) => manifest)), readManifest(root)];
+  const missing = manifests.find((manifest) => !existsSync(tarballOf(tarballs, manifest)));
+  if (missing !== undefined)
+    throw new Problem(`There is no tarball of ${missing.name} ${missing.version}.`, 'run "npm run release:dry" first.');
+  if (waitingChangesets(root).length > 0)
+    print('Changesets are waiting. Only "npm run release:version" gives their packages new versions.');
+  // The bundle has no scope, but must not go to the public registry while its parts go to a private one.
+  const registry = options.registry ?? (await npmSetting(scopeSetting)) ?? (await npmSetting('registry'));
+  for (const manifest of manifests) await publishIfMissing(manifest, { ...options, registry });
+  if (options['dry-run']) return 0;
   // The workflow's action reads the lines "New tag: …" and creates a release for each.
-  const { output, problem } = await runChild('npx', ['changeset', 'tag'], { cwd: root, limitMs });
+  const { output, problem } = await runChangesets(root, 'tag');
+  if (problem !== undefined) throw new Problem(`Everything is published, but not tagged in git: ${problem}`, again);
   process.stdout.write(output);
-  return problem === undefined ? 0 : complain(problem);
+  return 0;
+});
+
+function readOptions() {
+  const usage = 'write "npm run release:publish -- [--registry URL] [--tag DIST-TAG] [--dry-run]".';
+  let values;
+  try {
+    ({ values } = parseArgs({
+      options: { registry: { type: 'string' }, tag: { type: 'string' }, 'dry-run': { type: 'boolean' } },
+    }));
+  } catch (error) {
+    throw new Problem(error.message, usage);
+  }
+  // npm ignores an invalid address with a warning, and would publish to its default registry.
+  if (values.registry !== undefined && !(/^https?:\/\//.test(values.registry) && URL.canParse(values.registry)))
+    throw new Problem(`The registry "${values.registry}" is not an http or https URL.`, usage);
+  // npm takes the flag for itself if the "--" before it is missing.
+  return { ...values, 'dry-run': values['dry-run'] === true || process.env.npm_config_dry_run === 'true' };
 }
 
-/** Returns true or false, or a text if the registry cannot be reached, because that does not mean that the package is missing. */
-async function isPublished(title) {
-  const { output, problem } = await runChild('npm', ['view', title, 'version'], { cwd: tarballs, limitMs });
+async function npmSetting(key) {
+  const { output, problem } = await runChild('npm', ['config', 'get', key], { cwd: root, limitMs });
+  if (problem !== undefined) throw new Problem(problem, again);
+  return output.trim() === 'undefined' ? undefined : output.trim();
+}
+
+async function publishIfMissing(manifest, { registry, tag, 'dry-run': dryRun }) {
+  const title = `${manifest.name}@${manifest.version}`;
+  // A scope's registry in an .npmrc takes precedence over --registry.
+  const where = [`--registry=${registry}`, `--${scopeSetting}=${registry}`];
+  if (await isPublished(title, where)) return print(`${title} is there already`);
+  if (dryRun) return print(`would publish ${title} to ${registry}`);
+  const flags = [...where, ...provenanceFlags(registry, process.env), ...(tag === undefined ? [] : [`--tag=${tag}`])];
+  // npm gets the terminal, because it may ask for a second factor.
+  const { status } = spawnSync('npm', ['publish', tarballOf(tarballs, manifest), '--loglevel=warn', ...flags], {
+    cwd: root,
+    stdio: 'inherit',
+    shell: process.platform === 'win32',
+  });
+  if (status !== 0) throw new Problem(`npm could not publish ${title} to ${registry}, for the reason above.`, again);
+  return print(`published ${title}`);
+}
+
+/** Throws if the registry gives no clear answer, because that does not mean that the version is missing. */
+async function isPublished(title, where) {
+  const { output, problem } = await runChild('npm', ['view', title, 'version', ...where], { cwd: root, limitMs });
   if (problem === undefined) return output.trim() !== '';
-  return problem.includes('E404') ? false : problem;
+  if (problem.includes('E404')) return false;
+  throw new Problem(`The registry did not say whether it has ${title}: ${problem}`, again);
 }
 
-function complain(text) {
-  process.stderr.write(`✗ ${text}\n`);
-  return 1;
+function print(line) {
+  process.stdout.write(`${line}\n`);
 }

@@ -1,10 +1,18 @@
-import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { runChild } from './child.mjs';
-import { publicPackages, workspacePackages } from './public-packages.mjs';
+import { publicPackages, workspacePackages, writeJson } from './public-packages.mjs';
 
-const rootFiles = ['package.json', 'pnpm-workspace.yaml', 'tsconfig.base.json', 'LICENSE', 'README.md'];
+const rootFiles = [
+  'package.json',
+  'pnpm-workspace.yaml',
+  'tsconfig.base.json',
+  'LICENSE',
+  'README.md',
+  'CHANGELOG.md',
+  '.changeset',
+];
 /** Folders that are not copied to the staging directory: builds, installed packages, caches and tests. */
 const leftOut = new Set(['dist', 'node_modules', 'test', 'bench', '.turbo', '.cache']);
 
@@ -17,7 +25,9 @@ const leftOut = new Set(['dist', 'node_modules', 'test', 'bench', '.turbo', '.ca
  */
 export async function stageRelease(root, stage) {
   mkdirSync(stage, { recursive: true });
-  for (const file of rootFiles) if (existsSync(join(root, file))) cpSync(join(root, file), join(stage, file));
+  for (const file of rootFiles)
+    if (existsSync(join(root, file))) cpSync(join(root, file), join(stage, file), { recursive: true });
+  withoutMaps(join(stage, 'tsconfig.base.json'));
   symlinkSync(join(root, 'node_modules'), join(stage, 'node_modules'), 'junction');
   const folders = publicPackages(root).map(({ folder }) => folder);
   // pnpm also has to know the other packages and their versions, so their manifests are copied.
@@ -33,11 +43,22 @@ export async function stageRelease(root, stage) {
     if (existsSync(modules))
       cpSync(modules, join(stage, folder, 'node_modules'), { recursive: true, verbatimSymlinks: true, filter: isNoProgram });
   }
-  const tsc = join(root, 'node_modules', 'typescript', 'bin', 'tsc');
-  const { problem } = await runChild(process.execPath, [tsc, '-b', ...folders], { cwd: stage, limitMs: 120_000 });
+  return buildStage(stage, folders);
+}
+
+/** Compiles packages of a stage. Returns the problem, if there is one. */
+export async function buildStage(stage, folders) {
+  const tsc = join(stage, 'node_modules', 'typescript', 'bin', 'tsc');
+  const { problem } = await runChild(process.execPath, [tsc, '-b', ...folders], { cwd: stage, limitMs: 300_000 });
   // The compiler's build information is useful only for this build, so it is not published.
-  for (const folder of folders) rmSync(join(stage, folder, 'dist', '.tsbuildinfo'), { force: true });
+  for (const { folder } of publicPackages(stage)) rmSync(join(stage, folder, 'dist', '.tsbuildinfo'), { force: true });
   return problem;
+}
+
+/** Source maps would point at sources that are not published. */
+function withoutMaps(file) {
+  const settings = JSON.parse(readFileSync(file, 'utf8'));
+  writeJson(file, { ...settings, compilerOptions: { ...settings.compilerOptions, sourceMap: false, declarationMap: false } });
 }
 
 function isNoProgram(path) {

@@ -55,14 +55,6 @@ const sound: Files = {
     },
   }),
   LICENSE: 'Apache-2.0\n',
-  '.changeset/config.json': JSON.stringify({
-    changelog: '@changesets/cli/changelog',
-    fixed: [['@sample/*']],
-    access: 'public',
-    baseBranch: 'main',
-    privatePackages: false,
-  }),
-  '.changeset/change.md': "---\n'@sample/low': minor\n---\n\nTwo.\n",
   'packages/low/package.json': manifest('low'),
   'packages/low/README.md': readme("import { two } from '@sample/low';\nif (two !== 2) throw new Error('not two');"),
   'packages/low/tsconfig.json': settings(),
@@ -89,8 +81,7 @@ async function problemsOf(changes: Files): Promise<readonly string[]> {
     writeFileSync(join(root, path), text);
   }
   mkdirSync(join(root, 'node_modules'));
-  for (const name of ['typescript', '@changesets'])
-    symlinkSync(join(repository, 'node_modules', name), join(root, 'node_modules', name));
+  symlinkSync(join(repository, 'node_modules', 'typescript'), join(root, 'node_modules', 'typescript'));
   mkdirSync(join(root, 'packages/high/node_modules/@sample'), { recursive: true });
   symlinkSync('../../../low', join(root, 'packages/high/node_modules/@sample/low'));
   const results = await checkRelease(root, join(directory, 'work'));
@@ -121,7 +112,7 @@ describe('a release', { timeout: limitMs }, () => {
         files: ['bin', 'src', 'dist/index.*'],
         bin: { tool: './bin/tool.mjs' },
       }),
-      'apps/tool/README.md': '# A\n\n## Example\n\nNone.\n',
+      'apps/tool/README.md': '# A\n\n## Example\n\nNone, but see [low](../../packages/low).\n',
       'apps/tool/tsconfig.json': settings(),
       'apps/tool/src/index.ts': "export { three } from './three.ts';\n",
       'apps/tool/src/three.ts': 'export const three: number = 3;\n',
@@ -130,6 +121,7 @@ describe('a release', { timeout: limitMs }, () => {
     });
     const text = problems.join('\n');
     expect(text).toContain('@sample/tool 1.2.3: expected, but not packed: dist/three.js');
+    expect(text).toContain('@sample/tool 1.2.3: README.md links to ../../packages/low, which is not packed');
     expect(text).toContain('pkg.exports["."].types is ./dist/indx.d.ts but the file does not exist');
     expect(text).toMatch(/^@sample\/tool 1.2.3: attw: .*FallbackCondition/m);
     expect(text).toMatch(/^TypeScript consumer: [^]*Cannot find name 'Box'/m);

@@ -19,3 +19,7 @@ test('what a package depends on goes before it', () => {
 test('a circle is told', () => {
   expect(() => names([one('a', 'b'), one('b', 'a')])).toThrow('a → b → a');
 });
+
+test('an optional dependency goes first too', () => {
+  expect(names([{ name: 'server', optionalDependencies: { zeromq: '^1.0.0' } }, one('zeromq')])).toEqual(['zeromq', 'server']);
+});

@@ -1,34 +1,42 @@
 import { expect, test } from 'vitest';
-import { compareVersions } from '../versions.mjs';
+import { bundleVersion } from '../next-versions.mjs';
+import { versionProblems } from '../version-problems.mjs';
 
 const one = (folder: string, version: string, more: object = {}) => ({
   folder,
   manifest: { name: `@s/${folder}`, version, ...more },
 });
-const hidden = (folder: string, version: string) => one(folder, version, { private: true });
+const before = [one('a', '0.0.0'), one('b', '0.3.0'), one('c', '0.0.0', { private: true })];
 const changelog = () => '# A\n\n## 0.1.0\n\n### Minor Changes\n';
 
-test('all public packages move to one version, and nothing else moves', () => {
-  const before = [
-    one('a', '0.0.0'),
-    one('b', '0.0.0', { dependencies: { '@s/a': 'workspace:^', other: '^1.0.0' } }),
-    hidden('c', '0.0.0'),
-  ];
-  const after = [
-    one('a', '0.1.0'),
-    one('b', '0.1.0', { dependencies: { '@s/a': 'workspace:^', other: '^1.0.0' } }),
-    hidden('c', '0.0.0'),
-  ];
-  expect(compareVersions(before, after, changelog)).toEqual({ problems: [], version: '0.1.0' });
+test('a package gets a version without the others', () => {
+  const after = [one('a', '0.1.0'), one('b', '0.3.0', { dependencies: { '@s/a': 'workspace:^', other: '^1.0.0' } })];
+  expect(versionProblems(before, after, changelog)).toEqual([]);
 });
 
 test.each([
-  ['b stays at 0.0.0', [one('a', '0.1.0'), one('b', '0.0.0')]],
-  ['b gets 0.2.0, others get 0.1.0', [one('a', '0.1.0'), one('b', '0.2.0')]],
-  ['CHANGELOG.md says nothing about 0.2.0', [one('a', '0.2.0'), one('b', '0.2.0')]],
-  ['asks for @s/a ^0.1.0', [one('a', '0.1.0'), one('b', '0.1.0', { dependencies: { '@s/a': '^0.1.0' } })]],
-  ['c is private', [one('a', '0.1.0'), one('b', '0.1.0'), hidden('c', '0.0.1')]],
+  ['a would be released as 0.0.0', [one('a', '0.0.0')]],
+  ['CHANGELOG.md says nothing about 0.2.0', [one('a', '0.2.0')]],
+  ['asks for @s/a ^0.1.0', [one('a', '0.1.0'), one('b', '0.3.0', { dependencies: { '@s/a': '^0.1.0' } })]],
+  ['c is private', [one('c', '0.0.1', { private: true })]],
 ])('tells that %s', (words, after) => {
-  const before = [one('a', '0.0.0'), one('b', '0.0.0'), hidden('c', '0.0.0')];
-  expect(compareVersions(before, after, changelog).problems.join('\n')).toContain(words);
+  expect(versionProblems(before, after, changelog).join('\n')).toContain(words);
+});
+
+test.each([
+  ['0.0.0', '0.0.0', '0.1.0', '0.1.0'],
+  ['0.4.2', '0.1.0', '0.1.1', '0.4.3'],
+  ['0.4.2', '0.1.5', '0.2.0', '0.5.0'],
+  ['0.4.2', '1.1.0', '1.2.0', '0.4.3'],
+  ['0.4.2', '1.1.0', '2.0.0', '0.5.0'],
+  ['1.4.2', '1.1.0', '1.1.1', '1.4.3'],
+  ['1.4.2', '1.1.0', '1.2.0', '1.5.0'],
+  ['1.4.2', '0.1.0', '0.2.0', '2.0.0'],
+])('the bundle %s, with a package that goes from %s to %s, becomes %s', (version, from, to, expected) => {
+  expect(
+    bundleVersion(version, [
+      { from: '0.7.0', to: '0.7.1' },
+      { from, to },
+    ]),
+  ).toBe(expected);
 });

@@ -23,7 +23,7 @@ export const checks = [
   {
     name: 'pack-check',
     script: 'tooling/pack-check/pack-check.mjs',
-    next: 'look at the tarballs in .cache/tarballs; "npm run check -- pack-check" packs them again',
+    next: 'look at the tarballs in .cache/failed-tarballs; "npm run check -- pack-check" packs them again',
   },
 ];
 

@@ -18,17 +18,15 @@ export function packageShape(files: readonly SourceFile[]): readonly Finding[] {
 }
 
 /**
- * Checks that all public packages have the same version and private ones 0.0.0, and that dependencies are given as `workspace:^` or
+ * Checks that private packages have the version 0.0.0, and that dependencies are given as `workspace:^` or
  * `catalog:`.
  */
 export function packageVersions(files: readonly SourceFile[]): readonly Finding[] {
-  const version = publicPackages(files)[0]?.manifest.version;
   const findings: Finding[] = [];
   for (const { file, manifest } of workspacePackages(files)) {
     const report = (message: string): void => void findings.push({ path: file.path, line: 1, message });
-    const expected = manifest.private === true ? '0.0.0' : version;
-    if (manifest.version !== expected)
-      report(`version ${manifest.version}: write ${expected}; the public packages move together`);
+    if (manifest.private === true && manifest.version !== '0.0.0')
+      report(`version ${manifest.version}: write 0.0.0; a private package is never released`);
     if (manifest.peerDependencies !== undefined)
       report('peerDependencies: use dependencies; below 1.0 a peer turns every minor into a major');
     for (const [name, range] of Object.entries({ ...manifest.dependencies, ...manifest.devDependencies })) {
@@ -89,8 +87,8 @@ function published({ folder, manifest }: WorkspacePackage, files: readonly Sourc
   const expected = ['dist', 'src', ...['bin', 'page', 'proto'].filter(has)];
   if ((manifest.files ?? []).toSorted().join() !== expected.toSorted().join())
     wrong.push(`files: write ${JSON.stringify(expected)}`);
-  if (manifest.publishConfig?.['access'] !== 'public' || manifest.publishConfig['provenance'] !== true) {
-    wrong.push('publishConfig: write { "access": "public", "provenance": true }');
+  if (JSON.stringify(manifest.publishConfig) !== '{"access":"public"}') {
+    wrong.push('publishConfig: write { "access": "public" }; release:publish chooses registry and provenance');
   }
   const name = manifest.name.replace('@quorate/', 'quorate-');
   const bin = JSON.stringify(manifest.bin ?? {});

@@ -30,7 +30,7 @@ describe('the shape of a manifest', () => {
     ['of one X', { exports: { '.': { ...entry, default: './dist/other.js' }, './package.json': './package.json' } }],
     ['main', { main: './dist/index.js' }],
     ['files', { files: ['dist'] }],
-    ['publishConfig', { publishConfig: { access: 'public' } }],
+    ['publishConfig', { publishConfig: { access: 'public', provenance: true } }],
     ['scripts.prepack', { scripts: { build: 'tsc -b' } }],
   ])('refuses a wrong %s', (word, changes) => {
     expect(complaints(packageShape, licence, manifest('packages/raft', changes)).join()).toContain(word);
@@ -48,12 +48,18 @@ describe('the shape of a manifest', () => {
 });
 
 test.each([
-  [{ version: '0.2.0' }, 'move together'],
+  [{ version: '0.2.0', private: true }, 'never released'],
   [{ dependencies: { '@quorate/interface': '^0.1.0' } }, 'workspace:^'],
   [{ dependencies: { protobufjs: '8.8.1' } }, 'catalog:'],
   [{ peerDependencies: { a: '1' } }, 'peerDependencies'],
 ])('versions and ranges: refuses %o', (changes, word) => {
   expect(complaints(packageVersions, manifest('packages/interface'), manifest('packages/raft', changes)).join()).toContain(word);
+});
+
+test('each public package has its own version', () => {
+  expect(complaints(packageVersions, manifest('packages/interface'), manifest('packages/raft', { version: '0.2.0' }))).toEqual(
+    [],
+  );
 });
 
 describe('levels', () => {

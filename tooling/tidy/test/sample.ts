@@ -28,7 +28,7 @@ export function manifest(folder: string, changes: object = {}): SourceFile {
       './package.json': './package.json',
     },
     files: ['dist', 'src'],
-    publishConfig: { access: 'public', provenance: true },
+    publishConfig: { access: 'public' },
     scripts: {
       build: 'tsc -b',
       prepack: 'node ../../tooling/tidy/clean-build.mjs',

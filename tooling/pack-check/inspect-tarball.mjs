@@ -1,0 +1,46 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { publint } from 'publint';
+import { formatMessage } from 'publint/utils';
+import { typeProblems } from './declared-types.mjs';
+import { byName, compareFiles, expectedFiles } from './expected-files.mjs';
+import { brokenLinks } from './packed-links.mjs';
+import { filesBelow, readManifest } from './public-packages.mjs';
+
+/** All problems of a package's tarball, as texts: differences in its list of files, broken links, and the reports of publint and attw. */
+export async function inspectTarball(stage, folder, tarball) {
+  const expected = expectedFiles(filesBelow(join(stage, folder, 'src')), listed(join(stage, folder)));
+  const packed = filesInside(tarball);
+  const problems = [...compareFiles(packed, expected), ...linkProblems(tarball, packed)];
+  const { messages, pkg } = await publint({ pack: { tarball: new Uint8Array(readFileSync(tarball)).buffer }, strict: true });
+  for (const message of messages.filter(({ type }) => type === 'error'))
+    problems.push(`publint: ${formatMessage(message, pkg, { color: false })}`);
+  problems.push(...(await typeProblems(tarball)));
+  return { packed, problems };
+}
+
+/** The links in a tarball's documents that lead nowhere once it is installed. */
+export function linkProblems(tarball, packed = filesInside(tarball)) {
+  return packed
+    .filter((file) => /^[^/]+\.md$/.test(file))
+    .flatMap((file) => {
+      const text = execFileSync('tar', ['-xzOf', tarball, `package/${file}`], { encoding: 'utf8' });
+      return brokenLinks(text, packed).map((target) => `${file} links to ${target}, which is not packed`);
+    });
+}
+
+/** The files that npm would unpack. All names in a tarball start with `package/`. */
+function filesInside(tarball) {
+  const list = execFileSync('tar', ['-tzf', tarball], { encoding: 'utf8' }).trim().split('\n');
+  return list.map((file) => file.replace('package/', '')).toSorted(byName);
+}
+
+/** The files that the manifest lists beside the build: programs, documents and protobuf files. */
+function listed(directory) {
+  const others = readManifest(directory).files.filter((name) => name !== 'dist');
+  return others.flatMap((name) => {
+    const below = name.includes('.') ? [] : filesBelow(join(directory, name));
+    return below.length === 0 ? [name] : below.map((file) => `${name}/${file}`);
+  });
+}

@@ -1,0 +1,149 @@
+import assert from 'node:assert/strict';
+import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import process from 'node:process';
+import { fileURLToPath } from 'node:url';
+import { runChild } from './child.mjs';
+import { startRegistry } from './loopback-registry.mjs';
+import { waitingChangesets } from './next-versions.mjs';
+import { publicPackages, readManifest, workspacePackages, writeJson } from './public-packages.mjs';
+import { publishOrder } from './publish-order.mjs';
+import { buildStage } from './stage.mjs';
+import { packAll, packBundle, tarballOf } from './tarballs.mjs';
+import { versionProblems } from './version-problems.mjs';
+
+const limitMs = 600_000;
+const patched = 'packages/failure-detector';
+
+/**
+ * Makes two releases of a copy of the stage with the real commands, to a registry on loopback: one of everything, and one of a patch to
+ * a single package.
+ *
+ * @param {{ stage: string, directory: string }} setup
+ * @returns {Promise<{ title: string, problem?: string, note?: string }[]>}
+ */
+export async function tryTwoReleases({ stage, directory }) {
+  const copy = join(directory, 'checkout');
+  cpSync(stage, copy, { recursive: true, verbatimSymlinks: true });
+  const registry = await startRegistry(join(directory, 'verdaccio'));
+  const trial = { copy, registry, tarballs: join(copy, '.cache', 'tarballs'), project: join(directory, 'project') };
+  const results = [];
+  try {
+    for (const [title, step] of [
+      ['the waiting changesets give versions and changelogs', firstVersions],
+      ['a release to a registry on loopback continues after a failure', publishEverything],
+      ['a patch to failure-detector publishes only that package and the bundle', publishPatch],
+      ['the patch installs from the registry and runs alone', installPatch],
+    ]) {
+      const started = performance.now();
+      try {
+        await step(trial);
+      } catch (error) {
+        return [...results, { title, problem: error.message }];
+      }
+      results.push({ title, note: `${((performance.now() - started) / 1000).toFixed(1)} s` });
+    }
+    return results;
+  } finally {
+    registry.close();
+  }
+}
+
+async function firstVersions(trial) {
+  await run(trial, 'git', ['init', '--quiet']);
+  await versionAndPack(trial);
+}
+
+async function publishEverything(trial) {
+  const { copy, tarballs, registry } = trial;
+  const manifests = [...publishOrder(publicPackages(copy).map(({ manifest }) => manifest)), readManifest(copy)];
+  const third = tarballOf(tarballs, manifests[2]);
+  const intact = readFileSync(third);
+  writeFileSync(third, 'not a tarball');
+  const failed = await publish(trial);
+  assert.match(failed.problem ?? 'it succeeded', /could not publish/);
+  assert.deepEqual(failed.published, manifests.slice(0, 2).map(titleOf));
+  writeFileSync(third, intact);
+  const repeated = await publish(trial);
+  succeeded(repeated.problem);
+  assert.deepEqual(repeated.published, manifests.slice(2).map(titleOf));
+  for (const { name, version } of manifests) assert.deepEqual(await versionsAt(registry, name), [version]);
+}
+
+async function publishPatch(trial) {
+  const { copy, registry } = trial;
+  const { name } = readManifest(join(copy, patched));
+  appendFileSync(join(copy, patched, 'src', 'index.ts'), "export const patch = 'applied';\n");
+  writeFileSync(join(copy, '.changeset', 'patch.md'), `---\n'${name}': patch\n---\n\nA patch.\n`);
+  succeeded(await buildStage(copy, [patched]));
+  await versionAndPack(trial);
+  const { problem, published } = await publish(trial);
+  succeeded(problem);
+  const expected = [readManifest(join(copy, patched)), readManifest(copy)];
+  assert.deepEqual(published, expected.map(titleOf));
+  for (const { name: other } of [...publicPackages(copy).map(({ manifest }) => manifest), readManifest(copy)])
+    assert.equal((await versionsAt(registry, other)).length, expected.some((one) => one.name === other) ? 2 : 1, other);
+}
+
+async function installPatch(trial) {
+  const { copy, project, registry } = trial;
+  const { name } = readManifest(join(copy, patched));
+  // The server was published before the patch, and must accept it.
+  const server = await (await fetch(`${registry.url}@quorate/server/latest`)).json();
+  mkdirSync(project);
+  writeJson(join(project, 'package.json'), {
+    private: true,
+    type: 'module',
+    dependencies: { [name]: server.dependencies[name] },
+  });
+  await run(trial, 'npm', ['install'], project);
+  assert.deepEqual(readdirSync(join(project, 'node_modules', '@quorate')), ['failure-detector', 'interface']);
+  assert.match(readFileSync(join(project, 'node_modules', name, 'CHANGELOG.md'), 'utf8'), /A patch\./);
+  const program = `import { patch, phiAccrual } from '${name}';\nconsole.log(patch, phiAccrual().name);\n`;
+  writeFileSync(join(project, 'main.js'), program);
+  assert.match(await run(trial, process.execPath, ['main.js'], project), /^applied phi/);
+}
+
+async function versionAndPack(trial) {
+  const { copy, tarballs } = trial;
+  // A changelog names the commit that added its changeset.
+  await run(trial, 'git', ['add', '.changeset']);
+  await run(trial, 'git', ['commit', '--quiet', '-m', 'Add changesets']);
+  const before = workspacePackages(copy);
+  await run(trial, process.execPath, [script('version.mjs')]);
+  const changelog = (folder) => {
+    const file = join(copy, folder, 'CHANGELOG.md');
+    return existsSync(file) ? readFileSync(file, 'utf8') : '';
+  };
+  succeeded(versionProblems(before, workspacePackages(copy), changelog).join('\n') || undefined);
+  assert.deepEqual(waitingChangesets(copy), []);
+  succeeded((await packAll(copy, tarballs)) ?? (await packBundle(copy, tarballs)));
+}
+
+async function publish({ copy, registry: { url, env } }) {
+  const args = [script('publish.mjs'), '--registry', url];
+  const { output, problem } = await runChild(process.execPath, args, { cwd: copy, env, limitMs });
+  return { problem, published: output.match(/(?<=^published ).+/gm) ?? [] };
+}
+
+async function versionsAt({ url }, name) {
+  return Object.keys((await (await fetch(`${url}${name}`)).json()).versions ?? {});
+}
+
+async function run({ copy, registry: { env } }, command, args, cwd = copy) {
+  const { output, problem } = await runChild(command, args, { cwd, env, limitMs });
+  succeeded(problem);
+  return output;
+}
+
+function succeeded(problem) {
+  if (problem !== undefined) throw new Error(problem);
+}
+
+function script(name) {
+  return fileURLToPath(new URL(name, import.meta.url));
+}
+
+function titleOf({ name, version }) {
+  return `${name}@${version}`;
+}
