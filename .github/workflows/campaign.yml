@@ -20,9 +20,8 @@ jobs:
           fetch-depth: 0 # the upgrade tests build the releases from history
       - uses: ./.github/actions/toolchain
       - run: .ci/install
-      # For all of test:interop: PostgreSQL under Patroni, package lists for ClickHouse, and micromamba for kube-apiserver.
+      # For all of test:interop: PostgreSQL under Patroni, and package lists for ClickHouse.
       - run: sudo apt-get update && sudo apt-get install --yes postgresql libpq-dev
-      - uses: mamba-org/setup-micromamba@v2
       - run: npm run build
       - run: node apps/sim/bin/quorate-sim.mjs campaign --seeds "$SEEDS" --out campaign
         env:

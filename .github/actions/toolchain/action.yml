@@ -1,7 +1,7 @@
 # What .ci/install does not install. The runner's image has Python, Maven and a JDK. Check out with fetch-depth 0 first: the upgrade tests
 # build the releases from history.
 name: Toolchain
-description: Node, Go and user namespaces for the tests
+description: Node, Go, micromamba and user namespaces for the tests
 inputs:
   node:
     description: The version of Node
@@ -16,6 +16,8 @@ runs:
       with:
         go-version-file: tests/interop/clients/go/go.mod
         cache-dependency-path: tests/interop/clients/go/go.sum
+    # The tests of other runtimes take their versions of Node from conda-forge.
+    - uses: mamba-org/setup-micromamba@v2
     # The test of one data directory in two containers calls unshare, which Ubuntu allows only to root.
     - run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
       shell: bash
