@@ -13,6 +13,7 @@ import { runChangesets, waitingChangesets } from './next-versions.mjs';
 import { provenanceFlags } from './provenance.mjs';
 import { publicPackages, readManifest } from './public-packages.mjs';
 import { publishOrder } from './publish-order.mjs';
+import { publishedVersions } from './published-versions.mjs';
 import { tarballOf } from './tarballs.mjs';
 
 const root = process.cwd();
@@ -31,7 +32,7 @@ await runMain(async () => {
     print('Changesets are waiting. Only "npm run release:version" gives their packages new versions.');
   // The bundle has no scope, but must not go to the public registry while its parts go to a private one.
   const registry = options.registry ?? (await npmSetting(scopeSetting)) ?? (await npmSetting('registry'));
-  for (const manifest of manifests) await publishIfMissing(manifest, { ...options, registry });
+  await publishMissing(manifests, { ...options, registry });
   if (options['dry-run']) return 0;
   // The workflow's action reads the lines "New tag: …" and creates a release for each.
   const { output, problem } = await runChangesets(root, 'tag');
@@ -63,29 +64,32 @@ async function npmSetting(key) {
   return output.trim() === 'undefined' ? undefined : output.trim();
 }
 
-async function publishIfMissing(manifest, { registry, tag, 'dry-run': dryRun }) {
-  const title = `${manifest.name}@${manifest.version}`;
+async function publishMissing(manifests, { registry, tag, 'dry-run': dryRun }) {
   // A scope's registry in an .npmrc takes precedence over --registry.
   const where = [`--registry=${registry}`, `--${scopeSetting}=${registry}`];
-  if (await isPublished(title, where)) return print(`${title} is there already`);
-  if (dryRun) return print(`would publish ${title} to ${registry}`);
   const flags = [...where, ...provenanceFlags(registry, process.env), ...(tag === undefined ? [] : [`--tag=${tag}`])];
-  // npm gets the terminal, because it may ask for a second factor.
-  const { status } = spawnSync('npm', ['publish', tarballOf(tarballs, manifest), '--loglevel=warn', ...flags], {
-    cwd: root,
-    stdio: 'inherit',
-    shell: process.platform === 'win32',
-  });
-  if (status !== 0) throw new Problem(`npm could not publish ${title} to ${registry}, for the reason above.`, again);
-  return print(`published ${title}`);
+  const { names, problem } = await publishedVersions(manifests, { root, flags: where });
+  if (problem !== undefined) throw new Problem(`The registry did not say which versions it has: ${problem}`, again);
+  for (const manifest of manifests) {
+    const title = `${manifest.name}@${manifest.version}`;
+    if (names.includes(manifest.name)) print(`${title} is there already`);
+    else if (dryRun) print(`would publish ${title} to ${registry}`);
+    else if (publish(manifest, flags)) print(`published ${title}`);
+    // The answer may have been lost, or a setting such as min-release-age may have hidden the version.
+    else if (await isPublished(title, where)) print(`${title} is there already`);
+    else throw new Problem(`npm could not publish ${title} to ${registry}, for the reason above.`, again);
+  }
 }
 
-/** Throws if the registry gives no clear answer, because that does not mean that the version is missing. */
+function publish(manifest, flags) {
+  const args = ['publish', tarballOf(tarballs, manifest), '--loglevel=warn', ...flags];
+  // npm gets the terminal, because it may ask for a second factor.
+  return spawnSync('npm', args, { cwd: root, stdio: 'inherit', shell: process.platform === 'win32' }).status === 0;
+}
+
 async function isPublished(title, where) {
   const { output, problem } = await runChild('npm', ['view', title, 'version', ...where], { cwd: root, limitMs });
-  if (problem === undefined) return output.trim() !== '';
-  if (problem.includes('E404')) return false;
-  throw new Problem(`The registry did not say whether it has ${title}: ${problem}`, again);
+  return problem === undefined && output.trim() !== '';
 }
 
 function print(line) {

@@ -7,10 +7,10 @@ import { toPublishedForm } from './published-form.mjs';
 
 const limitMs = 180_000;
 
-/** Packs all public packages of a stage, with `workspace:` and `catalog:` replaced. Returns the problem, if there is one. */
-export async function packAll(stage, tarballs) {
+/** Packs the public packages of a stage, with `workspace:` and `catalog:` replaced. Returns the problem, if there is one. */
+export async function packAll(stage, tarballs, packages = publicPackages(stage)) {
   mkdirSync(tarballs, { recursive: true });
-  const folders = publicPackages(stage).map(({ folder }) => folder);
+  const folders = packages.map(({ folder }) => folder);
   for (const folder of folders) toPublishedForm(stage, folder);
   const filters = folders.flatMap((folder) => ['--filter', `./${folder}`]);
   // The stage was just built from nothing, so that `prepack`, which empties dist and builds, is not needed.

@@ -88,13 +88,13 @@ async function publishPatch(trial) {
 async function installPatch(trial) {
   const { copy, project, registry } = trial;
   const { name } = readManifest(join(copy, patched));
-  // The server was published before the patch, and must accept it.
-  const server = await (await fetch(`${registry.url}@quorate/server/latest`)).json();
+  // The member was published before the patch, and must accept it.
+  const member = await (await fetch(`${registry.url}@quorate/member/latest`)).json();
   mkdirSync(project);
   writeJson(join(project, 'package.json'), {
     private: true,
     type: 'module',
-    dependencies: { [name]: server.dependencies[name] },
+    dependencies: { [name]: member.dependencies[name] },
   });
   await run(trial, 'npm', ['install'], project);
   assert.deepEqual(readdirSync(join(project, 'node_modules', '@quorate')), ['failure-detector', 'interface']);
@@ -117,7 +117,8 @@ async function versionAndPack(trial) {
   };
   succeeded(versionProblems(before, workspacePackages(copy), changelog).join('\n') || undefined);
   assert.deepEqual(waitingChangesets(copy), []);
-  succeeded((await packAll(copy, tarballs)) ?? (await packBundle(copy, tarballs)));
+  const changed = publicPackages(copy).filter(({ manifest }) => !existsSync(tarballOf(tarballs, manifest)));
+  succeeded((await packAll(copy, tarballs, changed)) ?? (await packBundle(copy, tarballs)));
 }
 
 async function publish({ copy, registry: { url, env } }) {
