@@ -12,11 +12,7 @@ export async function packAll(stage, tarballs, packages = publicPackages(stage))
   mkdirSync(tarballs, { recursive: true });
   const folders = packages.map(({ folder }) => folder);
   for (const folder of folders) toPublishedForm(stage, folder);
-  const filters = folders.flatMap((folder) => ['--filter', `./${folder}`]);
-  // The stage was just built from nothing, so that `prepack`, which empties dist and builds, is not needed.
-  const args = ['-r', ...filters, '--config.ignore-scripts=true', 'pack', '--pack-destination', tarballs];
-  const { problem } = await runChild('pnpm', args, { cwd: stage, limitMs });
-  return problem;
+  return pack(stage, tarballs, ['-r', ...folders.flatMap((folder) => ['--filter', `./${folder}`])]);
 }
 
 /** Combines the packages of a stage into the root's package, and packs it. Returns the problem, if there is one. */
@@ -24,10 +20,13 @@ export async function packBundle(stage, tarballs) {
   const folders = publicPackages(stage).map(({ folder }) => folder);
   assemble(stage, folders);
   toPublishedForm(stage, '.');
-  const { problem } = await runChild('npm', ['pack', '--ignore-scripts', '--pack-destination', tarballs], {
-    cwd: stage,
-    limitMs,
-  });
+  return pack(stage, tarballs, []);
+}
+
+async function pack(stage, tarballs, selection) {
+  // The stage was just built from nothing, so that the scripts `prepack` and `prepare`, which build again, are not needed.
+  const args = [...selection, '--config.ignore-scripts=true', 'pack', '--pack-destination', tarballs];
+  const { problem } = await runChild('pnpm', args, { cwd: stage, limitMs });
   return problem;
 }
 
