@@ -560,6 +560,21 @@ importers:
         specifier: workspace:^
         version: link:../replica
     devDependencies:
+      '@quorate/multi-paxos':
+        specifier: workspace:^
+        version: link:../multi-paxos
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../raft
+      '@quorate/storage-memory':
+        specifier: workspace:^
+        version: link:../storage-memory
+      '@quorate/transport-memory':
+        specifier: workspace:^
+        version: link:../transport-memory
+      '@quorate/zab':
+        specifier: workspace:^
+        version: link:../zab
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43

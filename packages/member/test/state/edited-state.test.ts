@@ -1,0 +1,65 @@
+import { describe, expect, test } from 'vitest';
+import { initialNamed, machineNameOf } from '../../src/state/initial-state.ts';
+import { Cluster, collect, counter } from '../fixtures/cluster.ts';
+
+const numbered = (keys: string): Record<string, number> => Object.fromEntries(keys.split('').map((key) => [`the key ${key}`, 0]));
+
+describe('the key order of existing data is found', () => {
+  const long = 'x'.repeat(100);
+  test.each<[string, object, object]>([
+    ['in a short state', { b: [{ d: 1, c: {} }, []], 'a"': null }, { 'a"': null, b: [{ c: {}, d: 1 }, []] }],
+    ['if many keys are reversed', numbered('abcdefghijk'), numbered('kjihgfedcba')],
+    ['if one of very many has moved', numbered('abcdefghijklmnopqrstuvwxyz'), numbered('abcdefghiklmnopqrstuvwjxyz')],
+    ['at several depths', { long, a: { b: 1, c: [{ d: 1, e: 2 }] }, f: 1 }, { f: 1, a: { c: [{ e: 2, d: 1 }], b: 1 }, long }],
+  ])('%s', (_what, before, now) => {
+    const text = JSON.stringify(before);
+    expect(initialNamed(machineNameOf('s', text), 's', JSON.stringify(now))).toBe(text);
+  });
+
+  test.each<[object, object]>([
+    [
+      { a: 1, b: 2 },
+      { b: 1, a: 2 },
+    ],
+    [{ a: [1, 2] }, { a: [2, 1] }],
+    [
+      { long, a: 1 },
+      { long, b: 1, a: 1 },
+    ],
+  ])('but not for another state (%#)', (before, now) => {
+    expect(initialNamed(machineNameOf('s', JSON.stringify(before)), 's', JSON.stringify(now))).toBeUndefined();
+  });
+});
+
+test('a member whose initial state has another key order keeps that of its data and its peers', async () => {
+  const cluster = await new Cluster({ compareStatesEvery: 1 }).start();
+  await cluster.execute('a', { add: 1 });
+  cluster.crash('a');
+  const member = await cluster.open('a', { state: { ...counter, initial: { other: 0, total: 0 } } });
+  await cluster.execute('a', { add: 1 });
+  expect(await cluster.world.run(member.read((state) => JSON.stringify(state)))).toBe('{"total":2,"other":0}');
+  expect(cluster.errors).toEqual([]);
+});
+
+test('an added field is refused with the advice to use upgrade', async () => {
+  const cluster = await new Cluster({}, ['a']).start();
+  cluster.crash('a');
+  await expect(cluster.open('a', { state: { ...counter, initial: { ...counter.initial, more: 0 } } })).rejects.toThrow(
+    /^E_SERVICE: .*state\.upgrade/u,
+  );
+});
+
+test('reads and watchers see an upgrade without a further command', async () => {
+  const cluster = await new Cluster().start();
+  await cluster.execute('a', { add: 1 });
+  const state = { ...counter, version: 2, upgrade: (old: { other: number }) => void (old.other += 10) };
+  const restart = (name: string) => (cluster.crash(name), cluster.open(name, { state }));
+  await restart('a');
+  await restart('b');
+  const values = collect(cluster.get('a').watch(({ other }) => other));
+  await cluster.world.until(() => values.items.length > 0);
+  await restart('c');
+  await cluster.world.until(() => values.items.length > 1);
+  const member = await restart('b');
+  expect([values.items, await cluster.world.run(member.read(({ other }) => other))]).toEqual([[0, 10], 10]);
+});
