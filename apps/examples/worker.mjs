@@ -1,4 +1,4 @@
-// A singleton worker: one of three processes is elected and does the jobs. When it dies, another one takes over.
+// A singleton worker: the leader of three processes does the jobs. When it dies, the next leader takes over.
 //
 //   node apps/examples/start.mjs worker
 import { setTimeout } from 'node:timers/promises';
@@ -8,15 +8,14 @@ const name = process.argv[2] ?? 'n1';
 const member = await openMember({
   name,
   members: { n1: 'tcp://127.0.0.1:7001', n2: 'tcp://127.0.0.1:7002', n3: 'tcp://127.0.0.1:7003' },
-  directory: `worker-${name}.quorate`,
+  directory: `leader-worker-${name}.quorate`,
   state: {
     name: 'worker',
-    initial: { elected: '', untilMs: 0, jobs: 0 },
-    // A worker stays elected as long as it asks again within three seconds. Each job is given out once.
-    apply(state, worker, { clusterMs }) {
-      if (worker !== state.elected && clusterMs < state.untilMs) return undefined;
-      state.elected = worker;
-      state.untilMs = clusterMs + 3000;
+    initial: { token: 0, jobs: 0 },
+    // Each job is given out once, and never to a worker whose successor has already asked for one.
+    apply(state, { token }) {
+      if (token < state.token) return undefined;
+      state.token = token;
       state.jobs += 1;
       return state.jobs;
     },
@@ -27,13 +26,11 @@ process.once('SIGINT', async () => {
   process.exit();
 });
 
-for (;;) {
-  try {
-    const job = await member.execute(name);
+await member.whileLeader(async ({ signal, token }) => {
+  while (!signal.aborted) {
+    // If a command fails, its job may be lost. The next one comes from this leader or its successor.
+    const job = await member.execute({ token }, { signal }).catch((error) => console.log(`${name} has no job: ${error.code}`));
     if (job !== undefined) console.log(`${name} does job ${job}. To see another one take over: kill ${process.pid}`);
-  } catch (error) {
-    // The leader was lost, and perhaps a job with it. The next job comes from the new leader.
-    console.log(`${name} has no job: ${error.code}`);
+    await setTimeout(500, undefined, { signal });
   }
-  await setTimeout(500);
-}
+});

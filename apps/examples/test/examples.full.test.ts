@@ -32,6 +32,7 @@ test('the guide has the commands that these tests run', () => {
   expect(commands).toEqual([
     'start counter',
     'start rate-limiter',
+    'start watcher',
     'start worker',
     'start map --protocol zab',
     'client color green',
@@ -56,6 +57,16 @@ test('a rate limiter counts the requests of a client at all members together', a
   expect(statuses.filter((status) => status === 200).length).toBeGreaterThanOrEqual(5);
   expect(new Set(statuses)).toEqual(new Set([200, 429]));
   expect(await ask('__proto__', urls[0])).toBe(200);
+});
+
+test('three watchers hear of a change at one of them', async () => {
+  const { waitFor, type } = start('watcher');
+  for (const name of ['n1', 'n2', 'n3']) await waitFor(new RegExp(`^${name}: the color is red$`, 'mu'));
+  type('blue');
+  for (const name of ['n1', 'n2', 'n3']) {
+    await waitFor(new RegExp(`^${name}: the color is blue$`, 'mu'));
+    await waitFor(new RegExp(`^${name}: n1 replaced red at entry \\d+$`, 'mu'));
+  }
 });
 
 test('another worker continues with the next job when the elected one is killed', async () => {

@@ -103,7 +103,7 @@ async function startMachine<M>(
     assembled = assemble();
   }
   const { replica } = assembled;
-  const observers = observeReplica(replica, plain, host, onEvent);
+  const observers = observeReplica(replica, plain, host);
   orThrow(await assembled.start());
   runningMachines().add(stateMachine);
   const onClosed = (): void => void runningMachines().delete(stateMachine);

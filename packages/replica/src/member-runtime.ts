@@ -135,6 +135,7 @@ export class MemberRuntime<M> implements Replica {
       },
       onTenure: (listener) => tenures.listen(listener),
       confirm: (done) => this.reads.confirm(done),
+      logError: (text) => member.log('error', text),
       progress: () => ({
         index: apply.visible,
         hasLeader: member.role?.leader !== undefined && member.core?.status().isCutOff !== true,

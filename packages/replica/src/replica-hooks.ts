@@ -19,6 +19,8 @@ export interface ReplicaHooks {
    * a shutdown, and never calls `done` if the member stops first.
    */
   confirm(done: () => void): void;
+  /** Reports an error as a `log` event. */
+  logError(text: string): void;
   /** Returns the parts of the status that are cheap enough to read for each request. */
   progress(): { readonly index: Index; readonly hasLeader: boolean };
 }

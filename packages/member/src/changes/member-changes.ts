@@ -16,7 +16,6 @@ interface ChangesParts {
   readonly hooks: ReplicaHooks;
   readonly clock: Clock;
   readonly format: EventFormat;
-  readonly logError: (text: string) => void;
   readonly onStopped: () => void;
 }
 
@@ -99,7 +98,7 @@ export class MemberChanges implements ReplicaObserver {
           stamp,
         );
       } catch (error) {
-        this.#parts.logError(
+        this.#parts.hooks.logError(
           `a listener of subscribe threw an exception: ${(error as Partial<Error> | undefined)?.stack ?? String(error)}`,
         );
       }

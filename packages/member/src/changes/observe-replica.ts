@@ -1,5 +1,5 @@
 import { invariant } from '@quorate/interface';
-import type { Replica, ReplicaEvent } from '@quorate/replica';
+import type { Replica } from '@quorate/replica';
 import { LeaderTasks } from '../leader-task/while-leader.ts';
 import type { PlainMachine } from '../state/plain-machine.ts';
 import { machineEvents, plainEvents } from './event-formats.ts';
@@ -14,18 +14,12 @@ export interface Observers {
 }
 
 /** Attaches the observers to a replica that has not started yet. `machine` is undefined unless the state is plain data. */
-export function observeReplica(
-  replica: Replica,
-  machine: PlainMachine<object> | undefined,
-  clock: Clock,
-  onEvent: (event: ReplicaEvent) => void,
-): Observers {
+export function observeReplica(replica: Replica, machine: PlainMachine<object> | undefined, clock: Clock): Observers {
   const { hooks } = replica;
   invariant(hooks !== undefined, 'createReplica must supply the hooks');
-  const logError = (text: string): void => onEvent({ type: 'log', level: 'error', text, peer: undefined });
-  const tasks = new LeaderTasks(hooks, logError);
+  const tasks = new LeaderTasks(hooks);
   const format = machine === undefined ? machineEvents : plainEvents;
-  const changes = new MemberChanges({ hooks, clock, format, logError, onStopped: () => tasks.close() });
+  const changes = new MemberChanges({ hooks, clock, format, onStopped: () => tasks.close() });
   if (machine !== undefined) changes.keepsEvents = hooks.servePolls(new PollServer({ replica, hooks, changes, machine, clock }));
   return { changes, tasks };
 }

@@ -18,13 +18,11 @@ export interface Leadership {
 /** Runs the `whileLeader` tasks of one member. */
 export class LeaderTasks {
   readonly #hooks: ReplicaHooks;
-  readonly #logError: (text: string) => void;
   readonly #stoppers = new Set<AbortController>();
   #isClosed = false;
 
-  constructor(hooks: ReplicaHooks, logError: (text: string) => void) {
+  constructor(hooks: ReplicaHooks) {
     this.#hooks = hooks;
-    this.#logError = logError;
   }
 
   /** Stops all tasks for good. It is called before a shutdown transfers the leadership, and when the member fails. */
@@ -40,8 +38,8 @@ export class LeaderTasks {
     if (this.#isClosed) stop.abort();
     if (stop.signal.aborted) return;
     const changed = new Condition();
-    /** The current tenure, and the same until its run has begun. */
     let current: AbortController | undefined;
+    /** The current tenure, until its run has begun. */
     let due: Leadership | undefined;
     const onTenure = (token: number | undefined): void => {
       const ended = current;
@@ -78,7 +76,7 @@ export class LeaderTasks {
       // Aborted calls, and commands that were in flight when the leadership ended, are the normal end of a run.
       const { name, stack } = (error ?? {}) as Partial<Error>;
       if (name !== 'AbortError' && name !== 'ConsensusError')
-        this.#logError(`a task of whileLeader threw after its signal was aborted: ${stack ?? String(error)}`);
+        this.#hooks.logError(`a task of whileLeader threw after its signal was aborted: ${stack ?? String(error)}`);
     }
   }
 }
