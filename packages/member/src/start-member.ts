@@ -68,7 +68,7 @@ async function startMachine<M>(
   const report = (text: string): void => onEvent({ type: 'log', level: 'warn', text, peer: undefined });
   const join = joinSettingsOf(options, own, stateMachine, urlRules);
   const joinTransport = joinTransportOf(options, join !== undefined, platform);
-  const request = { ...own, token, cluster, storage, host, checks, join, joinTransport, report };
+  const request = { ...own, token, cluster, storage, host, checks, join, joinTransport, report, onMachineName: plain?.adoptName };
   for (const option of options.insecure ? [] : (['transport', 'clientTransport'] as const)) {
     const warning = exposureWarning(option, options[option]);
     if (warning === undefined) continue;

@@ -66,13 +66,14 @@ export const anonymousHello: Hello = {
 
 const ignore = (): void => undefined;
 
-function clientHandlers({ name, peerUrls }: IdentityRequest): Omit<TransportHandlers, 'frame' | 'trouble'> {
+function clientHandlers({ name, peerUrls, onMachineName }: IdentityRequest): Omit<TransportHandlers, 'frame' | 'trouble'> {
   return {
     self: 0,
     hello: runtimeCodec.encode({ ...anonymousHello, presence: { name, peerUrls, configId: 0 } }),
     admit(bytes) {
       const hello = runtimeCodec.decode(bytes);
       if (hello?.kind !== 'hello') return { refuse: 'E_PROTOCOL: no member answers at this address.' };
+      if (hello.machine !== undefined) onMachineName?.(hello.machine.name);
       return { peer: hello.member, kind: 'member', incarnation: hello.incarnation };
     },
     linkUp: ignore,

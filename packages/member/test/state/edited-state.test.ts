@@ -41,6 +41,14 @@ test('a member whose initial state has another key order keeps that of its data 
   expect(cluster.errors).toEqual([]);
 });
 
+test('a member that was added takes the key order of the cluster', async () => {
+  const cluster = await new Cluster({}, ['a']).start();
+  await cluster.world.run(cluster.get('a').addMember({ peerUrls: ['memory://d'], learner: true }));
+  const state = { ...counter, initial: { other: 0, total: 0 } };
+  const member = await cluster.open('d', { state, existing: cluster.network.transport() });
+  expect(await cluster.world.run(member.read((now) => Object.keys(now)))).toEqual(['total', 'other']);
+});
+
 test('an added field is refused with the advice to use upgrade', async () => {
   const cluster = await new Cluster({}, ['a']).start();
   cluster.crash('a');
