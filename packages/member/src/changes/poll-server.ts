@@ -44,15 +44,18 @@ export class PollServer implements PollHandler {
 
   poll(request: Uint8Array, done: (answer: Answer) => void): void {
     const poll = decodePoll(request);
-    if (poll === undefined) return done(malformed);
+    if (poll === undefined) done(malformed);
+    else void this.#hold(poll, done);
+  }
+
+  async #hold(poll: Poll, done: (answer: Answer) => void): Promise<void> {
     const { clock } = this.#parts;
     const deadlineMs = clock.monotonicMs() + Math.min(poll.waitMs, maxWaitMs);
     const due = new AbortController();
     const timer = clock.at(deadlineMs, () => due.abort('due'));
-    void this.#answer(poll, deadlineMs, due.signal).then((answer) => {
-      timer.cancel();
-      done(answer);
-    });
+    const answer = await this.#answer(poll, deadlineMs, due.signal);
+    timer.cancel();
+    done(answer);
   }
 
   async #answer(poll: Poll, deadlineMs: number, due: AbortSignal): Promise<Answer> {

@@ -18,8 +18,8 @@ export interface StateSource {
 }
 
 /** Implements `watch` for members and clients. The selector runs only while the consumer waits for a value. */
-export function watchState<State, Value>(
-  selector: (state: State) => Value,
+export function watchState<Value>(
+  selector: (state: object) => Value,
   options: StopSignalOptions | undefined,
   source: StateSource,
 ): AsyncIterableIterator<Value> {
@@ -33,7 +33,7 @@ export function watchState<State, Value>(
         await throttle.ready(stop);
         const state = await next();
         if (state === undefined || stop.aborted) return undefined;
-        const text = throttle.run(() => answerText(selector(readOnly(state) as State)));
+        const text = throttle.run(() => answerText(selector(readOnly(state))));
         if (last !== undefined && text === last.text) continue;
         last = { text };
         return { value: (text === undefined ? undefined : JSON.parse(text)) as Value };

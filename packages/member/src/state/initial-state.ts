@@ -99,7 +99,10 @@ function* reorder(objects: readonly Branch[]): Generator<undefined> {
 }
 
 function* permute([position, ...later]: readonly { readonly object: Branch; readonly to: number }[]): Generator<undefined> {
-  if (position === undefined) return yield;
+  if (position === undefined) {
+    yield;
+    return;
+  }
   const { object, to } = position;
   const { fields } = object;
   for (let from = to; from < fields.length; from++) {

@@ -33,7 +33,7 @@ describe.each(protocols)('with %s', (_name, core) => {
     await cluster.execute(leader, ...times(5, { add: 1 }));
     expect(runs).toMatchObject([{ name: leader, token: 1, signal: { aborted: false } }]);
     cluster.isolate(leader);
-    await cluster.world.until(() => runs[0]?.signal.aborted === true, 2100);
+    await cluster.world.until(() => runs.some(({ signal }) => signal.aborted), 2100);
     await cluster.world.until(() => runs.length > 1);
     expect(runs[1]).toMatchObject({ name: (await cluster.roles(leader))[0], token: 7, ordinal: 7, signal: { aborted: false } });
   });
