@@ -72,6 +72,8 @@ export interface SimulationSetup {
    * True if one log entry may replace all voters. Default: false, so the majorities of consecutive configurations must overlap.
    */
   readonly changesAtOnce?: boolean;
+  /** True if the state machine refuses commands by throwing in `prepare`. Default: false, so that is a violation. */
+  readonly prepareMayThrow?: boolean;
   readonly workload: (scene: SimulationContext) => Workload;
   /** Creates the commands of an overload; without it that fault does nothing. */
   readonly loadCommand?: LoadCommand;
@@ -188,7 +190,11 @@ function buildScene(setup: SimulationSetup): SimulationContext {
   const scene = { world, cluster, nemesis, plan };
   const { ledger } = world;
   const hashOf = (member: MemberId): number => cluster.member(member).parts?.stateHash() ?? 0;
-  const ofAll = [nemesis.observer, nemesis.copies.observer, failStop(ledger, (member, code) => nemesis.mayFail(member, code))];
+  const ofAll = [
+    nemesis.observer,
+    nemesis.copies.observer,
+    failStop(ledger, (member, code) => nemesis.mayFail(member, code), setup.prepareMayThrow),
+  ];
   const observers = [
     stateMachineSafety(ledger, crc32),
     appliedDurably(ledger),

@@ -17,16 +17,22 @@ const copyCode = 'E_HISTORY_SPLIT';
  */
 const applicationErrors = /^(E_STATE_MACHINE: |a callback that this member was given threw: )/u;
 
+const prepareError = 'E_STATE_MACHINE: prepare of ';
+
 /**
  * Checks that a member fails only after an injected fault, reports an error code that fits such a fault, and does nothing
  * afterwards. Internal errors and divergence are always violations.
  */
-export function failStop(ledger: Ledger, mayFail: (member: MemberId, code: string) => boolean): Observer {
+export function failStop(
+  ledger: Ledger,
+  mayFail: (member: MemberId, code: string) => boolean,
+  prepareMayThrow = false,
+): Observer {
   const failed = new Set<string>();
   const hasFailed = (id: MemberId, lives: number): boolean => failed.size > 0 && failed.has(`${id}/${lives}`);
   return {
     event(member, event) {
-      if (event.type === 'log' && applicationErrors.test(event.text))
+      if (event.type === 'log' && applicationErrors.test(event.text) && !(prepareMayThrow && event.text.startsWith(prepareError)))
         ledger.violate('clean-end', `member ${member.id}: ${event.text}`);
       if (event.type !== 'fatal') return;
       failed.add(`${member.id}/${member.lives}`);

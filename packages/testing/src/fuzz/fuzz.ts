@@ -12,6 +12,8 @@ import type { FuzzResult, MachineFuzzOptions, StateFuzzOptions } from './options
 import { shrinkPlan } from './shrink/shrink-plan.ts';
 import type { SimulatedProtocol } from './simulation/protocols.ts';
 
+/** Runs a state machine, whose commands and replies are bytes, as the next form runs a plain state. */
+export function fuzz<Machine extends StateMachine>(options: MachineFuzzOptions<Machine>): Promise<FuzzResult>;
 /**
  * Runs a state on simulated clusters under random faults, with commands from `command`. Beside your `invariant` and `history`, it
  * checks that `apply` is deterministic and never throws, that the state survives snapshots, and that no command is lost or repeated.
@@ -32,8 +34,6 @@ import type { SimulatedProtocol } from './simulation/protocols.ts';
 export function fuzz<State extends object, Command, Reply>(
   options: { readonly state: StateDefinition<State, Command, Reply> } & NoInfer<StateFuzzOptions<State, Command, Reply>>,
 ): Promise<FuzzResult>;
-/** Runs a state machine, whose commands and replies are bytes, as the other form runs a plain state. */
-export function fuzz<Machine extends StateMachine>(options: MachineFuzzOptions<Machine>): Promise<FuzzResult>;
 export async function fuzz(options: unknown): Promise<FuzzResult> {
   const fuzzer = new Fuzzer(options);
   const { replay, firstSeed, seeds, seconds } = fuzzer.options;

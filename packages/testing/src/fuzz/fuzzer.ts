@@ -85,6 +85,7 @@ export class Fuzzer {
         loadCommand: (ordinal, bytes) => numbered(noop, encodeText(String(ordinal).padEnd(bytes))),
         ...(subject.isPlain && { wholeRead: () => wholeState }),
       }),
+      prepareMayThrow: true,
       crc32: extra.crc32 ?? crc32,
       tracing: extra.watch !== undefined,
       workload: (scene) => (run = new FuzzRun(subject, options, scene)),

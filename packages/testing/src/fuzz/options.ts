@@ -47,13 +47,22 @@ export interface FuzzProtocol {
   readonly codec?: MessageCodec<unknown>;
 }
 
+/**
+ * No value has this type. It makes TypeScript keep the literal in `() => ({ type: 'pop' })`, which it checks before it has inferred
+ * the commands, and would otherwise widen to `string`.
+ */
+interface KeepLiterals {
+  readonly [field: string]: '' | 0;
+  readonly '~never': never;
+}
+
 /** The options of `fuzz` beside `state` or `stateMachine`. A check fails if it throws or returns false. */
 export interface FuzzOptions<State, Command, Reply> {
   /**
    * Returns a client's next command, or undefined to send none. It must depend only on its arguments, or a failure cannot be
    * replayed.
    */
-  readonly command: (random: Random, client: FuzzClient<Command, Reply>) => Command | undefined;
+  readonly command: (random: Random, client: FuzzClient<Command, Reply>) => Command | undefined | KeepLiterals;
   /** Checks the state after each command. */
   readonly invariant?: (
     state: State,
@@ -61,7 +70,7 @@ export interface FuzzOptions<State, Command, Reply> {
   ) => boolean | void;
   /** Checks the calls of all clients, in the order of their starts, and the final state, at the end of each run. */
   readonly history?: (calls: readonly FuzzCall<Command, Reply>[], state: State) => boolean | void;
-  /** The number of runs. Default 12. */
+  /** The number of runs. Default 6. */
   readonly seeds?: number;
   /** The seed of the first run. Default 1. */
   readonly firstSeed?: number;

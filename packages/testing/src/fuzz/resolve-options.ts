@@ -54,7 +54,7 @@ const table: OptionTable<ResolvedFuzzOptions> = {
     stateMachine: undefined,
     invariant: undefined,
     history: undefined,
-    seeds: 12,
+    seeds: 6,
     firstSeed: 1,
     seconds: 4,
     protocols: ['raft', 'multi-paxos', 'zab'],

@@ -8,7 +8,7 @@ import type { PlannedCall, SimClientProcess, SimulationContext } from '@quorate/
 import { noop, numbered } from '../checks/numbered-machine.ts';
 
 /** After the planned calls, each client sends a no-op this often, so that the simulator can see that the cluster has recovered. */
-const probeEveryMs = 50;
+const probeEveryMs = 100;
 const probeTimeoutMs = 2000;
 const empty = new Uint8Array(0);
 

@@ -34,9 +34,9 @@ export function fuzzPlan(protocol: SimulatedProtocol, { seed, seconds, skipFault
   };
 }
 
-function drawCalls({ chaosMs, workload }: Plan, next: () => number): readonly PlannedCall[] {
-  // Half of the plan's rate keeps a run short.
-  const length = Math.ceil((chaosMs / 1000) * (workload.operationsPerSecond / 2));
+function drawCalls({ chaosMs, workload, voters }: Plan, next: () => number): readonly PlannedCall[] {
+  // The cost of a command grows with the cluster, so a large one gets fewer.
+  const length = Math.ceil((chaosMs / 1000) * Math.min(workload.operationsPerSecond, 100 / voters));
   const times = Array.from({ length }, () => Math.floor(next() * chaosMs)).toSorted((a, b) => a - b);
   return times.map((atMs, id) => ({ id, atMs, client: Math.floor(next() * workload.clients) }));
 }
