@@ -167,6 +167,13 @@ describe('a plan file', () => {
     expect(readPlanFile(path())).toMatchObject(good);
   });
 
+  test('is refused together with another --workload', async () => {
+    writePlanFile(path(), good);
+    const io = new FakeIo();
+    expect(await simProgram(['replay', '--plan', path(), '--workload', 'lock'], inlineExecutor, io)).toBe(64);
+    expect(io.err).toMatch(/^E_FLAG_CONFLICT: .* is a plan for the workload kv/u);
+  });
+
   test('that is not there is refused', async () => {
     const io = new FakeIo();
     expect(await simProgram(['replay', '--plan', path()], inlineExecutor, io)).toBe(74);
