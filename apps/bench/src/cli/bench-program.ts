@@ -1,6 +1,7 @@
 import { calibrateCommand } from './calibrate-command.ts';
 import { parseCommandLine } from './command-line.ts';
 import { compareCommand } from './compare-command.ts';
+import { embeddedCommand } from './embedded-command.ts';
 import { overloadCommand } from './overload-command.ts';
 import { reportCommand } from './report-command.ts';
 import { scorecardCommand } from './scorecard-command.ts';
@@ -28,6 +29,7 @@ export async function benchProgram(argv: readonly string[], io: CommandIo): Prom
       case 'report':
         return reportCommand(line.values, io);
       default:
+        if (line.values.get('embedded') === true) return await embeddedCommand(argv, line, io);
         return line.values.get('all') === true || line.given.has('parts')
           ? await scorecardCommand(argv, line, io)
           : await versusCommand(argv, line.values, io);

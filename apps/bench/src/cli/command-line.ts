@@ -62,10 +62,12 @@ const commands: Readonly<Record<CommandName, Command>> = {
       'client and with gRPC, etcd with its fastest connection setup. Needs etcd in the PATH (Debian: etcd-server, etcd-client).',
       'With --all, warmed-up clusters take turns in short time slices. That needs Linux and takes under an hour. Without a flag for',
       'a program, --all uses the copy that the interop tests of a checkout installed, or else the one in the PATH.',
+      'With --embedded, the load runs inside the leader, with 1, 64 and 1024 commands in flight or --in-flight. Needs Linux and Go.',
       exits,
       '',
       'Example: quorate-bench versus --repeats 20 --json versus.json',
       'Example: quorate-bench versus --all --markdown versus.md --json versus.json',
+      'Example: quorate-bench versus --embedded --starts 3 --rounds 12',
     ],
     presets: { quick: { repeats: '3', seconds: '2', 'warm-up': '6', rounds: '3', starts: '1', 'check-perf-rounds': '1' } },
   },
@@ -172,8 +174,13 @@ function simulatedConflicts(values: ReadonlyMap<string, FlagValue>, given: reado
   return unused.map((name) => `E_FLAG_CONFLICT: --${name} cannot be combined with --simulated. Leave one of them out.`);
 }
 
-/** Rejects flags that belong to the other mode of `versus`: `--all` has its own loads and flags. */
+/** Rejects flags that belong to another mode of `versus`: `--all` and `--embedded` have their own loads and flags. */
 function scorecardConflicts(values: ReadonlyMap<string, FlagValue>, given: readonly string[]): string[] {
+  if (values.get('embedded') === true) {
+    const taken = ['embedded', 'protocol', 'in-flight', 'rounds', 'starts', 'slice-ms', 'seed', 'quick', 'directory'];
+    const unused = given.filter((name) => ![...taken, 'json', 'html', 'markdown'].includes(name));
+    return unused.map((name) => `E_FLAG_CONFLICT: --${name} cannot be combined with --embedded. Leave it out.`);
+  }
   if (values.get('all') === true || given.includes('parts')) {
     const unused = given.filter((name) =>
       ['transport', 'repeats', 'seconds', 'warm-up', 'in-flight', 'check-perf'].includes(name),

@@ -174,15 +174,19 @@ export const reportFlags: readonly FlagDefinition[] = [
   ...outputs,
 ];
 
-/** The flags of `versus` that work only with `--all`. */
+/** The flags of `versus` that work only with `--all`, the first three also with `--embedded`. */
 export const scorecardFlags: readonly FlagDefinition[] = [
   integer(
     'rounds',
     { default: 30, min: 1, max: 1000 },
-    'with --all: number of rounds; each round runs every system for one slice',
+    'with --all or --embedded: number of rounds; each round runs every system for one slice',
   ),
-  integer('starts', { default: 5, min: 1, max: 100 }, 'with --all: number of cluster starts over which the rounds are spread'),
-  integer('slice-ms', { default: 800, min: 100, max: 10_000 }, 'with --all: milliseconds of load in a slice'),
+  integer(
+    'starts',
+    { default: 5, min: 1, max: 100 },
+    'with --all or --embedded: number of cluster starts over which the rounds are spread',
+  ),
+  integer('slice-ms', { default: 800, min: 100, max: 10_000 }, 'with --all or --embedded: milliseconds of load in a slice'),
   integer(
     'check-perf-rounds',
     { default: 4, min: 1, max: 100 },
@@ -210,6 +214,12 @@ export const versusFlags: readonly FlagDefinition[] = [
   },
   { name: 'all', kind: 'switch', default: 'false', help: 'run all comparisons with etcd and ZooKeeper instead' },
   list('parts', partNames, 'like --all, but run only these comparisons'),
+  {
+    name: 'embedded',
+    kind: 'switch',
+    default: 'false',
+    help: 'compare an embedded member with hashicorp/raft and Dragonboat instead',
+  },
   ...scorecardFlags,
   seed,
   { ...quick, help: 'a first look in a few minutes, too short to rank; with --all a tenth of the keys, watchers and leases' },

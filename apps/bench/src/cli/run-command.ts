@@ -125,6 +125,7 @@ async function resultOf(
     detectors,
     ...(simulated && { simulated }),
     ...(run.scorecard && { scorecard: run.scorecard }),
+    ...(run.embedded && { embedded: run.embedded }),
     checkPerf,
     checkPerfRatios: checkPerfRatios(checkPerf),
     warnings,

@@ -1,6 +1,7 @@
 import type { RunSettings } from '../report/result/bench-result.ts';
 import type { Cell } from '../report/result/cell.ts';
 import type { DetectorStudy } from '../report/result/detectors.ts';
+import type { EmbeddedComparison } from '../report/result/embedded.ts';
 import type { FailoverCell } from '../report/result/failover.ts';
 import type { Group } from '../report/result/group.ts';
 import type { LoadCurve } from '../report/result/load-curve.ts';
@@ -28,6 +29,7 @@ export interface BenchRun {
   detectors: DetectorStudy | undefined;
   simulated: SimulatedAnswers | undefined;
   scorecard?: Scorecard;
+  embedded?: EmbeddedComparison;
   readonly checkPerf: CheckPerf[];
   readonly warnings: Warning[];
   readonly notMeasured: NotMeasured[];

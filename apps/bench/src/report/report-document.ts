@@ -2,6 +2,7 @@ import type { BenchResult } from './result/bench-result.ts';
 import type { SimulatedResult } from '../studies/simulated/simulated-result.ts';
 import { cellText } from './document.ts';
 import type { Cell, ReportDocument, Section } from './document.ts';
+import { embeddedDocument } from './embedded-document.ts';
 import { listed } from './format.ts';
 import type { ReportSource } from './report-source.ts';
 import { answerId, answerSection } from './answer/answer-section.ts';
@@ -35,8 +36,8 @@ import { protocolName, protocolsByName } from './systems.ts';
  */
 export function reportDocument(source: ReportSource): ReportDocument {
   const { measured, simulated, detectors } = source;
-  if (measured?.scorecard !== undefined) {
-    const page = scorecardDocument(measured, measured.scorecard);
+  const page = measured && versusDocument(measured);
+  if (page !== undefined) {
     const others = [...(simulated === undefined ? [] : simulatedSections(simulated)), detectors && detectorSection(detectors)];
     return { ...page, sections: [...page.sections, ...others.flatMap((section) => section ?? [])].map(withoutEmptyColumns) };
   }
@@ -52,6 +53,12 @@ export function reportDocument(source: ReportSource): ReportDocument {
     measured === undefined && simulated !== undefined ? missingSection(notInVirtualTime) : undefined,
   ];
   return { ...headline(source), sections: sections.flatMap((section) => section ?? []).map(withoutEmptyColumns) };
+}
+
+/** Returns the report of `versus --all` or `versus --embedded`, which have layouts of their own. */
+function versusDocument(measured: BenchResult): ReportDocument | undefined {
+  if (measured.embedded !== undefined) return embeddedDocument(measured, measured.embedded);
+  return measured.scorecard && scorecardDocument(measured, measured.scorecard);
 }
 
 /** Keeps only the faults, the summary and the list of what was not measured. */

@@ -59,6 +59,12 @@ describe('quorate-bench', () => {
     expect(stderr).toMatch(/E_PROGRAM: there is no etcd .*apt-get install etcd-server/u);
   });
 
+  it('says how to get a Go that is missing', async () => {
+    const { code, stderr } = await run(['versus', '--embedded'], { env: { PATH: directory } });
+    expect(code).toBe(69);
+    expect(stderr).toMatch(/E_PROGRAM: there is no go .*Install Go/u);
+  });
+
   it('exits with 64 for an invalid command line, and prints help', async () => {
     const { code, stderr } = await run(['compare', '--loops', 'open']);
     expect(code).toBe(64);

@@ -1,6 +1,7 @@
 import type { Calibration } from './calibration.ts';
 import type { Cell } from './cell.ts';
 import type { DetectorStudy } from './detectors.ts';
+import type { EmbeddedComparison } from './embedded.ts';
 import type { FailoverCell } from './failover.ts';
 import type { Group, Ratio } from './group.ts';
 import type { LoadCurve } from './load-curve.ts';
@@ -49,6 +50,8 @@ export interface BenchResult {
   readonly simulated?: SimulatedAnswers;
   /** The measurements of `versus --all`. Absent for other commands. */
   readonly scorecard?: Scorecard;
+  /** The measurements of `versus --embedded`. Absent for other commands. */
+  readonly embedded?: EmbeddedComparison;
   /** Runs of `etcdctl check perf`; only `versus` has any. */
   readonly checkPerf: readonly CheckPerf[];
   /** The ratios between systems in the `checkPerf` runs: of puts per second, and of the members' CPU time per put. */

@@ -7,8 +7,8 @@ import type { ScoreRow } from './rows.ts';
 import { sidesWritingWith } from './select-stages.ts';
 
 /** The statistics of one row of the report. */
-export interface Score {
-  readonly row: ScoreRow;
+export interface Score<Row = ScoreRow> {
+  readonly row: Row;
   readonly rounds: number;
   readonly starts: number;
   /** The median over Quorate's slices, per second or in milliseconds. `theirs` is the same for the other side. */
@@ -68,7 +68,11 @@ export function sumOfSlices(slices: readonly Slice[]): Slice {
 }
 
 /** Computes the score of a row. Returns undefined if the row has no complete round. */
-export function scoreOf(row: ScoreRow, slices: Scorecard['slices'], { cores, lostShare }: ScoreSettings): Score | undefined {
+export function scoreOf<Row extends Pick<ScoreRow, 'of' | 'to' | 'figure'>>(
+  row: Row,
+  slices: Scorecard['slices'],
+  { cores, lostShare }: ScoreSettings,
+): Score<Row> | undefined {
   if ([row.of, ...row.to].some((side) => (slices[side] ?? []).length === 0)) return undefined;
   const figures = (side: string): number[] => chargedSlices(side, slices).map((slice) => figureOf(slice, row.figure, cores));
   const total = (side: string): Slice => sumOfSlices(chargedSlices(side, slices));

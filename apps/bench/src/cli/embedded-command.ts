@@ -1,0 +1,56 @@
+import type { FlagValue } from '@quorate/server/service';
+import { buildPeers, hasGo, quorateLibrary } from '../studies/versus/embedded/libraries.ts';
+import { runEmbedded } from '../studies/versus/embedded/run-embedded.ts';
+import { runCommand } from './run-command.ts';
+import { runSettings } from './run-settings.ts';
+import type { CommandIo } from './command-io.ts';
+import { unavailableExit } from './exit-codes.ts';
+
+/** Runs `quorate-bench versus --embedded`. Returns the exit code. */
+export function embeddedCommand(
+  argv: readonly string[],
+  { values, given }: { readonly values: ReadonlyMap<string, FlagValue>; readonly given: ReadonlySet<string> },
+  io: CommandIo,
+): Promise<number> {
+  const problem = unavailable();
+  if (problem !== undefined) {
+    io.stderr(`E_PROGRAM: ${problem}\n`);
+    return Promise.resolve(unavailableExit);
+  }
+  const settings = runSettings(values);
+  const number = (name: string): number => Number(values.get(name));
+  const options = {
+    depths: given.has('in-flight') ? [number('in-flight')] : [1, 64, 1024],
+    rounds: number('rounds'),
+    starts: number('starts'),
+    sliceMs: number('slice-ms'),
+    warmUpMs: (settings.quick ? 1 : 2.5) * number('slice-ms'),
+  };
+  return runCommand(
+    {
+      command: 'versus',
+      argv,
+      values,
+      settings,
+      calibrateMs: 150,
+      measure: (run) =>
+        runEmbedded(run, {
+          ...options,
+          libraries: async () => {
+            run.progress.note(
+              'building hashicorp/raft and Dragonboat: a minute or two the first time, then from the cache of Go',
+            );
+            return [quorateLibrary(String(values.get('protocol'))), ...(await buildPeers(run))];
+          },
+        }),
+    },
+    io,
+  );
+}
+
+function unavailable(): string | undefined {
+  if (process.platform !== 'linux') return '--embedded reads the CPU time of processes from /proc. Run it on Linux.';
+  return hasGo()
+    ? undefined
+    : 'there is no go in the PATH, which builds hashicorp/raft and Dragonboat. Install Go 1.25 or newer (https://go.dev/dl).';
+}
