@@ -7,6 +7,11 @@ export type Crc32 = (bytes: Uint8Array, seed: number) => number;
 // The table is for the reflected polynomial 0xEDB88320 (IEEE 802.3). Disk and wire formats record its id, so that it can be
 // replaced later.
 const table = buildTable();
+/** The polynomial 1. Bits are reflected, so the highest bit is the lowest power. */
+const one = 1 << 31;
+/** `joinCrc32` looks up the factors for ranges below this size, because a member joins the checksums of all small entries. */
+const shortBytes = 4096;
+const shortPowers = buildShortPowers();
 
 /** The id under which disk and wire formats record the CRC polynomial. */
 export const crc32Polynomial = 1;
@@ -26,24 +31,40 @@ export const crc32: Crc32 = (bytes, seed) => {
  * bits, and the second CRC is added (W. Peterson and D. Brown, "Cyclic Codes for Error Detection", 1961).
  */
 export function joinCrc32(first: number, second: number, secondBytes: number): number {
-  let power = 0x80000000; // The polynomial 1. Bits are reflected, so the highest bit is the lowest power.
-  let square = 0x00800000; // The polynomial x⁸, which shifts by one byte.
-  for (let rest = secondBytes; rest > 0; rest = Math.floor(rest / 2)) {
+  const power = secondBytes < shortBytes ? (shortPowers[secondBytes] as number) : longPower(secondBytes);
+  return (multiply(power, first | 0) ^ second) >>> 0;
+}
+
+/** Returns x to the power of a length in bits, by repeated squaring. */
+function longPower(bytes: number): number {
+  let power = one;
+  let square = shortPowers[1] as number;
+  for (let rest = bytes; rest > 0; rest = Math.floor(rest / 2)) {
     if (rest % 2 === 1) power = multiply(power, square);
     square = multiply(square, square);
   }
-  return (multiply(power, first) ^ second) >>> 0;
+  return power;
 }
 
-/** The product of two remainders modulo the polynomial. */
+/** The product of two remainders modulo the polynomial. It uses masks, because branches on these bits cannot be predicted. */
 function multiply(a: number, b: number): number {
   let product = 0;
   let shifted = b;
-  for (let bit = 0x80000000; bit !== 0; bit >>>= 1) {
-    if (a & bit) product ^= shifted;
-    shifted = shifted & 1 ? (shifted >>> 1) ^ 0xedb88320 : shifted >>> 1;
+  for (let bit = 0; bit < 32; bit++) {
+    product ^= shifted & ((a << bit) >> 31);
+    shifted = (shifted >>> 1) ^ (0xedb88320 & -(shifted & 1));
   }
   return product;
+}
+
+function buildShortPowers(): Int32Array {
+  const result = new Int32Array(shortBytes);
+  let power = one;
+  for (let bytes = 0; bytes < shortBytes; bytes++) {
+    result[bytes] = power;
+    power = (table[power & 0xff] as number) ^ (power >>> 8);
+  }
+  return result;
 }
 
 function buildTable(): Int32Array {

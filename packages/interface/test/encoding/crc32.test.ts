@@ -35,8 +35,10 @@ describe('CRC-32', () => {
       }),
     );
     const blocks = Uint8Array.from({ length: 200_000 }, (_, i) => (i * 7) & 255);
-    const joined = joinCrc32(native(blocks.subarray(0, 65_536), 0), native(blocks.subarray(65_536), 0), blocks.length - 65_536);
-    expect(joined).toBe(native(blocks, 0));
+    for (const bytes of [296, 4095, 4096, 134_464]) {
+      const joined = joinCrc32(native(blocks.subarray(0, -bytes), 0), native(blocks.subarray(-bytes), 0), bytes);
+      expect(joined).toBe(native(blocks, 0));
+    }
   });
 
   test('sees every flipped bit', () => {

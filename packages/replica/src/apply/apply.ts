@@ -1,5 +1,6 @@
-import { decodeText, at, failure, invariant, isFailure, lastOf, lostDataAdvice } from '@quorate/interface';
+import { decodeText, failure, invariant, isFailure, lastOf, lostDataAdvice } from '@quorate/interface';
 import type { EntryBatch, Failure, Index, Stamp, WriteNumber } from '@quorate/interface';
+import { EntryCursor } from './entry-cursor.ts';
 import { EntryFetcher, fetchBytes } from './entry-fetcher.ts';
 import { envelopeKinds, EnvelopeReader } from './envelope.ts';
 import { upgradeAdvice } from './machine-problems.ts';
@@ -45,6 +46,7 @@ export class Apply<M> {
   onTenure: () => void = () => {};
   private readonly member: Member<M>;
   private readonly fetcher: EntryFetcher<M>;
+  private readonly cursor: EntryCursor;
   private readonly reader = new EnvelopeReader();
   private readonly collector = new ReplyCollector();
   /**
@@ -69,6 +71,7 @@ export class Apply<M> {
   constructor(member: Member<M>) {
     this.member = member;
     this.fetcher = new EntryFetcher(member);
+    this.cursor = new EntryCursor(member.options.host.crc32);
   }
 
   get unapplied(): number {
@@ -179,33 +182,23 @@ export class Apply<M> {
       this.applied = last;
       return true;
     }
-    let i = this.applied + 1 - batch.first;
-    let start = i === 0 ? 0 : at(batch.ends, i - 1);
-    let chunkNumber = 0;
-    let chunkStart = 0;
-    const count = last - batch.first + 1;
-    for (; i < count; i++) {
-      const end = at(batch.ends, i);
-      let chunk = batch.body[chunkNumber];
-      while (chunk !== undefined && start - chunkStart >= chunk.length) {
-        chunkStart += chunk.length;
-        chunk = batch.body[++chunkNumber];
-      }
-      const payload = chunk === undefined ? noReply : chunk.subarray(start - chunkStart, end - chunkStart);
-      const isIntact = this.isChecked || this.member.options.host.crc32(payload, 0) === at(batch.checksums, i);
-      if (!isIntact || payload.length !== end - start) throw new MemberStop(this.damaged());
-      this.applyCommand(payload);
+    const { cursor } = this;
+    // Log indexes are doubles, and `| 0` keeps this loop in integer arithmetic.
+    const count = (last - batch.first + 1) | 0;
+    let i = (this.applied + 1 - batch.first) | 0;
+    for (cursor.open(batch, i, this.isChecked); i < count; i++) {
+      if (!cursor.next()) throw new MemberStop(this.damaged());
+      this.applyCommand();
       if (this.midCommand) return false;
       this.applied += 1;
-      start = end;
       if (i % clockStride === 0 && this.member.now() >= until) return false;
     }
     return this.member.now() < until;
   }
 
-  private applyCommand(payload: Uint8Array): void {
-    const { reader } = this;
-    const check = reader.read(payload);
+  private applyCommand(): void {
+    const { reader, cursor } = this;
+    const check = reader.read(cursor.chunk, cursor.start, cursor.end);
     if (check === 'version') {
       const text = `entry ${this.applied + 1} was written by a newer release of this program. Upgrade this member and start it again. The data was not changed.`;
       throw new MemberStop(failure('E_VERSION', text, 70));
@@ -221,10 +214,10 @@ export class Apply<M> {
     const own = reader.origin === member.options.self && reader.incarnation === member.identity?.incarnation;
     const sequence = own && waiters?.has(reader.sequence) === true ? reader.sequence : 0;
     if (reader.kind === envelopeKinds.openSession) {
-      this.sessions.open(this.ordinal, this.clusterMs, decodeText(payload.subarray(reader.commandAt)));
+      this.sessions.open(this.ordinal, this.clusterMs, decodeText(reader.command()));
       if (sequence !== 0) this.answer(sequence, encodeSessionId(this.ordinal));
     } else if (reader.kind === envelopeKinds.sessionCommand) {
-      this.applyInSession(payload, sequence);
+      this.applyInSession(sequence);
     } else if (reader.kind === envelopeKinds.beginTenure) {
       this.tenure = this.ordinal;
       this.onTenure();
@@ -236,7 +229,7 @@ export class Apply<M> {
       // skipped.
       member.counters.voided += 1;
       if (sequence !== 0) this.answer(sequence, noReply);
-    } else this.run(payload, sequence);
+    } else this.run(sequence);
   }
 
   /**
@@ -255,12 +248,12 @@ export class Apply<M> {
     member.log('info', `entry ${this.applied + 1} ${what}`);
   }
 
-  private applyInSession(payload: Uint8Array, sequence: number): void {
+  private applyInSession(sequence: number): void {
     const { session, sessionSequence, lowestUnanswered } = this.reader;
     const check = this.sessions.check(session, sessionSequence, this.clusterMs);
     if (check === 'fresh') {
       this.sessions.trim(session, lowestUnanswered);
-      this.run(payload, sequence);
+      this.run(sequence);
       return;
     }
     this.member.counters.duplicates += 1;
@@ -279,7 +272,7 @@ export class Apply<M> {
     }
   }
 
-  private run(payload: Uint8Array, sequence: number): void {
+  private run(sequence: number): void {
     const { collector, member, reader } = this;
     const stamp: Stamp = {
       clusterMs: this.clusterMs,
@@ -291,7 +284,7 @@ export class Apply<M> {
     this.stamp = stamp;
     this.sequence = sequence;
     collector.begin(sequence !== 0 || reader.kind === envelopeKinds.sessionCommand);
-    member.machine.apply(payload.subarray(reader.commandAt), stamp, collector);
+    member.machine.apply(reader.command(), stamp, collector);
     if (!this.midCommand) this.finishCommand(stamp);
   }
 

@@ -66,7 +66,7 @@ export class DataOwner<M> {
       for (let index = batch.first; index < batch.first + batch.count; index++) {
         const payload = payloadOf(batch, index);
         const isCommand = reader.read(payload) === 'ok' && carriesCommand.has(reader.kind);
-        if (isCommand) known.push(member.machine.recognizes(payload.subarray(reader.commandAt)));
+        if (isCommand) known.push(member.machine.recognizes(reader.command()));
       }
     }
     return known;

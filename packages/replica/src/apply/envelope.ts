@@ -87,14 +87,43 @@ export function writeEnvelope(view: DataView, offset: number, fields: EnvelopeFi
   view.setFloat64(offset + 56, fields.position.lowestUnanswered, true);
 }
 
-/** Writes the leader's timestamps into envelopes. It reuses its DataView, because the commands of a turn share one buffer. */
-export class EnvelopeStamper {
-  private view: DataView = new DataView(new ArrayBuffer(0));
+/**
+ * Gives access to parts of a chunk that holds many envelopes. It remembers the chunk's buffer and offset, because V8 calls into C++
+ * for `buffer` and `subarray`, which would cost more than the rest of a small command's envelope.
+ */
+export class ChunkView {
+  view: DataView = new DataView(new ArrayBuffer(0));
+  /** The offset of the chunk in `view`. */
+  offset = 0;
+  private chunk: Uint8Array | undefined;
+  private buffer: ArrayBufferLike = this.view.buffer;
 
-  stamp(bytes: Uint8Array, clusterMs: number, wallMs: number): void {
-    if (this.view.buffer !== bytes.buffer) this.view = new DataView(bytes.buffer);
-    this.view.setFloat64(bytes.byteOffset + 24, clusterMs, true);
-    this.view.setFloat64(bytes.byteOffset + 32, wallMs, true);
+  select(chunk: Uint8Array): void {
+    if (chunk === this.chunk) return;
+    this.chunk = chunk;
+    this.offset = chunk.byteOffset;
+    const { buffer } = chunk;
+    if (buffer === this.buffer) return;
+    this.buffer = buffer;
+    this.view = new DataView(buffer);
+  }
+
+  /** Like `subarray` of the selected chunk. The range must lie within it. */
+  part(start: number, end: number): Uint8Array {
+    return new Uint8Array(this.buffer, this.offset + start, end - start);
+  }
+}
+
+/** Writes the leader's timestamps into envelopes. */
+export class EnvelopeStamper {
+  private readonly chunk = new ChunkView();
+
+  /** Stamps the envelope that begins at `start`. */
+  stamp(bytes: Uint8Array, clusterMs: number, wallMs: number, start = 0): void {
+    const { chunk } = this;
+    chunk.select(bytes);
+    chunk.view.setFloat64(chunk.offset + start + 24, clusterMs, true);
+    chunk.view.setFloat64(chunk.offset + start + 32, wallMs, true);
   }
 }
 
@@ -120,14 +149,19 @@ export class EnvelopeReader {
   number = 0;
   /** Offset of the command in the payload. */
   commandAt = 0;
-  private view: DataView = new DataView(new ArrayBuffer(0));
+  private readonly chunk = new ChunkView();
+  private start = 0;
+  private end = 0;
 
-  /** Reads one envelope into the fields, which are valid only if the result is `ok`. Never throws. */
-  read(bytes: Uint8Array): EnvelopeCheck {
-    if (bytes.length < plainBytes) return 'malformed';
-    if (this.view.buffer !== bytes.buffer) this.view = new DataView(bytes.buffer);
-    const view = this.view;
-    const at = bytes.byteOffset;
+  /** Reads the payload from `start` to `end` into the fields, which are valid only if the result is `ok`. Never throws. */
+  read(bytes: Uint8Array, start = 0, end: number = bytes.length): EnvelopeCheck {
+    const length = end - start;
+    if (length < plainBytes) return 'malformed';
+    this.chunk.select(bytes);
+    this.start = start;
+    this.end = end;
+    const { view } = this.chunk;
+    const at = this.chunk.offset + start;
     const version = view.getUint8(at);
     const kind = view.getUint8(at + 1);
     const principalBytes = view.getUint16(at + 2, true);
@@ -136,18 +170,23 @@ export class EnvelopeReader {
     this.sequence = view.getFloat64(at + 16, true);
     this.clusterMs = view.getFloat64(at + 24, true);
     this.wallMs = view.getFloat64(at + 32, true);
-    if (version === 0 || kind === 0 || plainBytes + principalBytes > bytes.length || this.incarnation === 0) return 'malformed';
+    if (version === 0 || kind === 0 || plainBytes + principalBytes > length || this.incarnation === 0) return 'malformed';
     if (!isNumber(this.origin) || !isNumber(this.sequence) || !isTime(this.clusterMs) || !isTime(this.wallMs)) return 'malformed';
     // An unknown kind comes from a newer release, so it must stop the member just like an unknown version.
     if (version !== envelopeVersion || kind > envelopeKinds.useVersion) return 'version';
     this.kind = kind as EnvelopeKind;
     this.commandAt = envelopeBytes(this.kind) + principalBytes;
-    if (this.commandAt > bytes.length) return 'malformed';
+    if (this.commandAt > length) return 'malformed';
     this.session = 0;
     this.number = 0;
     if (kind === envelopeKinds.sessionCommand) return this.readSessionPosition(view, at);
     if (hasNumber(kind)) this.number = view.getFloat64(at + 40, true);
     return isCount(this.number) ? 'ok' : 'malformed';
+  }
+
+  /** Returns a view of the command in the payload that was read last. */
+  command(): Uint8Array {
+    return this.chunk.part(this.start + this.commandAt, this.end);
   }
 
   private readSessionPosition(view: DataView, at: number): EnvelopeCheck {

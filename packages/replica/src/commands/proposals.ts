@@ -158,7 +158,7 @@ export class Proposals<M> {
     for (; sequence < waiters.next; sequence++) {
       const slot = sequence & waiters.mask;
       if (waiters.states[slot] !== waiterStates.waiting) continue;
-      const length = at(waiters.lengths, slot);
+      const length = waiters.lengths[slot] as number;
       if (batch.length > 0 && bytes + length > bound) break;
       bytes += length;
       batch.push(sequence);
@@ -172,8 +172,7 @@ export class Proposals<M> {
   private propose(now: number): void {
     const { member, clock, apply } = this.parts;
     const { waiters, batch } = this;
-    const clusterMs = clock.read(apply.clusterMs, now);
-    const wallMs = member.options.host.wallMs();
+    const stamp = { clusterMs: clock.read(apply.clusterMs, now), wallMs: member.options.host.wallMs() };
     const { length } = batch;
     // Rebuild the batch in place, without the commands for which `prepare` fails.
     batch.length = 0;
@@ -182,7 +181,7 @@ export class Proposals<M> {
       const slot = sequence & waiters.mask;
       this.ensureOwnBytes(slot);
       const chunk = waiters.chunks[slot] as Uint8Array;
-      const error = this.addStamped(chunk, at(waiters.starts, slot), at(waiters.lengths, slot), { clusterMs, wallMs });
+      const error = this.addStamped(chunk, waiters.starts[slot] as number, waiters.lengths[slot] as number, stamp);
       if (error !== undefined) {
         this.refusals.unprepared(sequence, error);
         continue;
@@ -196,13 +195,13 @@ export class Proposals<M> {
   private markDispatched(slot: number): void {
     const { waiters } = this;
     waiters.states[slot] = waiterStates.dispatched;
-    waiters.flags[slot] = (at(waiters.flags, slot) | waiterFlags.shared) & ~waiterFlags.inDoubt;
+    waiters.flags[slot] = ((waiters.flags[slot] as number) | waiterFlags.shared) & ~waiterFlags.inDoubt;
   }
 
   /** Copies a retried command before it is stamped again, because the core or a link may still hold its bytes. */
   private ensureOwnBytes(slot: number): void {
     const { waiters, slab } = this;
-    if ((at(waiters.flags, slot) & waiterFlags.shared) === 0) return;
+    if (((waiters.flags[slot] as number) & waiterFlags.shared) === 0) return;
     const start = at(waiters.starts, slot);
     const length = at(waiters.lengths, slot);
     const chunk = waiters.chunks[slot] as Uint8Array;
@@ -224,14 +223,14 @@ export class Proposals<M> {
   ): ConsensusError | undefined {
     const { member } = this.parts;
     const { stateMachine } = member.options;
-    const payload = chunk.subarray(start, start + length);
-    this.stamper.stamp(payload, stamp.clusterMs, stamp.wallMs);
-    if (stateMachine.prepare === undefined || payload[1] === envelopeKinds.openSession || isLeaderOnly(payload[1])) {
+    this.stamper.stamp(chunk, stamp.clusterMs, stamp.wallMs, start);
+    if (stateMachine.prepare === undefined || chunk[start + 1] === envelopeKinds.openSession || isLeaderOnly(chunk[start + 1])) {
       this.builder.add(chunk, start, length);
       return undefined;
     }
+    const payload = chunk.subarray(start, start + length);
     const headBytes = this.parts.forwarding.commandAt(payload);
-    const prepared = member.machine.prepare(payload.subarray(headBytes), { ...stamp, version: member.versionInForce });
+    const prepared = member.machine.prepare(payload.subarray(headBytes), { version: member.versionInForce, ...stamp });
     if (prepared instanceof ConsensusError) return prepared;
     this.slab.reserve(headBytes + prepared.length);
     this.slab.chunk.set(payload.subarray(0, headBytes), this.slab.start);
@@ -289,9 +288,9 @@ export class Proposals<M> {
     const lengths: number[] = [];
     for (let i = 0; i < batch.length; i++) {
       const slot = batch.at(i) & waiters.mask;
-      const length = at(waiters.lengths, slot);
+      const length = waiters.lengths[slot] as number;
       lengths.push(length);
-      this.builder.add(waiters.chunks[slot] as Uint8Array, at(waiters.starts, slot), length);
+      this.builder.add(waiters.chunks[slot] as Uint8Array, waiters.starts[slot] as number, length);
       this.markDispatched(slot);
     }
     this.parts.member.counters.forwarded += batch.length;

@@ -1,5 +1,6 @@
 import { at } from '@quorate/interface';
 import type { Crc32, Payloads } from '@quorate/interface';
+import { ChunkView } from '../apply/envelope.ts';
 
 /**
  * Builds the `Payloads` of a batch of commands, and merges adjacent commands in the same buffer into one chunk. One instance is
@@ -7,6 +8,7 @@ import type { Crc32, Payloads } from '@quorate/interface';
  */
 export class RunBuilder {
   private readonly crc32: Crc32;
+  private readonly view = new ChunkView();
   private body: Uint8Array[] = [];
   private ends: Uint32Array = new Uint32Array(256);
   private checksums: Uint32Array = new Uint32Array(256);
@@ -25,7 +27,8 @@ export class RunBuilder {
     if (this.count === this.ends.length) this.grow();
     this.bytes += length;
     this.ends[this.count] = this.bytes;
-    this.checksums[this.count] = this.crc32(chunk.subarray(start, start + length), 0);
+    this.view.select(chunk);
+    this.checksums[this.count] = this.crc32(this.view.part(start, start + length), 0);
     this.count += 1;
     if (chunk === this.chunk && start === this.to) {
       this.to = start + length;
@@ -86,7 +89,7 @@ export class SequenceList {
   }
 
   at(position: number): number {
-    return at(this.items, position);
+    return this.items[position] as number;
   }
 
   /** Returns a compact copy of the list, which needs no array if the numbers are consecutive. */

@@ -187,7 +187,7 @@ export class Waiters {
     const slot = sequence & this.mask;
     if (this.states[slot] === waiterStates.free) return;
     const receiver = this.receivers[slot] as Receiver;
-    const token = at(this.tokens, slot);
+    const token = this.tokens[slot] as number;
     this.free(slot);
     this.deliver(receiver, token, error, result);
   }
@@ -224,7 +224,7 @@ export class Waiters {
   private free(slot: number): void {
     this.states[slot] = waiterStates.free;
     this.pending -= 1;
-    this.bytes -= at(this.lengths, slot);
+    this.bytes -= this.lengths[slot] as number;
     this.chunks[slot] = undefined;
     this.receivers[slot] = undefined;
     while (this.lowest < this.next && this.states[this.lowest & this.mask] === waiterStates.free) this.lowest += 1;

@@ -1,4 +1,4 @@
-import { at, payloadBytes } from '@quorate/interface';
+import { payloadBytes } from '@quorate/interface';
 import type { EntryBatch, EntryKind } from '@quorate/interface';
 
 /**
@@ -53,8 +53,9 @@ function writeRun(view: DataView, start: number, batch: EntryBatch): number {
   view.setUint32(offset + 28, payloadBytes(batch), true);
   view.setUint32(offset + 32, kinds.indexOf(batch.kind), true);
   offset += runHeadBytes;
-  for (let i = 0; i < batch.count; i++, offset += 4) view.setUint32(offset, at(batch.ends, i), true);
-  for (let i = 0; i < batch.count; i++, offset += 4) view.setUint32(offset, at(batch.checksums, i), true);
+  const { count, ends, checksums } = batch;
+  for (let i = 0; i < count; i++, offset += 4) view.setUint32(offset, ends[i] as number, true);
+  for (let i = 0; i < count; i++, offset += 4) view.setUint32(offset, checksums[i] as number, true);
   return offset;
 }
 
