@@ -21,6 +21,8 @@ export interface FrameDecoder {
   maxFrameBytes: number;
   /** True once the other end has identified itself. Default false. */
   linked?: boolean;
+  /** True if a payload is a view of the chunk that was pushed last. Otherwise nothing refers to that chunk any more. */
+  readonly sharesChunk?: boolean;
 }
 
 // A frame up to this size is collected in a buffer of its full size. The buffer of a larger one grows with the received bytes, so that a
@@ -39,6 +41,7 @@ export function createFrameDecoder(maxFrameBytes: number, crc32: Crc32): FrameDe
 class StreamDecoder implements FrameDecoder {
   maxFrameBytes: number;
   linked = false;
+  sharesChunk = false;
   private readonly crc32: Crc32;
   // A header that is split between chunks.
   private readonly header = new Uint8Array(headerBytes);
@@ -54,6 +57,7 @@ class StreamDecoder implements FrameDecoder {
   }
 
   push(chunk: Uint8Array, sink: FrameSink): string | undefined {
+    this.sharesChunk = false;
     let offset = 0;
     while (offset < chunk.length) {
       if (this.wanted === 0) {
@@ -68,6 +72,7 @@ class StreamDecoder implements FrameDecoder {
         this.collect(chunk.subarray(offset));
         return undefined;
       }
+      this.sharesChunk ||= this.partialLength === 0;
       const payload = this.partialLength === 0 ? chunk.subarray(offset, end) : this.complete(chunk.subarray(offset, end));
       offset = end;
       this.wanted = 0;

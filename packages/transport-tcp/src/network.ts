@@ -34,6 +34,8 @@ export interface Socket {
    * completion through `written`.
    */
   write(chunks: readonly Uint8Array[]): void;
+  /** Frees a chunk that `data` received. Nothing may refer to its bytes any more. */
+  release?(chunk: Uint8Array): void;
   /** Closes the connection after sending all written bytes; gives up after a second. */
   end(): void;
   /** Closes at once. */

@@ -4,6 +4,7 @@ import { TLSSocket } from 'node:tls';
 import zlib from 'node:zlib';
 import type { Crc32, TransportFailure } from '@quorate/interface';
 import { formatTcpUrl, listenFailure, resolveWith, type Listener, type TcpAddress } from '@quorate/links';
+import { freeChunk } from './free-chunk.ts';
 import type { Network, Socket, SocketHandlers } from './network.ts';
 import { acceptTls, type AcceptTlsOptions } from './tls/accept-tls.ts';
 import type { Certificates } from './tls/certificates.ts';
@@ -86,6 +87,7 @@ function wrap(
       socket.write(chunks[last] as Uint8Array, written);
       if (last > 0) socket.uncork();
     },
+    release: freeChunk,
     end() {
       socket.end();
       setTimeout(() => socket.destroy(), lingerMs).unref();

@@ -92,6 +92,7 @@ export class StreamWire implements Wire, SocketHandlers {
     if (this.connection.isOver) return;
     this.connection.heard();
     const problem = this.decoder.push(chunk, this.connection);
+    if (this.decoder.sharesChunk === false) this.socket.release?.(chunk);
     if (problem !== undefined) this.connection.end(problem, { report: true });
     this.connection.settle();
   }

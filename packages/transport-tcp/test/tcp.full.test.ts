@@ -40,6 +40,31 @@ test('carries a frame of the largest size, and frames while bulk waits', async (
   expect(one.seen.frames.filter((frame) => frame.length === bulk.length)).toHaveLength(20);
 });
 
+test('frees the chunks that were copied into a frame, and none that a frame still uses', async () => {
+  const network = nodeNetwork();
+  const chunks: Uint8Array[] = [];
+  const dial: typeof network.dial = (address, handlers) =>
+    network.dial(address, {
+      opened: () => handlers.opened(),
+      written: () => handlers.written(),
+      closed: (error) => handlers.closed(error),
+      data(chunk) {
+        chunks.push(chunk);
+        handlers.data(chunk);
+      },
+    });
+  const one = await start(recorder(1));
+  const two = await start(recorder(2), { listen: [] }, (options) => tcpTransportOn({ ...network, dial }, options));
+  two.transport.setPeers([{ id: 1, urls: [one.url] }]);
+  await until(() => one.seen.links.has(2));
+  const sent = [10, 300_000, 20_000, 20, 200_000, 30].map((bytes, i) => Buffer.alloc(bytes, i + 1));
+  for (const frame of sent) one.transport.send(one.seen.links.get(2) ?? 0, 'log', [frame]);
+  one.transport.flush();
+  await until(() => two.seen.frames.length === sent.length);
+  expect(two.seen.frames.map((frame, i) => sent[i]?.equals(frame))).toEqual(sent.map(() => true));
+  expect(chunks.some((chunk) => chunk.length === 0)).toBe(true);
+});
+
 test('listens on IPv6', async () => {
   const one = await start(recorder(1), { listen: ['tcp://[::1]:0'] });
   expect(one.url).toMatch(/^tcp:\/\/\[::1\]:\d+$/);
