@@ -1,9 +1,7 @@
-import { at, crc32, encodeText } from '@quorate/interface';
+import { crc32, encodeText } from '@quorate/interface';
 
 const maxShownLength = 100;
 const prefixLength = 80;
-/** Bounds the search for a key order to about a second. */
-const maxSearchedCharacters = 20_000_000;
 
 /**
  * Builds the state machine's name, which includes the initial state. Members with different initial states would diverge, and so
@@ -16,102 +14,24 @@ export function machineNameOf(name: string, initial: string): string {
 }
 
 /**
- * Returns the JSON `initial` in the key order with which data of the name `stored` was created, or undefined if no order gives
- * that name. The order must be kept, because `apply` can observe it and peers compare the name.
- *
- * The name of a long state has only its beginning and its checksum, so the order of the remaining keys is searched for: first those
- * with one key moved, then all.
+ * Returns the JSON `initial` in the key order with which data of the name `stored` was created. That order must be kept, because
+ * `apply` can observe it and peers compare the name. Returns undefined if the states differ in more than their order, or if the name
+ * has only the checksum of a long state.
  */
 export function initialNamed(stored: string, name: string, initial: string): string | undefined {
-  if (!stored.startsWith(`${name} from `)) return undefined;
-  const objects: Branch[] = [];
-  const root = treeOf(JSON.parse(initial), objects);
-  align(root, stored, `${name} from `.length);
-  let budget = maxSearchedCharacters;
-  for (const _ of reorder(objects.filter(({ fields, fixed }) => fields.length - fixed > 1))) {
-    const text = textOf(root);
-    if (machineNameOf(name, text) === stored) return text;
-    budget -= text.length;
-    if (budget < 0) break;
+  const original = stored.slice(`${name} from `.length);
+  try {
+    return machineNameOf(name, original) === stored && sorted(original) === sorted(initial) ? original : undefined;
+  } catch {
+    // The name does not end with JSON.
+    return undefined;
   }
-  return undefined;
 }
 
-/** A JSON value: its text, or an object or array whose first `fixed` fields are known to be in order. */
-type Tree = string | Branch;
-
-interface Branch {
-  readonly brackets: '{}' | '[]';
-  /** The label is the key with its colon, and empty in an array. */
-  fields: readonly { readonly label: string; readonly value: Tree }[];
-  fixed: number;
-}
-
-function treeOf(value: unknown, objects: Branch[]): Tree {
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  const isArray = Array.isArray(value);
-  const fields = Object.entries(value).map(([key, item]) => ({
-    label: isArray ? '' : `${JSON.stringify(key)}:`,
-    value: treeOf(item, objects),
-  }));
-  const branch: Branch = { brackets: isArray ? '[]' : '{}', fields, fixed: 0 };
-  if (!isArray) objects.push(branch);
-  return branch;
-}
-
-function textOf(tree: Tree): string {
-  if (typeof tree === 'string') return tree;
-  return `${tree.brackets[0]}${tree.fields.map(({ label, value }) => label + textOf(value)).join()}${tree.brackets[1]}`;
-}
-
-/** Orders the keys as in `known` from `start` on. Returns the position after the value, or Infinity once `known` tells no more. */
-function align(tree: Tree, known: string, start: number): number {
-  if (typeof tree === 'string') return start + tree.length;
-  let position = start + 1;
-  while (tree.fixed < tree.fields.length) {
-    const from = tree.fields.findIndex(({ label }, i) => i >= tree.fixed && known.startsWith(label, position));
-    if (from < 0 || position > known.length) return Number.POSITIVE_INFINITY;
-    const { label, value } = at(tree.fields, from);
-    tree.fields = moved(tree.fields, from, tree.fixed++);
-    position = align(value, known, position + label.length) + 1;
-  }
-  return Math.max(position, start + 2);
-}
-
-/** Puts the objects' keys into one order after another, and yields after each. */
-function* reorder(objects: readonly Branch[]): Generator<undefined> {
-  yield;
-  for (const object of objects) {
-    const { fields, fixed } = object;
-    for (let from = fixed; from < fields.length; from++)
-      for (let to = fixed; to < fields.length; to++) {
-        object.fields = moved(fields, from, to);
-        if (to !== from) yield;
-      }
-    object.fields = fields;
-  }
-  // Each open position is a digit of a counter. The budget ends the search long before 32 of them have changed.
-  yield* permute(
-    objects
-      .flatMap((object) => object.fields.slice(object.fixed + 1).map((_, i) => ({ object, to: object.fixed + i })))
-      .slice(-32),
+function sorted(json: string): string {
+  return JSON.stringify(JSON.parse(json), (_key, value: unknown) =>
+    typeof value === 'object' && value !== null && !Array.isArray(value)
+      ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
+      : value,
   );
-}
-
-function* permute([position, ...later]: readonly { readonly object: Branch; readonly to: number }[]): Generator<undefined> {
-  if (position === undefined) {
-    yield;
-    return;
-  }
-  const { object, to } = position;
-  const { fields } = object;
-  for (let from = to; from < fields.length; from++) {
-    object.fields = moved(fields, from, to);
-    yield* permute(later);
-  }
-  object.fields = fields;
-}
-
-function moved<T>(items: readonly T[], from: number, to: number): readonly T[] {
-  return items.toSpliced(from, 1).toSpliced(to, 0, at(items, from));
 }

@@ -8,7 +8,7 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
   readonly name: string;
   /**
    * The state before the first command. Like `name`, it identifies the data: a directory or peer with a different initial state
-   * is refused (`E_SERVICE`). Existing data keeps the key order that it was created with. To change the shape of an existing state, use `upgrade`.
+   * is refused (`E_SERVICE`). The order of keys counts only if its JSON has more than 100 characters. To change the shape of an existing state, use `upgrade`.
    */
   readonly initial: State;
   /**

@@ -15,7 +15,10 @@ export async function adoptStoredName(
   const stored = await readStored(storage);
   const written = isFailure(stored) ? undefined : stored.owner?.machine?.name;
   if (written?.startsWith(`${name} from `) !== true || machine.adoptName(written)) return undefined;
-  const what = `the data was created with another initial state: it holds the state machine ${written}, but this program runs ${machine.name}`;
+  const what = `the data was created with another initial state: it holds the state machine ${written}, but this program runs the state machine ${machine.name}`;
   const advice = 'If you edited state.initial, undo that and use state.version and state.upgrade instead';
-  return failure('E_SERVICE', `${what}. ${advice}. The data was not changed.`, 78);
+  const order = written.includes('… (CRC-32 ')
+    ? ' In an initial state of more than 100 characters, the order of the keys counts too.'
+    : '';
+  return failure('E_SERVICE', `${what}. ${advice}.${order} The data was not changed.`, 78);
 }

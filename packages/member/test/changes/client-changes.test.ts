@@ -20,7 +20,6 @@ describe.each(protocols)('with %s', (_name, core) => {
     async (fault) => {
       const cluster = await new Cluster({ core: core() }).start();
       const client = cluster.connect(['a', 'b', 'c']);
-      // There is no leader yet, so the command would overtake the beginning of the iteration if it did not wait for it.
       const [events, values] = [collect(client.events()), collect(client.watch(total))];
       await cluster.execute(client, one);
       await cluster.world.advance(2500);
@@ -183,6 +182,19 @@ describe('a client guard', () => {
   ])('refuses events to a client that %s', async (_what, check, token, code) => {
     const cluster = await alone({ clientGuard: guardOf(check) });
     await expect(cluster.world.run(cluster.connect(['a'], { token }).events().next())).rejects.toMatchObject({ code });
+  });
+
+  test('that delays the beginning of events also delays the commands that follow it', async () => {
+    const later = new ConsensusError('E_NOT_READY', 'try later.', 'not-applied');
+    let delays = 3;
+    const cluster = await alone({
+      clientGuard: guardOf((request, kind) => (kind === 'query' && delays-- > 0 ? later : request)),
+    });
+    const client = cluster.connect(['a'], { token: 'ann' });
+    const events = collect(client.events());
+    await cluster.execute(client, one);
+    await cluster.world.advance(2000);
+    expect(totals(events)).toEqual([1]);
   });
 
   test('stops the delivery as soon as it withdraws the right', async () => {

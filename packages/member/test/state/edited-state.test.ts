@@ -2,18 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { initialNamed, machineNameOf } from '../../src/state/initial-state.ts';
 import { Cluster, collect, counter } from '../fixtures/cluster.ts';
 
-const numbered = (keys: string): Record<string, number> => Object.fromEntries(keys.split('').map((key) => [`the key ${key}`, 0]));
-
 describe('the key order of existing data is found', () => {
   const long = 'x'.repeat(100);
-  test.each<[string, object, object]>([
-    ['in a short state', { b: [{ d: 1, c: {} }, []], 'a"': null }, { 'a"': null, b: [{ c: {}, d: 1 }, []] }],
-    ['if many keys are reversed', numbered('abcdefghijk'), numbered('kjihgfedcba')],
-    ['if one of very many has moved', numbered('abcdefghijklmnopqrstuvwxyz'), numbered('abcdefghiklmnopqrstuvwjxyz')],
-    ['at several depths', { long, a: { b: 1, c: [{ d: 1, e: 2 }] }, f: 1 }, { f: 1, a: { c: [{ e: 2, d: 1 }], b: 1 }, long }],
-  ])('%s', (_what, before, now) => {
-    const text = JSON.stringify(before);
-    expect(initialNamed(machineNameOf('s', text), 's', JSON.stringify(now))).toBe(text);
+  test('at every depth', () => {
+    const before = JSON.stringify({ b: [{ d: 1, c: {} }, []], 'a"': null });
+    expect(initialNamed(machineNameOf('s', before), 's', JSON.stringify({ 'a"': null, b: [{ c: {}, d: 1 }, []] }))).toBe(before);
   });
 
   test.each<[object, object]>([
@@ -70,4 +63,13 @@ test('reads and watchers see an upgrade without a further command', async () => 
   await cluster.world.until(() => values.items.length > 1);
   const member = await restart('b');
   expect([values.items, await cluster.world.run(member.read(({ other }) => other))]).toEqual([[0, 10], 10]);
+});
+
+test('the error for a long initial state says that the order of its keys counts', async () => {
+  const long = 'x'.repeat(100);
+  const cluster = await new Cluster({ state: { ...counter, initial: { long, total: 0 } } }, ['a']).start();
+  cluster.crash('a');
+  await expect(cluster.open('a', { state: { ...counter, initial: { total: 0, long } } })).rejects.toThrow(
+    /upgrade.*order of the keys/u,
+  );
 });
