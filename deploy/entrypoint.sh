@@ -1,14 +1,15 @@
 #!/bin/sh
-# Usage: entrypoint.sh [kv|lock] [flags]
+# Usage: entrypoint.sh [kv|lock] [flags], or entrypoint.sh bench|sim COMMAND [flags]
 # Derives the per-member settings, so that all containers can share one configuration. Explicit flags and variables take precedence.
 set -euf
 
 service=kv
 case ${1-} in
   kv | lock) service=$1 && shift ;;
+  bench | sim) tool=$1 && shift && exec "quorate-$tool" "$@" ;;
   '' | -*) ;;
   *)
-    echo "E_ARGUMENT: there is no service \"$1\". Write kv or lock, then the flags." >&2
+    echo "E_ARGUMENT: there is no service \"$1\". Write kv or lock (or the tool bench or sim), then the flags." >&2
     exit 64
     ;;
 esac

@@ -1,3 +1,5 @@
+import { mergeCommand, remoteCommand } from '../remote/remote-commands.ts';
+import { splitOperands } from '../remote/remote-flags.ts';
 import { calibrateCommand } from './calibrate-command.ts';
 import { parseCommandLine } from './command-line.ts';
 import { compareCommand } from './compare-command.ts';
@@ -11,7 +13,8 @@ import { versusCommand } from './versus-command.ts';
 
 /** Runs the command that `argv` names, and returns its exit code. */
 export async function benchProgram(argv: readonly string[], io: CommandIo): Promise<number> {
-  const line = parseCommandLine(argv, io.version);
+  const { words, files } = splitOperands(argv);
+  const line = parseCommandLine(words, io.version);
   try {
     switch (line.kind) {
       case 'print':
@@ -26,6 +29,10 @@ export async function benchProgram(argv: readonly string[], io: CommandIo): Prom
         return await compareCommand(argv, line, io);
       case 'overload':
         return await overloadCommand(argv, line.values, io);
+      case 'run':
+        return await remoteCommand(line.values, io);
+      case 'merge':
+        return await mergeCommand(files, line.values, io);
       case 'report':
         return reportCommand(line.values, io);
       default:

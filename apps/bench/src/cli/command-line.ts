@@ -1,5 +1,6 @@
 import { flagValues, nearest, parseSubcommand } from '@quorate/server/service';
 import type { FlagDefinition, FlagValue, Subcommand } from '@quorate/server/service';
+import { mergeSubcommand, runSubcommand } from '../remote/remote-flags.ts';
 import { calibrateFlags, compareFlags, overloadFlags, reportFlags, scorecardFlags, versusFlags } from './flag-tables.ts';
 
 /** A subcommand of the bench, with its presets. */
@@ -12,7 +13,7 @@ const exits =
   'Exit codes: 0 success, 1 a measurement failed, 64 usage, 69 a program is missing, 70 internal error, 74 file error, 130 interrupted.';
 
 /** Commands of `quorate-bench`. */
-export type CommandName = 'calibrate' | 'compare' | 'versus' | 'overload' | 'report';
+export type CommandName = 'calibrate' | 'compare' | 'versus' | 'overload' | 'report' | 'run' | 'merge';
 
 const commands: Readonly<Record<CommandName, Command>> = {
   calibrate: {
@@ -93,6 +94,8 @@ const commands: Readonly<Record<CommandName, Command>> = {
     ],
     presets: {},
   },
+  run: { ...runSubcommand, presets: {} },
+  merge: { ...mergeSubcommand, presets: {} },
 };
 
 const program = {

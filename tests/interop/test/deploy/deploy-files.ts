@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { IStatefulSet } from 'kubernetes-models/apps/v1/StatefulSet';
 import type { IConfigMap } from 'kubernetes-models/v1/ConfigMap';
@@ -14,7 +14,7 @@ export type Variables = Readonly<Record<string, string>>;
 export const pathOf = (file: string): string => fileURLToPath(new URL(`../../../../${file}`, import.meta.url));
 export const textOf = (file: string): string => readFileSync(pathOf(file), 'utf8');
 
-export const manifests = ['members', 'network']
+export const manifests = ['members', 'network', 'jobs/bench', 'jobs/simulator']
   .flatMap((name) => [...parseAllDocuments(textOf(`deploy/kubernetes/${name}.yaml`))])
   .map((document) => document.toJS() as { apiVersion: string; kind: string });
 export const statefulSet = manifests.find(({ kind }) => kind === 'StatefulSet') as IStatefulSet;
@@ -35,6 +35,16 @@ export function scratch(parent = tmpdir()): string {
   const folder = mkdtempSync(join(parent, 'quorate-deploy-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   return folder;
+}
+
+/** Returns a PATH that has the commands, as the image does. */
+export function imagePath(): string {
+  const folder = scratch();
+  for (const name of ['kv', 'lock', 'bench', 'sim']) {
+    const program = pathOf(`apps/${name}/bin/quorate-${name}.mjs`);
+    writeFileSync(join(folder, `quorate-${name}`), `#!/bin/sh\nexec "${process.execPath}" "${program}" "$@"\n`, { mode: 0o755 });
+  }
+  return `${folder}${delimiter}${process.env['PATH']}`;
 }
 
 export function run(program: string, ...words: string[]): { status: number | null; output: string } {

@@ -1,9 +1,8 @@
 import { spawnSync, spawn } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { createAuthority, freePorts } from '@quorate/processes';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { compose, configMap, pathOf, run, scratch, statefulSet, textOf, type Variables } from './deploy-files.ts';
+import { compose, configMap, imagePath, pathOf, run, scratch, statefulSet, textOf, type Variables } from './deploy-files.ts';
 
 const waitOptions = { timeout: 15_000, interval: 25 };
 
@@ -17,15 +16,9 @@ interface Container {
 /** Runs the entry script as the image does, but on loopback. */
 async function enter(variables: Variables, ...words: string[]): Promise<Container> {
   const folder = scratch();
-  for (const service of ['kv', 'lock']) {
-    const program = pathOf(`apps/${service}/bin/quorate-${service}.mjs`);
-    writeFileSync(join(folder, `quorate-${service}`), `#!/bin/sh\nexec "${process.execPath}" "${program}" "$@"\n`, {
-      mode: 0o755,
-    });
-  }
   const [port] = await freePorts(1);
   const env = {
-    PATH: `${folder}${delimiter}${process.env['PATH']}`,
+    PATH: imagePath(),
     LISTEN_HOST: '127.0.0.1',
     CLIENT_PORT: `${port}`,
     QUORATE_DATA_DIR: join(folder, 'data'),

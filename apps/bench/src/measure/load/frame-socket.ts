@@ -1,5 +1,7 @@
-import { connect } from 'node:net';
+import { connect, isIP } from 'node:net';
 import type { Socket } from 'node:net';
+import { connect as connectTls } from 'node:tls';
+import type { SecureContext } from 'node:tls';
 import {
   acknowledge,
   clientPreface,
@@ -27,7 +29,7 @@ const readBuffer = Buffer.allocUnsafeSlow(262_144);
 const nothing: Uint8Array = Buffer.alloc(0);
 
 /**
- * The client side of a cleartext HTTP/2 connection, without stream state. It allocates nothing per frame, and writes once per
+ * The client side of an HTTP/2 connection, without stream state. It allocates nothing per frame, and writes once per
  * event loop turn.
  */
 export class FrameSocket {
@@ -46,11 +48,15 @@ export class FrameSocket {
   /** Bytes received since the last WINDOW_UPDATE for the connection. */
   #receivedBytes = 0;
 
-  constructor(url: string, listener: FrameListener) {
-    const { hostname, port } = new URL(url);
+  constructor(url: string, listener: FrameListener, secureContext?: SecureContext) {
+    const { protocol, hostname, port } = new URL(url);
+    const isSecure = protocol === 'https:';
+    const host = hostname.replaceAll(/[[\]]/gu, '');
     this.#listener = listener;
     const onread = { buffer: readBuffer, callback: (length: number): boolean => this.#take(length) };
-    this.#socket = connect({ host: hostname, port: Number(port), noDelay: true, onread });
+    const options = { host, port: Number(port || (isSecure ? 443 : 80)), onread };
+    const tls = { secureContext, ALPNProtocols: ['h2'], ...(isIP(host) === 0 && { servername: host }) };
+    this.#socket = (isSecure ? connectTls({ ...options, ...tls }) : connect(options)).setNoDelay(true);
     this.#socket.on('error', () => undefined); // The 'close' event follows, and reports the failure.
     this.#socket.on('close', () => listener.closed());
     this.write(clientPreface());

@@ -1,4 +1,6 @@
+import type { GrpcCredentials } from '../../systems/processes/unary-call.ts';
 import { FrameSocket } from './frame-socket.ts';
+import type { FrameListener } from './frame-socket.ts';
 import {
   endStream,
   frameHeadBytes,
@@ -8,6 +10,7 @@ import {
   putUint32,
   repeatedHeaders,
   requestHeaders,
+  securedHeaders,
   uint32,
 } from './http2-frames.ts';
 import type { OperationOutcome } from './target.ts';
@@ -22,13 +25,15 @@ interface Call {
 const streamOffset = 5;
 
 /**
- * A minimal client for unary gRPC calls over one cleartext HTTP/2 connection. It must be cheap, or the load generator becomes the
+ * A minimal client for unary gRPC calls over one HTTP/2 connection. It must be cheap, or the load generator becomes the
  * bottleneck. It does not decode response headers: a failed call has only headers ("Trailers-Only" in gRPC over HTTP/2), and a
  * successful one has a message.
  */
 export class GrpcConnection {
   readonly #socket: FrameSocket;
   readonly #authority: string;
+  readonly #isSecure: boolean;
+  readonly #credentials: GrpcCredentials | undefined;
   readonly #calls = new Map<number, Call>();
   /** Calls that wait for send window or for a free stream. */
   readonly #waiting: Call[] = [];
@@ -37,13 +42,16 @@ export class GrpcConnection {
   #indexedPath = '';
   #closed = false;
 
-  constructor(url: string) {
+  constructor(url: string, credentials?: GrpcCredentials) {
     this.#authority = new URL(url).host;
-    this.#socket = new FrameSocket(url, {
+    this.#isSecure = url.startsWith('https:');
+    this.#credentials = credentials;
+    const listener: FrameListener = {
       frame: (bytes, start, end) => this.#frame(bytes, start, end),
       read: () => this.#sendWaiting(),
       closed: () => this.#lost(),
-    });
+    };
+    this.#socket = new FrameSocket(url, listener, credentials?.secureContext);
   }
 
   get isClosed(): boolean {
@@ -68,7 +76,9 @@ export class GrpcConnection {
     const stream = this.#nextStream;
     this.#nextStream += 2;
     this.#calls.set(stream, call);
-    const headers = path === this.#indexedPath ? repeatedHeaders : requestHeaders(path, this.#authority);
+    const plain = path === this.#indexedPath ? repeatedHeaders : requestHeaders(path, this.#authority);
+    const token = this.#credentials?.token();
+    const headers = this.#isSecure || token !== undefined ? securedHeaders(plain, this.#isSecure, token) : plain;
     this.#indexedPath = path;
     const length = messagePrefixBytes + request.length;
     const start = this.#socket.reserve(headers.length + frameHeadBytes + length);

@@ -122,6 +122,14 @@ export function requestHeaders(path: string, authority: string): Uint8Array {
   return frame(frameType.headers, endHeaders, 0, Buffer.concat([post, http, ...fields]));
 }
 
+/** Returns a copy of a call's HEADERS frame with the scheme `https` if `isSecure`, and with etcd's token, which is not indexed. */
+export function securedHeaders(headers: Uint8Array, isSecure: boolean, token: string | undefined): Uint8Array {
+  const fields = token === undefined ? [] : [Uint8Array.of(0), text('token'), text(token)];
+  const payload = Buffer.concat([headers.subarray(frameHeadBytes), ...fields]);
+  if (isSecure) payload[1] = 0x87;
+  return frame(frameType.headers, endHeaders, 0, payload);
+}
+
 function indexedName(index: number, value: string): Uint8Array {
   return Buffer.concat([Uint8Array.of(0x40 | index), text(value)]);
 }
@@ -132,6 +140,9 @@ function literal(name: string, value: string): Uint8Array {
 
 function text(value: string): Uint8Array {
   const bytes = Buffer.from(value, 'latin1');
-  if (bytes.length > 126) throw new RangeError('header values longer than 126 bytes are not supported');
-  return Buffer.concat([Uint8Array.of(bytes.length), bytes]);
+  // The length is an integer with a prefix of 7 bits (RFC 7541 §5.1).
+  const length = [Math.min(bytes.length, 127)];
+  for (let rest = bytes.length - 127; rest >= 0; rest = rest < 128 ? -1 : rest >>> 7)
+    length.push(rest < 128 ? rest : 128 | (rest & 127));
+  return Buffer.concat([Uint8Array.from(length), bytes]);
 }

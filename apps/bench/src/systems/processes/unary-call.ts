@@ -1,4 +1,5 @@
 import { type ClientHttp2Session, connect, constants, type IncomingHttpHeaders } from 'node:http2';
+import type { SecureContext } from 'node:tls';
 
 /** A gRPC status other than OK, or a connection that failed (code 14). */
 export class EtcdError extends Error {
@@ -29,11 +30,22 @@ const deadlineExceeded = 4;
 
 /** Creates a gRPC caller for the server at `url`. It connects on the first call. */
 export function createUnaryCaller(url: string): UnaryCaller {
+  return securedUnaryCaller(url, { token: () => undefined });
+}
+
+/** The certificates for an `https` URL, and the current token of etcd's authentication, if there is one. */
+export interface GrpcCredentials {
+  readonly secureContext?: SecureContext;
+  readonly token: () => string | undefined;
+}
+
+/** Like {@link createUnaryCaller}, with credentials. */
+export function securedUnaryCaller(url: string, { secureContext, token }: GrpcCredentials): UnaryCaller {
   let session: ClientHttp2Session | undefined;
   let lastError = '';
   const connected = (): ClientHttp2Session => {
     if (session !== undefined && !session.closed && !session.destroyed) return session;
-    const opened = connect(url);
+    const opened = connect(url, { secureContext });
     opened.on('error', (error) => {
       lastError = error.message;
     });
@@ -41,7 +53,8 @@ export function createUnaryCaller(url: string): UnaryCaller {
     return opened;
   };
   return {
-    call: (path, request, timeoutMs) => callOnce(connected(), { path, request, timeoutMs, lastError: () => lastError }),
+    call: (path, request, timeoutMs) =>
+      callOnce(connected(), { path, request, timeoutMs, token: token(), lastError: () => lastError }),
     close: () => session?.destroy(),
   };
 }
@@ -50,10 +63,11 @@ interface Call {
   readonly path: string;
   readonly request: Uint8Array;
   readonly timeoutMs: number;
+  readonly token: string | undefined;
   readonly lastError: () => string;
 }
 
-function callOnce(session: ClientHttp2Session, { path, request, timeoutMs, lastError }: Call): Promise<Uint8Array> {
+function callOnce(session: ClientHttp2Session, { path, request, timeoutMs, token, lastError }: Call): Promise<Uint8Array> {
   return new Promise((resolve, reject) => {
     const stream = session.request({
       ':method': 'POST',
@@ -61,11 +75,13 @@ function callOnce(session: ClientHttp2Session, { path, request, timeoutMs, lastE
       'content-type': 'application/grpc',
       te: 'trailers',
       'grpc-timeout': `${timeoutMs}m`,
+      ...(token !== undefined && { token }),
     });
     const chunks: Buffer[] = [];
     let status: EtcdError | 'ok' | undefined;
     const timer = setTimeout(() => {
-      status = new EtcdError(deadlineExceeded, 'context deadline exceeded');
+      // The stream would close only once its connection is established, which may be never.
+      reject(new EtcdError(deadlineExceeded, 'context deadline exceeded'));
       stream.close(constants.NGHTTP2_CANCEL);
     }, timeoutMs);
     const readStatus = (headers: IncomingHttpHeaders): void => {
