@@ -1049,6 +1049,9 @@ importers:
       '@quorate/processes':
         specifier: workspace:^
         version: link:../support/processes
+      '@quorate/server':
+        specifier: workspace:^
+        version: link:../../packages/server
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43

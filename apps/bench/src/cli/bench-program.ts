@@ -1,5 +1,4 @@
 import { mergeCommand, remoteCommand } from '../remote/remote-commands.ts';
-import { splitOperands } from '../remote/remote-flags.ts';
 import { calibrateCommand } from './calibrate-command.ts';
 import { parseCommandLine } from './command-line.ts';
 import { compareCommand } from './compare-command.ts';
@@ -13,8 +12,7 @@ import { versusCommand } from './versus-command.ts';
 
 /** Runs the command that `argv` names, and returns its exit code. */
 export async function benchProgram(argv: readonly string[], io: CommandIo): Promise<number> {
-  const { words, files } = splitOperands(argv);
-  const line = parseCommandLine(words, io.version);
+  const line = parseCommandLine(argv, io.version);
   try {
     switch (line.kind) {
       case 'print':
@@ -32,7 +30,7 @@ export async function benchProgram(argv: readonly string[], io: CommandIo): Prom
       case 'run':
         return await remoteCommand(line.values, io);
       case 'merge':
-        return await mergeCommand(files, line.values, io);
+        return await mergeCommand(line.operands ?? [], line.values, io);
       case 'report':
         return reportCommand(line.values, io);
       default:

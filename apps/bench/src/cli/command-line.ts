@@ -107,7 +107,12 @@ const program = {
 
 /** A parsed command line: a command to run, a text to print, or the problems that were found. */
 export type CommandLine =
-  | { readonly kind: CommandName; readonly values: ReadonlyMap<string, FlagValue>; readonly given: ReadonlySet<string> }
+  | {
+      readonly kind: CommandName;
+      readonly values: ReadonlyMap<string, FlagValue>;
+      readonly given: ReadonlySet<string>;
+      readonly operands?: readonly string[];
+    }
   | { readonly kind: 'print'; readonly text: string }
   | { readonly kind: 'error'; readonly problems: readonly string[] };
 
@@ -115,7 +120,7 @@ export type CommandLine =
 export function parseCommandLine(argv: readonly string[], version: string): CommandLine {
   const line = parseSubcommand({ ...program, version }, argv);
   if (line.kind !== 'run') return line;
-  const { name, given } = line;
+  const { name, given, operands } = line;
   const { flags, presets } = commands[name];
   const chosen = Object.keys(presets).filter((preset) => given.values.get(preset)?.text === 'true');
   // Failure detectors have nothing to do with the systems of a config.
@@ -132,7 +137,7 @@ export function parseCommandLine(argv: readonly string[], version: string): Comm
   if (name === 'compare') wrong.push(...contradictions(values), ...simulatedConflicts(values, [...given.values.keys()]));
   if (name === 'versus') wrong.push(...scorecardConflicts(values, [...given.values.keys()]));
   if (wrong.length > 0) return { kind: 'error', problems: wrong };
-  return { kind: name, values, given: new Set(given.values.keys()) };
+  return { kind: name, values, given: new Set(given.values.keys()), ...(operands && { operands }) };
 }
 
 /** Returns the values of a validated list flag. */

@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { text as wholeText } from 'node:stream/consumers';
 import { CommandError } from '@quorate/server/service';
 import type { FlagValue } from '@quorate/server/service';
 import type { CommandIo } from '../cli/command-io.ts';
@@ -13,6 +12,7 @@ import { httpLockCalls, nativeLockCalls } from './clients/lock-client.ts';
 import { GrpcStoreClient, nativeStoreClient } from './clients/store-client.ts';
 import { driveLoad } from './drive-load.ts';
 import { lockLoad } from './loads/lock-load.ts';
+import { ownLoad } from './loads/own-load.ts';
 import { StoreLoad } from './loads/store-load.ts';
 import { accessOf, shardOf } from './remote-flags.ts';
 import { isNative, reasonOf } from './remote-load.ts';
@@ -45,14 +45,10 @@ export async function remoteCommand(values: Values, io: CommandIo): Promise<numb
 
 /** Runs `quorate-bench merge`, and returns its exit code. */
 export function mergeCommand(files: readonly string[], values: Values, io: CommandIo): Promise<number> {
-  return reportingErrors(io, async () => {
-    if (files.length === 0) throw new CommandError('E_ARGUMENT', 'no results were given. Name their files, or - for stdin.', 64);
-    const results: RemoteResult[] = [];
-    for (const file of files) {
-      const text = file === '-' ? await wholeText(process.stdin) : withFile(() => readFileSync(file, 'utf8'));
-      results.push(...resultsIn(text, file === '-' ? 'the input' : file));
-    }
-    return report(mergeResults(results), values, io);
+  return reportingErrors(io, () => {
+    if (files.length === 0) throw new CommandError('E_ARGUMENT', 'no results were given. Name their files.', 64);
+    const read = (file: string): string => withFile(() => readFileSync(file, 'utf8'));
+    return report(mergeResults(files.flatMap((file) => resultsIn(read(file), file))), values, io);
   });
 }
 
@@ -111,13 +107,18 @@ interface LoadContext {
 async function loadOf(values: Values, access: ClusterAccess, context: LoadContext): Promise<RemoteLoad> {
   const number = (name: string): number => Number(values.get(name));
   const workload = String(values.get('workload'));
+  if (values.get('config') !== '') return ownLoad(access, String(values.get('config')), workload, context.random);
   if (workload === 'lock') {
     const ttlMs = (number('warm-up') + number('seconds') + sessionMarginSeconds) * 1000;
     const calls = isNative(access) ? nativeLockCalls(access) : httpLockCalls(access);
     return lockLoad(calls, { prefix: context.prefix, inFlight: access.inFlight, ttlMs });
   }
   if (!['put', 'mixed', 'read'].includes(workload))
-    throw new CommandError('E_FLAG_VALUE', `--workload is ${JSON.stringify(workload)}. Use put, mixed, read or lock.`, 64);
+    throw new CommandError(
+      'E_FLAG_VALUE',
+      `--workload is ${JSON.stringify(workload)}. Use put, mixed, read or lock, or add --config.`,
+      64,
+    );
   return new StoreLoad(isNative(access) ? nativeStoreClient(access) : new GrpcStoreClient(access), {
     ...context,
     workload,
@@ -144,7 +145,7 @@ function withFile<T>(use: () => T): T {
   }
 }
 
-async function reportingErrors(io: CommandIo, command: () => Promise<number>): Promise<number> {
+async function reportingErrors(io: CommandIo, command: () => number | Promise<number>): Promise<number> {
   try {
     return await command();
   } catch (error) {

@@ -34,7 +34,8 @@ export const runSubcommand: Subcommand = {
       placeholder: 'URL,URL',
       help: "http or https: the store's client URLs or the lock service's API URLs; tcp: native URLs, or the clientUrls of embedded members",
     },
-    text('workload', 'NAME', 'put, mixed or read for the store; lock for the lock service', 'put'),
+    text('workload', 'NAME', 'put, mixed or read for the store; lock for the lock service; or a workload of --config', 'put'),
+    text('config', 'FILE', 'a config of compare, whose commands are sent to embedded members; they are not undone'),
     integer('seconds', [30, 1, 3000], 'seconds to measure, after the warm-up'),
     integer('warm-up', [5, 0, 300], 'seconds of load before the measurement'),
     integer('in-flight', [64, 1, 10_000], 'the most operations in flight'),
@@ -72,21 +73,15 @@ export const runSubcommand: Subcommand = {
 export const mergeSubcommand: Subcommand = {
   description: 'merges the results of several generators of run into one',
   flags: [json],
+  operands: 'FILE…',
   notes: [
-    'The arguments are files that run wrote with --json, or logs that contain such results; - is stdin. Histograms are added up over',
+    'The arguments are files that run wrote with --json, or logs that contain such results. Histograms are added up over',
     'the time in which all generators ran, so their clocks must agree.',
     'Exit codes: 0 success, 1 no operation succeeded, 64 usage, 65 results that are missing or do not belong together, 74 file error.',
     '',
     'Example: quorate-bench merge shard-*.json',
   ],
 };
-
-/** Separates the files that `merge` takes from the other words of a command line. */
-export function splitOperands(argv: readonly string[]): { readonly words: readonly string[]; readonly files: readonly string[] } {
-  const isFile = (word: string, i: number): boolean =>
-    argv[0] === 'merge' && i > 0 && argv[i - 1] !== '--json' && (word === '-' || !word.startsWith('-'));
-  return { words: argv.filter((word, i) => !isFile(word, i)), files: argv.filter(isFile) };
-}
 
 /** Reads `--shard`. */
 export function shardOf(values: Values): { readonly shard: number; readonly shards: number } {

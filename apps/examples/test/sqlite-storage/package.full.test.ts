@@ -41,3 +41,17 @@ test('the packed plug-in keeps a counter for a program in another project', asyn
   for (const total of [1, 2])
     expect(run(project, process.execPath, 'counter.mjs', `tcp://127.0.0.1:${port}`)).toBe(`The total is ${total}.\n`);
 });
+
+test('the command of the guide compares the plug-in with files', () => {
+  const words = /(?<=^npx quorate-bench ).*/mu.exec(guide)?.[0].split(' ') ?? [];
+  const json = join(scratch(), 'result.json');
+  const briefly = '--repeats 1 --seconds 1 --warm-up 1 --loops closed --failover-trials 0 --detector-seconds 0'.split(' ');
+  run(root, process.execPath, 'apps/bench/bin/quorate-bench.mjs', ...words, ...briefly, '--json', json);
+  const { cells } = JSON.parse(readFileSync(json, 'utf8')) as {
+    cells: { system: { label: string }; latency: { count: number } }[];
+  };
+  expect(Object.fromEntries(cells.map(({ system, latency }) => [system.label, latency.count > 0]))).toEqual({
+    files: true,
+    sqlite: true,
+  });
+}, 180_000);

@@ -11,8 +11,8 @@ const jobs = manifests.filter(({ kind }) => kind === 'Job') as IJob[];
 const jobNamed = (name: string): IJob['spec'] => jobs.find(({ metadata }) => metadata?.name === name)?.spec;
 const argsOf = (name: string): readonly string[] => jobNamed(name)?.template.spec?.containers[0]?.args ?? [];
 
-/** Runs a Job as two pods, with some flags replaced, and then the manual's commands that collect its result. Returns their output. */
-async function runJob(name: string, replaced: Readonly<Record<string, string>>): Promise<string> {
+/** Runs a Job as two pods, with some flags replaced or added, and then the manual's commands that collect its result. Returns their output. */
+async function runJob(name: string, replaced: Readonly<Record<string, string>>, ...more: string[]): Promise<string> {
   const cwd = scratch();
   const PATH = imagePath();
   const logs = [0, 1].map(async (index) => {
@@ -22,7 +22,7 @@ async function runJob(name: string, replaced: Readonly<Record<string, string>>):
         word.replace(/^(--[\w-]+)=.*/u, (whole, flag: string) => (flag in replaced ? `${flag}=${replaced[flag]}` : whole)),
       )
       .map((word) => word.replace(/\$\((\w+)\)\/\d+$/u, (_, variable: string) => `${env[variable]}/2`));
-    const { code, output } = await start([pathOf('deploy/entrypoint.sh'), ...words], { cwd, env }).ended;
+    const { code, output } = await start([pathOf('deploy/entrypoint.sh'), ...words, ...more], { cwd, env }).ended;
     expect(code, output).toBe(0);
     return output;
   });
@@ -79,5 +79,11 @@ test('the logs of the generators merge into one result', async () => {
 });
 
 test("the logs of the simulator's shards merge into one result", async () => {
-  expect(await runJob('quorate-sim', { '--seeds': '3' })).toMatch(/\b3 seeds\b/u);
+  // With a config, the simulator skips its self-test, which takes many seconds.
+  const config = join(scratch(), 'counter.mjs');
+  writeFileSync(
+    config,
+    `export default { state: { name: 'counter', initial: { total: 0 }, apply: (state) => ++state.total }, command: () => 1 };`,
+  );
+  expect(await runJob('quorate-sim', { '--seeds': '3' }, `--config=${config}`, '--seconds=2')).toMatch(/\b3 seeds\b/u);
 });

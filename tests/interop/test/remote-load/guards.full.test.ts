@@ -1,8 +1,9 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { etcdctl, startCluster } from '@quorate/processes';
+import { etcdctl, freePorts, startCluster } from '@quorate/processes';
 import type { EtcdConnection } from '@quorate/processes';
+import { openMember } from '@quorate/server';
 import { expect, onTestFinished, test } from 'vitest';
 import { pathOf, scratch } from '../deploy/deploy-files.ts';
 import { start } from './hosts.ts';
@@ -65,4 +66,25 @@ test('a load logs in again when its token expires', async () => {
   ).ended;
   expect([code, output]).toEqual([0, expect.stringMatching(/ succeeded, 0 failed/u)]);
   expect(output).not.toContain('second attempt');
+});
+
+test("an embedded member gets the commands of a config, and none of the store's", async () => {
+  const [peer, clientUrl = ''] = (await freePorts(2)).map((port) => `tcp://127.0.0.1:${port}`);
+  const config = join(scratch(), 'bench.mjs');
+  const state = { name: 'counter', initial: { total: 0 }, apply: (now: { total: number }, add: number) => (now.total += add) };
+  writeFileSync(
+    config,
+    `export default { workloads: { add: { state: { name: 'counter', initial: {}, apply() {} }, command: () => 1 } } };`,
+  );
+  const member = await openMember({ name: 'n1', members: { n1: peer ?? '' }, clientUrl, directory: scratch(), state });
+  onTestFinished(() => member.close());
+  const [own, unnamed, ofStore] = await Promise.all(
+    [['--workload=add', `--config=${config}`], [`--config=${config}`], ['--max-write-mib=1']].map(
+      (flags) => load([clientUrl], '--seconds=1', '--rate=100', '--json=-', ...flags).ended,
+    ),
+  );
+  expect([own?.code, unnamed?.code, ofStore?.code]).toEqual([0, 64, 69]);
+  expect(unnamed?.output).toContain('Set --workload to add');
+  const succeeded = Number(/"totals":\{"seconds":1,"succeeded":(\d+),"failed":0/u.exec(own?.output ?? '')?.[1]);
+  expect(await member.read(({ total }) => total)).toBeGreaterThan(succeeded);
 });
