@@ -103,7 +103,7 @@ describe.skipIf(lacksNamespaces || lacks('curl') /* needs unshare, ip, curl and 
       refused(/E_CLUSTER/u),
       refused(/authentication failed/u),
       refused(/permission denied/u),
-      refused(/certificate/u),
+      refused(/:2379: (?:unable to verify|self-signed certificate)/u),
     ]);
 
     await on(3, ['ip', 'link', 'set', 'eth0', 'down']).ended;

@@ -42,19 +42,15 @@ export interface GrpcCredentials {
 /** Like {@link createUnaryCaller}, with credentials. */
 export function securedUnaryCaller(url: string, { secureContext, token }: GrpcCredentials): UnaryCaller {
   let session: ClientHttp2Session | undefined;
-  let lastError = '';
   const connected = (): ClientHttp2Session => {
     if (session !== undefined && !session.closed && !session.destroyed) return session;
     const opened = connect(url, { secureContext });
-    opened.on('error', (error) => {
-      lastError = error.message;
-    });
+    opened.on('error', () => undefined); // Its streams get the error too.
     session = opened;
     return opened;
   };
   return {
-    call: (path, request, timeoutMs) =>
-      callOnce(connected(), { path, request, timeoutMs, token: token(), lastError: () => lastError }),
+    call: (path, request, timeoutMs) => callOnce(connected(), { path, request, timeoutMs, token: token() }),
     close: () => session?.destroy(),
   };
 }
@@ -64,10 +60,9 @@ interface Call {
   readonly request: Uint8Array;
   readonly timeoutMs: number;
   readonly token: string | undefined;
-  readonly lastError: () => string;
 }
 
-function callOnce(session: ClientHttp2Session, { path, request, timeoutMs, token, lastError }: Call): Promise<Uint8Array> {
+function callOnce(session: ClientHttp2Session, { path, request, timeoutMs, token }: Call): Promise<Uint8Array> {
   return new Promise((resolve, reject) => {
     const stream = session.request({
       ':method': 'POST',
@@ -92,11 +87,13 @@ function callOnce(session: ClientHttp2Session, { path, request, timeoutMs, token
     stream.on('response', readStatus);
     stream.on('trailers', readStatus);
     stream.on('data', (chunk: Buffer) => chunks.push(chunk));
-    stream.on('error', () => undefined); // The 'close' event follows, and rejects the call.
+    let reason = 'the connection was lost';
+    // The 'close' event follows, and rejects the call.
+    stream.on('error', (error: Error) => (reason = (error.cause as Error | undefined)?.message || error.message));
     stream.on('close', () => {
       clearTimeout(timer);
       if (status === 'ok') resolve(Buffer.concat(chunks).subarray(prefixBytes));
-      else reject(status ?? new EtcdError(unavailable, lastError() || 'the connection was lost'));
+      else reject(status ?? new EtcdError(unavailable, reason));
     });
     stream.end(framed(request));
   });
