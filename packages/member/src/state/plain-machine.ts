@@ -78,12 +78,11 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     stateHash: () => crc32(text(), 0),
     snapshot: () => ({ ...chunkReader(text()), version: stateVersion }),
     restore(version = 1) {
-      const decoder = new TextDecoder();
-      let read = '';
+      const chunks: Uint8Array[] = [];
       return {
-        write: (chunk) => void (read += decoder.decode(chunk, { stream: true })),
+        write: (chunk) => void chunks.push(new Uint8Array(chunk)),
         finish: () => {
-          state = JSON.parse(read) as State;
+          state = JSON.parse(decodeText(joined(chunks)) ?? '') as State;
           stateVersion = version;
         },
       };
@@ -179,6 +178,16 @@ function chunkReader(text: Uint8Array): SnapshotReader & AnswerReader {
     },
     close: () => undefined,
   };
+}
+
+function joined(chunks: readonly Uint8Array[]): Uint8Array {
+  const bytes = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
+  let offset = 0;
+  for (const chunk of chunks) {
+    bytes.set(chunk, offset);
+    offset += chunk.length;
+  }
+  return bytes;
 }
 
 function isWholeState(request: Uint8Array): boolean {
