@@ -1100,6 +1100,9 @@ importers:
       '@quorate/storage-memory':
         specifier: workspace:^
         version: link:../../packages/storage-memory
+      '@quorate/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
       '@quorate/transport-memory':
         specifier: workspace:^
         version: link:../../packages/transport-memory

@@ -24,6 +24,7 @@ export { startMember } from './start-member.ts';
 export type { Platform, StartedMember } from './start-member.ts';
 export { runningMachines } from './running-machines.ts';
 export type { MachineChecks } from './bootstrap/machine-checks.ts';
+export { closable } from './disposal.ts';
 export { assembleMember, defaultHealAfterMs } from './bootstrap/assemble-member.ts';
 export type { AssembledMember } from './bootstrap/assemble-member.ts';
 export { forceNewCluster } from './bootstrap/force-new-cluster.ts';

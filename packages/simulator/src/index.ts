@@ -48,6 +48,10 @@ export type { ProcessHandle, SimMediumOptions } from './disk/medium-core.ts';
 export { SimMedium } from './disk/sim-medium.ts';
 export type { DiskReport, MediumImage, BitFlip } from './disk/sim-medium.ts';
 
+// Running other programs on simulated machines.
+export { createMachines } from './machines.ts';
+export type { SimBoot, SimMachines } from './machines.ts';
+
 // Deprecated names.
 export { chanceKinds, claims, createChance, exceptCopies, soundDisk, sumOf } from './deprecated.ts';
 export type { Chance, Claim, LoopShape, Plants, ProcessLife, Rot, Scene } from './deprecated.ts';

@@ -4,6 +4,11 @@
  * @packageDocumentation
  */
 
+// A cluster in virtual time.
+export { testCluster } from './cluster/test-cluster.ts';
+export type { MachineTestCluster, MemberName, Named, StateTestCluster, TestCluster } from './cluster/cluster-types.ts';
+export type { TestClusterOptions, TestMemberOptions } from './cluster/options.ts';
+
 // Fuzzing a state under faults.
 export { fuzz } from './fuzz/fuzz.ts';
 export { FuzzError } from './fuzz/failure/fuzz-error.ts';

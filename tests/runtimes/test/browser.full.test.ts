@@ -6,6 +6,7 @@ import { beforeAll, expect, onTestFinished, test } from 'vitest';
 
 const warnings: string[] = [];
 let code: string;
+let modules: readonly string[];
 
 // Vite's defaults, as in a user's project: it warns of each Node module that it has to replace.
 beforeAll(async () => {
@@ -19,6 +20,7 @@ beforeAll(async () => {
   })) as Rolldown.RolldownOutput;
   expect(output).toHaveLength(1);
   ({ code } = output[0]);
+  modules = Object.entries(output[0].modules).flatMap(([id, { renderedLength }]) => (renderedLength > 0 ? [id] : []));
 });
 
 test('a member is bundled for browsers without warnings', () => {
@@ -26,6 +28,7 @@ test('a member is bundled for browsers without warnings', () => {
 });
 
 test('the bundle of a member with Raft does not grow unnoticed', () => {
+  expect(modules.filter((id) => /\/(?:node_modules\/long|generated\/(?:etcd|lock))\b/u.test(id))).toEqual([]);
   expect(gzipSync(code, { level: 9 }).length).toBeLessThan(125_000);
 });
 

@@ -56,3 +56,13 @@ test('all runtimes form one cluster, and open each other’s directories', { tim
 test.for(['bun', 'deno'] as const)('the program for browsers also runs on %s, and ends', async (runtime, context) => {
   expect(await outputOf(await commandOf(runtime, context), 'in-memory.mjs')).toBe('total 7\n');
 });
+
+test.for(['bun', 'deno'] as const)(
+  'a test cluster runs on %s as it does on Node, and lets the process end',
+  async (runtime, context) => {
+    const commands = [[process.execPath], await commandOf(runtime, context)];
+    const [onNode, onOther] = await Promise.all(commands.map((command) => outputOf(command, 'test-cluster.mjs')));
+    expect(onNode).toMatch(/^total 2 at n\d after /u);
+    expect(onOther).toBe(onNode);
+  },
+);

@@ -1,0 +1,107 @@
+import type { CoreKind, Failure } from '@quorate/interface';
+import { openMember } from '@quorate/member';
+import type { Member, MemberOptions } from '@quorate/member';
+import { raft } from '@quorate/raft';
+import type { ReplicaStatus } from '@quorate/replica';
+import type { SimMachines } from '@quorate/simulator';
+import { fileStorage } from '@quorate/storage-file';
+import type { Named } from './cluster-types.ts';
+import { checkMemberOptions } from './options.ts';
+import type { GivenMemberOptions } from './options.ts';
+import { forwarded, RunningProgram } from './running-program.ts';
+import type { TimeDriver } from './time-driver.ts';
+
+/** What the members of a test cluster share. */
+export interface ClusterContext {
+  readonly machines: SimMachines;
+  readonly driver: TimeDriver;
+  readonly names: readonly string[];
+  readonly onStart: (member: object) => void;
+  /** Receives the failures that the test does not expect. */
+  readonly failed: (error: unknown) => void;
+}
+
+export const clientUrlOf = (name: string): string => `sim://${name}-clients`;
+const peerUrlOf = (name: string): string => `sim://${name}`;
+
+/** Small segments are cheap to preallocate in memory. */
+const segmentBytes = 65_536;
+
+/** The machine of one member, which outlives the member's crashes. */
+export class MemberMachine {
+  readonly name: string;
+  readonly number: number;
+  readonly #context: ClusterContext;
+  #options: GivenMemberOptions;
+  #running: RunningProgram | undefined;
+  /** The member that was opened last. */
+  #member: Named<Member> | undefined;
+
+  constructor(name: string, context: ClusterContext, options: GivenMemberOptions) {
+    this.name = name;
+    this.number = context.names.indexOf(name) + 1;
+    this.#context = context;
+    this.#options = options;
+  }
+
+  /** Undefined while the member is down or starting. */
+  status(): ReplicaStatus | undefined {
+    const status = this.#running?.isUp === true ? this.#member?.status() : undefined;
+    return status?.state === 'running' ? status : undefined;
+  }
+
+  /** Returns an object whose calls go to the member that was opened last. The first start must have succeeded. */
+  handle(): Named<Member> {
+    const current = (): Named<Member> => this.#member as Named<Member>;
+    return forwarded(current(), (method, given) => (current()[method] as (...given: unknown[]) => unknown)(...given));
+  }
+
+  stop(reason: string): void {
+    this.#running?.end(reason);
+  }
+
+  crash(): void {
+    this.stop(`${this.name} has crashed. Start it again with cluster.restart('${this.name}').`);
+  }
+
+  async start(changes: GivenMemberOptions = {}): Promise<void> {
+    const { name } = this;
+    const { machines, driver, names, onStart, failed } = this.#context;
+    const { stateMachine, core = raft(), onEvent, onFailure, ...others } = { ...this.#options, ...checkMemberOptions(changes) };
+    this.#options = { ...this.#options, ...changes };
+    this.crash();
+    const boot = machines.boot(this.number, (error) => {
+      failed(error);
+      running.end(`${name} threw ${String(error)}`);
+    });
+    const running = (this.#running = new RunningProgram(boot, driver));
+    const exit = (failure: Failure): void => {
+      const { code, text } = failure;
+      const reason = `${name} has stopped with ${code}: ${text}`;
+      // Calls that the member fails by itself should get its error first.
+      machines.time.at(machines.time.nowMs, () => running.end(reason));
+      if (onFailure !== undefined) onFailure(failure, name);
+      else if (code !== 'E_REMOVED') failed(Object.assign(new Error(reason), { code }));
+    };
+    try {
+      const options = {
+        ...others,
+        ...(stateMachine && { stateMachine: stateMachine() }),
+        ...(onEvent && { onEvent: (event) => onEvent(event, name) }),
+        name,
+        members: Object.fromEntries(names.map((each) => [each, peerUrlOf(each)])),
+        core: core as CoreKind<never>,
+        transport: boot.transport(peerUrlOf(name)),
+        clientTransport: boot.transport(clientUrlOf(name)),
+        storage: fileStorage({ directory: name, disk: boot.disk, host: boot.host, segmentBytes }),
+        host: boot.host,
+        onFailure: exit,
+      } satisfies Partial<MemberOptions<never>>;
+      this.#member = { ...running.drive(await running.call(openMember(options as MemberOptions<never>))), name };
+    } catch (error) {
+      running.end(`${name} could not start: ${String(error)}`);
+      throw error;
+    }
+    onStart(this.#member);
+  }
+}

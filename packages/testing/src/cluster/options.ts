@@ -1,0 +1,67 @@
+import { ConsensusError, resolveOptions } from '@quorate/interface';
+import type { CoreKind, Failure, OptionTable, StateMachine } from '@quorate/interface';
+import type { MemberOptions, StateDefinition } from '@quorate/member';
+import type { ReplicaEvent } from '@quorate/replica';
+
+/** The options of `openMember` that a test cluster sets itself. */
+const supplied = ['name', 'members', 'transport', 'clientTransport', 'storage', 'host', 'existing', 'forceNewCluster'] as const;
+
+/** The options that `testCluster` passes to `openMember` for each member. */
+export interface TestMemberOptions<M = never> extends Omit<
+  MemberOptions<M>,
+  (typeof supplied)[number] | 'stateMachine' | 'core' | 'onEvent' | 'onFailure'
+> {
+  /** The consensus protocol. Default `raft()`. */
+  readonly core?: CoreKind<M>;
+  /** Receives the events of all members, such as role changes and log lines. */
+  readonly onEvent?: (event: ReplicaEvent, name: string) => void;
+  /** Called when a member has failed, for example because its state machine threw. Default: `close` rejects with the first failure. */
+  readonly onFailure?: (failure: Failure, name: string) => void;
+}
+
+/** The options of `testCluster`, besides `state` or `stateMachine`. */
+export interface TestClusterOptions<Member, Size extends number = 3, M = never> extends TestMemberOptions<M> {
+  /** The number of members, from 1 to 9. They are called `n1`, `n2` and so on. Default 3. */
+  readonly size?: Size;
+  /** Determines the timing of elections, messages and disks, and what a crash loses. Default 1. */
+  readonly seed?: number;
+  /** Called after each start of a member, also after a restart: the place for `whileLeader` and watchers. It is not awaited. */
+  readonly onStart?: (member: Member) => void;
+}
+
+/** The options of one member as they are checked here. `openMember` checks the others. */
+export interface GivenMemberOptions extends TestMemberOptions {
+  readonly state?: StateDefinition<object, unknown, unknown>;
+  readonly stateMachine?: () => StateMachine;
+}
+
+interface OwnOptions {
+  readonly size: number;
+  readonly seed: number;
+  readonly onStart: (member: object) => void;
+}
+
+export function usage(text: string): ConsensusError {
+  return new ConsensusError('E_USAGE', text, 'not-applied');
+}
+
+const table: OptionTable<OwnOptions> = {
+  of: 'testCluster',
+  error: usage,
+  defaults: { size: 3, seed: 1, onStart: () => undefined },
+  rules: { size: { wholeFrom: 1, upTo: 9 }, seed: { wholeFrom: 0 }, onStart: { type: 'function' } },
+};
+
+/** Separates the options of the cluster from those of its members. Throws `E_USAGE`. */
+export function splitOptions(given: object | undefined): OwnOptions & { readonly shared: GivenMemberOptions } {
+  const { size, seed, onStart, ...shared } = (given ?? {}) as OwnOptions;
+  return { ...resolveOptions(table, { size, seed, onStart }), shared: checkMemberOptions(shared) };
+}
+
+export function checkMemberOptions(options: GivenMemberOptions): GivenMemberOptions {
+  const taken = supplied.filter((name) => name in options);
+  if (taken.length > 0) throw usage(`a test cluster sets these options itself: ${taken.join(', ')}. Remove them.`);
+  if (options.stateMachine !== undefined && typeof options.stateMachine !== 'function')
+    throw usage('each start of a member needs a new state machine. Pass a function, as in stateMachine: () => new MyMachine().');
+  return options;
+}
