@@ -18,7 +18,7 @@ beforeAll(async () => {
     customLogger: { ...createLogger('warn'), warn, warnOnce: warn },
     build: { write: false, modulePreload: false, rolldownOptions: { input } },
   })) as Rolldown.RolldownOutput;
-  expect(output).toHaveLength(1);
+  if (output.length > 1) throw new Error('the bundle has several files, and only the first one is measured');
   ({ code } = output[0]);
   modules = Object.entries(output[0].modules).flatMap(([id, { renderedLength }]) => (renderedLength > 0 ? [id] : []));
 });
