@@ -79,10 +79,12 @@ export function kindOf(folder: string): string | undefined {
 }
 
 /**
- * The files and folders of pure packages that are exceptions: `node` marks the code that binds the package to Node, `promises` the facade
+ * The files and folders of pure packages that are exceptions: `node` marks the code that binds the package to Node or its globals, `promises` the facade
  * that turns callbacks into promises and is pure otherwise.
  */
 export const bindingFiles: Readonly<Record<string, 'node' | 'promises'>> = {
+  'packages/member/src/errors/emit-warning.ts': 'node',
+  'packages/member/src/running-machines.ts': 'node',
   'packages/storage-file/src/node/': 'node',
   'packages/transport-tcp/src/node-network.ts': 'node',
   'packages/transport-tcp/src/tls/': 'node',

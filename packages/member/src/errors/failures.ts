@@ -1,5 +1,6 @@
 import { isFailure } from '@quorate/interface';
 import type { Failure, Host } from '@quorate/interface';
+import { emitWarning } from './emit-warning.ts';
 import { inOptionTerms } from './option-terms.ts';
 
 /** Returns a result, or throws it if it is a failure. */
@@ -23,12 +24,4 @@ export function throwLater(host: Host, failed: Failure): void {
   host.endOfTurn(() => {
     throw errorOf(failed);
   });
-}
-
-/** Emits a process warning, or writes to the console in a runtime that has no process. */
-export function emitWarning(warning: string | Error): void {
-  const runtime = globalThis as { process?: { emitWarning?(warning: string | Error, type: string): void } };
-  // oxlint-disable-next-line no-console
-  if (runtime.process?.emitWarning === undefined) console.warn(warning);
-  else runtime.process.emitWarning(warning, 'QuorateWarning');
 }

@@ -232,14 +232,11 @@ type AnyRules = OptionRules<Record<string, unknown>>;
  * Validates the options and fills in defaults. Throws one `E_USAGE` error that lists every problem. A package that builds on this
  * one passes its further options in `more`.
  */
-export function resolveMemberOptions<Resolved extends Definition = ResolvedOptions<never>>(
-  given: object,
-  more: AnyRules = { rules: {}, defaults: {} },
-): Resolved {
+export function resolveMemberOptions(given: object, more: AnyRules = { rules: {}, defaults: {} }): ResolvedOptions<never> {
   return resolveWith(given, 'openMember', {
     rules: { ...rules, ...more.rules },
     defaults: { ...optional, ...more.defaults },
-  }) as Resolved;
+  }) as ResolvedOptions<never>;
 }
 
 /** Validates `state` or `stateMachine`. Other fields are ignored, so that callers can pass a member's complete options. */
