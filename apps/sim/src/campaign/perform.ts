@@ -55,7 +55,8 @@ function seedAnswer(subject: Subject, task: SeedTask): SeedAnswer {
   }));
   // A config's own code may be what is not deterministic, and then the violation says more.
   const twice = task.twice && (task.config === undefined || failures.length === 0);
-  if (twice) failures.push(...checkTwice(report, subject.run(plan)));
+  const advice = task.config === undefined ? '' : '. The functions of the config must depend only on their arguments.';
+  if (twice) failures.push(...checkTwice(report, subject.run(plan)).map((each) => ({ ...each, text: each.text + advice })));
   const { seed, ending, events, virtualMs, committed, operations, partitions, unknownPartitions, faults, marks } = report;
   const numbers = { seed, ending, events, virtualMs, committed, operations, partitions, unknownPartitions, faults, marks };
   const trace = failures.length === 0 ? '' : writeTrace(subject, plan, task);

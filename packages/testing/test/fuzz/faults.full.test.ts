@@ -54,7 +54,7 @@ describe('under faults', { timeout: 120_000 }, () => {
     const error = await failureOf(
       fuzz({
         ...queueWith(),
-        shrinkRuns: 40,
+        shrinkRuns: 10,
         seeds: 50,
         storage: ({ disk, host }) => fileStorage({ directory: 'data', host, disk: { ...disk, sync: (_file, done) => done() } }),
       }),

@@ -9,13 +9,14 @@ export function valueText(value: unknown, maxLength = 200): string {
 function wholeText(value: unknown): string {
   if (isBytes(value)) return bytesText(value);
   try {
-    return (JSON.stringify(value, (_, part: unknown) => printable(part)) as string | undefined) ?? 'undefined';
+    return value === undefined ? 'undefined' : JSON.stringify(value, (_, part: unknown) => printable(part));
   } catch {
     return '(a value that contains itself)';
   }
 }
 
 function printable(value: unknown): unknown {
+  if (typeof value === 'function' || typeof value === 'symbol') return `(a ${typeof value})`;
   if (typeof value === 'bigint') return `${value}n`;
   if (typeof value === 'number' && !Number.isFinite(value)) return String(value);
   if (value instanceof Map || value instanceof Set) return [...value];
