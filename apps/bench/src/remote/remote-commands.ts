@@ -81,7 +81,9 @@ async function generate(values: Values, io: CommandIo, signal: AbortSignal): Pro
   } catch (error) {
     const advice = `Check --endpoints, --workload, the certificates, and that the user may read and write under --prefix.`;
     io.stderr(
-      error instanceof CommandError ? `${error.message}\n` : `E_CLUSTER: the load cannot start (${reasonOf(error)}). ${advice}\n`,
+      error instanceof CommandError
+        ? `${error.message}\n`
+        : `E_ENDPOINTS: the load cannot start (${reasonOf(error)}). ${advice}\n`,
     );
     for (const problem of await cleanUp()) io.stderr(`${problem}\n`);
     await load.close();

@@ -128,7 +128,8 @@ class SqliteStorage {
 
   /** @param {string} name @param {(old: any) => unknown} change @returns {Failure | undefined} */
   #update(name, change) {
-    return this.#run(() => void this.#database.set(name, change(this.#database.get(name))));
+    const result = this.#run(() => this.#database.set(name, change(this.#database.get(name))));
+    return isFailure(result) ? result : undefined;
   }
 
   /** Runs a transaction. A storage that is not open keeps no connection, because nobody will close it. @template T @param {() => T} work */

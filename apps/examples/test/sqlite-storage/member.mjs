@@ -29,8 +29,8 @@ const calls = {
   add: (add) => member.execute({ add, padding: 'x'.repeat(500) }, timeout),
   read: () => member.read((state) => state.added, timeout),
   snapshots: () => snapshots,
-  addMember: (peerUrl) => member.addMember({ name: 'n4', peerUrls: [peerUrl] }, timeout).then(() => {}),
-  backup: (path) => member.backup(path, timeout).then(() => {}),
+  addMember: (peerUrl) => member.addMember({ name: 'n4', peerUrls: [peerUrl] }, timeout),
+  backup: (path) => member.backup(path, timeout),
 };
 process.on('disconnect', () => process.exit());
 process.on('message', async ({ id, call, argument }) => {

@@ -28,7 +28,7 @@ async function runJob(name: string, replaced: Readonly<Record<string, string>>, 
   });
   writeFileSync(join(cwd, 'pods'), (await Promise.all(logs)).join(''));
   const [commands = ''] =
-    new RegExp(`^kubectl logs .*job-name=${name} .*\\n.*`, 'mu').exec(textOf('docs/operating/load-testing.md')) ?? [];
+    new RegExp(`^kubectl logs .*job-name=${name}' .*\\n.*`, 'mu').exec(textOf('docs/operating/load-testing.md')) ?? [];
   const script = `kubectl() { cat pods; }; npx() { "$@"; }\n${commands}`;
   const { code, output } = await start(['sh', '-ec', script], { cwd, env: { PATH } }).ended;
   expect(code, output).toBe(0);

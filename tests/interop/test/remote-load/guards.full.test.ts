@@ -1,31 +1,10 @@
-import { generateKeyPairSync } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { etcdctl, freePorts, startCluster } from '@quorate/processes';
-import type { EtcdConnection } from '@quorate/processes';
+import { freePorts } from '@quorate/processes';
 import { openMember } from '@quorate/server';
 import { expect, onTestFinished, test } from 'vitest';
-import { pathOf, scratch } from '../deploy/deploy-files.ts';
-import { start } from './hosts.ts';
-
-async function store(...extraFlags: string[]) {
-  const cluster = await startCluster({ program: pathOf('apps/kv/bin/quorate-kv.mjs'), size: 1, native: true, extraFlags });
-  onTestFinished(() => cluster.close());
-  await cluster.untilHealthy();
-  const connection = cluster.connections[0] as EtcdConnection;
-  const keys = async (): Promise<number> => (await connection.getPrefix('/', { serializable: false, timeoutMs: 5000 })).kvs.size;
-  return { cluster, connection, keys };
-}
-
-const load = (endpoints: readonly string[], ...flags: string[]) =>
-  start([
-    process.execPath,
-    pathOf('apps/bench/bin/quorate-bench.mjs'),
-    'run',
-    `--endpoints=${endpoints.join()}`,
-    '--warm-up=0',
-    ...flags,
-  ]);
+import { scratch } from '../deploy/deploy-files.ts';
+import { load, store } from './clusters.ts';
 
 test('a load ends before it fills the store, however often it is run', async () => {
   const { cluster, connection, keys } = await store('--quota-backend-bytes=8000000');
@@ -49,23 +28,6 @@ test('an interrupted load deletes its keys', async () => {
   child.kill('SIGTERM');
   expect(await ended).toEqual({ code: 130, output: expect.stringContaining('The load was interrupted.') as string });
   expect(await keys()).toBe(0);
-});
-
-test('a load logs in again when its token expires', async () => {
-  const [key, password] = [join(scratch(), 'key'), join(scratch(), 'password')];
-  writeFileSync(key, generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey.export({ type: 'pkcs8', format: 'pem' }));
-  writeFileSync(password, 'root');
-  const { cluster } = await store(`--auth-token=jwt,sign-method=ES256,priv-key=${key},ttl=2s`);
-  for (const line of ['user add root:root', 'auth enable']) await etcdctl(line.split(' '), { endpoints: cluster.endpoints });
-  const { code, output } = await load(
-    cluster.endpoints,
-    '--seconds=3',
-    '--rate=200',
-    '--user=root',
-    `--password-file=${password}`,
-  ).ended;
-  expect([code, output]).toEqual([0, expect.stringMatching(/ succeeded, 0 failed/u)]);
-  expect(output).not.toContain('second attempt');
 });
 
 test("an embedded member gets the commands of a config, and none of the store's", async () => {
