@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { freePorts } from '@quorate/processes';
 import { expect, onTestFinished, test } from 'vitest';
+import { storyProtocols } from '../../../../tests/support/story-protocols.ts';
 import { needsAddon, scratch } from './example.ts';
 
 needsAddon();
@@ -42,7 +43,7 @@ async function start(settings: object): Promise<MemberProcess> {
   };
 }
 
-test.each(['raft', 'multi-paxos', 'zab'])(
+test.each(storyProtocols('multi-paxos'))(
   'a cluster on SQLite keeps every acknowledged write through kill -9, snapshot transfers, an added member and a restore: %s',
   async (protocol) => {
     const folder = scratch();

@@ -74,7 +74,11 @@ test('the logs of the generators merge into one result', async () => {
   const cluster = await startCluster({ program: pathOf('apps/kv/bin/quorate-kv.mjs'), size: 1 });
   onTestFinished(() => cluster.close());
   await cluster.untilHealthy();
-  const output = await runJob('quorate-bench', { '--endpoints': cluster.endpoints.join(), '--warm-up': '0', '--seconds': '3' });
+  const output = await runJob(
+    'quorate-bench',
+    { '--endpoints': cluster.endpoints.join(), '--warm-up': '0', '--seconds': '3' },
+    '--keys=20',
+  );
   expect(output).toMatch(/2 generators, open loop, 2000\/s offered.* succeeded, 0 failed/su);
 });
 
