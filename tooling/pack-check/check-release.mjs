@@ -46,11 +46,9 @@ async function checkTarballs(root, directory, hasBundle) {
     results.push({ title: `${manifest.name} ${manifest.version}`, note: `${packed.length} files`, files: packed, problems });
   }
   const within = (name) => ({ root, stage, tarballs, packages, directory: join(directory, name) });
-  const useAll = async () => {
-    const installed = await step('installs into empty consumers', installConsumers(within('consumers')));
-    const tried = installed ? await tryConsumers(within('consumers')) : [];
-    return hasBundle ? [...tried, ...(await tryOnePackage(within('npm'))), ...(await trySmallMember(within('member')))] : tried;
-  };
-  const used = await Promise.all([useAll(), hasBundle ? tryTwoReleases(within('registry')) : []]);
-  return [...results, ...used.flat()];
+  if (!(await step('installs into empty consumers', installConsumers(within('consumers'))))) return results;
+  results.push(...(await tryConsumers(within('consumers'))));
+  if (!hasBundle) return results;
+  const installWithNpm = async () => [...(await tryOnePackage(within('npm'))), ...(await trySmallMember(within('member')))];
+  return [...results, ...(await Promise.all([installWithNpm(), tryTwoReleases(within('registry'))])).flat()];
 }
