@@ -7,13 +7,12 @@
 
 // For users.
 export { createReplica } from './create-replica.ts';
-export type { Done, EventListener, Replica, StopOptions } from './replica.ts';
+export type { Done, EventListener, LeaderMove, LeaderMoved, Replica, StopOptions } from './replica.ts';
 export type { ReplicaEvent } from './replica-event.ts';
 export type { CallOptions, CancelSignal, ReadOptions } from './replica-facade.ts';
 export type { HealingOptions, ReplicaOptions } from './replica-options.ts';
 export { memberCalls } from './membership/member-calls.ts';
 export type { MemberCalls, MemberRequest, MembersDone, NewMember, Reconfiguration } from './membership/member-calls.ts';
-export type { LeaderMove, LeaderMoved } from './leadership/transfer-call.ts';
 export type { ClientAccess, ClientGuard, ClientPeer } from './clients/client-guard.ts';
 export type { AnswerStream } from './reads/answer-stream.ts';
 export { clientLinkBounds, defaultReplicaLimits, linkBounds } from './replica-limits.ts';

@@ -1,7 +1,6 @@
 import type { ConsensusError, Failure, MemberId, ReadChoice, ReadLevel, Stamp } from '@quorate/interface';
 import type { AnswerStream } from './reads/answer-stream.ts';
 import type { CaptureDone } from './backup/captured-state.ts';
-import type { LeaderMove, LeaderMoved } from './leadership/transfer-call.ts';
 import type { MemberRequest, MembersDone } from './membership/member-calls.ts';
 import type { ReplicaHooks } from './replica-hooks.ts';
 import type { CallOptions, ReplicaFacade } from './replica-facade.ts';
@@ -15,6 +14,17 @@ export type Done = (error: ConsensusError | undefined, result: Uint8Array | unde
 
 /** Receives the events that one command emitted. It is called in log order, before the command's reply is delivered. */
 export type EventListener = (events: readonly object[], stamp: Stamp) => void;
+
+/** A request to move leadership. */
+export interface LeaderMove {
+  /** The name or id of the new leader. Default: the other voter that has applied the most. */
+  readonly to?: string | MemberId | undefined;
+  /** Once this returns true, the leader is not asked again and the call fails with `E_ABORTED`. Default: never. */
+  readonly isCanceled?: () => boolean;
+}
+
+/** Called with either an error, or the name of the member that leads now. */
+export type LeaderMoved = (error: ConsensusError | undefined, name: string | undefined) => void;
 
 /** The options of {@link Replica.stop}. */
 export interface StopOptions {

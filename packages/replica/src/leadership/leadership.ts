@@ -3,9 +3,9 @@ import type { ChangeLeader } from '../membership/change-leader.ts';
 import { memberName } from '../membership/member-name.ts';
 import type { MembershipParts } from '../membership/membership-parts.ts';
 import type { Refusal } from '../membership/plan-change.ts';
+import type { LeaderMove, LeaderMoved } from '../replica.ts';
 import { PreferredLeader } from './preferred-leader.ts';
 import { TransferCall } from './transfer-call.ts';
-import type { LeaderMove, LeaderMoved } from './transfer-call.ts';
 import { TransferLeader } from './transfer-leader.ts';
 
 const maxCalls = 1024;

@@ -3,18 +3,8 @@ import type { Config, MemberId } from '@quorate/interface';
 import { refusalRetryMs } from '../membership/change-call.ts';
 import { memberName } from '../membership/member-name.ts';
 import type { Refusal } from '../membership/plan-change.ts';
+import type { LeaderMove, LeaderMoved } from '../replica.ts';
 import { targetProblem } from './transfer-leader.ts';
-
-/** A request to move leadership. */
-export interface LeaderMove {
-  /** The name or id of the new leader. Default: the other voter that has applied the most. */
-  readonly to?: string | MemberId | undefined;
-  /** Once this returns true, the leader is not asked again and the call fails with `E_ABORTED`. Default: never. */
-  readonly isCanceled?: () => boolean;
-}
-
-/** Called with either an error, or the name of the member that leads now. */
-export type LeaderMoved = (error: ConsensusError | undefined, name: string | undefined) => void;
 
 /** The leader refuses a first request while it polls the target, which takes one round trip. So the first retry comes soon. */
 const firstRetryMs = 5;

@@ -69,7 +69,7 @@ export async function clientTransportOf<M>(options: ResolvedOptions<M>): Promise
 
 /** Returns the consensus core, Raft by default. */
 export async function coreOf<M>({ core }: ResolvedOptions<M>): Promise<CoreKind<M>> {
-  return core ?? (partOrThrow(await loadProtocol('raft', { heartbeatMs: 100, electionTimeoutMs: 1000 })).core as CoreKind<M>);
+  return core ?? partOrThrow(await loadProtocol('raft', { heartbeatMs: 100, electionTimeoutMs: 1000 })).core;
 }
 
 /** Returns a result, or throws it if it is a failure, with advice that names options instead of flags. */
