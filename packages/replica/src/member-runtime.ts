@@ -292,7 +292,7 @@ export class MemberRuntime<M> implements Replica {
     this.membership.leadership.begin(move, deadlineMs, done);
   }
 
-  transferLeadership(name?: string, options?: CallOptions): Promise<string> {
+  transferLeadership(name?: string, options?: CallOptions): ReturnType<Required<Replica>['transferLeadership']> {
     const move = { to: name, isCanceled: () => options?.signal?.aborted === true };
     return toPromise((done) => this.moveLeader(move, this.deadline(options), done), true, options);
   }

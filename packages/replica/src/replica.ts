@@ -3,7 +3,7 @@ import type { AnswerStream } from './reads/answer-stream.ts';
 import type { CaptureDone } from './backup/captured-state.ts';
 import type { MemberRequest, MembersDone } from './membership/member-calls.ts';
 import type { ReplicaHooks } from './replica-hooks.ts';
-import type { CallOptions, ReplicaFacade } from './replica-facade.ts';
+import type { ReplicaFacade } from './replica-facade.ts';
 import type { ReplicaQueues, ReplicaStatus } from './replica-status.ts';
 
 /**
@@ -92,16 +92,6 @@ export interface Replica extends ReplicaFacade {
   queues(): ReplicaQueues;
   /** Asks the core to transfer leadership to another voter. It does nothing unless this member is the leader. */
   transfer(to: MemberId): void;
-  /**
-   * Moves leadership to the named voter, or without a name to the voter that has applied the most, and resolves with the new
-   * leader's name once a quorum has confirmed that it leads. It may be called on any member. Every replica from `createReplica`
-   * has this method.
-   *
-   * It rejects with `E_NOT_MEMBER` for an unknown name, `E_USAGE` for a learner, `E_UNAVAILABLE` if the target is down or there is
-   * no other voter, `E_NOT_CAUGHT_UP` if it lags behind, `E_VERSION` if the leader runs an older release, and with `E_NO_LEADER`,
-   * `E_TIMEOUT`, `E_ABORTED` or `E_STOPPED`. If the error's `outcome` is `unknown`, leadership may have moved or still may.
-   */
-  transferLeadership?(name?: string, options?: CallOptions): Promise<string>;
   /** The callback form of `transferLeadership`. Every replica from `createReplica` has this method. */
   moveLeader?(move: LeaderMove, deadlineMs: number, done: LeaderMoved): void;
   /** Lists or changes the cluster's members, and may be called on any member. `memberCalls` wraps it in promises. */

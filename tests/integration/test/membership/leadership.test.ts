@@ -61,13 +61,10 @@ describe.each(protocols)('%s', (_name, core) => {
       await expect(asked.transferLeadership('n9')).rejects.toThrow(/^E_NOT_MEMBER: .*"n9".*n1, n2, n3\./u);
       await expect(asked.transferLeadership('n4')).rejects.toThrow(/^E_USAGE: n4 is a learner/u);
       await expect(asked.transferLeadership({} as string)).rejects.toThrow(/name or id/u);
-      const refused = expect(asked.transferLeadership(other)).rejects.toMatchObject({
-        code: 'E_UNAVAILABLE',
-        outcome: 'not-applied',
-      });
+      const refused = asked.transferLeadership(other).catch((error: unknown) => error);
       await cluster.pass(300);
       expect(await asked.execute(1, { timeoutMs: 50 })).toBe(2);
-      await refused;
+      expect(await refused).toMatchObject({ code: 'E_UNAVAILABLE', outcome: 'not-applied' });
       expect(cluster.leaders).toEqual([leader]);
     }));
 
@@ -92,9 +89,9 @@ describe.each(protocols)('%s', (_name, core) => {
       await expect(cluster.at(leader).transferLeadership(leader, { timeoutMs: 500 })).rejects.toMatchObject({
         code: 'E_NO_LEADER',
       });
-      const pending = expect(cluster.at(leader).transferLeadership(leader, { timeoutMs: 60_000 })).rejects.toThrow(/^E_STOPPED/u);
+      const pending = cluster.at(leader).transferLeadership(leader, { timeoutMs: 60_000 }).catch(String);
       await cluster.at(leader).close();
-      await pending;
+      expect(await pending).toContain('E_STOPPED');
     }));
 
   test('a transfer that the target does not complete is tried once', () =>

@@ -108,13 +108,13 @@ test.each(protocols)(
 test('unsafe options are refused before there is a directory', async () => {
   const [url = '', clientUrl = ''] = await freeUrls(2);
   const directory = newDirectory();
-  const attempt = (options: Options) => expect(open('n1', url, { directory, ...options })).rejects;
-  await attempt({ listenUrl: url.replace('127.0.0.1', '0.0.0.0') }).toThrow(
+  const attempt = (options: Options) => open('n1', url, { directory, ...options });
+  await expect(attempt({ listenUrl: url.replace('127.0.0.1', '0.0.0.0') })).rejects.toThrow(
     /^E_USAGE: .*"listenUrl" is not a loopback address.*peerTls/u,
   );
-  await attempt({ listenUrl: 'tcp://' }).toThrow(/^E_USAGE: the URL of the option "listenUrl"/u);
+  await expect(attempt({ listenUrl: 'tcp://' })).rejects.toThrow(/^E_USAGE: the URL of the option "listenUrl"/u);
   const shared = { allowJoin: true, peerTls: peers('n1'), clientUrl, clientTls: peers('server') };
-  await attempt(shared).toThrow(/^E_USAGE: .*any client could become a member/u);
+  await expect(attempt(shared)).rejects.toThrow(/^E_USAGE: .*any client could become a member/u);
   expect(existsSync(directory)).toBe(false);
   await open('n1', url, { ...shared, peerTls: { ...shared.peerTls, allowedCommonNames: ['n1'] } });
 });
@@ -127,13 +127,15 @@ test('only an allowed peer certificate for the joiner’s own host lets it join'
   const first = await open('n1', url1, { allowJoin: true, peerTls, clientUrl, clientTls: clients('server'), onEvent });
   await first.execute(1, { timeoutMs });
   const { trustedCaFile } = peerTls;
-  const attempt = (options: Options) => expect(open('n2', url2, { join: url1, joinTimeoutMs: timeoutMs, ...options })).rejects;
+  const attempt = (options: Options) => open('n2', url2, { join: url1, joinTimeoutMs: timeoutMs, ...options });
 
-  await attempt({ join: clientUrl, peerTls: clients('app') }).toThrow(/^E_PROTOCOL: .*for native clients/u);
-  await attempt({ peerTls: peers('n1') }).toThrow(/^E_TLS_IDENTITY: .*belongs to another member/u);
-  await attempt({ peerTls: peers('n2', 'DNS:elsewhere.invalid') }).toThrow(/^E_TLS_IDENTITY: .*not valid for the host/u);
+  await expect(attempt({ join: clientUrl, peerTls: clients('app') })).rejects.toThrow(/^E_PROTOCOL: .*for native clients/u);
+  await expect(attempt({ peerTls: peers('n1') })).rejects.toThrow(/^E_TLS_IDENTITY: .*belongs to another member/u);
+  await expect(attempt({ peerTls: peers('n2', 'DNS:elsewhere.invalid') })).rejects.toThrow(
+    /^E_TLS_IDENTITY: .*not valid for the host/u,
+  );
   for (const options of [{}, { peerTls: { ...clients('n2'), trustedCaFile } }, { peerTls: peers('app') }])
-    await attempt({ ...options, joinTimeoutMs: 1000 }).toThrow(/^E_CLUSTER_STATE: /u);
+    await expect(attempt({ ...options, joinTimeoutMs: 1000 })).rejects.toThrow(/^E_CLUSTER_STATE: /u);
   expect(log.join('\n')).toMatch(/E_TLS/u);
   expect((await first.listMembers()).members).toHaveLength(1);
   expect(await (await open('n2', url2, { join: url1, peerTls: peers('n2') })).read(({ total }) => total, { timeoutMs })).toBe(1);
