@@ -168,7 +168,7 @@ test('E_REMOVED: the member is added again', async () => {
   const id = await add();
   const removed = await open('n2');
   await one.removeMember(id);
-  await logged(/^E_REMOVED: .*member add .*an empty directory/mu);
+  await logged(/^E_REMOVED: .*addMember.*an empty directory/mu);
   await removed.close();
   await add();
   expect(await (await open('empty')).execute('add')).toBe(1);
