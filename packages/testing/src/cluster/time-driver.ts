@@ -53,13 +53,15 @@ export class TimeDriver {
     // The message goes there and back. Messages to a single port are delivered in batches, which delays real timers on Node, and lets
     // no continuation run in between on Deno.
     const again = (): void => port1.postMessage(0, []);
-    port2.onmessage = () => port2.postMessage(0, []);
-    port1.onmessage = () => {
+    port2.addEventListener('message', () => port2.postMessage(0, []));
+    port1.addEventListener('message', () => {
       if (this.#runInstant()) return again();
       this.#isRunning = false;
       port1.close();
       port2.close();
-    };
+    });
+    port1.start();
+    port2.start();
     again();
   }
 
