@@ -78,7 +78,13 @@ test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
     writeFileSync(join(folder, 'bin/node'), `#!/usr/bin/env bash\n${slowly}\n${note}\n`);
     await run();
     const calls = readFileSync(join(folder, 'calls'), 'utf8').split('\n');
-    expect(calls.slice(1, 5)).toEqual(['--phase=long', '--install-only', '--phase=timed', '--quick']);
+    expect(calls.slice(1, 6)).toEqual([
+      '--phase=long',
+      '--install-only',
+      'apps/examples/sqlite-storage/build-addon.mjs',
+      '--phase=timed',
+      '--quick',
+    ]);
   },
 );
 
@@ -92,6 +98,7 @@ test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
       return readFileSync(join(folder, 'calls'), 'utf8').trimEnd().split('\n').toSorted();
     };
     const all = [
+      'apps/examples/sqlite-storage/build-addon.mjs',
       'run test:full --silent -- --phase=long',
       'run test:full --silent -- --phase=timed',
       'run test:interop --silent -- --quick',
