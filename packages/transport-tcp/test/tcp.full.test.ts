@@ -54,14 +54,17 @@ test('frees the chunks that were copied into a frame, and none that a frame stil
       },
     });
   const one = await start(recorder(1));
-  const two = await start(recorder(2), { listen: [] }, (options) => tcpTransportOn({ ...network, dial }, options));
+  // A recorder would copy the frames at once.
+  const frames: Uint8Array[] = [];
+  const keeper = { ...recorder(2), frame: (_link: number, frame: Uint8Array) => void frames.push(frame) };
+  const two = await start(keeper, { listen: [] }, (options) => tcpTransportOn({ ...network, dial }, options));
   two.transport.setPeers([{ id: 1, urls: [one.url] }]);
   await until(() => one.seen.links.has(2));
   const sent = [10, 300_000, 20_000, 20, 200_000, 30].map((bytes, i) => Buffer.alloc(bytes, i + 1));
   for (const frame of sent) one.transport.send(one.seen.links.get(2) ?? 0, 'log', [frame]);
   one.transport.flush();
-  await until(() => two.seen.frames.length === sent.length);
-  expect(two.seen.frames.map((frame, i) => sent[i]?.equals(frame))).toEqual(sent.map(() => true));
+  await until(() => frames.length === sent.length);
+  expect(frames.map((frame, i) => sent[i]?.equals(frame))).toEqual(sent.map(() => true));
   expect(chunks.some((chunk) => chunk.length === 0)).toBe(true);
 });
 

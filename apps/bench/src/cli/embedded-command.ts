@@ -24,7 +24,7 @@ export function embeddedCommand(
     rounds: number('rounds'),
     starts: number('starts'),
     sliceMs: number('slice-ms'),
-    warmUpMs: (settings.quick ? 1 : 2.5) * number('slice-ms'),
+    warmUpMs: (settings.quick ? 1 : 4) * number('slice-ms'),
   };
   return runCommand(
     {

@@ -72,8 +72,8 @@ function caveatsSection({ warnings, settings: { limits } }: BenchResult, { distu
 
 function methodSection({ machine, commandLine, version, startedAt }: BenchResult, comparison: EmbeddedComparison): Section {
   const { libraries, commandBytes, snapshotEntries, rounds, starts, sliceMs, warmUpMs } = comparison;
+  const configurations = libraries.map((library) => prose(`${library.name} (${library.version}): ${library.configuration}`));
   const items = [
-    ...libraries.map((library) => ({ name: library.name, value: `${library.version}. ${library.configuration}` })),
     {
       name: 'all libraries',
       value: `The state counts commands of ${whole(commandBytes)} bytes. Election timeout of 1 s, no TLS, no client sessions, a snapshot about every ${whole(snapshotEntries)} entries.`,
@@ -97,5 +97,10 @@ function methodSection({ machine, commandLine, version, startedAt }: BenchResult
     },
     { name: 'command', value: `${['quorate-bench', ...commandLine].join(' ')} (version ${version}, started ${startedAt})` },
   ];
-  return { id: 'method', heading: 'Method and configuration', brief: true, blocks: [{ kind: 'facts', items }] };
+  return {
+    id: 'method',
+    heading: 'Method and configuration',
+    brief: true,
+    blocks: [...configurations, { kind: 'facts', items }],
+  };
 }
