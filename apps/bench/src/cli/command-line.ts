@@ -177,8 +177,15 @@ const simulatedConfigFlags = [
 /** Rejects flags that have no effect with `--simulated`. */
 function simulatedConflicts(values: ReadonlyMap<string, FlagValue>, given: readonly string[]): string[] {
   if (values.get('simulated') !== true) return [];
-  const used = ['simulated', 'seed', 'json', 'html', 'markdown', ...(given.includes('config') ? simulatedConfigFlags : [])];
-  const unused = given.filter((name) => !used.includes(name));
+  const used = new Set([
+    'simulated',
+    'seed',
+    'json',
+    'html',
+    'markdown',
+    ...(given.includes('config') ? simulatedConfigFlags : []),
+  ]);
+  const unused = given.filter((name) => !used.has(name));
   return unused.map((name) => `E_FLAG_CONFLICT: --${name} cannot be combined with --simulated. Leave one of them out.`);
 }
 

@@ -94,15 +94,8 @@ async function simulatedConfigCommand(simulation: ConfigSimulation, values: Valu
   }
 }
 
-/** Adds a config's systems in virtual time to a run, and a warning for each core that ignores the timers of the flags. */
+/** Adds a config's systems in virtual time to a run. Their faults count like those of real processes. */
 async function simulateSystems(run: BenchRun, simulation: ConfigSimulation): Promise<void> {
-  for (const { name, electionTimeoutMs: own } of simulation.systems)
-    if (own !== undefined && own !== run.settings.electionTimeoutMs)
-      run.warnings.push({
-        code: 'machine',
-        cell: undefined,
-        text: `The core of ${name} has its own election timeout of ${own} ms. To give it the timers of the flags, create it in a function, from the argument timers`,
-      });
   const simulated = await simulateConfig(run, simulation);
   const faults = simulated.leftOut.filter(({ fault }) => fault !== undefined);
   run.simulatedSystems = { ...simulated, leftOut: simulated.leftOut.filter((one) => !faults.includes(one)) };

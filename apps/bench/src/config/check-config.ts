@@ -1,3 +1,4 @@
+import { inspect } from 'node:util';
 import { nearest } from '@quorate/server/service';
 import { workloadNames } from '../measure/workload/workload.ts';
 import { protocolNames, storageNames, transportNames } from './part-names.ts';
@@ -125,6 +126,6 @@ export function shown(value: unknown): string {
   if (typeof value === 'function') return 'a function';
   if (value instanceof Promise) return 'a promise';
   if (Array.isArray(value)) return 'an array';
-  if (!isObject(value)) return String(value as number | boolean | null);
+  if (!isObject(value)) return inspect(value);
   return Object.keys(value).length === 0 && value.constructor === Object ? 'an empty object' : 'an object';
 }

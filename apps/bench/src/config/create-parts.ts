@@ -41,12 +41,12 @@ export async function createPart<Part>(field: keyof typeof partMethods, create: 
   } catch (error) {
     throw new Fault('threw', `creating the ${field} failed: ${errorText(error)}`);
   }
-  return checkedPart(field, part);
+  return checkedPart(field, part) as Part;
 }
 
 /** Returns the value if it is such a part, and throws a `Fault` otherwise. */
-export function checkedPart<Part>(field: keyof typeof partMethods, part: unknown): Part {
-  if (hasMethods(part, partMethods[field])) return part as Part;
+export function checkedPart(field: keyof typeof partMethods, part: unknown): unknown {
+  if (hasMethods(part, partMethods[field])) return part;
   const needs = `It must be an object with the methods ${partMethods[field].join(', ')}.`;
   throw new Fault('threw', `the result of the function ${field} is ${shown(part)}. ${needs}`);
 }

@@ -76,7 +76,7 @@ describe('a config', () => {
 
 describe('the report of a config', () => {
   const sample = sampleResult();
-  const model = sample.cells[0] as Cell;
+  const model = sample.cells[0];
   const systems: Record<string, System> = {
     base: {},
     zab: { core: 'zab' },
@@ -89,7 +89,7 @@ describe('the report of a config', () => {
     ({ key, system }, position): Cell => {
       const median = rates[position] ?? 0;
       const repeats = Array.from({ length: 8 }, (_, round) => ({
-        ...(model.repeats[0] as Cell['repeats'][0]),
+        ...model.repeats[0],
         round,
         operationsPerSecond: median + round / 10,
       }));
@@ -133,14 +133,13 @@ describe('the report of a config', () => {
 
   it('withdraws the earlier figures of a faulty system, and ranks the others again', () => {
     const run = { ...quietRun(''), cells: [...cells], groups: [group] };
-    recordFailure(run, 'round 6', new Fault('lost-writes', '3 of 9 were missing'), { system: (cells[3] as Cell).system });
+    recordFailure(run, 'round 6', new Fault('lost-writes', '3 of 9 were missing'), { system: cells[3].system });
     withdrawFaulty(run);
     expect(run.groups[0]?.ranking.map(({ cell }) => cell)).toEqual(['everything', 'base', 'zab', 'zeromq']);
     const { groups, notMeasured } = run;
-    const text = terminalReport(
-      reportDocument({ measured: { ...sample, cells: run.cells, groups, failovers: [], notMeasured } }),
-      200,
-    );
+    const document = reportDocument({ measured: { ...sample, cells: run.cells, groups, failovers: [], notMeasured } });
+    expect(htmlReport(document)).toContain('<main>\n<section id="faults"><h2>Faults</h2>');
+    const text = terminalReport(document, 200);
     expect(text.split('\n').filter((line) => line.includes('<sqlite>'))).toEqual([
       '* The system “<sqlite>” lost acknowledged writes. 3 of 9 were missing. Seen in: round 6.',
     ]);

@@ -15,7 +15,7 @@ export interface LoadedWorkload extends Workload {
 }
 
 /** The errors that an operation itself causes, whatever the system. */
-const ownErrors: readonly string[] = ['E_STATE_MACHINE', 'E_TOO_LARGE', 'E_USAGE'];
+const ownErrors: ReadonlySet<string> = new Set(['E_STATE_MACHINE', 'E_TOO_LARGE', 'E_USAGE']);
 
 /** Loads a workload from its config. */
 export async function ownWorkload(name: string, own: OwnWorkload): Promise<LoadedWorkload> {
@@ -43,11 +43,11 @@ export async function ownWorkload(name: string, own: OwnWorkload): Promise<Loade
       }
     },
     rejected({ code, message }) {
-      if (ownErrors.includes(code)) throw new Fault('threw', message, 'workload');
+      if (ownErrors.has(code)) throw new Fault('threw', message, 'workload');
     },
     stateMachine() {
       try {
-        return checkedPart('stateMachine', source.stateMachine());
+        return checkedPart('stateMachine', source.stateMachine()) as StateMachine;
       } catch (error) {
         throw new Fault('threw', `creating the state machine failed: ${errorText(error)}`, 'workload');
       }

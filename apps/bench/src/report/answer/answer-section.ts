@@ -1,5 +1,6 @@
 import type { Block, Section } from '../document.ts';
 import { prose } from '../document.ts';
+import { listed } from '../format.ts';
 import type { AnswerSource } from './answer-source.ts';
 import { choiceSentence, choicesOf } from './choices.ts';
 import { costQuestion, costSentence } from './cost.ts';
@@ -13,9 +14,15 @@ import { speedQuestion, speedSentence } from './speed.ts';
 export function answerSection(source: AnswerSource): Section | undefined {
   const pictures = [speedQuestion, costQuestion, pauseQuestion, regionsQuestion, choicesOf].flatMap((ask) => ask(source) ?? []);
   if (pictures.length === 0) return undefined;
-  const sentences = [costSentence, speedSentence, measuredPauseSentence, pauseSentence, regionsSentence, choiceSentence].flatMap(
-    (say) => say(source) ?? [],
-  );
+  const sentences = [
+    costSentence,
+    speedSentence,
+    durabilitySentence,
+    measuredPauseSentence,
+    pauseSentence,
+    regionsSentence,
+    choiceSentence,
+  ].flatMap((say) => say(source) ?? []);
   const blocks: readonly Block[] = [
     ...(sentences.length === 0 ? [] : [{ kind: 'lesson' as const, sentences }]),
     prose(sourcesText(source)),
@@ -23,6 +30,13 @@ export function answerSection(source: AnswerSource): Section | undefined {
     ...(source.measured?.interrupted === true ? [prose('The run was interrupted, so these results are incomplete.')] : []),
   ];
   return { id: answerId, heading: 'Summary', brief: true, blocks };
+}
+
+/** Names the systems of a config that are not durable. The charts omit them if others are. */
+function durabilitySentence({ measured }: AnswerSource): string | undefined {
+  const volatile = measured?.cells.flatMap(({ system }) => (system.durability === 'memory' ? (system.name ?? []) : []));
+  const names = [...new Set(volatile)];
+  return names.length === 0 ? undefined : `Not durable, and therefore not compared with durable systems: ${listed(names)}.`;
 }
 
 /** The id of the summary section. */

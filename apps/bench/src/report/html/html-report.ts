@@ -5,6 +5,7 @@ import type { Chart } from '../chart/chart.ts';
 import { cellText } from '../document.ts';
 import type { Block, Cell, Check, Column, ReportDocument, Row, Section, Statement, Table } from '../document.ts';
 import { answerId } from '../answer/answer-section.ts';
+import { faultsId } from '../sections/faults.ts';
 import { choicesMarkup, lessonMarkup, questionMarkup } from './answer-markup.ts';
 import { escaped } from './escape.ts';
 import { stylesheet } from './stylesheet.ts';
@@ -16,7 +17,9 @@ import { stylesheet } from './stylesheet.ts';
 export function htmlReport({ title, subtitle, sections }: ReportDocument): string {
   const shown = sections.filter(({ blocks }) => blocks.length > 0);
   const answer = shown.find(({ id }) => id === answerId);
-  const evidence = shown.filter((section) => section !== answer);
+  // Faults come before the summary, and are never collapsed.
+  const faults = shown.filter(({ id }) => id === faultsId);
+  const evidence = shown.filter((section) => section !== answer && section.id !== faultsId);
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -36,7 +39,7 @@ ${hatching}
 ${subtitle === '' ? '' : `<p class="subtitle">${escaped(subtitle)}</p>`}
 </header>
 <main>
-${answer === undefined ? evidence.map(sectionMarkup).join('\n') : answerMarkup(answer, evidence)}
+${faults.map(sectionMarkup).join('')}${answer === undefined ? evidence.map(sectionMarkup).join('\n') : answerMarkup(answer, evidence)}
 </main>
 </body>
 </html>

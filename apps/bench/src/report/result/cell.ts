@@ -47,6 +47,8 @@ export interface SystemUnderTest {
    * compared.
    */
   readonly durability: 'synced' | 'memory';
+  /** Present if the core has its own election timeout, which then applies instead of that in the settings. */
+  readonly electionTimeoutMs?: number;
   /** The service. Absent for the key-value store. */
   readonly service?: 'lock';
   /** The API that clients use: Quorate's native protocol, etcd's gRPC, or the lock service's HTTP. */

@@ -49,7 +49,11 @@ function notes(result: BenchResult, cells: readonly Cell[]): readonly Block[] {
   const isPaired = ({ id }: Cell): boolean => result.groups.some(({ byPart }) => byPart?.some((one) => one.cells.includes(id)));
   const hasRivals = ({ id }: Cell): boolean => result.groups.some((group) => group.cells.length > 1 && group.cells.includes(id));
   const alone = names(cells.filter((cell) => hasRivals(cell) && !isPaired(cell)));
+  const { electionTimeoutMs } = result.settings;
+  const ownTimers = names(cells.filter(({ system }) => (system.electionTimeoutMs ?? electionTimeoutMs) !== electionTimeoutMs));
   const sentences = [
+    ownTimers.length > 0 &&
+      `The election timeout of ${listed(ownTimers)} is not that of the flags. To use it, create the core in a function, from its argument timers.`,
     cells.some(({ system }) => system.durability === 'synced') &&
       'A kill ends all members under load with SIGKILL and restarts them. It spares the page cache, so it cannot reveal a missing sync.',
     cells.some(({ system }) => system.durability === 'memory') &&

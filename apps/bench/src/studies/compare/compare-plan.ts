@@ -110,7 +110,7 @@ function loopOf(kind: string, { inFlight, rate }: CompareChoices): LoopSettings 
 function systemsOf({ systems, isNamed, members, version }: CompareChoices, service: 'kv' | 'lock'): readonly PlannedSystem[] {
   const marks = service === 'kv' ? [] : [service];
   return systems.map((description) => {
-    const { name, parts, durable } = description;
+    const { name, parts, durable, electionTimeoutMs } = description;
     const { protocol, transport } = parts;
     const storage = durable ? 'file' : 'memory';
     const system: SystemUnderTest = {
@@ -123,6 +123,7 @@ function systemsOf({ systems, isNamed, members, version }: CompareChoices, servi
       storage,
       ...(parts.storage !== storage && { storageName: parts.storage }),
       durability: durable ? 'synced' : 'memory',
+      ...(electionTimeoutMs !== undefined && { electionTimeoutMs }),
       ...(service === 'lock' && { service }),
       door: 'native',
       client: '@quorate/client, one connection',

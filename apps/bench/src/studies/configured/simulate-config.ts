@@ -81,7 +81,8 @@ function figuresOf(
       const { latencyMs, messages, bytes, syncs } = await simulate({ ...trial, operations });
       const pauses = async (loss: LeaderLoss): Promise<number[]> => {
         const found: number[] = [];
-        while (voters >= 3 && found.length < Math.min(failoverTrials, maxFailoverTrials)) {
+        const trials = voters < 3 ? 0 : Math.min(failoverTrials, maxFailoverTrials);
+        while (found.length < trials) {
           const ownSeed = (seed + found.length) % Number.MAX_SAFE_INTEGER;
           found.push((await simulate({ ...trial, seed: ownSeed, operations: 1, loss })).pauseMs);
         }

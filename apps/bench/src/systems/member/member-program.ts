@@ -39,7 +39,8 @@ async function runMember(start: MemberStart): Promise<number> {
     createStateMachine: (context) => {
       const machine = service.createStateMachine(context);
       step = 'opening the storage and the transport';
-      return start.isQuiet ? Object.assign(machine, { duties: undefined }) : machine;
+      if (start.isQuiet) Reflect.set(machine, 'duties', undefined);
+      return machine;
     },
     openDoors: async (context) => {
       const listeners = start.isQuiet ? [] : await service.openDoors(context);
