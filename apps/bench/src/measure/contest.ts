@@ -56,6 +56,11 @@ export function secondsOfMeasurement({ measureSeconds, warmUp, electionTimeoutMs
 /** Durability is checked in the first round, and then in every this many, because a restart takes as long as a measurement. */
 const roundsPerKill = 5;
 
+/** True if the system's members are killed after some rounds. Lock handovers keep too few writes in flight to reveal a loss. */
+export function isKilled({ durability, door }: SystemUnderTest): boolean {
+  return durability === 'synced' && door === 'native';
+}
+
 /** Estimates what the checks of durability add to the average measurement. */
 export function durabilitySeconds({ repeats, electionTimeoutMs }: BenchRun['settings']): number {
   return repeats === 0 ? 0 : (Math.ceil(repeats / roundsPerKill) / repeats) * (0.5 + electionTimeoutMs / 1000);
@@ -129,7 +134,7 @@ function measure(run: BenchRun, entry: Entry): ReturnType<typeof measureOnce> {
     ...contestant,
     load: (cluster) => loadPlanOf(run, entry, cluster),
     seconds: settings.measureSeconds,
-    checksDurability: contestant.system.durability === 'synced' && round % roundsPerKill === 0,
+    checksDurability: isKilled(contestant.system) && round % roundsPerKill === 0,
     directory,
     limits: settings.limits,
     children,

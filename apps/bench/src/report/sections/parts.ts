@@ -13,8 +13,8 @@ import { ratioCell } from './throughput.ts';
  */
 export function partsSection(result: BenchResult): Section | undefined {
   const own = result.cells.filter(({ system }) => system.product === 'quorate');
-  const others = new Set(own.map(({ system }) => `${system.transport} ${system.storage}`));
-  if (others.size < 2 && own.every(({ system }) => system.name === undefined)) return undefined;
+  const ranksOthers = result.groups.some(({ byPart }) => byPart?.some(({ part }) => part !== 'protocol'));
+  if (!ranksOthers && own.every(({ system }) => system.name === undefined)) return undefined;
   const rankings = result.groups.flatMap((group) => (group.byPart ?? []).map((one) => rankingTable(result, group, one)));
   return {
     id: 'parts',

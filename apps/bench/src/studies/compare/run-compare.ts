@@ -2,7 +2,7 @@ import type { WorkloadDescription } from '../../config/describe-config.ts';
 import { startSystem } from '../../systems/member/system-cluster.ts';
 import { detectorSteps, measureDetectors } from '../detectors/measure-detectors.ts';
 import type { BenchRun } from '../../measure/bench-run.ts';
-import { durabilitySeconds, runContest, secondsOfMeasurement } from '../../measure/contest.ts';
+import { durabilitySeconds, isKilled, runContest, secondsOfMeasurement } from '../../measure/contest.ts';
 import type { Contestant, ExpectedSteps } from '../../measure/contest.ts';
 import { isDisqualified, withdrawFaulty } from '../../measure/record-failure.ts';
 import type { RunSettings } from '../../report/result/bench-result.ts';
@@ -84,7 +84,11 @@ export function expectedSteps({ contests, systems }: ComparePlan, settings: RunS
   const count = (some: readonly PlannedContest[]): number => some.reduce((sum, contest) => sum + contest.systems.length, 0);
   const failovers = systems.filter(({ system }) => system.service === systems[0]?.system.service);
   return [
-    { steps: count(contests) * settings.repeats, secondsEach: secondsOfMeasurement(settings) + durabilitySeconds(settings) },
+    ...contests.map(({ systems: some }) => ({
+      steps: some.length * settings.repeats,
+      secondsEach:
+        secondsOfMeasurement(settings) + (some.some(({ system }) => isKilled(system)) ? durabilitySeconds(settings) : 0),
+    })),
     loadCurveSteps(settings, count(contests.filter(hasCurves))),
     ...failovers.flatMap(() => failoverSteps(settings)),
     ...detectorSteps(settings),
