@@ -38,10 +38,8 @@ export interface System {
 
 type Factory<Context, Part> = (context: Context) => Part | Promise<Part>;
 // The message type is known only to a core and its codec.
-// oxlint-disable-next-line typescript/no-explicit-any
-type AnyCore = CoreKind<any>;
-// oxlint-disable-next-line typescript/no-explicit-any
-type AnyCodec = MessageCodec<any>;
+type AnyCore = CoreKind<unknown>;
+type AnyCodec = MessageCodec<unknown>;
 
 /** The argument of a function that creates a core or a codec. */
 export interface ProtocolContext {
@@ -76,8 +74,7 @@ export type BuiltInWorkload = 'put' | 'mixed' | 'read' | 'lock' | 'lock-handover
 
 /** A workload on a plain-data state. If `command` or the state's `apply` throws, the workload is reported as faulty. */
 export interface StateWorkload<Command = unknown> {
-  // oxlint-disable-next-line typescript/no-explicit-any
-  readonly state: StateDefinition<any, Command, unknown, any>;
+  readonly state: StateDefinition<object, Command, unknown>;
   /** Returns the next command. */
   readonly command: (context: OperationContext) => NoInfer<Command>;
   /** The share of operations that are linearizable reads, from 0 to 1. Like `member.read`, they transfer no state. Default: 0. */

@@ -76,7 +76,9 @@ describe('a config', () => {
 
 describe('the report of a config', () => {
   const sample = sampleResult();
-  const model = sample.cells[0];
+  const [model] = sample.cells;
+  const repeat = model?.repeats[0];
+  if (model === undefined || repeat === undefined) throw new Error('the sample has no measurement');
   const systems: Record<string, System> = {
     base: {},
     zab: { core: 'zab' },
@@ -89,7 +91,7 @@ describe('the report of a config', () => {
     ({ key, system }, position): Cell => {
       const median = rates[position] ?? 0;
       const repeats = Array.from({ length: 8 }, (_, round) => ({
-        ...model.repeats[0],
+        ...repeat,
         round,
         operationsPerSecond: median + round / 10,
       }));
@@ -133,7 +135,9 @@ describe('the report of a config', () => {
 
   it('withdraws the earlier figures of a faulty system, and ranks the others again', () => {
     const run = { ...quietRun(''), cells: [...cells], groups: [group] };
-    recordFailure(run, 'round 6', new Fault('lost-writes', '3 of 9 were missing'), { system: cells[3].system });
+    recordFailure(run, 'round 6', new Fault('lost-writes', '3 of 9 were missing'), {
+      system: { ...model.system, name: '<sqlite>' },
+    });
     withdrawFaulty(run);
     expect(run.groups[0]?.ranking.map(({ cell }) => cell)).toEqual(['everything', 'base', 'zab', 'zeromq']);
     const { groups, notMeasured } = run;

@@ -1,4 +1,4 @@
-import type { ConfigRequests } from '../../config/config-process.ts';
+import type { ConfigRequests } from '../../config/config-requests.ts';
 import type { SystemDescription, WorkloadDescription } from '../../config/describe-config.ts';
 import { Interrupted } from '../../measure/child-processes.ts';
 import type { BenchRun } from '../../measure/bench-run.ts';
