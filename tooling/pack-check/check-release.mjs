@@ -19,7 +19,8 @@ export async function checkRelease(root, directory) {
   // The checks of Quorate's own packages need its root, which is the bundle.
   const hasBundle = readManifest(root).private !== true;
   // These run in parallel, because they are independent and most of their steps use one core.
-  const parts = [checkTarballs(root, directory, hasBundle), hasBundle ? tryGitUrl(root, join(directory, 'git URL')) : []];
+  const parts = [checkTarballs(root, directory, hasBundle)];
+  if (hasBundle) parts.push(tryGitUrl(root, join(directory, 'git URL')));
   return (await Promise.all(parts))
     .flat()
     .map(({ problem, ...result }) => ({ problems: problem === undefined ? [] : [problem], ...result }));
