@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 import { Problem, runMain } from '@quorate/setup/problem.mjs';
 import { runChild } from './child.mjs';
 import { runChangesets, waitingChangesets } from './next-versions.mjs';
-import { provenanceFlags } from './provenance.mjs';
+import { provenanceFlags, publicRegistry } from './provenance.mjs';
 import { publicPackages, readManifest } from './public-packages.mjs';
 import { publishOrder } from './publish-order.mjs';
 import { publishedVersions } from './published-versions.mjs';
@@ -67,7 +67,8 @@ async function npmSetting(key) {
 async function publishMissing(manifests, { registry, tag, 'dry-run': dryRun }) {
   // A scope's registry in an .npmrc takes precedence over --registry.
   const where = [`--registry=${registry}`, `--${scopeSetting}=${registry}`];
-  const flags = [...where, ...provenanceFlags(registry, process.env), ...(tag === undefined ? [] : [`--tag=${tag}`])];
+  const provenance = provenanceFlags(registry, await publicRegistry(), process.env);
+  const flags = [...where, ...provenance, ...(tag === undefined ? [] : [`--tag=${tag}`])];
   const { names, problem } = await publishedVersions(manifests, { root, flags: where });
   if (problem !== undefined) throw new Problem(`The registry did not say which versions it has: ${problem}`, again);
   for (const manifest of manifests) {

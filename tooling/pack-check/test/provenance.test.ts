@@ -1,7 +1,7 @@
-import { expect, test } from 'vitest';
-import { provenanceFlags } from '../provenance.mjs';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { provenanceFlags, publicRegistry } from '../provenance.mjs';
 
-const npm = 'https://registry.npmjs.org/';
+const npm = 'https://public.example/';
 const github = { GITHUB_ACTIONS: 'true', ACTIONS_ID_TOKEN_REQUEST_URL: 'set' };
 
 test.each([
@@ -12,5 +12,13 @@ test.each([
   ['a private registry', 'https://npm.example/', github, ['--provenance=false']],
   ["npm's own setting", npm, { ...github, NPM_CONFIG_PROVENANCE: 'false' }, []],
 ])('provenance with %s', (_, registry, env, flags) => {
-  expect(provenanceFlags(registry, env)).toEqual(flags);
+  expect(provenanceFlags(registry, npm, env)).toEqual(flags);
+});
+
+test('a private registry in the settings is not taken for the public one', async () => {
+  vi.stubEnv('npm_config_registry', 'https://npm.example/');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const registry = await publicRegistry();
+  expect(registry).toMatch(/^https:\/\/\S+$/u);
+  expect(provenanceFlags('https://npm.example/', registry, github)).toEqual(['--provenance=false']);
 });
