@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { BugInjectors } from '@quorate/simulator';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { performSeed } from '../src/campaign/perform.ts';
+import { serviceSubject } from '../src/subject.ts';
 import type { SeedTask } from '../src/campaign/task.ts';
 import { decorateCore } from '../src/injected-bugs/decorate.ts';
 import { protocolNamed } from '../src/protocols.ts';
@@ -40,19 +41,19 @@ const roll = (): BugInjectors => ({
 });
 
 test.each([5, 8, 17, 24])('seed %i gives the same run every time', (seed) => {
-  const { failures, runs } = performSeed(raft, task(seed));
+  const { failures, runs } = performSeed(serviceSubject(raft, 'kv'), task(seed));
   expect(runs).toBe(2);
   expect(failures).toEqual([]);
 });
 
 test.each([5, 8])('seed %i of the lock workload gives the same run every time', (seed) => {
-  const { failures, runs } = performSeed(raft, task(seed, 'lock'));
+  const { failures, runs } = performSeed(serviceSubject(raft, 'lock'), task(seed, 'lock'));
   expect(runs).toBe(2);
   expect(failures).toEqual([]);
 });
 
 test('one Math.random anywhere is found by running a seed twice', () => {
-  const { failures } = performSeed(raft, task(8), roll);
+  const { failures } = performSeed(serviceSubject(raft, 'kv', roll), task(8));
   expect(failures.map(({ invariant }) => invariant)).toEqual(['determinism']);
   expect(failures[0]?.text).toMatch(
     /^the same seed gave two different runs: trace hash [0-9a-f]{8} after \d+ events and [0-9.]+ ms, and [0-9a-f]{8} after \d+ events/u,

@@ -1,4 +1,4 @@
-import { recognizeCopies } from './error-brand.ts';
+import { recognizeCopies } from './recognize-copies.ts';
 import type { MemberId } from './identifiers.ts';
 
 /**

@@ -1,16 +1,15 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { invariant } from '@quorate/interface';
-import type { BugInjectors, Plan } from '@quorate/simulator';
+import type { Plan } from '@quorate/simulator';
 import { loadConfig } from '../config.ts';
 import type { Config } from '../config.ts';
 import { injectedBugNamed } from '../injected-bugs/catalogue.ts';
 import { detectInjectedBug } from '../injected-bugs/detect.ts';
 import { protocolNamed } from '../protocols.ts';
-import type { ProtocolUnderTest } from '../protocols.ts';
 import type { SeedReport } from '../run-seed.ts';
 import { runName } from '../services.ts';
-import { serviceSubject, subjectOf } from '../subject.ts';
+import { subjectOf } from '../subject.ts';
 import type { Subject } from '../subject.ts';
 import { traceText } from '../trace/trace-format.ts';
 import { traced } from '../trace/traced-run.ts';
@@ -27,7 +26,7 @@ export async function perform(task: Task): Promise<Answer> {
     return { kind: 'injected-bug', report: detectInjectedBug(protocol, bug) };
   }
   const subject = subjectOf(task, task.config === undefined ? undefined : await configAt(task.config));
-  if (task.kind === 'seed') return seedAnswer(subject, task);
+  if (task.kind === 'seed') return performSeed(subject, task);
   const { violations, describe } = subject.run(task.plan);
   return { kind: 'plan', violations, ...(describe && violations.length > 0 && { description: describe() }) };
 }
@@ -39,12 +38,8 @@ async function configAt(path: string): Promise<Config> {
   return config;
 }
 
-/** Runs one seed of a service, and writes a trace if it fails. `plants` must return fresh bug injectors for each run. */
-export function performSeed(protocol: ProtocolUnderTest, task: SeedTask, plants?: () => BugInjectors): SeedAnswer {
-  return seedAnswer(serviceSubject(protocol, task.workload, plants), task);
-}
-
-function seedAnswer(subject: Subject, task: SeedTask): SeedAnswer {
+/** Runs one seed, and writes a trace if it fails. */
+export function performSeed(subject: Subject, task: SeedTask): SeedAnswer {
   const plan = subject.planOf(task.seed, task.seconds);
   const report = subject.run(plan);
   const failures = report.violations.map(({ invariant: name, text, atMs }): Failure => ({

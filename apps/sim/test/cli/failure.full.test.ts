@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { referencePlan } from '@quorate/simulator';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { performSeed } from '../../src/campaign/perform.ts';
+import { serviceSubject } from '../../src/subject.ts';
 import type { Answer, Task } from '../../src/campaign/task.ts';
 import { simProgram } from '../../src/cli/sim-program.ts';
 import { forgottenCommand } from '../../src/injected-bugs/kv-bugs.ts';
@@ -24,7 +25,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 function buggy(task: Task): Answer {
   switch (task.kind) {
     case 'seed':
-      return performSeed(raft, task, forgottenCommand.plants);
+      return performSeed(serviceSubject(raft, task.workload, forgottenCommand.plants), task);
     case 'plan':
       return {
         kind: 'plan',
@@ -55,7 +56,7 @@ describe('a real failure', () => {
       twice: false,
       traceDirectory: folder,
     } as const;
-    const [failure] = performSeed(raft, task, forgottenCommand.plants).failures;
+    const [failure] = performSeed(serviceSubject(raft, task.workload, forgottenCommand.plants), task).failures;
     expect(failure).toMatchObject({ seed: 11, invariant: 'equal-states', trace: join(folder, 'raft-seed-11.trace') });
     const lines = readFileSync(failure?.trace ?? '', 'utf8')
       .trimEnd()

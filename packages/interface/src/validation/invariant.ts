@@ -1,4 +1,4 @@
-import { recognizeCopies } from '../error-brand.ts';
+import { recognizeCopies } from '../recognize-copies.ts';
 
 /**
  * Thrown when an assertion fails, which always means a bug. It stops the member with exit code 70; no code catches it and

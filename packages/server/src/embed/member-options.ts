@@ -86,5 +86,5 @@ const defaults = Object.fromEntries(
 
 /** Validates the options and fills in defaults. Throws one `E_USAGE` error that lists every problem. */
 export function resolveServerOptions<M>(given: object): ResolvedOptions<M> {
-  return resolveMemberOptions(given, { rules, defaults }) as ResolvedOptions<M>;
+  return resolveMemberOptions(given, { rules, defaults });
 }
