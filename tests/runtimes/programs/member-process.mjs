@@ -7,8 +7,12 @@ const { open } = await import(program);
 const member = await open(settings);
 const patient = { timeoutMs: 30_000 };
 
+// One command of each request spans many reads of a socket, because runtimes differ in how they allocate and reuse those buffers.
+const padding = 'x'.repeat(600_000);
+const commandAt = (i) => (i === 0 ? { add: 1, padding } : { add: 1 });
+
 const requests = {
-  add: ({ count }) => Promise.all(Array.from({ length: count }, () => member.execute({ add: 1 }, patient))),
+  add: ({ count }) => Promise.all(Array.from({ length: count }, (_, i) => member.execute(commandAt(i), patient))),
   total: () => member.read((state) => state.total, patient),
   status: () => member.status(),
   leads: () => member.status().ready,
