@@ -24,10 +24,10 @@ export function clusterOf<M>(
   options: ResolvedOptions<M>,
 ): ReturnType<typeof assembly.clusterOf> & { readonly urlRules: UrlRules } {
   const { transport, insecure, peerTls, peerCurve } = options;
-  if (transport !== undefined && peerTls !== undefined)
-    throw usage('the options "peerTls" and "transport" cannot be used together: remove one');
   if (peerCurve !== undefined && (transport ?? peerTls) !== undefined)
     throw usage('the option "peerCurve" selects the ZeroMQ transport: remove the options "transport" and "peerTls"');
+  if (transport !== undefined && peerTls !== undefined)
+    throw usage('the options "peerTls" and "transport" cannot be used together: remove one');
   const isProtected = insecure || (peerTls ?? peerCurve) !== undefined;
   const urlRules =
     transport === undefined
