@@ -8,6 +8,7 @@ import { run } from '../child.mjs';
 import { Problem } from '../problem.mjs';
 import { during } from '../progress.mjs';
 import { cacheFolder, root } from '../repository.mjs';
+import { withLock } from './with-lock.mjs';
 
 const sources = join(root, 'tests', 'interop', 'clients');
 const kubernetesVersion = '1.34.3';
@@ -191,8 +192,13 @@ async function npmProgram(name, version) {
   return join(directory, 'node_modules', name, name === 'bun' ? 'bin/bun.exe' : name);
 }
 
+/** Test workers may ask for the same program at once, and the second one would empty the folder that the first is filling. */
+function install(name, recipe) {
+  return withLock(join(cacheFolder, 'interop', `${name}.lock`), () => installOnce(name, recipe));
+}
+
 /** Installs into a folder of the cache, unless it already holds the result of the same steps and sources. */
-async function install(name, { source = '', env = {}, steps, advice }) {
+async function installOnce(name, { source = '', env = {}, steps, advice }) {
   const directory = join(cacheFolder, 'interop', name);
   const cwd = join(sources, source);
   const hash = createHash('sha256').update(JSON.stringify(steps(directory)));
