@@ -81,6 +81,7 @@ test('a crash rejects pending calls, and may or may not lose the command that wa
 test('time stands still between calls, and advance moves it exactly', async () => {
   await using cluster = await testCluster({ state: counter });
   const beforeMs = cluster.now();
+  // Real time must pass here, to show that virtual time does not follow it.
   await new Promise((resolve) => setTimeout(resolve, 5));
   expect(cluster.now()).toBe(beforeMs);
   await Promise.all([cluster.advance(300), cluster.advance(500)]);
@@ -158,6 +159,7 @@ test('a watcher that is left behind stops moving time after a minute', async () 
   void member.events().next();
   const endMs = cluster.now() + 60_000;
   await vi.waitUntil(() => cluster.now() >= endMs, { timeout: 30_000, interval: 5 });
+  // Real time must pass here, to show that virtual time does not follow it.
   await new Promise((resolve) => setTimeout(resolve, 5));
   expect(cluster.now()).toBe(endMs);
 });
