@@ -27,6 +27,9 @@ catalogs:
     '@types/better-sqlite3':
       specifier: 9.6.0
       version: 9.6.0
+    '@types/dns-packet':
+      specifier: 5.6.5
+      version: 5.6.5
     '@types/node':
       specifier: 20.19.43
       version: 20.19.43
@@ -39,6 +42,9 @@ catalogs:
     dclint:
       specifier: 3.1.0
       version: 3.1.0
+    dns-packet:
+      specifier: 5.6.1
+      version: 5.6.1
     dockerfile-utils:
       specifier: 0.16.3
       version: 0.16.3
@@ -66,6 +72,9 @@ catalogs:
     long:
       specifier: 5.3.2
       version: 5.3.2
+    lossless-json:
+      specifier: 4.3.3
+      version: 4.3.3
     oxc-parser:
       specifier: 0.159.0
       version: 0.159.0
@@ -255,6 +264,61 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
 
+  apps/health:
+    dependencies:
+      '@quorate/failure-detector':
+        specifier: workspace:^
+        version: link:../../packages/failure-detector
+      '@quorate/interface':
+        specifier: workspace:^
+        version: link:../../packages/interface
+      '@quorate/replica':
+        specifier: workspace:^
+        version: link:../../packages/replica
+      '@quorate/server':
+        specifier: workspace:^
+        version: link:../../packages/server
+      dns-packet:
+        specifier: 'catalog:'
+        version: 5.6.1
+      lossless-json:
+        specifier: 'catalog:'
+        version: 4.3.3
+    devDependencies:
+      '@quorate/chromium':
+        specifier: workspace:^
+        version: link:../../tests/support/chromium
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../../packages/conformance
+      '@quorate/processes':
+        specifier: workspace:^
+        version: link:../../tests/support/processes
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../../packages/raft
+      '@quorate/simulator':
+        specifier: workspace:^
+        version: link:../../packages/simulator
+      '@quorate/storage-memory':
+        specifier: workspace:^
+        version: link:../../packages/storage-memory
+      '@quorate/transport-memory':
+        specifier: workspace:^
+        version: link:../../packages/transport-memory
+      '@types/dns-packet':
+        specifier: 'catalog:'
+        version: 5.6.5
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+
   apps/kv:
     dependencies:
       '@quorate/codec-protobuf':
@@ -361,6 +425,9 @@ importers:
       '@quorate/codec-protobuf':
         specifier: workspace:^
         version: link:../../packages/codec-protobuf
+      '@quorate/health':
+        specifier: workspace:^
+        version: link:../health
       '@quorate/interface':
         specifier: workspace:^
         version: link:../../packages/interface
@@ -968,6 +1035,9 @@ importers:
       '@quorate/datadriven':
         specifier: workspace:^
         version: link:../support/datadriven
+      '@quorate/health':
+        specifier: workspace:^
+        version: link:../../apps/health
       '@quorate/interface':
         specifier: workspace:^
         version: link:../../packages/interface
@@ -1037,6 +1107,9 @@ importers:
       '@quorate/codec-protobuf':
         specifier: workspace:^
         version: link:../../packages/codec-protobuf
+      '@quorate/health':
+        specifier: workspace:^
+        version: link:../../apps/health
       '@quorate/http2-server':
         specifier: workspace:^
         version: link:../../packages/http2-server
@@ -1453,6 +1526,9 @@ packages:
   '@kubernetes-models/validate@4.0.0':
     resolution: {integrity: sha512-rsfF5t3sd5c+3ejUgcy8q0cVG2/BxT064L4Xz+CuKEe014u8T4MtFZiWjWZFpfMXSGKzFYEA6DJYm9CqjmIfZg==}
     engines: {node: '>=14'}
+
+  '@leichtgewicht/ip-codec@2.0.5':
+    resolution: {integrity: sha512-Vo+PSpZG2/fmgmiNzYK9qWRh8h/CHrwD0mo1h1DzL4yzHNSfWYujGTYsWGreD000gcgmZ7K4Ys6Tx9TxtsKdDw==}
 
   '@loaderkit/resolve@1.0.6':
     resolution: {integrity: sha512-G8FdIoF5CypfwmD9rl8BXod5HDn8JqB0CCNBXDTaRZ+yRYhARrrSToX1zg1zy9jX3zLqigsELwhT4gNtkdQAUg==}
@@ -2419,6 +2495,9 @@ packages:
   '@types/deep-eql@4.0.2':
     resolution: {integrity: sha512-c9h9dVVMigMPc4bwTvC5dxqtqJZwQPePsWjPlpSOnojbor6pGqdk541lfA7AqFQr5pB1BRdq0juY9db81BwyFw==}
 
+  '@types/dns-packet@5.6.5':
+    resolution: {integrity: sha512-qXOC7XLOEe43ehtWJCMnQXvgcIpv6rPmQ1jXT98Ad8A3TB1Ue50jsCbSSSyuazScEuZ/Q026vHbrOTVkmwA+7Q==}
+
   '@types/estree@1.0.10':
     resolution: {integrity: sha512-lTyOMnOcmRBzdCv6/4zUZCrEhV0xrqQiUZBZtVcbmLHBXKLnN8q89v/wKRF/Q0HbwVsqbIG3o5HDoFl9sduM+g==}
 
@@ -3070,6 +3149,10 @@ packages:
   discontinuous-range@1.0.0:
     resolution: {integrity: sha512-c68LpLbO+7kP/b1Hr1qs8/BJ09F5khZGTxqxZuhzxpmwJKOgRFHJWIb9/KmqnqHhLdO55aOxFH/EGBvUQbL/RQ==}
 
+  dns-packet@5.6.1:
+    resolution: {integrity: sha512-l4gcSouhcgIKRvyy99RNVOgxXiicE+2jZoNmaNmZ6JXiGajBOJAesk1OBlJuM5k2c+eudGdLxDqXuPCKIj6kpw==}
+    engines: {node: '>=6'}
+
   dockerfile-ast@0.7.1:
     resolution: {integrity: sha512-oX/A4I0EhSkGqrFv0YuvPkBUSYp1XiY8O8zAKc8Djglx8ocz+JfOr8gP0ryRMC2myqvDLagmnZaU9ot1vG2ijw==}
 
@@ -3696,6 +3779,9 @@ packages:
 
   long@5.3.2:
     resolution: {integrity: sha512-mNAgZ1GmyNhD7AuqnTG3/VQ26o760+ZYBPKjPvugO8+nLbYfX6TVpJPseBvopbdY+qpZ/lKUnmEc1LeZYS3QAA==}
+
+  lossless-json@4.3.3:
+    resolution: {integrity: sha512-FGFrGArHsv7BRiYOf37ZRieT9HlKw+Kpu9HvtpYjcoOEo8lqNkjny8A2YAfWNWWQC+9pcLIrLZ+IviKJhaHwGQ==}
 
   lowdb@1.0.0:
     resolution: {integrity: sha512-2+x8esE/Wb9SQ1F9IHaYWfsC9FIecLOPrK4g17FGEayjUWH172H6nwicRovGvSE2CPZouc2MCIqCI7h9d+GftQ==}
@@ -5073,6 +5159,8 @@ snapshots:
     optionalDependencies:
       re2-wasm: 1.0.2
 
+  '@leichtgewicht/ip-codec@2.0.5': {}
+
   '@loaderkit/resolve@1.0.6':
     dependencies:
       '@braidai/lang': 1.1.2
@@ -5638,6 +5726,10 @@ snapshots:
       assertion-error: 2.0.1
 
   '@types/deep-eql@4.0.2': {}
+
+  '@types/dns-packet@5.6.5':
+    dependencies:
+      '@types/node': 20.19.43
 
   '@types/estree@1.0.10': {}
 
@@ -6285,6 +6377,10 @@ snapshots:
       path-type: 4.0.0
 
   discontinuous-range@1.0.0: {}
+
+  dns-packet@5.6.1:
+    dependencies:
+      '@leichtgewicht/ip-codec': 2.0.5
 
   dockerfile-ast@0.7.1:
     dependencies:
@@ -6957,6 +7053,8 @@ snapshots:
   lodash@4.18.1: {}
 
   long@5.3.2: {}
+
+  lossless-json@4.3.3: {}
 
   lowdb@1.0.0:
     dependencies:

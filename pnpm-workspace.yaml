@@ -26,10 +26,12 @@ catalog:
   '@node-rs/crc32': 1.10.8
   '@seriousme/openapi-schema-validator': 2.11.0
   '@types/better-sqlite3': 9.6.0
+  '@types/dns-packet': 5.6.5
   '@types/node': 20.19.43
   ajv: 8.20.0
   better-sqlite3: 12.11.1
   dclint: 3.1.0
+  dns-packet: 5.6.1
   dockerfile-utils: 0.16.3
   dot-properties: 1.1.2
   etcd3: 1.1.2
@@ -39,6 +41,7 @@ catalog:
   knip: 6.44.2
   kubernetes-models: 4.5.1
   long: 5.3.2
+  lossless-json: 4.3.3
   oxfmt: 0.79.0
   oxlint: 1.94.0
   oxlint-tsgolint: 7.0.2007
@@ -60,6 +63,7 @@ catalog:
 publicHoistPattern:
   - '@changesets/cli'
   - '@quorate/bench'
+  - '@quorate/health'
   - '@quorate/kv'
   - '@quorate/lock'
   - '@quorate/server'

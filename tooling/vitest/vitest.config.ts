@@ -4,7 +4,16 @@ import { defineConfig, mergeConfig, type ViteUserConfig } from 'vitest/config';
 import { root, workspaceFolders } from '../setup/repository.mjs';
 import { testSettings } from './test-settings.ts';
 
-const services = ['apps/bench', 'apps/examples', 'apps/kv', 'apps/lock', 'packages/server', 'tests/browser', 'tests/interop'];
+const services = [
+  'apps/bench',
+  'apps/examples',
+  'apps/health',
+  'apps/kv',
+  'apps/lock',
+  'packages/server',
+  'tests/browser',
+  'tests/interop',
+];
 const integration = ['tests/integration', 'tests/runtimes'];
 
 // All tests of the repository, in one run. `npm test -- --filter` passes the chosen packages in QUORATE_TEST_FOLDERS.

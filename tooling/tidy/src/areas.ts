@@ -62,6 +62,7 @@ const kindOfFolder: Readonly<Record<string, string>> = {
   'packages/conformance': 'conformance',
   'packages/testing': 'testing',
   'packages/server': 'server',
+  'apps/health': 'service',
   'apps/kv': 'service',
   'apps/lock': 'service',
   'apps/sim': 'tool',
@@ -111,7 +112,7 @@ export function mayPromise(path: string): boolean {
 
 /** State machines, ZooKeeper's protocol, and the bench's calculations and pages. They work without Node, and equal seeds give equal results. */
 const pureAppFolders =
-  /^apps\/(?:[^/]+\/src\/(?:store|machine)|lock\/src\/(?:jute|zookeeper)|bench\/src\/(?:report|studies\/simulated|measure\/statistics))\//;
+  /^apps\/(?:[^/]+\/src\/(?:store|machine)|health\/src\/agent|lock\/src\/(?:jute|zookeeper)|bench\/src\/(?:report|studies\/simulated|measure\/statistics))\//;
 
 /** True for code that must not use the clock, a random source or Node. */
 export function isPure(path: string): boolean {

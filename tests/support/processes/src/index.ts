@@ -38,3 +38,5 @@ export type {
 } from '@quorate/bench/processes';
 export { createAuthority } from './authority.ts';
 export type { Authority, IssuedFiles } from './authority.ts';
+export { startHealthCluster } from './health-cluster.ts';
+export type { HealthCluster, HealthClusterOptions, HealthMember } from './health-cluster.ts';

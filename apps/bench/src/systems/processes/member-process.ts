@@ -12,6 +12,8 @@ export interface MemberPlan {
   readonly nativePort: number | undefined;
   /** The port for ZooKeeper clients. Only members of the lock service have one. */
   readonly zooKeeperPort: number | undefined;
+  /** Client URLs in addition to the HTTP one, such as those of the health-check service. Default: none. */
+  readonly otherClientUrls?: readonly string[];
   readonly directory: string;
 }
 
@@ -75,7 +77,7 @@ export function startMember(cluster: ClusterPlan, plan: MemberPlan): MemberProce
 /** Returns the command line of one member. */
 export function memberFlags(cluster: ClusterPlan, plan: MemberPlan): string[] {
   const initial = cluster.members.map(({ name, peerPort }) => `${name}=tcp://127.0.0.1:${peerPort}`).join(',');
-  const client = `http://127.0.0.1:${plan.clientPort}`;
+  const client = [`http://127.0.0.1:${plan.clientPort}`, ...(plan.otherClientUrls ?? [])].join(',');
   const listeners =
     plan.zooKeeperPort === undefined
       ? { 'listen-client-urls': client, 'advertise-client-urls': client }

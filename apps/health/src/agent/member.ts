@@ -1,0 +1,41 @@
+import type { ConsensusError, Host, MemberId } from '@quorate/interface';
+import type { Replica } from '@quorate/replica';
+import type { Command, Op, Reply } from '../machine/commands.ts';
+import type { HealthStateMachine } from '../machine/health-state-machine.ts';
+import { decodeJson, encodeJson } from '../machine/json.ts';
+
+/** The parts of a running member that its agent and its listeners use. */
+export interface Member {
+  readonly self: { readonly id: MemberId; readonly name: string };
+  /** The advertised client URLs, with the schemes `http`, `https`, `dns`, `redis` and `rediss`. */
+  readonly clientUrls: readonly string[];
+  readonly machine: HealthStateMachine;
+  readonly replica: Pick<Replica, 'submit' | 'query' | 'status'>;
+  readonly host: Pick<Host, 'monotonicMs' | 'at' | 'random' | 'endOfTurn'>;
+  readonly logger: Readonly<Record<'info' | 'warn', (text: string, fields?: Readonly<Record<string, string | number>>) => void>>;
+}
+
+/** How long a request waits for a leader. It is the same as in Consul. */
+const requestTimeoutMs = 7000;
+const noBytes = new Uint8Array(0);
+
+/** Replicates a command. `done` gets an error or the reply. An `urgent` command is exempt from load shedding. */
+export function submit<O extends Op>(
+  { replica, host }: Member,
+  command: Command<O> & { readonly op: O },
+  done: (error: ConsensusError | undefined, reply: Reply<O>) => void,
+  urgent = false,
+): void {
+  const deadlineMs = host.monotonicMs() + requestTimeoutMs;
+  replica.submit(
+    encodeJson(command),
+    deadlineMs,
+    (error, reply) => done(error, decodeJson(reply ?? noBytes) as Reply<O>),
+    urgent,
+  );
+}
+
+/** Calls `done` once this member has applied every command that was acknowledged before the call, or with an error. */
+export function readBarrier({ replica, host }: Member, done: (error: ConsensusError | undefined) => void): void {
+  replica.query(noBytes, 'linearizable', host.monotonicMs() + requestTimeoutMs, (error) => done(error));
+}

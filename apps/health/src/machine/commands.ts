@@ -1,0 +1,31 @@
+import type { Stamp } from '@quorate/interface';
+import type { HealthState } from './health-state.ts';
+
+/** What a command's handler works with. */
+export interface Step {
+  readonly state: HealthState;
+  readonly stamp: Stamp;
+  /** Tells this member's subscribers of a change, once the whole command is applied. */
+  readonly emit: (event: HealthEvent) => void;
+}
+
+/** A change of the state. `restored` means that a snapshot has replaced all of it. */
+export type HealthEvent = { readonly kind: 'restored' };
+
+type Handlers = object;
+
+/**
+ * The handlers, each `(step, command) => reply`. A handler's name is its command's `op`, which the log stores, so it never changes.
+ * Commands and replies are JSON. The listeners validate a command before they submit it, and a handler refuses what the state does
+ * not allow with a reply, never with an exception.
+ */
+export const handlers: Handlers = {};
+
+/** The name of a command. */
+export type Op = keyof Handlers;
+
+/** The command with this name. */
+export type Command<O extends Op = Op> = { [K in O]: { readonly op: K } & Parameters<Handlers[K]>[1] }[O];
+
+/** The reply to the command with this name. */
+export type Reply<O extends Op> = ReturnType<Handlers[O]>;

@@ -1,0 +1,75 @@
+import type { StateMachine, Tenure } from '@quorate/interface';
+import { handlers, type HealthEvent, type Step } from './commands.ts';
+import { HealthState } from './health-state.ts';
+import { decodeJson, encodeJson } from './json.ts';
+import { readSnapshot, restoreSnapshot } from './snapshot.ts';
+
+/** Starts work that only the leader does, and returns the function that stops it. A restore stops it and starts it again. */
+export type LeaderTask = (tenure: Tenure) => () => void;
+
+/** The state machine of the health-check service. Its member's listeners read `state` directly, after a read barrier. */
+export interface HealthStateMachine extends StateMachine {
+  readonly state: HealthState;
+  /** Calls `listener` with the events of each command, after it is applied. Returns a function that unsubscribes. */
+  subscribe(listener: (events: readonly HealthEvent[]) => void): () => void;
+  /** Runs `task` in each tenure of this member, including the current one. Returns a function that removes it. */
+  whileLeader(task: LeaderTask): () => void;
+}
+
+type Handler = (step: Step, command: object) => unknown;
+
+const handlerOf = new Map(Object.entries(handlers) as [string, Handler][]);
+const nothing = new Uint8Array(0);
+
+/** Creates the state machine of the health-check service, with an empty state. */
+export function healthStateMachine(): HealthStateMachine {
+  let state = new HealthState();
+  let tenure: Tenure | undefined;
+  const listeners = new Set<(events: readonly HealthEvent[]) => void>();
+  const tasks = new Map<LeaderTask, (() => void) | undefined>();
+  const restartTasks = (): void => {
+    for (const [task, stop] of tasks) {
+      stop?.();
+      tasks.set(task, tenure && task(tenure));
+    }
+  };
+  return {
+    name: 'quorate-health',
+    version: 1,
+    get state() {
+      return state;
+    },
+    apply(bytes, stamp, out) {
+      const command = decodeJson(bytes) as { readonly op?: string } | null | undefined;
+      const events: HealthEvent[] = [];
+      const reply = command && handlerOf.get(command.op ?? '')?.({ state, stamp, emit: (event) => events.push(event) }, command);
+      if (out.awaited) out.reply(encodeJson(reply));
+      if (events.length > 0) for (const listener of listeners) listener(events);
+    },
+    // A query serves only as a read barrier.
+    query: () => nothing,
+    duties(next) {
+      tenure = next;
+      restartTasks();
+    },
+    snapshot: () => readSnapshot(state),
+    snapshotBytes: () => state.budget.bytes,
+    restore: () =>
+      restoreSnapshot((restored) => {
+        state = restored;
+        restartTasks();
+        for (const listener of listeners) listener([{ kind: 'restored' }]);
+      }),
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => void listeners.delete(listener);
+    },
+    whileLeader(task) {
+      tasks.set(task, tenure && task(tenure));
+      return () => {
+        tasks.get(task)?.();
+        tasks.delete(task);
+      };
+    },
+  };
+}
