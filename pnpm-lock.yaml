@@ -134,6 +134,9 @@ importers:
       '@noble/hashes':
         specifier: 2.5.1
         version: 2.5.1
+      dns-packet:
+        specifier: 5.6.1
+        version: 5.6.1
       dot-properties:
         specifier: 1.1.2
         version: 1.1.2
@@ -146,6 +149,9 @@ importers:
       long:
         specifier: 5.3.2
         version: 5.3.2
+      lossless-json:
+        specifier: 4.3.3
+        version: 4.3.3
       yaml:
         specifier: 2.9.1
         version: 2.9.1

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { invariant } from '@quorate/interface';
 import type { ServiceContext, ServiceDefinition, ServiceListener } from '@quorate/server/service';
-import { Access } from './access/access.ts';
 import { healthStateMachine, type HealthStateMachine } from './machine/health-state-machine.ts';
 import type { RunningMember } from './running-member.ts';
+import { healthFlags, readSettings, type Settings } from './settings.ts';
 
 /**
  * Defines the health-check service. By default it serves Consul's API on `http://127.0.0.1:8500`, DNS on port 8600, and Sentinel's
@@ -19,6 +19,7 @@ import type { RunningMember } from './running-member.ts';
  */
 export function healthService(): ServiceDefinition {
   const { version } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')) as { version: string };
+  let settings: Settings | undefined;
   let machine: HealthStateMachine | undefined;
   return {
     name: 'quorate-health',
@@ -29,25 +30,24 @@ export function healthService(): ServiceDefinition {
       listenPeerUrls: 'tcp://127.0.0.1:8300',
       clientSchemes: ['http', 'https', 'dns', 'redis', 'rediss'],
     },
-    extraFlags: [{ name: 'datacenter', kind: 'text', default: 'dc1', help: "the datacenter's name in Consul's API and in DNS" }],
+    extraFlags: healthFlags,
+    checkFlags: (flags, problems) => void (settings = readSettings(flags, problems)),
     notifyFollowersFirst: true,
     createStateMachine: () => (machine = healthStateMachine()),
     openDoors: (context) => {
-      invariant(machine !== undefined, 'the state machine is created before the listeners are opened');
-      return openListeners(runningMember(context, machine, version));
+      invariant(machine !== undefined && settings !== undefined, 'the listeners are opened last');
+      return openListeners(runningMember(context, machine, { ...settings, version }));
     },
   };
 }
 
-function runningMember(context: ServiceContext, machine: HealthStateMachine, version: string): RunningMember {
+function runningMember(
+  context: ServiceContext,
+  machine: HealthStateMachine,
+  settings: Settings & { readonly version: string },
+): RunningMember {
   const { self, replica, host, logger, flags } = context;
-  return {
-    member: { self, clientUrls: flags.advertiseClientUrls, machine, replica, host, logger },
-    context,
-    access: new Access({ tokens: [], password: undefined, insecure: flags.insecure }),
-    datacenter: String(flags.extra.get('datacenter')),
-    version,
-  };
+  return { ...settings, context, member: { self, clientUrls: flags.advertiseClientUrls, machine, replica, host, logger } };
 }
 
 async function openListeners(running: RunningMember): Promise<readonly ServiceListener[]> {

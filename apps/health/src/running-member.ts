@@ -1,14 +1,11 @@
 import type { ServiceContext } from '@quorate/server/service';
-import type { Access } from './access/access.ts';
 import type { Member } from './agent/member.ts';
+import type { Settings } from './settings.ts';
 
 /** What each listener gets: the member, the parts of its process, and its settings. */
-export interface RunningMember {
+export interface RunningMember extends Settings {
   readonly member: Member;
   readonly context: ServiceContext;
-  readonly access: Access;
-  /** The value of `--datacenter`. */
-  readonly datacenter: string;
   /** The version of this package. */
   readonly version: string;
 }

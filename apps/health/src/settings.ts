@@ -1,0 +1,37 @@
+import type { FlagDefinition, MemberFlags, Problem } from '@quorate/server/service';
+import { Access } from './access/access.ts';
+import { readTokens, tokenFileFlag } from './access/token-file.ts';
+
+/** The flags that this service has in addition to those of every member. */
+export const healthFlags: readonly FlagDefinition[] = [
+  {
+    name: 'datacenter',
+    kind: 'text',
+    default: 'dc1',
+    placeholder: 'NAME',
+    help: "the datacenter's name in Consul's API and in DNS; give all members the same",
+  },
+  tokenFileFlag,
+];
+
+/** What the service's own flags and their files say. */
+export interface Settings {
+  readonly access: Access;
+  /** The value of `--datacenter`, in lower case as in Consul. */
+  readonly datacenter: string;
+}
+
+/** Reads the service's flags and their files, before the member creates anything. Adds any errors to `problems`. */
+export function readSettings({ extra, insecure }: MemberFlags, problems: Problem[]): Settings {
+  const datacenter = String(extra.get('datacenter')).toLowerCase();
+  if (!/^[\w-]{1,63}$/u.test(datacenter))
+    problems.push({
+      code: 'E_FLAG_VALUE',
+      exit: 64,
+      text: '--datacenter must be 1 to 63 letters, digits, dashes or underscores.',
+    });
+  const file = readTokens(String(extra.get(tokenFileFlag.name)));
+  if ('bad' in file) problems.push({ code: 'E_TOKEN_FILE', exit: 78, text: file.bad });
+  const tokens = 'tokens' in file ? file.tokens : [];
+  return { datacenter, access: new Access({ tokens, password: undefined, insecure }) };
+}
