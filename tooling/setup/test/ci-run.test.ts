@@ -22,7 +22,7 @@ const folders = (process.env['PATH'] ?? '').split(delimiter);
 const found = programs.map((name) => folders.map((folder) => join(folder, name)).find((path) => existsSync(path)));
 /** Programs that the scripts check for but do not run. */
 const ofTests =
-  'etcdctl etcd promtool nginx openssl curl tar systemd-analyze systemd-notify unshare nsenter ip strace make g++ chromium git go python3 java javac mvn micromamba'.split(
+  'etcdctl etcd promtool nginx openssl curl tar systemd-analyze systemd-notify unshare nsenter ip strace make g++ redis-server chromium git go python3 java javac mvn micromamba'.split(
     ' ',
   );
 
