@@ -1,4 +1,7 @@
 import type { Stamp } from '@quorate/interface';
+import type { CatalogEvent } from './catalog/catalog.ts';
+import * as nodeCommands from './catalog/node-commands.ts';
+import * as serviceCommands from './catalog/service-commands.ts';
 import type { HealthState } from './health-state.ts';
 
 /** What a command's handler works with. */
@@ -10,16 +13,16 @@ export interface Step {
 }
 
 /** A change of the state. `restored` means that a snapshot has replaced all of it. */
-export type HealthEvent = { readonly kind: 'restored' };
+export type HealthEvent = { readonly kind: 'restored' } | CatalogEvent;
 
-type Handlers = object;
+type Handlers = typeof nodeCommands & typeof serviceCommands;
 
 /**
  * The handlers, each `(step, command) => reply`. A handler's name is its command's `op`, which the log stores, so it never changes.
  * Commands and replies are JSON. The listeners validate a command before they submit it, and a handler refuses what the state does
  * not allow with a reply, never with an exception.
  */
-export const handlers: Handlers = {};
+export const handlers: Handlers = { ...nodeCommands, ...serviceCommands };
 
 /** The name of a command. */
 export type Op = keyof Handlers;

@@ -1,0 +1,48 @@
+import type { Step } from '../commands.ts';
+import { putCheck, putResult, registered, removeCheck, removeService, revised, touchServicesOn } from './changes.ts';
+import { serfHealth, type CheckResult, type NodeDefinition } from './records.ts';
+
+const alive: CheckResult = { status: 'passing', output: 'Agent alive and reachable' };
+const failed: CheckResult = { status: 'critical', output: 'Agent not live or unreachable' };
+const serfCheck = { id: serfHealth, name: 'Serf Health Status', notes: '', serviceId: '', deregisterAfterMs: 0 };
+
+/** Names one member's node, so that a late command does not affect a successor with the same name. */
+type NodeOfMember = Pick<NodeDefinition, 'name' | 'memberId'>;
+
+/** Creates or updates the node of a member that has started, or that has found itself marked as failed. It is then alive. */
+export function announceNode(step: Step, { node }: { readonly node: NodeDefinition }): void {
+  const { catalog } = step.state;
+  const known = catalog.node(node.name);
+  if (known?.clusterId === node.clusterId && known.memberId !== node.memberId) removeNode(step, known);
+  const record = revised(step, catalog.node(node.name), node);
+  if (record !== known) {
+    catalog.nodeTable.set(record);
+    nodeChanged(step, node.name);
+  }
+  const check = catalog.check(node.name, serfHealth);
+  if (check) putResult(step, check, alive);
+  else putCheck(step, { ...registered(step, node.name, { ...serfCheck, ...alive, source: { kind: 'serf' } }), ...alive });
+}
+
+/** Makes the `serfHealth` of a silent member critical. */
+export function failNode(step: Step, { name, memberId }: NodeOfMember): void {
+  const check = step.state.catalog.check(name, serfHealth);
+  if (!check || step.state.catalog.node(name)?.memberId !== memberId) return;
+  putResult(step, check, failed);
+}
+
+/** Removes the node of a former member, with its services, checks and sessions. */
+export function removeNode(step: Step, { name, memberId }: NodeOfMember): void {
+  const { catalog } = step.state;
+  if (catalog.node(name)?.memberId !== memberId) return;
+  for (const service of catalog.servicesOn(name)) removeService(step, service);
+  for (const check of catalog.checksOn(name)) removeCheck(step, check);
+  catalog.nodeTable.delete(name);
+  nodeChanged(step, name);
+}
+
+function nodeChanged(step: Step, node: string): void {
+  step.state.catalog.nodeTable.index = step.stamp.ordinal;
+  step.emit({ kind: 'node-changed', node });
+  touchServicesOn(step, node);
+}
