@@ -50,9 +50,9 @@ function isHostWithPort(text: string): boolean {
   return port >= 1 && port <= 65_535;
 }
 
-/** Returns true if a client URL with this scheme uses TLS: `https`, or `zks` for ZooKeeper's protocol. */
+/** Returns true if a client URL with this scheme uses TLS: `https`, `zks` for ZooKeeper's protocol, or `rediss` for Redis'. */
 export function isSecure(scheme: string): boolean {
-  return scheme === 'https' || scheme === 'zks';
+  return scheme === 'https' || scheme === 'zks' || scheme === 'rediss';
 }
 
 /** Returns true if only this machine can connect to the host. Of host names, only `localhost` and its subdomains count. */

@@ -21,7 +21,7 @@ function foreignDataWarning(directory: string): string | undefined {
  * that are not a host and port are skipped.
  */
 function tryToListen(url: string): Promise<Failure | undefined> {
-  const address = parseMemberUrl(url, ['tcp', 'http', 'https', 'zk', 'zks']);
+  const address = parseMemberUrl(url, [url.slice(0, url.indexOf(':'))]);
   if ('bad' in address) return Promise.resolve(undefined);
   return new Promise((resolve) => {
     const server = createServer((socket) => socket.destroy());

@@ -13,6 +13,6 @@ export function firstStartFlags(
 ): ResolvedFlags {
   const table = memberFlagTable(defaults, { protocols: protocolNames, transports: transportNames });
   const given = gatherFlags([...table, ...extra], sources, importer);
-  const resolved = resolveFlags(given, { table, extra, clientSchemes: defaults.clientSchemes });
+  const resolved = resolveFlags(given, { ...defaults, table, extra });
   return { ...resolved, problems: resolved.problems.map((problem) => withOrigins(problem, given.values)) };
 }

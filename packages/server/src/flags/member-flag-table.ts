@@ -43,7 +43,7 @@ export function memberFlagTable(defaults: ServiceDefaults, names: AvailableNames
     ...clusterFlags,
     ...tuningFlags,
     ...logFlags,
-    list('listen-native-urls', '', "URLs to listen on for Quorate's native client, such as tcp://127.0.0.1:2378; off if not set"),
+    ...(defaults.nativeClients === false ? [] : [nativeFlag]),
     {
       ...list(
         'cors',
@@ -75,6 +75,12 @@ export function memberFlagTable(defaults: ServiceDefaults, names: AvailableNames
     ),
   ];
 }
+
+const nativeFlag = list(
+  'listen-native-urls',
+  '',
+  "URLs to listen on for Quorate's native client, such as tcp://127.0.0.1:2378; off if not set",
+);
 
 const clusterFlags: readonly FlagDefinition[] = [
   {

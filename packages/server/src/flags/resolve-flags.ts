@@ -26,10 +26,14 @@ export interface FlagSchema {
   /** The flags of the service itself. */
   readonly extra: readonly FlagDefinition[];
   readonly clientSchemes: readonly string[];
+  readonly readOnlySchemes?: readonly string[];
 }
 
 /** Validates the given flags and converts them into a member's settings. All problems are reported together. */
-export function resolveFlags(given: GivenFlags, { table, extra, clientSchemes }: FlagSchema): ResolvedFlags {
+export function resolveFlags(
+  given: GivenFlags,
+  { table, extra, clientSchemes, readOnlySchemes = [] }: FlagSchema,
+): ResolvedFlags {
   const { values, problems: wrong } = flagValues([...table, ...extra], given);
   const problems: Problem[] = [...given.problems, ...wrong];
   const warnings: string[] = [...given.warnings];
@@ -77,7 +81,7 @@ export function resolveFlags(given: GivenFlags, { table, extra, clientSchemes }:
   checkName(name, problems);
   checkTiming(flags, problems);
   checkLease(flags, problems);
-  const { warnings: exposed, ...tls } = readSecurity(values, listenerUrls, problems);
+  const { warnings: exposed, ...tls } = readSecurity(values, listenerUrls, readOnlySchemes, problems);
   checkIds(flags, problems);
   warnings.push(...exposed);
   if (initialCluster.length % 2 === 0) {

@@ -22,19 +22,26 @@ export interface Security {
  * Reads the TLS and CURVE flags and checks them against the listeners, so that no flag is silently ignored and no port is exposed
  * by mistake.
  */
-export function readSecurity(values: Values, listenerUrls: ListenerUrls, problems: Problem[]): Security {
+export function readSecurity(
+  values: Values,
+  listenerUrls: ListenerUrls,
+  readOnlySchemes: readonly string[],
+  problems: Problem[],
+): Security {
   const refuse = (text: string): void => void problems.push(configProblem('E_TLS', text));
   const { clientTls, peerTls, warnings: ignored } = readTlsFlags(values, refuse);
   const peerCurve = readCurve(values, problems);
-  const forClients = [...listenerUrls.listenClient, ...listenerUrls.listenApi];
-  const https = forClients.filter(({ scheme }) => isSecure(scheme));
-  const secureForClients = clientTls === undefined ? https : [...https, ...listenerUrls.listenNative];
+  const readOnly = listenerUrls.listenClient.filter(({ scheme }) => readOnlySchemes.includes(scheme));
+  const forClients = [...listenerUrls.listenClient, ...listenerUrls.listenApi].filter((url) => !readOnly.includes(url));
+  const withTls = forClients.filter(({ scheme }) => isSecure(scheme));
+  const secureForClients = clientTls === undefined ? withTls : [...withTls, ...listenerUrls.listenNative];
   // The metrics listener serves no data, so it needs no TLS beyond loopback.
   const httpsForMetrics = listenerUrls.listenMetrics.filter(({ scheme }) => isSecure(scheme));
   if (clientTls === undefined)
-    for (const { href } of [...https, ...httpsForMetrics]) refuse(`${href} has no certificate. Set --cert-file and --key-file.`);
+    for (const { href } of [...withTls, ...httpsForMetrics])
+      refuse(`${href} has no certificate. Set --cert-file and --key-file.`);
   else if (secureForClients.length + httpsForMetrics.length === 0 && problems.length === 0)
-    refuse('no listener uses --cert-file. Use an https URL for clients.');
+    refuse('no listener uses --cert-file. Use a URL with TLS for clients, such as https.');
 
   const secure = (peerTls ?? peerCurve) === undefined ? secureForClients : [...secureForClients, ...listenerUrls.listenPeer];
   const open = beyondLoopback(
@@ -44,6 +51,8 @@ export function readSecurity(values: Values, listenerUrls: ListenerUrls, problem
   const warnings = anonymous.map(
     (href) => `${href} is encrypted, but open to everyone who can reach it, because --trusted-ca-file is not set`,
   );
+  for (const href of beyondLoopback(readOnly))
+    warnings.push(`${href} answers everyone who can reach it, because its protocol has neither TLS nor a login`);
   for (const href of open) {
     const text = `${href} can be reached from other machines, and there is no TLS. Listen on loopback, or pass --insecure. The flags for TLS and CURVE are in --help.`;
     if (values.get('insecure') === true) warnings.push(`${href} is open to everyone who can reach it: no TLS (--insecure)`);

@@ -9,7 +9,7 @@ type FlagNames = { readonly [Option in keyof TlsOptions]?: string };
 
 /** The flags for TLS, in the order of `--help`. */
 export const tlsFlags: readonly FlagDefinition[] = [
-  file('cert-file', 'TLS certificate for https and zks client URLs and for native clients; reloaded when it changes'),
+  file('cert-file', 'TLS certificate for https, zks and rediss client URLs and for native clients; reloaded when it changes'),
   file('key-file', 'private key of --cert-file'),
   file(
     'trusted-ca-file',

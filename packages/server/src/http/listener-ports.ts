@@ -19,7 +19,7 @@ export interface ListenerPorts<S extends Server = Server> {
 export interface ListenerPortOptions<S extends Server = Server> {
   /** Creates the server for one address. */
   readonly createServer: () => S;
-  /** The TLS files, required for URLs with the scheme `https` or `zks`. */
+  /** The TLS files, required for URLs with the scheme `https`, `zks` or `rediss`. */
   readonly tls?: TlsOptions | undefined;
   /** The protocols that TLS offers by ALPN, the preferred one first. Default `http/1.1`. */
   readonly protocols?: readonly string[];
@@ -66,7 +66,7 @@ function hasTls(url: string): boolean {
 function withTls<S extends Server>(options: ListenerPortOptions<S>): ListenerPortOptions<S> {
   const { tls, protocols = ['http/1.1'] } = options;
   if (tls?.certFile === undefined)
-    throw new ConsensusError('E_USAGE', 'an https URL needs a certificate. Set tls.certFile and tls.keyFile.', 'not-applied');
+    throw new ConsensusError('E_USAGE', 'a URL with TLS needs a certificate. Set tls.certFile and tls.keyFile.', 'not-applied');
   const log = createWarningLog(
     () => performance.now(),
     (_peer, text) => options.trouble?.(text),

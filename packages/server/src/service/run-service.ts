@@ -54,7 +54,7 @@ export async function runService(definition: ServiceDefinition, io: ServiceProce
     stdout(answer);
     return 0;
   }
-  const resolved = resolveStart(given, { table, extra, clientSchemes: definition.defaults.clientSchemes });
+  const resolved = resolveStart(given, { ...definition.defaults, table, extra });
   const problems = [...resolved.problems];
   definition.checkFlags?.(resolved.flags, problems);
   const refuseAll = (all: readonly Problem[]): number =>

@@ -83,6 +83,16 @@ export interface ServiceDefaults {
   readonly listenPeerUrls: string;
   /** The schemes that `--listen-client-urls` accepts, such as `http`. */
   readonly clientSchemes: readonly string[];
+  /**
+   * Those of `clientSchemes` that have no TLS form and through which clients can only read, such as `dns`. Listening with one of
+   * them beyond loopback logs a warning instead of requiring `--insecure`. Default: none.
+   */
+  readonly readOnlySchemes?: readonly string[];
+  /**
+   * Set to false to remove the flag `--listen-native-urls`. Native clients submit commands directly, so they bypass whatever the
+   * service's own listeners check.
+   */
+  readonly nativeClients?: false;
   /** Set to false if the service accepts `--listen-client-urls` but does not listen there. */
   readonly clientDoor?: false;
   /** The default of `--listen-api-urls`, for a service with a separate HTTP API. If absent, the service has no such flag. */
