@@ -15,6 +15,8 @@ export { defaultPhiAccrualOptions, phiAccrual } from './strategies/phi-accrual.t
 export type { PhiAccrualOptions } from './strategies/phi-accrual.ts';
 export { defaultStallMeterOptions, stallMeter } from './stalls/stall-meter.ts';
 export type { Stall, StallMeter, StallMeterOptions } from './stalls/stall-meter.ts';
+export { ExpiryTracker } from './expiry/expiry-tracker.ts';
+export type { ExpiryTrackerOptions } from './expiry/expiry-tracker.ts';
 export { expiryTimer } from './stalls/expiry-timer.ts';
 export type { ExpiryTimer, ExpiryTimerOptions } from './stalls/expiry-timer.ts';
 

@@ -1,0 +1,170 @@
+import { resolveOptions } from '@quorate/interface';
+import type { Tenure } from '@quorate/interface';
+import { timeRange } from '../option-ranges.ts';
+import { expiryTimer, type ExpiryTimer } from '../stalls/expiry-timer.ts';
+import { fixedTimeout } from '../strategies/fixed-timeout.ts';
+
+/** The options of {@link ExpiryTracker}. */
+export interface ExpiryTrackerOptions<Id> {
+  /** The clock and timers to use: the leader's `Tenure`. */
+  readonly clock: Pick<Tenure, 'now' | 'at'>;
+  /**
+   * Called when an id has timed out; propose its expiry here. A proposal can be lost, so the call is repeated every second until
+   * `track` or `forget` is called for that id.
+   */
+  readonly onExpired: (id: Id) => void;
+  /**
+   * If set, the tracker checks at this interval while it tracks any id, instead of at each deadline. It is then less precise, but
+   * notices every stall. Default: not set; above 0, up to a day.
+   */
+  readonly checkIntervalMs?: number | undefined;
+  /** The number of ids that one check expires, so that a mass expiry does not delay other requests. Default 512; at least 1. */
+  readonly maxExpiriesPerCheck?: number;
+  /** The number of items that `adopt` takes in one turn. Default 2048, which take a few milliseconds; at least 1. */
+  readonly maxAdoptionsPerTurn?: number;
+  /**
+   * The number of consecutive stalls of this process that extend all deadlines. It is limited so that an overloaded leader still
+   * expires ids. Default 3; at least 0.
+   */
+  readonly maxStallExtensions?: number;
+}
+
+type Settings<Id> = Required<ExpiryTrackerOptions<Id>>;
+
+const defaults = { checkIntervalMs: undefined, maxExpiriesPerCheck: 512, maxAdoptionsPerTurn: 2048, maxStallExtensions: 3 };
+const rules = {
+  clock: { having: ['now', 'at'] },
+  onExpired: { type: 'function' },
+  checkIntervalMs: timeRange,
+  maxExpiriesPerCheck: { wholeFrom: 1 },
+  maxAdoptionsPerTurn: { wholeFrom: 1 },
+  maxStallExtensions: { wholeFrom: 0 },
+} as const;
+
+const retryMs = 1000;
+/** The least time between two checks, in which the leader serves its clients. */
+const pauseMs = 5;
+/** A check that is later than this means that the process stalled, so renewals may be waiting unread. */
+const stallToleranceMs = 100;
+
+/**
+ * Times leases, sessions or heartbeats on a leader, for one tenure. It reports expiries in batches, repeats them until they are
+ * applied, and extends all deadlines when this process has stalled. Throws `RangeError` (`E_USAGE`) on invalid options.
+ *
+ * @example
+ * ```ts
+ * const tracker = new ExpiryTracker<string>({ clock: tenure, onExpired: (id) => tenure.propose(expireCommand(id)) });
+ * tracker.adopt(sessions.values(), ({ id, ttlMs }) => [id, ttlMs]);
+ * tracker.track('s1', 10_000); // when a renewal is applied
+ * tracker.forget('s1'); // when the session's end is applied
+ * tracker.stop(); // when the tenure ends
+ * ```
+ */
+export class ExpiryTracker<Id> {
+  readonly #options: Settings<Id>;
+  readonly #detector = fixedTimeout().create<Id>();
+  /** The ids that were reported. For these, the detector times the repetition instead of their own timeout. */
+  readonly #reported = new Set<Id>();
+  readonly #timer: ExpiryTimer;
+  /** The unfinished adoptions that continue at the next check. Only `checkIntervalMs` uses them. */
+  readonly #adoptions: (() => void)[] = [];
+  #isStopped = false;
+
+  constructor(options: ExpiryTrackerOptions<Id>) {
+    this.#options = resolveOptions<Settings<Id>>({ of: 'ExpiryTracker', defaults, rules }, options);
+    const { clock, checkIntervalMs, maxStallExtensions } = this.#options;
+    this.#timer = expiryTimer({
+      clock,
+      detector: this.#detector,
+      toleranceMs: stallToleranceMs,
+      lookbackMs: checkIntervalMs ?? stallToleranceMs,
+      maxStallExtensions,
+      onDue: (nowMs) => this.#check(nowMs),
+    });
+  }
+
+  /** Starts or restarts the timeout of an id. `timeoutMs` must be above 0. */
+  track(id: Id, timeoutMs: number): void {
+    this.#reported.delete(id);
+    this.#detector.expect(id, this.#options.clock.now(), { timeoutMs });
+    this.#schedule();
+  }
+
+  /**
+   * Restarts the timeout that an id has already, which is cheaper than `track`. Returns false and does nothing if the id is not
+   * tracked or has been reported; call `track` then.
+   */
+  renew(id: Id): boolean {
+    if (this.#reported.has(id) || !this.#detector.heartbeat(id, this.#options.clock.now())) return false;
+    this.#schedule();
+    return true;
+  }
+
+  /** Stops tracking an id. An unknown id is ignored. */
+  forget(id: Id): void {
+    this.#reported.delete(id);
+    this.#detector.forget(id);
+  }
+
+  /**
+   * Tracks what a new leader inherits, each with its full timeout. It takes one batch of `items` per turn or check, so pass a live
+   * view such as `map.values()`, which skips what is deleted meanwhile. An item is skipped if `timeoutOf` returns undefined, or if
+   * its id is tracked by then.
+   */
+  adopt<Item>(items: Iterable<Item>, timeoutOf: (item: Item) => readonly [id: Id, timeoutMs: number] | undefined): void {
+    const { clock, checkIntervalMs, maxAdoptionsPerTurn } = this.#options;
+    const iterator = items[Symbol.iterator]();
+    const takeBatch = (): void => {
+      if (this.#isStopped) return;
+      const nowMs = clock.now();
+      for (let left = maxAdoptionsPerTurn; left > 0; left--) {
+        const next = iterator.next();
+        if (next.done === true) return;
+        const entry = timeoutOf(next.value);
+        if (entry !== undefined && this.#detector.status(entry[0], nowMs) === undefined) this.track(...entry);
+      }
+      if (checkIntervalMs === undefined) clock.at(nowMs, takeBatch);
+      else takeAtNextCheck();
+    };
+    const takeAtNextCheck = (): void => {
+      this.#adoptions.push(takeBatch);
+      this.#schedule();
+    };
+    if (checkIntervalMs === undefined) takeBatch();
+    else takeAtNextCheck();
+  }
+
+  /** Returns the fraction of an id's timeout that has passed; 1 once it was reported, and undefined if it is not tracked. */
+  suspicion(id: Id): number | undefined {
+    return this.#reported.has(id) ? 1 : this.#detector.suspicion(id, this.#options.clock.now());
+  }
+
+  /** Ends all timers for good. Call it when the tenure ends, or when a snapshot replaces the state. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#timer.stop();
+  }
+
+  #schedule(): void {
+    const { clock, checkIntervalMs } = this.#options;
+    if (checkIntervalMs === undefined) this.#timer.setIfEarlier(this.#detector.nextDeadlineMs);
+    else if (!this.#timer.isSet) this.#timer.set(clock.now() + checkIntervalMs);
+  }
+
+  #check(nowMs: number): void {
+    const { checkIntervalMs, maxExpiriesPerCheck, onExpired } = this.#options;
+    const expired = this.#detector.expired(nowMs);
+    for (const id of expired.slice(0, maxExpiriesPerCheck)) {
+      // An earlier call of `onExpired` may have renewed or forgotten this id, or stopped the tracker.
+      if (this.#isStopped || this.#detector.status(id, nowMs) !== 'suspect') continue;
+      this.#reported.add(id);
+      this.#detector.expect(id, nowMs, { timeoutMs: retryMs });
+      onExpired(id);
+    }
+    for (const takeBatch of this.#adoptions.splice(0)) takeBatch();
+    // The ids beyond this batch have expired already, so the detector has no deadline for them.
+    const dueMs = expired.length > maxExpiriesPerCheck ? nowMs : this.#detector.nextDeadlineMs;
+    if (checkIntervalMs === undefined) this.#timer.setIfEarlier(Math.max(dueMs, nowMs + pauseMs));
+    else if (dueMs < Infinity) this.#schedule();
+  }
+}
