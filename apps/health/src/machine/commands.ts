@@ -3,6 +3,9 @@ import type { CatalogEvent } from './catalog/catalog.ts';
 import * as nodeCommands from './catalog/node-commands.ts';
 import * as serviceCommands from './catalog/service-commands.ts';
 import type { HealthState } from './health-state.ts';
+import * as failoverCommands from './redis/failover-commands.ts';
+import * as groupCommands from './redis/group-commands.ts';
+import type { RedisEvent } from './redis/group.ts';
 
 /** What a command's handler works with. */
 export interface Step {
@@ -13,16 +16,16 @@ export interface Step {
 }
 
 /** A change of the state. `restored` means that a snapshot has replaced all of it. */
-export type HealthEvent = { readonly kind: 'restored' } | CatalogEvent;
+export type HealthEvent = { readonly kind: 'restored' } | CatalogEvent | RedisEvent;
 
-type Handlers = typeof nodeCommands & typeof serviceCommands;
+type Handlers = typeof nodeCommands & typeof serviceCommands & typeof groupCommands & typeof failoverCommands;
 
 /**
  * The handlers, each `(step, command) => reply`. A handler's name is its command's `op`, which the log stores, so it never changes.
  * Commands and replies are JSON. The listeners validate a command before they submit it, and a handler refuses what the state does
  * not allow with a reply, never with an exception.
  */
-export const handlers: Handlers = { ...nodeCommands, ...serviceCommands };
+export const handlers: Handlers = { ...nodeCommands, ...serviceCommands, ...groupCommands, ...failoverCommands };
 
 /** The name of a command. */
 export type Op = keyof Handlers;

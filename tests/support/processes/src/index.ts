@@ -40,3 +40,5 @@ export { createAuthority } from './authority.ts';
 export type { Authority, IssuedFiles } from './authority.ts';
 export { startHealthCluster } from './health-cluster.ts';
 export type { HealthCluster, HealthClusterOptions, HealthMember } from './health-cluster.ts';
+export { callRedis, hasRedis, startRedis } from './redis-server.ts';
+export type { RedisOptions, RedisServer, RedisValue } from './redis-server.ts';

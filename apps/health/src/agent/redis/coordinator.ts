@@ -1,0 +1,150 @@
+import { addressText, type Group } from '../../machine/redis/group.ts';
+import { readBarrier, submit, type Member } from '../member.ts';
+import { chooseCandidate, type FreshInfo } from './choose-candidate.ts';
+import { errorOf } from './dial.ts';
+import type { GroupWatcher } from './group-watcher.ts';
+import { nextActions, type Decision, type Order } from './next-actions.ts';
+
+/** A primary holds all writes while its candidate catches up, so it gives up after this time. */
+const maxHandOverMs = 5000;
+const retryMs = 1000;
+const logLane = 'log';
+
+/** Carries out the leader's actions for one group, during one tenure. */
+export class Coordinator {
+  readonly #member: Member;
+  readonly #watcher: GroupWatcher;
+  /** The log and each server take one action at a time. This is when each may begin its next one. */
+  readonly #notBeforeMs = new Map<string, number>();
+  readonly #outcomes = new Map<string, 'accepted' | 'refused'>();
+  #revision = 0;
+  #revisionSinceMs = 0;
+  #hasWarned = false;
+  #isStopped = false;
+
+  constructor(member: Member, watcher: GroupWatcher) {
+    this.#member = member;
+    this.#watcher = watcher;
+  }
+
+  /** Begins the actions that are due. */
+  advance(): void {
+    for (const action of this.#dueActions()) {
+      const lane = 'server' in action ? addressText(action.server) : logLane;
+      if (this.#member.host.monotonicMs() < (this.#notBeforeMs.get(lane) ?? 0)) continue;
+      this.#notBeforeMs.set(lane, Infinity);
+      const done = (pauseMs: number): void => {
+        const { host } = this.#member;
+        this.#notBeforeMs.set(lane, host.monotonicMs() + pauseMs);
+        if (pauseMs === 0) host.endOfTurn(() => this.advance());
+      };
+      if ('server' in action) this.#order(action, done);
+      else this.#decide(action, done);
+    }
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  #dueActions(): (Order | Decision)[] {
+    if (this.#isStopped) return [];
+    const { group } = this.#watcher;
+    const nowMs = this.#member.host.monotonicMs();
+    if (group.revision !== this.#revision) {
+      [this.#revision, this.#revisionSinceMs, this.#hasWarned] = [group.revision, nowMs, false];
+      this.#outcomes.clear();
+      for (const [lane, atMs] of this.#notBeforeMs) if (atMs < Infinity && lane !== logLane) this.#notBeforeMs.delete(lane);
+    }
+    return nextActions(group, {
+      view: (address) => this.#watcher.probe(address),
+      outcome: (kind, server) => this.#outcomes.get(`${kind} ${addressText(server)}`),
+      revisionAgeMs: nowMs - this.#revisionSinceMs,
+    });
+  }
+
+  /**
+   * Redis has no fencing tokens, but each change of a role closes the server's other connections. So an order is sent only on a
+   * connection that answered before a linearizable read showed the order to be due. A deposed leader then sees the newer decision,
+   * or finds its connection closed, or its order is overwritten by the newer one.
+   */
+  #order(order: Order, done: (pauseMs: number) => void): void {
+    const { revision } = this.#watcher.group;
+    const send = this.#watcher.probe(order.server)?.sender();
+    if (!send) return done(this.#watcher.intervalMs);
+    readBarrier(this.#member, (error) => {
+      if (error) return done(this.#watcher.intervalMs);
+      const isDue = this.#dueActions().some((action) => JSON.stringify(action) === JSON.stringify(order));
+      if (!isDue || this.#revision !== revision) return done(0);
+      const { group } = this.#watcher;
+      this.#member.logger.info(`sending a Redis server the order to ${order.kind}`, {
+        group: group.name,
+        server: addressText(order.server),
+      });
+      send(commandsOf(order, group), (reply) => {
+        if (reply === undefined) return done(0);
+        const isRefused = errorOf([reply].flat()[0]) !== undefined;
+        const key = `${order.kind} ${addressText(order.server)}`;
+        const isRepeated = this.#outcomes.has(key);
+        if (this.#revision === revision) this.#outcomes.set(key, isRefused ? 'refused' : 'accepted');
+        done(isRefused || isRepeated ? retryMs : 0);
+      });
+    });
+  }
+
+  #decide(decision: Decision, done: (pauseMs: number) => void): void {
+    const { name, revision } = this.#watcher.group;
+    const committed = (error: unknown): void => done(error ? this.#watcher.intervalMs : 0);
+    if (decision.kind === 'choose') return this.#choose(decision.reason, done);
+    if (decision.kind === 'record') {
+      const { runId, replicas } = decision;
+      return submit(this.#member, { op: 'recordServers', name, revision, runId, replicas }, committed, true);
+    }
+    if (decision.kind === 'drop') this.#member.logger.warn(`giving up a Redis failover: ${decision.why}`, { group: name });
+    submit(this.#member, { op: decision.kind === 'drop' ? 'dropPlan' : 'switchPrimary', name, revision }, committed, true);
+  }
+
+  #choose(reason: 'down' | 'restarted', done: (pauseMs: number) => void): void {
+    const { name, revision } = this.#watcher.group;
+    survey(this.#watcher, (infoOf) => {
+      const isDue = this.#dueActions().some((action) => action.kind === 'choose' && action.reason === reason);
+      if (!isDue || this.#revision !== revision) return done(0);
+      const { group, intervalMs } = this.#watcher;
+      const plan = chooseCandidate(group, infoOf, reason);
+      if (plan)
+        return submit(this.#member, { op: 'planFailover', name, revision, plan }, (error) => done(error ? intervalMs : 0), true);
+      const primary = infoOf(group.primary);
+      // A replica that is silent but not down may yet show that the restarted primary lacks data.
+      const isComplete = group.replicas.every((replica) => infoOf(replica) ?? this.#watcher.probe(replica)?.isDown);
+      if (reason === 'restarted' && primary && isComplete) {
+        return this.#decide({ kind: 'record', runId: primary.runId, replicas: group.replicas }, done);
+      }
+      if (reason === 'down' && !this.#hasWarned) {
+        this.#hasWarned = true;
+        this.#member.logger.warn('a Redis primary is down, and no replica is fit to replace it', { group: name });
+      }
+      done(intervalMs);
+    });
+  }
+}
+
+/** Asks all servers of a group, and calls `done` with their answers. */
+export function survey(watcher: GroupWatcher, done: (infoOf: FreshInfo) => void): void {
+  watcher.survey((answered) =>
+    done((address) => {
+      const probe = watcher.probe(address);
+      return probe?.isConnected && answered.has(probe) ? probe.info : undefined;
+    }),
+  );
+}
+
+function commandsOf(order: Order, { settings }: Group): string[][] {
+  if (order.kind === 'abort') return [['FAILOVER', 'ABORT']];
+  const target = 'target' in order ? [order.target.host, String(order.target.port)] : ['NO', 'ONE'];
+  if (order.kind === 'hand-over') {
+    return [['FAILOVER', 'TO', ...target, 'TIMEOUT', String(Math.min(maxHandOverMs, Math.ceil(settings.failoverTimeoutMs / 2)))]];
+  }
+  // CONFIG REWRITE fails harmlessly on a server without a file. The kills make clients ask for the primary again.
+  const kills = ['normal', 'pubsub'].map((type) => ['CLIENT', 'KILL', 'TYPE', type]);
+  return [['MULTI'], ['REPLICAOF', ...target], ['CONFIG', 'REWRITE'], ...kills, ['EXEC']];
+}

@@ -1,0 +1,124 @@
+// What the leader does next for a group. It depends only on the arguments, so a new leader goes on where the last one stopped.
+import { addressText, isObjectivelyDown, isSameAddress, redisLimits } from '../../machine/redis/group.ts';
+import type { Address, Group, KnownReplica, Plan } from '../../machine/redis/group.ts';
+import type { ServerInfo } from './server-info.ts';
+import type { ServerView } from './server-probe.ts';
+
+/** What the leader has seen of a group. */
+export interface Observations {
+  readonly view: (address: Address) => (ServerView & { readonly unlistedMs: number }) | undefined;
+  /** Whether the server has accepted or refused this kind of order since the group's revision began. */
+  readonly outcome: (kind: Order['kind'], server: Address) => 'accepted' | 'refused' | undefined;
+  /** For how long this leader has known the group's revision. */
+  readonly revisionAgeMs: number;
+}
+
+/** An action at a server. `hand-over` and `abort` are `FAILOVER TO` and `FAILOVER ABORT`. */
+export type Order =
+  | { readonly kind: 'promote' | 'abort'; readonly server: Address }
+  | { readonly kind: 'follow' | 'hand-over'; readonly server: Address; readonly target: Address };
+
+/** An action that leads to a command in the log. */
+export type Decision =
+  | { readonly kind: 'choose'; readonly reason: 'down' | 'restarted' }
+  | { readonly kind: 'record'; readonly runId: string; readonly replicas: readonly KnownReplica[] }
+  | { readonly kind: 'drop'; readonly why: string }
+  | { readonly kind: 'switch' };
+
+/** Returns the actions that are due. At most one of them is a decision. */
+export function nextActions(group: Group, seen: Observations): (Order | Decision)[] {
+  if (group.plan) return [planAction(group, group.plan, seen) ?? []].flat();
+  const primary = answerOf(seen, group.primary);
+  // A server in a FAILOVER holds all writes and refuses REPLICAOF, possibly for ever.
+  if (primary?.isHandingOver) return [{ kind: 'abort', server: group.primary }];
+  const isRestarted = primary && !primary.isLoading && group.runId !== '' && primary.runId !== group.runId;
+  if (isRestarted) return [{ kind: 'choose', reason: 'restarted' }];
+  if (isObjectivelyDown(group)) {
+    return isStranded(group, seen) ? [{ kind: 'promote', server: group.primary }] : [{ kind: 'choose', reason: 'down' }];
+  }
+  if (primary?.role !== 'master' || primary.isLoading || seen.view(group.primary)?.isDown) return [];
+  const replicas = knownReplicas(group, primary, seen);
+  const isRecorded = primary.runId === group.runId && JSON.stringify(replicas) === JSON.stringify(group.replicas);
+  const orders = replicaOrders(group, primary, seen);
+  return isRecorded ? orders : [...orders, { kind: 'record', runId: primary.runId, replicas }];
+}
+
+function answerOf(seen: Observations, address: Address): ServerInfo | undefined {
+  const view = seen.view(address);
+  return view?.isConnected ? view.info : undefined;
+}
+
+function planAction(group: Group, plan: Plan, seen: Observations): Order | Decision | undefined {
+  const { candidate } = plan;
+  const info = answerOf(seen, candidate);
+  if (info && info.runId !== plan.runId) return { kind: 'drop', why: 'the candidate has restarted' };
+  if (seen.view(candidate)?.isDown) return { kind: 'drop', why: 'the candidate is down' };
+  if (info?.role === 'master' && seen.outcome('promote', candidate) === 'accepted') return { kind: 'switch' };
+  if (seen.revisionAgeMs >= group.settings.failoverTimeoutMs) return { kind: 'drop', why: 'failover-timeout has passed' };
+  if (plan.reason === 'requested' && !seen.view(group.primary)?.isDown) {
+    const primary = answerOf(seen, group.primary);
+    if (!primary || primary.isHandingOver) return undefined;
+    const isRestarted = group.runId !== '' && primary.runId !== group.runId;
+    if (primary.role === 'master' && !isRestarted) {
+      if (seen.outcome('hand-over', group.primary)) return { kind: 'drop', why: 'the primary has not handed over' };
+      return { kind: 'hand-over', server: group.primary, target: candidate };
+    }
+  }
+  return info && { kind: info.isHandingOver ? 'abort' : 'promote', server: candidate };
+}
+
+/** True if the primary has handed over to a replica that failed before the switch. The primary still has all acknowledged writes. */
+function isStranded(group: Group, seen: Observations): boolean {
+  const primary = answerOf(seen, group.primary);
+  const followed = group.replicas.find((replica) => isSameAddress(replica, primary?.primary));
+  if (!followed || primary?.runId !== group.runId || primary.isLinkUp) return false;
+  return (seen.view(followed)?.isDown ?? false) || answerOf(seen, followed)?.role === 'slave';
+}
+
+function knownReplicas(group: Group, primary: ServerInfo, seen: Observations): KnownReplica[] {
+  const isListed = (address: Address): boolean => primary.online.some((one) => isSameAddress(one, address));
+  // After a switch, a server that was given by name is also listed by its IP address. Only the listed address is kept.
+  const listedRunIds = new Set(primary.online.map((address) => answerOf(seen, address)?.runId));
+  const replicas = new Map<string, KnownReplica>();
+  for (const replica of group.replicas) {
+    const runId = answerOf(seen, replica)?.runId;
+    if (!isListed(replica) && runId !== undefined && (runId === primary.runId || listedRunIds.has(runId))) continue;
+    let { status } = replica;
+    if (status !== 'deposed' || seen.outcome('follow', replica) === 'accepted') {
+      const isRecent = status === 'current' && (seen.view(replica)?.unlistedMs ?? 0) < 10 * group.settings.downAfterMs;
+      status = isListed(replica) || isRecent ? 'current' : 'stale';
+    }
+    replicas.set(addressText(replica), { ...replica, status });
+  }
+  for (const address of primary.online) {
+    if (replicas.has(addressText(address)) || isSameAddress(address, group.primary)) continue;
+    if (replicas.size >= redisLimits.replicas) {
+      const gone = [...replicas.values()].find((replica) => !isListed(replica) && seen.view(replica)?.isDown);
+      if (!gone) break;
+      replicas.delete(addressText(gone));
+    }
+    replicas.set(addressText(address), { ...address, status: 'current' });
+  }
+  return [...replicas.values()];
+}
+
+/** A paused server is judged by its last answer, so the demotion of a paused primary is waiting for it when it wakes. */
+function replicaOrders(group: Group, primary: ServerInfo, seen: Observations): Order[] {
+  const orders: Order[] = [];
+  const astray: Order[] = [];
+  let syncing = 0;
+  for (const { status, ...server } of group.replicas) {
+    const info = answerOf(seen, server);
+    if (!info || info.runId === primary.runId) continue;
+    const follow = { kind: 'follow', server, target: group.primary } as const;
+    const outcome = seen.outcome('follow', server);
+    const isListed = info.isLinkUp && primary.online.some((one) => isSameAddress(one, server));
+    if (info.isHandingOver) orders.push({ kind: 'abort', server });
+    else if (info.role === 'master' || (status === 'deposed' && outcome !== 'accepted')) orders.push(follow);
+    else if (seen.view(server)?.isDown || info.isLoading) syncing += Number(info.isLoading && !seen.view(server)?.isDown);
+    else if (isSameAddress(group.primary, info.primary)) syncing += Number(!info.isLinkUp && status === 'current');
+    // A replica that refuses must not keep the others waiting.
+    else if (!isListed) (outcome === 'refused' ? orders : astray).push(follow);
+  }
+  return [...orders, ...astray.slice(0, Math.max(0, group.settings.parallelSyncs - syncing))];
+}

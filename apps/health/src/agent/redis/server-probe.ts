@@ -1,0 +1,181 @@
+import type { Address, GroupSettings } from '../../machine/redis/group.ts';
+import { errorOf, type Dial, type RedisConnection, type RedisReply } from './dial.ts';
+import { infoCommand, parseInfo, type ServerInfo } from './server-info.ts';
+
+/** What a member knows of a server from its own probes. */
+export interface ServerView {
+  /** The last answer, however old it is. Undefined before the first one. */
+  readonly info: ServerInfo | undefined;
+  /** True if `info` came over a connection that is still open, and no error has followed it. */
+  readonly isConnected: boolean;
+  /** Sentinel's `s_down`. */
+  readonly isDown: boolean;
+}
+
+/** What a probe needs from the watcher of its group. */
+export interface ProbeOwner {
+  readonly dial: Dial;
+  readonly now: () => number;
+  readonly settings: () => GroupSettings;
+  readonly onAnswer: (probe: ServerProbe, info: ServerInfo) => void;
+  readonly onClose: () => void;
+  readonly warn: (probe: ServerProbe, problem: string) => void;
+}
+
+/** Sends commands on one particular connection. `done` gets the last command's reply, or undefined if that connection has closed. */
+export type Sender = (commands: readonly (readonly string[])[], done: (reply: RedisReply | undefined) => void) => void;
+
+interface Link {
+  readonly connection: RedisConnection;
+  /** When the open question was asked. */
+  askedAtMs: number | undefined;
+  isAnswering: boolean;
+  /** Tells the sender of commands that their replies will not come. */
+  abandon: (() => void) | undefined;
+}
+
+const maxProblems = 8;
+
+/**
+ * Asks one server for `INFO`, with one question open on a connection. If the connection is silent, a second one is dialed and the
+ * first is kept: only a connection that has answered before may carry the demotion of a paused primary.
+ */
+export class ServerProbe implements ServerView {
+  readonly address: Address;
+  info: ServerInfo | undefined;
+  isDown = false;
+  /** The number of answers so far. */
+  answers = 0;
+  /** For how long the primary has answered without listing this server as online. */
+  unlistedMs = 0;
+  readonly #owner: ProbeOwner;
+  readonly #problems = new Set<string>();
+  /** At most two, the older one first. */
+  #links: Link[] = [];
+  #mayRedial = true;
+
+  constructor(address: Address, owner: ProbeOwner) {
+    this.address = { host: address.host, port: address.port };
+    this.#owner = owner;
+  }
+
+  get isConnected(): boolean {
+    return this.#links[0]?.isAnswering ?? false;
+  }
+
+  /** Called once in each probe interval. */
+  tick(): void {
+    this.#mayRedial = true;
+    const [first, second] = this.#links;
+    const silentMs = this.#owner.now() - ((second ?? first)?.askedAtMs ?? Infinity);
+    if (silentMs >= Math.min(1000, this.#owner.settings().downAfterMs / 2)) {
+      if (second) this.#drop(second);
+      this.#dial();
+    }
+    if (first) this.ask();
+    else this.#dial();
+  }
+
+  /** Asks now, unless there is no connection or a question is open. */
+  ask(): void {
+    for (const link of this.#links) if (link.askedAtMs === undefined) this.#askOn(link);
+  }
+
+  /** Returns a sender for the connection that has answered, if there is one. `info` is newer than the commands when it calls `done`. */
+  sender(): Sender | undefined {
+    const [link] = this.#links;
+    if (!link?.isAnswering) return undefined;
+    return (commands, done) => {
+      if (!this.#links.includes(link) || link.abandon) return done(undefined);
+      let last: RedisReply | undefined;
+      link.abandon = () => done(undefined);
+      for (const command of commands) {
+        link.connection.send(command, (reply) => {
+          last = reply;
+          const error = [reply].flat().map(errorOf)[0];
+          if (error !== undefined)
+            this.report(`refused ${command[0] === 'EXEC' ? 'a change of its role' : command[0]}: ${error}`);
+        });
+      }
+      link.connection.send(infoCommand, (reply) => {
+        link.abandon = undefined;
+        this.#receive(link, reply);
+        done(last);
+      });
+    };
+  }
+
+  /** Logs a problem, unless it was logged since the server last recovered. */
+  report(problem: string): void {
+    const { authPass } = this.#owner.settings();
+    const text = (authPass === '' ? problem : problem.replaceAll(authPass, '***')).slice(0, 300);
+    if (this.#problems.has(text) || this.#problems.size >= maxProblems) return;
+    this.#problems.add(text);
+    this.#owner.warn(this, text);
+  }
+
+  /** Lets problems be logged again. */
+  forgetProblems(): void {
+    this.#problems.clear();
+  }
+
+  /** Closes the connections. The next tick dials again. */
+  disconnect(): void {
+    for (const link of this.#links) this.#drop(link);
+  }
+
+  #dial(): void {
+    const connection = this.#owner.dial(this.address, (reason) => this.#closed(link, reason));
+    const link: Link = { connection, askedAtMs: undefined, isAnswering: false, abandon: undefined };
+    this.#links = [...this.#links, link];
+    const { authUser, authPass } = this.#owner.settings();
+    if (authUser !== '' || authPass !== '') {
+      connection.send(authUser === '' ? ['AUTH', authPass] : ['AUTH', authUser, authPass], (reply) => {
+        // Only the code is logged, because the rest of an error may quote a part of the password.
+        const code = errorOf(reply)?.split(' ')[0];
+        if (code !== undefined) this.report(`refused AUTH with ${code}. Correct auth-user and auth-pass with SENTINEL SET`);
+      });
+    }
+    this.#askOn(link);
+  }
+
+  #askOn(link: Link): void {
+    link.askedAtMs = this.#owner.now();
+    link.connection.send(infoCommand, (reply) => {
+      link.askedAtMs = undefined;
+      this.#receive(link, reply);
+    });
+  }
+
+  #receive(link: Link, reply: RedisReply): void {
+    const info = typeof reply === 'string' ? parseInfo(reply) : undefined;
+    link.isAnswering = info !== undefined;
+    if (info) {
+      this.info = info;
+      this.answers += 1;
+      for (const other of this.#links) if (other !== link) this.#drop(other);
+      return this.#owner.onAnswer(this, info);
+    }
+    const error = errorOf(reply) ?? 'the answer is not that of Redis 7 or later, or of Valkey';
+    this.report(`did not answer INFO: ${error}`);
+    // The server may accept the password later, and only a new connection sends it.
+    if (error.startsWith('NOAUTH')) this.#drop(link);
+  }
+
+  #closed(link: Link, reason: string): void {
+    this.#drop(link);
+    // Each change of a role closes the connections of the other members, which is no problem.
+    if (!link.isAnswering) this.report(`cannot be reached: ${reason}`);
+    else if (this.#mayRedial && this.#links.length === 0) {
+      this.#mayRedial = false;
+      this.#dial();
+    }
+    this.#owner.onClose();
+  }
+
+  #drop(link: Link): void {
+    this.#links = this.#links.filter((other) => other !== link);
+    link.connection.close();
+    link.abandon?.();
+  }
+}
