@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { invariant } from '@quorate/interface';
 import type { ServiceContext, ServiceDefinition, ServiceListener } from '@quorate/server/service';
+import { startAgent, type Agent } from './agent/start-agent.ts';
 import { healthStateMachine, type HealthStateMachine } from './machine/health-state-machine.ts';
+import { dialRedis } from './redis/dial-redis.ts';
 import type { RunningMember } from './running-member.ts';
 import { healthFlags, readSettings, type Settings } from './settings.ts';
 
@@ -21,6 +23,7 @@ export function healthService(): ServiceDefinition {
   const { version } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')) as { version: string };
   let settings: Settings | undefined;
   let machine: HealthStateMachine | undefined;
+  let agent: Agent | undefined;
   return {
     name: 'quorate-health',
     version,
@@ -34,9 +37,12 @@ export function healthService(): ServiceDefinition {
     checkFlags: (flags, problems) => void (settings = readSettings(flags, problems)),
     notifyFollowersFirst: true,
     createStateMachine: () => (machine = healthStateMachine()),
+    notReadyReason: () => agent?.node.notReadyReason(),
     openDoors: (context) => {
       invariant(machine !== undefined && settings !== undefined, 'the listeners are opened last');
-      return openListeners(runningMember(context, machine, { ...settings, version }));
+      const running = runningMember(context, machine, { ...settings, version });
+      agent = running.agent;
+      return openListeners(running);
     },
   };
 }
@@ -47,11 +53,11 @@ function runningMember(
   settings: Settings & { readonly version: string },
 ): RunningMember {
   const { self, replica, host, logger, flags } = context;
-  return { ...settings, context, member: { self, clientUrls: flags.advertiseClientUrls, machine, replica, host, logger } };
+  const member = { self, clientUrls: flags.advertiseClientUrls, machine, replica, host, logger };
+  return { ...settings, context, member, agent: startAgent(member, () => () => undefined, dialRedis) };
 }
 
 async function openListeners(running: RunningMember): Promise<readonly ServiceListener[]> {
-  const listeners: ServiceListener[] = [];
-  void running;
+  const listeners: ServiceListener[] = [{ close: async () => running.agent.stop() }];
   return listeners;
 }

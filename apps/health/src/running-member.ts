@@ -1,10 +1,12 @@
 import type { ServiceContext } from '@quorate/server/service';
 import type { Member } from './agent/member.ts';
+import type { Agent } from './agent/start-agent.ts';
 import type { Settings } from './settings.ts';
 
 /** What each listener gets: the member, the parts of its process, and its settings. */
 export interface RunningMember extends Settings {
   readonly member: Member;
+  readonly agent: Agent;
   readonly context: ServiceContext;
   /** The version of this package. */
   readonly version: string;
