@@ -1,4 +1,6 @@
 import type { Step } from '../commands.ts';
+import { dropVerdictsOf } from '../redis/drop-verdicts.ts';
+import { endSessionsOf } from '../sessions/end-sessions.ts';
 import { putCheck, putResult, registered, removeCheck, removeService, revised, touchServicesOn } from './changes.ts';
 import { serfHealth, type CheckResult, type NodeDefinition } from './records.ts';
 
@@ -22,6 +24,7 @@ export function announceNode(step: Step, { node }: { readonly node: NodeDefiniti
   const check = catalog.check(node.name, serfHealth);
   if (check) putResult(step, check, alive);
   else putCheck(step, { ...registered(step, node.name, { ...serfCheck, ...alive, source: { kind: 'serf' } }), ...alive });
+  dropVerdictsOf(step, node.name);
 }
 
 /** Makes the `serfHealth` of a silent member critical. */
@@ -29,6 +32,7 @@ export function failNode(step: Step, { name, memberId }: NodeOfMember): void {
   const check = step.state.catalog.check(name, serfHealth);
   if (!check || step.state.catalog.node(name)?.memberId !== memberId) return;
   putResult(step, check, failed);
+  dropVerdictsOf(step, name);
 }
 
 /** Removes the node of a former member, with its services, checks and sessions. */
@@ -37,8 +41,10 @@ export function removeNode(step: Step, { name, memberId }: NodeOfMember): void {
   if (catalog.node(name)?.memberId !== memberId) return;
   for (const service of catalog.servicesOn(name)) removeService(step, service);
   for (const check of catalog.checksOn(name)) removeCheck(step, check);
+  endSessionsOf(step, name);
   catalog.nodeTable.delete(name);
   nodeChanged(step, name);
+  dropVerdictsOf(step, name);
 }
 
 function nodeChanged(step: Step, node: string): void {
