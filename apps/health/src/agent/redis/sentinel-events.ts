@@ -1,13 +1,34 @@
 import { addressText, isObjectivelyDown, isSameAddress, type Address, type Group } from '../../machine/redis/group.ts';
 
-/** A message on one of Sentinel's channels, such as `+switch-master`. */
+/** The channels on which events are published. */
+export const sentinelChannels = [
+  '+monitor',
+  '-monitor',
+  '+slave',
+  '+sdown',
+  '-sdown',
+  '+odown',
+  '-odown',
+  '+try-failover',
+  '+selected-slave',
+  '+promoted-slave',
+  '+failover-end',
+  '-failover-abort',
+  '+switch-master',
+] as const;
+
+/** A message on one of Sentinel's channels. */
 export interface SentinelEvent {
-  readonly channel: string;
+  readonly channel: (typeof sentinelChannels)[number];
   readonly text: string;
 }
 
 /** Returns an event about one server of a group. */
-export function serverEvent(channel: string, { name, primary }: Group, server: Address = primary): SentinelEvent {
+export function serverEvent(
+  channel: SentinelEvent['channel'],
+  { name, primary }: Group,
+  server: Address = primary,
+): SentinelEvent {
   const group = `${name} ${primary.host} ${primary.port}`;
   if (isSameAddress(server, primary)) return { channel, text: `master ${group}` };
   return { channel, text: `slave ${addressText(server)} ${server.host} ${server.port} @ ${group}` };
