@@ -2,7 +2,7 @@ import { emptyBytes } from '@quorate/codec-protobuf/etcd';
 import type { Config, MemberId } from '@quorate/interface';
 import { memberName } from '@quorate/replica';
 import type { ReplicaStatus } from '@quorate/replica';
-import { peerProgress, protocolState } from '@quorate/server/service';
+import { clusterStatus, protocolState } from '@quorate/server/service';
 import type { Health } from '@quorate/server/service';
 import type { MemberContext } from '../api/context.ts';
 import type { WatchScheduler } from '../api/watch/watch-scheduler.ts';
@@ -32,7 +32,7 @@ export function statusReport(service: StatusContext, { writes }: CallMeter, heal
     health,
     alarms: raisedAlarms(service),
     leader: leader === undefined ? undefined : nameOf(leader),
-    members: membersOf(service, { ...status, config }, nameOf),
+    members: membersOf(service, { ...status, config }),
     log: {
       first: core?.first,
       last: core?.last,
@@ -58,23 +58,21 @@ function storeOf({ store, space, watches }: StatusContext): object {
 }
 
 function membersOf(
-  { store, options: { self } }: StatusContext,
-  { config, core, leader, links = [] }: Partial<ReplicaStatus> & { readonly config: Config },
-  nameOf: (id: MemberId) => string,
+  { store, options }: StatusContext,
+  status: Partial<ReplicaStatus> & { readonly config: Config },
 ): readonly object[] {
-  // Only the leader knows the replication progress of the other members.
-  const peers = peerProgress(leader === self ? (core?.detail ?? {}) : {});
-  return config.members.map(({ id }) => {
-    const position = peers.get(id)?.position;
-    const role = config.learners.includes(id) ? 'learner' : 'voter';
-    return {
-      name: nameOf(id),
-      id: id.toString(16),
-      role: id === leader ? 'leader' : role,
-      isSelf: id === self,
-      isLinked: id === self || links.some(({ peer, kind }) => kind === 'member' && peer === id),
-      lag: core === undefined || position === undefined ? undefined : Math.max(0, core.commit - position),
-      clientUrls: store.members.get(id)?.clientUrls ?? [],
-    };
-  });
+  return clusterStatus(status, options.host.monotonicMs(), options.self).members.map(
+    ({ id, name, role, isSelf, isLinked, lag }) => {
+      const published = store.members.get(Number.parseInt(id, 16));
+      return {
+        name: published?.name ?? name,
+        id,
+        role,
+        isSelf,
+        isLinked,
+        lag: lag ?? undefined,
+        clientUrls: published?.clientUrls ?? [],
+      };
+    },
+  );
 }

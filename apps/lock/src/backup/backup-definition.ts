@@ -1,3 +1,4 @@
+import { httpBackupDownload } from '@quorate/server/service';
 import type { BackupDefinition, BackupFacts, FlagDefinition } from '@quorate/server/service';
 import { decodeLockReply, lockQueries } from '../machine/lock-commands.ts';
 import type { LockStateMachine } from '../machine/lock-state-machine.ts';
@@ -15,23 +16,6 @@ export const restoreMarginFlag: FlagDefinition = {
   help: 'extra amount by which fencing tokens and zxids jump after a restore or --force-new-cluster, on top of 1000 per millisecond of wall-clock time',
 };
 
-const downloadFlags: readonly FlagDefinition[] = [
-  {
-    name: 'endpoints',
-    kind: 'list',
-    default: 'http://127.0.0.1:2281',
-    placeholder: 'URL,URL',
-    help: 'HTTP API URLs of members; the first one that can serve a backup is used',
-  },
-  {
-    name: 'serializable',
-    kind: 'switch',
-    default: 'false',
-    help: "back up one member's local state without a quorum read; for use after losing the majority",
-  },
-  ...loginFlags('the user of --super-digest', "the members'"),
-];
-
 /**
  * The lock service's part of the commands `backup`, `verify`, `inspect` and `restore`. Their code is imported lazily, so a
  * running member does not load it.
@@ -48,7 +32,13 @@ export const lockBackup: BackupDefinition<LockStateMachine> = {
       'Start the members only after all of them are restored with this cluster id and the old cluster is stopped.',
     ],
   }),
-  download: { flags: downloadFlags, open: async (flags) => (await import('./download-backup.ts')).downloadBackup(flags) },
+  download: httpBackupDownload({
+    defaultEndpoint: 'http://127.0.0.1:2281',
+    flags: loginFlags('the user of --super-digest'),
+    deniedAdvice:
+      'Give --user and --password-file for the user in its --super-digest. If the member has no --super-digest, restart it with one.',
+    otherPort: 'the ZooKeeper port',
+  }),
 };
 
 function describe(machine: LockStateMachine): BackupFacts {

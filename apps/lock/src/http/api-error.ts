@@ -1,16 +1,6 @@
-import type { ConsensusError, ConsensusErrorCode, Outcome } from '@quorate/interface';
+import type { HttpError } from '@quorate/server/service';
 import { refusalOf, refusalTexts, type RefusalCode } from '../machine/refusal.ts';
 import type { JsonSchema } from './json-schema.ts';
-
-/** The error that a client receives for a failed request. */
-export interface ApiError {
-  readonly status: number;
-  /** The error code, such as `E_LOCK_HELD`. */
-  readonly code: string;
-  readonly message: string;
-  /** `unknown` means that the request may have taken effect, or still may. */
-  readonly outcome: Outcome;
-}
 
 /** The body of every response with a status of 400 or more. */
 export const errorSchema: JsonSchema = {
@@ -28,7 +18,7 @@ export const errorSchema: JsonSchema = {
 };
 
 /** Creates an error for a request that had no effect. */
-export function apiError(status: number, code: string, text: string): ApiError {
+export function apiError(status: number, code: string, text: string): HttpError {
   return { status, code, message: `${code}: ${text}`, outcome: 'not-applied' };
 }
 
@@ -60,27 +50,9 @@ const refusalStatus: Readonly<Record<RefusalCode, number>> = {
 };
 
 /** Converts a refusal by the state machine into an HTTP error. `number` is the refusal code in its reply. */
-export function refusalError(number: number): ApiError {
+export function refusalError(number: number): HttpError {
   const code = refusalOf(number);
   if (code === undefined)
     return apiError(500, 'E_VERSION', 'the reply contains an error code that only a newer version knows. Upgrade this member.');
   return apiError(refusalStatus[code], code, refusalTexts[code]);
-}
-
-const consensusStatus: Readonly<Partial<Record<ConsensusErrorCode, number>>> = {
-  E_OVERLOADED: 429,
-  E_TOO_LARGE: 413,
-  E_TIMEOUT: 504,
-  E_NOT_MEMBER: 404,
-  E_MEMBER_EXISTS: 409,
-  E_NOT_LEARNER: 409,
-  E_NOT_CAUGHT_UP: 409,
-  E_CHANGE_IN_PROGRESS: 409,
-  E_CONFIG_ID: 409,
-  E_VERSION: 409,
-};
-
-/** Converts an error of the replica into an HTTP error. */
-export function consensusError({ code, message, outcome }: ConsensusError): ApiError {
-  return { status: consensusStatus[code] ?? 503, code, message, outcome };
 }

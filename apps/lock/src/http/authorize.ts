@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import { isCrossSiteRequest, httpErrorOf } from '@quorate/server/service';
 import { wrongPassword, type Authenticator } from '../access/authenticator.ts';
 import { peerIdentities } from '../access/peer-identities.ts';
 import { peerOf } from '../access/peer.ts';
@@ -6,7 +7,7 @@ import type { AccessPolicy, Denial } from '../access/policy.ts';
 import { lockQueries } from '../machine/lock-commands.ts';
 import type { Caller } from '../machine/znodes/acl.ts';
 import type { Call } from './call.ts';
-import { consensusError, apiError } from './api-error.ts';
+import { apiError } from './api-error.ts';
 import type { LockApi } from './lock-api.ts';
 import { noSession, presentedKey } from './session-keys.ts';
 
@@ -27,7 +28,7 @@ export function admit(api: LockApi, call: Call): boolean {
   if (authenticator === undefined || call.route.access === 'open') return true;
   call.caller = callerOf(api, authenticator, call);
   const denial = call.caller === undefined ? wrongPassword : authenticator.policy.denial(call.route.access, call.caller);
-  const refusal = denial ?? (isCrossSiteRequest(call) ? crossSite : undefined);
+  const refusal = denial ?? (isCrossSiteRequest(call.request, call.response) ? crossSite : undefined);
   if (refusal !== undefined) deny(call, refusal);
   return refusal === undefined;
 }
@@ -52,7 +53,7 @@ export function serveAuthorized(api: LockApi, call: Call): void {
     return serve(authenticator.policy);
   // The session may have just been opened through another member, so catch up with a linearizable read first.
   return replica.query(lockQueries.totals(), 'linearizable', api.deadlineMs, (error) => {
-    if (error !== undefined) call.fail(consensusError(error));
+    if (error !== undefined) call.fail(httpErrorOf(error));
     else if (!call.isDone) serve(authenticator.policy);
   });
 }
@@ -80,20 +81,6 @@ function callerOf(api: LockApi, authenticator: Authenticator, { request: { socke
   const caller = proven && { identities: [...peerIdentities(peerOf(socket), api.options.replica), ...proven] };
   logins.set(socket, { header, caller });
   return caller;
-}
-
-/**
- * Detects cross-site request forgery: a browser attaches its stored login to a bodyless POST from any page, without a CORS
- * preflight.
- */
-function isCrossSiteRequest({ request, response }: Call): boolean {
-  const site = request.headers['sec-fetch-site'];
-  const isForeign = site === undefined ? isOtherHost(request.headers) : site !== 'same-origin';
-  return request.method === 'POST' && isForeign && !response.hasHeader('Access-Control-Allow-Origin');
-}
-
-function isOtherHost({ origin, host }: Call['request']['headers']): boolean {
-  return origin !== undefined && !origin.endsWith(`://${host}`);
 }
 
 function deny(call: Call, { code, text }: Denial): void {

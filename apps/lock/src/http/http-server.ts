@@ -1,12 +1,10 @@
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import type { Duplex } from 'node:stream';
-import type { HttpTarget } from '@quorate/server/service';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { readJsonBody, type HttpError, type HttpListenerOptions, type HttpTarget } from '@quorate/server/service';
 import { admit, serveAuthorized } from './authorize.ts';
-import { Call, readJson } from './call.ts';
-import { apiError, type ApiError } from './api-error.ts';
+import { Call } from './call.ts';
+import { apiError } from './api-error.ts';
 import { schemaProblem, type JsonSchema } from './json-schema.ts';
 import type { LockApi } from './lock-api.ts';
-import { Pipelining } from './pipelining.ts';
 import { pathSchemas, router, type FoundPath, type Route } from './route.ts';
 
 /** The dependencies and limits of the HTTP server. */
@@ -15,56 +13,25 @@ export interface LockServerOptions {
   readonly routes: readonly Route[];
   /** The maximum size of a request body. */
   readonly maxBodyBytes: number;
-  /** The time within which a whole request must arrive, in milliseconds. */
-  readonly requestArrivesMs: number;
-  readonly maxConnections: number;
-  /** The limit on the total size of unsent responses. Default: no limit. */
-  readonly maxUnsentBytes?: number;
-  /** Parses the request target, checks the Host header, and sets the CORS headers. */
-  readonly front: (request: IncomingMessage, response: ServerResponse) => HttpTarget;
   /** Called for every response, for metrics. `id` is the route's operation id, or `unknown` if no route matched. */
   readonly observe: (id: string, status: number) => void;
 }
 
-/** Creates the HTTP/1.1 server of the lock service. The caller must call `listen` on it. */
-export function lockServer(options: LockServerOptions): Server {
-  const { requestArrivesMs, maxConnections } = options;
-  const server = createServer({
-    headersTimeout: requestArrivesMs,
-    requestTimeout: requestArrivesMs,
-    // Longer than the idle timeout of common connection pools, so that it is usually the client that closes a connection.
-    keepAliveTimeout: 75_000,
-    connectionsCheckingInterval: Math.min(1000, requestArrivesMs),
-    // Requests without a Host header are rejected by our own handler, so that they get the usual JSON error body.
-    requireHostHeader: false,
-  });
-  server.maxConnections = maxConnections;
-  const dispatcher = dispatcherOf(options);
-  const pipelining = new Pipelining(options.maxUnsentBytes);
-  server.on('request', (request, response) =>
-    pipelining.add(response, () => take(dispatcher, request, response, options.front(request, response))),
-  );
-  server.on('checkExpectation', (request, response) => {
-    request.resume();
-    new Call(notFound, { request, response }, dispatcher.onDone).fail(noExpectation);
-  });
-  server.on('clientError', refuseClient);
-  return server;
-}
-
-/** Returns a handler that serves the same routes on another listener, which applies its own `httpRequestFilter` first. */
-export function requestHandler(
+/** Returns the handlers with which a listener serves the lock service's routes. */
+export function lockHandlers(
   options: LockServerOptions,
-): (request: IncomingMessage, response: ServerResponse, target: HttpTarget) => void {
-  const dispatcher = dispatcherOf(options);
-  return (request, response, target) => take(dispatcher, request, response, target);
-}
-
-function dispatcherOf(options: LockServerOptions): Dispatcher {
+): Required<Pick<HttpListenerOptions, 'serve' | 'reject' | 'answerOtherProtocol'>> {
+  const onDone = ({ route, response }: Call): void => options.observe(route.id, response.statusCode);
+  const dispatcher = { options, find: router(options.routes), onDone };
   return {
-    options,
-    find: router(options.routes),
-    onDone: ({ route, response }) => options.observe(route.id, response.statusCode),
+    serve: (request, response, target) => take(dispatcher, request, response, target),
+    reject(response, error, target) {
+      const route = target && lookUp(dispatcher, response.req, target.path).route;
+      const call = new Call(route ?? notFound, { request: response.req, response }, onDone);
+      call.fail(error.status === 400 ? badRequest('the Host header is missing') : error);
+    },
+    // ZooKeeper operators probe any port of a member with `echo ruok | nc`, so answer that here too.
+    answerOtherProtocol: (bytes) => (bytes.toString('latin1').trim() === 'ruok' ? 'imok' : undefined),
   };
 }
 
@@ -84,28 +51,29 @@ const notFound: Route = {
   serve: () => undefined,
 };
 
-function take(
-  { options, find, onDone }: Dispatcher,
-  request: IncomingMessage,
-  response: ServerResponse,
-  target: HttpTarget,
-): void {
-  const { api, maxBodyBytes } = options;
-  const { path, query, only } = target;
+function lookUp(
+  { find }: Dispatcher,
+  { method = '' }: IncomingMessage,
+  path: string,
+): { readonly found: FoundPath | undefined; readonly route: Route | undefined } {
   // Health check paths may have a trailing slash. Under `/v1/` a trailing slash would mean an empty name, so it is not stripped
   // there.
   const found = find(path) ?? (path.startsWith('/v1/') ? undefined : find(path.replace(/\/$/u, '')));
-  const { method = '' } = request;
-  const route = found?.routes.get(method === 'HEAD' ? 'GET' : method);
-  const call = new Call(route ?? notFound, { request, response }, onDone);
-  if (api.stopping) response.setHeader('Connection', 'close');
-  if (request.headers.host === undefined && request.httpVersion === '1.1') {
+  return { found, route: found?.routes.get(method === 'HEAD' ? 'GET' : method) };
+}
+
+function take(
+  dispatcher: Dispatcher,
+  request: IncomingMessage,
+  response: ServerResponse,
+  { path, query, only }: HttpTarget,
+): void {
+  const { api, maxBodyBytes } = dispatcher.options;
+  const { found, route } = lookUp(dispatcher, request, path);
+  const call = new Call(route ?? notFound, { request, response }, dispatcher.onDone);
+  if (only === 'preflight') {
     request.resume();
-    return call.fail(badRequest('the Host header is missing'));
-  }
-  if (only !== undefined) {
-    request.resume();
-    return only === 'host' ? call.fail(wrongHost) : call.allow(methodsOf([...(found?.routes.keys() ?? []), 'OPTIONS']));
+    return call.allow(methodsOf([...(found?.routes.keys() ?? []), 'OPTIONS']));
   }
   if (found === undefined || route === undefined) {
     request.resume();
@@ -128,7 +96,7 @@ function take(
     return problem === undefined ? serveAuthorized(api, call) : call.fail(badRequest(problem));
   }
   const { body } = route;
-  return readJson(call, maxBodyBytes, (value, error) => serveBody({ api, call, values, body }, value, error));
+  return readJsonBody(request, response, maxBodyBytes, (value, error) => serveBody({ api, call, values, body }, value, error));
 }
 
 interface BodyCall {
@@ -138,7 +106,7 @@ interface BodyCall {
   readonly body: JsonSchema;
 }
 
-function serveBody({ api, call, values, body }: BodyCall, value: unknown, error: ApiError | undefined): void {
+function serveBody({ api, call, values, body }: BodyCall, value: unknown, error: HttpError | undefined): void {
   if (error !== undefined) return call.fail(error);
   const problem = schemaProblem(body, value, 'the body');
   if (problem !== undefined) return call.fail(badRequest(problem));
@@ -196,23 +164,15 @@ function decoded(part: string): string | undefined {
   }
 }
 
-function badRequest(problem: string): ApiError {
+function badRequest(problem: string): HttpError {
   return apiError(400, 'E_REQUEST_FORM', `${problem}. See /openapi.json for the request format.`);
 }
 
-const wrongHost = apiError(
-  421,
-  'E_HOST',
-  'the Host header is not a name of this member. Use localhost, an IP address or an advertised name, or add the name to --host-whitelist.',
-);
-
-const noExpectation = apiError(417, 'E_EXPECTATION', 'the Expect header has a value other than 100-continue. Remove the header.');
-
-function noRoute(): ApiError {
+function noRoute(): HttpError {
   return apiError(404, 'E_ROUTE', 'no route matches this path. See /openapi.json.');
 }
 
-function noMethod({ routes }: FoundPath, response: ServerResponse): ApiError {
+function noMethod({ routes }: FoundPath, response: ServerResponse): HttpError {
   const allowed = methodsOf(routes.keys());
   response.setHeader('Allow', allowed);
   return apiError(405, 'E_METHOD', `this path does not support this method. Use ${allowed}; see /openapi.json.`);
@@ -221,41 +181,4 @@ function noMethod({ routes }: FoundPath, response: ServerResponse): ApiError {
 /** Formats the Allow header. HEAD is allowed whenever GET is. */
 function methodsOf(methods: Iterable<string>): string {
   return [...methods].flatMap((method) => (method === 'GET' ? ['GET', 'HEAD'] : [method])).join(', ');
-}
-
-const clientErrors: Readonly<Record<string, readonly [status: string, code: string, text: string]>> = {
-  ERR_HTTP_REQUEST_TIMEOUT: [
-    '408 Request Timeout',
-    'E_SLOW',
-    'the request did not arrive in time. Send its headers and body without pausing.',
-  ],
-  HPE_HEADER_OVERFLOW: [
-    '431 Request Header Fields Too Large',
-    'E_TOO_LARGE',
-    'the request headers are too large. Send fewer or shorter headers.',
-  ],
-};
-
-/**
- * Responds to a malformed or timed-out request. Node provides no response object in that case, so this writes directly to the
- * socket.
- */
-function refuseClient(error: NodeJS.ErrnoException & { readonly rawPacket?: Buffer }, socket: Duplex): void {
-  if (error.code === 'ECONNRESET' || !socket.writable) {
-    socket.destroy();
-    return;
-  }
-  // ZooKeeper operators probe any port of a member with `echo ruok | nc`, so answer that here too.
-  if (error.rawPacket?.toString('latin1').trim() === 'ruok') {
-    socket.end('imok');
-    return;
-  }
-  const [status, code, text] = clientErrors[error.code ?? ''] ?? [
-    '400 Bad Request',
-    'E_HTTP',
-    'the request is not HTTP/1.1. Send HTTP/1.1, without a PROXY line before it, and with TLS only to an https URL.',
-  ];
-  const body = JSON.stringify({ code, message: `${code}: ${text}`, outcome: 'not-applied' });
-  const head = `HTTP/1.1 ${status}\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(body)}`;
-  socket.end(`${head}\r\nConnection: close\r\n\r\n${body}`);
 }

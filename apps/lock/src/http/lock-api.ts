@@ -1,15 +1,15 @@
 import type { ConsensusError, Consistency, Host } from '@quorate/interface';
 import type { LockReply } from '@quorate/codec-protobuf/lock';
 import type { Done, Replica } from '@quorate/replica';
-import { DelayedRejections } from '@quorate/server/service';
+import { DelayedRejections, MemberRoutes, httpErrorOf, type HttpError } from '@quorate/server/service';
 import type { Health, Logger } from '@quorate/server/service';
 import type { Authenticator } from '../access/authenticator.ts';
-import { decodeLockReply } from '../machine/lock-commands.ts';
+import { decodeLockReply, lockQueries } from '../machine/lock-commands.ts';
 import type { LockEvent } from '../machine/lock-event.ts';
 import type { LockStateMachine } from '../machine/lock-state-machine.ts';
 import type { TreeEvent } from '../machine/znodes/tree-event.ts';
 import type { Call } from './call.ts';
-import { consensusError, apiError, refusalError, type ApiError } from './api-error.ts';
+import { apiError, refusalError } from './api-error.ts';
 import { ElectionObservers } from './waiting/election-observers.ts';
 import { KeepAliveBatcher } from './waiting/keep-alive-batcher.ts';
 import { NodeLockPolls } from './waiting/node-lock-polls.ts';
@@ -57,6 +57,7 @@ const overloaded = apiError(429, 'E_OVERLOADED', 'this member is overloaded. Use
 /** What all routes share: access to the replica, and the long polls and streams that wait for its events. */
 export class LockApi {
   readonly options: LockApiOptions;
+  readonly member: MemberRoutes;
   readonly waits: LongPolls;
   readonly nodeLocks: NodeLockPolls;
   readonly observers: ElectionObservers;
@@ -68,6 +69,7 @@ export class LockApi {
 
   constructor(options: LockApiOptions) {
     this.options = options;
+    this.member = new MemberRoutes({ ...options, probeQuery: lockQueries.totals() });
     this.waits = new LongPolls(this);
     this.nodeLocks = new NodeLockPolls(this);
     this.observers = new ElectionObservers(this);
@@ -93,7 +95,7 @@ export class LockApi {
   }
 
   /** Rejects a request because of overload. The response is delayed, which slows down clients that retry without backoff. */
-  refuse(call: Call, error: ApiError = overloaded): void {
+  refuse(call: Call, error: HttpError = overloaded): void {
     this.refusals.add(() => call.fail(error));
   }
 
@@ -122,8 +124,8 @@ export class LockApi {
   }
 
   private settle(call: Call, { error, bytes, use }: CallResult): void {
-    if (error?.code === 'E_OVERLOADED') return this.refuse(call, consensusError(error));
-    if (error !== undefined) return call.fail(consensusError(error));
+    if (error?.code === 'E_OVERLOADED') return this.refuse(call, httpErrorOf(error));
+    if (error !== undefined) return call.fail(httpErrorOf(error));
     if (bytes === undefined)
       return call.fail(apiError(500, 'E_INTERNAL', 'the state machine returned no reply to the command. Report this as a bug.'));
     const reply = decodeLockReply(bytes);

@@ -1,16 +1,17 @@
 import { randomUUID } from 'node:crypto';
 import { encodeText } from '@quorate/interface';
+import type { HttpError } from '@quorate/server/service';
 import { lockCommands, lockQueries } from '../machine/lock-commands.ts';
 import { refusalNumber } from '../machine/refusal.ts';
 import { keyMatches } from '../machine/version-3-handler.ts';
 import { recoveryVersion, sessionKeyCommands, type PresentedKey } from '../machine/version-3.ts';
 import type { Call } from './call.ts';
-import { refusalError, type ApiError } from './api-error.ts';
+import { refusalError } from './api-error.ts';
 import type { JsonSchema } from './json-schema.ts';
 import type { LockApi } from './lock-api.ts';
 import { sessionKey } from './schemas.ts';
 
-export const noSession: ApiError = refusalError(refusalNumber('E_NO_SESSION'));
+export const noSession: HttpError = refusalError(refusalNumber('E_NO_SESSION'));
 
 /**
  * Builds the schema of a response with these fields and an optional `sessionKey`, which is sent once state machine version 3 is

@@ -1,4 +1,5 @@
 import type { MemberFlags } from '@quorate/server/service';
+import type { HttpError } from '@quorate/server/service';
 import { plainAddress } from '../access/peer.ts';
 import { isAdministrator } from '../access/policy.ts';
 import { permissions } from '../jute/codes.ts';
@@ -11,7 +12,7 @@ import { lockQueries } from '../machine/lock-commands.ts';
 import { refusalNumber } from '../machine/refusal.ts';
 import { recoveryVersion } from '../machine/version-3.ts';
 import type { Call } from './call.ts';
-import { apiError, refusalError, type ApiError } from './api-error.ts';
+import { apiError, refusalError } from './api-error.ts';
 import type { LockApi, UseReply } from './lock-api.ts';
 import type { RouteResponse } from './route.ts';
 
@@ -20,7 +21,7 @@ export const aclErrors: Readonly<Record<number, RouteResponse>> = {
   403: { description: 'an ACL or the member’s configuration denies access, or the session belongs to another client' },
 };
 
-export const aclError: ApiError = refusalError(refusalNumber('E_ACL'));
+export const aclError: HttpError = refusalError(refusalNumber('E_ACL'));
 
 const hidden = apiError(
   403,
@@ -73,11 +74,11 @@ export function hasTree({ options }: LockApi): boolean {
 }
 
 /** Returns the error that prevents this caller from writing znodes through this member, or undefined if there is none. */
-export function writeProblem(api: LockApi, call: Call): ApiError | undefined {
+export function writeProblem(api: LockApi, call: Call): HttpError | undefined {
   if (isHidden(api, call)) return hidden;
   if (hasTree(api)) return undefined;
   const { older = [], unlinked = [] } = api.options.replica.status().behind ?? {};
-  const refusal = (what: string): ApiError =>
+  const refusal = (what: string): HttpError =>
     apiError(409, 'E_VERSION', `node locks need support on all members, but a member ${what}.`);
   if (older.length > 0) return refusal(`runs an older version: ${older.join(', ')}. Upgrade it`);
   if (unlinked.length > 0) return refusal(`has not reported its version yet: ${unlinked.join(', ')}. Start or remove it`);

@@ -15,20 +15,17 @@ export const migrateFlags: readonly FlagDefinition[] = [
     60_000,
     'milliseconds for which to retry a lost ZooKeeper, and for which --now tries to get a consistent copy',
   ),
-  ...loginFlags("a user for digest authentication, preferably ZooKeeper's superuser", "ZooKeeper's"),
+  ...loginFlags("a user for digest authentication, preferably ZooKeeper's superuser"),
+  file('cacert', "the CA certificate that verifies ZooKeeper's certificates"),
+  file('cert', 'a client certificate'),
+  file('key', 'the private key of the client certificate'),
 ];
 
-/**
- * Defines the flags that `readSourceAccess` reads. `whose` names the servers in the help text, as a possessive such as
- * "ZooKeeper's".
- */
-export function loginFlags(userHelp: string, whose: string): readonly FlagDefinition[] {
+/** Defines the flags of a login, which `readSourceAccess` reads. */
+export function loginFlags(userHelp: string): readonly FlagDefinition[] {
   return [
     { name: 'user', kind: 'text', default: '', placeholder: 'NAME', help: userHelp },
     file('password-file', "this user's password"),
-    file('cacert', `the CA certificate that verifies ${whose} certificates`),
-    file('cert', 'a client certificate'),
-    file('key', 'the private key of the client certificate'),
   ];
 }
 

@@ -55,6 +55,16 @@ export function httpRequestFilter(
 }
 
 /**
+ * Detects cross-site request forgery: a browser sends a POST from any page without a CORS preflight, and attaches its stored login.
+ * Call it after {@link httpRequestFilter}, so that the allowed origins pass.
+ */
+export function isCrossSiteRequest({ method, headers }: HttpRequest, response: HttpResponse): boolean {
+  if (method !== 'POST' || response.getHeader('Access-Control-Allow-Origin') !== undefined) return false;
+  const { origin, host, 'sec-fetch-site': site } = headers;
+  return site === undefined ? origin !== undefined && !origin.endsWith(`://${host}`) : site !== 'same-origin';
+}
+
+/**
  * Returns true if a public web site could own this host name, which then contains a dot. A site cannot rebind IP addresses or
  * `localhost`, and `.internal` is reserved for private networks, as in `host.docker.internal`.
  */

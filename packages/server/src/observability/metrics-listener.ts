@@ -1,6 +1,7 @@
 import { createServer } from 'node:http';
 import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
+import { closeServers } from '../http/http-listener.ts';
 import { openListenerPorts } from '../http/listener-ports.ts';
 import { httpRequestFilter } from '../http/http-request-filter.ts';
 import type { HttpTarget } from '../http/http-request-filter.ts';
@@ -38,15 +39,7 @@ export async function openMetricsListener(
     trouble: (text) => logger.warn(text),
   });
   if (urls.length > 0) logger.info('serving metrics', { urls: urls.join(',') });
-  return {
-    async close(deadlineMs) {
-      const late = host.at(deadlineMs, () => {
-        for (const server of servers) server.closeAllConnections();
-      });
-      await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
-      late.cancel();
-    },
-  };
+  return { close: (deadlineMs) => closeServers(servers, host, deadlineMs) };
 }
 
 function monitoringOnly(

@@ -22,13 +22,13 @@ export interface CutOver {
 
 /** Reads `--user`, `--password-file`, `--cacert`, `--cert` and `--key`. No error repeats a value, which may hold a password. */
 export async function readSourceAccess(flags: FlagValues['values']): Promise<SourceAccess> {
-  const has = (flag: string): boolean => String(flags.get(flag)) !== '';
+  const has = (flag: string): boolean => String(flags.get(flag) ?? '') !== '';
   const read = (flag: string): string | undefined => (has(flag) ? readFileSync(String(flags.get(flag)), 'utf8') : undefined);
   const needBoth = (one: string, other: string): void => {
     if (has(one) !== has(other))
       throw new CommandError('E_FLAG_MISSING', `--${one} and --${other} must be used together. Set both.`, 64);
   };
-  const name = String(flags.get('user'));
+  const name = String(flags.get('user') ?? '');
   if (name.includes(':') && !has('password-file'))
     throw new CommandError(
       'E_FLAG_VALUE',

@@ -20,10 +20,21 @@ export type {
 } from './service-definition.ts';
 export type { MemberFlags, ClusterMember } from '../flags/member-flags.ts';
 
+// The HTTP API of a service, and its parts for a service that has its own route table.
+export { openServiceApi } from '../api/service-api.ts';
+export type { ServiceApiOptions } from '../api/service-api.ts';
+export { readBody, readJsonBody, sendBody } from '../http/bodies.ts';
+export { httpErrorOf } from '../http/http-error.ts';
+export type { HttpError } from '../http/http-error.ts';
+export { openHttpListener } from '../http/http-listener.ts';
+export type { HttpLimits, HttpListener, HttpListenerOptions } from '../http/http-listener.ts';
+export { MemberRoutes } from '../api/member-routes.ts';
+export type { MemberRoutesOptions } from '../api/member-routes.ts';
+
 // Listeners and HTTP.
 export { openListenerPorts } from '../http/listener-ports.ts';
 export type { ListenerPortOptions, ListenerPorts } from '../http/listener-ports.ts';
-export { httpRequestFilter } from '../http/http-request-filter.ts';
+export { httpRequestFilter, isCrossSiteRequest } from '../http/http-request-filter.ts';
 export type { HttpRequestFilterOptions, HttpTarget } from '../http/http-request-filter.ts';
 export type { HttpRequest, HttpResponse } from '../http/http-messages.ts';
 export { DelayedRejections } from '../http/delayed-rejections.ts';
@@ -38,6 +49,8 @@ export type { Logger, LoggerOptions, LogFields, LogLevel } from '../observabilit
 export { createMetrics } from '../observability/metrics.ts';
 export type { Metrics, Counter, Histogram, MetricLabels, MetricSample } from '../observability/metrics.ts';
 export { statusPageFiles } from '../observability/status-page-files.ts';
+export { clusterStatus } from '../observability/cluster-status.ts';
+export type { ClusterStatus } from '../observability/cluster-status.ts';
 export { peerProgress, protocolState } from '../observability/protocol-state.ts';
 
 // Flags and command lines.
@@ -77,6 +90,8 @@ export { descriptorCounts } from './descriptor-counts.ts';
 export type { BackupDefinition, BackupFacts, LoadedBackup, RestorePlan } from '../backup/backup-definition.ts';
 export { openBackup, sendBackup } from '../backup/backup-stream.ts';
 export type { BackupOptions, BackupStream } from '../backup/backup-stream.ts';
+export { httpBackupDownload } from '../backup/http-download.ts';
+export type { HttpBackupOptions } from '../backup/http-download.ts';
 export { encodeBackup, snapshotChunks } from '../backup/backup-format.ts';
 export type { BackupFormat, BackupInfo } from '../backup/backup-format.ts';
 export { restoreService } from '../backup/backup-commands.ts';

@@ -1,10 +1,4 @@
-import type { MemberId } from '@quorate/interface';
-import type { MemberRequest } from '@quorate/replica';
-import { peerUrlsOf } from '@quorate/server/service';
-import type { Call } from '../call.ts';
-import { consensusError, apiError } from '../api-error.ts';
 import type { JsonSchema } from '../json-schema.ts';
-import type { LockApi } from '../lock-api.ts';
 import { replicaErrors } from '../route.ts';
 import type { Route } from '../route.ts';
 import { requestSchema, record } from '../schemas.ts';
@@ -41,7 +35,7 @@ export const clusterRoutes: readonly Route[] = [
     access: 'client',
     summary: 'Lists the members.',
     responses: listResponses,
-    serve: (api, call) => change(api, call, { do: 'list' }),
+    serve: (api, call) => api.member.listMembers(call.response),
   },
   {
     method: 'POST',
@@ -57,9 +51,8 @@ export const clusterRoutes: readonly Route[] = [
     }),
     responses,
     serve: (api, call) => {
-      const peerUrls = peerUrlsOf(call.values['peerUrls'] as readonly string[]);
-      if (peerUrls === undefined) call.fail(apiError(400, 'E_URL', 'peerUrls must be 1 to 16 URLs such as tcp://10.0.0.4:2888.'));
-      else change(api, call, { do: 'add', name: call.text('name'), peerUrls, learner: call.flag('learner') });
+      const peerUrls = call.values['peerUrls'] as readonly string[];
+      api.member.addMember(call.response, { name: call.text('name'), peerUrls, learner: call.flag('learner') });
     },
   },
   {
@@ -69,7 +62,7 @@ export const clusterRoutes: readonly Route[] = [
     access: 'reconfig',
     summary: 'Removes a member permanently.',
     responses: memberResponses,
-    serve: (api, call) => change(api, call, { do: 'remove', id: idOf(call) }),
+    serve: (api, call) => api.member.removeMember(call.response, call.text('member')),
   },
   {
     method: 'POST',
@@ -78,28 +71,6 @@ export const clusterRoutes: readonly Route[] = [
     access: 'reconfig',
     summary: 'Promotes a learner that has caught up to a voter.',
     responses: memberResponses,
-    serve: (api, call) => change(api, call, { do: 'promote', id: idOf(call) }),
+    serve: (api, call) => api.member.promoteMember(call.response, call.text('member')),
   },
 ];
-
-/** Parses the member id in the path. An invalid id becomes one that no member has, so the request fails as "not found". */
-function idOf(call: Call): MemberId {
-  const id = Number(`0x${call.text('member')}`);
-  return id > 0 ? id : Number.MAX_SAFE_INTEGER;
-}
-
-function change({ options: { replica }, deadlineMs }: LockApi, call: Call, request: MemberRequest): void {
-  if (replica.changeMembers === undefined)
-    return call.fail(apiError(503, 'E_UNAVAILABLE', 'this replica does not support membership changes.'));
-  return replica.changeMembers(request, deadlineMs, (error, config) => {
-    if (error !== undefined) call.fail(consensusError(error));
-    if (config === undefined) return;
-    const members = config.members.map(({ id, name, peerUrls }) => ({
-      id: id.toString(16),
-      name,
-      peerUrls,
-      learner: config.learners.includes(id),
-    }));
-    call.json(200, { configId: config.id, members });
-  });
-}

@@ -1,7 +1,3 @@
-import type { Consistency } from '@quorate/interface';
-import { lockQueries } from '../../machine/lock-commands.ts';
-import type { Call } from '../call.ts';
-import type { LockApi } from '../lock-api.ts';
 import type { Route } from '../route.ts';
 import { record } from '../schemas.ts';
 
@@ -33,7 +29,7 @@ export const healthRoutes: readonly Route[] = [
       200: { description: 'the member can read', schema: liveSchema },
       503: { description: 'the member cannot read', schema: liveSchema },
     },
-    serve: (api, call) => read(api, 'local', (why) => call.json(why === '' ? 200 : 503, { live: why === '' })),
+    serve: (api, call) => api.member.liveness(call.response),
   },
   {
     method: 'GET',
@@ -52,10 +48,7 @@ export const healthRoutes: readonly Route[] = [
       200: { description: 'ready', schema: readySchema },
       503: { description: 'not ready, and why', schema: readySchema },
     },
-    serve: (api, call) => {
-      const excluded = call.text('exclude').split(',');
-      checkReady(api, call, excluded.includes('linearizable_read') ? 'serializable_read' : 'linearizable_read');
-    },
+    serve: (api, call) => api.member.readiness(call.response, call.text('exclude').split(',').includes('linearizable_read')),
   },
   readinessCheck('serializable_read', 'getSerializableReadiness'),
   readinessCheck('linearizable_read', 'getLinearizableReadiness'),
@@ -86,10 +79,7 @@ export const healthRoutes: readonly Route[] = [
       503: { description: 'not healthy, and why', schema: healthSchema },
     },
     query: { serializable: { type: 'string', description: 'if true, only a local read is checked, which needs no leader' } },
-    serve: (api, call) => {
-      if (call.text('serializable') === 'true') return read(api, 'local', (why) => sendHealth(call, why));
-      return sendHealth(call, api.options.health().reason);
-    },
+    serve: (api, call) => api.member.health(call.response, call.text('serializable') === 'true'),
   },
   {
     method: 'GET',
@@ -129,10 +119,6 @@ function metricsType(): string {
   return 'text/plain; version=0.0.4; charset=utf-8';
 }
 
-function sendHealth(call: Call, why: string): void {
-  call.json(why === '' ? 200 : 503, { health: String(why === ''), reason: why });
-}
-
 type Check = 'serializable_read' | 'linearizable_read';
 
 /** Creates the route for a single readiness check, like etcd's `/readyz/CHECK`. */
@@ -148,18 +134,6 @@ function readinessCheck(check: Check, id: string): Route {
       200: { description: 'passed', schema: readySchema },
       503: { description: 'failed, and why', schema: readySchema },
     },
-    serve: (api, call) => checkReady(api, call, check),
+    serve: (api, call) => api.member.readiness(call.response, check === 'serializable_read'),
   };
-}
-
-function checkReady(api: LockApi, call: Call, check: Check): void {
-  const respond = (why: string): void => call.json(why === '' ? 200 : 503, { ready: why === '', reason: why });
-  if (check === 'serializable_read') return read(api, 'local', respond);
-  const { healthy, reason: why } = api.options.health();
-  return healthy ? read(api, 'linearizable', respond) : respond(why);
-}
-
-/** Makes a trivial read. `done` receives the error message, or an empty string on success. */
-function read({ options, deadlineMs }: LockApi, consistency: Consistency, done: (problem: string) => void): void {
-  options.replica.query(lockQueries.totals(), consistency, deadlineMs, (error) => done(error?.message ?? ''));
 }

@@ -1,5 +1,4 @@
-import { memberName, type ReplicaStatus } from '@quorate/replica';
-import { peerProgress, statusPageFiles } from '@quorate/server/service';
+import { clusterStatus, statusPageFiles } from '@quorate/server/service';
 import { decodeLockReply, lockQueries } from '../../machine/lock-commands.ts';
 import type { LockApiOptions } from '../lock-api.ts';
 import type { Route } from '../route.ts';
@@ -78,17 +77,12 @@ export const pageRoutes: readonly Route[] = [...files].map(([path, send]) => ({
 
 function statusOf({ replica, machine, host, health }: LockApiOptions): object {
   const status = replica.status();
-  const { identity, config, leader } = status;
   const totals = decodeLockReply(machine.query(lockQueries.totals()));
   const { locks = 0, claims = 0, token = 0 } = totals.kind === 'totals' ? totals : {};
-  const leads = leader !== undefined && leader === identity?.member;
+  const leads = status.leader !== undefined && status.leader === status.identity?.member;
   return {
-    name: identity?.name ?? '',
-    clusterId: identity?.clusterId ?? '',
-    protocol: identity?.protocol ?? '',
+    ...clusterStatus(status, host.monotonicMs()),
     health: health(),
-    leader: leader === undefined ? null : memberName(config, leader),
-    members: membersOf(status, leads, host.monotonicMs()),
     sessions: machine.sessions.size,
     suspicion: leads ? quartersOf(machine) : null,
     locks,
@@ -98,26 +92,6 @@ function statusOf({ replica, machine, host, health }: LockApiOptions): object {
     treeBytes: machine.tree.bytes,
     zxid: machine.tree.zxid,
   };
-}
-
-function membersOf({ identity, config, core, leader, links, troubles }: ReplicaStatus, leads: boolean, nowMs: number): object[] {
-  // Only the leader knows the progress of the other members.
-  const peers = peerProgress(leads ? (core?.detail ?? {}) : {});
-  return config.members.map(({ id }) => {
-    const peer = peers.get(id);
-    const role = config.learners.includes(id) ? 'learner' : 'voter';
-    const isSelf = id === identity?.member;
-    return {
-      id: id.toString(16),
-      name: memberName(config, id),
-      role: id === leader ? 'leader' : role,
-      isSelf,
-      isLinked: isSelf || links.some((link) => link.kind === 'member' && link.peer === id),
-      trouble: troubles.find((trouble) => trouble.peer === id)?.code ?? '',
-      silentMs: peer === undefined ? null : Math.max(0, Math.round(nowMs - peer.heardAtMs)),
-      lag: peer === undefined ? null : Math.max(0, (core?.commit ?? 0) - peer.position),
-    };
-  });
 }
 
 function quartersOf(machine: LockApiOptions['machine']): readonly number[] {

@@ -1,9 +1,10 @@
 import type { ConsensusError } from '@quorate/interface';
 import type { Done } from '@quorate/replica';
+import { httpErrorOf } from '@quorate/server/service';
 import { decodeLockReply, lockCommands } from '../../machine/lock-commands.ts';
 import { sessionKeyCommands } from '../../machine/version-3.ts';
 import type { Call } from '../call.ts';
-import { consensusError, refusalError } from '../api-error.ts';
+import { refusalError } from '../api-error.ts';
 import type { LockApi } from '../lock-api.ts';
 import { noSession, presentedKey, sessionKeyField } from '../session-keys.ts';
 
@@ -64,7 +65,7 @@ function answer(api: LockApi, calls: readonly Call[], { hasKeys, error, bytes }:
   const gone = new Set(reply?.kind === 'kept-alive' ? reply.gone : []);
   calls.forEach((call, position) => {
     const session = call.number('session');
-    if (error !== undefined) call.fail(consensusError(error));
+    if (error !== undefined) call.fail(httpErrorOf(error));
     else if (reply?.kind === 'refused') call.fail(refusalError(reply.code));
     else if (gone.has(hasKeys ? position : session)) call.fail(noSession);
     else call.json(200, call.text('sessionKey') === '' ? { session } : { session, ...sessionKeyField(api, session) });

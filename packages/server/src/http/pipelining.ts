@@ -3,24 +3,55 @@ import type { Socket } from 'node:net';
 
 /** The maximum number of pipelined requests of one connection that are served concurrently. */
 const maxActive = 16;
-/** Only responses of at least this size count against the limit on unsent bytes. Smaller ones are bounded by their number. */
+/** Only bodies of at least this size count against a limit on bytes. Smaller ones are bounded by their number. */
 const countedBytes = 16_384;
 
 const pipelines = new WeakMap<Socket, Pipeline>();
 
+/** Bounds the bytes that slow clients make a server hold, by closing the connections that have held theirs the longest. */
+class ByteLimit {
+  private readonly maxBytes: number;
+  /** The sizes by response, oldest first. */
+  private readonly held = new Map<ServerResponse, number>();
+  private bytes = 0;
+
+  constructor(maxBytes: number) {
+    this.maxBytes = maxBytes;
+  }
+
+  /** Sets the number of bytes that are held for this response or its request. */
+  hold(response: ServerResponse, bytes: number): void {
+    if (bytes < countedBytes || response.req.socket.destroyed) return;
+    this.bytes += bytes - (this.held.get(response) ?? 0);
+    this.held.set(response, bytes);
+    for (const oldest of this.held.keys()) {
+      if (this.bytes <= this.maxBytes) break;
+      if (oldest === response) continue;
+      this.release(oldest);
+      oldest.req.socket.destroy();
+    }
+  }
+
+  release(response: ServerResponse): void {
+    this.bytes -= this.held.get(response) ?? 0;
+    this.held.delete(response);
+  }
+}
+
 /**
  * Limits HTTP pipelining. Node delivers all pipelined requests of a connection at once, and buffers their responses for as long
- * as the client does not read. This class serves a few at a time and bounds the unsent responses, so that one client cannot
+ * as the client does not read. This class serves a few at a time and bounds the buffered bodies, so that one client cannot
  * exhaust the member's CPU or memory.
  */
 export class Pipelining {
-  private readonly maxUnsentBytes: number;
-  /** The sizes of large unsent responses, oldest first. */
-  private readonly unsent = new Map<ServerResponse, number>();
-  private unsentBytes = 0;
+  /** The responses that their clients have not read yet. */
+  readonly unsent: ByteLimit;
+  /** The request bodies that have arrived in part. */
+  readonly arriving: ByteLimit;
 
-  constructor(maxUnsentBytes: number = Number.POSITIVE_INFINITY) {
-    this.maxUnsentBytes = maxUnsentBytes;
+  constructor(maxUnsentBytes: number, maxArrivingBytes: number) {
+    this.unsent = new ByteLimit(maxUnsentBytes);
+    this.arriving = new ByteLimit(maxArrivingBytes);
   }
 
   /** Calls `serve` when the request may start, or never if its client has disconnected by then. */
@@ -30,27 +61,11 @@ export class Pipelining {
     pipelines.set(socket, pipeline);
     pipeline.add({ response, serve });
   }
-
-  /** Counts an unsent response. If the total exceeds the limit, the connections with the oldest unsent responses are closed. */
-  hold(response: ServerResponse, bytes: number): void {
-    this.unsentBytes += bytes;
-    for (const oldest of this.unsent.keys()) {
-      if (this.unsentBytes <= this.maxUnsentBytes) break;
-      this.release(oldest);
-      oldest.req.socket.destroy();
-    }
-    this.unsent.set(response, bytes);
-  }
-
-  release(response: ServerResponse): void {
-    this.unsentBytes -= this.unsent.get(response) ?? 0;
-    this.unsent.delete(response);
-  }
 }
 
-/** Counts a response against the limit on unsent bytes. Must be called for each response with a body. */
-export function countResponse(response: ServerResponse, bytes: number): void {
-  if (bytes >= countedBytes) pipelines.get(response.req.socket)?.owner.hold(response, bytes);
+/** Returns the limits that apply to a response, or undefined if its server has none. */
+export function limitsOf(response: ServerResponse): Pipelining | undefined {
+  return pipelines.get(response.req.socket)?.owner;
 }
 
 interface Request {
@@ -73,7 +88,10 @@ class Pipeline {
     socket.on('resume', () => this.waiting.length > 0 && socket.pause());
     socket.once('close', () => {
       this.waiting.length = 0;
-      for (const response of this.active) owner.release(response);
+      // Node notifies only the response that it is sending, so those that are queued behind that one are closed from here.
+      process.nextTick(() => {
+        for (const response of this.active) response.destroy().emit('close');
+      });
     });
   }
 
@@ -87,7 +105,8 @@ class Pipeline {
     this.active.add(response);
     response.on('close', () => {
       this.active.delete(response);
-      this.owner.release(response);
+      this.owner.unsent.release(response);
+      this.owner.arriving.release(response);
       if (this.waiting.length === 0 || this.isScheduled) return;
       this.isScheduled = true;
       // Yield to the event loop, so that other connections are served in between.
