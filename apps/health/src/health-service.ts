@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { invariant } from '@quorate/interface';
 import type { ServiceContext, ServiceDefinition, ServiceListener } from '@quorate/server/service';
 import { startAgent, type Agent } from './agent/start-agent.ts';
+import { openConsul } from './consul/open-consul.ts';
 import { healthStateMachine, type HealthStateMachine } from './machine/health-state-machine.ts';
 import { dialRedis } from './redis/dial-redis.ts';
 import type { RunningMember } from './running-member.ts';
@@ -59,5 +60,6 @@ function runningMember(
 
 async function openListeners(running: RunningMember): Promise<readonly ServiceListener[]> {
   const listeners: ServiceListener[] = [{ close: async () => running.agent.stop() }];
+  listeners.push(await openConsul(running));
   return listeners;
 }

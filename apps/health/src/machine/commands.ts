@@ -3,9 +3,14 @@ import type { CatalogEvent } from './catalog/catalog.ts';
 import * as nodeCommands from './catalog/node-commands.ts';
 import * as serviceCommands from './catalog/service-commands.ts';
 import type { HealthState } from './health-state.ts';
+import * as keyCommands from './keys/key-commands.ts';
+import type { KeyEvent } from './keys/keys.ts';
+import * as recoveryCommands from './recovery/recovery-commands.ts';
 import * as failoverCommands from './redis/failover-commands.ts';
 import * as groupCommands from './redis/group-commands.ts';
 import type { RedisEvent } from './redis/group.ts';
+import * as sessionCommands from './sessions/session-commands.ts';
+import type { SessionEvent } from './sessions/sessions.ts';
 
 /** What a command's handler works with. */
 export interface Step {
@@ -16,16 +21,30 @@ export interface Step {
 }
 
 /** A change of the state. `restored` means that a snapshot has replaced all of it. */
-export type HealthEvent = { readonly kind: 'restored' } | CatalogEvent | RedisEvent;
+export type HealthEvent = { readonly kind: 'restored' } | KeyEvent | SessionEvent | CatalogEvent | RedisEvent;
 
-type Handlers = typeof nodeCommands & typeof serviceCommands & typeof groupCommands & typeof failoverCommands;
+type Handlers = typeof keyCommands &
+  typeof sessionCommands &
+  typeof recoveryCommands &
+  typeof nodeCommands &
+  typeof serviceCommands &
+  typeof groupCommands &
+  typeof failoverCommands;
 
 /**
  * The handlers, each `(step, command) => reply`. A handler's name is its command's `op`, which the log stores, so it never changes.
  * Commands and replies are JSON. The listeners validate a command before they submit it, and a handler refuses what the state does
  * not allow with a reply, never with an exception.
  */
-export const handlers: Handlers = { ...nodeCommands, ...serviceCommands, ...groupCommands, ...failoverCommands };
+export const handlers: Handlers = {
+  ...keyCommands,
+  ...sessionCommands,
+  ...recoveryCommands,
+  ...nodeCommands,
+  ...serviceCommands,
+  ...groupCommands,
+  ...failoverCommands,
+};
 
 /** The name of a command. */
 export type Op = keyof Handlers;

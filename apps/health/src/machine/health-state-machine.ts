@@ -2,6 +2,7 @@ import type { StateMachine, Tenure } from '@quorate/interface';
 import { handlers, type HealthEvent, type Step } from './commands.ts';
 import { HealthState } from './health-state.ts';
 import { decodeJson, encodeJson } from './json.ts';
+import { expireSessions } from './sessions/expire-sessions.ts';
 import { readSnapshot, restoreSnapshot } from './snapshot.ts';
 
 /** Starts work that only the leader does, and returns the function that stops it. A restore stops it and starts it again. */
@@ -33,13 +34,15 @@ export function healthStateMachine(): HealthStateMachine {
       tasks.set(task, tenure && task(tenure));
     }
   };
-  return {
+  const machine: HealthStateMachine = {
     name: 'quorate-health',
     version: 1,
     get state() {
       return state;
     },
-    apply(bytes, stamp, out) {
+    apply(bytes, logged, out) {
+      const stamp = state.timeline.advance(logged);
+      state.keys.dropEndedDelays(stamp.clusterMs);
       const command = decodeJson(bytes) as { readonly op?: string } | null | undefined;
       const events: HealthEvent[] = [];
       const reply = command && handlerOf.get(command.op ?? '')?.({ state, stamp, emit: (event) => events.push(event) }, command);
@@ -52,6 +55,7 @@ export function healthStateMachine(): HealthStateMachine {
       tenure = next;
       restartTasks();
     },
+    recoveryCommand: () => ({ command: encodeJson({ op: 'recover' }), version: 1 }),
     snapshot: () => readSnapshot(state),
     snapshotBytes: () => state.budget.bytes,
     restore: () =>
@@ -72,4 +76,6 @@ export function healthStateMachine(): HealthStateMachine {
       };
     },
   };
+  machine.whileLeader((current) => expireSessions(machine, current));
+  return machine;
 }

@@ -1,0 +1,96 @@
+import type { ConsensusError } from '@quorate/interface';
+import type { HttpRequest, HttpResponse } from '@quorate/server/service';
+import type { AccessLevel } from '../access/access.ts';
+import { submit, type Member } from '../agent/member.ts';
+import type { Command, Op, Reply } from '../machine/commands.ts';
+import type { HealthState } from '../machine/health-state.ts';
+import type { ConsulApi } from './consul-api.ts';
+import { HttpError, httpErrorOf } from './http-error.ts';
+import type { ReadResult, Watch } from './reads/read.ts';
+import { Fields, parseJson } from './request/fields.ts';
+
+const noBody = Buffer.alloc(0);
+
+/** One request to Consul's API, and the means to answer it. A callback that is passed to a method may throw an `HttpError`. */
+export class Call {
+  readonly running: ConsulApi['running'];
+  readonly member: Member;
+  readonly response: HttpResponse;
+  readonly query: URLSearchParams;
+  /** The decoded part of the path after the route's: a key, a name or an id. */
+  rest = '';
+  body: Buffer = noBody;
+  readonly #api: ConsulApi;
+  readonly #request: HttpRequest;
+
+  constructor(api: ConsulApi, request: HttpRequest, response: HttpResponse, query: string) {
+    this.#api = api;
+    this.#request = request;
+    this.running = api.running;
+    this.member = api.running.member;
+    this.response = response;
+    this.query = new URLSearchParams(query);
+  }
+
+  /** True if the call has been answered, or its client has left. */
+  get isOver(): boolean {
+    return this.response.headersSent || this.response.destroyed;
+  }
+
+  /** Returns the fields of the JSON body. Throws a 400 if it is not an object. */
+  fields(): Fields {
+    return new Fields(parseJson(this.body) ?? {}, 'the body');
+  }
+
+  /** Throws a 403 unless the client has this level. As in Consul, `?token=` counts too, because older clients send only that. */
+  require(level: AccessLevel): void {
+    const { headers, socket } = this.#request;
+    const token =
+      this.query.get('token') || headers['x-consul-token'] || /^bearer +(\S+)/iu.exec(headers.authorization ?? '')?.[1];
+    const denial = this.running.access.httpDenial(level, socket, token?.toString());
+    if (denial !== undefined) throw new HttpError(403, `Permission denied: ${denial}`);
+  }
+
+  /** Replicates a command and passes its reply to `done`, or answers with the cluster's error. */
+  submit<O extends Op>(command: Command<O> & { readonly op: O }, done: (reply: Reply<O>) => void, urgent = false): void {
+    submit<O>(this.member, command, (error, reply) => this.proceed(error, () => done(reply)), urgent);
+  }
+
+  /**
+   * Answers with what `read` returns, following the parameters `stale`, `consistent`, `index` and `wait`. A blocking query calls
+   * `read` again after each change that `watch` names. Without `watch` the call never blocks.
+   */
+  read(watch: Watch | undefined, read: (state: HealthState) => ReadResult): void {
+    this.#api.reads.start(this, watch, read);
+  }
+
+  /** Answers with a small JSON value. */
+  json(value: unknown): void {
+    this.send(200, JSON.stringify(value), 'application/json');
+  }
+
+  /** Answers with this body, by default with 200 and none. */
+  send(status = 200, body: string | Buffer = '', type = 'text/plain; charset=utf-8'): void {
+    if (this.isOver) return;
+    this.response.writeHead(status, { 'Content-Type': type, 'Content-Length': Buffer.byteLength(body) }).end(body);
+  }
+
+  fail({ status, message }: HttpError): void {
+    if (this.isOver) return;
+    // The text may quote the request.
+    this.response.setHeader('X-Content-Type-Options', 'nosniff');
+    this.send(status, message);
+  }
+
+  /** Answers with `error` if there is one. Otherwise runs `next`, and answers with whatever it throws. */
+  proceed(error: ConsensusError | undefined, next: () => void): void {
+    if (error !== undefined) return this.fail(httpErrorOf(error));
+    try {
+      next();
+    } catch (thrown) {
+      if (thrown instanceof HttpError) return this.fail(thrown);
+      this.member.logger.warn('a request failed unexpectedly', { error: String((thrown as Error).stack) });
+      this.fail(new HttpError(500, "Internal error. See the member's log."));
+    }
+  }
+}

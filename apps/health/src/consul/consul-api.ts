@@ -1,0 +1,56 @@
+import type { HttpRequest, HttpResponse, HttpTarget } from '@quorate/server/service';
+import type { RunningMember } from '../running-member.ts';
+import { Call } from './call.ts';
+import { HttpError } from './http-error.ts';
+import { BlockingReads } from './reads/blocking-reads.ts';
+import { BodyReader } from './request/body-reader.ts';
+import { refuseUnsupported, unknownPath } from './request/unsupported.ts';
+import type { Route } from './route.ts';
+import { routes } from './routes/index.ts';
+
+/** Consul's HTTP API on one member, without sockets. */
+export class ConsulApi {
+  readonly running: Omit<RunningMember, 'context'>;
+  readonly reads: BlockingReads;
+  readonly #bodies = new BodyReader();
+
+  constructor(running: Omit<RunningMember, 'context'>) {
+    this.running = running;
+    this.reads = new BlockingReads(running.member);
+  }
+
+  /** Answers a request. */
+  serve(request: HttpRequest, response: HttpResponse, { path, query }: HttpTarget): void {
+    const call = new Call(this, request, response, query);
+    call.proceed(undefined, () => {
+      const route = findRoute(request.method === 'HEAD' ? 'GET' : request.method, path, response);
+      call.require('client');
+      refuseUnsupported(call.query, request.headers, this.running.datacenter);
+      call.rest = decodePath(path.slice(route.path.length));
+      if (route.method !== 'PUT') return route.serve(call);
+      this.#bodies.read(request, (body) => {
+        if (body instanceof HttpError) return call.fail(body);
+        call.body = body;
+        call.proceed(undefined, () => route.serve(call));
+      });
+    });
+  }
+}
+
+function findRoute(method: string | undefined, path: string, response: HttpResponse): Route {
+  const matches = (route: Route): boolean => (route.path.endsWith('/') ? path.startsWith(route.path) : path === route.path);
+  const found = routes.find((route) => route.method === method && matches(route));
+  if (found !== undefined) return found;
+  const allowed = routes.filter(matches).map((route) => route.method);
+  if (allowed.length === 0) throw unknownPath(path);
+  response.setHeader('Allow', allowed.join(', '));
+  throw new HttpError(405, `method ${method} not allowed. Use ${allowed.join(' or ')}.`);
+}
+
+function decodePath(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    throw new HttpError(400, 'The path is not percent-encoded UTF-8. Write a percent sign as %25.');
+  }
+}

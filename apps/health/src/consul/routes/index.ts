@@ -1,0 +1,7 @@
+import type { Route } from '../route.ts';
+import { kvRoutes } from './kv-routes.ts';
+import { sessionRoutes } from './session-routes.ts';
+import { txnRoutes } from './txn-routes.ts';
+
+/** All routes of Consul's API. The first one that matches serves a request. */
+export const routes: readonly Route[] = [...kvRoutes, ...txnRoutes, ...sessionRoutes];

@@ -1,0 +1,70 @@
+import { transact } from '../../machine/keys/key-commands.ts';
+import { maxResultBytes, readVerbs, writeVerbs, type KeyFailure, type KeyOperation } from '../../machine/keys/transaction.ts';
+import type { Call } from '../call.ts';
+import { HttpError } from '../http-error.ts';
+import { whenReadable } from '../reads/blocking-reads.ts';
+import { setReadHeaders } from '../reads/result-sender.ts';
+import { Fields, parseJson } from '../request/fields.ts';
+import type { Route } from '../route.ts';
+import { entryJson } from './kv-routes.ts';
+
+const maxOperations = 128;
+const verbs = [...readVerbs, ...writeVerbs];
+
+const reasons: Readonly<Record<KeyFailure, string>> = {
+  missing: "key doesn't exist",
+  exists: 'key exists',
+  stale: 'index is stale',
+  held: 'lock is already held, or its lock delay has not ended',
+  'not-held': "lock isn't held, or is held by another session",
+  'invalid-session': 'invalid session',
+  full: 'the state is at its limit. Delete keys, sessions or services first',
+  'too-large': `the results exceed ${maxResultBytes} bytes. Read large trees with GET /v1/kv/PREFIX?recurse`,
+};
+
+/** The route of transactions. */
+export const txnRoutes: readonly Route[] = [{ method: 'PUT', path: '/v1/txn', serve }];
+
+function serve(call: Call): void {
+  const body = parseJson(call.body);
+  if (!Array.isArray(body)) throw new HttpError(400, 'Request decode failed: the body must be a list of operations.');
+  if (body.length > maxOperations)
+    throw new HttpError(413, `Transaction contains too many operations (${body.length} > ${maxOperations})`);
+  const operations = body.map((item) => operationOf(new Fields(item, 'each operation')));
+  const answer = ({ results, failures }: ReturnType<typeof transact>): void => {
+    const errors = failures.map(({ at, failure }) => {
+      const { verb, key } = operations[at] as KeyOperation;
+      return { OpIndex: at, What: `failed to ${verb} key ${JSON.stringify(key)}: ${reasons[failure]}` };
+    });
+    const entries = results.map((entry) => `{"KV":${entryJson(entry)}}`).join(',');
+    setReadHeaders(call, call.member.machine.state.timeline.indexOf(call.member.replica.status().ordinal));
+    if (errors.length === 0) call.send(200, `{"Results":[${entries}],"Errors":null}`, 'application/json');
+    else call.send(409, JSON.stringify({ Results: null, Errors: errors }), 'application/json');
+  };
+  if (writeVerbs.some((verb) => operations.some((operation) => operation.verb === verb)))
+    return call.submit({ op: 'transact', operations }, answer);
+  // Reads use neither the stamp nor events, and need no entry in the log.
+  const stamp = { clusterMs: 0, wallMs: 0, ordinal: 0, index: 0 };
+  whenReadable(call, () => answer(transact({ state: call.member.machine.state, stamp, emit: () => undefined }, { operations })));
+}
+
+function operationOf(item: Fields): KeyOperation {
+  const fields = item.object('KV');
+  const other = ['Node', 'Service', 'Check', 'Session'].find((kind) => item.get(kind) !== undefined);
+  if (fields === undefined || other !== undefined)
+    throw new HttpError(400, `quorate-health supports only KV operations in a transaction${other ? `, not ${other}` : ''}.`);
+  for (const name of ['Namespace', 'Partition'])
+    if (fields.text(name)) throw new HttpError(400, `quorate-health does not support the field ${name}. Leave it out.`);
+  const verb = verbs.find((known) => known === fields.text('Verb'));
+  if (verb === undefined)
+    throw new HttpError(400, `unknown KV verb ${JSON.stringify(fields.text('Verb') ?? '')}. Use one of ${verbs.join(', ')}.`);
+  const key = fields.text('Key') ?? '';
+  if (key === '' && !verb.endsWith('-tree')) throw new HttpError(400, 'Missing key name');
+  if (/\p{Surrogate}/u.test(key)) throw new HttpError(400, 'Key must be valid Unicode.');
+  const given = fields.text('Value')?.replace(/[\r\n]/gu, '') ?? '';
+  const value = Buffer.from(given, 'base64').toString('base64');
+  if (value.length !== given.length || !/^[A-Za-z\d+/]*={0,2}$/u.test(given))
+    throw new HttpError(400, 'Request decode failed: Value must be base64, with padding.');
+  const index = Number(fields.uint64('Index') ?? 0);
+  return { verb, key, value, flags: fields.uint64('Flags'), index, session: fields.text('Session') };
+}
