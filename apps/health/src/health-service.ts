@@ -6,6 +6,7 @@ import { openConsul } from './consul/open-consul.ts';
 import { healthStateMachine, type HealthStateMachine } from './machine/health-state-machine.ts';
 import { dialRedis } from './redis/dial-redis.ts';
 import type { RunningMember } from './running-member.ts';
+import { openSentinel, type SentinelListener } from './sentinel/open-sentinel.ts';
 import { healthFlags, readSettings, type Settings } from './settings.ts';
 
 /**
@@ -25,6 +26,7 @@ export function healthService(): ServiceDefinition {
   let settings: Settings | undefined;
   let machine: HealthStateMachine | undefined;
   let agent: Agent | undefined;
+  let sentinel: SentinelListener | undefined;
   return {
     name: 'quorate-health',
     version,
@@ -38,12 +40,13 @@ export function healthService(): ServiceDefinition {
     checkFlags: (flags, problems) => void (settings = readSettings(flags, problems)),
     notifyFollowersFirst: true,
     createStateMachine: () => (machine = healthStateMachine()),
-    notReadyReason: () => agent?.node.notReadyReason(),
-    openDoors: (context) => {
+    notReadyReason: () => agent?.node.notReadyReason() ?? sentinel?.notReadyReason(),
+    openDoors: async (context) => {
       invariant(machine !== undefined && settings !== undefined, 'the listeners are opened last');
       const running = runningMember(context, machine, { ...settings, version });
       agent = running.agent;
-      return openListeners(running);
+      sentinel = await openSentinel(running);
+      return [...(await openListeners(running)), sentinel];
     },
   };
 }

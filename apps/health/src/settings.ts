@@ -1,6 +1,7 @@
 import type { FlagDefinition, MemberFlags, Problem } from '@quorate/server/service';
 import { Access } from './access/access.ts';
 import { readTokens, tokenFileFlag } from './access/token-file.ts';
+import { readSentinelConfig, sentinelConfigFlag, type SentinelConfig } from './sentinel/config-file.ts';
 
 /** The flags that this service has in addition to those of every member. */
 export const healthFlags: readonly FlagDefinition[] = [
@@ -12,6 +13,7 @@ export const healthFlags: readonly FlagDefinition[] = [
     help: "the datacenter's name in Consul's API and in DNS; give all members the same",
   },
   tokenFileFlag,
+  sentinelConfigFlag,
 ];
 
 /** What the service's own flags and their files say. */
@@ -19,10 +21,12 @@ export interface Settings {
   readonly access: Access;
   /** The value of `--datacenter`, in lower case as in Consul. */
   readonly datacenter: string;
+  readonly sentinelConfig: SentinelConfig;
 }
 
 /** Reads the service's flags and their files, before the member creates anything. Adds any errors to `problems`. */
-export function readSettings({ extra, insecure }: MemberFlags, problems: Problem[]): Settings {
+export function readSettings(flags: MemberFlags, problems: Problem[]): Settings {
+  const { extra, insecure } = flags;
   const datacenter = String(extra.get('datacenter')).toLowerCase();
   if (!/^[\w-]{1,63}$/u.test(datacenter))
     problems.push({
@@ -33,5 +37,7 @@ export function readSettings({ extra, insecure }: MemberFlags, problems: Problem
   const file = readTokens(String(extra.get(tokenFileFlag.name)));
   if ('bad' in file) problems.push({ code: 'E_TOKEN_FILE', exit: 78, text: file.bad });
   const tokens = 'tokens' in file ? file.tokens : [];
-  return { datacenter, access: new Access({ tokens, password: undefined, insecure }) };
+  const sentinelConfig = readSentinelConfig(String(extra.get(sentinelConfigFlag.name)), flags);
+  for (const text of sentinelConfig.errors) problems.push({ code: 'E_SENTINEL_CONFIG', exit: 78, text });
+  return { datacenter, sentinelConfig, access: new Access({ tokens, password: sentinelConfig.password, insecure }) };
 }

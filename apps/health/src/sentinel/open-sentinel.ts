@@ -1,0 +1,91 @@
+import { createServer, type Socket } from 'node:net';
+import { DelayedRejections, descriptorCounts, openListenerPorts, type ServiceListener } from '@quorate/server/service';
+import { encodeResp, type RespValue } from '../resp/encode.ts';
+import { urlsWith, type RunningMember } from '../running-member.ts';
+import { catchUp } from './catch-up.ts';
+import { Connection, type Execute } from './connection.ts';
+import { execute } from './execute.ts';
+import { deliver } from './subscriptions.ts';
+
+/** Sentinel's port. */
+export interface SentinelListener extends ServiceListener {
+  /** Returns why the port still turns clients away, or undefined if it serves them. */
+  notReadyReason(): string | undefined;
+}
+
+/** After this time without a majority, a member serves the state that it has. */
+const catchUpMs = 10_000;
+/** A client that must log in gets this long, so that clients without the password cannot occupy all connections. */
+const loginMs = 10_000;
+const loading = 'LOADING This member has just started, and may not know the current primaries yet. Ask another one, or try again';
+
+/**
+ * Listens at the `redis` and `rediss` URLs. It binds them at once, so that a busy port stops the start, but turns clients away until
+ * the member has caught up: it would name an old primary. `maxConnections` leaves half of the file descriptors to the rest of the member.
+ */
+export async function openSentinel(
+  running: RunningMember,
+  maxConnections: number = Math.min(10_000, (descriptorCounts()?.max ?? Infinity) / 2),
+): Promise<SentinelListener> {
+  const { member, context, access } = running;
+  const { flags, logger } = context;
+  const connections = new Set<Connection>();
+  const run = executor(running);
+  const urls = urlsWith(flags.listenClientUrls, 'redis', 'rediss');
+  let [isOpen, lastId] = [urls.length === 0, 0];
+  const accept = (socket: Socket): void => {
+    const connection = new Connection(socket, ++lastId);
+    // Unlike `end`, this frees the descriptor without waiting for the client.
+    if (connections.size >= maxConnections)
+      return void socket.write(encodeResp({ error: 'ERR max number of clients reached' }), () => socket.destroy());
+    const loginTimer = member.host.at(member.host.monotonicMs() + loginMs, () => {
+      const denial = access.sentinelDenial('client', socket, connection.isLoggedIn);
+      if (denial !== undefined) connection.end({ error: denial });
+    });
+    connections.add(connection);
+    socket.once('close', () => {
+      connections.delete(connection);
+      loginTimer.cancel();
+    });
+    connection
+      .serve((_, words) => (isOpen ? run(connection, words) : void connection.end({ error: loading })))
+      .catch((error: unknown) => logger.error(`E_INTERNAL: a command at Sentinel's port has failed: ${String(error)}`));
+  };
+  const { servers } = await openListenerPorts(urls, {
+    // A client may close its side after its last request, and still gets all replies.
+    createServer: () => createServer({ allowHalfOpen: true }, accept),
+    tls: flags.clientTls,
+    protocols: [],
+    trouble: (text) => logger.warn(text),
+  });
+  const catchUpTimer = member.host.at(member.host.monotonicMs() + catchUpMs, () => {
+    if (!isOpen) logger.warn("Sentinel's port opens before this member has caught up, so it may name an old primary");
+    isOpen = true;
+  });
+  const stopCatchingUp = catchUp(member, running.sentinelConfig, () => (isOpen = true));
+  const unsubscribe = running.agent.redis.subscribe((event) => connections.forEach((connection) => deliver(connection, event)));
+  return {
+    notReadyReason: () => (isOpen ? undefined : 'SENTINEL PORT CATCHING UP'),
+    async close(deadlineMs) {
+      catchUpTimer.cancel();
+      stopCatchingUp();
+      unsubscribe();
+      for (const server of servers) server.close();
+      await Promise.all([...connections].map((connection) => connection.finish(deadlineMs - member.host.monotonicMs())));
+    },
+  };
+}
+
+function executor(running: RunningMember): Execute {
+  const rejections = new DelayedRejections(running.member.host);
+  const delayed = (reply: RespValue): Promise<RespValue> => new Promise((resolve) => rejections.add(() => resolve(reply)));
+  let hasWarned = false;
+  return (connection, words) => {
+    if (!/^(?:post|host:)$/iu.test(words[0] ?? '')) return execute({ ...running, connection, delayed }, words);
+    // A web page can make a browser send HTTP to a loopback port, and the lines of the body would run as inline commands.
+    if (!hasWarned)
+      running.member.logger.warn("closed a connection that sent HTTP to Sentinel's port. Further ones are not logged");
+    hasWarned = true;
+    return void connection.socket.destroy();
+  };
+}

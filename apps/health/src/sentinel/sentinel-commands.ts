@@ -1,0 +1,121 @@
+import type { ConsensusError } from '@quorate/interface';
+import { readBarrier, submit } from '../agent/member.ts';
+import type { Group } from '../machine/redis/group.ts';
+import { noSuchGroup, type Refusal } from '../machine/redis/store-group.ts';
+import type { RespValue } from '../resp/encode.ts';
+import { glob, maxPatternLength } from './glob.ts';
+import { groupOptions, settingOf, wholeNumber } from './group-options.ts';
+import { otherSentinels, primaryRecord, replicaRecord, runIdOf, sentinelRecord, type OtherSentinel } from './records.ts';
+import { ok, type PortCommand, type Request } from './request.ts';
+
+const replicas = groupRead(({ agent }, group) => group.replicas.map((replica) => replicaRecord(agent.redis, group, replica)));
+
+/** The subcommands of `SENTINEL`, by their names in lower case. */
+export const sentinelCommands: Readonly<Record<string, PortCommand>> = {
+  'get-master-addr-by-name': {
+    arity: [1, 1],
+    run({ member }, [name = '']) {
+      const primary = member.machine.state.redis.get(name)?.primary;
+      return primary ? [primary.host, String(primary.port)] : { nullArray: true };
+    },
+  },
+  master: groupRead((request, group) => primaryRecord(request.agent.redis, group, othersFor(request).length)),
+  masters: {
+    run(request) {
+      const { length } = othersFor(request);
+      return [...request.member.machine.state.redis.values()].map((group) => primaryRecord(request.agent.redis, group, length));
+    },
+  },
+  replicas,
+  slaves: replicas,
+  sentinels: groupRead((request) => othersFor(request).map((other) => sentinelRecord(request.member, other))),
+  myid: { run: ({ context, member }) => runIdOf(context.clusterId, member.self.name) },
+  ckquorum: groupRead(checkQuorum),
+  failover: {
+    arity: [1, 2],
+    level: 'privileged',
+    run: ({ agent }, [name = '', mode = 'coordinated']) =>
+      mode.toLowerCase() === 'coordinated'
+        ? replicated((done) => agent.redis.failover(name, done))
+        : { error: 'ERR Unknown failover option specified. The only one is COORDINATED' },
+  },
+  monitor: {
+    arity: [4, 4],
+    level: 'privileged',
+    run({ member }, [name = '', host = '', port = '', quorum = '']) {
+      const [primary, settings] = [{ host, port: wholeNumber(port) }, { quorum: wholeNumber(quorum) }];
+      return replicated((done) => submit(member, { op: 'monitorGroup', name, primary, settings }, done));
+    },
+  },
+  set: { arity: [3, Infinity], level: 'privileged', run: configure },
+  remove: {
+    arity: [1, 1],
+    level: 'privileged',
+    run: ({ member }, [name = '']) => replicated((done) => submit(member, { op: 'removeGroup', name }, done)),
+  },
+  reset: { arity: [1, 1], level: 'privileged', run: reset },
+};
+
+/** Returns the other members that this client can dial. */
+export function othersFor({ member, connection }: Request): OtherSentinel[] {
+  return otherSentinels(member, 'encrypted' in connection.socket ? 'rediss' : 'redis');
+}
+
+function groupRead(read: (request: Request, group: Group) => RespValue): PortCommand {
+  return {
+    arity: [1, 1],
+    run(request, [name = '']) {
+      const group = request.member.machine.state.redis.get(name);
+      return group ? read(request, group) : { error: noSuchGroup };
+    },
+  };
+}
+
+function checkQuorum({ member }: Request, { settings }: Group): RespValue {
+  const { catalog } = member.machine.state;
+  // Members without Sentinel's port count too, because they also probe the servers.
+  const living = catalog.nodes().filter(({ name }) => catalog.isAlive(name)).length;
+  if (member.replica.status().leader === undefined)
+    return { error: 'NOQUORUM This member knows no leader. A failover needs a majority of the members' };
+  if (living < settings.quorum)
+    return { error: `NOQUORUM ${living} usable Sentinels. The quorum of this master is ${settings.quorum}` };
+  return { status: `OK ${living} usable Sentinels. Quorum and failover authorization can be reached` };
+}
+
+function configure({ member }: Request, [name = '', ...words]: readonly string[]): RespValue | Promise<RespValue> {
+  const settings = {};
+  for (let i = 0; i < words.length; i += 2) {
+    const [field, text] = [groupOptions.get(words[i]?.toLowerCase() ?? ''), words[i + 1]];
+    // The error does not quote the word, which may be part of a password that lacks its quotes.
+    if (field === undefined || text === undefined) {
+      const known = [...groupOptions.keys()].join(', ');
+      return { error: `ERR Unknown option or number of arguments for SENTINEL SET. Each of these takes one value: ${known}` };
+    }
+    Object.assign(settings, settingOf(field, text));
+  }
+  return replicated((done) => submit(member, { op: 'configureGroup', name, settings }, done));
+}
+
+function reset({ member }: Request, [pattern = '']: readonly string[]): RespValue | Promise<RespValue> {
+  if (pattern.length > maxPatternLength) return { error: `ERR A pattern can have at most ${maxPatternLength} characters` };
+  return replicated((done) =>
+    readBarrier(member, (error) => {
+      if (error) return done(error, undefined);
+      const names = [...member.machine.state.redis.values()].map(({ name }) => name).filter(glob(pattern));
+      submit(member, { op: 'resetGroups', names }, done);
+    }),
+  );
+}
+
+/** Starts a write, and turns its outcome into a reply. */
+function replicated(
+  start: (done: (error: ConsensusError | undefined, reply: Refusal | number) => void) => void,
+): Promise<RespValue> {
+  return new Promise((resolve) => {
+    start((error, reply) => {
+      const effect = error?.outcome === 'not-applied' ? 'Nothing has changed' : 'The command may still take effect';
+      if (error) resolve({ error: `ERR ${effect}: ${error.message}` });
+      else resolve(typeof reply === 'string' ? { error: reply } : (reply ?? ok));
+    });
+  });
+}
