@@ -2,7 +2,9 @@ import { readFileSync } from 'node:fs';
 import { invariant } from '@quorate/interface';
 import type { ServiceContext, ServiceDefinition, ServiceListener } from '@quorate/server/service';
 import { startAgent, type Agent } from './agent/start-agent.ts';
+import { probe } from './checks/probe.ts';
 import { openConsul } from './consul/open-consul.ts';
+import { openDns } from './dns/open-dns.ts';
 import { healthStateMachine, type HealthStateMachine } from './machine/health-state-machine.ts';
 import { dialRedis } from './redis/dial-redis.ts';
 import type { RunningMember } from './running-member.ts';
@@ -58,11 +60,12 @@ function runningMember(
 ): RunningMember {
   const { self, replica, host, logger, flags } = context;
   const member = { self, clientUrls: flags.advertiseClientUrls, machine, replica, host, logger };
-  return { ...settings, context, member, agent: startAgent(member, () => () => undefined, dialRedis) };
+  return { ...settings, context, member, agent: startAgent(member, probe, dialRedis) };
 }
 
 async function openListeners(running: RunningMember): Promise<readonly ServiceListener[]> {
   const listeners: ServiceListener[] = [{ close: async () => running.agent.stop() }];
   listeners.push(await openConsul(running));
+  listeners.push(await openDns(running));
   return listeners;
 }

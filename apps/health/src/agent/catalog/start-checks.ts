@@ -21,6 +21,8 @@ const tickMs = 100;
 /** A longer gap between ticks is a stall of this process, and the excess counts towards no TTL or timeout. */
 const maxGapMs = 300;
 const retryMs = 500;
+/** A new check is probed within this time, so that its service need not wait a whole interval to be found. */
+const firstProbeMs = 1000;
 /** The limit on open probes, which bounds sockets. Further probes wait for their turn, and their timeout begins only then. */
 const maxProbes = 256;
 /** The limit on commands in flight, so that an outage of many services does not crowd out the clients. */
@@ -62,7 +64,7 @@ class CheckRunner implements ChecksAgent {
     this.#unsubscribe = member.machine.subscribe((events) => {
       for (const event of events) {
         if (event.kind === 'restored') this.#followAll();
-        else if (event.kind === 'check-changed' && event.node === member.self.name) this.#follow(event.id);
+        else if (event.kind === 'check-changed' && event.node === member.self.name) this.#follow(event.id, firstProbeMs);
       }
     });
     this.#followAll();
@@ -98,11 +100,11 @@ class CheckRunner implements ChecksAgent {
   #followAll(): void {
     const { machine, self } = this.#member;
     for (const id of [...this.#runs.keys(), ...machine.state.catalog.checksOn(self.name).map((check) => check.id)])
-      this.#follow(id);
+      this.#follow(id, Infinity);
   }
 
   /** Starts, updates or ends the run of a check, so that it matches the state. */
-  #follow(id: string): void {
+  #follow(id: string, maxDelayMs: number): void {
     const { machine, self, host } = this.#member;
     const check = machine.state.catalog.check(self.name, id);
     const run = this.#runs.get(id);
@@ -110,8 +112,10 @@ class CheckRunner implements ChecksAgent {
     if (run && run.check.registration === check?.registration) return void Object.assign(run, { check, sinceMs });
     if (run) this.#end(run);
     if (!check || check.source.kind === 'serf') return;
-    // The first probe comes at a random point of the interval, so that the checks of a restarted member do not run in step.
-    const dueMs = this.#now() + (check.source.kind === 'ttl' ? check.source.ttlMs : host.random() * check.source.intervalMs);
+    // The first probe comes at a random time, so that the checks of a restarted member do not run in step.
+    const dueMs =
+      this.#now() +
+      (check.source.kind === 'ttl' ? check.source.ttlMs : host.random() * Math.min(check.source.intervalMs, maxDelayMs));
     this.#runs.set(id, { check, dueMs, sinceMs, latest: undefined, abort: undefined, commandsInFlight: 0, retryAtMs: 0 });
     this.#setTimer();
   }

@@ -1,5 +1,6 @@
 // The writes to the catalog's tables. Each keeps the indexes of blocking queries, emits its events, and ends dependent sessions.
 import type { Step } from '../commands.ts';
+import { endSessionsOf } from '../sessions/end-sessions.ts';
 import { keyOf } from './catalog.ts';
 import type { CheckDefinition, CheckRecord, CheckResult, Indexes, ServiceRecord } from './records.ts';
 
@@ -11,7 +12,7 @@ export function revised<F extends object>(step: Step, before: (F & Indexes) | un
 }
 
 /** Records that the answers for this service have changed. */
-export function touchService({ state: { catalog }, stamp, emit }: Step, serviceName: string): void {
+function touchService({ state: { catalog }, stamp, emit }: Step, serviceName: string): void {
   const name = serviceName.toLowerCase();
   if (!catalog.hasInstances(name)) {
     catalog.indexTable.delete(name);
@@ -35,6 +36,11 @@ export function putService(step: Step, service: ServiceRecord): void {
   catalog.serviceTable.index = step.stamp.ordinal;
   touchService(step, service.name);
   if (before) touchService(step, before.name);
+  // The lists of checks show the name and the tags of their service.
+  for (const { node, id } of catalog.checksOf(service.node, service.id)) {
+    catalog.checkTable.index = step.stamp.ordinal;
+    step.emit({ kind: 'check-changed', node, id });
+  }
 }
 
 /** Removes an instance with its checks. */
@@ -65,6 +71,7 @@ export function putCheck(step: Step, check: CheckRecord): void {
   if (check.modifyIndex !== step.stamp.ordinal) return;
   touchOwner(step, check);
   if (before && before.serviceId !== check.serviceId) touchOwner(step, before);
+  if (before && check.status === 'critical') endSessionsOf(step, check.node, check.id);
 }
 
 /** Changes the status of a check. That is never refused: if the state is full, only the output is dropped. */
@@ -79,6 +86,7 @@ export function removeCheck(step: Step, check: CheckRecord): void {
   step.state.catalog.checkTable.delete(keyOf(check.node, check.id));
   step.emit({ kind: 'check-changed', node: check.node, id: check.id });
   touchOwner(step, check);
+  endSessionsOf(step, check.node, check.id);
 }
 
 function touchOwner(step: Step, { node, serviceId }: CheckRecord): void {

@@ -1,5 +1,6 @@
 import type { Step } from '../commands.ts';
 import { dropVerdictsOf } from '../redis/drop-verdicts.ts';
+import { endSessionsOf } from '../sessions/end-sessions.ts';
 import { putCheck, putResult, registered, removeCheck, removeService, revised, touchServicesOn } from './changes.ts';
 import { serfHealth, type CheckResult, type NodeDefinition } from './records.ts';
 
@@ -40,6 +41,7 @@ export function removeNode(step: Step, { name, memberId }: NodeOfMember): void {
   if (catalog.node(name)?.memberId !== memberId) return;
   for (const service of catalog.servicesOn(name)) removeService(step, service);
   for (const check of catalog.checksOn(name)) removeCheck(step, check);
+  endSessionsOf(step, name);
   catalog.nodeTable.delete(name);
   nodeChanged(step, name);
   dropVerdictsOf(step, name);

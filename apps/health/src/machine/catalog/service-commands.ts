@@ -2,8 +2,8 @@ import type { Step } from '../commands.ts';
 import { putCheck, putResult, putService, registered, removeCheck, removeService, revised } from './changes.ts';
 import type { CheckDefinition, CheckRecord, CheckResult, ServiceDefinition, ServiceRecord } from './records.ts';
 
-/** The reply to a registration or deregistration. */
-export type CatalogReply = 'ok' | 'unknown-node' | 'unknown-service' | 'unknown-check' | 'full';
+/** The reply to a registration. */
+export type RegistrationReply = 'ok' | 'unknown-node' | 'unknown-service' | 'full';
 
 interface OnNode {
   readonly node: string;
@@ -19,7 +19,7 @@ interface ServiceRegistration {
 }
 
 /** Creates or replaces an instance and its checks, all or none. */
-export function registerService(step: Step, { node, service, checks, replaceChecks }: ServiceRegistration): CatalogReply {
+export function registerService(step: Step, { node, service, checks, replaceChecks }: ServiceRegistration): RegistrationReply {
   const { catalog, budget } = step.state;
   if (!catalog.node(node)) return 'unknown-node';
   const before = catalog.service(node, service.id);
@@ -41,10 +41,9 @@ export function registerService(step: Step, { node, service, checks, replaceChec
 }
 
 /** Removes an instance with its checks. */
-export function deregisterService(step: Step, { node, id }: OnNode): CatalogReply {
+export function deregisterService(step: Step, { node, id }: OnNode): void {
   const service = step.state.catalog.service(node, id);
   if (service) removeService(step, service);
-  return service ? 'ok' : 'unknown-service';
 }
 
 /** Removes the instance of a check that has been critical for too long, unless the check has changed since `modifyIndex`. */
@@ -57,7 +56,7 @@ export function reapService(step: Step, { node, id, modifyIndex }: OnNode & { re
 export function registerCheck(
   step: Step,
   { node, check }: { readonly node: string; readonly check: CheckDefinition },
-): CatalogReply {
+): RegistrationReply {
   const { catalog } = step.state;
   if (!catalog.node(node)) return 'unknown-node';
   if (check.serviceId !== '' && !catalog.service(node, check.serviceId)) return 'unknown-service';
@@ -68,11 +67,9 @@ export function registerCheck(
 }
 
 /** Removes a check other than `serfHealth`. */
-export function deregisterCheck(step: Step, { node, id }: OnNode): CatalogReply {
+export function deregisterCheck(step: Step, { node, id }: OnNode): void {
   const check = step.state.catalog.check(node, id);
-  if (!check || check.source.kind === 'serf') return 'unknown-check';
-  removeCheck(step, check);
-  return 'ok';
+  if (check && check.source.kind !== 'serf') removeCheck(step, check);
 }
 
 /** Records a change of a check's status, unless the check was registered again since `registration`. */

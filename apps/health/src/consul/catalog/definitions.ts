@@ -1,0 +1,170 @@
+// Reads the bodies of registrations. No error quotes a check's URL, headers or body, because they may hold secrets.
+import { validateHeaderName, validateHeaderValue } from 'node:http';
+import { LosslessNumber } from 'lossless-json';
+import { hostAndPort, serfHealth } from '../../machine/catalog/records.ts';
+import type { CheckDefinition, CheckStatus, Probe, ServiceDefinition } from '../../machine/catalog/records.ts';
+import { HttpError } from '../http-error.ts';
+import type { Fields } from '../request/fields.ts';
+
+/** Names, ids and tags are repeated in each check of a service, so their size is limited. */
+const limits = { name: 512, tags: 32 * 1024, checks: 128, headers: 128 };
+const minIntervalMs = 1000;
+const minDeregisterAfterMs = 60_000;
+
+const otherKinds = 'Args ScriptArgs Script DockerContainerID GRPC H2PING UDP OSService AliasNode AliasService'.split(' ');
+const checkOptions = 'TCPUseTLS SuccessBeforePassing FailuresBeforeWarning FailuresBeforeCritical Namespace Partition'.split(' ');
+const serviceOptions = 'Kind Connect Proxy ProxyDestination TaggedAddresses SocketPath Ports Namespace Partition'.split(' ');
+const checkFields = [...otherKinds, ...'TTL HTTP TCP Interval Status DeregisterCriticalServiceAfter'.split(' ')];
+
+/** Reads the body of `agent/service/register`. Throws a 400 if it is invalid, or asks for something that is not supported. */
+export function readService(fields: Fields): { service: ServiceDefinition; checks: CheckDefinition[] } {
+  refuseFields(fields, serviceOptions, 'Leave it out.');
+  const name = nameIn(fields, 'Name') ?? refuse('Missing service name');
+  const id = nameIn(fields, 'ID') ?? name;
+  const address = nameIn(fields, 'Address') ?? '';
+  if (['0.0.0.0', '::', '[::]'].includes(address)) refuse('Invalid service address: use one that clients can dial, or none.');
+  const tags = fields.texts('Tags') ?? [];
+  if (JSON.stringify(tags).length > limits.tags) refuse(`Tags must have at most ${limits.tags} characters in all.`);
+  const service = {
+    id,
+    name,
+    tags,
+    address,
+    port: fields.integer('Port', 65_535) ?? 0,
+    meta: readMeta(fields),
+    weights: readWeights(fields.object('Weights')),
+    enableTagOverride: fields.boolean('EnableTagOverride') ?? false,
+  };
+  // Clients send an empty object for "no check".
+  const given = [fields.object('Check') ?? [], fields.objects('Checks') ?? []]
+    .flat()
+    .filter((check) => checkFields.some((field) => !isZero(check.get(field))));
+  if (given.length > limits.checks) refuse(`A registration may have at most ${limits.checks} checks.`);
+  const checks = given.map((check, i) =>
+    checkOf(check, {
+      id: nameIn(check, 'CheckID') ?? `service:${id}${given.length > 1 ? `:${i + 1}` : ''}`,
+      name: nameIn(check, 'Name') ?? `Service '${name}' check`,
+      serviceId: id,
+    }),
+  );
+  if (new Set(checks.map((check) => check.id)).size < checks.length) refuse('Invalid check: two checks have the same CheckID.');
+  return { service, checks };
+}
+
+/** Reads the body of `agent/check/register`. Throws a 400 if it is invalid, or asks for something that is not supported. */
+export function readCheck(fields: Fields): CheckDefinition {
+  const name = nameIn(fields, 'Name') ?? refuse('Missing check name');
+  const id = nameIn(fields, 'ID') ?? nameIn(fields, 'CheckID') ?? name;
+  return checkOf(fields, { id, name, serviceId: nameIn(fields, 'ServiceID') ?? '' });
+}
+
+/** Returns the status with this name, or throws a 400. */
+export function statusOf(text: string): CheckStatus {
+  if (text === 'passing' || text === 'warning' || text === 'critical') return text;
+  return refuse('Invalid check status: use passing, warning or critical.');
+}
+
+/** Throws a 400 for `serfHealth`, which only the cluster may change. */
+export function refuseSerfHealth(checkId: string): void {
+  if (checkId === serfHealth) refuse(`Invalid check: ${serfHealth} belongs to the cluster. Use another id.`);
+}
+
+function checkOf(fields: Fields, identity: Pick<CheckDefinition, 'id' | 'name' | 'serviceId'>): CheckDefinition {
+  refuseFields(fields, otherKinds, 'Use a TTL, HTTP or TCP check.');
+  refuseFields(fields, checkOptions, 'Leave it out.');
+  refuseSerfHealth(identity.id);
+  const deregisterAfterMs = fields.durationMs('DeregisterCriticalServiceAfter') ?? 0;
+  return {
+    ...identity,
+    notes: fields.text('Notes') ?? '',
+    status: statusOf(fields.text('Status') || 'critical'),
+    source: readSource(fields),
+    deregisterAfterMs: deregisterAfterMs > 0 ? Math.max(deregisterAfterMs, minDeregisterAfterMs) : 0,
+  };
+}
+
+function readSource(fields: Fields): CheckDefinition['source'] {
+  const [ttlMs, url, tcp] = [fields.durationMs('TTL'), fields.text('HTTP'), fields.text('TCP')];
+  const intervalMs = fields.durationMs('Interval');
+  if ([ttlMs, url, tcp].filter(Boolean).length !== 1) refuse('Invalid check: give exactly one of TTL, HTTP and TCP.');
+  if (ttlMs) return intervalMs ? refuse('Invalid check: Interval and TTL cannot both be specified') : { kind: 'ttl', ttlMs };
+  if (!intervalMs) refuse('Invalid check: Interval must be > 0 for HTTP and TCP checks');
+  const times = { intervalMs: Math.max(intervalMs, minIntervalMs), timeoutMs: fields.durationMs('Timeout') || 10_000 };
+  if (url) return readHttpProbe(fields, url, times);
+  const address = hostAndPort(`tcp://${tcp?.replace(/^:/u, 'localhost:')}`);
+  if (!address || address.port < 1 || address.port > 65_535 || !/^[\w.:%-]{1,253}$/u.test(address.host))
+    refuse('Invalid check: TCP must be a host and a port, such as "localhost:5432".');
+  return { kind: 'tcp', ...address, ...times };
+}
+
+function readHttpProbe(fields: Fields, url: string, times: Pick<Probe, 'intervalMs' | 'timeoutMs'>): Probe {
+  if (!/^https?:\/\//iu.test(url) || !URL.canParse(url)) refuse('Invalid check: HTTP must be an http or https URL.');
+  const method = (fields.text('Method') || 'GET').toUpperCase();
+  if (!/^[A-Z-]{1,32}$/u.test(method)) refuse('Invalid check: Method must be an HTTP method, such as "GET".');
+  const lists = fields.entries('Header') ?? [];
+  const headers = lists.flatMap(([name, values]) => [values ?? []].flat().map((value) => headerOf(name, value)));
+  if (headers.length > limits.headers) refuse(`Invalid check: Header may have at most ${limits.headers} values.`);
+  return {
+    kind: 'http',
+    url: new URL(url).href,
+    method,
+    headers,
+    body: fields.text('Body') ?? '',
+    tlsSkipVerify: fields.boolean('TLSSkipVerify') ?? false,
+    tlsServerName: nameIn(fields, 'TLSServerName') ?? '',
+    followRedirects: fields.boolean('DisableRedirects') !== true,
+    ...times,
+  };
+}
+
+function headerOf(name: string, value: unknown): [string, string] {
+  const problem = 'Invalid check: Header must map valid header names to lists of strings without control characters.';
+  if (typeof value !== 'string') refuse(problem);
+  try {
+    validateHeaderName(name);
+    validateHeaderValue(name, value);
+  } catch {
+    refuse(problem);
+  }
+  return [name.toLowerCase(), value];
+}
+
+function readMeta(fields: Fields): [string, string][] {
+  const entries = fields.entries('Meta') ?? [];
+  const isValid = (entry: [string, unknown]): entry is [string, string] =>
+    /^[\w-]{1,128}$/u.test(entry[0]) && typeof entry[1] === 'string' && entry[1].length <= 512;
+  if (entries.length <= 64 && entries.every(isValid)) return entries.toSorted(([a], [b]) => (a < b ? -1 : 1));
+  return refuse(
+    'Invalid Service Meta: use at most 64 keys of up to 128 letters, digits, - and _, and strings of up to 512 characters.',
+  );
+}
+
+function readWeights(fields: Fields | undefined): ServiceDefinition['weights'] {
+  if (!fields) return { passing: 1, warning: 1 };
+  const passing = fields.integer('Passing', 65_535) || refuse('Invalid Weights: Passing must be greater than 0');
+  return { passing, warning: fields.integer('Warning', 65_535) ?? 0 };
+}
+
+function nameIn(fields: Fields, field: string): string | undefined {
+  const text = fields.text(field) || undefined;
+  return text !== undefined && text.length > limits.name ? refuse(`${field} must have at most ${limits.name} characters.`) : text;
+}
+
+function refuseFields(fields: Fields, names: readonly string[], advice: string): void {
+  const name = names.find((one) => !isZero(fields.get(one)));
+  if (name !== undefined) refuse(`quorate-health does not support the field "${name}". ${advice}`);
+}
+
+/** True for what Go's client sends for a field that is not set. An empty `SidecarService`, however, asks for a proxy. */
+function isZero(value: unknown, depth = 0): boolean {
+  if (value instanceof LosslessNumber) return Number(value.value) === 0;
+  if (!value || Array.isArray(value)) return !value || (value as unknown[]).length === 0;
+  if (typeof value !== 'object' || depth > 4) return false;
+  return Object.entries(value).every(([name, one]) =>
+    /^sidecar_?service$/iu.test(name) ? one === null : isZero(one, depth + 1),
+  );
+}
+
+function refuse(text: string): never {
+  throw new HttpError(400, text);
+}

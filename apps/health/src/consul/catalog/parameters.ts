@@ -1,0 +1,13 @@
+import type { Call } from '../call.ts';
+import { HttpError } from '../http-error.ts';
+
+/** Returns the name or id at the end of the path. Throws a 400 if it is empty. */
+export function restOf({ rest }: Call, what: string): string {
+  if (rest === '') throw new HttpError(400, `Missing ${what}`);
+  return rest;
+}
+
+/** True if the query has this flag, unless its value is one of Go's spellings of false. */
+export function isOn({ query }: Call, name: string): boolean {
+  return !/^(?:false|f|0)$/iu.test(query.get(name) ?? 'false');
+}

@@ -1,0 +1,79 @@
+// The records of the catalog in the shapes of Consul's API.
+import { addressOf } from '../../machine/catalog/records.ts';
+import type {
+  CheckRecord,
+  CheckResult,
+  Indexes,
+  NodeDefinition,
+  NodeRecord,
+  ServiceRecord,
+} from '../../machine/catalog/records.ts';
+import type { ReadResult } from '../reads/read.ts';
+
+/** Returns a node's id in the form of a UUID. It is made of the ids of the cluster and the member, so it survives a restart. */
+export function nodeIdOf({ clusterId, memberId }: Pick<NodeDefinition, 'clusterId' | 'memberId'>): string {
+  const hex = clusterId.padStart(16, '0') + memberId.toString(16).padStart(16, '0');
+  return hex.replace(/^(.{8})(.{4})(.{4})(.{4})/u, '$1-$2-$3-$4-');
+}
+
+/** A node, as `catalog/nodes` lists it. */
+export function nodeView(node: NodeRecord, datacenter: string): object {
+  return { ...nodeFields(node, datacenter), Meta: {}, ...indexesOf(node) };
+}
+
+/** An instance, as `agent/services` and `health/service` list it. */
+export function serviceView(service: ServiceRecord): object {
+  return { Service: service.name, ...serviceFields(service), ...indexesOf(service) };
+}
+
+/** An instance together with its node, as `catalog/service` lists it. */
+export function catalogServiceView(node: NodeRecord, service: ServiceRecord, datacenter: string): object {
+  const fields = Object.entries({ Kind: '', Name: service.name, ...serviceFields(service) });
+  const prefixed = Object.fromEntries(fields.map(([name, value]) => [`Service${name}`, value]));
+  return { ...nodeFields(node, datacenter), NodeMeta: {}, ...prefixed, ...indexesOf(service) };
+}
+
+/** A check. Its `Definition` stays empty, because it may hold secrets. */
+export function checkView(check: CheckRecord, service: ServiceRecord | undefined, result: CheckResult = check): object {
+  return {
+    Node: check.node,
+    CheckID: check.id,
+    Name: check.name,
+    Status: result.status,
+    Notes: check.notes,
+    Output: result.output,
+    ServiceID: check.serviceId,
+    ServiceName: service?.name ?? '',
+    ServiceTags: service?.tags ?? [],
+    Type: check.source.kind === 'serf' ? '' : check.source.kind,
+    Definition: {},
+    ...indexesOf(check),
+  };
+}
+
+/** Returns the body of a read that is a JSON object with these entries. */
+export function jsonObject<T>(entries: readonly (readonly [string, T])[], view: (value: T) => unknown): Omit<ReadResult, 'index'> {
+  return { json: Object.fromEntries(entries.map(([name, value]) => [name, view(value)])) };
+}
+
+function nodeFields(node: NodeRecord, datacenter: string): object {
+  const address = addressOf(node);
+  const tagged = { lan: address, wan: address };
+  return { ID: nodeIdOf(node), Node: node.name, Address: address, Datacenter: datacenter, TaggedAddresses: tagged };
+}
+
+function serviceFields(service: ServiceRecord): object {
+  return {
+    ID: service.id,
+    Tags: service.tags,
+    Address: service.address,
+    Port: service.port,
+    Meta: Object.fromEntries(service.meta),
+    Weights: { Passing: service.weights.passing, Warning: service.weights.warning },
+    EnableTagOverride: service.enableTagOverride,
+  };
+}
+
+function indexesOf({ createIndex, modifyIndex }: Indexes): object {
+  return { CreateIndex: createIndex, ModifyIndex: modifyIndex };
+}
