@@ -52,7 +52,10 @@ export function checkView(check: CheckRecord, service: ServiceRecord | undefined
 }
 
 /** Returns the body of a read that is a JSON object with these entries. */
-export function jsonObject<T>(entries: readonly (readonly [string, T])[], view: (value: T) => unknown): Omit<ReadResult, 'index'> {
+export function jsonObject<T>(
+  entries: readonly (readonly [string, T])[],
+  view: (value: T) => unknown,
+): Omit<ReadResult, 'index'> {
   return { json: Object.fromEntries(entries.map(([name, value]) => [name, view(value)])) };
 }
 

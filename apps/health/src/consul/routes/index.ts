@@ -7,4 +7,11 @@ import { sessionRoutes } from './session-routes.ts';
 import { txnRoutes } from './txn-routes.ts';
 
 /** All routes of Consul's API. The first one that matches serves a request. */
-export const routes: readonly Route[] = [...kvRoutes, ...txnRoutes, ...sessionRoutes, ...agentRoutes, ...catalogRoutes, ...clusterRoutes];
+export const routes: readonly Route[] = [
+  ...kvRoutes,
+  ...txnRoutes,
+  ...sessionRoutes,
+  ...agentRoutes,
+  ...catalogRoutes,
+  ...clusterRoutes,
+];
