@@ -42,3 +42,5 @@ export { startHealthCluster } from './health-cluster.ts';
 export type { HealthCluster, HealthClusterOptions, HealthMember } from './health-cluster.ts';
 export { callRedis, hasRedis, startRedis } from './redis-server.ts';
 export type { RedisOptions, RedisServer, RedisValue } from './redis-server.ts';
+export { startRedisGroup, startRedisWriter } from './redis-group.ts';
+export type { RedisGroup, RedisGroupOptions, RedisWriter } from './redis-group.ts';
