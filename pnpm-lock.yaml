@@ -297,6 +297,12 @@ importers:
       '@quorate/conformance':
         specifier: workspace:^
         version: link:../../packages/conformance
+      '@quorate/member':
+        specifier: workspace:^
+        version: link:../../packages/member
+      '@quorate/multi-paxos':
+        specifier: workspace:^
+        version: link:../../packages/multi-paxos
       '@quorate/processes':
         specifier: workspace:^
         version: link:../../tests/support/processes
@@ -306,12 +312,18 @@ importers:
       '@quorate/simulator':
         specifier: workspace:^
         version: link:../../packages/simulator
+      '@quorate/storage-file':
+        specifier: workspace:^
+        version: link:../../packages/storage-file
       '@quorate/storage-memory':
         specifier: workspace:^
         version: link:../../packages/storage-memory
       '@quorate/transport-memory':
         specifier: workspace:^
         version: link:../../packages/transport-memory
+      '@quorate/zab':
+        specifier: workspace:^
+        version: link:../../packages/zab
       '@types/dns-packet':
         specifier: 'catalog:'
         version: 5.6.5

@@ -1,5 +1,6 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { ConsensusError } from '@quorate/interface';
-import type { HttpRequest, HttpResponse } from '@quorate/server/service';
+import { sendBody } from '@quorate/server/service';
 import type { AccessLevel } from '../access/access.ts';
 import { submit, type Member } from '../agent/member.ts';
 import type { Command, Op, Reply } from '../machine/commands.ts';
@@ -8,6 +9,7 @@ import type { ConsulApi } from './consul-api.ts';
 import { HttpError, httpErrorOf } from './http-error.ts';
 import type { ReadResult, Watch } from './reads/read.ts';
 import { Fields, parseJson } from './request/fields.ts';
+import { tokenOf } from './request/token.ts';
 
 const noBody = Buffer.alloc(0);
 
@@ -15,15 +17,15 @@ const noBody = Buffer.alloc(0);
 export class Call {
   readonly running: ConsulApi['running'];
   readonly member: Member;
-  readonly response: HttpResponse;
+  readonly response: ServerResponse;
   readonly query: URLSearchParams;
   /** The decoded part of the path after the route's: a key, a name or an id. */
   rest = '';
   body: Buffer = noBody;
   readonly #api: ConsulApi;
-  readonly #request: HttpRequest;
+  readonly #request: IncomingMessage;
 
-  constructor(api: ConsulApi, request: HttpRequest, response: HttpResponse, query: string) {
+  constructor(api: ConsulApi, request: IncomingMessage, response: ServerResponse, query: string) {
     this.#api = api;
     this.#request = request;
     this.running = api.running;
@@ -42,12 +44,9 @@ export class Call {
     return new Fields(parseJson(this.body) ?? {}, 'the body');
   }
 
-  /** Throws a 403 unless the client has this level. As in Consul, `?token=` counts too, because older clients send only that. */
+  /** Throws a 403 unless the client has this level. */
   require(level: AccessLevel): void {
-    const { headers, socket } = this.#request;
-    const token =
-      this.query.get('token') || headers['x-consul-token'] || /^bearer +(\S+)/iu.exec(headers.authorization ?? '')?.[1];
-    const denial = this.running.access.httpDenial(level, socket, token?.toString());
+    const denial = this.running.access.httpDenial(level, this.#request.socket, tokenOf(this.#request));
     if (denial !== undefined) throw new HttpError(403, `Permission denied: ${denial}`);
   }
 
@@ -71,8 +70,7 @@ export class Call {
 
   /** Answers with this body, by default with 200 and none. */
   send(status = 200, body: string | Buffer = '', type = 'text/plain; charset=utf-8'): void {
-    if (this.isOver) return;
-    this.response.writeHead(status, { 'Content-Type': type, 'Content-Length': Buffer.byteLength(body) }).end(body);
+    sendBody(this.response, status, { 'Content-Type': type }, body);
   }
 
   fail({ status, message }: HttpError): void {

@@ -1,26 +1,28 @@
-import type { HttpRequest, HttpResponse, HttpTarget } from '@quorate/server/service';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { readBody, type HttpTarget } from '@quorate/server/service';
 import type { RunningMember } from '../running-member.ts';
 import { Call } from './call.ts';
 import { HttpError } from './http-error.ts';
 import { BlockingReads } from './reads/blocking-reads.ts';
-import { BodyReader } from './request/body-reader.ts';
 import { refuseUnsupported, unknownPath } from './request/unsupported.ts';
 import type { Route } from './route.ts';
 import { routes } from './routes/index.ts';
 
+/** The same limit as Consul's for a value and for a transaction. */
+const maxBodyBytes = 512 * 1024;
+
 /** Consul's HTTP API on one member, without sockets. */
 export class ConsulApi {
-  readonly running: Omit<RunningMember, 'context'>;
+  readonly running: Pick<RunningMember, 'member' | 'agent' | 'access' | 'datacenter' | 'version'>;
   readonly reads: BlockingReads;
-  readonly #bodies = new BodyReader();
 
-  constructor(running: Omit<RunningMember, 'context'>) {
+  constructor(running: ConsulApi['running']) {
     this.running = running;
     this.reads = new BlockingReads(running.member);
   }
 
   /** Answers a request. */
-  serve(request: HttpRequest, response: HttpResponse, { path, query }: HttpTarget): void {
+  serve(request: IncomingMessage, response: ServerResponse, { path, query }: HttpTarget): void {
     const call = new Call(this, request, response, query);
     call.proceed(undefined, () => {
       const route = findRoute(request.method === 'HEAD' ? 'GET' : request.method, path, response);
@@ -28,8 +30,8 @@ export class ConsulApi {
       refuseUnsupported(call.query, request.headers, this.running.datacenter);
       call.rest = decodePath(path.slice(route.path.length));
       if (route.method !== 'PUT') return route.serve(call);
-      this.#bodies.read(request, (body) => {
-        if (body instanceof HttpError) return call.fail(body);
+      readBody(request, response, maxBodyBytes, (body) => {
+        if (body === undefined) return call.send(413, `Request body too large: the limit is ${maxBodyBytes} bytes.`);
         call.body = body;
         call.proceed(undefined, () => route.serve(call));
       });
@@ -37,7 +39,7 @@ export class ConsulApi {
   }
 }
 
-function findRoute(method: string | undefined, path: string, response: HttpResponse): Route {
+function findRoute(method: string | undefined, path: string, response: ServerResponse): Route {
   const matches = (route: Route): boolean => (route.path.endsWith('/') ? path.startsWith(route.path) : path === route.path);
   const found = routes.find((route) => route.method === method && matches(route));
   if (found !== undefined) return found;

@@ -1,31 +1,20 @@
-import { createServer } from 'node:http';
-import { httpRequestFilter, openListenerPorts, type ServiceListener } from '@quorate/server/service';
+import { openServiceApi, type ServiceListener } from '@quorate/server/service';
 import { urlsWith, type RunningMember } from '../running-member.ts';
 import { ConsulApi } from './consul-api.ts';
+import { tokenOf } from './request/token.ts';
 
-/** Opens the HTTP listener with Consul's API. */
+/** Opens the HTTP listener: Consul's API, and the routes that every service has. */
 export async function openConsul(running: RunningMember): Promise<ServiceListener> {
-  const { flags, health, metrics } = running.context;
-  const listenUrls = urlsWith(flags.listenClientUrls, 'http', 'https');
+  const { context, access, version } = running;
   const api = new ConsulApi(running);
-  const filter = httpRequestFilter({ listenUrls, hosts: flags.hostWhitelist, origins: flags.cors });
-  const { urls, servers } = await openListenerPorts(listenUrls, {
-    tls: flags.clientTls,
-    createServer: () =>
-      createServer((request, response) => {
-        const target = filter(request, response);
-        const { healthy, reason } = health();
-        if (target.only !== undefined) response.writeHead(target.only === 'host' ? 421 : 204).end();
-        else if (target.path === '/metrics') response.end(metrics.render());
-        else if (target.path !== '/health') api.serve(request, response, target);
-        else response.writeHead(healthy ? 200 : 503).end(JSON.stringify({ health: String(healthy), reason }));
-      }),
+  const listener = await openServiceApi(context, {
+    listenUrls: urlsWith(context.flags.listenClientUrls, 'http', 'https'),
+    version,
+    // Twice the limit on blocking queries, so that they leave room for other requests.
+    maxConnections: 20_000,
+    serve: (request, response, target) => api.serve(request, response, target),
+    deny: (level, request) => access.httpDenial(level, request.socket, tokenOf(request)),
+    onClose: () => api.reads.stop(),
   });
-  return {
-    clientUrls: urls,
-    async close() {
-      api.reads.stop();
-      for (const server of servers) server.close().closeAllConnections();
-    },
-  };
+  return { ...listener, clientUrls: listener.urls };
 }

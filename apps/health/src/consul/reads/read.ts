@@ -30,6 +30,8 @@ export interface ReadResult {
 /** The items of a JSON array. */
 export interface JsonList {
   readonly length: number;
+  /** If true, the items are the fields of an object instead, each as `"name":value`. */
+  readonly isObject?: true;
   readonly textAt: (i: number) => string;
 }
 

@@ -75,8 +75,9 @@ interface Chunk {
 }
 
 function chunkOf(list: JsonList, start: number): Chunk {
-  let text = start === 0 ? '[' : '';
+  const [open, close] = list.isObject ? ['{', '}'] : ['[', ']'];
+  let text = start === 0 ? open : '';
   let end = start;
   for (; end < list.length && text.length < chunkLength; end++) text += `${end === 0 ? '' : ','}${list.textAt(end)}`;
-  return { text: end === list.length ? `${text}]` : text, end };
+  return { text: end === list.length ? `${text}${close}` : text, end };
 }
