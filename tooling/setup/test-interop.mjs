@@ -1,9 +1,9 @@
-// npm run test:interop: installs clients of etcd and ZooKeeper into .cache/interop and runs them against three members of each protocol.
-//   --service lock          the clients of that service: kv or lock
+// npm run test:interop: installs the services' stock clients into .cache/interop and runs them against three members of each protocol.
+//   --service lock          the clients of that service: kv, lock or health
 //   --clients etcdctl,go    those clients
 //   --protocols raft,zab    those protocols
 //   --http2-server node     the store's members speak gRPC through that server: own or node
-//   --quick                 what CI runs: etcdctl on all protocols, most libraries on one, and the oracles
+//   --quick                 what CI runs: etcdctl on all protocols, the quick libraries on one, and the oracles
 //   --install-only          installs and runs nothing; it needs no build, so that it can run beside one
 //   --update-table          writes the results into the services' guides; with --service, only into that service's
 import { readFileSync, writeFileSync } from 'node:fs';

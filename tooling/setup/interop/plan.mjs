@@ -2,13 +2,13 @@ import { parseArgs } from 'node:util';
 import { Problem } from '../problem.mjs';
 
 export const protocols = ['raft', 'multi-paxos', 'zab'];
-export const services = ['kv', 'lock'];
+export const services = ['kv', 'lock', 'health'];
 const http2Servers = ['own', 'node'];
 
 /**
  * What can be run. `service`: 'kv' unless given. `needs`: names in software.mjs. `quick`: its protocols under --quick. The tests of a
- * client are in tests/interop/test/clients/{etcd,zookeeper}/NAME.interop.ts, or under the names of its `files`. Those with `tests` need a real etcd or
- * ZooKeeper and choose their protocols themselves.
+ * client are in tests/interop/test/clients/{etcd,zookeeper,health}/NAME.interop.ts, or under the names of its `files`. Those with `tests`
+ * need a real etcd or ZooKeeper and choose their protocols themselves.
  */
 export const clients = [
   { name: 'etcdctl', title: 'etcdctl', needs: ['etcdctl'], quick: protocols, files: ['etcdctl', 'etcdctl-secured'] },
@@ -37,6 +37,17 @@ export const clients = [
   { name: 'npm-zookeeper', service: 'lock', title: 'npm `zookeeper` (the C client)', needs: ['npmZooKeeper'], quick: [] },
   { name: 'clickhouse', service: 'lock', title: 'ClickHouse', needs: ['clickhouse'], quick: [] },
   { name: 'patroni-zookeeper', service: 'lock', title: 'Patroni', needs: ['postgres', 'patroniPython', 'patroni'], quick: [] },
+  { name: 'patroni-consul', service: 'health', title: 'Patroni', needs: ['postgres', 'patroniPython', 'patroni'], quick: [] },
+  { name: 'consul-go', service: 'health', title: 'Go `consul/api`', needs: ['consulGo'], quick: [] },
+  { name: 'npm-consul', service: 'health', title: 'npm `consul`', needs: ['npmConsul'], quick: ['multi-paxos'] },
+  { name: 'py-consul', service: 'health', title: 'Python `py-consul`', needs: ['pyConsul'], quick: [] },
+  { name: 'prometheus', service: 'health', title: "Prometheus' discovery", needs: ['prometheus'], quick: [] },
+  { name: 'ioredis', service: 'health', title: 'npm `ioredis`', needs: ['redis', 'ioredis'], quick: ['raft'] },
+  { name: 'ioredis-tls', service: 'health', title: 'npm `ioredis` over TLS', needs: ['redis', 'ioredis'], quick: [] },
+  { name: 'ioredis-valkey', service: 'health', title: 'npm `ioredis` with Valkey', needs: ['valkey', 'ioredis'], quick: [] },
+  { name: 'node-redis', service: 'health', title: 'npm `redis` (node-redis)', needs: ['redis', 'nodeRedis'], quick: [] },
+  { name: 'redis-py', service: 'health', title: 'Python `redis` (redis-py)', needs: ['redis', 'redisPy'], quick: [] },
+  { name: 'go-redis', service: 'health', title: 'Go `go-redis`', needs: ['redis', 'goRedis'], quick: [] },
   { name: 'oracle', needs: ['etcdctl', 'etcd'], quick: protocols, tests: { folder: 'tests/interop', pattern: 'test/oracle/' } },
   {
     name: 'migration',

@@ -10,7 +10,10 @@ export function countResults(report, wanted) {
   const { passed, failed } = count(tests);
   const ofCells = cells.reduce((sum, cell) => sum + cell.failed, 0);
   const version = tests.find((test) => test.meta?.version !== undefined)?.meta.version;
-  return { passed, failed: Math.max(failed, ofCells, report.success ? 0 : 1), cells, version };
+  const figures = tests
+    .filter((test) => test.meta?.figure !== undefined)
+    .map((test) => `${test.ancestorTitles[0]}: ${test.meta.figure}`);
+  return { passed, failed: Math.max(failed, ofCells, report.success ? 0 : 1), cells, version, figures };
 }
 
 function count(tests) {
@@ -19,7 +22,7 @@ function count(tests) {
 }
 
 /** The title of the first column, by which the table of a service is found. */
-const firstColumns = { kv: 'Client of etcd', lock: 'Client of ZooKeeper' };
+const firstColumns = { kv: 'Client of etcd', lock: 'Client of ZooKeeper', health: 'Client of Consul or Sentinel' };
 
 /** A page with the table of one service's clients replaced, in the layout of the formatter. */
 export function withTable(page, service, results) {
@@ -42,5 +45,5 @@ export function withTable(page, service, results) {
 
 /** The page that has the table of a service. */
 export function resultPage(service) {
-  return `docs/guides/${service === 'kv' ? 'kv' : 'zookeeper'}.md`;
+  return `docs/guides/${service === 'lock' ? 'zookeeper' : service}.md`;
 }

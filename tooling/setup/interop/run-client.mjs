@@ -31,19 +31,20 @@ export async function runClient(planned, paths) {
   if (result.failed > 0) process.stdout.write(output);
   const seconds = (performance.now() - startedMs) / 1000;
   process.stdout.write(`${describeCounts(`${client.name} ${columns.join(',')}`, { ...result, skipped: 0, seconds })}\n`);
+  for (const figure of result.figures) process.stdout.write(`    ${figure}\n`);
   return { ...result, title: client.title, service: serviceOf(client) };
 }
 
 /** The test files of a client. vitest matches substrings of paths, so each filter includes the folder and the suffix. */
 export function testFiles({ name, service = 'kv', files = [name] }) {
-  const folder = service === 'lock' ? 'zookeeper' : 'etcd';
+  const folder = { kv: 'etcd', lock: 'zookeeper', health: 'health' }[service];
   return files.map((file) => `test/clients/${folder}/${file}.interop.ts`);
 }
 
 /** The environment of a client's tests, which the members that they start inherit. */
 export function testEnvironment({ client, protocols, http2Server, quick }, paths) {
-  // Members, etcd's programs and Patroni read variables as settings. Those of a real installation must not reach the tests.
-  const env = Object.fromEntries(Object.entries(process.env).filter(([key]) => !/^(QUORATE_|ETCD|PATRONI|PG)/.test(key)));
+  // Members, etcd's programs, Consul's clients and Patroni read variables as settings. Those of a real installation must not reach the tests.
+  const env = Object.fromEntries(Object.entries(process.env).filter(([key]) => !/^(QUORATE_|ETCD|CONSUL_|PATRONI|PG)/.test(key)));
   if (http2Server !== undefined && serviceOf(client) === 'kv') env.QUORATE_HTTP2_SERVER = http2Server;
   if (client.tests === undefined) return { ...env, INTEROP_PLAN: JSON.stringify({ protocols, paths, databaseUser }) };
   if (!quick) env.QUORATE_TEST_PROTOCOLS = 'all';

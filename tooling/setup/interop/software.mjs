@@ -11,7 +11,6 @@ import { cacheFolder, root } from '../repository.mjs';
 import { withLock } from './with-lock.mjs';
 
 const sources = join(root, 'tests', 'interop', 'clients');
-const kubernetesVersion = '1.34.3';
 /** PostgreSQL refuses to run as root, so root runs it and Patroni as "nobody". */
 export const databaseUser = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
 
@@ -36,7 +35,18 @@ export const software = {
   clickhouse: () => own('QUORATE_TEST_CLICKHOUSE') ?? debianClickHouse(),
   patroniPython: () => interpreter(databaseUser),
   postgres: () => own('QUORATE_TEST_POSTGRES') ?? systemPostgres(),
-  kubeApiserver: () => own('QUORATE_TEST_KUBE_APISERVER') ?? kubeApiserver(),
+  kubeApiserver: () => condaProgram('kube-apiserver', 'QUORATE_TEST_KUBE_APISERVER', '--no-deps', 'kubernetes-server=1.34.3'),
+  consulGo: () => goProgram('consul-go', '.', 'consul-go'),
+  npmConsul: () => npmPackages('npm-consul'),
+  pyConsul: () => pythonPackages('py-consul', interpreter({})),
+  // Debian builds Prometheus without the discovery through Consul.
+  prometheus: () => condaProgram('prometheus', 'QUORATE_TEST_PROMETHEUS', 'prometheus=2.34.0'),
+  redis: () => own('QUORATE_TEST_REDIS') ?? systemRedis(),
+  valkey: () => condaProgram('valkey-server', 'QUORATE_TEST_VALKEY', 'valkey-server=9.1.0'),
+  ioredis: () => npmPackages('ioredis'),
+  nodeRedis: () => npmPackages('node-redis'),
+  redisPy: () => pythonPackages('redis-py', interpreter({})),
+  goRedis: () => goProgram('go-redis', '.', 'go-redis'),
   node20: () => own('QUORATE_TEST_NODE20') ?? node('20.20.2'),
   node22: () => own('QUORATE_TEST_NODE22') ?? node('22.22.3'),
   node24: () => own('QUORATE_TEST_NODE24') ?? node('24.16.0'),
@@ -57,7 +67,7 @@ async function goProgram(name, target, source = 'go') {
     source,
     env: { CGO_ENABLED: '0' },
     steps: (to) => [['go', 'build', '-buildvcs=false', '-ldflags=-s', '-o', join(to, name), target]],
-    advice: 'install Go 1.26 or newer.',
+    advice: 'install Go 1.26.7 or newer.',
   });
   return join(directory, name);
 }
@@ -162,13 +172,24 @@ function systemPostgres() {
   );
 }
 
-async function kubeApiserver() {
-  const wanted = ['--override-channels', '--channel=conda-forge', '--no-deps', `kubernetes-server=${kubernetesVersion}`];
-  const directory = await install('kubernetes', {
-    steps: (to) => [['micromamba', 'create', '--yes', '--prefix', join(to, 'env'), ...wanted]],
-    advice: 'install micromamba, or set QUORATE_TEST_KUBE_APISERVER to a kube-apiserver of your own.',
+function systemRedis() {
+  const found = (process.env.PATH ?? '').split(delimiter).find((folder) => existsSync(join(folder, 'redis-server')));
+  if (found === undefined)
+    throw new Problem('redis-server is not on the PATH.', 'install Redis 7 or newer, or set QUORATE_TEST_REDIS to it.');
+  return resolve(found, 'redis-server');
+}
+
+/** The program that `variable` names, and otherwise conda-forge's. `wanted` are the package and further arguments of micromamba. */
+async function condaProgram(name, variable, ...wanted) {
+  const given = own(variable);
+  if (given !== undefined) return given;
+  const directory = await install(name, {
+    steps: (to) => [
+      ['micromamba', 'create', '--yes', '--prefix', join(to, 'env'), '--override-channels', '--channel=conda-forge', ...wanted],
+    ],
+    advice: `install micromamba, or set ${variable} to a ${name} of your own.`,
   });
-  return join(directory, 'env', 'bin', 'kube-apiserver');
+  return join(directory, 'env', 'bin', name);
 }
 
 /** The running Node if it has the same major version, and otherwise conda-forge's build. */

@@ -28,7 +28,7 @@ test('--service chooses the clients and the table of one service', () => {
   expect(() => planned('--service lock --clients go')).toThrow('no client of lock called "go"');
   expect(() => planned('--service queue')).toThrow('no service called "queue"');
   expect(readPlan(['--service', 'kv', '--update-table']).tables).toEqual(['kv']);
-  expect(readPlan(['--update-table']).tables).toEqual(['kv', 'lock']);
+  expect(readPlan(['--update-table']).tables).toEqual(['kv', 'lock', 'health']);
   expect(readPlan(['--service', 'kv']).tables).toEqual([]);
   expect(() => planned('--service kv --update-table --protocols zab')).toThrow('needs all results');
 });
@@ -59,6 +59,11 @@ test.each([
   ['an error outside the tests', reportOf({ raft: 'passed', zab: 'passed' }, false), 2, 1],
 ])('counts %s', (_, report, passed, failed) => {
   expect(countResults(report, ['raft', 'zab'])).toMatchObject({ passed, failed });
+});
+
+test('collects the figures that tests have noted, with their protocol', () => {
+  const assertionResults = [{ figure: 'it took 1.0 s' }, {}].map((meta) => ({ ancestorTitles: ['zab'], status: 'passed', meta }));
+  expect(countResults({ success: true, testResults: [{ assertionResults }] }, ['zab']).figures).toEqual(['zab: it took 1.0 s']);
 });
 
 test('a client that is not installed fails on each protocol', async ({ onTestFinished }) => {

@@ -6,7 +6,7 @@ import java.util.Scanner;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 
-/** What all checks of the lock service share. test/clients/java-checks.ts describes the lines that they read and write. */
+/** What all checks of the lock service share. test/clients/named-checks.ts describes the lines that they read and write. */
 abstract class Checks {
   static final int timeoutSeconds = 60;
   private static final Scanner input = new Scanner(System.in);

@@ -11,6 +11,8 @@ export const ttlSeconds = 20;
 /** One Patroni with its PostgreSQL. */
 export interface DatabaseServer {
   readonly name: string;
+  /** The port of PostgreSQL. */
+  readonly port: number;
   launch(): void;
   /** Kills Patroni and PostgreSQL without notifying the store, as the loss of their machine would. */
   crash(): Promise<void>;
@@ -45,6 +47,7 @@ export async function planServer(home: string, name: string, service: object): P
   let patroni: Running | undefined;
   return {
     name,
+    port: Number(database.split(':')[1]),
     launch: () => void (patroni = python('patroni', [file])),
     async crash() {
       if (patroni === undefined || patroni.child.killed) return;

@@ -1,13 +1,6 @@
-import { createInterface } from 'node:readline';
-import { afterAll, beforeAll, expect } from 'vitest';
+import type { Callbacks } from './named-checks.ts';
 import type { LockMembers } from './zookeeper/lock-members.ts';
 import { type Running, start } from './running.ts';
-
-/** The actions that a check can request, keyed by the first word of the request. The check receives the result as a line. */
-export type Callbacks = Readonly<Record<string, (...words: string[]) => Promise<string | number | void> | string>>;
-
-/** Runs a check by the name of its method, and rejects if the check fails. */
-export type Check = (name: string, callbacks?: Callbacks) => Promise<void>;
 
 /** The flags that make a short-lived JVM cheapest to run. */
 export const javaFlags = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmx512m'];
@@ -37,34 +30,5 @@ export function memberCallbacks(members: LockMembers): Callbacks {
         members.cluster.processes.flatMap((member, position) => (member.hasEnded() ? [members.restart(position)] : [])),
       );
     },
-  };
-}
-
-/**
- * A program of clients/lock-checks for the tests of the current suite. It reads the name of a check as a line, and answers "ok" or
- * "failed REASON". In between it may write "ask REQUEST", and then waits for a line.
- */
-export function useChecks(launch: () => Running): Check {
-  let running: Running;
-  let lines: AsyncIterator<string, undefined>;
-  beforeAll(() => {
-    running = launch();
-    lines = createInterface({ input: running.child.stdout })[Symbol.asyncIterator]();
-  });
-  afterAll(() => running.stop());
-
-  const sendLine = async (line: string | number): Promise<string> => {
-    running.child.stdin.write(`${line}\n`);
-    return (await lines.next()).value ?? 'the program ended';
-  };
-  return async (name, callbacks = {}) => {
-    let answer = await sendLine(name);
-    while (answer.startsWith('ask ')) {
-      const [, request = '', ...words] = answer.split(' ');
-      const callback = callbacks[request];
-      if (callback === undefined) throw new Error(`the check ${name} asks for "${request}", which its test does not offer`);
-      answer = await sendLine((await callback(...words)) ?? 'done');
-    }
-    expect(answer, running.stderr().slice(-3000)).toBe('ok');
   };
 }

@@ -19,9 +19,21 @@ type Software =
 
 type LockSoftware = 'kazoo' | 'kazooSuite' | 'nodeZooKeeperClient' | 'npmZooKeeper' | 'clickhouse';
 
+type HealthSoftware =
+  | 'consulGo'
+  | 'npmConsul'
+  | 'pyConsul'
+  | 'prometheus'
+  | 'redis'
+  | 'valkey'
+  | 'ioredis'
+  | 'nodeRedis'
+  | 'redisPy'
+  | 'goRedis';
+
 interface Plan {
   readonly protocols: readonly string[];
-  readonly paths: Readonly<Record<Software | LockSoftware, string>>;
+  readonly paths: Readonly<Record<Software | LockSoftware | HealthSoftware, string>>;
   /** The user to run PostgreSQL as. Empty if it can run as the user of this process. */
   readonly databaseUser: { readonly uid?: number; readonly gid?: number };
 }
@@ -64,4 +76,9 @@ export function noteVersion({ task }: Pick<TestContext, 'task'>, text: string): 
   const version = /\d+\.\d+\.\d+/.exec(text)?.[0];
   expect(version, text).toBeDefined();
   Object.assign(task.meta, { version });
+}
+
+/** Records how long something took. `npm run test:interop` prints it below the client's line. */
+export function noteDuration({ task }: Pick<TestContext, 'task'>, what: string, ms: number): void {
+  Object.assign(task.meta, { figure: `${what} took ${(ms / 1000).toFixed(1)} s` });
 }

@@ -2,21 +2,23 @@ import { rmSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { createHome, type DatabaseServer, planServer, ttlSeconds } from './database-server.ts';
-import { noteVersion, protocols } from './matrix.ts';
+import { noteDuration, noteVersion, protocols } from './matrix.ts';
 
 const waitOptions = { timeout: 90_000, interval: 1000 };
 
 /** The key or znode that names the primary. */
 export const leaderPath = '/service/shop/leader';
 
-/** Three members of the store or of the lock service. */
+/** Three members of one of the services. */
 export interface Service {
-  /** The section of Patroni's settings that names the members. */
-  settings(): object;
+  /** The section of Patroni's settings that names the members, for the server at a position. */
+  settings(position: number): object;
   leaderPlace(): Promise<number>;
   kill(position: number): Promise<void>;
   /** Reads `leaderPath` at one member. The `revision` changes whenever the leader lock is acquired again. */
   claim(position: number): Promise<{ readonly holder: string; readonly revision: unknown }>;
+  /** Rejects unless the service directs applications to these servers. Only a service with discovery has it. */
+  expectDiscovery?(primary: DatabaseServer, replicas: readonly DatabaseServer[]): Promise<void>;
 }
 
 /** Runs Patroni on each protocol. The protocols run concurrently, because Patroni mostly waits. */
@@ -37,7 +39,7 @@ function testSteps(protocol: string, service: Service): void {
 
   beforeAll(async () => {
     home = createHome();
-    servers = await Promise.all(['a', 'b', 'c'].map((name) => planServer(home, name, service.settings())));
+    servers = await Promise.all(['a', 'b', 'c'].map((name, position) => planServer(home, name, service.settings(position))));
   });
   afterEach(({ task }) => {
     if (task.result?.state !== 'fail') return;
@@ -49,9 +51,12 @@ function testSteps(protocol: string, service: Service): void {
   });
 
   const expectReplication = async (alive: readonly DatabaseServer[]): Promise<void> => {
-    await (await primaryOf(alive)).sql(`insert into orders values (${++rows})`);
+    const primary = await primaryOf(alive);
+    await primary.sql(`insert into orders values (${++rows})`);
     for (const server of alive)
       await vi.waitFor(async () => expect(await server.sql('select count(*) from orders')).toBe(`${rows}`), waitOptions);
+    const replicas = alive.filter((server) => server !== primary);
+    await vi.waitFor(() => service.expectDiscovery?.(primary, replicas), waitOptions);
   };
 
   test('choose one primary', async ({ task }) => {
@@ -62,10 +67,11 @@ function testSteps(protocol: string, service: Service): void {
     await expectReplication(servers);
   });
 
-  test('replace a primary that is killed', async () => {
+  test('replace a primary that is killed', async ({ task }) => {
     crashed = await primaryOf(servers);
-    await crashed.crash();
-    await expectReplication(servers.filter((server) => server !== crashed));
+    const others = servers.filter((server) => server !== crashed);
+    noteDuration({ task }, `the failover with ttl ${ttlSeconds}`, await timeFailover(crashed, others));
+    await expectReplication(others);
   });
 
   test('take the old primary back as a replica', async () => {
@@ -99,6 +105,17 @@ function testSteps(protocol: string, service: Service): void {
     await expectReplication(servers);
     expect(await primaryOf(servers)).toBe(primary);
   });
+}
+
+/** Kills the primary, and returns the milliseconds until another server takes writes. */
+async function timeFailover(primary: DatabaseServer, others: readonly DatabaseServer[]): Promise<number> {
+  const killedMs = performance.now();
+  await primary.crash();
+  await vi.waitFor(
+    async () => expect(await Promise.all(others.map((server) => server.sql('select pg_is_in_recovery()')))).toContain('f'),
+    { ...waitOptions, interval: 300 },
+  );
+  return performance.now() - killedMs;
 }
 
 /** Waits until exactly one server takes writes, and the others stream from it. */

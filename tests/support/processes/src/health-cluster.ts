@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { freePorts, startMember, type MemberPlan, type MemberProcess } from '@quorate/bench/processes';
+import type { IssuedFiles } from './authority.ts';
 
 /** The options of {@link startHealthCluster}. */
 export interface HealthClusterOptions {
@@ -12,6 +13,8 @@ export interface HealthClusterOptions {
   readonly protocol?: string;
   /** Further flags for every member. */
   readonly flags?: readonly string[];
+  /** Also opens an `https` and a `rediss` port, which ask for client certificates of this authority. Default: no TLS. */
+  readonly tls?: IssuedFiles;
 }
 
 /** One member of `quorate-health`. Its ports are on 127.0.0.1. */
@@ -22,6 +25,8 @@ export interface HealthMember {
   readonly httpPort: number;
   readonly dnsPort: number;
   readonly sentinelPort: number;
+  /** The listeners of the option `tls`. */
+  readonly secure: { readonly url: string; readonly sentinelPort: number } | undefined;
   readonly process: MemberProcess;
   /** Sends a signal, and waits until the process has exited. */
   end(signal: NodeJS.Signals): Promise<string>;
@@ -46,7 +51,7 @@ const timeoutMs = 60_000;
 /** Starts a cluster with the members n1, n2 and so on, and waits until all are healthy. */
 export async function startHealthCluster(options: HealthClusterOptions = {}): Promise<HealthCluster> {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-health-'));
-  const ports = await freePorts(4 * (options.size ?? 3));
+  const ports = await freePorts((options.tls ? 6 : 4) * (options.size ?? 3));
   const port = (): number => ports.shift() ?? 0;
   const plans = Array.from({ length: options.size ?? 3 }, (_, i): MemberPlan => {
     const name = `n${i + 1}`;
@@ -55,8 +60,10 @@ export async function startHealthCluster(options: HealthClusterOptions = {}): Pr
   });
   const members = plans.map((plan): HealthMember => {
     const [url, dnsPort, sentinelPort] = [`http://127.0.0.1:${plan.clientPort}`, port(), port()];
-    const own = { ...plan, otherClientUrls: [`dns://127.0.0.1:${dnsPort}`, `redis://127.0.0.1:${sentinelPort}`] };
-    const extraFlags = options.flags ?? [];
+    const secure = options.tls && { url: `https://127.0.0.1:${port()}`, sentinelPort: port() };
+    const secureUrls = secure ? [secure.url, `rediss://127.0.0.1:${secure.sentinelPort}`] : [];
+    const own = { ...plan, otherClientUrls: [`dns://127.0.0.1:${dnsPort}`, `redis://127.0.0.1:${sentinelPort}`, ...secureUrls] };
+    const extraFlags = [...(options.tls ? tlsFlags(options.tls) : []), ...(options.flags ?? [])];
     const settings = {
       program,
       members: plans,
@@ -72,6 +79,7 @@ export async function startHealthCluster(options: HealthClusterOptions = {}): Pr
       httpPort: plan.clientPort,
       dnsPort,
       sentinelPort,
+      secure,
       get process() {
         return process;
       },
@@ -88,6 +96,10 @@ export async function startHealthCluster(options: HealthClusterOptions = {}): Pr
     throw error;
   });
   return { members, directory, leader: () => findLeader(members), close };
+}
+
+function tlsFlags({ certFile, keyFile, trustedCaFile }: IssuedFiles): string[] {
+  return ['--cert-file', certFile, '--key-file', keyFile, '--trusted-ca-file', trustedCaFile];
 }
 
 /** Asks `/metrics`, which needs no token. */

@@ -1,6 +1,7 @@
 import { describe, test } from 'vitest';
 import { httpContender } from './http-contender.ts';
-import { jarOf, java, memberCallbacks, useChecks } from '../java-checks.ts';
+import { jarOf, java, memberCallbacks } from '../java-checks.ts';
+import { useChecks } from '../named-checks.ts';
 import { useLockMembers } from './lock-members.ts';
 import { noteVersion, paths, protocols } from '../matrix.ts';
 

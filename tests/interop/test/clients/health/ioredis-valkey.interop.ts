@@ -1,0 +1,5 @@
+import { paths } from '../matrix.ts';
+import { ioredis } from './ioredis-library.ts';
+import { describeSentinelClient } from './sentinel-steps.ts';
+
+describeSentinelClient(ioredis, { server: paths.valkey });
