@@ -14,7 +14,7 @@ runs:
         node-version: ${{ inputs.node }}
     - uses: actions/setup-go@v5
       with:
-        go-version-file: tests/interop/clients/go/go.mod
+        go-version-file: tests/interop/clients/consul-go/go.mod # it needs the newest Go
         cache-dependency-path: tests/interop/clients/go/go.sum
     # The tests of other runtimes take their versions of Node from conda-forge.
     - uses: mamba-org/setup-micromamba@v2
