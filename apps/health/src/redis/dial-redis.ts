@@ -31,7 +31,8 @@ export const dialRedis: Dial = ({ host, port }, onClose) => {
     try {
       return isOpen ? parser.next() : undefined;
     } catch (error) {
-      return void close(`its answer is malformed: ${(error as Error).message}`);
+      close(`its answer is malformed: ${(error as Error).message}`);
+      return undefined;
     }
   };
   socket.on('data', (chunk: Buffer) => {

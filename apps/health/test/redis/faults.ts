@@ -64,7 +64,9 @@ export const faults: readonly Fault[] = [
       const writer = await group.startWriter();
       primary.signal('SIGSTOP');
       await group.untilPrimary(preferred.port, 1);
-      await until(() => expect(linesWith(group, 'order to follow').join()).toContain(`:${primary.port}`));
+      await until(() =>
+        expect(linesWith(group, `sending REPLICAOF 127.0.0.1 ${preferred.port}`).join()).toContain(`:${primary.port}`),
+      );
       const before = writer.acknowledgedAt(primary.port);
       primary.signal('SIGCONT');
       await until(() => expect(writer.acknowledgedAt(preferred.port)).toBeGreaterThan(0));

@@ -54,9 +54,10 @@ describe('probing', () => {
     world.server(3).replies.set('INFO', { error: 'NOAUTH secret is wrong' });
     world.apply({ op: 'configureGroup', name: 'g', settings: { authPass: 'secret' } });
     world.run(3000);
+    expect(world.warnings.join()).not.toContain('secr');
     expect(world.warnings.slice(1)).toEqual([
       expect.stringContaining('refused AUTH with ERR.'),
-      expect.stringContaining('NOAUTH *** is'),
+      expect.stringContaining('did not answer INFO: NOAUTH'),
     ]);
   });
 
@@ -149,6 +150,26 @@ describe('a primary that is down', () => {
     world.set(2, { second_repl_offset: 7 });
     world.run(300);
     expect(world.group.primary).toEqual(at(2));
+  });
+
+  it('is replaced by the server that an operator has promoted meanwhile', () => {
+    const world = new ScriptedMonitor();
+    world.server(1).state = 'dead';
+    world.run(500);
+    world.set(3, { role: 'master', ...listing(2) });
+    world.set(2, { master_port: 3 });
+    world.run(700);
+    expect([world.group.primary, world.orders(2)]).toEqual([at(3), []]);
+  });
+
+  it('causes no reads in a later tenure while its demotion is unanswered', () => {
+    const world = new ScriptedMonitor();
+    world.server(1).state = 'silent';
+    world.run(2000);
+    world.heldReads = [];
+    world.beginTenure();
+    world.run(1000);
+    expect(world.heldReads).toEqual([]);
   });
 
   it('has its demotion written once into the connection that it left unanswered', () => {
@@ -284,7 +305,7 @@ describe('a requested failover', () => {
   it('is completed if an operator has swapped the roles by hand', () => {
     const world = new ScriptedMonitor();
     world.set(1, { role: 'slave', master_host: 'h', master_port: 3, master_link_status: 'up' });
-    world.set(3, { role: 'master' });
+    world.set(3, { role: 'master', ...listing(1) });
     world.run(1500);
     expect(world.group.primary).toEqual(at(3));
   });

@@ -36,12 +36,7 @@ export class ScriptedMonitor {
   constructor(settings: Partial<GroupSettings> = {}) {
     this.monitor.subscribe(({ channel, text }) => this.events.push(`${channel} ${text}`));
     this.announce('n1');
-    this.machine.duties?.({
-      number: 1,
-      now: () => this.#nowMs,
-      at: (atMs, run) => this.#at(atMs, run),
-      propose: () => undefined,
-    });
+    this.beginTenure();
     this.server(1).fields = { run_id: 'run1', role: 'master', master_replid: 'first', ...listing(2, 3) };
     this.apply({ op: 'monitorGroup', name: 'g', primary: at(1), settings: { quorum: 1, downAfterMs: 1000, ...settings } });
     this.run(300);
@@ -75,6 +70,15 @@ export class ScriptedMonitor {
   /** The `REPLICAOF` and `FAILOVER` commands that were sent to a server. */
   orders(port: number): string[] {
     return this.server(port).connections.flatMap(({ sent }) => sent.filter((line) => /^(?:REPLICAOF|FAILOVER)/u.test(line)));
+  }
+
+  beginTenure(): void {
+    this.machine.duties?.({
+      number: 1,
+      now: () => this.#nowMs,
+      at: (atMs, run) => this.#at(atMs, run),
+      propose: () => undefined,
+    });
   }
 
   announce(name: string): void {

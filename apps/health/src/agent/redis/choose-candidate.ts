@@ -12,7 +12,7 @@ export function chooseCandidate(group: Group, infoOf: FreshInfo, reason: Plan['r
     // A server with the primary's run id is the primary under another address.
     if (!info || status !== 'current' || info.isLoading || info.runId === group.runId || info.runId === primary?.runId) return [];
     if (reason === 'restarted' && (!primary || hasHistoryOf(primary, info))) return [];
-    const rank = rankOf({ host, port }, info, primary, reason);
+    const rank = rankOf(group, info, reason);
     return rank === undefined ? [] : [{ candidate: { host, port }, info, rank }];
   });
   const [best] = fit.toSorted(
@@ -26,10 +26,11 @@ export function chooseCandidate(group: Group, infoOf: FreshInfo, reason: Plan['r
 }
 
 /** Returns undefined for a server that must not be promoted. Lower ranks are preferred. */
-function rankOf(address: Address, info: ServerInfo, primary: ServerInfo | undefined, reason: Plan['reason']): number | undefined {
+function rankOf(group: Group, info: ServerInfo, reason: Plan['reason']): number | undefined {
   if (info.role === 'slave') return info.priority > 0 && info.wasLinked ? 1 : undefined;
-  // The roles were swapped without a switch, so this server has everything that the primary has.
-  if (primary?.isLinkUp && isSameAddress(address, primary.primary)) return 0;
+  // Other servers of the group follow it: an operator has failed over by hand, or the state is from a backup. It has the latest writes.
+  const servers = [group.primary, ...group.replicas];
+  if (info.online.some((follower) => servers.some((server) => isSameAddress(server, follower)))) return 0;
   // A plan that was dropped may have promoted it. Without it, a group with one replica would stay without a primary.
   return reason === 'down' && info.previousHistoryEnd > 0 ? 2 : undefined;
 }

@@ -77,15 +77,14 @@ export class Coordinator {
       const isDue = this.#dueActions().some((action) => JSON.stringify(action) === JSON.stringify(order));
       if (!isDue || this.#revision !== revision) return done(0);
       const { group } = this.#watcher;
-      this.#member.logger.info(`sending a Redis server the order to ${order.kind}`, {
-        group: group.name,
-        server: addressText(order.server),
-      });
-      send(commandsOf(order, group), (reply) => {
+      const commands = commandsOf(order, group);
+      const key = `${order.kind} ${addressText(order.server)}`;
+      const isRepeated = this.#outcomes.has(key);
+      const fields = { group: group.name, server: addressText(order.server) };
+      if (!isRepeated) this.#member.logger.info(`sending ${(commands[1] ?? commands.flat()).join(' ')}`, fields);
+      send(commands, (reply) => {
         if (reply === undefined) return done(0);
         const isRefused = errorOf([reply].flat()[0]) !== undefined;
-        const key = `${order.kind} ${addressText(order.server)}`;
-        const isRepeated = this.#outcomes.has(key);
         if (this.#revision === revision) this.#outcomes.set(key, isRefused ? 'refused' : 'accepted');
         done(isRefused || isRepeated ? retryMs : 0);
       });

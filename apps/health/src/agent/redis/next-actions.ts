@@ -72,7 +72,8 @@ function isStranded(group: Group, seen: Observations): boolean {
   const primary = answerOf(seen, group.primary);
   const followed = group.replicas.find((replica) => isSameAddress(replica, primary?.primary));
   if (!followed || primary?.runId !== group.runId || primary.isLinkUp) return false;
-  return (seen.view(followed)?.isDown ?? false) || answerOf(seen, followed)?.role === 'slave';
+  const info = answerOf(seen, followed);
+  return (seen.view(followed)?.isDown ?? false) || (info?.role === 'slave' && !info.isLinkUp);
 }
 
 function knownReplicas(group: Group, primary: ServerInfo, seen: Observations): KnownReplica[] {

@@ -81,10 +81,10 @@ export class ServerProbe implements ServerView {
     for (const link of this.#links) if (link.askedAtMs === undefined) this.#askOn(link);
   }
 
-  /** Returns a sender for the connection that has answered, if there is one. `info` is newer than the commands when it calls `done`. */
+  /** Returns a sender for the connection that has answered, if there is one and it is free. `info` is newer than the commands when it calls `done`. */
   sender(): Sender | undefined {
     const [link] = this.#links;
-    if (!link?.isAnswering) return undefined;
+    if (!link?.isAnswering || link.abandon) return undefined;
     return (commands, done) => {
       if (!this.#links.includes(link) || link.abandon) return done(undefined);
       let last: RedisReply | undefined;
@@ -94,7 +94,9 @@ export class ServerProbe implements ServerView {
           last = reply;
           const error = [reply].flat().map(errorOf)[0];
           if (error !== undefined)
-            this.report(`refused ${command[0] === 'EXEC' ? 'a change of its role' : command[0]}: ${error}`);
+            this.#report(
+              `refused ${command[0] === 'EXEC' ? 'a change of its role' : command[0]}: ${this.#withoutPassword(error)}`,
+            );
         });
       }
       link.connection.send(infoCommand, (reply) => {
@@ -103,15 +105,6 @@ export class ServerProbe implements ServerView {
         done(last);
       });
     };
-  }
-
-  /** Logs a problem, unless it was logged since the server last recovered. */
-  report(problem: string): void {
-    const { authPass } = this.#owner.settings();
-    const text = (authPass === '' ? problem : problem.replaceAll(authPass, '***')).slice(0, 300);
-    if (this.#problems.has(text) || this.#problems.size >= maxProblems) return;
-    this.#problems.add(text);
-    this.#owner.warn(this, text);
   }
 
   /** Lets problems be logged again. */
@@ -124,6 +117,19 @@ export class ServerProbe implements ServerView {
     for (const link of this.#links) this.#drop(link);
   }
 
+  /** Logs a problem, unless it was logged since the server last recovered. */
+  #report(problem: string): void {
+    if (this.#problems.has(problem) || this.#problems.size >= maxProblems) return;
+    this.#problems.add(problem);
+    this.#owner.warn(this, problem);
+  }
+
+  /** Masking only the password would give it away if it is a word of a well-known message. */
+  #withoutPassword(error: string): string {
+    const { authPass } = this.#owner.settings();
+    return authPass !== '' && error.includes(authPass) ? codeOf(error) : error.slice(0, 200);
+  }
+
   #dial(): void {
     const connection = this.#owner.dial(this.address, (reason) => this.#closed(link, reason));
     const link: Link = { connection, askedAtMs: undefined, isAnswering: false, abandon: undefined };
@@ -132,8 +138,9 @@ export class ServerProbe implements ServerView {
     if (authUser !== '' || authPass !== '') {
       connection.send(authUser === '' ? ['AUTH', authPass] : ['AUTH', authUser, authPass], (reply) => {
         // Only the code is logged, because the rest of an error may quote a part of the password.
-        const code = errorOf(reply)?.split(' ')[0];
-        if (code !== undefined) this.report(`refused AUTH with ${code}. Correct auth-user and auth-pass with SENTINEL SET`);
+        const error = errorOf(reply);
+        if (error === undefined) return;
+        this.#report(`refused AUTH with ${codeOf(error)}. Correct auth-user and auth-pass with SENTINEL SET`);
       });
     }
     this.#askOn(link);
@@ -157,7 +164,7 @@ export class ServerProbe implements ServerView {
       return this.#owner.onAnswer(this, info);
     }
     const error = errorOf(reply) ?? 'the answer is not that of Redis 7 or later, or of Valkey';
-    this.report(`did not answer INFO: ${error}`);
+    this.#report(`did not answer INFO: ${this.#withoutPassword(error)}`);
     // The server may accept the password later, and only a new connection sends it.
     if (error.startsWith('NOAUTH')) this.#drop(link);
   }
@@ -165,7 +172,7 @@ export class ServerProbe implements ServerView {
   #closed(link: Link, reason: string): void {
     this.#drop(link);
     // Each change of a role closes the connections of the other members, which is no problem.
-    if (!link.isAnswering) this.report(`cannot be reached: ${reason}`);
+    if (!link.isAnswering) this.#report(`cannot be reached: ${reason}`);
     else if (this.#mayRedial && this.#links.length === 0) {
       this.#mayRedial = false;
       this.#dial();
@@ -178,4 +185,8 @@ export class ServerProbe implements ServerView {
     link.connection.close();
     link.abandon?.();
   }
+}
+
+function codeOf(error: string): string {
+  return /^[A-Z]{1,20}(?= )/u.exec(error)?.[0] ?? 'an error';
 }
