@@ -67,7 +67,7 @@ export class ExpiryTracker<Id> {
   readonly #reported = new Set<Id>();
   readonly #timer: ExpiryTimer;
   /** The unfinished adoptions that continue at the next check. Only `checkIntervalMs` uses them. */
-  readonly #adoptions: (() => void)[] = [];
+  readonly #adoptions: ((nowMs: number) => void)[] = [];
   #isStopped = false;
 
   constructor(options: ExpiryTrackerOptions<Id>) {
@@ -95,7 +95,8 @@ export class ExpiryTracker<Id> {
    * tracked or has been reported; call `track` then.
    */
   renew(id: Id): boolean {
-    if (this.#reported.has(id) || !this.#detector.heartbeat(id, this.#options.clock.now())) return false;
+    if (this.#reported.has(id) || !this.#isTracked(id)) return false;
+    this.#detector.heartbeat(id, this.#options.clock.now());
     this.#schedule();
     return true;
   }
@@ -114,24 +115,23 @@ export class ExpiryTracker<Id> {
   adopt<Item>(items: Iterable<Item>, timeoutOf: (item: Item) => readonly [id: Id, timeoutMs: number] | undefined): void {
     const { clock, checkIntervalMs, maxAdoptionsPerTurn } = this.#options;
     const iterator = items[Symbol.iterator]();
-    const takeBatch = (): void => {
+    const takeBatch = (nowMs: number): void => {
       if (this.#isStopped) return;
-      const nowMs = clock.now();
       for (let left = maxAdoptionsPerTurn; left > 0; left--) {
         const next = iterator.next();
         if (next.done === true) return;
         const entry = timeoutOf(next.value);
-        if (entry !== undefined && this.#detector.status(entry[0], nowMs) === undefined) this.track(...entry);
+        if (entry === undefined || this.#isTracked(entry[0])) continue;
+        this.#detector.expect(entry[0], clock.now(), { timeoutMs: entry[1] });
+        // A check at a fixed interval schedules the next one itself.
+        if (checkIntervalMs === undefined) this.#schedule();
       }
-      if (checkIntervalMs === undefined) clock.at(nowMs, takeBatch);
-      else takeAtNextCheck();
+      if (checkIntervalMs === undefined) clock.at(nowMs, () => takeBatch(clock.now()));
+      else this.#adoptions.push(takeBatch);
     };
-    const takeAtNextCheck = (): void => {
-      this.#adoptions.push(takeBatch);
-      this.#schedule();
-    };
-    if (checkIntervalMs === undefined) takeBatch();
-    else takeAtNextCheck();
+    if (checkIntervalMs === undefined) return takeBatch(clock.now());
+    this.#adoptions.push(takeBatch);
+    return this.#schedule();
   }
 
   /** Returns the fraction of an id's timeout that has passed; 1 once it was reported, and undefined if it is not tracked. */
@@ -143,6 +143,11 @@ export class ExpiryTracker<Id> {
   stop(): void {
     this.#isStopped = true;
     this.#timer.stop();
+  }
+
+  #isTracked(id: Id): boolean {
+    // Whether there is a status does not depend on the time.
+    return this.#detector.status(id, 0) !== undefined;
   }
 
   #schedule(): void {
@@ -161,10 +166,10 @@ export class ExpiryTracker<Id> {
       this.#detector.expect(id, nowMs, { timeoutMs: retryMs });
       onExpired(id);
     }
-    for (const takeBatch of this.#adoptions.splice(0)) takeBatch();
+    for (const takeBatch of this.#adoptions.splice(0)) takeBatch(nowMs);
     // The ids beyond this batch have expired already, so the detector has no deadline for them.
     const dueMs = expired.length > maxExpiriesPerCheck ? nowMs : this.#detector.nextDeadlineMs;
     if (checkIntervalMs === undefined) this.#timer.setIfEarlier(Math.max(dueMs, nowMs + pauseMs));
-    else if (dueMs < Infinity) this.#schedule();
+    else if (dueMs < Infinity || this.#adoptions.length > 0) this.#schedule();
   }
 }

@@ -1,12 +1,10 @@
 import { StoredLease } from '@quorate/codec-protobuf/etcd';
-import { expiryTimer, fixedTimeout, type ExpiryTimer } from '@quorate/failure-detector';
+import { ExpiryTracker } from '@quorate/failure-detector';
 import { invariant } from '@quorate/interface';
 import type { Tenure } from '@quorate/interface';
 import { Method, withMethod } from '../method.ts';
 import type { LeaseClock, LeaseTable } from './lease-table.ts';
 
-/** An expiry that has not been applied after this long is proposed again. */
-const retryMs = 1000;
 /** How often the leader checks for expired leases while any exist. This is precise enough, because TTLs are whole seconds. */
 const checkIntervalMs = 50;
 /**
@@ -14,80 +12,40 @@ const checkIntervalMs = 50;
  * check.
  */
 const maxExpiriesPerCheck = 1024;
-const maxAdoptionsPerCheck = 8192;
-/** A check that is late by more than this means that the process stalled, so renewals may be waiting unread. */
-const stallToleranceMs = 100;
-/** At most this many consecutive stalls extend the deadlines, so that a process that is always late still expires leases. */
-const maxStallExtensions = 3;
+const maxAdoptionsPerTurn = 8192;
 
 /**
  * Runs on the leader, and proposes the expiry of leases that were not renewed in time. Each new tenure resets every lease to its
  * full TTL.
  */
 export class LeaseExpiry implements LeaseClock {
-  private readonly tenure: Tenure;
   private readonly leases: LeaseTable;
-  private readonly detector = fixedTimeout().create<bigint>();
-  private readonly inherited: Iterator<StoredLease, undefined>;
-  private readonly timer: ExpiryTimer;
+  private readonly tracker: ExpiryTracker<bigint>;
 
   constructor(tenure: Tenure, leases: LeaseTable) {
-    this.tenure = tenure;
     this.leases = leases;
-    this.inherited = leases.all();
-    this.timer = expiryTimer({
-      clock: tenure,
-      detector: this.detector,
-      toleranceMs: stallToleranceMs,
-      lookbackMs: checkIntervalMs,
-      maxStallExtensions,
-      onDue: (now) => this.check(now),
-    });
+    const onExpired = (id: bigint): void => {
+      const lease = leases.get(id);
+      invariant(lease !== undefined, 'every timed lease exists');
+      tenure.propose(withMethod(Method.leaseExpire, StoredLease.encode(lease)));
+    };
+    this.tracker = new ExpiryTracker({ clock: tenure, onExpired, checkIntervalMs, maxExpiriesPerCheck, maxAdoptionsPerTurn });
     leases.clock = this;
     if (leases.size === 0) return;
     tenure.propose(Uint8Array.of(Method.leaseExtendAll));
-    this.scheduleCheck();
+    this.tracker.adopt(leases.all(), ({ id, ttlSeconds }) => [id, ttlSeconds * 1000]);
   }
 
   stop(): void {
-    this.timer.stop();
+    this.tracker.stop();
     this.leases.clock = undefined;
   }
 
-  renewed(lease: StoredLease): void {
-    this.track(lease);
-    this.scheduleCheck();
+  renewed({ id, ttlSeconds }: StoredLease): void {
+    this.tracker.track(id, ttlSeconds * 1000);
   }
 
   ended(id: bigint): void {
-    this.detector.forget(id);
-  }
-
-  private track({ id, ttlSeconds }: StoredLease): void {
-    this.detector.expect(id, this.tenure.now(), { timeoutMs: ttlSeconds * 1000 });
-  }
-
-  private scheduleCheck(): void {
-    if (!this.timer.isSet) this.timer.set(this.tenure.now() + checkIntervalMs);
-  }
-
-  private check(now: number): void {
-    const { tenure, detector, leases } = this;
-    for (const id of detector.expired(now).slice(0, maxExpiriesPerCheck)) {
-      const lease = leases.get(id);
-      invariant(lease !== undefined, 'every timed lease exists');
-      detector.expect(id, now, { timeoutMs: retryMs });
-      tenure.propose(withMethod(Method.leaseExpire, StoredLease.encode(lease)));
-    }
-    this.adopt(now);
-    if (leases.size > 0) this.scheduleCheck();
-  }
-
-  private adopt(now: number): void {
-    for (let left = maxAdoptionsPerCheck; left > 0; left--) {
-      const lease = this.inherited.next().value;
-      if (lease === undefined) return;
-      if (this.detector.status(lease.id, now) === undefined) this.track(lease);
-    }
+    this.tracker.forget(id);
   }
 }
