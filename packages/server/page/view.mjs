@@ -1,15 +1,74 @@
 const timeoutMs = 4000;
+const pauseMs = 1000;
 
 export const protocols = { raft: 'Raft', 'multi-paxos': 'Multi-Paxos', zab: 'ZAB' };
 
 /** Fetches JSON. Resolves with undefined if the member does not respond, or if a proxy sends something else instead. */
-export async function fetchJson(url) {
+export async function fetchJson(url, headers = {}) {
   try {
-    const response = await fetch(url, { signal: AbortSignal.timeout(timeoutMs) });
-    return { ok: response.ok, body: await response.json() };
+    const response = await fetch(url, { headers, signal: AbortSignal.timeout(timeoutMs) });
+    return { ok: response.ok, status: response.status, body: await response.json() };
   } catch {
     return undefined;
   }
+}
+
+/**
+ * Calls `load` every second, and `show` with the body of each good answer. `load` resolves like `fetchJson`. It is not called while
+ * the tab is hidden, unless `whileHidden` is set. Returns a function that refreshes at once.
+ */
+export function keepRefreshing(load, show, { whileHidden = false } = {}) {
+  const main = document.querySelector('main');
+  let round = 0;
+  let timer;
+  let answeredAt;
+  const refresh = async () => {
+    clearTimeout(timer);
+    const mine = ++round;
+    if (document.hidden && !whileHidden) return;
+    const answer = await load();
+    // A newer refresh has begun since this request was sent.
+    if (mine !== round) return;
+    timer = setTimeout(refresh, pauseMs);
+    main.classList.toggle('stale', answer?.ok !== true);
+    if (answer?.ok === true) {
+      answeredAt = new Date();
+      main.hidden = false;
+      show(answer.body);
+    } else if (answer?.status === 403 && answer.body?.message) showVerdict('No access', [answer.body.message]);
+    else showSilence(answeredAt);
+  };
+  if (!whileHidden) document.addEventListener('visibilitychange', refresh);
+  void refresh();
+  return refresh;
+}
+
+/** Fills the heading and the verdict from `status.json`. `alarms` are the service's own problems, as sentences. */
+export function showCluster({ name, protocol, clusterId, health, leader, members }, { alarms = [], waiting = 'Requests' } = {}) {
+  fill('name', [name]);
+  fill('cluster', [`${protocols[protocol] ?? protocol ?? 'Protocol'} · cluster ${clusterId}`]);
+  const missing = members.filter(({ isLinked }) => !isLinked).map((member) => member.name);
+  const problems = missing.length > 0 ? [...alarms, `This member has no link to ${missing.join(', ')}.`] : alarms;
+  if (typeof leader !== 'string')
+    showVerdict('No leader', [`${waiting} wait until a majority of the voters has elected a leader.`, ...problems]);
+  else if (!health.healthy) showVerdict('Not ready', [health.reason, ...problems]);
+  else if (alarms.length > 0) showVerdict('Alarm', problems);
+  else showVerdict(missing.length > 0 ? 'Degraded' : 'Healthy', problems);
+}
+
+export function leaderTile({ leader, members }) {
+  return tile('Leader', leader ?? 'none', `${members.filter(({ isLinked }) => isLinked).length} of ${members.length} connected`);
+}
+
+export function membersView({ members }) {
+  const linkOf = ({ isSelf, isLinked, trouble }) => {
+    if (isSelf) return 'this one';
+    return isLinked ? element('span', 'good', 'up') : [element('span', 'bad', 'down'), note(trouble)];
+  };
+  const rows = members
+    .toSorted((one, other) => one.name.localeCompare(other.name))
+    .map((one) => [one.name, element('span', one.role, one.role), linkOf(one), duration(one.silentMs), count(one.lag)]);
+  return [table(['Name', 'Role', 'Link', 'Silent', 'Lag'], rows)];
 }
 
 export function showSilence(answeredAt) {
@@ -27,8 +86,32 @@ export function showVerdict(verdict, problems) {
   );
 }
 
-export function tile(label, value, note) {
-  return element('div', '', element('dt', '', label), element('dd', 'value', value), element('dd', 'note', note));
+export function tile(label, value, remark) {
+  return element('div', '', element('dt', '', label), element('dd', 'value', value), element('dd', 'note', remark));
+}
+
+/** A table whose cells are texts, elements, or lists of them. */
+export function table(titles, rows) {
+  const row = (tag, cells) => element('tr', '', ...cells.map((cell) => element(tag, '', ...[cell].flat())));
+  return element(
+    'table',
+    '',
+    element('thead', '', row('th', titles)),
+    element('tbody', '', ...rows.map((cells) => row('td', cells))),
+  );
+}
+
+export function note(text) {
+  return element('p', 'note', text.length > 80 ? `${text.slice(0, 80)}…` : text);
+}
+
+export function empty(text) {
+  return element('p', 'empty', text);
+}
+
+export function duration(ms) {
+  if (ms === null) return '–';
+  return ms < 1000 ? `${ms} ms` : `${count(Number((ms / 1000).toFixed(1)))} s`;
 }
 
 /** Creates an element. Strings become text nodes, never markup, so that a member's name cannot inject HTML. */

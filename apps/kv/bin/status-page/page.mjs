@@ -1,35 +1,24 @@
 import { liveChart } from './chart.mjs';
-import { count, element, fetchJson, fill, protocols, showSilence, showVerdict, size, tile } from './view.mjs';
-
-const pauseMs = 1000;
+import { count, element, fetchJson, fill, keepRefreshing, leaderTile, protocols, showCluster, size, tile } from './view.mjs';
 
 const alarmTexts = {
   NOSPACE: 'Alarm NOSPACE: the store is full and refuses puts. Delete keys and compact, then run “etcdctl alarm disarm”.',
   CORRUPT: 'Alarm CORRUPT: the store refuses all changes until the alarm is disarmed.',
 };
 
-const main = document.querySelector('main');
 const drawWrites = liveChart(document.querySelector('#writes'), '/ s');
 const drawLatency = liveChart(document.querySelector('#latency'), 'ms');
 let previous;
-let answeredAt;
 
-await refresh();
+// The charts need a sample every second, also while the tab is hidden.
+keepRefreshing(load, showReport, { whileHidden: true });
 
-async function refresh() {
+async function load() {
   const answer = await fetchJson('status.json');
   const report = answer?.ok === true ? answer.body : undefined;
-  setTimeout(refresh, pauseMs);
-  main.classList.toggle('stale', report === undefined);
   showRates(report);
   previous = report;
-  if (report === undefined) {
-    showSilence(answeredAt);
-    return;
-  }
-  answeredAt = new Date();
-  main.hidden = false;
-  showReport(report);
+  return answer;
 }
 
 function showRates(report) {
@@ -46,12 +35,9 @@ function showRates(report) {
 }
 
 function showReport(report) {
-  const { name, clusterId, members, log, state } = report;
-  const protocol = protocols[report.protocol] ?? report.protocol ?? 'Protocol';
-  fill('name', [name]);
-  fill('cluster', [`${protocol} · cluster ${clusterId}`]);
-  fill('protocol', [protocol]);
-  showHealth(report);
+  const { alarms, members, log, state } = report;
+  showCluster(report, { alarms: alarms.map((alarm) => alarmTexts[alarm]), waiting: 'Writes' });
+  fill('protocol', [protocols[report.protocol] ?? report.protocol ?? 'Protocol']);
   showTiles(report);
   fill('members', members.toSorted((a, b) => a.name.localeCompare(b.name)).map(memberRow));
   showFacts('state', state);
@@ -65,20 +51,9 @@ function showReport(report) {
   ]);
 }
 
-function showHealth({ health, alarms, leader, members }) {
-  const missing = members.filter(({ isLinked }) => !isLinked).map(({ name }) => name);
-  const problems = alarms.map((alarm) => alarmTexts[alarm]);
-  if (missing.length > 0) problems.push(`This member has no link to ${missing.join(', ')}.`);
-  if (leader === undefined)
-    showVerdict('No leader', ['Writes wait until a majority of the voters has elected a leader.', ...problems]);
-  else if (!health.healthy) showVerdict('Not ready', [health.reason, ...problems]);
-  else if (alarms.length > 0) showVerdict('Alarm', problems);
-  else showVerdict(missing.length > 0 ? 'Degraded' : 'Healthy', problems);
-}
-
 function showTiles({ leader, members, store, alarms }) {
   fill('tiles', [
-    tile('Leader', leader ?? 'none', `${members.filter(({ isLinked }) => isLinked).length} of ${members.length} connected`),
+    leaderTile({ leader, members }),
     tile('Keys', count(store.keys), `revision ${count(store.revision)}`),
     tile('Size', size(store.bytes), `of ${size(store.quotaBytes)}`),
     tile('Watchers', count(store.watchers), `here, ${count(store.slow)} behind`),

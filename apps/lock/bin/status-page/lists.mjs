@@ -1,43 +1,8 @@
 import { link, pager, place } from './place.mjs';
-import { count, element } from './view.mjs';
-
-/** A table whose cells are texts, elements, or lists of them. */
-export function table(titles, rows) {
-  const row = (tag, cells) => element('tr', '', ...cells.map((cell) => element(tag, '', ...[cell].flat())));
-  return element(
-    'table',
-    '',
-    element('thead', '', row('th', titles)),
-    element('tbody', '', ...rows.map((cells) => row('td', cells))),
-  );
-}
-
-export function note(text) {
-  return element('p', 'note', text.length > 80 ? `${text.slice(0, 80)}…` : text);
-}
-
-export function empty(text) {
-  return element('p', 'empty', text);
-}
-
-export function duration(ms) {
-  if (ms === null) return '–';
-  return ms < 1000 ? `${ms} ms` : `${count(Number((ms / 1000).toFixed(1)))} s`;
-}
+import { count, duration, element, empty, note, table } from './view.mjs';
 
 function bar(share, isBad, label) {
   return Object.assign(element('progress', isBad ? 'bad' : 'good'), { value: share, ariaLabel: label });
-}
-
-export function membersView({ members }) {
-  const linkOf = ({ isSelf, isLinked, trouble }) => {
-    if (isSelf) return 'this one';
-    return isLinked ? element('span', 'good', 'up') : [element('span', 'bad', 'down'), note(trouble)];
-  };
-  const rows = members
-    .toSorted((one, other) => one.name.localeCompare(other.name))
-    .map((one) => [one.name, element('span', one.role, one.role), linkOf(one), duration(one.silentMs), count(one.lag)]);
-  return [table(['Name', 'Role', 'Link', 'Silent', 'Lag'], rows)];
 }
 
 export function suspicionView({ suspicion, sessions, leader }) {

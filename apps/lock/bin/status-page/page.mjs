@@ -1,41 +1,23 @@
-import { empty, locksView, membersView, nodeLocksView, sessionsView, suspicionView } from './lists.mjs';
+import { locksView, nodeLocksView, sessionsView, suspicionView } from './lists.mjs';
 import { fragment, place } from './place.mjs';
 import { nodeView, trail } from './tree.mjs';
-import { count, fetchJson, fill, protocols, showSilence, showVerdict, size, tile } from './view.mjs';
+import { count, empty, fetchJson, fill, keepRefreshing, leaderTile, membersView, showCluster, size, tile } from './view.mjs';
 
-const pauseMs = 1000;
 const pageSizes = { sessions: 10, locks: 5, waiters: 8, children: 20 };
 
-const main = document.querySelector('main');
-let round = 0;
-let timer;
-let answeredAt;
-
-addEventListener('hashchange', refresh);
-document.addEventListener('visibilitychange', refresh);
+addEventListener('hashchange', keepRefreshing(load, show));
 document.querySelector('form').addEventListener('submit', (event) => {
   event.preventDefault();
   location.hash = fragment({ path: event.target.elements.path.value.replace(/(?<=.)\/$/u, ''), child: '' });
 });
-await refresh();
 
-async function refresh() {
-  clearTimeout(timer);
-  const mine = ++round;
-  // Skip the lists while the tab is hidden, because they cost the member some work.
-  if (document.hidden) return;
-  const [status, panels] = await Promise.all([fetchJson('status.json'), fetchPanels(place())]);
-  // The user has navigated elsewhere since this request was sent.
-  if (mine !== round) return;
-  timer = setTimeout(refresh, pauseMs);
-  main.classList.toggle('stale', status?.ok !== true);
-  if (status?.ok !== true) {
-    showSilence(answeredAt);
-    return;
-  }
-  answeredAt = new Date();
-  main.hidden = false;
-  showStatus(status.body);
+async function load() {
+  const [answer, panels] = await Promise.all([fetchJson('status.json'), fetchPanels(place())]);
+  return answer?.ok === true ? { ok: true, body: { status: answer.body, panels } } : answer;
+}
+
+function show({ status, panels }) {
+  showStatus(status);
   for (const [id, children] of Object.entries(panels)) fill(id, children);
 }
 
@@ -77,12 +59,10 @@ function shown(answer, view) {
 }
 
 function showStatus(status) {
-  const { name, protocol, clusterId, leader, members, suspicion } = status;
-  fill('name', [name]);
-  fill('cluster', [`${protocols[protocol] ?? protocol} · cluster ${clusterId}`]);
-  showHealth(status);
+  const { suspicion } = status;
+  showCluster(status);
   fill('tiles', [
-    tile('Leader', leader ?? 'none', `${members.filter(({ isLinked }) => isLinked).length} of ${members.length} connected`),
+    leaderTile(status),
     tile('Sessions', count(status.sessions), 'in the cluster'),
     tile('In jeopardy', count(suspicion === null ? undefined : suspicion[2] + suspicion[3]), 'half their time silent'),
     tile('Locks', count(status.locks), `${count(status.claims)} hold or wait`),
@@ -91,13 +71,4 @@ function showStatus(status) {
   ]);
   fill('members', membersView(status));
   fill('suspicion', suspicionView(status));
-}
-
-function showHealth({ health, leader, members }) {
-  const missing = members.filter(({ isLinked }) => !isLinked).map(({ name }) => name);
-  const problems = missing.length > 0 ? [`This member has no link to ${missing.join(', ')}.`] : [];
-  if (leader === null)
-    showVerdict('No leader', ['Requests wait until a majority of the voters has elected a leader.', ...problems]);
-  else if (!health.healthy) showVerdict('Not ready', [health.reason, ...problems]);
-  else showVerdict(missing.length > 0 ? 'Degraded' : 'Healthy', problems);
 }

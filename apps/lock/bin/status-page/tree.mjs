@@ -1,6 +1,5 @@
-import { duration, empty, note, table } from './lists.mjs';
 import { link, pager } from './place.mjs';
-import { count, element, size } from './view.mjs';
+import { count, duration, element, empty, note, size, table } from './view.mjs';
 
 const permissionLetters = { c: 4, d: 8, r: 1, w: 2, a: 16 };
 
