@@ -1,7 +1,10 @@
-// A complete service: a replicated counter behind HTTP, with a member's flags, logs and signals. POST adds one, and GET reads.
-import { createServer } from 'node:http';
+// A complete service: a replicated counter behind HTTP, with a member's flags, logs, probes, metrics, member routes and backups.
+// POST adds one, and GET reads.
 import process from 'node:process';
-import { openListenerPorts, runService } from '@quorate/server/service';
+import { httpBackupDownload, httpErrorOf, openServiceApi, runService } from '@quorate/server/service';
+
+const version = '1.0.0';
+const url = 'http://127.0.0.1:8080';
 
 function createStateMachine() {
   let total = 0;
@@ -30,24 +33,25 @@ function createStateMachine() {
   };
 }
 
-async function openListeners({ replica, flags }) {
+async function openListeners(context) {
+  const { replica, flags } = context;
   const request = Buffer.from('total');
   const serve = ({ method }, response) =>
     (method === 'POST' ? replica.execute(request) : replica.read(request)).then(
       (total) => response.end(total),
-      (error) => response.writeHead(503).end(error.message),
+      (error) => response.writeHead(httpErrorOf(error).status).end(error.message),
     );
-  const { servers } = await openListenerPorts(flags.listenClientUrls, { createServer: () => createServer(serve) });
-  return servers.map((server) => ({ close: () => new Promise((resolve) => server.close(() => resolve())) }));
+  return [await openServiceApi(context, { listenUrls: flags.listenClientUrls, version, serve })];
 }
 
 process.exit(
   await runService({
     name: 'counter',
-    version: '1.0.0',
+    version,
     description: 'a replicated counter',
-    defaults: { listenClientUrls: 'http://127.0.0.1:8080', listenPeerUrls: 'tcp://127.0.0.1:8081', clientSchemes: ['http'] },
+    defaults: { listenClientUrls: url, listenPeerUrls: 'tcp://127.0.0.1:8081', clientSchemes: ['http'] },
     createStateMachine,
     openDoors: openListeners,
+    backup: { download: httpBackupDownload({ defaultEndpoint: url }) },
   }),
 );

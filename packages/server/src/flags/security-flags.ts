@@ -41,7 +41,7 @@ export function readSecurity(
     for (const { href } of [...withTls, ...httpsForMetrics])
       refuse(`${href} has no certificate. Set --cert-file and --key-file.`);
   else if (secureForClients.length + httpsForMetrics.length === 0 && problems.length === 0)
-    refuse('no listener uses --cert-file. Use a URL with TLS for clients, such as https.');
+    refuse('no listener uses --cert-file. Use an https URL for clients, or another scheme with TLS.');
 
   const secure = (peerTls ?? peerCurve) === undefined ? secureForClients : [...secureForClients, ...listenerUrls.listenPeer];
   const open = beyondLoopback(

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { firstStartFlags, type ServiceDefaults } from '../../src/service/index.ts';
+
+const defaults: ServiceDefaults = {
+  listenClientUrls: 'http://127.0.0.1:8500',
+  listenPeerUrls: 'tcp://127.0.0.1:8300',
+  clientSchemes: ['http', 'dns', 'redis', 'rediss'],
+  readOnlySchemes: ['dns'],
+  nativeClients: false,
+};
+const resolve = (flag: string) => firstStartFlags({ defaults }, { argv: [flag], env: {} });
+
+test('beyond loopback a read-only scheme gives a warning, and others need --insecure', () => {
+  expect(resolve('--listen-client-urls=dns://127.0.0.1:8600')).toMatchObject({ problems: [], warnings: [] });
+  expect(resolve('--listen-client-urls=dns://10.0.0.1:8600,redis://10.0.0.1:26379')).toMatchObject({
+    problems: [{ code: 'E_INSECURE', text: expect.stringMatching(/^redis:/u) }],
+    warnings: [expect.stringMatching(/^dns:.* answers everyone/u)],
+  });
+});
+
+test('rediss needs a certificate', () => {
+  expect(resolve('--listen-client-urls=rediss://127.0.0.1:26379').problems).toMatchObject([{ code: 'E_TLS' }]);
+});
+
+test('a service without native clients has no flag for them', () => {
+  const { flags, problems } = resolve('--listen-native-urls=tcp://127.0.0.1:2378');
+  expect([flags.listenNativeUrls, problems]).toMatchObject([[], [{ exit: 64 }]]);
+});
