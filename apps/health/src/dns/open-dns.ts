@@ -3,29 +3,27 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { openListenerPorts, type ServiceListener } from '@quorate/server/service';
+import type { Member } from '../agent/member.ts';
 import { urlsWith, type RunningMember } from '../running-member.ts';
 import { answerQuery, maxQueryBytes } from './answer-query.ts';
-
-type Answerer = (message: Buffer, transport: 'udp' | 'tcp') => Buffer | undefined;
 
 const maxConnections = 512;
 /** A TCP client has this long to send its next query and to read the answer. */
 const idleMs = 10_000;
 const maxUnsentDatagrams = 1024;
+/** Anyone may ask, and a large service is slow to answer for. This limit keeps a flood from delaying the member's heartbeats. */
+const maxMsPerTurn = 20;
 
 /**
  * Serves DNS over UDP and TCP at each `dns` URL. It answers from this member's state, also without a leader, as Consul does by
  * default: a name that stops resolving during an election does more harm than an answer that is a moment old.
  */
 export async function openDns({ member, context, datacenter }: RunningMember): Promise<ServiceListener> {
-  const answer: Answerer = (message, transport) => {
-    const { catalog } = member.machine.state;
-    return answerQuery(message, transport, catalog.node(member.self.name) && { catalog, datacenter: datacenter.toLowerCase() });
-  };
+  const answerer = new Answerer(member, datacenter);
   const connections = new Set<Socket>();
   const accept = (socket: Socket): void => {
     connections.add(socket);
-    void serveConnection(socket, answer).finally(() => connections.delete(socket));
+    void serveConnection(socket, answerer).finally(() => connections.delete(socket));
   };
   const { urls, servers } = await openListenerPorts(urlsWith(context.flags.listenClientUrls, 'dns'), {
     createServer: () => Object.assign(createServer({ allowHalfOpen: true, noDelay: true }, accept), { maxConnections }),
@@ -40,7 +38,7 @@ export async function openDns({ member, context, datacenter }: RunningMember): P
   try {
     for (const server of servers) {
       const { address, family, port } = server.address() as AddressInfo;
-      sockets.push(serveDatagrams(createSocket(family === 'IPv6' ? 'udp6' : 'udp4'), answer).bind(port, address));
+      sockets.push(serveDatagrams(createSocket(family === 'IPv6' ? 'udp6' : 'udp4'), answerer).bind(port, address));
     }
     await Promise.all(sockets.map((socket) => once(socket, 'listening')));
   } catch (error) {
@@ -50,34 +48,60 @@ export async function openDns({ member, context, datacenter }: RunningMember): P
   return { clientUrls: urls, close };
 }
 
-function serveDatagrams(socket: UdpSocket, answer: Answerer): UdpSocket {
+/** Answers queries from the member's state, and counts the time that they take in each turn of the event loop. */
+class Answerer {
+  readonly #member: Member;
+  readonly #datacenter: string;
+  #spentMs: number | undefined;
+
+  constructor(member: Member, datacenter: string) {
+    this.#member = member;
+    this.#datacenter = datacenter;
+  }
+
+  get isBusy(): boolean {
+    return (this.#spentMs ?? 0) > maxMsPerTurn;
+  }
+
+  answer(message: Buffer, transport: 'udp' | 'tcp'): Buffer | undefined {
+    const { machine, self, host } = this.#member;
+    const { catalog } = machine.state;
+    const startMs = host.monotonicMs();
+    const response = answerQuery(message, transport, catalog.node(self.name) && { catalog, datacenter: this.#datacenter });
+    if (this.#spentMs === undefined) setImmediate(() => (this.#spentMs = undefined));
+    this.#spentMs = (this.#spentMs ?? 0) + host.monotonicMs() - startMs;
+    return response;
+  }
+}
+
+function serveDatagrams(socket: UdpSocket, answerer: Answerer): UdpSocket {
   // A datagram that cannot be sent is like a lost one: the client asks again.
   socket.on('error', () => undefined);
   return socket.on('message', (message, { address, port }) => {
-    if (port === 0 || socket.getSendQueueCount() >= maxUnsentDatagrams) return;
-    const response = answer(message, 'udp');
+    if (port === 0 || answerer.isBusy || socket.getSendQueueCount() >= maxUnsentDatagrams) return;
+    const response = answerer.answer(message, 'udp');
     if (response) socket.send(response, port, address);
   });
 }
 
 /** Answers one query at a time, and reads on only when the answer is sent, so a connection holds at most one answer. */
-async function serveConnection(socket: Socket, answer: Answerer): Promise<void> {
+async function serveConnection(socket: Socket, answerer: Answerer): Promise<void> {
   const idle = setTimeout(() => socket.destroy(), idleMs);
   let unread = Buffer.alloc(0);
   try {
     for await (const chunk of socket.iterator({ destroyOnReturn: false })) {
       unread = Buffer.concat([unread, chunk as Buffer]);
-      while (unread.length >= 2 && !socket.destroyed) {
+      while (unread.length >= 2) {
         const end = 2 + unread.readUInt16BE(0);
         if (end - 2 > maxQueryBytes) return;
         if (unread.length < end) break;
-        const response = answer(unread.subarray(2, end), 'tcp');
+        while (answerer.isBusy) await nextTurn();
+        const response = socket.destroyed ? undefined : answerer.answer(unread.subarray(2, end), 'tcp');
         if (!response) return;
         unread = unread.subarray(end);
         const length = Buffer.from([response.length >> 8, response.length & 0xff]);
         await new Promise((sent) => void socket.write(Buffer.concat([length, response]), sent));
         idle.refresh();
-        await nextTurn();
       }
     }
   } catch (error) {

@@ -30,7 +30,8 @@ const maxAliases = 3;
 /** Returns the records of a name, in random order. */
 export function lookUp(zone: Zone, name: string, type: string, aliasesLeft: number = maxAliases): Lookup {
   const labels = name.toLowerCase().split('.');
-  if (labels.pop() !== 'consul') return 'other-zone';
+  if (labels.pop() !== 'consul') return (type === 'PTR' && pointerRecords(zone, name)) || 'other-zone';
+  if (labels.length === 0 && type === 'NS') return serverRecords(zone, name);
   if (labels.length === 0) return type === 'SOA' ? [[startOfAuthority]] : [];
   const targets =
     (labels.at(-1) === zone.datacenter ? targetsOf(zone, labels.slice(0, -1)) : undefined) ?? targetsOf(zone, labels);
@@ -96,6 +97,23 @@ function srvRecords({ datacenter }: Zone, name: string, { address, srv }: Target
   const target = hex !== undefined && isDomainName(nodeName) ? nodeName : ownName;
   const data = { priority: 1, weight: srv.weight, port: srv.port, target };
   return [[{ type: 'SRV', name, ttl: 0, data }, ...addressRecords(target, address)]];
+}
+
+function serverRecords({ catalog, datacenter }: Zone, name: string): RecordGroup[] {
+  return catalog.nodes().flatMap((node): RecordGroup[] => {
+    const data = `${node.name}.node.${datacenter}.consul`;
+    const isServer = catalog.isAlive(node.name) && node.clientUrls.some((url) => url.startsWith('dns:')) && isDomainName(data);
+    return isServer ? [[{ type: 'NS', name, ttl: 0, data }, ...addressRecords(data, addressOf(node))]] : [];
+  });
+}
+
+/** Answers the reverse lookup of an IPv4 address with a node that has it, or else with a service. */
+function pointerRecords({ catalog, datacenter }: Zone, name: string): RecordGroup[] | undefined {
+  const address = /^([\d.]+)\.in-addr\.arpa$/iu.exec(name)?.[1]?.split('.').toReversed().join('.');
+  const node = catalog.nodes().find((one) => addressOf(one) === address);
+  const service = [...catalog.serviceTable.values()].find((one) => one.address === address);
+  const data = node ? `${node.name}.node.${datacenter}.consul` : `${service?.name ?? ''}.service.consul`;
+  return isDomainName(data) ? [[{ type: 'PTR', name, ttl: 0, data }]] : undefined;
 }
 
 function addressRecords(name: string, address: string): Answer[] {

@@ -14,7 +14,10 @@ const minDeregisterAfterMs = 60_000;
 const otherKinds = 'Args ScriptArgs Script DockerContainerID GRPC H2PING UDP OSService AliasNode AliasService'.split(' ');
 const checkOptions = 'TCPUseTLS SuccessBeforePassing FailuresBeforeWarning FailuresBeforeCritical Namespace Partition'.split(' ');
 const serviceOptions = 'Kind Connect Proxy ProxyDestination TaggedAddresses SocketPath Ports Namespace Partition'.split(' ');
-const checkFields = [...otherKinds, ...'TTL HTTP TCP Interval Status DeregisterCriticalServiceAfter'.split(' ')];
+const checkFields = [
+  ...otherKinds,
+  ...'CheckID Name Notes Timeout TTL HTTP TCP Interval Status DeregisterCriticalServiceAfter'.split(' '),
+];
 
 /** Reads the body of `agent/service/register`. Throws a 400 if it is invalid, or asks for something that is not supported. */
 export function readService(fields: Fields): { service: ServiceDefinition; checks: CheckDefinition[] } {

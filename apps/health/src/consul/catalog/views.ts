@@ -8,7 +8,7 @@ import type {
   NodeRecord,
   ServiceRecord,
 } from '../../machine/catalog/records.ts';
-import type { ReadResult } from '../reads/read.ts';
+import { jsonList, type JsonList } from '../reads/read.ts';
 
 /** Returns a node's id in the form of a UUID. It is made of the ids of the cluster and the member, so it survives a restart. */
 export function nodeIdOf({ clusterId, memberId }: Pick<NodeDefinition, 'clusterId' | 'memberId'>): string {
@@ -51,12 +51,9 @@ export function checkView(check: CheckRecord, service: ServiceRecord | undefined
   };
 }
 
-/** Returns the body of a read that is a JSON object with these entries. */
-export function jsonObject<T>(
-  entries: readonly (readonly [string, T])[],
-  view: (value: T) => unknown,
-): Omit<ReadResult, 'index'> {
-  return { json: Object.fromEntries(entries.map(([name, value]) => [name, view(value)])) };
+/** Returns a JSON object whose values are converted only while they are sent. */
+export function jsonObject<T>(entries: readonly (readonly [string, T])[], view: (value: T) => unknown): JsonList {
+  return { ...jsonList(entries, ([name, value]) => `${JSON.stringify(name)}:${JSON.stringify(view(value))}`), isObject: true };
 }
 
 function nodeFields(node: NodeRecord, datacenter: string): object {

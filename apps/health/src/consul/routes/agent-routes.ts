@@ -80,7 +80,7 @@ function report(call: Call, status: CheckStatus, text: string): void {
 function listServices(call: Call): void {
   call.read(undefined, ({ catalog }) => {
     const services = catalog.servicesOn(call.member.self.name).map((service) => [service.id, service] as const);
-    return { index: catalog.serviceTable.index, ...jsonObject(services, serviceView) };
+    return { index: catalog.serviceTable.index, list: jsonObject(services, serviceView) };
   });
 }
 
@@ -104,6 +104,6 @@ function listChecks(call: Call): void {
       const result = latest?.status === check.status ? latest : check;
       return [check.id, checkView(check, catalog.service(check.node, check.serviceId), result)] as const;
     });
-    return { index: catalog.checkTable.index, ...jsonObject(entries, (view) => view) };
+    return { index: catalog.checkTable.index, list: jsonObject(entries, (view) => view) };
   });
 }

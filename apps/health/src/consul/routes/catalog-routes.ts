@@ -103,7 +103,7 @@ function listNames(call: Call): void {
       (byName.get(service.name) ?? byName.set(service.name, []).get(service.name))?.push(service);
     const entries = [...byName].toSorted(([a], [b]) => (a < b ? -1 : 1));
     const tagsOf = (services: ServiceRecord[]): string[] => [...new Set(services.flatMap(({ tags }) => tags))].toSorted();
-    return { index: catalog.serviceTable.index, ...jsonObject(entries, tagsOf) };
+    return { index: catalog.serviceTable.index, list: jsonObject(entries, tagsOf) };
   });
 }
 

@@ -1,0 +1,148 @@
+import { ConsensusError, type Tenure } from '@quorate/interface';
+import { describe, expect, it } from 'vitest';
+import { startChecks } from '../../src/agent/catalog/start-checks.ts';
+import { startNode } from '../../src/agent/catalog/start-node.ts';
+import type { Member } from '../../src/agent/member.ts';
+import type { CheckDefinition, CheckResult } from '../../src/machine/catalog/records.ts';
+import { healthStateMachine } from '../../src/machine/health-state-machine.ts';
+import { check, instance, withNode } from './definitions.ts';
+
+const tcp = { kind: 'tcp', host: 'db', port: 1, intervalMs: 10_000, timeoutMs: 2000 } as const;
+const passing: CheckResult = { status: 'passing', output: '' };
+
+/** A member whose process can stall, and whose commands can be held back. */
+function scriptedMember() {
+  const machine = healthStateMachine();
+  const apply = withNode(machine);
+  const timers = new Set<{ atMs: number; run: () => void }>();
+  const world = { nowMs: 0, isCutOff: false, writes: 0, lost: [] as Uint8Array[], heardAt: 0 };
+  const probes: { done: (result: CheckResult) => void; isOpen: boolean }[] = [];
+  let draws = 0;
+  const host = {
+    monotonicMs: () => world.nowMs,
+    random: () => (++draws * 0.618) % 1,
+    at(atMs: number, run: () => void) {
+      const timer = { atMs, run };
+      timers.add(timer);
+      return { cancel: () => timers.delete(timer) };
+    },
+  };
+  const submit = (command: Uint8Array, _: number, done: (error?: Error) => void): void => {
+    world.writes += 1;
+    if (world.isCutOff) world.lost.push(command);
+    else apply(command);
+    done(world.isCutOff ? new ConsensusError('E_TIMEOUT', 'lost', 'unknown') : undefined);
+  };
+  const members = [1, 2].map((id) => ({ id, name: `n${id}`, peerUrls: [] }));
+  const status = () => ({ config: { members }, core: { detail: { peers: [{ id: 2, heardAt: world.heardAt }] } } });
+  const member = { self: { id: 1, name: 'n1' }, clientUrls: [], machine, host, replica: { submit, status } } as unknown as Member;
+  const start = () =>
+    startChecks(member, (_, done) => {
+      const probe = { done, isOpen: true };
+      probes.push(probe);
+      return () => void (probe.isOpen = false);
+    });
+  const advance = (ms: number): void => {
+    for (const untilMs = world.nowMs + ms; world.nowMs < untilMs;) {
+      world.nowMs += 50;
+      for (const timer of timers) if (timer.atMs <= world.nowMs && timers.delete(timer)) timer.run();
+    }
+  };
+  const register = (definition: CheckDefinition): void => apply({ op: 'registerCheck', node: 'n1', check: definition });
+  const statusOf = (id: string) => machine.state.catalog.check('n1', id)?.status;
+  return { member, machine, apply, world, probes, timers, start, advance, register, statusOf };
+}
+
+describe('the checks of a member', () => {
+  it('does not count its own stall towards a TTL or a timeout', () => {
+    const { world, probes, start, advance, register, statusOf } = scriptedMember();
+    start();
+    register(check('ttl'));
+    register(check('tcp', { source: tcp }));
+    advance(1000);
+    world.nowMs += 60_000;
+    advance(500);
+    expect([statusOf('ttl'), statusOf('tcp'), probes[0]?.isOpen]).toEqual(['passing', 'passing', true]);
+    advance(8500);
+    expect([statusOf('ttl'), statusOf('tcp'), probes[0]?.isOpen]).toEqual(['critical', 'critical', false]);
+  });
+
+  it('repeats a lost command, and corrects one that is applied late', () => {
+    const { world, apply, start, advance, register, statusOf } = scriptedMember();
+    const checks = start();
+    register(check('ttl'));
+    world.isCutOff = true;
+    advance(11_000);
+    world.isCutOff = false;
+    advance(600);
+    expect(statusOf('ttl')).toBe('critical');
+    checks.report('ttl', passing, () => {});
+    apply(world.lost[0] as Uint8Array);
+    advance(100);
+    expect(statusOf('ttl')).toBe('passing');
+  });
+
+  it('ignores the probes and commands of an older registration, but keeps an unchanged probe running', () => {
+    const { world, probes, apply, start, advance, register, statusOf } = scriptedMember();
+    start();
+    register(check('tcp', { source: tcp }));
+    world.isCutOff = true;
+    advance(13_500);
+    world.isCutOff = false;
+    register(check('tcp', { source: tcp }));
+    expect(probes[1]?.isOpen).toBe(true);
+    register(check('tcp', { source: { ...tcp, port: 2 } }));
+    probes[1]?.done({ status: 'warning', output: '' });
+    apply(world.lost[0] as Uint8Array);
+    expect([statusOf('tcp'), probes[1]?.isOpen]).toEqual(['passing', false]);
+  });
+
+  it('spreads probes after a start, keeps at most 256 open, and leaves nothing behind when it stops', () => {
+    const { probes, timers, start, advance, register } = scriptedMember();
+    for (let i = 0; i < 400; i++) register(check(`c${i}`, { source: { ...tcp, timeoutMs: 60_000 } }));
+    const checks = start();
+    advance(1000);
+    expect(probes.length).toBeGreaterThan(30);
+    expect(probes.length).toBeLessThan(50);
+    advance(10_000);
+    expect(probes).toHaveLength(256);
+    for (const probe of probes) probe.done(passing);
+    advance(100);
+    expect(probes).toHaveLength(400);
+    checks.stop();
+    expect([probes.filter(({ isOpen }) => isOpen).length, timers.size]).toEqual([0, 0]);
+  });
+
+  it('removes a service only after its check was critical for the whole time', () => {
+    const { machine, apply, start, advance } = scriptedMember();
+    const checks = start();
+    const ttl = check('ttl', { serviceId: 'web', status: 'critical', deregisterAfterMs: 60_000 });
+    apply({ op: 'registerService', node: 'n1', service: instance('web'), checks: [ttl], replaceChecks: false });
+    advance(59_000);
+    checks.report('ttl', passing, () => {});
+    apply({ op: 'reapService', node: 'n1', id: 'ttl', modifyIndex: 2 });
+    advance(69_000);
+    expect(machine.state.catalog.hasInstances('web')).toBe(true);
+    advance(1200);
+    expect(machine.state.catalog.hasInstances('web')).toBe(false);
+  });
+});
+
+it('a leader that has stalled hears its peers before it judges them', () => {
+  const { member, machine, apply, world, advance } = scriptedMember();
+  apply({ op: 'announceNode', node: { name: 'n2', memberId: 2, clusterId: '', clientUrls: [], peerUrls: [] } });
+  startNode(member);
+  machine.duties?.({
+    number: 1,
+    now: () => world.nowMs,
+    at: (atMs, run) => member.host.at(atMs, run),
+    propose: apply,
+  } satisfies Tenure);
+  world.nowMs += 60_000;
+  advance(500);
+  world.heardAt = world.nowMs;
+  advance(4900);
+  expect(machine.state.catalog.isAlive('n2')).toBe(true);
+  advance(500);
+  expect(machine.state.catalog.isAlive('n2')).toBe(false);
+});

@@ -1,0 +1,115 @@
+import { decode, encode, type Packet, type RecordType } from 'dns-packet';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { answerQuery } from '../../src/dns/answer-query.ts';
+import type { CheckStatus, ServiceDefinition } from '../../src/machine/catalog/records.ts';
+import { healthStateMachine } from '../../src/machine/health-state-machine.ts';
+import { check, instance, withNode } from '../catalog/definitions.ts';
+
+const machine = healthStateMachine();
+const apply = withNode(machine);
+const zone = { catalog: machine.state.catalog, datacenter: 'dc1' };
+
+function add(name: string, fields: Partial<ServiceDefinition>, status: CheckStatus = 'passing'): void {
+  const service = instance(name, { id: `${name} ${fields.address}`, ...fields });
+  apply({
+    op: 'registerService',
+    node: 'n1',
+    service,
+    checks: [check(service.id, { serviceId: service.id, status })],
+    replaceChecks: false,
+  });
+}
+
+add('web', { port: 80, tags: ['V1.2'] });
+add('web', { port: 81, address: '127.0.0.2', weights: { passing: 5, warning: 2 } }, 'warning');
+add('web', { address: '127.0.0.3' }, 'critical');
+add('down', {}, 'critical');
+add('six', { address: '::1' });
+add('host', { address: 'db.example.test' });
+add('alias', { address: 'six.service.consul' });
+add('loop', { address: 'loop.service.consul' });
+for (const address of ['x'.repeat(64), 'a..b', 'fe80::1%eth0']) add('odd', { address });
+for (let i = 0; i < 100; i++) add('many', { address: `10.0.1.${i}` });
+
+const queryOf = (name: string, type = 'A', more: Packet = {}): Buffer =>
+  encode({ id: 7, questions: [{ name, type: type as RecordType }], ...more });
+const respond = (message: Buffer, transport: 'udp' | 'tcp' = 'udp') =>
+  decode(answerQuery(message, transport, zone) as Buffer) as ReturnType<typeof decode> & { rcode: string };
+
+function ask(question: string): string {
+  const { rcode, answers = [] } = respond(queryOf(...(question.split(' ') as [string, string])));
+  const texts = answers.map((record) => {
+    if (record.type === 'SRV') return `${record.data.weight} ${record.data.port} ${record.data.target}`;
+    return 'data' in record && typeof record.data === 'string' ? record.data : record.type;
+  });
+  return [rcode, ...texts.toSorted()].join(', ');
+}
+
+describe('DNS', () => {
+  it.each([
+    ['web.service.consul A', 'NOERROR, 10.0.0.1, 127.0.0.2'],
+    ['v1.2.WEB.Service.DC1.consul A', 'NOERROR, 10.0.0.1'],
+    ['web.service.consul AAAA', 'NOERROR'],
+    ['web.service.consul SRV', 'NOERROR, 1 80 n1.node.dc1.consul, 2 81 7f000002.addr.dc1.consul'],
+    ['_web._tcp.service.dc1.consul A', 'NOERROR, 10.0.0.1, 127.0.0.2'],
+    ['_web._other.consul SRV', 'NXDOMAIN'],
+    ['down.service.consul A', 'NXDOMAIN'],
+    ['six.service.consul SRV', `NOERROR, 1 0 ${'1'.padStart(32, '0')}.addr.dc1.consul`],
+    [`${'1'.padStart(32, '0')}.addr.consul AAAA`, 'NOERROR, ::1'],
+    ['7f000002.addr.dc1.consul A', 'NOERROR, 127.0.0.2'],
+    ['N1.node.consul A', 'NOERROR, 10.0.0.1'],
+    ['n2.node.consul A', 'NXDOMAIN'],
+    ['host.service.consul A', 'NOERROR, db.example.test'],
+    ['host.service.consul SRV', 'NOERROR, 1 0 db.example.test'],
+    ['alias.service.consul AAAA', 'NOERROR, ::1, six.service.consul'],
+    ['loop.service.consul A', `NOERROR${', loop.service.consul'.repeat(4)}`],
+    ['odd.service.consul SRV', 'NOERROR'],
+    ['consul SOA', 'NOERROR, SOA'],
+    ['consul NS', 'NOERROR, n1.node.dc1.consul'],
+    ['1.0.0.10.in-addr.arpa PTR', 'NOERROR, n1.node.dc1.consul'],
+    ['2.0.0.127.in-addr.arpa PTR', 'NOERROR, web.service.consul'],
+    ['9.0.0.10.in-addr.arpa PTR', 'REFUSED'],
+    ['web.service.dc2.consul A', 'SERVFAIL'],
+    ['example.test A', 'REFUSED'],
+    ['consul AXFR', 'REFUSED'],
+  ])('answers %s with %s', (question, expected) => {
+    expect(ask(question)).toBe(expected);
+  });
+
+  it('truncates at 512 bytes or the size of EDNS, but not over TCP, and shuffles', () => {
+    const edns = { type: 'OPT', name: '.', udpPayloadSize: 4096 } as never;
+    const [plain, extended] = [queryOf('many.service.consul'), queryOf('many.service.consul', 'SRV', { additionals: [edns] })];
+    expect(answerQuery(plain, 'udp', zone)?.length).toSatisfy((bytes: number) => bytes > 470 && bytes <= 512);
+    expect(answerQuery(extended, 'udp', zone)?.length).toSatisfy((bytes: number) => bytes > 1100 && bytes <= 1232);
+    expect([respond(plain).flag_tc, respond(extended).flag_tc, respond(plain, 'tcp').flag_tc]).toEqual([true, true, false]);
+    expect(respond(extended, 'tcp').additionals).toHaveLength(101);
+    expect(respond(plain, 'tcp').answers).not.toEqual(respond(plain, 'tcp').answers);
+  });
+
+  it('never answers a response, and answers a malformed query with a bare header', () => {
+    const good = queryOf('web.service.consul');
+    expect(answerQuery(queryOf('web.service.consul', 'A', { type: 'response' }), 'udp', zone)).toBeUndefined();
+    expect(answerQuery(good.subarray(0, 11), 'udp', zone)).toBeUndefined();
+    const loop = Buffer.concat([good.subarray(0, 12), Buffer.from([0xc0, 12, 0, 1, 0, 1])]);
+    const counts = Buffer.from(good).fill(0xff, 4, 12);
+    const notText = Buffer.from(good).fill(0xff, 13, 15);
+    for (const message of [loop, counts, notText, good.subarray(0, -3), Buffer.concat([good, Buffer.alloc(5000)])])
+      expect(respond(message)).toMatchObject({ id: 7, rcode: 'FORMERR', questions: [] });
+    expect(respond(queryOf('consul', 'SOA', { flags: 5 << 11 })).rcode).toBe('NOTIMP');
+    expect(decode(answerQuery(good, 'udp', undefined) as Buffer)).toMatchObject({ rcode: 'SERVFAIL' });
+  });
+
+  it('gives a valid answer or none to any mutated query', () => {
+    const option = { type: 'OPT', name: '.', udpPayloadSize: 512, options: [{ code: 8, ip: '10.0.0.0', sourcePrefixLength: 8 }] };
+    const good = queryOf('v1.2.web.service.consul', 'SRV', { additionals: [option as never] });
+    const mutations = fc.array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { maxLength: 4 });
+    const property = fc.property(mutations, (changes) => {
+      const message = Buffer.from(good);
+      for (const [i, byte] of changes) message[i] = byte;
+      const response = answerQuery(message, 'udp', zone);
+      return response ? decode(response).id === message.readUInt16BE(0) : (message[2] ?? 0) >= 0x80;
+    });
+    expect(fc.check(property, { seed: 1, numRuns: 1000 }).counterexample).toBeNull();
+  });
+});
