@@ -1,4 +1,4 @@
-import { createSocket, type Socket as UdpSocket } from 'node:dgram';
+import { createSocket, type RemoteInfo, type Socket as UdpSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
@@ -10,7 +10,8 @@ import { answerQuery, maxQueryBytes } from './answer-query.ts';
 const maxConnections = 512;
 /** A TCP client has this long to send its next query and to read the answer. */
 const idleMs = 10_000;
-const maxUnsentDatagrams = 1024;
+/** The limit on UDP queries that wait for their turn or whose answers are unsent. Further ones are dropped. */
+const maxDatagrams = 512;
 /** Anyone may ask, and a large service is slow to answer for. This limit keeps a flood from delaying the member's heartbeats. */
 const maxMsPerTurn = 20;
 
@@ -31,6 +32,7 @@ export async function openDns({ member, context, datacenter }: RunningMember): P
   });
   const sockets: UdpSocket[] = [];
   const close = async (): Promise<void> => {
+    answerer.isStopped = true;
     const closed = [...servers, ...sockets].map((one) => new Promise<void>((resolve) => void one.close(() => resolve())));
     for (const socket of connections) socket.destroy();
     await Promise.all(closed);
@@ -50,6 +52,7 @@ export async function openDns({ member, context, datacenter }: RunningMember): P
 
 /** Answers queries from the member's state, and counts the time that they take in each turn of the event loop. */
 class Answerer {
+  isStopped = false;
   readonly #member: Member;
   readonly #datacenter: string;
   #spentMs: number | undefined;
@@ -59,11 +62,10 @@ class Answerer {
     this.#datacenter = datacenter;
   }
 
-  get isBusy(): boolean {
-    return (this.#spentMs ?? 0) > maxMsPerTurn;
-  }
-
-  answer(message: Buffer, transport: 'udp' | 'tcp'): Buffer | undefined {
+  /** Resolves with undefined if the message must get no response, or if `isWanted` has become false while it waited. */
+  async answer(message: Buffer, transport: 'udp' | 'tcp', isWanted: () => boolean): Promise<Buffer | undefined> {
+    while ((this.#spentMs ?? 0) > maxMsPerTurn) await nextTurn();
+    if (!isWanted()) return undefined;
     const { machine, self, host } = this.#member;
     const { catalog } = machine.state;
     const startMs = host.monotonicMs();
@@ -77,10 +79,17 @@ class Answerer {
 function serveDatagrams(socket: UdpSocket, answerer: Answerer): UdpSocket {
   // A datagram that cannot be sent is like a lost one: the client asks again.
   socket.on('error', () => undefined);
-  return socket.on('message', (message, { address, port }) => {
-    if (port === 0 || answerer.isBusy || socket.getSendQueueCount() >= maxUnsentDatagrams) return;
-    const response = answerer.answer(message, 'udp');
-    if (response) socket.send(response, port, address);
+  let waiting = 0;
+
+  const isOpen = (): boolean => !answerer.isStopped;
+  const reply = async (message: Buffer, { address, port }: RemoteInfo): Promise<void> => {
+    waiting += 1;
+    const response = await answerer.answer(message, 'udp', isOpen);
+    waiting -= 1;
+    if (response && isOpen()) socket.send(response, port, address);
+  };
+  return socket.on('message', (message, sender) => {
+    if (sender.port !== 0 && waiting + socket.getSendQueueCount() < maxDatagrams) void reply(message, sender);
   });
 }
 
@@ -95,8 +104,7 @@ async function serveConnection(socket: Socket, answerer: Answerer): Promise<void
         const end = 2 + unread.readUInt16BE(0);
         if (end - 2 > maxQueryBytes) return;
         if (unread.length < end) break;
-        while (answerer.isBusy) await nextTurn();
-        const response = socket.destroyed ? undefined : answerer.answer(unread.subarray(2, end), 'tcp');
+        const response = await answerer.answer(unread.subarray(2, end), 'tcp', () => !socket.destroyed);
         if (!response) return;
         unread = unread.subarray(end);
         const length = Buffer.from([response.length >> 8, response.length & 0xff]);

@@ -1,5 +1,6 @@
+import { createSocket } from 'node:dgram';
 import { Resolver } from 'node:dns/promises';
-import { once } from 'node:events';
+import { on, once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import { connect, type AddressInfo, type Socket } from 'node:net';
@@ -30,7 +31,7 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.close());
 
-it.concurrent('resolves a service while its HTTPS check passes', async () => {
+it.concurrent('resolves a service while its HTTPS check passes', async ({ expect: { poll } }) => {
   const { certFile, keyFile } = createAuthority(cluster.directory, 'ca')('web');
   let status = 200;
   const tls = { cert: readFileSync(certFile), key: readFileSync(keyFile) };
@@ -39,17 +40,26 @@ it.concurrent('resolves a service while its HTTPS check passes', async () => {
   const check = { HTTP: `https://127.0.0.1:${(server.address() as AddressInfo).port}/`, Interval: '1s' };
   await register({ Name: 'web', Port: 80, Check: { ...check, TLSSkipVerify: true } });
   await register({ Name: 'untrusted', Check: { ...check, Status: 'passing' } });
-  await expect.poll(() => resolver.resolve4('web.service.consul'), patiently).toEqual(['127.0.0.1']);
+  await poll(() => resolver.resolve4('web.service.consul'), patiently).toEqual(['127.0.0.1']);
   expect(await resolver.resolveSrv('_web._tcp.service.consul')).toMatchObject([{ name: 'n1.node.dc1.consul', port: 80 }]);
   const checks = async (): Promise<string> => (await fetch(`${member.url}/v1/health/checks/untrusted`)).text();
-  await expect.poll(checks, patiently).toMatch(/"critical".*UNABLE_TO_VERIFY/u);
+  await poll(checks, patiently).toMatch(/"critical".*UNABLE_TO_VERIFY/u);
   status = 503;
-  await expect.poll(() => resolver.resolve4('web.service.consul').catch(String), patiently).toContain('ENOTFOUND');
+  await poll(() => resolver.resolve4('web.service.consul').catch(String), patiently).toContain('ENOTFOUND');
   server.close();
 });
 
 it.concurrent('lets a resolver fetch a truncated answer over TCP', async () => {
   expect(await resolver.resolve4('many.service.consul')).toHaveLength(100);
+});
+
+it.concurrent('drops no query of a burst that takes several turns', async () => {
+  const socket = createSocket('udp4');
+  for (let id = 0; id < 150; id++) socket.send(queryOf(id, 'many.service.consul').subarray(2), member.dnsPort, '127.0.0.1');
+  const ids = new Set<number>();
+  for await (const [response] of on(socket, 'message')) if (ids.add((response as Buffer).readUInt16BE(0)).size === 150) break;
+  socket.close();
+  expect(Math.max(...ids)).toBe(149);
 });
 
 it.concurrent('answers the queries of a connection in order, also after the client has ended its side', async () => {
