@@ -263,6 +263,18 @@ describe('a restarted primary', () => {
     expect(world.group.epoch).toBe(epoch);
   });
 
+  it('gives way to the deposed primary if it has come back as its replica', () => {
+    const world = new ScriptedMonitor();
+    world.server(1).state = 'dead';
+    world.run(1200);
+    world.server(1).state = 'up';
+    world.server(3).state = 'dead';
+    world.set(1, { ...restarted, run_id: 'other' });
+    world.set(2, { ...restarted, role: 'slave' });
+    world.run(2000);
+    expect(world.group).toMatchObject({ epoch: 2, primary: at(1) });
+  });
+
   it('is not accepted while a replica that may hold more is silent', () => {
     const world = new ScriptedMonitor({ quorum: 2 });
     world.server(2).state = 'silent';

@@ -10,9 +10,12 @@ export function chooseCandidate(group: Group, infoOf: FreshInfo, reason: Plan['r
   const fit = group.replicas.flatMap(({ host, port, status }) => {
     const info = infoOf({ host, port });
     // A server with the primary's run id is the primary under another address.
-    if (!info || status !== 'current' || info.isLoading || info.runId === group.runId || info.runId === primary?.runId) return [];
+    if (!info || info.isLoading || info.runId === group.runId || info.runId === primary?.runId) return [];
     if (reason === 'restarted' && (!primary || hasHistoryOf(primary, info))) return [];
-    const rank = rankOf(group, info, reason);
+    // A primary that follows another primary is only a copy of it, whatever the group knows of that server.
+    const isFollowed = info.role === 'master' && primary?.isLinkUp && isSameAddress({ host, port }, primary.primary);
+    if (!isFollowed && status !== 'current') return [];
+    const rank = isFollowed ? 0 : rankOf(group, info, reason);
     return rank === undefined ? [] : [{ candidate: { host, port }, info, rank }];
   });
   const [best] = fit.toSorted(

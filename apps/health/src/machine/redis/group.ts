@@ -16,7 +16,7 @@ export interface GroupSettings {
 }
 
 /**
- * A replica. Only a `current` one can be promoted. It is `stale` if the primary has not listed it as online for a long time, and
+ * A replica. Only a `current` one is promoted. It is `stale` if the primary has not listed it as online for a long time, and
  * `deposed` if it was the primary and has not yet confirmed its demotion.
  */
 export interface KnownReplica extends Address {
