@@ -1,15 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { invariant } from '@quorate/interface';
-import type { ServiceContext, ServiceDefinition, ServiceListener } from '@quorate/server/service';
+import type { ServiceContext, ServiceDefinition } from '@quorate/server/service';
 import { startAgent, type Agent } from './agent/start-agent.ts';
 import { probe } from './checks/probe.ts';
 import { openConsul } from './consul/open-consul.ts';
 import { openDns } from './dns/open-dns.ts';
+import { healthBackup } from './health-backup.ts';
 import { healthStateMachine, type HealthStateMachine } from './machine/health-state-machine.ts';
 import { dialRedis } from './redis/dial-redis.ts';
 import type { RunningMember } from './running-member.ts';
 import { openSentinel, type SentinelListener } from './sentinel/open-sentinel.ts';
 import { healthFlags, readSettings, type Settings } from './settings.ts';
+import { healthSamples } from './status/health-samples.ts';
 
 /**
  * Defines the health-check service. By default it serves Consul's API on `http://127.0.0.1:8500`, DNS on port 8600, and Sentinel's
@@ -37,9 +39,13 @@ export function healthService(): ServiceDefinition {
       listenClientUrls: 'http://127.0.0.1:8500,dns://127.0.0.1:8600,redis://127.0.0.1:26379',
       listenPeerUrls: 'tcp://127.0.0.1:8300',
       clientSchemes: ['http', 'https', 'dns', 'redis', 'rediss'],
+      readOnlySchemes: ['dns'],
+      // A native client could submit commands that no listener has validated or authorised.
+      nativeClients: false,
     },
     extraFlags: healthFlags,
     checkFlags: (flags, problems) => void (settings = readSettings(flags, problems)),
+    backup: healthBackup,
     notifyFollowersFirst: true,
     createStateMachine: () => (machine = healthStateMachine()),
     notReadyReason: () => agent?.node.notReadyReason() ?? sentinel?.notReadyReason(),
@@ -48,7 +54,8 @@ export function healthService(): ServiceDefinition {
       const running = runningMember(context, machine, { ...settings, version });
       agent = running.agent;
       sentinel = await openSentinel(running);
-      return [...(await openListeners(running)), sentinel];
+      context.metrics.collect(() => healthSamples(running.member.machine.state));
+      return [{ close: async () => running.agent.stop() }, await openConsul(running), await openDns(running), sentinel];
     },
   };
 }
@@ -61,11 +68,4 @@ function runningMember(
   const { self, replica, host, logger, flags } = context;
   const member = { self, clientUrls: flags.advertiseClientUrls, machine, replica, host, logger };
   return { ...settings, context, member, agent: startAgent(member, probe, dialRedis) };
-}
-
-async function openListeners(running: RunningMember): Promise<readonly ServiceListener[]> {
-  const listeners: ServiceListener[] = [{ close: async () => running.agent.stop() }];
-  listeners.push(await openConsul(running));
-  listeners.push(await openDns(running));
-  return listeners;
 }

@@ -89,10 +89,11 @@ describe('generated sections', () => {
         '   quorate-kv backup FILE  saves\n  --name TEXT  n1  the name\n  --cors a|b  *  * for all\n  --help  this table',
       'quorate-kv backup': '  --user NAME      see --name',
       'quorate-lock': '  --name TEXT  n1  the name\n  --cors a|b    * for all',
+      'quorate-health': '  --name TEXT  n1  the name',
     };
     const lines = flagReference((command) => helps[command] ?? '').split('\n');
     expect(lines.filter((line) => /^(?:#|\|`)/u.test(line))).toEqual([
-      '## Both services',
+      '## All services',
       '|`--name TEXT`|`n1`|the name|',
       '## quorate-kv',
       '|`--cors a\\|b`|`*`|\\* for all|',
@@ -100,6 +101,7 @@ describe('generated sections', () => {
       '|`--user NAME`||see `--name`|',
       '## quorate-lock',
       '|`--cors a\\|b`||\\* for all|',
+      '## quorate-health',
       '## quorate-sim',
       '## quorate-bench',
     ]);
@@ -204,7 +206,7 @@ describe('commands in documents', () => {
     file('apps/kv/bin/quorate-kv.mjs', ''),
     file(
       'docs/reference/flags.md',
-      '## Both services\n|`--data-dir DIR`|\n## quorate-kv\n|`--cors X`|\n## quorate-sim\n### quorate-sim replay\n|`--seed N`|\n',
+      '## All services\n|`--data-dir DIR`|\n## quorate-kv\n|`--cors X`|\n## quorate-sim\n### quorate-sim replay\n|`--seed N`|\n',
     ),
   ];
   const told = (command: string): string =>

@@ -1,7 +1,11 @@
-import { openServiceApi, type ServiceListener } from '@quorate/server/service';
+import { openServiceApi, statusPageFiles, type ServiceListener } from '@quorate/server/service';
 import { urlsWith, type RunningMember } from '../running-member.ts';
+import { summaryOf } from '../status/summary.ts';
 import { ConsulApi } from './consul-api.ts';
 import { tokenOf } from './request/token.ts';
+
+// `bin/` is shipped unchanged, even in the package `quorate`, which has no `src/`.
+const pageFolder = new URL('../../bin/status-page/', import.meta.url);
 
 /** Opens the HTTP listener: Consul's API, and the routes that every service has. */
 export async function openConsul(running: RunningMember): Promise<ServiceListener> {
@@ -14,6 +18,8 @@ export async function openConsul(running: RunningMember): Promise<ServiceListene
     maxConnections: 20_000,
     serve: (request, response, target) => api.serve(request, response, target),
     deny: (level, request) => access.httpDenial(level, request.socket, tokenOf(request)),
+    status: () => summaryOf(running),
+    page: statusPageFiles(pageFolder, ['health.css', 'page.mjs', 'lists.mjs']),
     onClose: () => api.reads.stop(),
   });
   return { ...listener, clientUrls: listener.urls };

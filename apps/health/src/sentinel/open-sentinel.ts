@@ -51,7 +51,7 @@ export async function openSentinel(
       .serve((_, words) => (isOpen ? run(connection, words) : void connection.end({ error: loading })))
       .catch((error: unknown) => logger.error(`E_INTERNAL: a command at Sentinel's port has failed: ${String(error)}`));
   };
-  const { servers } = await openListenerPorts(urls, {
+  const { servers, urls: clientUrls } = await openListenerPorts(urls, {
     // A client may close its side after its last request, and still gets all replies.
     createServer: () => createServer({ allowHalfOpen: true }, accept),
     tls: flags.clientTls,
@@ -65,6 +65,7 @@ export async function openSentinel(
   const stopCatchingUp = catchUp(member, running.sentinelConfig, () => (isOpen = true));
   const unsubscribe = running.agent.redis.subscribe((event) => connections.forEach((connection) => deliver(connection, event)));
   return {
+    clientUrls,
     notReadyReason: () => (isOpen ? undefined : 'SENTINEL PORT CATCHING UP'),
     async close(deadlineMs) {
       catchUpTimer.cancel();

@@ -323,8 +323,8 @@ class MemberProcess {
   #announce({ self, clusterId }: StateMachineContext): void {
     const { listenApiUrls, listenPeerUrls, listenNativeUrls, protocol, dataDir, storage, logFormat } = this.#flags;
     const { name: service, defaults } = this.#definition;
-    const served = this.#listeners.find((listener) => listener.clientUrls !== undefined)?.clientUrls;
-    const listenClientUrls = served ?? (defaults.clientDoor === false ? [] : this.#flags.listenClientUrls);
+    const served = this.#listeners.map((listener) => listener.clientUrls).filter((urls) => urls !== undefined);
+    const listenClientUrls = served.length > 0 || defaults.clientDoor === false ? served.flat() : this.#flags.listenClientUrls;
     const id = self.id.toString(16);
     if (logFormat === 'json') {
       const line = {

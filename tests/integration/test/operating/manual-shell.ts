@@ -10,7 +10,9 @@ import { onTestFinished } from 'vitest';
 export const root: string = fileURLToPath(new URL('../../../../', import.meta.url));
 
 /** The ports in the manual. Each is replaced by a free one. */
-const documentedPorts = [2378, 2379, 2380, 22_379, 22_380, 32_379, 32_380, 2181, 2281, 2888];
+const documentedPorts = [2378, 2379, 2380, 22_379, 22_380, 32_379, 32_380, 2181, 2281, 2888].concat([
+  8300, 8301, 8302, 8500, 8501, 8502, 8600, 26_379, 26_380, 26_381,
+]);
 
 /** Makes the programs' default ports explicit, so that they are replaced too, and runs the built programs without npx. */
 const prelude = `set -e
@@ -20,6 +22,8 @@ npx() (
     quorate-kv) export QUORATE_LISTEN_CLIENT_URLS=http://127.0.0.1:2379 QUORATE_LISTEN_PEER_URLS=tcp://127.0.0.1:2380 ;;
     quorate-lock) export QUORATE_LISTEN_CLIENT_URLS=zk://127.0.0.1:2181 QUORATE_LISTEN_PEER_URLS=tcp://127.0.0.1:2888 \\
       QUORATE_LISTEN_API_URLS=http://127.0.0.1:2281 ;;
+    quorate-health) export QUORATE_LISTEN_PEER_URLS=tcp://127.0.0.1:8300 \\
+      QUORATE_LISTEN_CLIENT_URLS=http://127.0.0.1:8500,dns://127.0.0.1:8600,redis://127.0.0.1:26379 ;;
   esac
   exec node "apps/\${1#quorate-}/bin/$1.mjs" "\${@:2}"
 )

@@ -34,6 +34,14 @@ const walkthroughs: Readonly<Record<string, Walkthrough>> = {
     expect(await run(next())).toMatch(/refuse|reject/u);
   },
 
+  async 'docs/guides/health.md'({ start, run, stopAll }, next) {
+    await start(next(), ready);
+    expect(await run(next())).toMatch(/"CheckID":"service:web"[^}]*"Status":"passing".*\]true/su);
+    await stopAll();
+    await start(next(), /(?:is ready.*){3}/su);
+    expect(await run('curl -s -X PUT http://127.0.0.1:8502/v1/kv/elected -d yes')).toContain('true');
+  },
+
   async 'docs/operating/running.md'({ start, run }, next) {
     await start(next(), /(?:is ready.*){3}/su);
     await run('etcdctl put elected yes');

@@ -12,16 +12,16 @@ export interface EtcdFlag {
 
 type Row = readonly [flag: string, defaultValue: string, meaning: string];
 
-const services = ['quorate-kv', 'quorate-lock'];
+const services = ['quorate-kv', 'quorate-lock', 'quorate-health'];
 const tools = ['quorate-sim', 'quorate-bench'];
 
-/** The heading of the flags that both services define identically. */
-export const sharedFlagsHeading = 'Both services';
+/** The heading of the flags that all services define identically. */
+export const sharedFlagsHeading = 'All services';
 
 /** A section for each command. The source is `--help`, which each program prints from its flag table. */
 export function flagReference(helpOf: HelpOf): string {
-  const [kv = [], lock = []] = services.map((service) => rowsOf(helpOf(service)));
-  const shared = kv.filter((row) => lock.some((other) => other.join() === row.join()));
+  const [first = [], ...others] = services.map((service) => rowsOf(helpOf(service)));
+  const shared = first.filter((row) => others.every((rows) => rows.some((other) => other.join() === row.join())));
   const sections = [section(`## ${sharedFlagsHeading}`, shared)];
   for (const program of [...services, ...tools]) {
     const help = helpOf(program);

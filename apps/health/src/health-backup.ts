@@ -1,0 +1,30 @@
+import { CommandError, httpBackupDownload, type BackupDefinition } from '@quorate/server/service';
+import { readTokens, tokenFileFlag } from './access/token-file.ts';
+import type { HealthStateMachine } from './machine/health-state-machine.ts';
+import { totalsOf } from './status/summary.ts';
+
+/** The service's part of the commands `backup`, `verify`, `inspect` and `restore`. */
+export const healthBackup: BackupDefinition<HealthStateMachine> = {
+  describe({ state }) {
+    const { keys, sessions, instances, redis } = totalsOf(state);
+    return { keys, sessions, instances, checks: state.catalog.checkTable.size, redisGroups: redis.groups };
+  },
+  summaryFacts: ['keys', 'instances', 'redisGroups'],
+  restore: ({ machine }) => ({
+    messages: (where) => [
+      `Restored ${machine.state.budget.records} records into ${where}.`,
+      'All old sessions have ended. Start the members only after all of them are restored and the old cluster is stopped.',
+    ],
+  }),
+  download: httpBackupDownload({
+    defaultEndpoint: 'http://127.0.0.1:8500',
+    flags: [{ ...tokenFileFlag, help: "a file whose first token is one of the members' tokens" }],
+    headers(flags) {
+      const file = readTokens(String(flags.get(tokenFileFlag.name)));
+      if ('bad' in file) throw new CommandError('E_TOKEN_FILE', file.bad, 78);
+      return file.tokens[0] === undefined ? {} : { authorization: `Bearer ${file.tokens[0]}` };
+    },
+    deniedAdvice:
+      "Give --token-file if the member has one. Otherwise give --cert and --key, or run this on the member's machine.",
+  }),
+};

@@ -1,0 +1,25 @@
+import type { MetricSample } from '@quorate/server/service';
+import type { HealthState } from '../machine/health-state.ts';
+import { totalsOf } from './summary.ts';
+
+/** Returns the service's metrics. They name no service or group, because `/metrics` is open to everyone. */
+export function healthSamples(state: HealthState): MetricSample[] {
+  const { keys, sessions, instances, checks, redis, records, bytes } = totalsOf(state);
+  const switches = [...state.redis.values()].reduce((sum, { epoch }) => sum + epoch, 0);
+  return [
+    gauge('keys', 'Keys in the store.', keys),
+    gauge('sessions', 'Sessions that are open.', sessions),
+    gauge('service_instances', 'Registered instances of services.', instances),
+    ...Object.entries(checks).map(([status, value]) => gauge('checks', 'Checks by status.', value, { status })),
+    gauge('redis_groups', 'Monitored Redis groups.', redis.groups),
+    gauge('redis_groups_down', 'Redis groups whose primary a quorum of members calls down.', redis.down),
+    gauge('redis_failovers_in_progress', 'Redis groups with a failover in progress.', redis.failingOver),
+    gauge('redis_switches', 'Completed failovers of the monitored Redis groups.', switches),
+    gauge('state_records', 'Records in the state, as counted against its limit.', records),
+    gauge('state_bytes', 'The size of the state, as counted against its limit.', bytes),
+  ];
+}
+
+function gauge(name: string, help: string, value: number, labels: Readonly<Record<string, string>> = {}): MetricSample {
+  return { kind: 'gauge', name: `quorate_health_${name}`, help, value, labels };
+}
