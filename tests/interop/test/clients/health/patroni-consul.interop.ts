@@ -1,5 +1,6 @@
 import { Resolver } from 'node:dns/promises';
 import { beforeAll, expect } from 'vitest';
+import type { DatabaseServer } from '../database-server.ts';
 import { describePatroni, leaderPath } from '../patroni-steps.ts';
 import { killMember, leaderPosition, memberAt, useHealthMembers } from './health-members.ts';
 
@@ -26,13 +27,15 @@ describePatroni((protocol) => {
       const [entry] = (await response.json()) as { Value: string }[];
       return { holder: atob(entry?.Value ?? ''), revision: entry };
     },
-    async expectDiscovery(primary, replicas) {
-      const resolver = new Resolver({ timeout: 2000, tries: 1 });
-      resolver.setServers([`127.0.0.1:${memberAt(cluster(), spare + 1).dnsPort}`]);
-      const portsOf = async (tag: string) => (await resolver.resolveSrv(`${tag}.shop.service.consul`)).map(({ port }) => port);
-      expect(await resolver.resolve4('primary.shop.service.consul')).toEqual(['127.0.0.1']);
-      expect(await portsOf('primary')).toEqual([primary.port]);
-      expect(new Set(await portsOf('replica'))).toEqual(new Set(replicas.map(({ port }) => port)));
-    },
+    expectDiscovery: (primary, replicas) => expectRecords(memberAt(cluster(), spare + 1).dnsPort, primary, replicas),
   };
 });
+
+async function expectRecords(dnsPort: number, primary: DatabaseServer, replicas: readonly DatabaseServer[]): Promise<void> {
+  const resolver = new Resolver({ timeout: 2000, tries: 1 });
+  resolver.setServers([`127.0.0.1:${dnsPort}`]);
+  const portsOf = async (tag: string) => (await resolver.resolveSrv(`${tag}.shop.service.consul`)).map(({ port }) => port);
+  expect(await resolver.resolve4('primary.shop.service.consul')).toEqual(['127.0.0.1']);
+  expect(await portsOf('primary')).toEqual([primary.port]);
+  expect(new Set(await portsOf('replica'))).toEqual(new Set(replicas.map(({ port }) => port)));
+}
