@@ -7,6 +7,10 @@ import { killMember, leaderPosition, memberAt, useHealthMembers } from './health
 
 type Methods<Name extends string> = Record<Name, (options?: unknown) => Promise<unknown>>;
 
+interface Watch extends EventEmitter {
+  end(): void;
+}
+
 /** The part of the package that these tests use. It is installed outside the workspace, so its own types are out of reach. */
 interface Consul {
   readonly kv: Methods<'set' | 'keys' | 'del'> & { get: (options: unknown) => Promise<{ ModifyIndex: number } | undefined> };
@@ -16,7 +20,7 @@ interface Consul {
   readonly health: Methods<'service'>;
   readonly catalog: { service: Methods<'list' | 'nodes'>; node: Methods<'list'> };
   readonly status: Methods<'leader' | 'peers'>;
-  watch(options: { method: unknown; options: object }): EventEmitter & { end(): void };
+  watch(options: { method: unknown; options: object }): Watch;
 }
 
 const load = createRequire(join(paths.npmConsul, 'package.json'));
