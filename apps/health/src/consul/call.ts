@@ -11,6 +11,8 @@ import type { ReadResult, Watch } from './reads/read.ts';
 import { Fields, parseJson } from './request/fields.ts';
 import { tokenOf } from './request/token.ts';
 
+/** These commands may be applied twice, so one that may have been lost with its leader is submitted again. */
+const idempotent = new Set<Op>(['renewSession', 'destroySession']);
 const noBody = Buffer.alloc(0);
 
 /** One request to Consul's API, and the means to answer it. A callback that is passed to a method may throw an `HttpError`. */
@@ -52,7 +54,12 @@ export class Call {
 
   /** Replicates a command and passes its reply to `done`, or answers with the cluster's error. */
   submit<O extends Op>(command: Command<O> & { readonly op: O }, done: (reply: Reply<O>) => void, urgent = false): void {
-    submit<O>(this.member, command, (error, reply) => this.proceed(error, () => done(reply)), urgent);
+    const finish = (error: ConsensusError | undefined, reply: Reply<O>): void => this.proceed(error, () => done(reply));
+    const repeatOrFinish: typeof finish = (error, reply) =>
+      error?.code === 'E_NOT_LEADER' && idempotent.has(command.op)
+        ? submit<O>(this.member, command, finish, urgent)
+        : finish(error, reply);
+    submit<O>(this.member, command, repeatOrFinish, urgent);
   }
 
   /**

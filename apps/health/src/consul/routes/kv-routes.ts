@@ -37,7 +37,8 @@ function get(call: Call): void {
 function list({ query, rest: prefix }: Call, keys: Keys): ReadResult {
   const entries = keys.list(prefix);
   const index = entries.reduce((highest, entry) => Math.max(highest, entry.modifyIndex), keys.table.index);
-  if (entries.length === 0) return { index, status: 404 };
+  // Consul lists the names of an empty store as `[]`.
+  if (entries.length === 0 && !(prefix === '' && query.has('keys'))) return { index, status: 404 };
   if (!query.has('keys')) return { index, list: jsonList(entries, entryJson) };
   // Consul still accepts the misspelling of its first versions.
   const separator = query.get('separator') ?? query.get('seperator') ?? '';
