@@ -1,4 +1,5 @@
 import type { StateMachine, Tenure } from '@quorate/interface';
+import { beginStep } from './begin-step.ts';
 import { handlers, type HealthEvent, type Step } from './commands.ts';
 import { HealthState } from './health-state.ts';
 import { decodeJson, encodeJson } from './json.ts';
@@ -40,12 +41,11 @@ export function healthStateMachine(): HealthStateMachine {
     get state() {
       return state;
     },
-    apply(bytes, logged, out) {
-      const stamp = state.timeline.advance(logged);
-      state.keys.dropEndedDelays(stamp.clusterMs);
+    apply(bytes, stamp, out) {
       const command = decodeJson(bytes) as { readonly op?: string } | null | undefined;
       const events: HealthEvent[] = [];
-      const reply = command && handlerOf.get(command.op ?? '')?.({ state, stamp, emit: (event) => events.push(event) }, command);
+      const step = beginStep(state, stamp, (event) => events.push(event));
+      const reply = command && handlerOf.get(command.op ?? '')?.(step, command);
       if (out.awaited) out.reply(encodeJson(reply));
       if (events.length > 0) for (const listener of listeners) listener(events);
     },

@@ -106,6 +106,9 @@ it('does not mislead the clients of a lost cluster after --force-new-cluster', a
   survivor.http(`PUT /v1/kv/lock?acquire=${old}`);
   survivor.http('PUT /v1/kv/a', 'kept');
   cluster.crash(survivor.name);
+  // The first lost write has the ordinal that the recovery command gets.
+  leader.http('PUT /v1/kv/lock', 'lost');
+  const lostLock = leader.http('GET /v1/kv/lock').index;
   for (let i = 0; i < 10; i++) leader.http('PUT /v1/kv/a', `lost ${i}`);
   const lostIndex = leader.http('GET /v1/kv/a').index;
   for (const name of cluster.names) cluster.crash(name);
@@ -114,6 +117,7 @@ it('does not mislead the clients of a lost cluster after --force-new-cluster', a
   const query = member.begin(`GET /v1/kv/a?raw&index=${lostIndex}`);
   cluster.until(() => query.isDone, 100);
   expect([query.text, lives(member, old)]).toEqual(['kept', false]);
+  expect(member.http(`DELETE /v1/kv/lock?cas=${lostLock}`).json).toBe(false);
   member.http('PUT /v1/kv/a', 'new');
   const { index } = member.http('GET /v1/kv/a');
   expect(index).toBeGreaterThan(lostIndex);

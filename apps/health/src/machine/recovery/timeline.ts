@@ -27,15 +27,13 @@ export class Timeline {
     this.#table = state.table('timeline', { idOf: () => '' });
   }
 
-  /** Must be called before each command. Returns its stamp, with the command's index as the ordinal. */
-  advance(stamp: Stamp): Stamp {
+  /** Must be called before each command. Returns true if it is the first one after a restore. */
+  jumpIfScheduled({ ordinal, wallMs }: Stamp): boolean {
     const jump = this.#table.get('');
-    if (jump === undefined) return stamp;
-    if (jump.lostUntil === undefined) {
-      const lostUntil = Math.max(Math.min(Math.floor(stamp.wallMs) * indexesPerMs, ceiling), stamp.ordinal + jump.offset);
-      this.#table.set({ ...jump, offset: lostUntil - stamp.ordinal, lostUntil });
-    }
-    return { ...stamp, ordinal: this.indexOf(stamp.ordinal) };
+    if (jump === undefined || jump.lostUntil !== undefined) return false;
+    const lostUntil = Math.max(Math.min(Math.floor(wallMs) * indexesPerMs, ceiling), ordinal + jump.offset);
+    this.#table.set({ ...jump, offset: lostUntil - ordinal, lostUntil });
+    return true;
   }
 
   /** Returns the index of the latest command, given its ordinal. */
