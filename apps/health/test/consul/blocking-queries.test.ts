@@ -42,7 +42,7 @@ describe('a blocking query', () => {
     cluster.until(() => fresh.isDone, 8200);
     expect(fresh).toMatchObject({ status: 500, text: 'No cluster leader' });
     leader.http('PUT /v1/kv/a', 'new');
-    for (let i = 0; i < 100; i++) leader.http('PUT /v1/kv/b', String(i).repeat(4000));
+    for (let i = 0; i < 40; i++) leader.http('PUT /v1/kv/b', String(i));
     cluster.isolate();
     cluster.until(() => stale.isDone);
     expect([stale.text, member.replica.status().counters.snapshotsReceived]).toEqual(['new', 1]);

@@ -142,6 +142,8 @@ export class Cluster {
       storage: fileStorage({ directory: name, disk, host, segmentBytes: 65_536 }),
       host,
       snapshotCount,
+      // By default the log keeps so many entries that a lagging member needs no snapshot.
+      ...(this.#options.snapshotCount === undefined ? {} : { limits: { core: { tailBytes: 1 } } }),
       onFailure: ({ code, text }) => void (code === 'E_REMOVED' || this.#failures.push(new Error(`${code}: ${text}`))),
       ...changes,
     });
