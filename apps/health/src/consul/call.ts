@@ -70,6 +70,11 @@ export class Call {
     this.#api.reads.start(this, watch, read);
   }
 
+  /** Calls `read` once the state is as fresh as the call demands. It is for reads that build their own answer. */
+  whenFresh(read: () => void): void {
+    this.#api.reads.queue.addWhenFresh(this, read);
+  }
+
   /** Answers with a small JSON value. */
   json(value: unknown): void {
     this.send(200, JSON.stringify(value), 'application/json');

@@ -49,14 +49,14 @@ describe('a blocking query', () => {
   });
 
   it('is refused beyond 10,000, dropped with its connection, and answered at shutdown', async () => {
-    const { begin, api } = (await startCluster({ size: 1 })).leader();
-    const block = (): ReturnType<typeof begin> => begin('GET /v1/kv/a?recurse&index=1&stale');
-    const queries = Array.from({ length: 10_000 }, block);
-    expect(block().status).toBe(429);
+    const { begin, http, api } = (await startCluster({ size: 1 })).leader();
+    const line = 'GET /v1/kv/a?recurse&index=1&stale';
+    const queries = Array.from({ length: 10_000 }, () => begin(line));
+    expect(http(line).status).toBe(429);
     for (const query of queries.slice(1)) query.destroy();
     expect(api.reads.waiting).toBe(1);
     api.reads.stop();
-    expect([queries[0]?.status, block().status, api.reads.waiting]).toEqual([404, 404, 0]);
+    expect([http(line).status, queries[0]?.status, api.reads.waiting]).toEqual([404, 404, 0]);
   });
 });
 

@@ -3,6 +3,7 @@ import { crc32, type CoreKind } from '@quorate/interface';
 import { openMember, type Member as Replica, type MemberOptions } from '@quorate/member';
 import { multiPaxos } from '@quorate/multi-paxos';
 import { raft } from '@quorate/raft';
+import { defaultReplicaLimits } from '@quorate/replica';
 import { createMachines, type SimBoot, type SimMachines } from '@quorate/simulator';
 import { fileStorage } from '@quorate/storage-file';
 import { zab } from '@quorate/zab';
@@ -143,7 +144,7 @@ export class Cluster {
       host,
       snapshotCount,
       // By default the log keeps so many entries that a lagging member needs no snapshot.
-      ...(this.#options.snapshotCount === undefined ? {} : { limits: { core: { tailBytes: 1 } } }),
+      ...(this.#options.snapshotCount === undefined ? {} : { limits: { core: { ...defaultReplicaLimits.core, tailBytes: 1 } } }),
       onFailure: ({ code, text }) => void (code === 'E_REMOVED' || this.#failures.push(new Error(`${code}: ${text}`))),
       ...changes,
     });

@@ -5,14 +5,13 @@ import type { Call } from '../call.ts';
 import { HttpError, httpErrorOf } from '../http-error.ts';
 import { parseDuration } from '../request/duration.ts';
 import { uint64 } from '../request/fields.ts';
+import { ReadQueue } from './read-queue.ts';
 import { topicOf, type Read, type Watch } from './read.ts';
 import { ResultSender } from './result-sender.ts';
 
 const defaultWaitMs = 300_000;
 const maxWaitMs = 600_000;
 const maxWaiters = 10_000;
-/** Woken queries are evaluated for this long at a time, so that thousands of them do not delay heartbeats. */
-const sliceMs = 4;
 const quorumCheckMs = 1000;
 
 interface Waiter extends Read {
@@ -20,23 +19,25 @@ interface Waiter extends Read {
   readonly index: number;
   readonly isStale: boolean;
   readonly timer: { cancel(): void };
+  readonly check: () => void;
 }
 
 /** Serves reads, and holds blocking queries until their result changes. */
 export class BlockingReads {
+  readonly queue: ReadQueue;
   readonly #member: Member;
   readonly #sender: ResultSender;
   readonly #waiters = new Set<Waiter>();
   readonly #byTopic = new SetMap<Waiter>();
   /** By the length of their prefix and then by the prefix, so that an event costs one lookup for each length in use. */
   readonly #byPrefix = new Map<number, SetMap<Waiter>>();
-  readonly #woken = new Set<Waiter>();
   readonly #unsubscribe: () => void;
   #isCheckingQuorum = false;
   #isStopped = false;
 
   constructor(member: Member) {
     this.#member = member;
+    this.queue = new ReadQueue(member);
     this.#sender = new ResultSender(member);
     this.#unsubscribe = member.machine.subscribe((events) => this.#waiters.size > 0 && this.#wake(events));
   }
@@ -53,7 +54,7 @@ export class BlockingReads {
     const waitMs = parseDuration(call.query.get('wait') || '0');
     if (waitMs === undefined) throw new HttpError(400, 'Invalid wait time: use a duration, such as "30s".');
     const deadlineMs = host.monotonicMs() + (waitMs > 0 ? Math.min(waitMs, maxWaitMs) : defaultWaitMs);
-    whenReadable(call, () => {
+    this.queue.addWhenFresh(call, () => {
       const result = evaluate(machine.state);
       if (watch === undefined || this.#isStopped || this.#isNewer(result.index, index))
         return this.#sender.send({ call, evaluate }, result);
@@ -61,9 +62,17 @@ export class BlockingReads {
         throw new HttpError(429, `This member already holds ${maxWaiters} blocking queries. Use another member.`);
       const timer = host.at(deadlineMs, () => {
         this.#remove(waiter);
-        whenReadable(call, () => this.#sender.send(waiter));
+        this.queue.addWhenFresh(call, () => this.#sender.send(waiter));
       });
-      const waiter = { call, evaluate, watch, index, isStale: call.query.has('stale'), timer };
+      const waiter: Waiter = {
+        call,
+        evaluate,
+        watch,
+        index,
+        isStale: call.query.has('stale'),
+        timer,
+        check: () => this.#check(waiter),
+      };
       this.#add(waiter);
     });
   }
@@ -74,7 +83,7 @@ export class BlockingReads {
     this.#unsubscribe();
     for (const waiter of this.#waiters) {
       this.#remove(waiter);
-      waiter.call.proceed(undefined, () => this.#sender.send(waiter));
+      this.queue.add(waiter.call, () => this.#sender.send(waiter));
     }
   }
 
@@ -106,7 +115,6 @@ export class BlockingReads {
   }
 
   #wake(events: readonly HealthEvent[]): void {
-    const wasIdle = this.#woken.size === 0;
     // Many events of one command may concern the same queries.
     const groups = new Set<ReadonlySet<Waiter>>();
     for (const event of events) {
@@ -116,24 +124,15 @@ export class BlockingReads {
       groups.add(this.#byTopic.get(topic));
       for (const [length, prefixes] of this.#byPrefix) groups.add(prefixes.get(topic.slice(0, length)));
     }
-    for (const group of groups) for (const waiter of group) this.#woken.add(waiter);
-    if (wasIdle && this.#woken.size > 0) this.#member.host.endOfTurn(() => this.#evaluateWoken());
+    for (const group of groups) for (const waiter of group) this.queue.add(waiter.call, waiter.check);
   }
 
-  #evaluateWoken(): void {
-    const { host, machine } = this.#member;
-    const untilMs = host.monotonicMs() + sliceMs;
-    for (const waiter of this.#woken) {
-      if (host.monotonicMs() > untilMs) return host.endOfTurn(() => this.#evaluateWoken());
-      this.#woken.delete(waiter);
-      if (!this.#waiters.has(waiter)) continue;
-      waiter.call.proceed(undefined, () => {
-        const result = waiter.evaluate(machine.state);
-        if (!this.#isNewer(result.index, waiter.index)) return;
-        this.#remove(waiter);
-        this.#sender.send(waiter, result);
-      });
-    }
+  #check(waiter: Waiter): void {
+    if (!this.#waiters.has(waiter)) return;
+    const result = waiter.evaluate(this.#member.machine.state);
+    if (!this.#isNewer(result.index, waiter.index)) return;
+    this.#remove(waiter);
+    this.#sender.send(waiter, result);
   }
 
   /** A member that is cut off sees no changes. It must fail its queries, or a client that watches its lock would never learn of the loss. */
@@ -149,13 +148,4 @@ export class BlockingReads {
       }),
     );
   }
-}
-
-/** Calls `read` once this member's state is as fresh as the call demands, or answers with the cluster's error. */
-export function whenReadable(call: Call, read: () => void): void {
-  const isStale = call.query.has('stale');
-  if (isStale && call.query.has('consistent'))
-    throw new HttpError(400, 'Cannot specify ?stale with ?consistent, conflicting semantics.');
-  if (isStale) call.proceed(undefined, read);
-  else readBarrier(call.member, (error) => call.isOver || call.proceed(error, read));
 }

@@ -5,7 +5,6 @@ import { readCheck, readService, refuseSerfHealth, statusOf } from '../catalog/d
 import { isOn, restOf } from '../catalog/parameters.ts';
 import { checkView, jsonObject, serviceView } from '../catalog/views.ts';
 import { HttpError, stateIsFull } from '../http-error.ts';
-import { whenReadable } from '../reads/blocking-reads.ts';
 import type { Route } from '../route.ts';
 
 const maxOutputLength = 4096;
@@ -72,7 +71,7 @@ function report(call: Call, status: CheckStatus, text: string): void {
     call.running.agent.checks.report(id, { status, output }, (error) => call.proceed(error, () => call.send()));
   if (isTaken()) return;
   // A member that has just started may not have applied the registration yet.
-  whenReadable(call, () => {
+  call.whenFresh(() => {
     if (!isTaken()) throw new HttpError(404, `Unknown check ID "${id}": this node has no TTL check with that ID.`);
   });
 }

@@ -2,7 +2,6 @@ import { transact } from '../../machine/keys/key-commands.ts';
 import { maxResultBytes, readVerbs, writeVerbs, type KeyFailure, type KeyOperation } from '../../machine/keys/transaction.ts';
 import type { Call } from '../call.ts';
 import { HttpError } from '../http-error.ts';
-import { whenReadable } from '../reads/blocking-reads.ts';
 import { setReadHeaders } from '../reads/result-sender.ts';
 import { Fields, parseJson } from '../request/fields.ts';
 import type { Route } from '../route.ts';
@@ -45,7 +44,7 @@ function serve(call: Call): void {
     return call.submit({ op: 'transact', operations }, answer);
   // Reads use neither the stamp nor events, and need no entry in the log.
   const stamp = { clusterMs: 0, wallMs: 0, ordinal: 0, index: 0 };
-  whenReadable(call, () => answer(transact({ state: call.member.machine.state, stamp, emit: () => undefined }, { operations })));
+  call.whenFresh(() => answer(transact({ state: call.member.machine.state, stamp, emit: () => undefined }, { operations })));
 }
 
 function operationOf(item: Fields): KeyOperation {
