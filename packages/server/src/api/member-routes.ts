@@ -113,7 +113,7 @@ export class MemberRoutes {
   ): Promise<void> {
     const { replica, logger, requestTimeoutMs } = this.#options;
     try {
-      const backup = await openBackup(replica as Replica, { consistency, timeoutMs: requestTimeoutMs });
+      const backup = await openBackup(replica, { consistency, timeoutMs: requestTimeoutMs });
       const error = veto?.();
       if (error !== undefined) sendError(response, error);
       else if (!response.destroyed) response.writeHead(200, backupHeaders).flushHeaders();
