@@ -95,10 +95,15 @@ function readLine(config: SentinelConfig, name: string, args: readonly string[])
   if (name === 'requirepass') return void (config.password = first === '' ? undefined : first);
   const seed = changedSeed(config.seeds, name, args);
   if (typeof seed === 'string') return seed;
-  const problem = groupProblem(seed.name, [seed.primary, ...seed.replicas], { ...defaultSettings, ...seed.settings });
+  const [before, problem] = [problemOf(config.seeds.get(seed.name)), problemOf(seed)];
   // An invalid group is kept, so that its other lines are not reported as lacking it.
+  if (before !== undefined) return undefined;
   config.seeds.set(seed.name, seed);
   return problem && `is invalid. ${problem}`;
+}
+
+function problemOf(seed: Seed | undefined): string | undefined {
+  return seed && groupProblem(seed.name, [seed.primary, ...seed.replicas], { ...defaultSettings, ...seed.settings });
 }
 
 function changedSeed(

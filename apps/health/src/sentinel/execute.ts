@@ -3,10 +3,9 @@ import type { Execute } from './connection.ts';
 import { infoText, redisVersion } from './records.ts';
 import { ok, type PortCommand, type Request } from './request.ts';
 import { othersFor, sentinelCommands } from './sentinel-commands.ts';
-import { subscribe, unsubscribe } from './subscriptions.ts';
+import { maxSubscriptions, subscribe, unsubscribe } from './subscriptions.ts';
 
 const anyNumber = [0, Infinity] as const;
-const oneOrMore = [1, Infinity] as const;
 
 /** The commands by their names in lower case. As in Redis' errors, a subcommand is named `command|subcommand`. */
 const commands = new Map<string, PortCommand>([
@@ -21,10 +20,16 @@ const commands = new Map<string, PortCommand>([
   ],
   ['role', { run: ({ member }) => ['sentinel', [...member.machine.state.redis.values()].map(({ name }) => name)] }],
   ['info', { arity: anyNumber, run: (request, names) => infoText(request, othersFor(request).length, names) }],
-  ['subscribe', { arity: oneOrMore, run: ({ connection }, names) => subscribe(connection, 'subscribe', names) }],
-  ['psubscribe', { arity: oneOrMore, run: ({ connection }, names) => subscribe(connection, 'psubscribe', names) }],
-  ['unsubscribe', { arity: anyNumber, run: ({ connection }, names) => unsubscribe(connection, 'unsubscribe', names) }],
-  ['punsubscribe', { arity: anyNumber, run: ({ connection }, names) => unsubscribe(connection, 'punsubscribe', names) }],
+  ['subscribe', { arity: [1, maxSubscriptions], run: ({ connection }, names) => subscribe(connection, 'subscribe', names) }],
+  ['psubscribe', { arity: [1, maxSubscriptions], run: ({ connection }, names) => subscribe(connection, 'psubscribe', names) }],
+  [
+    'unsubscribe',
+    { arity: [0, maxSubscriptions], run: ({ connection }, names) => unsubscribe(connection, 'unsubscribe', names) },
+  ],
+  [
+    'punsubscribe',
+    { arity: [0, maxSubscriptions], run: ({ connection }, names) => unsubscribe(connection, 'punsubscribe', names) },
+  ],
   ...Object.entries(sentinelCommands).map(([name, command]) => [`sentinel|${name}`, command] as const),
 ]);
 
@@ -33,7 +38,7 @@ export function execute(request: Request, words: readonly string[]): ReturnType<
   const { access, connection } = request;
   const nameWords = words.slice(0, /^(?:client|sentinel)$/iu.test(words[0] ?? '') ? 2 : 1);
   const name = nameWords.join('|').toLowerCase();
-  const command = commands.get(name);
+  const command = words[0]?.includes('|') === true ? undefined : commands.get(name);
   const { arity: [min, max] = [0, 0], level = 'client' } = command ?? {};
   const denial = level === 'open' ? undefined : access.sentinelDenial(level, connection.socket, connection.isLoggedIn);
   if (denial !== undefined) return { error: denial };

@@ -3,6 +3,7 @@ import { readBarrier, submit } from '../agent/member.ts';
 import type { Group } from '../machine/redis/group.ts';
 import { noSuchGroup, type Refusal } from '../machine/redis/store-group.ts';
 import type { RespValue } from '../resp/encode.ts';
+import { urlsWith } from '../running-member.ts';
 import { glob, maxPatternLength } from './glob.ts';
 import { groupOptions, settingOf, wholeNumber } from './group-options.ts';
 import { otherSentinels, primaryRecord, replicaRecord, runIdOf, sentinelRecord, type OtherSentinel } from './records.ts';
@@ -58,7 +59,9 @@ export const sentinelCommands: Readonly<Record<string, PortCommand>> = {
 
 /** Returns the other members that this client can dial. */
 export function othersFor({ member, connection }: Request): OtherSentinel[] {
-  return otherSentinels(member, 'encrypted' in connection.socket ? 'rediss' : 'redis');
+  const [used, other] = 'encrypted' in connection.socket ? ['rediss', 'redis'] : ['redis', 'rediss'];
+  // Behind a proxy that ends TLS, a member advertises another scheme than it listens with.
+  return otherSentinels(member, urlsWith(member.clientUrls, used).length > 0 ? used : other);
 }
 
 function groupRead(read: (request: Request, group: Group) => RespValue): PortCommand {

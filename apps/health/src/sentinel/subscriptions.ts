@@ -4,7 +4,7 @@ import type { Connection } from './connection.ts';
 import { glob, maxPatternLength } from './glob.ts';
 
 /** Sentinel has about 40 channels, and a client may name each of them. */
-const maxSubscriptions = 64;
+export const maxSubscriptions = 64;
 
 /** Executes `SUBSCRIBE` or `PSUBSCRIBE`. Returns an error, or sends one confirmation for each name. */
 export function subscribe(
@@ -19,7 +19,9 @@ export function subscribe(
     return { error: `ERR A connection can have at most ${maxSubscriptions} subscriptions. Use PSUBSCRIBE * to get all events` };
   for (const name of names) {
     // A pattern is matched here and never again, so it cannot slow down the events of a failover.
-    if (!known.has(name)) known.set(name, kind === 'subscribe' ? [] : sentinelChannels.filter(glob(name)));
+    const matched = kind === 'subscribe' ? [] : sentinelChannels.filter(glob(name));
+    // The name is copied, because a substring would keep its whole request in memory.
+    known.set(Buffer.from(name).toString(), matched);
     connection.send({ push: [kind, name, connection.subscriptions] });
   }
   return undefined;

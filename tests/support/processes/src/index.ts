@@ -44,3 +44,5 @@ export { callRedis, hasRedis, startRedis } from './redis-server.ts';
 export type { RedisOptions, RedisServer, RedisValue } from './redis-server.ts';
 export { startRedisGroup, startRedisWriter } from './redis-group.ts';
 export type { RedisGroup, RedisGroupOptions, RedisWriter } from './redis-group.ts';
+export { hasNamespaces, openHosts } from './network-hosts.ts';
+export type { NetworkHosts } from './network-hosts.ts';

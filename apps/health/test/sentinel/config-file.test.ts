@@ -1,0 +1,101 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { readSentinelConfig, type SentinelConfig } from '../../src/sentinel/config-file.ts';
+
+const directory = mkdtempSync(join(tmpdir(), 'quorate-sentinel-'));
+const path = join(directory, 'sentinel.conf');
+afterAll(() => rmSync(directory, { recursive: true }));
+
+const flags = {
+  listenClientUrls: ['redis://0.0.0.0:26379'],
+  advertiseClientUrls: ['redis://a.example:6000'],
+  clientTls: undefined,
+};
+const monitor = 'sentinel monitor cache 10.0.0.1 6379 2';
+
+function read(...lines: string[]): SentinelConfig {
+  writeFileSync(path, lines.join('\n'));
+  return readSentinelConfig(path, flags);
+}
+
+test('a file that Sentinel has rewritten is read, also with settings above their group', () => {
+  const config = read(
+    "\uFEFF  # it's a comment\r",
+    'user default on sanitize-payload #f9d43342ebf40d30 ~* &* +@all',
+    'Sentinel Down-After-Milliseconds cache 2000',
+    String.raw`sentinel auth-pass cache "p \xc3\xa4\"ss#"`,
+    monitor,
+    "sentinel monitor 'Other' ::1 6380 1",
+    'requirepass "a secret"',
+    'dir "/var/lib/redis"',
+    'sentinel myid 142788f9de2da4760b246a4cfe6792033c04f82f',
+    'sentinel config-epoch cache 4',
+    'sentinel known-replica cache 10.0.0.2 6379',
+    'sentinel known-slave cache redis-3 6379',
+    'sentinel known-sentinel cache 10.0.0.9 26379 a323ef080811111323d53004f70e28ec999ac8c1',
+  );
+  expect(config).toMatchObject({ errors: [], warnings: [], password: 'a secret' });
+  expect([...config.seeds.values()]).toEqual([
+    {
+      name: 'cache',
+      primary: { host: '10.0.0.1', port: 6379 },
+      settings: { quorum: 2, downAfterMs: 2000, authPass: 'p ä"ss#' },
+      replicas: [
+        { host: '10.0.0.2', port: 6379 },
+        { host: 'redis-3', port: 6379 },
+      ],
+    },
+    { name: 'Other', primary: { host: '::1', port: 6380 }, settings: { quorum: 1 }, replicas: [] },
+  ]);
+});
+
+test.each([
+  ['sentinel notification-script cache /hunter2', 'runs a script'],
+  ['sentinel client-reconfig-script cache /hunter2', 'runs a script'],
+  ['sentinel rename-command cache CONFIG hunter2', 'renames a command'],
+  ['rename-command CONFIG hunter2', 'renames a command'],
+  ['aclfile hunter2', 'configures users'],
+  ['user admin on >hunter2', 'configures users'],
+  ['user default off', 'configures users'],
+  ['user default on >hunter2', 'read only from requirepass'],
+  ['include hunter2', 'includes another file'],
+  ['requirepass "hunter2', 'unbalanced quote'],
+  ['requirepass my hunter2', 'must have the form "requirepass PASSWORD"'],
+  ['sentinel auth-pass hunter2 cache', 'has no "sentinel monitor" line'],
+  ['sentinel failover-timeout cache hunter2', 'failover-timeout must be a whole number'],
+  ['sentinel monitor other 10.0.0.1 65536 2', 'a port from 1 to 65535'],
+  ['sentinel monitor other 10.0.0.1 6379 2 # two', 'give a comment its own line'],
+  [monitor, 'repeats the name'],
+])('%s is refused by its line, which is not quoted', (line, error) => {
+  const { errors } = read(monitor, '', line);
+  expect(errors).toEqual([expect.stringContaining(error)]);
+  expect(errors[0]).toContain(`line 3 of --sentinel-config ${path} `);
+  expect(errors[0]).not.toContain('hunter2');
+});
+
+test('an invalid line is not blamed on the valid lines of its group', () => {
+  const { errors } = read('sentinel monitor cache 10.0.0.1 6379 0', 'sentinel parallel-syncs cache 2');
+  expect(errors).toEqual([expect.stringMatching(/^line 1 /u)]);
+});
+
+test('a missing file is refused', () => {
+  expect(readSentinelConfig(`${path}.old`, flags).errors).toEqual([`--sentinel-config ${path}.old does not exist.`]);
+});
+
+test.each([
+  ['port 26379', 'port 26380', '--listen-client-urls'],
+  ['tls-port 0', 'tls-port 26379', '--listen-client-urls'],
+  ['bind * -::*', 'bind 127.0.0.1', '--listen-client-urls'],
+  ['sentinel announce-ip a.example', 'sentinel announce-ip b.example', '--advertise-client-urls'],
+  ['sentinel announce-port 6000', 'sentinel announce-port 26379', '--advertise-client-urls'],
+  ['tls-replication no', 'tls-replication yes', 'without TLS'],
+  ['logfile ""', 'tls-key-file-pass hunter2', '--key-file'],
+  ['user default on nopass +@all', 'user default on nopass -@admin', 'all commands'],
+  ['sentinel resolve-hostnames yes', 'sentinel down-after-miliseconds cache 1', 'spelling'],
+])('%s passes, and %s gets a warning', (agreeing, differing, warning) => {
+  const config = read(agreeing, differing);
+  expect(config).toMatchObject({ errors: [], warnings: [expect.stringMatching(`^line 2 .*${warning}`)] });
+  expect(config.warnings[0]).not.toContain('hunter2');
+});
