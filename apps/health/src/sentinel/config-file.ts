@@ -77,6 +77,8 @@ export function readSentinelConfig(path: string, flags: Flags): SentinelConfig {
     if (error !== undefined) config.errors.push(`${place} ${error}.`);
     else if (warning !== undefined) config.warnings.push(`${place} is ignored: ${warning}`);
   }
+  if (path !== '' && config.seeds.size === 0 && config.password === undefined)
+    config.warnings.push(`--sentinel-config ${path} has neither a "sentinel monitor" line nor a password`);
   return config;
 }
 
@@ -89,6 +91,9 @@ function readLine(config: SentinelConfig, name: string, args: readonly string[])
     return lacksPassword ? 'gives the default user a password, which is read only from requirepass. Add that line' : undefined;
   }
   const form = forms.get(name);
+  // Ignoring a line such as `requirepass=secret` would leave the port open.
+  if (!/^[\w.-]+(?: [\w-]+)?$/u.test(name))
+    return 'does not begin with the name of an option. Separate its words with plain spaces';
   if (form === undefined) return undefined;
   if (args.length !== form.split(' ').length)
     return `must have the form "${name} ${form}". Quote a value that has spaces, and give a comment its own line`;

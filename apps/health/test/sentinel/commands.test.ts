@@ -49,9 +49,10 @@ describe.each(protocols)('with %s', (protocol) => {
     await client.send('SUBSCRIBE +switch-master', 'PSUBSCRIBE [-+]slave');
     const before = follower.machine.state;
     cluster.isolate(follower.name);
+    // Its links must time out first, or they would deliver the entries after the partition.
+    cluster.advance(8000);
     switchToReplica(leader);
-    cluster.advance(3000);
-    for (let i = 0; i < 40; i++) leader.http('PUT /v1/kv/filler', 'x'.repeat(10_000));
+    for (let i = 0; i < 60; i++) leader.http('PUT /v1/kv/filler', 'x'.repeat(8000));
     cluster.isolate();
     expect(await client.read(2)).toEqual([
       ['message', '+switch-master', 'cache redis-1 6379 redis-2 6380'],

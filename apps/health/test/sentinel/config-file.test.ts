@@ -62,6 +62,8 @@ test.each([
   ['user default on >hunter2', 'read only from requirepass'],
   ['include hunter2', 'includes another file'],
   ['requirepass "hunter2', 'unbalanced quote'],
+  ['requirepass=hunter2', 'does not begin with the name of an option'],
+  ['requirepass\u00A0hunter2', 'does not begin with the name of an option'],
   ['requirepass my hunter2', 'must have the form "requirepass PASSWORD"'],
   ['sentinel auth-pass hunter2 cache', 'has no "sentinel monitor" line'],
   ['sentinel failover-timeout cache hunter2', 'failover-timeout must be a whole number'],
@@ -80,7 +82,8 @@ test('an invalid line is not blamed on the valid lines of its group', () => {
   expect(errors).toEqual([expect.stringMatching(/^line 1 /u)]);
 });
 
-test('a missing file is refused', () => {
+test('a missing file is refused, and an empty one gets a warning', () => {
+  expect(read()).toMatchObject({ errors: [], warnings: [expect.stringContaining('has neither')] });
   expect(readSentinelConfig(`${path}.old`, flags).errors).toEqual([`--sentinel-config ${path}.old does not exist.`]);
 });
 
@@ -95,7 +98,7 @@ test.each([
   ['user default on nopass +@all', 'user default on nopass -@admin', 'all commands'],
   ['sentinel resolve-hostnames yes', 'sentinel down-after-miliseconds cache 1', 'spelling'],
 ])('%s passes, and %s gets a warning', (agreeing, differing, warning) => {
-  const config = read(agreeing, differing);
+  const config = read(agreeing, differing, monitor);
   expect(config).toMatchObject({ errors: [], warnings: [expect.stringMatching(`^line 2 .*${warning}`)] });
   expect(config.warnings[0]).not.toContain('hunter2');
 });
