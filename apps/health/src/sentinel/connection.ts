@@ -69,7 +69,7 @@ export class Connection {
   }
 
   /** Sends an optional last reply, and closes the connection. */
-  end(last?: RespValue): void {
+  end(last?: RespValue): undefined {
     if (last !== undefined) this.send(last);
     if (!this.socket.writable) return;
     const timer = setTimeout(() => this.socket.destroy(), lingerMs).unref();

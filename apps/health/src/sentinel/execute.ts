@@ -11,7 +11,7 @@ const anyNumber = [0, Infinity] as const;
 const commands = new Map<string, PortCommand>([
   ['hello', { arity: anyNumber, level: 'open', run: hello }],
   ['auth', { arity: [1, 2], level: 'open', run: auth }],
-  ['quit', { arity: anyNumber, level: 'open', run: ({ connection }) => void connection.end(ok) }],
+  ['quit', { arity: anyNumber, level: 'open', run: ({ connection }) => connection.end(ok) }],
   ['client|setname', { arity: [1, 1], run: () => ok }],
   ['client|setinfo', { arity: [2, 2], run: () => ok }],
   [

@@ -48,7 +48,7 @@ export async function openSentinel(
       loginTimer.cancel();
     });
     connection
-      .serve((_, words) => (isOpen ? run(connection, words) : void connection.end({ error: loading })))
+      .serve((_, words) => (isOpen ? run(connection, words) : connection.end({ error: loading })))
       .catch((error: unknown) => logger.error(`E_INTERNAL: a command at Sentinel's port has failed: ${String(error)}`));
   };
   const { servers, urls: clientUrls } = await openListenerPorts(urls, {

@@ -70,7 +70,7 @@ test.skipIf(cannotRun /* needs unshare, ip and redis-server */)(
     network.setConnected(1, false);
     const cutMs = performance.now();
     const [openWrites, guardedWrites] = [keepWriting(network, unguarded), keepWriting(network, guarded)];
-    const switches = await Promise.all(groups.map((group) => untilFailedOver(network, group)));
+    const switches = await Promise.all(groups.map(async (group) => ({ group, ...(await untilFailedOver(network, group)) })));
     const having = (writes: readonly Write[], wanted: string): Write[] => writes.filter(({ outcome }) => outcome === wanted);
     await expect.poll(() => having(guardedWrites, 'NOREPLICAS').length, patiently).toBeGreaterThan(300);
 
@@ -81,8 +81,8 @@ test.skipIf(cannotRun /* needs unshare, ip and redis-server */)(
 
     const healedMs = performance.now();
     network.setConnected(1, true);
-    for (const [i, group] of groups.entries()) {
-      const [writes, { host, atMs } = { host: 0, atMs: 0 }] = [group === guarded ? guardedWrites : openWrites, switches[i]];
+    for (const { group, host, atMs } of switches) {
+      const writes = group === guarded ? guardedWrites : openWrites;
       await expect.poll(() => writes.at(-1)?.outcome, patiently).toBe('READONLY');
       await expect.poll(() => redis(group, 1, 'GET', 'during'), patiently).toBe('1');
       for (const each of [1, 2, 3]) {
@@ -91,7 +91,8 @@ test.skipIf(cannotRun /* needs unshare, ip and redis-server */)(
         expect(((await redis(group, each, 'KEYS', '*')) as string[]).toSorted()).toEqual(['before', 'during']);
       }
       const lost = having(writes, 'OK');
-      const [lastLostMs = Infinity, demotedMs = Infinity] = [lost.at(-1)?.sentMs, having(writes, 'READONLY')[0]?.sentMs];
+      const lastLostMs = lost.at(-1)?.sentMs ?? Number.NaN;
+      const demotedMs = having(writes, 'READONLY')[0]?.sentMs ?? Number.NaN;
       // With min-replicas-to-write some writes are still lost, but none after the first refusal. Without it there is no refusal.
       if (group === guarded) expect(lastLostMs).toBeLessThan(having(writes, 'NOREPLICAS')[0]?.sentMs ?? 0);
       else expect(lastLostMs).toBeGreaterThan(atMs);

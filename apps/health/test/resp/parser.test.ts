@@ -5,7 +5,11 @@ import { ReplyParser, RequestParser, RespError, type RespReply } from '../../src
 import { splitWords } from '../../src/resp/split-words.ts';
 
 /** Feeds `input` in chunks of these sizes, in a cycle. Returns what was parsed, followed by the error if there was one. */
-function parse(parser: RequestParser | ReplyParser, input: string | Buffer, sizes: readonly number[] = [Infinity]): unknown[] {
+function parse(
+  parser: RequestParser | ReplyParser,
+  input: string | Uint8Array,
+  sizes: readonly number[] = [Infinity],
+): unknown[] {
   const bytes = Buffer.from(input);
   const results: unknown[] = [];
   try {

@@ -47,18 +47,17 @@ describe.each(protocols)('with %s', (protocol) => {
     const [[follower], leader] = [cluster.followers(), cluster.leader()];
     const client = await (await openPort(cluster, follower, { seeds: [seed] })).connect();
     await client.send('SUBSCRIBE +switch-master', 'PSUBSCRIBE [-+]slave');
-    const before = follower.machine.state;
     cluster.isolate(follower.name);
     // Its links must time out first, or they would deliver the entries after the partition.
     cluster.advance(8000);
     switchToReplica(leader);
-    for (let i = 0; i < 60; i++) leader.http('PUT /v1/kv/filler', 'x'.repeat(8000));
+    for (let i = 0; i < 100; i++) leader.http('PUT /v1/kv/filler', 'x'.repeat(4000));
     cluster.isolate();
     expect(await client.read(2)).toEqual([
       ['message', '+switch-master', 'cache redis-1 6379 redis-2 6380'],
       ['pmessage', '[-+]slave', '+slave', 'slave redis-1:6379 redis-1 6379 @ cache redis-2 6380'],
     ]);
-    expect(follower.machine.state).not.toBe(before);
+    expect(follower.replica.status().counters.snapshotsReceived).toBe(1);
   });
 });
 

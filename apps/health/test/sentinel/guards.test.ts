@@ -1,5 +1,4 @@
-import { Duplex } from 'node:stream';
-import type { Socket } from 'node:net';
+import { Socket } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { Connection } from '../../src/sentinel/connection.ts';
@@ -19,8 +18,7 @@ async function single(options?: PortOptions) {
 
 /** A connection whose client reads nothing. */
 function stuckConnection(): Connection {
-  const socket = Object.assign(new Duplex({ read() {}, write() {} }), { setNoDelay: () => socket });
-  return new Connection(socket as unknown as Socket, 1);
+  return new Connection(Object.assign(new Socket(), { _read() {}, _write() {} }), 1);
 }
 
 test('with a password, nothing works before the login, and a wrong password is answered late', async () => {
