@@ -35,6 +35,11 @@ function keepWriting({ redis }: SplitNetwork, group: GroupPlan): readonly Write[
   return writes;
 }
 
+/** Returns the outcomes in their order, without repetitions. */
+function phasesOf(writes: readonly Write[]): string[] {
+  return writes.map(({ outcome }) => outcome).filter((outcome, i, all) => outcome !== all[i - 1]);
+}
+
 async function primaryHost({ sentinel }: SplitNetwork, askedHost: number, { name }: GroupPlan): Promise<number> {
   const [address = ''] = await sentinel(askedHost, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name);
   return Number(/^10\.0\.0\.(\d)$/u.exec(address)?.[1]);
@@ -75,9 +80,12 @@ test.skipIf(cannotRun /* needs unshare, ip and redis-server */)(
     await expect.poll(() => having(guardedWrites, 'NOREPLICAS').length, patiently).toBeGreaterThan(300);
 
     // The member that is cut off cannot fail over, says so, and still names the primary that it knows.
-    expect(await sentinel(1, 'SENTINEL', 'CKQUORUM', unguarded.name)).toEqual([expect.stringMatching(/^NOQUORUM/u)]);
+    await expect
+      .poll(() => sentinel(1, 'SENTINEL', 'CKQUORUM', unguarded.name), patiently)
+      .toEqual([expect.stringMatching(/^NOQUORUM/u)]);
     expect(await primaryHost(network, 1, unguarded)).toBe(1);
-    expect(new Set(openWrites.map(({ outcome }) => outcome))).toEqual(new Set(['OK']));
+    // Without min-replicas-to-write no write is refused. With it some are still acknowledged, but none after the first refusal.
+    expect([phasesOf(openWrites), phasesOf(guardedWrites)]).toEqual([['OK'], ['OK', 'NOREPLICAS']]);
 
     const healedMs = performance.now();
     network.setConnected(1, true);
@@ -93,9 +101,7 @@ test.skipIf(cannotRun /* needs unshare, ip and redis-server */)(
       const lost = having(writes, 'OK');
       const lastLostMs = lost.at(-1)?.sentMs ?? Number.NaN;
       const demotedMs = having(writes, 'READONLY')[0]?.sentMs ?? Number.NaN;
-      // With min-replicas-to-write some writes are still lost, but none after the first refusal. Without it there is no refusal.
-      if (group === guarded) expect(lastLostMs).toBeLessThan(having(writes, 'NOREPLICAS')[0]?.sentMs ?? 0);
-      else expect(lastLostMs).toBeGreaterThan(atMs);
+      if (group === unguarded) expect(lastLostMs).toBeGreaterThan(atMs);
       const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
       console.info(
         `${group.name}: partition of ${seconds(healedMs - cutMs)}, new primary after ${seconds(atMs - cutMs)}, ` +

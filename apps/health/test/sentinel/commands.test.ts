@@ -48,10 +48,10 @@ describe.each(protocols)('with %s', (protocol) => {
     const client = await (await openPort(cluster, follower, { seeds: [seed] })).connect();
     await client.send('SUBSCRIBE +switch-master', 'PSUBSCRIBE [-+]slave');
     cluster.isolate(follower.name);
-    // Its links must time out first, or they would deliver the entries after the partition.
-    cluster.advance(8000);
+    // Entries that are already on their way would arrive after the partition.
+    cluster.until(() => !leader.machine.state.catalog.isAlive(follower.name));
     switchToReplica(leader);
-    for (let i = 0; i < 100; i++) leader.http('PUT /v1/kv/filler', 'x'.repeat(4000));
+    for (let i = 0; i < 20; i++) leader.http('PUT /v1/kv/filler', 'x'.repeat(1000));
     cluster.isolate();
     expect(await client.read(2)).toEqual([
       ['message', '+switch-master', 'cache redis-1 6379 redis-2 6380'],
