@@ -103,11 +103,11 @@ function codeOf(error: unknown): string {
 const pendingLookups = new Map<string, Promise<LookupAddress[]>>();
 
 /** A lookup cannot be aborted. Probes share a pending one, so that a slow resolver does not make the thread pool's queue grow. */
-const lookup: LookupFunction = (host, { all }, done) => {
+const lookup: LookupFunction = (host, { all }, reply) => {
   const pending = pendingLookups.get(host) ?? lookupAll(host, { all: true }).finally(() => pendingLookups.delete(host));
   pendingLookups.set(host, pending);
   pending.then(
-    (found) => (all ? done(null, found) : done(null, found[0]?.address ?? '', found[0]?.family)),
-    (error: NodeJS.ErrnoException) => done(error, ''),
+    (found) => (all ? reply(null, found) : reply(null, found[0]?.address ?? '', found[0]?.family)),
+    (error: NodeJS.ErrnoException) => reply(error, ''),
   );
 };

@@ -15,7 +15,7 @@ function scriptedMember() {
   const machine = healthStateMachine();
   const apply = withNode(machine);
   const timers = new Set<{ atMs: number; run: () => void }>();
-  const world = { nowMs: 0, isCutOff: false, writes: 0, lost: [] as Uint8Array[], heardAt: 0 };
+  const world = { nowMs: 0, isCutOff: false, lost: [] as Uint8Array[], heardAt: 0 };
   const probes: { done: (result: CheckResult) => void; isOpen: boolean }[] = [];
   let draws = 0;
   const host = {
@@ -28,7 +28,6 @@ function scriptedMember() {
     },
   };
   const submit = (command: Uint8Array, _: number, done: (error?: Error) => void): void => {
-    world.writes += 1;
     if (world.isCutOff) world.lost.push(command);
     else apply(command);
     done(world.isCutOff ? new ConsensusError('E_TIMEOUT', 'lost', 'unknown') : undefined);
@@ -77,7 +76,8 @@ describe('the checks of a member', () => {
     advance(600);
     expect(statusOf('ttl')).toBe('critical');
     checks.report('ttl', passing, () => {});
-    apply(world.lost[0] as Uint8Array);
+    expect(world.lost).not.toEqual([]);
+    for (const command of world.lost) apply(command);
     advance(100);
     expect(statusOf('ttl')).toBe('passing');
   });
@@ -93,7 +93,8 @@ describe('the checks of a member', () => {
     expect(probes[1]?.isOpen).toBe(true);
     register(check('tcp', { source: { ...tcp, port: 2 } }));
     probes[1]?.done({ status: 'warning', output: '' });
-    apply(world.lost[0] as Uint8Array);
+    expect(world.lost).not.toEqual([]);
+    for (const command of world.lost) apply(command);
     expect([statusOf('tcp'), probes[1]?.isOpen]).toEqual(['passing', false]);
   });
 

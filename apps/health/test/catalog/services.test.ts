@@ -114,6 +114,7 @@ describe('checks', () => {
     status = 'warning';
     const restarted = await cluster.restart(member.name);
     cluster.until(() => restarted.machine.state.catalog.check(member.name, 'service:web')?.status === 'warning');
+    expect(restarted.replica.status().counters.snapshotsReceived).toBe(1);
     const [here, there] = [restarted, leader].map((one) => one.http('GET /v1/health/service/web'));
     expect([here?.index, here?.text]).toEqual([there?.index, there?.text]);
   });

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { text } from 'node:stream/consumers';
+
 import { freePorts } from '@quorate/processes';
 import { afterAll, describe, expect, it } from 'vitest';
 import { probe } from '../../src/checks/probe.ts';
@@ -11,7 +11,9 @@ const seen: { request: IncomingMessage; body: string }[] = [];
 const server = createServer((request, response) => {
   const { pathname, searchParams } = new URL(request.url ?? '', 'http://any');
   const location = pathname === '/302' && !searchParams.has('to') ? '/302' : (searchParams.get('to') ?? '');
-  void text(request).then((body) => {
+  let body = '';
+  request.on('data', (chunk) => (body += String(chunk)));
+  request.on('end', () => {
     seen.push({ request, body });
     // The body never ends, so a probe that waited for it would hang.
     if (pathname === '/silent') server.emit('silent', request);

@@ -1,5 +1,5 @@
 import { decode, encode, type Packet, type RecordType } from 'dns-packet';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { answerQuery } from '../../src/dns/answer-query.ts';
 import type { CheckStatus, ServiceDefinition } from '../../src/machine/catalog/records.ts';
