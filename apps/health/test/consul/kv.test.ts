@@ -45,6 +45,7 @@ describe('keys', () => {
   it('are listed in the order of their UTF-8 bytes, and cut at a separator', async () => {
     const { http } = await alone();
     const names = ['a', 'a/b', 'a/c/d', 'a/c/e', 'a/\uFF5E', 'a/\u{1F600}', 'ab', 'b'];
+    expect(http('GET /v1/kv/?keys').json).toEqual([]);
     for (const name of names.toReversed()) http(`PUT /v1/kv/${encodeURI(name)}`);
     expect(http('GET /v1/kv/?keys').json).toEqual(names);
     expect(http('GET /v1/kv/a/?keys=True&separator=/').json).toEqual(['a/b', 'a/c/', 'a/\uFF5E', 'a/\u{1F600}']);

@@ -35,20 +35,30 @@ function get(call: Call): void {
 }
 
 function list({ query, rest: prefix }: Call, keys: Keys): ReadResult {
-  const entries = keys.list(prefix);
-  const index = entries.reduce((highest, entry) => Math.max(highest, entry.modifyIndex), keys.table.index);
+  const { entries, modifyIndex } = keys.list(prefix);
+  const index = Math.max(modifyIndex, keys.table.index);
   // Consul lists the names of an empty store as `[]`.
   if (entries.length === 0 && !(prefix === '' && query.has('keys'))) return { index, status: 404 };
   if (!query.has('keys')) return { index, list: jsonList(entries, entryJson) };
   // Consul still accepts the misspelling of its first versions.
   const separator = query.get('separator') ?? query.get('seperator') ?? '';
+  return {
+    index,
+    // A query that goes on waiting needs only the index.
+    get json() {
+      return namesOf(entries, prefix, separator);
+    },
+  };
+}
+
+function namesOf(entries: readonly Entry[], prefix: string, separator: string): string[] {
   const names: string[] = [];
   for (const { key } of entries) {
     const at = separator === '' ? -1 : key.indexOf(separator, prefix.length);
     const name = at < 0 ? key : key.slice(0, at + separator.length);
     if (name !== names.at(-1)) names.push(name);
   }
-  return { index, json: names };
+  return names;
 }
 
 function put(call: Call): void {

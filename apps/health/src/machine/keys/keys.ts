@@ -23,6 +23,14 @@ export interface KeyEvent {
   readonly key: string;
 }
 
+/** The entries under a prefix. */
+export interface Listing {
+  readonly prefix: string;
+  readonly entries: readonly Entry[];
+  /** The highest of the entries, or 0. */
+  readonly modifyIndex: number;
+}
+
 /** The key-value store, and the lock delays of its keys. */
 export class Keys {
   /** Its `index` is that of the newest deletion. */
@@ -32,7 +40,7 @@ export class Keys {
   readonly #sorted = new SortedNames();
   readonly #held = new SetMap<string>();
   /** The last result of `list`, which all blocking queries of one prefix share. */
-  #listed: { readonly prefix: string; readonly entries: readonly Entry[] } | undefined;
+  #listed: Listing | undefined;
 
   constructor(state: HealthState) {
     this.table = state.table<Entry>('keys', {
@@ -58,9 +66,11 @@ export class Keys {
   }
 
   /** Returns what {@link Keys.withPrefix} yields. */
-  list(prefix: string): readonly Entry[] {
-    if (this.#listed?.prefix !== prefix) this.#listed = { prefix, entries: [...this.withPrefix(prefix)] };
-    return this.#listed.entries;
+  list(prefix: string): Listing {
+    if (this.#listed?.prefix === prefix) return this.#listed;
+    const entries = [...this.withPrefix(prefix)];
+    const modifyIndex = entries.reduce((highest, entry) => Math.max(highest, entry.modifyIndex), 0);
+    return (this.#listed = { prefix, entries, modifyIndex });
   }
 
   /** Returns the entries that a session holds, in an order that is the same on all members. */

@@ -56,7 +56,7 @@ export class Transaction {
       case 'delete-cas':
         return entry && entry.modifyIndex !== index ? 'stale' : this.#delete(entry ? [entry] : []);
       case 'delete-tree':
-        return this.#delete(this.#keys.list(key));
+        return this.#delete(this.#keys.list(key).entries);
       case 'get':
         return entry ? this.#give(entry) : 'missing';
       case 'get-tree':
@@ -68,6 +68,8 @@ export class Transaction {
         return entry ? ((entry.session ?? '') === session ? this.#give({ ...entry, value: '' }) : 'not-held') : 'missing';
       case 'check-not-exists':
         return entry && 'exists';
+      default:
+        return verb satisfies never;
     }
   }
 
