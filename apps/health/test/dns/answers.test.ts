@@ -21,7 +21,7 @@ function add(name: string, fields: Partial<ServiceDefinition>, status: CheckStat
   });
 }
 
-add('web', { port: 80, tags: ['V1.2'] });
+add('web', { port: 80, tags: ['Blue.2'] });
 add('web', { port: 81, address: '127.0.0.2', weights: { passing: 5, warning: 2 } }, 'warning');
 add('web', { address: '127.0.0.3' }, 'critical');
 add('down', {}, 'critical');
@@ -49,7 +49,7 @@ function ask(question: string): string {
 describe('DNS', () => {
   it.each([
     ['web.service.consul A', 'NOERROR, 10.0.0.1, 127.0.0.2'],
-    ['v1.2.WEB.Service.DC1.consul A', 'NOERROR, 10.0.0.1'],
+    ['blue.2.WEB.Service.DC1.consul A', 'NOERROR, 10.0.0.1'],
     ['web.service.consul AAAA', 'NOERROR'],
     ['web.service.consul SRV', 'NOERROR, 1 80 n1.node.dc1.consul, 2 81 7f000002.addr.dc1.consul'],
     ['_web._tcp.service.dc1.consul A', 'NOERROR, 10.0.0.1, 127.0.0.2'],
@@ -58,7 +58,7 @@ describe('DNS', () => {
     ['six.service.consul SRV', `NOERROR, 1 0 ${'1'.padStart(32, '0')}.addr.dc1.consul`],
     [`${'1'.padStart(32, '0')}.addr.consul AAAA`, 'NOERROR, ::1'],
     ['7f000002.addr.dc1.consul A', 'NOERROR, 127.0.0.2'],
-    ['N1.node.consul A', 'NOERROR, 10.0.0.1'],
+    ['n1.NODE.consul A', 'NOERROR, 10.0.0.1'],
     ['n2.node.consul A', 'NXDOMAIN'],
     ['host.service.consul A', 'NOERROR, db.example.test'],
     ['host.service.consul SRV', 'NOERROR, 1 0 db.example.test'],
@@ -102,7 +102,7 @@ describe('DNS', () => {
 
   it('gives a valid answer or none to any mutated query', () => {
     const option = { type: 'OPT', name: '.', udpPayloadSize: 512, options: [{ code: 8, ip: '10.0.0.0', sourcePrefixLength: 8 }] };
-    const good = queryOf('v1.2.web.service.consul', 'SRV', { additionals: [option as never] });
+    const good = queryOf('blue.2.web.service.consul', 'SRV', { additionals: [option as never] });
     const mutations = fc.array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { maxLength: 4 });
     const property = fc.property(mutations, (changes) => {
       const message = Buffer.from(good);
