@@ -15,13 +15,12 @@ export function servicesView({ services, totals }) {
 
 export function checksView({ checks, totals }) {
   const rows = checks.map(({ id, node, type, status, output }) => [
-    [id, note(output)],
+    [id, note([type === 'serf' ? 'member' : type.toUpperCase(), output].filter(Boolean).join(' · '))],
     node,
-    type === 'serf' ? 'member' : type.toUpperCase(),
     element('span', classOf[status], status),
   ]);
   const total = totals.checks.passing + totals.checks.warning + totals.checks.critical;
-  return [table(['Check', 'Node', 'Type', 'Status'], rows), ...more(rows.length, total, 'checks')];
+  return [table(['Check', 'Node', 'Status'], rows), ...more(rows.length, total, 'checks')];
 }
 
 export function redisView({ redis, totals }) {
@@ -33,10 +32,10 @@ function groupView({ name, epoch, quorum, verdicts, candidate, primary, replicas
   const facts = [`epoch ${epoch}`, `quorum ${quorum}`];
   if (verdicts.length > 0) facts.push(`primary called down by ${verdicts.join(', ')}`);
   if (candidate !== undefined) facts.push(`failing over to ${candidate}`);
-  const row = (server, role) => [server.address, role, stateOf(server, role), count(server.offset)];
+  const row = (server, role) => [[server.address, note(role)], stateOf(server, role), count(server.offset)];
   const rows = [row(primary, 'primary'), ...replicas.map((replica) => row(replica, 'replica'))];
   const heading = [element('h3', '', name), element('p', 'note', facts.join(' · '))];
-  return element('div', '', ...heading, table(['Server', 'Role', 'Seen from here', 'Offset'], rows));
+  return element('div', '', ...heading, table(['Server', 'State', 'Offset'], rows));
 }
 
 function stateOf({ isDown, role: reported, isLinkUp }, role) {

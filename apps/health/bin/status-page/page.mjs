@@ -28,7 +28,7 @@ function show(status) {
     leaderTile(status),
     tile('Services', count(services), `instances: ${count(instances)}`),
     tile('Critical checks', count(checks.critical), `${count(checks.warning)} warning, ${count(checks.passing)} passing`),
-    tile('Redis groups', count(redis.groups), `${count(redis.down)} down, ${count(redis.failingOver)} failing over`),
+    tile('Redis groups', count(redis.groups), `${count(redis.down)} without a primary`),
     tile('Keys', count(keys), `all state: ${size(bytes)}`),
     tile('Sessions', count(sessions), `in ${status.datacenter}`),
   ]);

@@ -66,7 +66,7 @@ describe.skipIf(!installed)('an operator', () => {
     await page.getByLabel('Token').fill(token);
     await page.getByRole('button').click();
     await shows('services', 'web 1 – 1 mail – 1 –');
-    await shows('checks', `service:mail ${markup} n1 TTL warning`);
+    await shows('checks', `service:mail TTL · ${markup} n1 warning`);
     await shows('redis', `${redis.preferred.port} replica up`);
     await shows('redis', `${redis.other.port} replica up`);
     await redis.primary.end('SIGKILL');
