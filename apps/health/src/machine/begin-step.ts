@@ -1,5 +1,5 @@
 import type { Stamp } from '@quorate/interface';
-import type { Step } from './commands.ts';
+import type { Step } from './step.ts';
 import type { HealthState } from './health-state.ts';
 import { endSession } from './sessions/end-sessions.ts';
 import { lifetimeMs } from './sessions/sessions.ts';

@@ -1,27 +1,10 @@
-import type { Stamp } from '@quorate/interface';
-import type { CatalogEvent } from './catalog/catalog.ts';
 import * as nodeCommands from './catalog/node-commands.ts';
 import * as serviceCommands from './catalog/service-commands.ts';
-import type { HealthState } from './health-state.ts';
 import * as keyCommands from './keys/key-commands.ts';
-import type { KeyEvent } from './keys/keys.ts';
 import * as recoveryCommands from './recovery/recovery-commands.ts';
 import * as failoverCommands from './redis/failover-commands.ts';
 import * as groupCommands from './redis/group-commands.ts';
-import type { RedisEvent } from './redis/group.ts';
 import * as sessionCommands from './sessions/session-commands.ts';
-import type { SessionEvent } from './sessions/sessions.ts';
-
-/** What a command's handler works with. */
-export interface Step {
-  readonly state: HealthState;
-  readonly stamp: Stamp;
-  /** Tells this member's subscribers of a change, once the whole command is applied. */
-  readonly emit: (event: HealthEvent) => void;
-}
-
-/** A change of the state. `restored` means that a snapshot has replaced all of it. */
-export type HealthEvent = { readonly kind: 'restored' } | KeyEvent | SessionEvent | CatalogEvent | RedisEvent;
 
 type Handlers = typeof keyCommands &
   typeof sessionCommands &

@@ -1,10 +1,11 @@
 import type { StateMachine, Tenure } from '@quorate/interface';
 import { beginStep } from './begin-step.ts';
-import { handlers, type HealthEvent, type Step } from './commands.ts';
+import { handlers } from './commands.ts';
 import { HealthState } from './health-state.ts';
 import { decodeJson, encodeJson } from './json.ts';
 import { expireSessions } from './sessions/expire-sessions.ts';
 import { readSnapshot, restoreSnapshot } from './snapshot.ts';
+import type { HealthEvent, Step } from './step.ts';
 
 /** Starts work that only the leader does, and returns the function that stops it. A restore stops it and starts it again. */
 export type LeaderTask = (tenure: Tenure) => () => void;

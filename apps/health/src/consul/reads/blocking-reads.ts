@@ -1,5 +1,5 @@
 import { readBarrier, type Member } from '../../agent/member.ts';
-import type { HealthEvent } from '../../machine/commands.ts';
+import type { HealthEvent } from '../../machine/step.ts';
 import { SetMap } from '../../machine/set-map.ts';
 import type { Call } from '../call.ts';
 import { HttpError, httpErrorOf } from '../http-error.ts';

@@ -1,4 +1,4 @@
-import type { HealthEvent } from '../../machine/commands.ts';
+import type { HealthEvent } from '../../machine/step.ts';
 import type { HealthState } from '../../machine/health-state.ts';
 import type { Call } from '../call.ts';
 

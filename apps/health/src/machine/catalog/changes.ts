@@ -1,5 +1,5 @@
 // The writes to the catalog's tables. Each keeps the indexes of blocking queries, emits its events, and ends dependent sessions.
-import type { Step } from '../commands.ts';
+import type { Step } from '../step.ts';
 import { endSessionsOf } from '../sessions/end-sessions.ts';
 import { keyOf } from './catalog.ts';
 import type { CheckDefinition, CheckRecord, CheckResult, Indexes, ServiceRecord } from './records.ts';

@@ -1,4 +1,4 @@
-import type { Step } from '../commands.ts';
+import type { Step } from '../step.ts';
 import { dropVerdictsOf } from '../redis/drop-verdicts.ts';
 import { endSessionsOf } from '../sessions/end-sessions.ts';
 import { putCheck, putResult, registered, removeCheck, removeService, revised, touchServicesOn } from './changes.ts';

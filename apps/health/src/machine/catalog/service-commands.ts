@@ -1,4 +1,4 @@
-import type { Step } from '../commands.ts';
+import type { Step } from '../step.ts';
 import { putCheck, putResult, putService, registered, removeCheck, removeService, revised } from './changes.ts';
 import type { CheckDefinition, CheckRecord, CheckResult, ServiceDefinition, ServiceRecord } from './records.ts';
 

@@ -1,4 +1,4 @@
-import type { Step } from '../commands.ts';
+import type { Step } from '../step.ts';
 import type { Entry } from './keys.ts';
 import { Transaction, type KeyFailure, type KeyOperation } from './transaction.ts';
 

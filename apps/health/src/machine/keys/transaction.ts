@@ -1,4 +1,4 @@
-import type { Step } from '../commands.ts';
+import type { Step } from '../step.ts';
 import type { Entry, Keys } from './keys.ts';
 
 /** The verbs that change nothing. */

@@ -1,4 +1,4 @@
-import type { Step } from '../commands.ts';
+import type { Step } from '../step.ts';
 import { storeGroup } from './store-group.ts';
 
 /** Withdraws a node's verdicts, because it has restarted, failed or been removed. */

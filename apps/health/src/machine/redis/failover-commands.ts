@@ -1,5 +1,5 @@
 // The commands with which members report on servers and decide on failovers.
-import type { Step } from '../commands.ts';
+import type { Step } from '../step.ts';
 import { isObjectivelyDown, isSameAddress, type Group, type KnownReplica, type Plan } from './group.ts';
 import { nextRevision, noSuchGroup, storeGroup, type Refusal } from './store-group.ts';
 

@@ -1,5 +1,5 @@
 // The commands with which an operator manages groups.
-import type { Step } from '../commands.ts';
+import type { Step } from '../step.ts';
 import { addressText, defaultSettings, groupProblem, isSameAddress, redisLimits } from './group.ts';
 import type { Address, Group, GroupSettings } from './group.ts';
 import { nextRevision, noSuchGroup, storeGroup, type Refusal } from './store-group.ts';

@@ -1,4 +1,4 @@
-import type { Step } from '../commands.ts';
+import type { Step } from '../step.ts';
 import type { Group } from './group.ts';
 
 /** The reply to a command for a group: the text of Sentinel's error, such as `ERR Duplicate master name`, or undefined for success. */

@@ -1,4 +1,4 @@
-import type { Step } from '../commands.ts';
+import type { Step } from '../step.ts';
 import type { Session } from './sessions.ts';
 
 const maxLockDelayMs = 60_000;

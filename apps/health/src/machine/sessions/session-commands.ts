@@ -1,4 +1,4 @@
-import type { Step } from '../commands.ts';
+import type { Step } from '../step.ts';
 import { endSession } from './end-sessions.ts';
 import type { Session, SessionSettings } from './sessions.ts';
 
