@@ -7,7 +7,7 @@ import { MemberRoutes } from './member-routes.ts';
 import type { ServiceApiOptions } from './service-api.ts';
 
 /** A route that every service has. */
-export interface BuiltInRoute {
+interface BuiltInRoute {
   readonly level: 'open' | 'client' | 'privileged';
   /** `id` is the member id in the path, if there is one. */
   readonly serve: (response: ServerResponse, query: URLSearchParams, id: string) => void;
