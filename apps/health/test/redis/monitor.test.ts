@@ -72,6 +72,16 @@ describe('probing', () => {
     ]);
   });
 
+  it('neither demotes nor promotes the primary under another address', () => {
+    const world = new ScriptedMonitor();
+    world.set(3, { run_id: 'run1', role: 'master', second_repl_offset: 7 });
+    world.server(2).state = 'dead';
+    world.run(1000);
+    world.server(1).state = 'dead';
+    world.run(2000);
+    expect([world.orders(3), world.group.epoch]).toEqual([[], 0]);
+  });
+
   it('keeps 16 replicas, and forgets one that is down to make room', () => {
     const world = new ScriptedMonitor();
     world.server(2).state = 'dead';
@@ -294,6 +304,18 @@ describe('a requested failover', () => {
     world.run(300);
     expect([world.orders(1), world.orders(2)]).toEqual([['FAILOVER TO h 2 TIMEOUT 5000'], []]);
     expect(world.events.at(-1)).toBe('-failover-abort master g h 1');
+  });
+
+  it('is aborted at the primary if the candidate hangs, so that writes go on', () => {
+    const world = new ScriptedMonitor();
+    requestFailover(world);
+    for (let ms = 0; ms < 100 && world.orders(1).length === 0; ms++) world.run(1);
+    world.set(1, { master_failover_state: 'failover-in-progress' });
+    world.server(2).state = 'silent';
+    world.run(800);
+    expect(world.orders(1)).toHaveLength(1);
+    world.run(400);
+    expect(world.orders(1)[1]).toBe('FAILOVER ABORT');
   });
 
   it('needs no quorum if the primary is down', () => {
