@@ -21,6 +21,9 @@ const linesWith = (group: WatchedGroup, text: string): string[] => group.logLine
 /** The commands that the manual lists for `auth-user`. */
 const permissions = '+info +multi +exec +replicaof +config|rewrite +client|kill +failover';
 
+const sentinelPermissions =
+  '+multi +slaveof +ping +exec +subscribe +config|rewrite +role +publish +info +client|setname +client|kill +script|kill';
+
 export const faults: readonly Fault[] = [
   {
     title: 'replaces a primary that is killed, and demotes it when it returns',
@@ -192,6 +195,22 @@ export const faults: readonly Fault[] = [
       await group.sentinel('FAILOVER');
       await group.untilPrimary(group.preferred.port, 1);
       expect(group.logLines().join()).not.toMatch(/-secret|of-the-default-user/u);
+    },
+  },
+  {
+    title: 'replaces and demotes a paused primary with the permissions that Redis recommends for Sentinel',
+    protocol: 'raft',
+    async run(watch) {
+      const group = await watch({
+        config: [`user sentinel on >secret allchannels ${sentinelPermissions}`],
+        settings: ['auth-user', 'sentinel', 'auth-pass', 'secret'],
+      });
+      const { primary, preferred, other } = group;
+      primary.signal('SIGSTOP');
+      await group.untilPrimary(preferred.port, 1);
+      await until(() => expect(linesWith(group, 'sending SLAVEOF').join()).toContain(`:${primary.port}`));
+      primary.signal('SIGCONT');
+      for (const server of [primary, other]) await group.untilFollows(server, preferred.port);
     },
   },
   {

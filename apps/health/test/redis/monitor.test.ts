@@ -246,12 +246,12 @@ describe('a plan', () => {
     expect(world.group).toMatchObject({ epoch: 1, primary: at(3) });
   });
 
-  it('is dropped after failover-timeout, and a refused promotion is repeated once a second', () => {
+  it('is dropped after failover-timeout, and a refused promotion is repeated under its other name, then once a second', () => {
     const world = new ScriptedMonitor({ failoverTimeoutMs: 2500 });
     world.server(2).replies.set('REPLICAOF', { error: 'NOPERM' }).set('EXEC', { error: 'EXECABORT' });
     world.server(1).state = 'dead';
     world.run(3300);
-    expect(world.orders(2)).toHaveLength(3);
+    expect(world.orders(2)).toEqual(['REPLICAOF NO ONE', 'SLAVEOF NO ONE', 'REPLICAOF NO ONE', 'SLAVEOF NO ONE']);
     world.run(400);
     expect(world.events).toContain('-failover-abort master g h 1');
   });

@@ -67,9 +67,11 @@ export class ScriptedMonitor {
     Object.assign(this.server(port).fields, fields);
   }
 
-  /** The `REPLICAOF` and `FAILOVER` commands that were sent to a server. */
+  /** The `REPLICAOF`, `SLAVEOF` and `FAILOVER` commands that were sent to a server. */
   orders(port: number): string[] {
-    return this.server(port).connections.flatMap(({ sent }) => sent.filter((line) => /^(?:REPLICAOF|FAILOVER)/u.test(line)));
+    return this.server(port).connections.flatMap(({ sent }) =>
+      sent.filter((line) => /^(?:REPLICAOF|SLAVEOF|FAILOVER)/u.test(line)),
+    );
   }
 
   beginTenure(): void {

@@ -19,6 +19,8 @@ export class Coordinator {
   readonly #outcomes = new Map<string, 'accepted' | 'refused'>();
   #revision = 0;
   #revisionSinceMs = 0;
+  /** The ACL that Redis recommends for Sentinel allows only the command's old name, so a refusal makes the next order use the other. */
+  #usesOldName = false;
   #hasWarned = false;
   #isStopped = false;
 
@@ -36,7 +38,7 @@ export class Coordinator {
       const done = (pauseMs: number): void => {
         const { host } = this.#member;
         this.#notBeforeMs.set(lane, host.monotonicMs() + pauseMs);
-        if (pauseMs === 0) host.endOfTurn(() => this.advance());
+        host.endOfTurn(() => this.advance());
       };
       if ('server' in action) this.#order(action, done);
       else this.#decide(action, done);
@@ -77,7 +79,8 @@ export class Coordinator {
       const isDue = this.#dueActions().some((action) => JSON.stringify(action) === JSON.stringify(order));
       if (!isDue || this.#revision !== revision) return done(0);
       const { group } = this.#watcher;
-      const commands = commandsOf(order, group);
+      const usesOldName = this.#usesOldName;
+      const commands = commandsOf(order, group, usesOldName);
       const key = `${order.kind} ${addressText(order.server)}`;
       const isRepeated = this.#outcomes.has(key);
       const fields = { group: group.name, server: addressText(order.server) };
@@ -86,7 +89,8 @@ export class Coordinator {
         if (reply === undefined) return done(0);
         const isRefused = errorOf([reply].flat()[0]) !== undefined;
         if (this.#revision === revision) this.#outcomes.set(key, isRefused ? 'refused' : 'accepted');
-        done(isRefused || isRepeated ? retryMs : 0);
+        if (errorOf(reply)?.startsWith('EXECABORT')) this.#usesOldName = !usesOldName;
+        done(isRepeated ? retryMs : 0);
       });
     });
   }
@@ -137,7 +141,7 @@ export function survey(watcher: GroupWatcher, done: (infoOf: FreshInfo) => void)
   );
 }
 
-function commandsOf(order: Order, { settings }: Group): string[][] {
+function commandsOf(order: Order, { settings }: Group, usesOldName: boolean): string[][] {
   if (order.kind === 'abort') return [['FAILOVER', 'ABORT']];
   const target = 'target' in order ? [order.target.host, String(order.target.port)] : ['NO', 'ONE'];
   if (order.kind === 'hand-over') {
@@ -145,5 +149,5 @@ function commandsOf(order: Order, { settings }: Group): string[][] {
   }
   // CONFIG REWRITE fails harmlessly on a server without a file. The kills make clients ask for the primary again.
   const kills = ['normal', 'pubsub'].map((type) => ['CLIENT', 'KILL', 'TYPE', type]);
-  return [['MULTI'], ['REPLICAOF', ...target], ['CONFIG', 'REWRITE'], ...kills, ['EXEC']];
+  return [['MULTI'], [usesOldName ? 'SLAVEOF' : 'REPLICAOF', ...target], ['CONFIG', 'REWRITE'], ...kills, ['EXEC']];
 }
