@@ -118,6 +118,27 @@ const zooKeeperMarks = [
   'ephemerals ended by an expiry',
 ] as const;
 
+const healthMarks = [
+  'acquire refused for a held key',
+  'acquire refused during a lock delay',
+  'session expired',
+  'renewal overtook an expiry',
+  'session ended with a check',
+  'TTL of a check expired',
+  'probe timed out',
+  'critical service deregistered',
+  'node failed',
+  'node of a former member removed',
+  'dead primary replaced',
+  'paused primary replaced',
+  'restarted primary replaced',
+  'requested failover done',
+  'half-done plan finished by a new leader',
+  'plan dropped',
+  'late order met a closed connection',
+  'snapshot installed under a running agent',
+] as const;
+
 /** The name of a coverage point: a noteworthy situation, such as a snapshot being installed, that the runs should reach. */
 export type CoveragePoint =
   | (typeof commonMarks)[number]
@@ -126,7 +147,8 @@ export type CoveragePoint =
   | (typeof zabMarks)[number]
   | (typeof kvMarks)[number]
   | LockMark
-  | ZooKeeperMark;
+  | ZooKeeperMark
+  | HealthMark;
 
 /** Counts a coverage point of the key-value workload. */
 export type CountKvMark = (mark: (typeof kvMarks)[number]) => void;
@@ -137,6 +159,14 @@ export type LockMark = (typeof lockMarks)[number];
 /** A coverage point of the ZooKeeper clients. */
 export type ZooKeeperMark = (typeof zooKeeperMarks)[number];
 
+/** A coverage point of the health workload. */
+export type HealthMark = (typeof healthMarks)[number];
+
+const workloadMarks: Readonly<Record<string, readonly CoveragePoint[]>> = {
+  lock: [...lockMarks, ...zooKeeperMarks],
+  health: healthMarks,
+};
+
 const ownMarks: Readonly<Record<string, readonly CoveragePoint[]>> = {
   raft: raftMarks,
   'multi-paxos': multiPaxosMarks,
@@ -145,7 +175,7 @@ const ownMarks: Readonly<Record<string, readonly CoveragePoint[]>> = {
 
 /** All coverage points, without duplicates. */
 export const marks: readonly CoveragePoint[] = [
-  ...new Set([...commonMarks, ...Object.values(ownMarks).flat(), ...kvMarks, ...lockMarks, ...zooKeeperMarks]),
+  ...new Set([...commonMarks, ...Object.values(ownMarks).flat(), ...kvMarks, ...Object.values(workloadMarks).flat()]),
 ];
 
 /**
@@ -155,7 +185,7 @@ export const marks: readonly CoveragePoint[] = [
 export function marksOf(protocol: string, workload: string | undefined): readonly CoveragePoint[] {
   // The state of a config is no known workload, and its protocols vary.
   if (workload === undefined) return commonMarks;
-  return [...commonMarks, ...(ownMarks[protocol] ?? []), ...(workload === 'lock' ? [...lockMarks, ...zooKeeperMarks] : kvMarks)];
+  return [...commonMarks, ...(ownMarks[protocol] ?? []), ...(workloadMarks[workload] ?? kvMarks)];
 }
 
 /** How often each coverage point was reached. */

@@ -1,8 +1,12 @@
+import { encodeText } from '@quorate/interface';
 import { kvStateMachine, Method } from '@quorate/kv/state-machine';
 import { lockCommands, lockStateMachine } from '@quorate/lock/state-machine';
 import type { SimulationContext } from '@quorate/simulator';
 import type { SimulatedService } from '@quorate/testing/seeds';
 import type { ProtocolUnderTest } from './protocols.ts';
+import { hashedHealthMachine } from './workloads/health/health-machine.ts';
+import { HealthWorkload } from './workloads/health/health-workload.ts';
+import { isKeyWrite } from './workloads/health/sessions/session-client.ts';
 import { encodeNoopTxn, encodeWholeRange } from './workloads/kv/kv-codec.ts';
 import { KvWorkload } from './workloads/kv/kv-workload.ts';
 import { LockWorkload } from './workloads/lock/lock-workload.ts';
@@ -42,7 +46,18 @@ export const lockUnderTest: ServiceUnderTest = {
   workload: (scene, protocol) => withRecovery(new LockWorkload(scene), { scene, protocol }),
 };
 
-const services: readonly ServiceUnderTest[] = [kvUnderTest, lockUnderTest];
+/** The health-check service, with its agents. */
+export const healthUnderTest: ServiceUnderTest = {
+  name: 'health',
+  stateMachine: hashedHealthMachine,
+  isUnique: isKeyWrite,
+  // No session has this id, so the command changes nothing.
+  loadCommand: (ordinal, bytes) =>
+    encodeText(JSON.stringify({ op: 'destroySession', id: `load ${ordinal} `.padEnd(bytes, '.') })),
+  workload: (scene) => new HealthWorkload(scene),
+};
+
+const services: readonly ServiceUnderTest[] = [kvUnderTest, lockUnderTest, healthUnderTest];
 
 /** The values of `--workload`, the default first. */
 export const serviceNames: readonly string[] = services.map(({ name }) => name);

@@ -26,7 +26,7 @@ const workload: FlagDefinition = {
   kind: 'choice',
   default: 'kv',
   choices: serviceNames,
-  help: 'the service that clients use: the key-value store or the lock service',
+  help: 'the service that clients use: the key-value store, the lock service or the health-check service',
 };
 const seed: FlagDefinition = {
   name: 'seed',

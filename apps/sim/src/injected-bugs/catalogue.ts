@@ -1,5 +1,6 @@
 import { kvUnderTest } from '../services.ts';
 import { commitGate, hastyRead, sendGates } from './core-bugs.ts';
+import { healthBugs } from './health-bugs.ts';
 import type { InjectedBug } from './injected-bug.ts';
 import { forgottenCommand, kvBugs } from './kv-bugs.ts';
 import { readBugs, workInVain } from './load-bugs.ts';
@@ -34,6 +35,7 @@ export const injectedBugs: readonly InjectedBug[] = [
   ...lockModeBugs,
   ...znodeBugs,
   ...recoveryBugs,
+  ...healthBugs,
 ];
 
 /** Returns the injected bugs that apply to a protocol and a workload. */

@@ -44,6 +44,14 @@ export const invariantDescriptions = {
   'ordered-events': 'A znode watch reports each change once, in order, and before any reply that reflects the change.',
   'true-ephemerals': 'An ephemeral znode that nobody deletes disappears exactly when its session ends.',
   'lasting-sessions': 'No ZooKeeper session expires before its timeout has passed since the last request or ping of its client.',
+  'one-holder': 'A key of the health service is held by at most one session, and by none during its lock delay.',
+  'no-early-end':
+    'A session of the health service lasts twice its TTL after the last acknowledged renewal, unless it is destroyed or a check fails.',
+  'one-primary': 'All members name the same Redis primary for an epoch.',
+  'decided-roles': 'No Redis server is promoted without a committed decision, and no late order demotes the named primary.',
+  'plans-end': 'After the faults end, every failover plan ends, even if its candidate stays dead.',
+  'true-status':
+    'Sessions end with their checks. After the faults end, checks show the truth, and each Redis primary has all its known replicas.',
   'primary-order': 'ZAB commits transactions in the order in which each leader proposed them, without gaps.',
   'history-first': 'A ZAB leader proposes nothing until a quorum has synchronised with its history.',
   'legal-messages': 'No ZAB member receives a message that is malformed or not allowed in its current phase.',

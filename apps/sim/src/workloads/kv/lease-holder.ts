@@ -3,6 +3,7 @@ import { encodeText } from '@quorate/interface';
 import { Method, renewCommand, replyHeadBytes, replyStatus, Status, withMethod } from '@quorate/kv/state-machine';
 import { drawKinds } from '@quorate/simulator';
 import type { Action, SimulationContext } from '@quorate/simulator';
+import { ClockGain } from '../clock-gain.ts';
 import type { LeaseReplay } from './lease-replay.ts';
 
 const meanPauseMs = 250;
@@ -30,7 +31,7 @@ export class LeaseHolder {
   private readonly submit: Submit;
   private readonly random: () => number;
   private readonly granted: Lease[] = [];
-  private readonly clockFaults: Action[] = [];
+  private readonly clockGain = new ClockGain();
   private readonly problems: string[] = [];
   private held: Lease | undefined;
   private turns = 0;
@@ -52,27 +53,16 @@ export class LeaseHolder {
   }
 
   struck(action: Action): void {
-    if (action.kind === 'clock-jump' || action.kind === 'clock-rate')
-      this.clockFaults.push({ ...action, atMs: this.scene.world.time.nowMs });
+    this.clockGain.struck(action, this.scene.world.time.nowMs);
   }
 
   check(): void {
     for (const { id, ttlMs, renewedMs } of this.granted) {
       const endMs = this.replay.expiredMs.get(id) ?? Infinity;
-      if (endMs - renewedMs + this.gainedMs(renewedMs, endMs) + toleranceMs < ttlMs)
+      if (endMs - renewedMs + this.clockGain.between(renewedMs, endMs) + toleranceMs < ttlMs)
         this.problems.push(`lease ${id} of ${ttlMs} ms expired ${Math.round(endMs - renewedMs)} ms after a renewal was sent`);
     }
     for (const text of this.problems) this.scene.world.ledger.violate('lasting-leases', text);
-  }
-
-  /** Returns how far clock faults can have moved a member's clock ahead of virtual time during this interval. */
-  private gainedMs(fromMs: number, toMs: number): number {
-    let gainedMs = 0;
-    for (const { kind, atMs, forMs, amount } of this.clockFaults) {
-      const overlapMs = Math.min(toMs, atMs + forMs) - Math.max(fromMs, atMs);
-      if (overlapMs >= 0) gainedMs += kind === 'clock-jump' ? amount : overlapMs * Math.max(amount - 1, 0);
-    }
-    return gainedMs;
   }
 
   private later(delayMs: number, run: () => void): void {

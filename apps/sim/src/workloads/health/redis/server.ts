@@ -75,9 +75,12 @@ export class RedisServer {
     return this.link !== undefined && this.link.fullCopyAtMs === undefined;
   }
 
-  /** A client's write, which only a running primary outside a `FAILOVER` accepts. */
+  get acceptsWrites(): boolean {
+    return this.state === 'running' && this.primary === undefined && this.handover === undefined;
+  }
+
   write(bytes: number): void {
-    if (this.state === 'running' && this.primary === undefined && this.handover === undefined) this.offset += bytes;
+    if (this.acceptsWrites) this.offset += bytes;
   }
 
   /** Writes the RDB file. */
