@@ -48,7 +48,8 @@ export class HealthWorkload implements CheckedWorkload {
     this.start = start;
     this.setting = {
       ...scene,
-      violate: (invariant, text) => world.ledger.violate(invariant, text),
+      // Further violations in the same turn are consequences of the first.
+      violate: (invariant, text) => void (world.ledger.violations.length === 0 && world.ledger.violate(invariant, text)),
       count: (mark) => void (this.counts[mark] = (this.counts[mark] ?? 0) + 1),
       newRandom: () => world.chance.stream(drawKinds.workload, streams++),
       later: (delayMs, run) => void world.time.at(world.time.nowMs + delayMs, run),
