@@ -3,8 +3,9 @@ import { seedRunner, testSeedsOfCommit } from './fixtures/seeds.ts';
 
 const run = seedRunner();
 
-// The first seeds of the key-value store are in seeds.test.ts.
+// The first seeds of the key-value store and of the health-check service are in seeds.test.ts.
 for (const protocol of protocolNames) {
   testSeedsOfCommit(run, { protocol, workload: 'kv', from: 1, to: 4 });
   testSeedsOfCommit(run, { protocol, workload: 'lock', from: 0, to: 2 });
+  testSeedsOfCommit(run, { protocol, workload: 'health', from: 1, to: 3 });
 }
