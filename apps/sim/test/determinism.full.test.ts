@@ -46,8 +46,12 @@ test.each([5, 8, 17, 24])('seed %i gives the same run every time', (seed) => {
   expect(failures).toEqual([]);
 });
 
-test.each([5, 8])('seed %i of the lock workload gives the same run every time', (seed) => {
-  const { failures, runs } = performSeed(serviceSubject(raft, 'lock'), task(seed, 'lock'));
+test.each([
+  [5, 'lock'],
+  [8, 'lock'],
+  [8, 'health'],
+])('seed %i of the %s workload gives the same run every time', (seed, workload) => {
+  const { failures, runs } = performSeed(serviceSubject(raft, workload), task(seed, workload));
   expect(runs).toBe(2);
   expect(failures).toEqual([]);
 });

@@ -20,6 +20,8 @@ import type { Setting } from './setting.ts';
 const keys: readonly string[] = ['leader', '__proto__', 'a/Schloß 🔒'];
 /** The time after the clients have stopped in which plans must end and the state must become true. `progress` allows 30 s. */
 const settlingMs = 28_000;
+/** More writes would make a run slower, and would not test the agents any harder. */
+const maxOperationsPerSecond = 40;
 const silentLogger = { info: () => undefined, warn: () => undefined };
 
 /**
@@ -61,7 +63,7 @@ export class HealthWorkload implements CheckedWorkload {
     this.addClient(200, (client) => () => this.redis.act(client));
     const { clients, operationsPerSecond } = plan.workload;
     for (let i = 0; i < clients; i++) {
-      this.addClient((clients * 1000) / operationsPerSecond, (client) => {
+      this.addClient((clients * 1000) / Math.min(operationsPerSecond, maxOperationsPerSecond), (client) => {
         const actor = new SessionClient(client, this.sessions, keys);
         return () => actor.act();
       });
