@@ -76,6 +76,7 @@ const reusedEpoch: InjectedBug = {
 const endlessPlan: InjectedBug = {
   ...common,
   name: 'endless-plan',
+  seeds: [5, 6, 7, 8, 9, 10, 11, 12],
   text: 'a plan whose candidate has failed is never dropped',
   service: aroundCommands((command, apply) => apply(command.op === 'dropPlan' ? { ...command, revision: -1 } : command)),
 };
@@ -83,6 +84,7 @@ const endlessPlan: InjectedBug = {
 const stuckCheck: InjectedBug = {
   ...common,
   name: 'stuck-check',
+  seeds: [2, 3, 4, 5],
   text: 'a check that has passed once never becomes critical again',
   service: aroundCommands((command, apply) =>
     apply(command.op === 'setCheckStatus' && command.status === 'critical' ? { ...command, registration: -1 } : command),
@@ -103,6 +105,7 @@ const promotingAgent: typeof startAgent = (member, prober, dial) => {
 const hastyPromotion: InjectedBug = {
   ...common,
   name: 'hasty-promotion',
+  seeds: [4, 5, 6, 7, 8],
   text: 'a member that finds the primary down promotes a replica before a plan is committed',
   service: { ...healthUnderTest, workload: (scene) => new HealthWorkload(scene, promotingAgent) },
 };
