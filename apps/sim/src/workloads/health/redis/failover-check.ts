@@ -81,7 +81,8 @@ export class FailoverCheck {
       violate('decided-roles', `member ${member} has promoted ${host} by ${command} without a committed decision`);
     const primary = this.namedPrimary;
     if (command !== 'REPLICAOF' || decision !== this.openDecision || decision?.reason !== 'requested') return;
-    if (primary?.acceptsWrites === true && this.healthyForMs(primary) > recoveredMs)
+    // A primary whose restart is not in the log yet may have another history, and then it cannot hand over.
+    if (primary?.acceptsWrites === true && primary.runId === this.group?.runId && this.healthyForMs(primary) > recoveredMs)
       violate('decided-roles', `a requested failover has promoted ${host} while the healthy ${primary.host} accepts writes`);
   }
 
