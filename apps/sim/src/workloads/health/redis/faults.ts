@@ -71,8 +71,8 @@ export class RedisFaults {
     const forMs = this.duration();
     if (roll < 0.12) return this.cut(server, forMs, () => true);
     if (roll < 0.3) {
-      const members = this.setting.cluster.members.filter(() => this.random() < 0.6).map(({ id }) => id);
-      return this.cut(server, forMs, (from) => typeof from === 'number' && members.includes(from));
+      const members = new Set(this.setting.cluster.members.filter(() => this.random() < 0.6).map(({ id }) => id));
+      return this.cut(server, forMs, (from) => typeof from === 'number' && members.has(from));
     }
     if (server.state !== 'running') return;
     if (roll < 0.55) {
