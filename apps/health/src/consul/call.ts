@@ -5,11 +5,18 @@ import type { AccessLevel } from '../access/access.ts';
 import { submit, type Member } from '../agent/member.ts';
 import type { Command, Op, Reply } from '../machine/commands.ts';
 import type { HealthState } from '../machine/health-state.ts';
-import type { ConsulApi } from './consul-api.ts';
+import type { RunningMember } from '../running-member.ts';
 import { HttpError, httpErrorOf } from './http-error.ts';
+import type { BlockingReads } from './reads/blocking-reads.ts';
 import type { ReadResult, Watch } from './reads/read.ts';
 import { Fields, parseJson } from './request/fields.ts';
 import { tokenOf } from './request/token.ts';
+
+/** What all calls of a member share. */
+export interface CallContext {
+  readonly running: Pick<RunningMember, 'member' | 'agent' | 'access' | 'datacenter' | 'version'>;
+  readonly reads: BlockingReads;
+}
 
 /** These commands may be applied twice, so one that may have been lost with its leader is submitted again. */
 const idempotent = new Set<Op>(['renewSession', 'destroySession']);
@@ -17,21 +24,21 @@ const noBody = Buffer.alloc(0);
 
 /** One request to Consul's API, and the means to answer it. A callback that is passed to a method may throw an `HttpError`. */
 export class Call {
-  readonly running: ConsulApi['running'];
+  readonly running: CallContext['running'];
   readonly member: Member;
   readonly response: ServerResponse;
   readonly query: URLSearchParams;
   /** The decoded part of the path after the route's: a key, a name or an id. */
   rest = '';
   body: Buffer = noBody;
-  readonly #api: ConsulApi;
+  readonly #context: CallContext;
   readonly #request: IncomingMessage;
 
-  constructor(api: ConsulApi, request: IncomingMessage, response: ServerResponse, query: string) {
-    this.#api = api;
+  constructor(context: CallContext, request: IncomingMessage, response: ServerResponse, query: string) {
+    this.#context = context;
     this.#request = request;
-    this.running = api.running;
-    this.member = api.running.member;
+    this.running = context.running;
+    this.member = context.running.member;
     this.response = response;
     this.query = new URLSearchParams(query);
   }
@@ -67,12 +74,12 @@ export class Call {
    * `read` again after each change that `watch` names. Without `watch` the call never blocks.
    */
   read(watch: Watch | undefined, read: (state: HealthState) => ReadResult): void {
-    this.#api.reads.start(this, watch, read);
+    this.#context.reads.start(this, watch, read);
   }
 
   /** Calls `read` once the state is as fresh as the call demands. It is for reads that build their own answer. */
   whenFresh(read: () => void): void {
-    this.#api.reads.queue.addWhenFresh(this, read);
+    this.#context.reads.queue.addWhenFresh(this, read);
   }
 
   /** Answers with a small JSON value. */

@@ -1,7 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { readBody, type HttpTarget } from '@quorate/server/service';
-import type { RunningMember } from '../running-member.ts';
-import { Call } from './call.ts';
+import { Call, type CallContext } from './call.ts';
 import { HttpError } from './http-error.ts';
 import { BlockingReads } from './reads/blocking-reads.ts';
 import { refuseUnsupported, unknownPath } from './request/unsupported.ts';
@@ -13,10 +12,10 @@ const maxBodyBytes = 512 * 1024;
 
 /** Consul's HTTP API on one member, without sockets. */
 export class ConsulApi {
-  readonly running: Pick<RunningMember, 'member' | 'agent' | 'access' | 'datacenter' | 'version'>;
+  readonly running: CallContext['running'];
   readonly reads: BlockingReads;
 
-  constructor(running: ConsulApi['running']) {
+  constructor(running: CallContext['running']) {
     this.running = running;
     this.reads = new BlockingReads(running.member);
   }

@@ -1,7 +1,7 @@
 import * as nodeCommands from './catalog/node-commands.ts';
 import * as serviceCommands from './catalog/service-commands.ts';
 import * as keyCommands from './keys/key-commands.ts';
-import * as recoveryCommands from './recovery/recovery-commands.ts';
+import * as recoveryCommands from './recovery/recover.ts';
 import * as failoverCommands from './redis/failover-commands.ts';
 import * as groupCommands from './redis/group-commands.ts';
 import * as sessionCommands from './sessions/session-commands.ts';

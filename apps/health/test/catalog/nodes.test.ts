@@ -7,7 +7,7 @@ const namesAt = (member: TestMember): string[] =>
   catalogOf(member)
     .nodes()
     .map(({ name }) => name);
-const sessionsAt = (member: TestMember): unknown[] => member.http('GET /v1/session/list').json;
+const sessionsAt = (member: TestMember): unknown[] => member.http('GET /v1/session/list').json as unknown[];
 
 function changeMembers(cluster: Cluster, request: Parameters<TestMember['replica']['changeMembers']>[0]): void {
   const { replica, host } = cluster.leader();
@@ -68,8 +68,10 @@ describe.each(protocols)('nodes on %s', (protocol) => {
     learner.http('PUT /v1/session/create', { Checks: [] });
     const leader = cluster.leader();
     cluster.until(() => catalogOf(leader).check('n4', 'service:web')?.status === 'passing');
-    expect(learner.http('GET /v1/status/peers').json.toSorted()).toEqual(['n1:8300', 'n2:8300', 'n3:8300']);
-    expect(learner.http('GET /v1/agent/self').json.Config).toMatchObject({ NodeName: 'n4', Server: false, Datacenter: 'dc1' });
+    expect((learner.http('GET /v1/status/peers').json as string[]).toSorted()).toEqual(['n1:8300', 'n2:8300', 'n3:8300']);
+    expect(learner.http('GET /v1/agent/self').json).toMatchObject({
+      Config: { NodeName: 'n4', Server: false, Datacenter: 'dc1' },
+    });
 
     const { applied } = leader.replica.status();
     cluster.advance(7000);
@@ -125,6 +127,6 @@ describe('nodes', () => {
     cluster.isolate(member.name);
     cluster.until(() => member.replica.status().leader === undefined);
     expect(member.http('GET /v1/status/leader')).toMatchObject({ text: '""', headers: { 'x-consul-knownleader': 'false' } });
-    expect(member.http('GET /v1/catalog/nodes?stale').json[0]).toMatchObject({ Node: 'n1', Address: '127.0.0.1' });
+    expect((member.http('GET /v1/catalog/nodes?stale').json as unknown[])[0]).toMatchObject({ Node: 'n1', Address: '127.0.0.1' });
   });
 });

@@ -6,9 +6,9 @@ const register = 'PUT /v1/agent/service/register';
 const ttl = { TTL: '10s', Status: 'passing' };
 const http = { HTTP: 'http://localhost/', Interval: '1s' };
 const idsAt = (member: TestMember, path: string): string[] =>
-  member
-    .http(`GET /v1/health/${path}`)
-    .json.map((row: { CheckID?: string; Service?: { ID: string } }) => row.CheckID ?? row.Service?.ID);
+  (member.http(`GET /v1/health/${path}`).json as { CheckID?: string; Service?: { ID: string } }[]).map(
+    (row) => row.CheckID ?? row.Service?.ID,
+  );
 
 async function oneMember(options: Parameters<typeof startCluster>[0] = {}) {
   const cluster = await startCluster({ size: 1, ...options });
@@ -40,7 +40,7 @@ describe('services', () => {
     expect(counts).toEqual([1, 2, 2, 1]);
     expect(n1.http('GET /v1/catalog/services').json).toEqual({ web: ['a', 'b'] });
     expect(n1.http('GET /v1/catalog/service/web?tag=b').json).toMatchObject([{ Node: 'n2', ServiceID: 'web', ServicePort: 81 }]);
-    expect(Object.keys(n2.http('GET /v1/agent/checks').json)).toEqual(['service:web']);
+    expect(Object.keys(n2.http('GET /v1/agent/checks').json as object)).toEqual(['service:web']);
     expect(idsAt(n1, 'state/critical')).toEqual(['service:web']);
     expect(n2.http('PUT /v1/agent/service/deregister/web').status).toBe(200);
     expect([n2.http('GET /v1/agent/services').json, idsAt(n1, 'node/n2')]).toEqual([{}, ['serfHealth']]);
@@ -78,17 +78,20 @@ describe('checks', () => {
     const { cluster, member } = await oneMember();
     member.http('PUT /v1/agent/check/register', { ID: 'a/b', Name: 'job', TTL: '10s' });
     member.http('PUT /v1/agent/check/update/a%2Fb', { Status: 'warning', Output: 'x'.repeat(5000) });
-    expect(member.http('GET /v1/health/state/warning').json[0].Output).toHaveLength(4096);
+    expect(member.http('GET /v1/health/state/warning').json).toHaveProperty([0, 'Output', 'length'], 4096);
     member.http('PUT /v1/agent/check/pass/a/b');
     member.http('PUT /v1/session/create', { Checks: ['a/b'] });
     const { applied } = member.replica.status();
     cluster.advance(9000);
     expect(member.http('PUT /v1/agent/check/pass/a/b?note=fine').status).toBe(200);
     cluster.advance(9900);
-    expect(member.http('GET /v1/agent/checks').json['a/b']).toMatchObject({ Status: 'passing', Output: 'fine' });
+    expect(member.http('GET /v1/agent/checks').json).toMatchObject({ 'a/b': { Status: 'passing', Output: 'fine' } });
     expect(member.replica.status().applied).toBe(applied);
     cluster.advance(300);
-    expect(member.http('GET /v1/health/state/critical').json[0].Output).toMatch(/^TTL expired.*fine$/u);
+    expect(member.http('GET /v1/health/state/critical').json).toHaveProperty(
+      [0, 'Output'],
+      expect.stringMatching(/^TTL expired.*fine$/u),
+    );
     expect(member.http('GET /v1/session/list').json).toEqual([]);
     expect(['none', 'serfHealth'].map((id) => member.http(`PUT /v1/agent/check/fail/${id}`).status)).toEqual([404, 404]);
     expect(member.http('PUT /v1/agent/check/deregister/serfHealth').status).toBe(400);

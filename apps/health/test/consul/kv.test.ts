@@ -24,7 +24,7 @@ describe('keys', () => {
       false,
     ]);
     const { index, json } = http('GET /v1/kv/a');
-    expect(json[0].Value).toBeNull();
+    expect(json).toMatchObject([{ Value: null }]);
     expect(http(`PUT /v1/kv/a?cas=${index}`).json).toBe(true);
     expect(http('GET /v1/kv/a').index).toBe(index);
     expect([0, index + 1, index, index].map((cas) => http(`DELETE /v1/kv/a?cas=${cas}`).json)).toEqual([
@@ -72,7 +72,7 @@ describe('keys', () => {
 describe('a transaction', () => {
   it('applies its operations in order at one index, and gives values only for reads', async () => {
     const { http } = await alone();
-    const Session = http('PUT /v1/session/create').json.ID;
+    const Session = http('PUT /v1/session/create').id;
     const operations = [
       kv('check-not-exists', 't/a'),
       kv('cas', 't/a', { Value: 'YQ==', Flags: 1 }),
@@ -94,7 +94,7 @@ describe('a transaction', () => {
 
   it('changes nothing if an operation fails, and names each that did', async () => {
     const { http } = await alone();
-    http(`PUT /v1/kv/a?acquire=${http('PUT /v1/session/create').json.ID}`, 'kept');
+    http(`PUT /v1/kv/a?acquire=${http('PUT /v1/session/create').id}`, 'kept');
     const before = http('GET /v1/kv/?recurse');
     const operations = [kv('check-index', 'a', { Index: 99 }), kv('delete-tree', ''), kv('set', 'b'), kv('get', 'a')];
     expect(http('PUT /v1/txn', operations)).toMatchObject({
@@ -108,10 +108,10 @@ describe('a transaction', () => {
     const { http, replica } = await alone();
     http('PUT /v1/kv/large', 'x'.repeat(100_000));
     const { ordinal } = replica.status();
-    expect(http('PUT /v1/txn', [kv('get', 'large')]).json.Results).toHaveLength(1);
+    expect(http('PUT /v1/txn', [kv('get', 'large')]).json).toMatchObject({ Results: [{ KV: { Key: 'large' } }] });
     expect(replica.status().ordinal).toBe(ordinal);
     const { json } = http('PUT /v1/txn', [kv('set', 'b'), ...Array.from({ length: 127 }, () => kv('get-tree', ''))]);
-    expect(json.Errors).toEqual([{ OpIndex: 32, What: expect.stringContaining('the results exceed') }]);
+    expect(json).toHaveProperty('Errors', [{ OpIndex: 32, What: expect.stringContaining('the results exceed') }]);
     expect(http('GET /v1/kv/b').status).toBe(404);
   });
 });

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { protocols, startCluster, type TestMember } from '../support/cluster.ts';
 
-const create = ({ http }: TestMember, body: object = {}): string => http('PUT /v1/session/create', body).json.ID;
+const create = ({ http }: TestMember, body: object = {}): string => http('PUT /v1/session/create', body).id;
 const lives = ({ machine }: TestMember, id: string): boolean => machine.state.sessions.table.get(id) !== undefined;
 
 describe('a session', () => {
   it("has Consul's defaults, and takes its fields in any case", async () => {
     const member = (await startCluster({ size: 1 })).leader();
-    const info = (body: object): object => member.http(`GET /v1/session/info/${create(member, body)}`).json[0];
+    const info = (body: object): unknown => (member.http(`GET /v1/session/info/${create(member, body)}`).json as unknown[])[0];
     expect(info({ TTL: null })).toMatchObject({
       Node: 'n1',
       LockDelay: 15e9,
@@ -21,9 +21,9 @@ describe('a session', () => {
       NodeChecks: [],
     });
     expect([999, 1000].map((LockDelay) => info({ LockDelay }))).toMatchObject([{ LockDelay: 999e9 }, { LockDelay: 1000 }]);
-    expect(['list', 'node/n1', 'node/n2', 'info/x'].map((path) => member.http(`GET /v1/session/${path}`).json.length)).toEqual([
-      4, 4, 0, 0,
-    ]);
+    expect(
+      ['list', 'node/n1', 'node/n2', 'info/x'].map((path) => (member.http(`GET /v1/session/${path}`).json as unknown[]).length),
+    ).toEqual([4, 4, 0, 0]);
     for (const body of [{ Node: 'n2' }, { ServiceChecks: [{ ID: 'x' }] }])
       expect(member.http('PUT /v1/session/create', body)).toMatchObject({
         status: 500,
@@ -48,7 +48,7 @@ describe('a session', () => {
     expect(steps.map(put)).toEqual([true, true, false, false, true, true, true]);
     expect(member.http('GET /v1/kv/a').json).toMatchObject([{ Session: two, LockIndex: 2 }]);
     member.http(`PUT /v1/session/destroy/${two}`);
-    expect(member.http('GET /v1/kv/a').json[0]).not.toHaveProperty('Session');
+    expect(member.http('GET /v1/kv/a').text).not.toContain('Session');
     expect(member.http(`PUT /v1/kv/a?acquire=${two}`)).toMatchObject({
       status: 500,
       text: expect.stringMatching(/^invalid session/u),

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { crc32, type CoreKind } from '@quorate/interface';
+import { at, crc32, type CoreKind } from '@quorate/interface';
 import { openMember, type Member as Replica, type MemberOptions } from '@quorate/member';
 import { multiPaxos } from '@quorate/multi-paxos';
 import { raft } from '@quorate/raft';
@@ -92,7 +92,7 @@ export class Cluster {
   leader(): TestMember {
     const leaders = (): TestMember[] => this.members.filter(({ replica }) => replica.status().settled);
     this.until(() => leaders().length === 1);
-    return leaders()[0] as TestMember;
+    return at(leaders(), 0);
   }
 
   followers(): [TestMember, TestMember] {
@@ -176,7 +176,7 @@ export class Cluster {
       const replies: Reply<O>[] = [];
       submit<O>(member, command, (error, reply) => (error ? this.#failures.push(error) : replies.push(reply)));
       this.until(() => replies.length > 0);
-      return replies[0] as Reply<O>;
+      return replies.reduce((first) => first);
     };
     return { ...member, name: member.self.name, agent, api, begin, http, execute };
   }

@@ -1,3 +1,4 @@
+/// <reference types="node" />
 import { EventEmitter } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { ConsulApi } from '../../src/consul/consul-api.ts';
@@ -37,9 +38,13 @@ export class Exchange extends EventEmitter {
   }
 
   /** The parsed body. */
-  // oxlint-disable-next-line typescript/no-explicit-any -- tests compare it with what they expect
-  get json(): any {
+  get json(): unknown {
     return JSON.parse(this.text);
+  }
+
+  /** The `ID` of a new session. */
+  get id(): string {
+    return (this.json as { ID: string }).ID;
   }
 
   /** The value of `X-Consul-Index`. */
@@ -62,7 +67,7 @@ export class Exchange extends EventEmitter {
     if (!this.#isStuck) written();
   }
 
-  end(chunk: string | Buffer): void {
+  end(chunk: string | Uint8Array): void {
     this.text += chunk.toString();
     this.isDone = true;
     this.destroy();
