@@ -5,7 +5,7 @@ import { startCluster, type TestMember } from '../support/cluster.ts';
 const register = 'PUT /v1/agent/service/register';
 const ttl = { TTL: '10s', Status: 'passing' };
 const http = { HTTP: 'http://localhost/', Interval: '1s' };
-const idsAt = (member: TestMember, path: string): string[] =>
+const idsAt = (member: TestMember, path: string): (string | undefined)[] =>
   (member.http(`GET /v1/health/${path}`).json as { CheckID?: string; Service?: { ID: string } }[]).map(
     (row) => row.CheckID ?? row.Service?.ID,
   );
