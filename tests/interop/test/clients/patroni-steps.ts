@@ -89,22 +89,27 @@ function testSteps(protocol: string, service: Service): void {
 
   test('keep their primary when the leader of the members is killed', async () => {
     const primary = await primaryOf(servers);
-    // A demotion restarts the server, and a promotion begins a new timeline.
-    const primaryIdentityQuery = 'select pg_postmaster_start_time(), left(pg_walfile_name(pg_current_wal_lsn()), 8)';
-    const before = await primary.sql(primaryIdentityQuery);
-    const victim = await service.leaderPlace();
-    const witness = (victim + 1) % 3;
-    // A primary that loses its key often takes it again before the others do. Only the key's revision shows that.
-    const held = await service.claim(witness);
-    expect(held.holder).toBe(primary.name);
-    await service.kill(victim);
-    // Wait longer than the TTL of the lease or session, which the new leader has reset.
-    for (const endMs = performance.now() + (ttlSeconds + 5) * 1000; performance.now() < endMs; await pause(waitOptions.interval))
-      expect(await primary.sql(primaryIdentityQuery)).toBe(before);
-    expect(await service.claim(witness)).toEqual(held);
+    await killLeaderUnder(primary, service);
     await expectReplication(servers);
     expect(await primaryOf(servers)).toBe(primary);
   });
+}
+
+/** Kills the leader of the members, and expects the primary to keep its role and its lock. */
+async function killLeaderUnder(primary: DatabaseServer, service: Service): Promise<void> {
+  // A demotion restarts the server, and a promotion begins a new timeline.
+  const primaryIdentityQuery = 'select pg_postmaster_start_time(), left(pg_walfile_name(pg_current_wal_lsn()), 8)';
+  const before = await primary.sql(primaryIdentityQuery);
+  const victim = await service.leaderPlace();
+  const witness = (victim + 1) % 3;
+  // A primary that loses its key often takes it again before the others do. Only the key's revision shows that.
+  const held = await service.claim(witness);
+  expect(held.holder).toBe(primary.name);
+  await service.kill(victim);
+  // Wait longer than the TTL of the lease or session, which the new leader has reset.
+  for (const endMs = performance.now() + (ttlSeconds + 5) * 1000; performance.now() < endMs; await pause(waitOptions.interval))
+    expect(await primary.sql(primaryIdentityQuery)).toBe(before);
+  expect(await service.claim(witness)).toEqual(held);
 }
 
 /** Kills the primary, and returns the milliseconds until another server takes writes. */

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts } from '@quorate/processes';
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
@@ -9,6 +9,12 @@ import { killMember, leaderPosition, memberAt, useFolder, useHealthMembers } fro
 interface Target {
   readonly health: string;
   readonly discoveredLabels: Readonly<Record<string, string>>;
+}
+
+/** conda-forge's build does not know its version, but the name of its package has it. */
+async function version(): Promise<string> {
+  const stated = /^prometheus, version \d\S*/.exec(await outputOf(start(paths.prometheus, ['--version'])))?.[0];
+  return stated ?? readdirSync(join(paths.prometheus, '../../conda-meta')).find((name) => name.startsWith('prometheus-')) ?? '';
 }
 
 // Prometheus applies new targets only every 5 s, so the protocols run concurrently. The steps build on each other.
@@ -60,7 +66,7 @@ describe.concurrent.each(protocols)('%s', (protocol) => {
     const labels = async (name: string) => (await targets()).map((target) => target.discoveredLabels[`__meta_consul_${name}`]);
 
     test('scrapes the services that have a tag', async ({ task, expect: { poll } }) => {
-      noteVersion({ task }, await outputOf(start(paths.prometheus, ['--version'])));
+      noteVersion({ task }, await version());
       await Promise.all([register('web', ['scraped', 'blue']), register('hidden', [])]);
       const discoveredLabels = {
         __address__: address,
