@@ -109,7 +109,7 @@ export interface Failure {
  * is no such directory.
  */
 export const noDataAdvice =
-  'If there is none, replace the member: run etcdctl member remove ID and etcdctl member add NAME --peer-urls=http://HOST:PORT (lock service: DELETE and POST at /v1/members), then start it with an empty directory and --initial-cluster-state existing.';
+  'If there is none, replace the member: run etcdctl member remove ID and etcdctl member add NAME --peer-urls=http://HOST:PORT (other services: DELETE and POST at /v1/members), then start it with an empty directory and --initial-cluster-state existing.';
 
 /**
  * The advice at the end of every error about lost or corrupt data. Only a copy made after the member last ran is safe, because an

@@ -76,7 +76,7 @@ async function startMachine<M>(
     report(warning);
     emitWarning(warning);
   }
-  let identity = orThrow(await resolveIdentity(request));
+  let identity = orThrow(await resolveIdentity({ ...request, protocol: core.protocol }));
   const settings = { ...options, electionTimeoutMs: core.electionTimeoutMs ?? 1000 };
   const assemble = (): AssembledMember =>
     assembleMember<M>(identity, request, settings, {

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { nodeIdOf } from '../../src/consul/catalog/views.ts';
+import { addressOf } from '../../src/machine/catalog/records.ts';
 import { instance } from './definitions.ts';
 import { protocols, startCluster, type Cluster, type TestMember } from '../support/cluster.ts';
 
@@ -129,4 +131,21 @@ describe('nodes', () => {
     expect(member.http('GET /v1/status/leader')).toMatchObject({ text: '""', headers: { 'x-consul-knownleader': 'false' } });
     expect((member.http('GET /v1/catalog/nodes?stale').json as unknown[])[0]).toMatchObject({ Node: 'n1', Address: '127.0.0.1' });
   });
+});
+
+it.each([
+  [['http://127.0.0.1:8500'], ['tcp://10.0.0.4:8300'], '10.0.0.4'],
+  [['http://localhost:8500', 'dns://10.0.0.5:8600'], ['tcp://10.0.0.4:8300'], '10.0.0.5'],
+  [['http://0.0.0.0:8500'], ['tcp://localhost:8300'], '127.0.0.1'],
+])('a node with the URLs %j and %j has the address %s', (clientUrls, peerUrls, address) => {
+  expect(addressOf({ name: 'n1', memberId: 1, clusterId: '', clientUrls, peerUrls })).toBe(address);
+});
+
+it('answers what the command consul asks, with node ids that differ in their first digits', async () => {
+  const member = (await startCluster({})).leader();
+  const members = member.http('GET /v1/agent/members?segment=_all').json as { Tags: { id: string } }[];
+  expect(members[0]?.Tags.id).toMatch(/^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/u);
+  const [one, other] = [0x7cd6de903a56, 0xb7d3058edc63].map((memberId) => nodeIdOf({ clusterId: 'c0e7f2613ca2a449', memberId }));
+  expect(one?.slice(0, 8)).not.toBe(other?.slice(0, 8));
+  expect(member.http('GET /v1/agent/self').json).toMatchObject({ Stats: { consul: { leader: 'true' } } });
 });

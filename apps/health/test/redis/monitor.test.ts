@@ -14,6 +14,13 @@ describe('probing', () => {
     expect(world.group).toBe(group);
   });
 
+  it.each([
+    [3, 0],
+    [4, 1],
+  ])('warns of a quorum of %i among three members %i times', (quorum, times) => {
+    expect(new ScriptedMonitor({ quorum }).warnings.filter((text) => text.includes('quorum'))).toHaveLength(times);
+  });
+
   it('does not blame the servers for its own stall', () => {
     const world = new ScriptedMonitor();
     world.stall(3000);

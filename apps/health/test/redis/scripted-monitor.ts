@@ -127,6 +127,7 @@ export class ScriptedMonitor {
 
   #member(): Member {
     const replica = {
+      status: () => ({ config: { members: ['n1', 'n2', 'n3'] } }),
       submit: (command: Uint8Array, _deadlineMs: number, done: (error: undefined, reply: Uint8Array) => void) =>
         this.#soon(() => done(undefined, this.#apply(command))),
       query: (_query: Uint8Array, _mode: string, _deadlineMs: number, done: () => void) =>

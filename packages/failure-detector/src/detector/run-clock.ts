@@ -21,7 +21,11 @@ export function createRunClock(): RunClock {
   let lost = 0;
   return {
     toRun: (atMs) => (atMs >= until ? atMs - lost : Math.min(atMs, from) - lostBefore),
-    toHost: (runMs) => runMs + lost,
+    toHost(runMs) {
+      // If the sum were rounded down, a timer for this time would find that the deadline has not come, and be set again for ever.
+      const atMs = runMs + lost;
+      return atMs - lost < runMs ? atMs + Math.abs(atMs) * Number.EPSILON : atMs;
+    },
     stall(fromMs, untilMs) {
       const begin = Math.max(fromMs, until);
       if (untilMs <= begin) return false;

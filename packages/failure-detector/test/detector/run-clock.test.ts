@@ -39,3 +39,10 @@ describe('the running time', () => {
     );
   });
 });
+
+test('a deadline has come at the host time to which it is converted, whatever the rounding', () => {
+  const clock = createRunClock();
+  clock.stall(0.1, 70_000.3);
+  const deadlines = Array.from({ length: 1000 }, (_, i) => 1 + i / 7);
+  expect(deadlines.filter((runMs) => clock.toRun(clock.toHost(runMs)) < runMs)).toEqual([]);
+});

@@ -40,7 +40,8 @@ export async function joinCluster(
       // A member answers only once per link, so the link is closed to ask again.
       return after(retryMs, () => transport.closeLink(link, 'asking again'));
     };
-    const handlers = { ...clientHandlers(request), frame, trouble: (_peer: unknown, text: string) => void (trouble = text) };
+    const onTrouble = (_peer: unknown, text: string): void => void (trouble = text);
+    const handlers = { ...clientHandlers(request, resolve), frame, trouble: onTrouble };
     transport.start(handlers, (problem) => {
       if (problem === undefined) transport.setPeers(others.map(({ peerUrls }, i) => ({ id: i + 1, urls: peerUrls })));
       else resolve(failure(problem.code, problem.text, 78));
@@ -66,13 +67,21 @@ export const anonymousHello: Hello = {
 
 const ignore = (): void => undefined;
 
-function clientHandlers({ name, peerUrls, onMachineName }: IdentityRequest): Omit<TransportHandlers, 'frame' | 'trouble'> {
+function clientHandlers(
+  { name, peerUrls, protocol, onMachineName }: IdentityRequest,
+  fail: (why: Failure) => void,
+): Omit<TransportHandlers, 'frame' | 'trouble'> {
   return {
     self: 0,
     hello: runtimeCodec.encode({ ...anonymousHello, presence: { name, peerUrls, configId: 0 } }),
     admit(bytes) {
       const hello = runtimeCodec.decode(bytes);
       if (hello?.kind !== 'hello') return { refuse: 'E_PROTOCOL: no member answers at this address.' };
+      if (protocol !== undefined && hello.protocol !== '' && hello.protocol !== protocol) {
+        const text = `the cluster runs ${hello.protocol}, but this member was started with ${protocol}. Correct --protocol.`;
+        fail(failure('E_PROTOCOL', text, 78));
+        return { refuse: `E_PROTOCOL: a new member was started with ${protocol}. It has stopped.` };
+      }
       if (hello.machine !== undefined) onMachineName?.(hello.machine.name);
       return { peer: hello.member, kind: 'member', incarnation: hello.incarnation };
     },
@@ -96,13 +105,13 @@ function assignedIdentityIn(bytes: Uint8Array, { peerUrls }: IdentityRequest): A
   if (own === undefined) return `the cluster has no member at ${peerUrls.join(',')}`;
   // An empty directory must never take over a voter's id, because the votes and promises that the voter had stored are lost.
   if (!(genesis.next ?? genesis).learners.includes(own.id) || genesis.voters.includes(own.id))
-    return `member ${own.id.toString(16)} at this address is a voter, which cannot start without its data. If the data is lost, remove the member (etcdctl member remove ID; lock service: DELETE /v1/members/ID), then add it again`;
+    return `member ${own.id.toString(16)} at this address is a voter, which cannot start without its data. If the data is lost, remove the member (etcdctl member remove ID; other services: DELETE /v1/members/ID), then add it again`;
   return { self: own.id, clusterId: message.clusterId, genesis };
 }
 
 function cannotJoin({ directory = 'the storage' }: JoinRequest, why: string): Failure {
   const advice =
-    'Correct --data-dir if the data is elsewhere. To add the member, run etcdctl member add NAME --peer-urls=http://HOST:PORT (lock service: POST /v1/members). A member of a new cluster starts with --initial-cluster-state new';
+    'Correct --data-dir if the data is elsewhere. To add the member, run etcdctl member add NAME --peer-urls=http://HOST:PORT (other services: POST /v1/members). A member of a new cluster starts with --initial-cluster-state new';
   return failure(
     'E_CLUSTER_STATE',
     `--initial-cluster-state is "existing", but ${directory} has no member data, and ${why}. ${advice}.`,

@@ -26,6 +26,8 @@ export interface IdentityRequest extends ClusterMember {
   /** If set, an empty storage asks these members to add it. Otherwise it must have been added already. */
   readonly join?: JoinSettings | undefined;
   readonly report: (text: string) => void;
+  /** This member's protocol. If it is given, the member does not join a cluster of another one. */
+  readonly protocol?: string;
   /** Called with the name of the state machine of a running cluster that this member was added to. */
   readonly onMachineName?: ((name: string) => unknown) | undefined;
 }

@@ -6,15 +6,17 @@ const flag = (name: string): RegExp => new RegExp(`(?<![\\w/-])--${name}\\b`, 'g
  * storages advise operators, and some of their texts arrive from other members, so the texts are translated here.
  */
 const terms: readonly (readonly [commandLine: string | RegExp, program: string])[] = [
+  // Members of earlier releases word it so.
+  ['lock service: ', 'other services: '],
   [
-    'run etcdctl member remove ID and etcdctl member add NAME --peer-urls=http://HOST:PORT (lock service: DELETE and POST at /v1/members)',
+    'run etcdctl member remove ID and etcdctl member add NAME --peer-urls=http://HOST:PORT (other services: DELETE and POST at /v1/members)',
     'call removeMember(id) and addMember({ name, peerUrls }) on a running member',
   ],
   [
-    'run etcdctl member add NAME --peer-urls=http://HOST:PORT (lock service: POST /v1/members)',
+    'run etcdctl member add NAME --peer-urls=http://HOST:PORT (other services: POST /v1/members)',
     'call addMember({ name, peerUrls }) on a running member',
   ],
-  ['(etcdctl member remove ID; lock service: DELETE /v1/members/ID)', 'with removeMember(id)'],
+  ['(etcdctl member remove ID; other services: DELETE /v1/members/ID)', 'with removeMember(id)'],
   ['the same --max-request-bytes, or the same maxFrameBytes in a program', 'the same maxFrameBytes'],
   ['with --initial-cluster-state new', 'without the option "existing"'],
   ['--initial-cluster-state is "existing"', 'the option "existing" is set'],

@@ -4,7 +4,7 @@ import type { Refusal } from './plan-change.ts';
 
 /** The advice on how to add a member to a running cluster. */
 export const joinAdvice =
-  'To add it, run etcdctl member add NAME --peer-urls=http://HOST:PORT (lock service: POST /v1/members), then start it with an empty directory and --initial-cluster-state existing.';
+  'To add it, run etcdctl member add NAME --peer-urls=http://HOST:PORT (other services: POST /v1/members), then start it with an empty directory and --initial-cluster-state existing.';
 
 /** The failure with which a member stops when it learns of its removal. */
 export const removedFailure: Failure = failure(

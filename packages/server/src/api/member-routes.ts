@@ -1,6 +1,6 @@
 import type { ServerResponse } from 'node:http';
 import { ConsensusError } from '@quorate/interface';
-import type { Consistency, Host, MemberId } from '@quorate/interface';
+import type { Consistency, Host } from '@quorate/interface';
 import type { MemberRequest, Replica } from '@quorate/replica';
 import { openBackup, sendBackup } from '../backup/backup-stream.ts';
 import { peerUrlsOf } from '../flags/url-flags.ts';
@@ -34,6 +34,11 @@ const busy = httpError(
   429,
   'E_OVERLOADED',
   `this member is already sending ${maxBackups} backups. Use another member, or try again later.`,
+);
+const notAnId = httpError(
+  404,
+  'E_NOT_MEMBER',
+  'the path must name a member by its hexadecimal id. GET /v1/members lists the ids.',
 );
 const badUrls = httpError(400, 'E_URL', 'peerUrls must be 1 to 16 URLs such as tcp://10.0.0.4:2888.');
 const noChanges = httpError(503, 'E_UNAVAILABLE', 'this replica does not support membership changes.');
@@ -87,12 +92,12 @@ export class MemberRoutes {
 
   /** Answers `DELETE /v1/members/ID`. The id is hexadecimal. */
   removeMember(response: ServerResponse, id: string): void {
-    this.#change(response, { do: 'remove', id: memberIdOf(id) });
+    this.#changeOne(response, 'remove', id);
   }
 
   /** Answers `POST /v1/members/ID/promote`. The id is hexadecimal. */
   promoteMember(response: ServerResponse, id: string): void {
-    this.#change(response, { do: 'promote', id: memberIdOf(id) });
+    this.#changeOne(response, 'promote', id);
   }
 
   /**
@@ -128,6 +133,12 @@ export class MemberRoutes {
     }
   }
 
+  #changeOne(response: ServerResponse, change: 'remove' | 'promote', text: string): void {
+    const id = Number(`0x${text}`);
+    if (id > 0 && Number.isSafeInteger(id)) this.#change(response, { do: change, id });
+    else sendError(response, notAnId);
+  }
+
   #change(response: ServerResponse, request: MemberRequest): void {
     const { replica } = this.#options;
     if (replica.changeMembers === undefined) return sendError(response, noChanges);
@@ -157,10 +168,4 @@ export class MemberRoutes {
 
 function statusFor(reason: string): number {
   return reason === '' ? 200 : 503;
-}
-
-/** An invalid id becomes one that no member has, so that the request fails as "not found". */
-function memberIdOf(text: string): MemberId {
-  const id = Number(`0x${text}`);
-  return id > 0 && Number.isSafeInteger(id) ? id : Number.MAX_SAFE_INTEGER;
 }

@@ -84,7 +84,8 @@ export function resolveFlags(
   const { warnings: exposed, ...tls } = readSecurity(values, listenerUrls, readOnlySchemes, problems);
   checkIds(flags, problems);
   warnings.push(...exposed);
-  if (initialCluster.length % 2 === 0) {
+  // A member that joins need not list all others.
+  if (initialCluster.length % 2 === 0 && flags.initialClusterState === 'new') {
     warnings.push(
       `a cluster of ${initialCluster.length} members tolerates no more failures than one of ${initialCluster.length - 1}; use an odd number`,
     );

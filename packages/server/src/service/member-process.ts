@@ -215,7 +215,7 @@ class MemberProcess {
 
   async #resolveIdentity(request: IdentityRequest, { core }: ProtocolParts): Promise<MemberIdentity | Failure> {
     const flags = this.#flags;
-    const identity = await resolveIdentity(request);
+    const identity = await resolveIdentity({ ...request, protocol: core.protocol });
     if (isFailure(identity) || flags.forceNewCluster !== true) return identity;
     // Check the client TLS files now. The listeners would read them only after the new cluster has been forced, which cannot be
     // undone.

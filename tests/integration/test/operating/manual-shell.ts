@@ -11,7 +11,7 @@ export const root: string = fileURLToPath(new URL('../../../../', import.meta.ur
 
 /** The ports in the manual. Each is replaced by a free one. */
 const documentedPorts = [2378, 2379, 2380, 22_379, 22_380, 32_379, 32_380, 2181, 2281, 2888].concat([
-  8300, 8301, 8302, 8500, 8501, 8502, 8600, 26_379, 26_380, 26_381,
+  8300, 8301, 8302, 8303, 8500, 8501, 8502, 8503, 8600, 26_379, 26_380, 26_381,
 ]);
 
 /** Makes the programs' default ports explicit, so that they are replaced too, and runs the built programs without npx. */

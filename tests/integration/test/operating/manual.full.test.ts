@@ -40,6 +40,11 @@ const walkthroughs: Readonly<Record<string, Walkthrough>> = {
     await stopAll();
     await start(next(), /(?:is ready.*){3}/su);
     expect(await run('curl -s -X PUT http://127.0.0.1:8502/v1/kv/elected -d yes')).toContain('true');
+    const [add = '', ...learner] = next().split('\n');
+    await run(add);
+    await expect(run(`${learner.join('\n').trim()} --protocol zab`)).rejects.toThrow(/E_PROTOCOL: the cluster runs raft/u);
+    await start(learner.join('\n'), ready);
+    expect(await run('curl -s http://127.0.0.1:8503/v1/kv/elected?raw')).toContain('yes');
   },
 
   async 'docs/operating/running.md'({ start, run }, next) {

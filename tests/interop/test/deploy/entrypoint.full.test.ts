@@ -104,6 +104,11 @@ describe.skipIf(process.platform === 'win32' /* needs sh */)('the entry script',
     await expectMonitoredMetrics(first, 'lock');
   });
 
+  test('starts the health-check service', async () => {
+    const [port] = await freePorts(1);
+    await answers(await enter({}, 'health', `--listen-peer-urls=tcp://127.0.0.1:${port}`), '/v1/agent/self');
+  });
+
   test('serves https with a certificate, and does not name a single member after its host', async () => {
     const { certFile, keyFile } = createAuthority(scratch(), 'clients')('alone');
     const [port] = await freePorts(1);
@@ -114,7 +119,7 @@ describe.skipIf(process.platform === 'win32' /* needs sh */)('the entry script',
 
   test('refuses an unknown service, and a host that is no member', async () => {
     const unknown = await enter({}, 'store');
-    expect([await unknown.ended, unknown.output()]).toEqual([64, expect.stringContaining('Write kv or lock')]);
+    expect([await unknown.ended, unknown.output()]).toEqual([64, expect.stringContaining('Write kv, lock or health')]);
     const nonMember = await enter({ ...onLoopback(configMap.data ?? {}, await freePorts(3)), HOSTNAME: 'quorate-3' });
     expect([await nonMember.ended, nonMember.output()]).toEqual([78, expect.stringContaining('no member called quorate-3')]);
   });

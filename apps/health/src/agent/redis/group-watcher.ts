@@ -33,6 +33,7 @@ export class GroupWatcher {
   #primaryAnsweredMs = -Infinity;
   #nextVerdictMs = 0;
   #hasWarnedOfWrites = false;
+  #checkedQuorum = 0;
 
   constructor(member: Member, dial: Dial, group: Group, output: WatcherOutput) {
     this.group = group;
@@ -63,6 +64,7 @@ export class GroupWatcher {
     const nowMs = this.#now();
     this.group = group;
     const { downAfterMs, authUser, authPass } = group.settings;
+    this.#checkQuorum();
     const addresses = new Map([group.primary, ...group.replicas].map((address) => [addressText(address), address]));
     for (const [key, probe] of this.#probes) {
       if (addresses.has(key)) continue;
@@ -124,6 +126,18 @@ export class GroupWatcher {
     this.#timer?.cancel();
     this.#dueMs = atMs;
     this.#timer = this.#member.host.at(atMs, () => this.#tick());
+  }
+
+  #checkQuorum(): void {
+    const { name, settings } = this.group;
+    if (settings.quorum === this.#checkedQuorum) return;
+    this.#checkedQuorum = settings.quorum;
+    const members = this.#member.replica.status().config.members.length;
+    if (settings.quorum <= members) return;
+    this.#member.logger.warn(
+      'the quorum of a Redis group exceeds the number of members, so its primary is never called down. Lower it with SENTINEL SET, or add members',
+      { group: name, quorum: settings.quorum, members },
+    );
   }
 
   #tick(): void {

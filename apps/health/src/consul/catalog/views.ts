@@ -12,7 +12,8 @@ import { jsonList, type JsonList } from '../reads/read.ts';
 
 /** Returns a node's id in the form of a UUID. It is made of the ids of the cluster and the member, so it survives a restart. */
 export function nodeIdOf({ clusterId, memberId }: Pick<NodeDefinition, 'clusterId' | 'memberId'>): string {
-  const hex = clusterId.padStart(16, '0') + memberId.toString(16).padStart(16, '0');
+  // Consul's command line shows only the first digits, so the member's id comes first.
+  const hex = (memberId.toString(16).padStart(12, '0') + clusterId).padEnd(32, '0');
   return hex.replace(/^(.{8})(.{4})(.{4})(.{4})/u, '$1-$2-$3-$4-');
 }
 

@@ -28,7 +28,8 @@ export function unknownPath(path: string): HttpError {
 /** Throws if a request asks for something that is not supported and would change its result. */
 export function refuseUnsupported(query: URLSearchParams, headers: IncomingHttpHeaders, datacenter: string): void {
   for (const [name, value] of query) {
-    if (value === '') continue;
+    // `consul members` asks for all segments, and there is only one.
+    if (value === '' || (name === 'segment' && value === '_all')) continue;
     if (parameters.has(name)) throw new HttpError(400, `quorate-health does not support the parameter "${name}". Leave it out.`);
     if (name === 'dc' && value !== datacenter) throw new HttpError(500, 'No path to datacenter');
   }

@@ -41,7 +41,7 @@ function members({ member, running }: Call): { readonly Name: string }[] {
 
 function describeSelf(call: Call): object {
   const { self, replica } = call.member;
-  const { identity, config } = replica.status();
+  const { identity, config, leader, applied } = replica.status();
   return {
     Config: {
       Datacenter: call.running.datacenter,
@@ -52,5 +52,7 @@ function describeSelf(call: Call): object {
     },
     Member: members(call).find(({ Name }) => Name === self.name) ?? {},
     Meta: {},
+    // `consul info` prints these.
+    Stats: { consul: { leader: String(leader === self.id), protocol: identity?.protocol ?? '', applied_index: String(applied) } },
   };
 }

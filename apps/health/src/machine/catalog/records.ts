@@ -90,9 +90,11 @@ export function hostAndPort(url: string): { readonly host: string; readonly port
   return port === undefined ? undefined : { host: ipv6 ?? other ?? '', port: Number(port) };
 }
 
-/** Returns the first host that the node advertises to clients, or else to its peers. Wildcards do not count. */
+/** Returns the first host that the node advertises to clients, or else to its peers. Loopback is the last resort, and wildcards do not count. */
 export function addressOf(node: NodeDefinition): string {
-  const hosts = [...node.clientUrls, ...node.peerUrls].map((url) => hostAndPort(url)?.host);
-  const host = hosts.find((one) => one !== undefined && one !== '0.0.0.0' && one !== '::') ?? 'localhost';
-  return host === 'localhost' ? '127.0.0.1' : host;
+  const hosts = [...node.clientUrls, ...node.peerUrls]
+    .map((url) => hostAndPort(url)?.host ?? '::')
+    .filter((host) => host !== '0.0.0.0' && host !== '::')
+    .map((host) => (host === 'localhost' ? '127.0.0.1' : host));
+  return hosts.find((host) => !/^(?:127\.[\d.]+|::1)$/u.test(host)) ?? hosts[0] ?? '127.0.0.1';
 }
