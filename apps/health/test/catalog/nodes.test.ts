@@ -129,7 +129,7 @@ describe('nodes', () => {
     cluster.isolate(member.name);
     cluster.until(() => member.replica.status().leader === undefined);
     expect(member.http('GET /v1/status/leader')).toMatchObject({ text: '""', headers: { 'x-consul-knownleader': 'false' } });
-    expect((member.http('GET /v1/catalog/nodes?stale').json as unknown[])[0]).toMatchObject({ Node: 'n1', Address: '127.0.0.1' });
+    expect((member.http('GET /v1/catalog/nodes?stale').json as unknown[])[0]).toMatchObject({ Node: 'n1', Address: 'n1' });
   });
 });
 

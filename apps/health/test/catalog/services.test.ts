@@ -31,7 +31,7 @@ describe('services', () => {
     expect(n1.http('GET /v1/health/service/WEB').json).toMatchObject([
       { Node: { Node: 'n1' }, Checks: [{ CheckID: 'serfHealth' }, { CheckID: 'service:web:1' }, { CheckID: 'service:web:2' }] },
       {
-        Node: { Node: 'n2', Address: '127.0.0.2', Datacenter: 'dc1' },
+        Node: { Node: 'n2', Address: 'n2', Datacenter: 'dc1' },
         Service: { ID: 'web', Service: 'web', Address: '', Port: 81, Meta: { v: '1' }, EnableTagOverride: true },
         Checks: [{ Status: 'passing' }, { CheckID: 'service:web', Status: 'critical', Type: 'ttl', ServiceTags: ['b', 'a'] }],
       },
