@@ -147,8 +147,7 @@ export class GroupWatcher {
       for (const probe of this.#probes.values()) probe.tick();
     }
     for (const probe of this.#detector.expired(nowMs)) this.#setDown(probe, true);
-    // After a stall, rounding can put the next deadline just before the time at which it counts as expired.
-    this.#schedule(Math.min(this.#nextProbeMs, Math.max(this.#detector.nextDeadlineMs, nowMs + 1)));
+    this.#schedule(Math.min(this.#nextProbeMs, this.#detector.nextDeadlineMs));
     this.#changed();
   }
 
