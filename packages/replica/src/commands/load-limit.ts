@@ -51,6 +51,8 @@ export class LoadLimit {
     const done = arrived - inFlight;
     this.peak = Math.max(this.peak, inFlight);
     this.time(now, arrived, inFlight);
+    // An idle member measures nothing, so the limit of one slow moment would otherwise shed a burst that comes hours later.
+    if (inFlight === 0 && reached === this.reached && now - this.reachedMs >= this.waitMs) this.lift();
     // Throughput cannot be measured while nothing at all is applied.
     if (reached === this.reached) return;
     const pauseMs = now - this.reachedMs;
@@ -109,11 +111,13 @@ export class LoadLimit {
     if (late || this.peak * 2 > this.limit) {
       // Add the longest pause, so that enough work is queued when the next burst begins.
       this.limit = Math.max(this.minLimit, this.rate * (this.waitMs + this.longestPauseMs));
-    } else {
-      this.limit = Number.POSITIVE_INFINITY;
-      this.rate = 0;
-    }
+    } else this.lift();
     return true;
+  }
+
+  private lift(): void {
+    this.limit = Number.POSITIVE_INFINITY;
+    this.rate = 0;
   }
 
   private restartWindow(now: number, done: number, inFlight: number): void {

@@ -146,6 +146,17 @@ describe('load shedding', () => {
     expect(service.goodput(5000)).toBeGreaterThan(0.85);
   });
 
+  test('forgets its limit once it has been idle, so that the next burst passes', () => {
+    const limit = new LoadLimit(waitMs, minLimit);
+    limit.observe(0, 100, 100, 0);
+    limit.observe(300, 100, 50, 1);
+    limit.observe(310, 100, 0, 2);
+    limit.observe(320, 100, 0, 2);
+    expect(limit.limit).toBe(100 + minLimit);
+    limit.observe(310 + waitMs, 100, 0, 2);
+    expect(limit.limit).toBe(Infinity);
+  });
+
   test('keeps its limit while nothing can complete, as without a leader', () => {
     const service = new Service(1, 1).run(5000, 5);
     const [limit] = service.limits;
