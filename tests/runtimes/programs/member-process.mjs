@@ -1,6 +1,7 @@
 // One member, which a test controls: each line of the standard input is a request, and each line of the output its answer.
 import process from 'node:process';
 import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 const { program, ...settings } = JSON.parse(process.argv[2]);
 const { open } = await import(program);
@@ -11,8 +12,20 @@ const patient = { timeoutMs: 30_000 };
 const padding = 'x'.repeat(600_000);
 const commandAt = (i) => (i === 0 ? { add: 1, padding } : { add: 1 });
 
+/** On a slow machine the member sheds the commands behind the large one. They are not applied, so they are sent again. */
+async function execute(command) {
+  for (let backoffMs = 10; ; backoffMs *= 2) {
+    try {
+      return await member.execute(command, patient);
+    } catch (error) {
+      if (error.code !== 'E_OVERLOADED' || error.outcome !== 'not-applied' || backoffMs > patient.timeoutMs) throw error;
+      await sleep(backoffMs);
+    }
+  }
+}
+
 const requests = {
-  add: ({ count }) => Promise.all(Array.from({ length: count }, (_, i) => member.execute(commandAt(i), patient))),
+  add: ({ count }) => Promise.all(Array.from({ length: count }, (_, i) => execute(commandAt(i)))),
   total: () => member.read((state) => state.total, patient),
   status: () => member.status(),
   leads: () => member.status().ready,

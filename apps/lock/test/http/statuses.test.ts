@@ -28,7 +28,9 @@ function saw({ id }: Route, status: number): number {
 }
 
 function pathOf({ path }: Route, values: Readonly<Record<string, string | number>> = {}): string {
-  return path.replaceAll(/\{(\w+)\}/gu, (_, name: string) => String(values[name] ?? (name === 'session' ? 999 : 'unused')));
+  return path.replaceAll(/\{(\w+)\}/gu, (_, name: string) =>
+    String(values[name] ?? (name === 'session' || name === 'member' ? 999 : 'unused')),
+  );
 }
 
 /** The smallest valid body for a route. */

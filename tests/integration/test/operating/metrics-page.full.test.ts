@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import { type MemberCluster, startCluster } from '@quorate/processes';
-import { afterEach, expect, test } from 'vitest';
+import { type MemberCluster, startCluster, startHealthCluster } from '@quorate/processes';
+import { afterEach, expect, onTestFinished, test } from 'vitest';
 
 const root = new URL('../../../../', import.meta.url);
 let cluster: MemberCluster | undefined;
@@ -14,10 +14,20 @@ async function served(service: 'kv' | 'lock'): Promise<readonly string[]> {
   await cluster.untilHealthy();
   // The metrics of calls appear only after the first call.
   if (service === 'kv') await cluster.leaderPlace();
-  const pages = cluster.endpoints.map(async (url) => (await fetch(`${url}/metrics`)).text());
-  const text = (await Promise.all(pages)).join('\n');
+  const names = await namesAt(cluster.endpoints);
   await cluster.close();
   cluster = undefined;
+  return names;
+}
+
+async function servedByHealth(): Promise<readonly string[]> {
+  const health = await startHealthCluster({ size: 1 });
+  onTestFinished(() => health.close());
+  return namesAt(health.members.map(({ url }) => url));
+}
+
+async function namesAt(urls: readonly string[]): Promise<readonly string[]> {
+  const text = (await Promise.all(urls.map(async (url) => (await fetch(`${url}/metrics`)).text()))).join('\n');
   return [...text.matchAll(/^# TYPE (\S+)/gmu)].map(([, name = '']) => name);
 }
 
@@ -26,5 +36,6 @@ test('the page on metrics has those that members serve, and no other', async () 
   const documented = new Set<string>(
     [...page.matchAll(/`((?:quorate|process|nodejs|etcd|grpc_server)_[a-z_]+)`/gu)].map(([, name = '']) => name),
   );
-  expect([...documented].toSorted()).toEqual([...new Set([...(await served('kv')), ...(await served('lock'))])].toSorted());
+  const names = new Set([...(await served('kv')), ...(await served('lock')), ...(await servedByHealth())]);
+  expect([...documented].toSorted()).toEqual([...names].toSorted());
 });
