@@ -120,6 +120,18 @@ describe('a primary that is down', () => {
     expect([world.orders(2), world.orders(3)]).toEqual([['REPLICAOF NO ONE'], ['REPLICAOF h 2']]);
   });
 
+  it('stays if it was this member that could reach no server, and a replica answers first', () => {
+    const world = new ScriptedMonitor();
+    for (const port of [1, 2, 3]) world.server(port).replies.set('INFO', { error: 'NOAUTH Authentication required.' });
+    world.run(2000);
+    expect(world.group.verdicts).toEqual(['n1']);
+    for (const port of [2, 3]) world.server(port).replies.clear();
+    world.run(170);
+    world.server(1).replies.clear();
+    world.run(2000);
+    expect(world.group).toMatchObject({ epoch: 0, verdicts: [] });
+  });
+
   it('stays without a quorum', () => {
     const world = new ScriptedMonitor({ quorum: 2 });
     world.server(1).state = 'dead';

@@ -112,7 +112,8 @@ export class Coordinator {
     survey(this.#watcher, (infoOf) => {
       const isDue = this.#dueActions().some((action) => action.kind === 'choose' && action.reason === reason);
       if (!isDue || this.#revision !== revision) return done(0);
-      const { group, intervalMs } = this.#watcher;
+      const { group, intervalMs, isRecovering } = this.#watcher;
+      if (reason === 'down' && isRecovering) return done(intervalMs);
       const plan = chooseCandidate(group, infoOf, reason);
       if (plan)
         return submit(this.#member, { op: 'planFailover', name, revision, plan }, (error) => done(error ? intervalMs : 0), true);

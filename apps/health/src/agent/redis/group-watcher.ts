@@ -32,6 +32,7 @@ export class GroupWatcher {
   #nextProbeMs = 0;
   #primaryAnsweredMs = -Infinity;
   #nextVerdictMs = 0;
+  #recoveredMs = -Infinity;
   #hasWarnedOfWrites = false;
   #checkedQuorum = 0;
 
@@ -52,6 +53,14 @@ export class GroupWatcher {
 
   get intervalMs(): number {
     return Math.min(1000, this.group.settings.downAfterMs / 10);
+  }
+
+  /**
+   * True shortly after a server has come back. The silence may have been the members' own, from a wrong password or a broken
+   * network, so the verdicts in the log count only once all members have probed the primary again.
+   */
+  get isRecovering(): boolean {
+    return this.#member.host.monotonicMs() < this.#recoveredMs + 2 * this.intervalMs;
   }
 
   probe(address: Address): ServerProbe | undefined {
@@ -182,7 +191,10 @@ export class GroupWatcher {
   #setDown(probe: ServerProbe, isDown: boolean): void {
     if (probe.isDown === isDown) return;
     probe.isDown = isDown;
-    if (!isDown) probe.forgetProblems();
+    if (!isDown) {
+      probe.forgetProblems();
+      this.#recoveredMs = this.#member.host.monotonicMs();
+    }
     this.#output.publish(serverEvent(isDown ? '+sdown' : '-sdown', this.group, probe.address));
   }
 
