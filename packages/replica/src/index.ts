@@ -29,6 +29,8 @@ export type {
 
 // For implementers of servers and tools.
 export type { PollHandler, ReplicaHooks, ReplicaObserver } from './replica-hooks.ts';
+export { decodeMemberFrame } from './peers/decode-frame.ts';
+export type { MemberFrame } from './peers/decode-frame.ts';
 export { memberName } from './membership/member-name.ts';
 export { versionedDiskId } from './versions/disk-version.ts';
 export { firstSnapshot } from './snapshots/first-snapshot.ts';

@@ -5,7 +5,7 @@
  */
 
 // Running a plan and reading its result.
-export { simulate } from './simulation.ts';
+export { simulate, simulateFaultPhase } from './simulation.ts';
 export type { SimulationContext, SimulationResult, SimulationSetup, Workload } from './simulation.ts';
 export { drawPlan, referencePlan } from './plan/draw-plan.ts';
 export type { PlanChoice } from './plan/draw-plan.ts';
@@ -26,6 +26,7 @@ export type { ConfigHistory } from './recording/config-history.ts';
 export { skipStaleMembers } from './recording/skip-stale-members.ts';
 export type { CommittedEntry, MemberRecord } from './recording/ledger.ts';
 export type { Observer, ProcessEnd } from './recording/observer.ts';
+export type { MessageWatcher, SentMessage } from './recording/message-tap.ts';
 export { entryChecksum } from './recording/shadow-log.ts';
 export type { ShadowLog } from './recording/shadow-log.ts';
 export type { SimCluster } from './cluster/sim-cluster.ts';

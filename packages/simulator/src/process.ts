@@ -107,6 +107,11 @@ export class SimProcess implements ProcessHandle {
     this.wantTurn();
   }
 
+  /** True while the process is paused for longer than the time between two turns. */
+  get isPaused(): boolean {
+    return this.heldUntilMs > this.setup.scheduler.nowMs + this.setup.shape.turnMs + this.usedMs + 1;
+  }
+
   /** Resumes a paused process. */
   release(): void {
     this.heldUntilMs = 0;

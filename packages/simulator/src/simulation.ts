@@ -113,8 +113,31 @@ const hashEvery = 512;
  * `runSeed` in `@quorate/sim` supplies the setup for this repository's protocols and services.
  */
 export function simulate(setup: SimulationSetup): SimulationResult {
+  const { scene, workload, result } = start(setup);
+  const { world, plan } = scene;
+  let ending: SimulationResult['ending'] = 'violation';
+  if (world.runUntil(plan.chaosMs)) ending = runLiveness(scene, workload, setup.electsThroughPartialLinks);
+  if (world.ledger.violations.length === 0) workload.check();
+  return { ...result(), ending: world.ledger.violations.length === 0 ? ending : 'violation' };
+}
+
+/**
+ * Like {@link simulate}, but the run ends with the fault phase. The invariants are checked; recovery and the clients' history are
+ * not.
+ */
+export function simulateFaultPhase(setup: SimulationSetup): Omit<SimulationResult, 'ending'> {
+  const { scene, result } = start(setup);
+  scene.world.runUntil(scene.plan.chaosMs);
+  return result();
+}
+
+function start(setup: SimulationSetup): {
+  readonly scene: SimulationContext;
+  readonly workload: Workload;
+  readonly result: () => Omit<SimulationResult, 'ending'>;
+} {
   const scene = buildScene(setup);
-  const { world, nemesis, plan } = scene;
+  const { world, nemesis } = scene;
   const hash = traceHash(scene);
   const workload = setup.workload(scene);
   if (workload.observer !== undefined) world.ledger.add(workload.observer);
@@ -124,10 +147,7 @@ export function simulate(setup: SimulationSetup): SimulationResult {
   nemesis.supervisor.startAll();
   nemesis.begin();
   workload.begin();
-  let ending: SimulationResult['ending'] = 'violation';
-  if (world.runUntil(plan.chaosMs)) ending = runLiveness(scene, workload, setup.electsThroughPartialLinks);
-  if (world.ledger.violations.length === 0) workload.check();
-  return {
+  const result = (): Omit<SimulationResult, 'ending'> => ({
     violations: world.ledger.violations,
     events: world.time.events,
     virtualMs: world.time.nowMs,
@@ -135,9 +155,9 @@ export function simulate(setup: SimulationSetup): SimulationResult {
     faults: nemesis.counts,
     network: world.network.counters,
     disks: diskCounts(scene),
-    ending: world.ledger.violations.length === 0 ? ending : 'violation',
     traceHash: hash(),
-  };
+  });
+  return { scene, workload, result };
 }
 
 function diskCounts({ cluster }: SimulationContext): DiskCounts {

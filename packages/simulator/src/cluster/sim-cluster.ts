@@ -4,6 +4,9 @@ import type { ReplicaLimits } from '@quorate/replica';
 import { defaultReplicaLimits } from '@quorate/replica';
 import type { SimMedium } from '../disk/sim-medium.ts';
 import { ConfigHistory } from '../recording/config-history.ts';
+import { messageTap } from '../recording/message-tap.ts';
+import type { MessageWatcher } from '../recording/message-tap.ts';
+import { headBytes } from '../recording/numbered-transport.ts';
 import { boundedMemory } from '../invariants/bounded-memory.ts';
 import type { World } from '../world.ts';
 import { peerUrl } from './assembly.ts';
@@ -82,6 +85,14 @@ export class SimCluster {
       if (best === undefined || role.epoch.round > (best.record.role?.epoch.round ?? 0)) best = member;
     }
     return best;
+  }
+
+  /** Reports every message between members from now on, in place of an earlier watcher. Watching does not change the run. */
+  watchMessages(watcher: MessageWatcher): void {
+    const { world, numbering } = this.setup;
+    const { delivery, numbered } = world.network.setup;
+    const hasHeaders = numbering && (numbered || delivery === 'fifo');
+    world.network.tap = messageTap(this.members, hasHeaders ? headBytes : 0, watcher);
   }
 
   private watchQueues(): void {

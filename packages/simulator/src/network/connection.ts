@@ -147,9 +147,10 @@ export class Connection {
     const { network } = this;
     network.counters.frames += 1;
     network.counters.bytes += frame.length;
-    network.setup.watch?.(direction.from, direction.to, lane, frame);
+    const { from, to } = direction;
+    const flight = this.broken ? undefined : direction.launch(lane, frame);
+    network.tap?.sent(from, to, frame, flight?.arriveMs ?? network.nowMs + network.leastDelay(from, to));
     if (this.broken) return true;
-    const flight = direction.launch(lane, frame);
     if (direction.queuedBytes > network.setup.queueBytes) {
       network.counters.overflows += 1;
       this.failAt(side, 'E_OVERFLOW: the send queue is full');
@@ -200,7 +201,9 @@ export class Connection {
     }
     if (this.network.setup.numbered && !this.isNext(to, direction, flight)) return;
     to.endpoint.process.input(() => {
-      if (to.state === 'up') to.endpoint.handlers.frame(to.link, flight.frame);
+      if (to.state !== 'up') return;
+      this.network.tap?.received(flight.frame);
+      to.endpoint.handlers.frame(to.link, flight.frame);
     });
   }
 

@@ -32,8 +32,12 @@ export interface NetworkSetup {
    * the table.
    */
   readonly distancesMs?: Distances;
-  /** Called for every sent frame, for traces. */
-  readonly watch?: (from: number, to: number, lane: Lane, frame: Uint8Array) => void;
+}
+
+/** Sees every frame when it is sent, and the same array again if a process takes it. */
+export interface FrameTap {
+  sent(from: number, to: number, frame: Uint8Array, dueMs: number): void;
+  received(frame: Uint8Array): void;
 }
 
 /** One-way delays between members in milliseconds, as a square table. */
@@ -48,6 +52,7 @@ const machines = 4096;
 export class SimNetwork {
   readonly setup: NetworkSetup;
   readonly counters: NetworkCounters = newNetworkCounters();
+  tap: FrameTap | undefined;
   private readonly listeners = new Map<string, Endpoint>();
   /** The machine of each URL at which a process ever listened. */
   private readonly hosts = new Map<string, Machine>();
@@ -153,10 +158,16 @@ export class SimNetwork {
     invariant(this.connections.delete(connection), 'a connection must end only once');
   }
 
+  /** The one-way delay without jitter. */
+  leastDelay(from: Machine, to: Machine): number {
+    const { faults, distancesMs } = this.setup;
+    return faults.delayMs + (distancesMs?.[from - 1]?.[to - 1] ?? 0);
+  }
+
   /** Draws a one-way delay: the fixed delay plus exponentially distributed jitter. */
   delay(from: Machine, to: Machine, ordinal: number, kind: number = drawKinds.delay): number {
-    const { faults, chance, distancesMs } = this.setup;
-    const leastMs = faults.delayMs + (distancesMs?.[from - 1]?.[to - 1] ?? 0);
+    const { faults, chance } = this.setup;
+    const leastMs = this.leastDelay(from, to);
     if (faults.jitterMs === 0) return leastMs;
     const draw = chance.draw(kind, from * machines + to, ordinal);
     return leastMs - logarithm(1 - draw) * faults.jitterMs;

@@ -3,7 +3,7 @@ import type { Ledger, MemberRecord } from './ledger.ts';
 
 const lanes: readonly Lane[] = ['control', 'log', 'bulk'];
 /** The header holds the lane (1 byte) and the frame's sequence number in that link and lane (4 bytes). */
-const headBytes = 5;
+export const headBytes = 5;
 
 /** The number of frames on one link so far, by lane. */
 interface Counts {
