@@ -69,6 +69,9 @@ catalogs:
     kubernetes-models:
       specifier: 4.5.1
       version: 4.5.1
+    lit-html:
+      specifier: 3.3.3
+      version: 3.3.3
     long:
       specifier: 5.3.2
       version: 5.3.2
@@ -435,6 +438,52 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
 
+  apps/playground:
+    dependencies:
+      '@quorate/client':
+        specifier: workspace:^
+        version: link:../../packages/client
+      '@quorate/codec-protobuf':
+        specifier: workspace:^
+        version: link:../../packages/codec-protobuf
+      '@quorate/interface':
+        specifier: workspace:^
+        version: link:../../packages/interface
+      '@quorate/multi-paxos':
+        specifier: workspace:^
+        version: link:../../packages/multi-paxos
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../../packages/raft
+      '@quorate/replica':
+        specifier: workspace:^
+        version: link:../../packages/replica
+      '@quorate/simulator':
+        specifier: workspace:^
+        version: link:../../packages/simulator
+      '@quorate/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
+      '@quorate/zab':
+        specifier: workspace:^
+        version: link:../../packages/zab
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      lit-html:
+        specifier: 'catalog:'
+        version: 3.3.3
+      vite:
+        specifier: 'catalog:'
+        version: 8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1)
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+
   apps/sim:
     dependencies:
       '@quorate/client':
@@ -458,6 +507,9 @@ importers:
       '@quorate/lock':
         specifier: workspace:^
         version: link:../lock
+      '@quorate/playground':
+        specifier: workspace:^
+        version: link:../playground
       '@quorate/replica':
         specifier: workspace:^
         version: link:../../packages/replica
@@ -1012,13 +1064,6 @@ importers:
         version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
 
   tests/browser:
-    dependencies:
-      '@quorate/interface':
-        specifier: workspace:^
-        version: link:../../packages/interface
-      '@quorate/sim':
-        specifier: workspace:^
-        version: link:../../apps/sim
     devDependencies:
       '@quorate/chromium':
         specifier: workspace:^
@@ -1026,6 +1071,9 @@ importers:
       '@quorate/processes':
         specifier: workspace:^
         version: link:../support/processes
+      '@quorate/sim':
+        specifier: workspace:^
+        version: link:../../apps/sim
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -2531,6 +2579,9 @@ packages:
   '@types/responselike@1.0.0':
     resolution: {integrity: sha512-85Y2BjiufFzaMIlvJDvTTB8Fxl2xfLo4HgmHzVBz08w4wDePCTjYw66PdrolO0kzli3yam/YCgRufyo1DdQVTA==}
 
+  '@types/trusted-types@2.0.7':
+    resolution: {integrity: sha512-ScaPdn1dQczgbl0QFTeTOmVHFULt394XJgOQNoyVhZ6r2vLnMLJfBPd53SB52T/3G36VI1/g2MZaX0cwDuXsfw==}
+
   '@types/unist@3.0.3':
     resolution: {integrity: sha512-ko/gIFJRv177XgZsZcBwnqJN5x/Gien8qNOn0D5bQU/zAzVf9Zt3BlcUiLqhV9y4ARk0GbT3tnUiPNgnTXzc/Q==}
 
@@ -3757,6 +3808,9 @@ packages:
 
   linkify-it@5.0.4:
     resolution: {integrity: sha512-LQa75vMl41qm+x6IfNJ36KR9eQwd+aKPJXe7CD1o2OWJvcWdSgN82g6uIO9JA4Z0z6jn5OLe70tcWUP/5OaLlg==}
+
+  lit-html@3.3.3:
+    resolution: {integrity: sha512-el8M6jK2o3RXBnrSHX3ZKrsN8zEV63pSExTO1wYJz7QndGYZ8353e2a5PPX+qHe2aGayfnchQmkAojaWAREOIA==}
 
   locate-path@5.0.0:
     resolution: {integrity: sha512-t7hw9pI+WvuwNJXwk5zVHpyhIqzg2qTlklJOf0mVxGSbe3Fp2VieZcduNYjaLDoy6p9uGpQEGWG87WpMKlNq8g==}
@@ -5765,6 +5819,8 @@ snapshots:
     dependencies:
       '@types/node': 20.19.43
 
+  '@types/trusted-types@2.0.7': {}
+
   '@types/unist@3.0.3': {}
 
   '@typescript/typescript-aix-ppc64@7.0.2':
@@ -7041,6 +7097,10 @@ snapshots:
   linkify-it@5.0.4:
     dependencies:
       uc.micro: 2.1.0
+
+  lit-html@3.3.3:
+    dependencies:
+      '@types/trusted-types': 2.0.7
 
   locate-path@5.0.0:
     dependencies:

@@ -40,6 +40,7 @@ catalog:
   jose: 6.3.1
   knip: 6.44.2
   kubernetes-models: 4.5.1
+  lit-html: 3.3.3
   long: 5.3.2
   lossless-json: 4.3.3
   oxfmt: 0.79.0

@@ -8,6 +8,9 @@ import { byName, compareFiles, expectedFiles } from './expected-files.mjs';
 import { brokenLinks } from './packed-links.mjs';
 import { filesBelow, readManifest } from './public-packages.mjs';
 
+/** What Vite makes of the playground's page. */
+const siteFiles = ['index.html', 'licenses.txt', 'page.css', 'page.js', 'worker.js'].map((name) => `dist/site/${name}`);
+
 /** All problems of a package's tarball, as texts: differences in its list of files, broken links, and the reports of publint and attw. */
 export async function inspectTarball(stage, folder, tarball) {
   const expected = expectedFiles(filesBelow(join(stage, folder, 'src')), listed(join(stage, folder)));
@@ -36,9 +39,10 @@ function filesInside(tarball) {
   return list.map((file) => file.replace('package/', '')).toSorted(byName);
 }
 
-/** The files that the manifest lists beside the build: programs, documents and protobuf files. */
+/** The files that the manifest lists beside the build: programs, documents and protobuf files; and a built page. */
 function listed(directory) {
-  const others = readManifest(directory).files.filter((name) => name !== 'dist');
+  const { files, scripts } = readManifest(directory);
+  const others = [...files.filter((name) => name !== 'dist'), ...(scripts?.build?.endsWith('vite build') ? siteFiles : [])];
   return others.flatMap((name) => {
     const below = name.includes('.') ? [] : filesBelow(join(directory, name));
     return below.length === 0 ? [name] : below.map((file) => `${name}/${file}`);

@@ -14,7 +14,8 @@ export function withAbsoluteLinks(text, { folder, files, repository }) {
   const site = repository.url.replace(/^git\+/, '').replace(/\.git$/, '');
   return text.replaceAll(codeOrTarget, (all, target) => {
     if (!isFileLink(target) || [...files, 'LICENSE'].includes(pathOf(target).split('/')[0])) return all;
-    return `${site}/blob/main/${posix.join(folder, target)}`;
+    // A picture needs the file itself, not the page that shows it.
+    return `${site}/${target.endsWith('.webp') ? 'raw' : 'blob'}/main/${posix.join(folder, target)}`;
   });
 }
 

@@ -47,6 +47,8 @@ export async function build(env, args = []) {
 /** Builds some folders and what they import with one run of the compiler. Where turbo has nothing cached, that is much faster. */
 export async function compile(env, folders) {
   checkBuilt(await during('building', () => runPnpm(['exec', 'tsc', '-b', ...folders], { cwd: root, env, capture: true })));
+  for (const cwd of folders.map((folder) => join(root, folder)).filter((folder) => existsSync(join(folder, 'vite.config.ts'))))
+    checkBuilt(await during('building the page', () => runPnpm(['exec', 'vite', 'build'], { cwd, env, capture: true })));
 }
 
 function checkBuilt({ code, output }) {

@@ -14,6 +14,7 @@ rmSync(join(folder, 'dist'), { recursive: true, force: true });
 if (scripts.generate !== undefined)
   runTool('turbo/bin/turbo', ['run', 'generate', `--filter=${name}`, '--output-logs=errors-only']);
 runTool('typescript/bin/tsc', ['-b']);
+if (scripts.build.endsWith('vite build')) runTool('vite/bin/vite.js', ['build']);
 // The compiler's build information is useful only on this machine, so it is not published.
 rmSync(join(folder, 'dist', '.tsbuildinfo'), { force: true });
 

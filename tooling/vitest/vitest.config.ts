@@ -4,17 +4,8 @@ import { defineConfig, mergeConfig, type ViteUserConfig } from 'vitest/config';
 import { root, workspaceFolders } from '../setup/repository.mjs';
 import { testSettings } from './test-settings.ts';
 
-const services = [
-  'apps/bench',
-  'apps/examples',
-  'apps/health',
-  'apps/kv',
-  'apps/lock',
-  'packages/server',
-  'tests/browser',
-  'tests/interop',
-];
-const integration = ['tests/integration', 'tests/runtimes'];
+const services = ['apps/bench', 'apps/examples', 'apps/health', 'apps/kv', 'apps/lock', 'packages/server', 'tests/interop'];
+const integration = ['tests/browser', 'tests/integration', 'tests/runtimes'];
 
 // All tests of the repository, in one run. `npm test -- --filter` passes the chosen packages in QUORATE_TEST_FOLDERS.
 export default defineConfig(({ mode }) => {
@@ -25,7 +16,7 @@ export default defineConfig(({ mode }) => {
     return mergeConfig(testSettings(mode, included), { root, test: { name, ...test } });
   };
   // Outside `npm test`, clusters of real processes must not compete with the simulator for the cores, or they lose their leaders. The
-  // tests of the services also measure time, so they run alone; those of tests/integration only wait for conditions.
+  // tests of the services also measure time, so they run alone; those of the integration project only wait for conditions.
   const phase = (groupOrder: number, maxWorkers: number) => (mode === 'test' ? {} : { sequence: { groupOrder }, maxWorkers });
   return {
     root,

@@ -1,11 +1,10 @@
 import { fileURLToPath } from 'node:url';
-import { chromiumPath, openChromium, skipReason } from '@quorate/chromium';
 import { startCluster } from '@quorate/processes';
 import type { Browser } from 'playwright-core';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { lacksChromium, useChromium } from './fixtures/browser.ts';
 
 const program = fileURLToPath(new URL('../../../apps/kv/bin/quorate-kv.mjs', import.meta.url));
-const installed = chromiumPath !== undefined || process.env['CI'] === 'true';
 const soon = { timeout: 30_000, interval: 20 };
 
 let browser: Browser;
@@ -32,12 +31,9 @@ async function openStatus(protocol: string, size: number) {
   return { cluster, leader, url, page, problems, shows, post };
 }
 
-describe.skipIf(!installed)(`the store’s status page${installed ? '' : ` — skipped: ${skipReason}`}`, () => {
-  beforeAll(async () => {
-    const chromium = await openChromium();
-    ({ browser } = chromium);
-    return () => chromium.close();
-  });
+describe.skipIf(lacksChromium)('the store’s status page', () => {
+  const chromium = useChromium();
+  beforeAll(() => void (browser = chromium()));
 
   test('shows writes, a member that falls behind, and an alarm', async () => {
     const { cluster, leader, url, page, problems, shows, post } = await openStatus('multi-paxos', 3);

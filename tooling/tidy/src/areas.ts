@@ -17,7 +17,7 @@ const belowServer = [
   'simulator',
   'conformance',
 ];
-const belowTools = [...belowServer, 'testing', 'server', 'service'];
+const belowTools = [...belowServer, 'testing', 'server', 'service', 'playground'];
 
 /** The level rule, which docs/concepts/architecture.md explains. */
 export const kinds: Readonly<Record<string, Kind>> = {
@@ -36,6 +36,7 @@ export const kinds: Readonly<Record<string, Kind>> = {
   testing: { runtime: belowServer, development: [] },
   server: { runtime: [...belowServer, 'links'], development: [] },
   service: { runtime: [...belowServer, 'server'], development: ['tooling'] },
+  playground: { runtime: [...belowServer, 'testing'], development: [] },
   tool: { runtime: belowTools, development: ['tooling'] },
   'link-tooling': { runtime: ['interface', 'links', 'conformance'], development: [] },
   'core-tooling': { runtime: ['interface', 'conformance', 'core-tooling'], development: [] },
@@ -65,6 +66,7 @@ const kindOfFolder: Readonly<Record<string, string>> = {
   'apps/health': 'service',
   'apps/kv': 'service',
   'apps/lock': 'service',
+  'apps/playground': 'playground',
   'apps/sim': 'tool',
   'apps/bench': 'tool',
   'apps/examples': 'tooling',
@@ -112,7 +114,7 @@ export function mayPromise(path: string): boolean {
 
 /** State machines, ZooKeeper's protocol, and the bench's calculations and pages. They work without Node, and equal seeds give equal results. */
 const pureAppFolders =
-  /^apps\/(?:[^/]+\/src\/(?:store|machine)|health\/src\/agent|lock\/src\/(?:jute|zookeeper)|bench\/src\/(?:report|studies\/simulated|measure\/statistics))\//;
+  /^apps\/(?:[^/]+\/src\/(?:store|machine)|health\/src\/agent|playground\/src|lock\/src\/(?:jute|zookeeper)|bench\/src\/(?:report|studies\/simulated|measure\/statistics))\//;
 
 /** True for code that must not use the clock, a random source or Node. */
 export function isPure(path: string): boolean {

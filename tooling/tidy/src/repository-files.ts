@@ -7,11 +7,10 @@ import type { SourceFile } from './source-file.ts';
 /** The root of the checkout. */
 export const root: string = dirname(dirname(dirname(dirname(fileURLToPath(import.meta.url)))));
 
-/** All text files that git tracks or would add. Ignored and generated files are not checked. */
+/** All files that git tracks or would add; pictures have an empty text. Ignored and generated files are not checked. */
 export function repositoryFiles(): readonly SourceFile[] {
-  return repositoryPaths()
-    .filter((path) => !/\.(png|svg|gif|ico|woff2)$/.test(path))
-    .map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }));
+  const isText = (path: string): boolean => !/\.(png|svg|gif|ico|webp|woff2)$/.test(path);
+  return repositoryPaths().map((path) => ({ path, text: isText(path) ? readFileSync(join(root, path), 'utf8') : '' }));
 }
 
 /** The sizes of all files, including binary ones. */

@@ -1,13 +1,13 @@
 import { flagValues, parseSubcommand } from '@quorate/server/service';
 import type { FlagDefinition, FlagValue, Subcommand } from '@quorate/server/service';
 import { parseShard } from '../campaign/shard.ts';
-import { campaignFlags, highestSeed, mergeFlags, replayFlags, runFlags, shrinkFlags } from './flag-tables.ts';
+import { campaignFlags, highestSeed, mergeFlags, replayFlags, runFlags, shrinkFlags, viewFlags } from './flag-tables.ts';
 
 const exits =
   'Exit codes: 0 clean; 1 an invariant was violated, the injected bug was not detected, or too many history checks were inconclusive; 64 invalid command line; 65 or 74 invalid or unreadable plan, config or reports; 130 interrupted.';
 
 /** The name of a subcommand: the first word of a command line. */
-export type CommandName = 'run' | 'campaign' | 'replay' | 'shrink' | 'merge';
+export type CommandName = 'run' | 'campaign' | 'replay' | 'view' | 'shrink' | 'merge';
 
 const commands: Readonly<Record<CommandName, Subcommand>> = {
   run: {
@@ -37,6 +37,19 @@ const commands: Readonly<Record<CommandName, Subcommand>> = {
     flags: replayFlags,
     description: 'runs one seed or plan again, and writes a trace of all events',
     notes: [exits, '', 'Example: quorate-sim replay --protocol raft --seed 17 --seconds 60 --trace seed-17.trace'],
+  },
+  view: {
+    flags: viewFlags,
+    operands: '[RUN]',
+    description: 'serves a page that shows the three protocols side by side, or one seed',
+    notes: [
+      'RUN is a link from the page, in quotes, or the name of a lesson. Its trace hashes go to stderr, the URL to stdout.',
+      'With --seed, --plan or --config, the page shows that run and stands at the violated invariant.',
+      'Exit codes: 0 stopped with Ctrl-C; 64 invalid command line; 65 invalid link, plan or config; 74 unreadable file or unavailable port.',
+      '',
+      'Example: quorate-sim view split-brain',
+      'Example: quorate-sim view --protocol raft --seed 17 --seconds 60',
+    ],
   },
   shrink: {
     flags: shrinkFlags,
@@ -98,6 +111,7 @@ export function parseCommandLine(argv: readonly string[], version: string): Comm
   const { values, problems } = flagValues(table.map(withDefault), given);
   const wrong = [...given.problems, ...problems].map(({ code, text }) => `${code}: ${text}`);
   if (wrong.length === 0) wrong.push(...contradictions(name, values, new Set(given.values.keys())));
+  if (name === 'view') wrong.push(...viewProblems(files, new Set(given.values.keys())));
   if (name === 'merge' && files.length === 0) wrong.push('E_FLAG_MISSING: merge needs the report files of the shards.');
   if (wrong.length > 0) return { kind: 'error', problems: wrong };
   return { kind: name, values, given: new Set(given.values.keys()), files };
@@ -106,6 +120,14 @@ export function parseCommandLine(argv: readonly string[], version: string): Comm
 // The flag parser rejects an empty default for an integer, so substitute a valid one. The given value overrides it.
 function withDefault(flag: FlagDefinition): FlagDefinition {
   return flag.kind === 'integer' && flag.default === '' ? { ...flag, default: String(flag.min ?? 0) } : flag;
+}
+
+function viewProblems(runs: readonly string[], given: ReadonlySet<string>): string[] {
+  if (runs.length > 1) return ['E_USAGE: view takes one link or lesson. Put a link in quotes.'];
+  const flag = ['seed', 'plan', 'config'].find((name) => given.has(name));
+  return runs.length === 0 || flag === undefined
+    ? []
+    : [`E_FLAG_CONFLICT: --${flag} selects a run, and so does the link or lesson. Remove one of them.`];
 }
 
 function contradictions(name: CommandName, values: ReadonlyMap<string, FlagValue>, given: ReadonlySet<string>): string[] {
@@ -123,7 +145,7 @@ function contradictions(name: CommandName, values: ReadonlyMap<string, FlagValue
       'E_FLAG_RANGE: --first-seed and --seeds go past the highest seed, 2^53 - 1. Choose a lower first seed, or fewer seeds.',
     ];
   }
-  if (!['seed', 'plan', 'config'].some((flag) => given.has(flag)))
+  if (!['seed', 'plan', 'config'].some((flag) => given.has(flag)) && (name !== 'view' || given.size > Number(given.has('port'))))
     return [`E_FLAG_MISSING: ${name} needs either --seed N or --plan FILE.`];
   if (given.has('plan')) {
     const idle = ['seed', 'seconds', 'protocol'].filter((flag) => given.has(flag));

@@ -162,6 +162,17 @@ export const replayFlags: readonly FlagDefinition[] = [
   },
 ];
 
+/** The flags of `view`. */
+export const viewFlags: readonly FlagDefinition[] = [
+  protocol,
+  seed,
+  seconds,
+  workload,
+  config,
+  plan,
+  { name: 'port', kind: 'integer', default: '0', min: 0, max: 65_535, help: 'the port on 127.0.0.1; 0 chooses a free one' },
+];
+
 /** The flags of `shrink`. */
 export const shrinkFlags: readonly FlagDefinition[] = [
   protocol,

@@ -8,6 +8,7 @@ import { mergeCommand } from './merge-command.ts';
 import { replayCommand } from './replay-command.ts';
 import { runCommand } from './run-command.ts';
 import { shrinkCommand } from './shrink-command.ts';
+import { viewCommand } from './view-command.ts';
 
 const usage = 64;
 
@@ -38,5 +39,6 @@ export async function simProgram(
     input = { values, config };
   }
   if (line.kind === 'run') return runCommand(input, executorFor, io);
+  if (line.kind === 'view') return viewCommand(input, line.files[0], io);
   return line.kind === 'replay' ? replayCommand(input, io) : shrinkCommand(input, executorFor, io);
 }

@@ -1,7 +1,7 @@
 import { duration } from '../campaign/progress.ts';
 import { describeCheckout } from './checkout.ts';
 import type { Report, ReportedFailure } from './report.ts';
-import { planCommandOf, unknownShare } from './report.ts';
+import { planCommandOf, unknownShare, viewCommandOf } from './report.ts';
 
 /** Formats a report for people. The verdict comes last, so that it ends up next to the shell prompt. */
 export function reportText(report: Report): string {
@@ -52,6 +52,7 @@ export function failureLines(failure: ReportedFailure, config?: string): string[
     `  ${text.replaceAll('\n', '\n  ')}`,
     `  claim:  ${claim}`,
     `  again:  ${reproduce}`,
+    `  view:   ${viewCommandOf(plan === undefined ? reproduce : planCommandOf(plan, config))}`,
     ...(trace === undefined ? [] : [`  trace:  ${trace}`]),
     ...(plan === undefined ? [] : [`  smaller: ${planCommandOf(plan, config)}`]),
     ...(shrunk === undefined ? [] : [`    ${shrunk.replaceAll('\n', '\n    ')}`]),

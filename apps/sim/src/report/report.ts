@@ -193,6 +193,11 @@ export function planCommandOf(path: string, config: string | undefined): string 
   return `${replayCommandOf(config)} --plan ${shellWord(path)}`;
 }
 
+/** Returns the command line that shows in a browser what a `replay` command line runs. */
+export function viewCommandOf(replayCommand: string): string {
+  return replayCommand.replace('quorate-sim replay', 'quorate-sim view');
+}
+
 function replayCommandOf(config: string | undefined): string {
   return `npx quorate-sim replay${config === undefined ? '' : ` --config ${shellWord(config)}`}`;
 }

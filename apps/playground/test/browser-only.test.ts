@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { browserOnly } from '../browser-only.ts';
 import config from '../vite.config.ts';
 
-const worker = fileURLToPath(new URL('../src/worker.ts', import.meta.url));
+const worker = fileURLToPath(new URL('../web/player/worker.ts', import.meta.url));
 const core = fileURLToPath(new URL('../../../packages/raft/src/raft.ts', import.meta.url));
 
 /** Lines that are added to the end of a file, with the expected error of the build. */

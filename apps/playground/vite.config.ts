@@ -1,0 +1,25 @@
+import { fileURLToPath } from 'node:url';
+import { defineConfig } from 'vite';
+import type { UserConfig } from 'vite';
+import { browserOnly, markers } from './browser-only.ts';
+
+// The page is built from the sources of the packages, with relative URLs, so that any static host can serve it from any path.
+const config: UserConfig = defineConfig({
+  root: fileURLToPath(new URL('web', import.meta.url)),
+  base: './',
+  logLevel: 'warn',
+  resolve: { conditions: ['@quorate/source', 'browser'] },
+  define: markers,
+  plugins: [browserOnly()],
+  worker: { format: 'es', plugins: () => [browserOnly()], rolldownOptions: { output: { entryFileNames: 'worker.js' } } },
+  build: {
+    outDir: '../dist/site',
+    emptyOutDir: true,
+    target: 'es2023',
+    modulePreload: false,
+    license: { fileName: 'licenses.txt' },
+    rolldownOptions: { output: { entryFileNames: 'page.js', assetFileNames: 'page[extname]' } },
+  },
+  server: { host: '127.0.0.1' },
+});
+export default config;

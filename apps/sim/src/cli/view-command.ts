@@ -1,0 +1,93 @@
+import { once } from 'node:events';
+import type { AddressInfo } from 'node:net';
+import { formatLink, parseLink, Recorder, runScenario } from '@quorate/playground';
+import type { Link } from '@quorate/playground';
+import { skipStaleMembers } from '@quorate/simulator';
+import type { Observer, SimulationContext } from '@quorate/simulator';
+import { nodeCrc32 } from '../node-crc32.ts';
+import { protocolNamed } from '../protocols.ts';
+import { readPage, servePage } from '../view/page-server.ts';
+import { chosenPlan } from './chosen-plan.ts';
+import type { ChosenPlan } from './chosen-plan.ts';
+import type { CommandInput, CommandIo } from './command-io.ts';
+
+/** What the page opens with: the fragment of its URL, and the file of a seed. */
+interface View {
+  readonly fragment: string;
+  readonly seedFile?: string;
+}
+
+/** Why nothing can be shown. */
+interface Refusal {
+  readonly problem: string;
+  readonly exit: number;
+}
+
+/** `quorate-sim view`: serves the playground until it is interrupted. `run` is a link or a lesson's name. Returns the exit code. */
+export async function viewCommand(input: CommandInput, run: string | undefined, io: CommandIo): Promise<number> {
+  const view = await viewOf(input, run, io);
+  const refusal = 'problem' in view ? view : await serve(view, Number(input.values.get('port')), io);
+  if (refusal !== undefined) io.stderr(`${refusal.problem}\n`);
+  return refusal?.exit ?? 0;
+}
+
+async function viewOf({ values, config }: CommandInput, run: string | undefined, io: CommandIo): Promise<View | Refusal> {
+  if (config !== undefined || values.has('seed') || values.get('plan') !== '') {
+    const chosen = await chosenPlan(values, config);
+    return 'problem' in chosen ? chosen : seedView(chosen, io);
+  }
+  if (run === undefined) return { fragment: '' };
+  const link = parseLink(/[#=]/u.test(run) ? run : `lesson=${run}`);
+  if (!('problem' in link)) return linkView(link, io);
+  return { problem: `E_FORMAT: ${link.problem} Put a link in quotes; pass a plan file with --plan.`, exit: 65 };
+}
+
+/** A seed runs here and not in the page, which has neither the services nor the state of a config. */
+function seedView({ subject, plan, note }: ChosenPlan, { stderr }: CommandIo): View {
+  if (note !== undefined) stderr(`${note}\n`);
+  const { protocol, workload } = subject.names;
+  const recorder = new Recorder(protocol);
+  const recording = recorder.finish(subject.run(plan, { watch: (scene) => [recorder.watch(scene)] }));
+  const { traceHash, violation, fromMs } = recording;
+  const verdict =
+    violation === undefined ? 'no invariant was violated' : `${violation.invariant} at ${violation.atMs.toFixed(1)} ms`;
+  const kept = fromMs === 0 ? '' : `, from ${fromMs.toFixed(0)} ms on`;
+  const title = `${protocol}, ${workload}, seed ${plan.seed}${kept}`;
+  stderr(`${title}: ${verdict}; trace hash ${traceHash}\n`);
+  return { fragment: '#seed', seedFile: JSON.stringify({ title, recording }) };
+}
+
+/** The page runs the link itself. This run also checks each protocol's own invariants, and gives the hashes to compare. */
+function linkView(link: Link, { stderr }: CommandIo): View {
+  for (const name of ['raft', 'multi-paxos', 'zab'] as const) {
+    const watch = (scene: SimulationContext): readonly Observer[] =>
+      protocolNamed(name)?.invariants(scene).map(skipStaleMembers) ?? [];
+    const { traceHash, violation } = runScenario(link.scenario, name, { crc32: nodeCrc32, watch });
+    const verdict =
+      violation === undefined ? '' : `; ${violation.invariant} at ${violation.atMs.toFixed(1)} ms: ${violation.text}`;
+    stderr(`${name}: trace hash ${traceHash}${verdict}\n`);
+  }
+  return { fragment: `#${formatLink(link)}` };
+}
+
+async function serve({ fragment, seedFile }: View, port: number, io: CommandIo): Promise<Refusal | undefined> {
+  let files: ReturnType<typeof readPage>;
+  try {
+    files = readPage();
+  } catch (error) {
+    return {
+      problem: `E_FILE: the page cannot be read (${(error as Error).message}). In a checkout, run "npm run build".`,
+      exit: 74,
+    };
+  }
+  if (seedFile !== undefined) files.set('/seed.json', seedFile);
+  const server = await servePage(files, port).catch((error: unknown) => error as Error);
+  if (server instanceof Error)
+    return { problem: `E_LISTEN: port ${port} cannot be opened (${server.message}). Choose another, or omit --port.`, exit: 74 };
+  const removeHandler = io.onInterrupt(() => server.close().closeAllConnections());
+  io.stdout(`http://127.0.0.1:${(server.address() as AddressInfo).port}/${fragment}\n`);
+  io.stderr('Open this URL in a browser. Ctrl-C stops the server.\n');
+  await once(server, 'close');
+  removeHandler();
+  return undefined;
+}

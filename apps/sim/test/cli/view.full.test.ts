@@ -1,0 +1,109 @@
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { get } from 'node:http';
+import type { IncomingMessage } from 'node:http';
+import { Recorder } from '@quorate/playground';
+import type { Recording } from '@quorate/playground';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { simProgram } from '../../src/cli/sim-program.ts';
+import { injectedBugs, planOf, protocolNamed, protocolNames, runSeed } from '../../src/index.ts';
+import { nodeCrc32 } from '../../src/node-crc32.ts';
+import { FakeIo } from '../fixtures/fake-io.ts';
+import { inlineExecutor } from '../fixtures/inline-executor.ts';
+
+async function view(...words: readonly string[]) {
+  const io = new FakeIo();
+  const ended = simProgram(['view', ...words], inlineExecutor, io);
+  onTestFinished(async () => {
+    io.interrupt();
+    expect(await ended).toBe(0);
+  });
+  await vi.waitFor(() => expect(io.out, io.err).not.toBe(''), 30_000);
+  return { io, url: new URL(io.out) };
+}
+
+describe('quorate-sim view', () => {
+  test('serves the page on loopback, and nothing else', async () => {
+    const { url } = await view();
+    expect(url.href).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/$/u);
+    const status = async (path: string, headers = {}, method = 'GET') => {
+      const [response] = (await once(get({ host: url.hostname, port: url.port, path, headers, method }), 'response')) as [
+        IncomingMessage,
+      ];
+      return response.resume().statusCode;
+    };
+    expect(await (await fetch(url)).text()).toContain('<title>Quorate playground');
+    expect([await status('/?a'), await status('/worker.js'), await status('/../index.js'), await status('/seed.json')]).toEqual([
+      200, 200, 404, 404,
+    ]);
+    expect([await status('/', { host: 'other.example' }), await status('/', {}, 'POST')]).toEqual([421, 405]);
+    const io = new FakeIo();
+    expect(await simProgram(['view', '--port', url.port], inlineExecutor, io)).toBe(74);
+    expect(io.err).toContain('E_LISTEN');
+  });
+
+  test('the commands of the manual run', async () => {
+    const page = readFileSync(new URL('../../../../docs/guides/playground.md', import.meta.url), 'utf8');
+    const blocks = [...page.matchAll(/view\.full\.test\.ts -->\n\n```sh\n(.*?)```/gsu)].map(([, block]) => block).join('');
+    const commands = [...blocks.matchAll(/^npx quorate-sim view(.*?)(?: +# .*)?$/gmu)].map(([, rest = '']) =>
+      rest.replaceAll("'", '').split(' ').slice(1),
+    );
+    const fragments = [];
+    for (const words of commands) fragments.push((await view(...words)).url.hash.replace(/check=\w+&/u, ''));
+    expect(fragments).toEqual(['', '#lesson=split-brain', expect.stringContaining('faults=2000:freeze:leader'), '#seed']);
+  });
+
+  test.each([
+    [['paxos'], 65, 'There is no lesson “paxos”'],
+    [['#members=9'], 65, 'Members must be'],
+    [['election', 'catch-up'], 64, 'one link or lesson'],
+    [['election', '--seed', '1'], 64, 'E_FLAG_CONFLICT'],
+    [['--protocol', 'zab'], 64, 'needs either --seed N or --plan FILE'],
+    [['--plan', 'missing.json'], 74, 'E_PLAN_READ'],
+  ])('refuses %j', async (words, exit, text) => {
+    const io = new FakeIo();
+    expect([await simProgram(['view', ...words], inlineExecutor, io), io.out]).toEqual([exit, '']);
+    expect(io.err).toContain(text);
+  });
+
+  test.each(['lock', 'health'])('serves a seed of the workload %s with the trace hash of replay', async (workload) => {
+    const words = ['--protocol', 'zab', '--workload', workload, '--seed', '3', '--seconds', '1'];
+    const { url } = await view(...words);
+    const { recording } = (await (await fetch(new URL('seed.json', url))).json()) as { recording: Recording };
+    const io = new FakeIo();
+    await simProgram(['replay', ...words], inlineExecutor, io);
+    expect(io.err).toContain(`trace hash ${recording.traceHash},`);
+  });
+});
+
+describe.each(protocolNames)('a recording of %s', (name) => {
+  const protocol = protocolNamed(name) ?? expect.unreachable();
+  const record = (run: Omit<Parameters<typeof runSeed>[0], 'protocol'>) => {
+    const recorder = new Recorder(name);
+    return recorder.finish(runSeed({ protocol, crc32: nodeCrc32, ...run, watch: (scene) => [recorder.watch(scene)] }));
+  };
+
+  test.each([
+    { realCodec: true, delivery: 'fifo' },
+    { realCodec: true, delivery: 'datagram' },
+    { realCodec: false, delivery: 'fifo' },
+  ] as const)('decodes the messages and does not change the run, with %j', (change) => {
+    const plan = { ...planOf(protocol, 7, 1), ...change };
+    const { traceHash, messages, commits } = record({ plan });
+    const plain = runSeed({ protocol, plan, crc32: nodeCrc32 });
+    expect([traceHash, commits.at(-1)?.count]).toEqual([plain.traceHash, plain.committed]);
+    expect(
+      messages.filter(({ isCore, entries, receivedMs }) => isCore && entries !== '' && receivedMs !== null).length,
+    ).toBeGreaterThan(10);
+  });
+
+  test('ends at the violation of an injected bug, and names the members', () => {
+    const bug = injectedBugs.find(({ name }) => name === 'durable-early') ?? expect.unreachable();
+    const { violation, toMs } = record({
+      plan: bug.change(planOf(protocol, bug.seeds[0] ?? 0, bug.seconds)),
+      plants: bug.plants(),
+    });
+    expect(violation).toMatchObject({ atMs: toMs, members: expect.arrayContaining([expect.any(Number)]) });
+    for (const id of violation?.members ?? []) expect(violation?.text).toContain(`${id}`);
+  });
+});
