@@ -91,22 +91,31 @@ const checks: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
       expect(new Set([1, 2, 3, 4].map((id) => JSON.parse(zab.state(id, 1500)?.fields ?? '').lastZxid)).size).toBe(1);
       expect([zab.leader(1499), zab.leader(2000)]).toEqual([5, 4]);
     },
-    'In Raft all four ask for pre-votes, but only n5 raises the term and requests votes.': ({ raft, fromMs, toMs }) => {
+    'In Raft all four ask whether they could win (pre-vote), but only n5 raises the term and requests votes.': ({
+      raft,
+      fromMs,
+      toMs,
+    }) => {
       expect(senders(raft.sent(fromMs, toMs, 'pre-vote'))).toHaveLength(4);
       expect(senders(raft.sent(1500, 2000, 'request-vote'))).toEqual([5]);
     },
-    'In Multi-Paxos n5 prepares a higher ballot and collects promises.': ({ paxos, fromMs, toMs }) => {
+    'In Multi-Paxos n5 collects promises for a higher ballot, its counterpart of a term.': ({ paxos, fromMs, toMs }) => {
       expect(senders(paxos.sent(fromMs, toMs, 'prepare'))).toEqual([5]);
       expect(paxos.sent(fromMs, toMs, 'promise').map(({ to }) => to)).toEqual([5, 5, 5]);
       expect(Number(paxos.state(5, toMs)?.epoch)).toBeGreaterThan(Number(paxos.state(5, 1500)?.epoch));
     },
     'Raft’s new leader appends a no-op entry.': ({ raft, toMs }) =>
       expect(raft.entry(raft.leader(toMs), raft.commit(1500) + 1, toMs)).toMatchObject({ kind: 'noop', epoch: '2' }),
-    'ZAB’s agrees on a new epoch and then synchronises its followers.': ({ zab, toMs }) => {
+    'ZAB’s has agreed on a new epoch, and now synchronises its followers.': ({ zab, fromMs, toMs }) => {
+      expect(zab.sent(fromMs, toMs, 'new-epoch', 'new-leader').map(({ kind }) => kind)).toEqual([
+        'new-leader',
+        'new-leader',
+        'new-leader',
+      ]);
       const kinds = ['cepoch', 'new-epoch', 'ack-epoch', 'diff', 'new-leader', 'ack-leader', 'up-to-date'];
       expect([...new Set(zab.sent(1500, toMs, ...kinds).map(({ kind }) => kind))]).toEqual(kinds);
     },
-    'In Multi-Paxos no slot is open, so nothing is written to the log.': ({ paxos }) =>
+    'In Multi-Paxos no slot of the log is undecided, so nothing is written to it.': ({ paxos }) =>
       expect(paxos.recording.members.flatMap(({ log }) => log.filter(({ atMs }) => atMs > 1500))).toEqual([]),
   },
   replication: {
@@ -201,7 +210,7 @@ const checks: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
       expect(paxos.sent(3500, 4000, 'learn-reply')).toMatchObject([{ from: 4, to: 1 }]);
       expect(paxos.leader(3800)).not.toBe(4);
     },
-    'In ZAB n1 finds the leader, accepts its epoch and gets a DIFF.': ({ zab }) => {
+    'In ZAB n1 finds the leader, accepts its epoch and gets the entries that it lacks (DIFF).': ({ zab }) => {
       const kinds = ['notification', 'cepoch', 'new-epoch', 'ack-epoch', 'diff'];
       expect([...new Set(zab.sent(3500, 4000, ...kinds, 'trunc', 'snap').map(({ kind }) => kind))]).toEqual(kinds);
     },
@@ -226,20 +235,40 @@ const checks: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
       expect(run.commit(3900)).toBeGreaterThan(index);
       for (const id of run.ids) expect(run.entry(id, index, 5000)?.checksum).toBe(run.entry(1, index, 2300)?.checksum);
     }),
-    'Raft and ZAB elect n1, whose log is the newest, and commit the entry under its old term or epoch.': ({ raft, zab }) => {
+    'In Raft the other two ask for pre-votes, but n1 still counts on the old leader and ignores them.': ({
+      raft,
+      fromMs,
+      toMs,
+    }) => {
+      expect(
+        senders(raft.sent(fromMs, toMs, 'pre-vote').filter(({ to, receivedMs }) => to === 1 && receivedMs !== null)),
+      ).toEqual([4, 5]);
+      expect(senders(raft.sent(fromMs, toMs, 'pre-vote-response'))).not.toContain(1);
+      expect(raft.state(1, toMs)?.fields).toContain(`"leaderId":"n${raft.leader(1950)}"`);
+    },
+    'Raft and ZAB elect n1, whose log is the newest, and commit the entry under its old term or epoch.': ({
+      raft,
+      zab,
+      fromMs,
+    }) => {
       for (const run of [raft, zab]) {
-        expect(run.elections(2300)).toMatchObject([{ id: 1 }]);
+        expect(run.elections(fromMs)).toMatchObject([{ id: 1 }]);
         for (const id of run.ids) expect(run.entry(id, run.commit(1990) + 1, 5000)?.epoch).toBe('1');
       }
     },
     'Multi-Paxos does not need the newest log at its leader.': ({ paxos }) => expect(paxos.leader(3900)).not.toBe(1),
-    'It finds the value in n1’s promise, and proposes it again under the new ballot.': ({ paxos }) => {
+    'It finds the value in n1’s promise, and proposes it again under the new ballot.': ({ paxos, fromMs }) => {
       const [index, leader] = [paxos.commit(1990) + 1, paxos.leader(3900)];
-      const promises = paxos.sent(2300, 3900, 'promise').filter(({ entries }) => entries !== '');
+      const promises = paxos.sent(fromMs, 3900, 'promise').filter(({ entries }) => entries !== '');
       expect(promises).toMatchObject([{ from: 1, to: leader, entries: `${index} of ballot ${paxos.state(1, 1950)?.epoch}` }]);
       expect(paxos.entry(1, index, 3900)?.epoch).toBe(paxos.state(leader, 3900)?.epoch);
     },
-    'The old leader returns, and its second entry is overwritten; ZAB sends it a TRUNC first.': ({ all, zab, fromMs, toMs }) => {
+    'The old leader returns, and its second entry is overwritten; ZAB first tells it to truncate its log (TRUNC).': ({
+      all,
+      zab,
+      fromMs,
+      toMs,
+    }) => {
       for (const run of all) {
         const second = (atMs: number) => run.entry(run.leader(1950), run.commit(1990) + 2, atMs);
         expect(second(toMs)).not.toEqual(second(fromMs));

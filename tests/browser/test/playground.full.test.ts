@@ -130,6 +130,17 @@ describe.skipIf(lacksChromium)('the playground', () => {
     await shows(page, '.figures tr').toEqual(before);
   });
 
+  test('Space plays after a click instead of repeating it, and Back undoes a fault', async () => {
+    const page = await open(`${url}#lesson=election&at=1000`);
+    await click(page, 'Apply now');
+    await shows(page, '.lesson').toEqual([]);
+    await page.keyboard.press('Space');
+    await shows(page, '.play').toEqual(['Pause']);
+    expect(await page.locator('.faults li').count()).toBe(2);
+    await page.goBack();
+    await shows(page, 'nav [aria-current], .clock').toEqual(['2. Election', '1.000 s']);
+  });
+
   test('a click on a line of the diagram selects its message', async () => {
     const page = await open(`${url}#lesson=catch-up&at=3800`);
     // The answer from n4 to n1, sent at 3779 ms, crosses the line of n3 about 7 ms later.
@@ -206,7 +217,8 @@ describe.skipIf(lacksChromium)('the playground', () => {
     await shows(page, '.inspector.selected h3').toEqual([expect.stringMatching(`^n${member} `)]);
     expect(Number.parseFloat((await texts(page, '.clock'))[0] ?? '')).toBeCloseTo(Number(atMs) / 1000, 2);
     expect(await texts(page, '.hashes td')).toEqual([hash]);
-    expect(await texts(page, '.violation code, .violation pre')).toEqual(['state-invariant', expect.stringContaining(markup)]);
+    expect(await texts(page, '.violation h2 code, .violation pre')).toEqual(['state-invariant', expect.stringContaining(markup)]);
+    expect(await page.locator('details pre').textContent()).toContain('State: {"total":4');
     expect(await page.locator('.member.involved .name').allTextContents()).toEqual([`n${member}`]);
     expect(await page.locator('img').count()).toBe(0);
   });

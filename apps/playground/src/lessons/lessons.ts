@@ -54,11 +54,11 @@ const election: Lesson = {
     },
     {
       atMs: 1565,
-      text: 'In Raft all four ask for pre-votes, but only n5 raises the term and requests votes. In Multi-Paxos n5 prepares a higher ballot and collects promises.',
+      text: 'In Raft all four ask whether they could win (pre-vote), but only n5 raises the term and requests votes. In Multi-Paxos n5 collects promises for a higher ballot, its counterpart of a term.',
     },
     {
-      atMs: 1660,
-      text: 'Raft’s new leader appends a no-op entry. ZAB’s agrees on a new epoch and then synchronises its followers. In Multi-Paxos no slot is open, so nothing is written to the log.',
+      atMs: 1640,
+      text: 'Raft’s new leader appends a no-op entry. ZAB’s has agreed on a new epoch, and now synchronises its followers. In Multi-Paxos no slot of the log is undecided, so nothing is written to it.',
     },
   ],
 };
@@ -127,7 +127,7 @@ const catchUp: Lesson = {
     },
     {
       atMs: 3720,
-      text: 'In ZAB n1 finds the leader, accepts its epoch and gets a DIFF. In all three it has caught up within 350 ms, without an election.',
+      text: 'In ZAB n1 finds the leader, accepts its epoch and gets the entries that it lacks (DIFF). In all three it has caught up within 350 ms, without an election.',
     },
   ],
 };
@@ -154,16 +154,16 @@ const uncommitted: Lesson = {
       text: 'The leader loses its links. One entry still reaches n1, and the next stays in its own log. Neither is committed when it dies, together with n2.',
     },
     {
-      atMs: 2350,
-      text: 'Every majority now includes n1, so the first entry survives. Raft and ZAB elect n1, whose log is the newest, and commit the entry under its old term or epoch.',
+      atMs: 2300,
+      text: 'Every majority now includes n1, so the first entry survives. In Raft the other two ask for pre-votes, but n1 still counts on the old leader and ignores them.',
     },
     {
-      atMs: 2500,
-      text: 'Multi-Paxos does not need the newest log at its leader. It finds the value in n1’s promise, and proposes it again under the new ballot.',
+      atMs: 2560,
+      text: 'Raft and ZAB elect n1, whose log is the newest, and commit the entry under its old term or epoch. Multi-Paxos does not need the newest log at its leader. It finds the value in n1’s promise, and proposes it again under the new ballot.',
     },
     {
       atMs: 4000,
-      text: 'The old leader returns, and its second entry is overwritten; ZAB sends it a TRUNC first. No request is lost, because the client has sent its own again.',
+      text: 'The old leader returns, and its second entry is overwritten; ZAB first tells it to truncate its log (TRUNC). No request is lost, because the client has sent its own again.',
     },
   ],
 };

@@ -11,9 +11,14 @@ export const shortcuts: readonly (readonly [keys: string, action: string])[] = [
 
 /** Handles the shortcuts, except where the focused control has its own use for the key. */
 export function listenToKeys(player: Player): void {
+  // A button that was clicked with a pointer would keep the focus, and Space would press it again.
+  addEventListener('click', ({ detail, target }) => {
+    if (detail > 0) (target as Element).closest<HTMLElement>('button, [role=button]')?.blur();
+  });
   addEventListener('keydown', (event) => {
     const target = event.target as Element;
-    if (event.ctrlKey || event.metaKey || event.altKey || target.matches('input, select')) return;
+    const isOwnKey = target.matches('[type=range]') ? event.key.startsWith('Arrow') : target.matches('input, select');
+    if (event.ctrlKey || event.metaKey || event.altKey || isOwnKey) return;
     const direction = event.key === 'ArrowRight' ? 1 : -1;
     if (event.key === ' ' && !target.matches('button, summary, [role=button]')) player.toggle();
     else if (event.key === 'ArrowLeft' || event.key === 'ArrowRight') {

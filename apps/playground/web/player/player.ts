@@ -53,6 +53,9 @@ export class Player {
     const problem = scenarioProblem(scenario);
     this.report(problem ?? '');
     if (problem !== undefined) return;
+    // The browser's Back then undoes the change.
+    this.updateAddress();
+    history.pushState(null, '');
     this.nowMs = Math.min(this.nowMs, scenario.seconds * 1000);
     if (this.selection !== undefined && 'message' in this.selection) this.selection = undefined;
     this.run.simulate(scenario, undefined, { nowMs: this.nowMs, sameUntilMs });
@@ -90,6 +93,12 @@ export class Player {
   seek(atMs: number): void {
     this.nowMs = Math.min(Math.max(atMs, this.run.fromMs), this.run.toMs);
     this.changed();
+  }
+
+  /** Plays from a time, unless the user prefers that nothing moves by itself. */
+  playFrom(atMs: number): void {
+    this.isPlaying ||= !this.prefersStillness;
+    this.seek(atMs);
   }
 
   /** Pauses at the next or previous message of any lane, and selects it. Messages that left together are visited in turn. */

@@ -14,6 +14,7 @@ const aheadMs = 400;
 /** What `quorate-sim view` serves for a seed or a plan. */
 interface SeedFile {
   readonly title: string;
+  readonly details: string;
   readonly recording: Recording;
 }
 
@@ -23,6 +24,8 @@ export class Run {
   lesson: Lesson | undefined;
   /** Names the seed. */
   title = '';
+  /** The commands and the final state of a config's seed. */
+  details = '';
   /** A lane is undefined until its first part is there. */
   lanes: (Lane | undefined)[] = [];
   /** The time up to which each lane shows the current scenario. Infinity once its run is complete. */
@@ -83,9 +86,10 @@ export class Run {
     this.readyMs = [];
     const response = await fetch('seed.json');
     if (!response.ok) throw new Error(`status ${response.status}`);
-    const { title, recording } = (await response.json()) as SeedFile;
+    const { title, details, recording } = (await response.json()) as SeedFile;
     if (this.scenario !== undefined) return false;
     this.title = title;
+    this.details = details;
     this.lanes = [new Lane(recording)];
     this.readyMs = [Number.POSITIVE_INFINITY];
     return true;

@@ -71,3 +71,20 @@ export function faultList(player: Player, scenario: Scenario): TemplateResult {
     </ol>
   </section>`;
 }
+
+/** The faults that took effect in the run of a seed. */
+export function seedFaultList(player: Player): TemplateResult {
+  const { fromMs, lanes } = player.run;
+  const notes = lanes[0]?.recording.notes.filter(({ atMs }) => atMs >= fromMs) ?? [];
+  return html`<section class="card">
+    <h2>Faults</h2>
+    <ol class="faults">
+      ${notes.map(
+        ({ atMs, text }) =>
+          html`<li class=${atMs > player.nowMs ? 'future' : ''}>
+            <button @click=${() => player.seek(atMs)}><time>${timeText(atMs)}</time> ${text}</button>
+          </li>`,
+      )}
+    </ol>
+  </section>`;
+}

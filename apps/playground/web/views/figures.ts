@@ -34,7 +34,7 @@ export function figuresView({ run, nowMs }: Player): TemplateResult {
       ${rows.map(row)}
       <tr class="hashes">
         <th scope="row">Trace hash</th>
-        ${run.lanes.map((lane) => html`<td>${run.isComplete ? lane?.recording.traceHash : '…'}</td>`)}
+        ${run.lanes.map((lane) => html`<td>${run.isComplete ? lane?.recording.traceHash : 'running…'}</td>`)}
       </tr>
     </table>
   </section>`;

@@ -6,7 +6,7 @@ import { countUntil } from '../../src/recording/timeline.ts';
 import { shortcuts } from '../player/keyboard.ts';
 import type { Lane } from '../player/lane.ts';
 import type { Player } from '../player/player.ts';
-import { faultForm, faultList } from './faults.ts';
+import { faultForm, faultList, seedFaultList } from './faults.ts';
 import { figuresView } from './figures.ts';
 import { timeText } from './format.ts';
 import { laneView, legendView } from './lane.ts';
@@ -15,18 +15,28 @@ import { transportView } from './transport.ts';
 
 /** The whole page. Every text goes through a template, which never reads it as markup. */
 export function pageView(player: Player): TemplateResult {
-  const { lesson, scenario, lanes, title, isComplete } = player.run;
+  const { lesson, scenario, lanes, title, details, knownMs, isComplete } = player.run;
   return html`
     ${headerView(player)}
-    <main aria-busy=${!isComplete}>
+    <main aria-busy=${!isComplete} class=${player.nowMs > knownMs ? 'stale' : ''}>
       <p class="problem" role="alert">${player.problem}</p>
       ${scenario === undefined && title !== '' ? html`<h2 class="seed">${title}</h2>` : nothing}
-      ${lanes.map((lane) => violationView(player, lane))} ${lesson === undefined ? nothing : lessonView(player, lesson)}
+      ${lanes.map((lane) => violationView(player, lane))}
+      ${
+        scenario === undefined && details !== ''
+          ? html`<details class="card">
+              <summary>Commands, faults and final state</summary>
+              <pre tabindex="0">${details}</pre>
+            </details>`
+          : nothing
+      }
+      ${lesson === undefined ? nothing : lessonView(player, lesson)}
       <div class="controls card">${transportView(player)} ${scenario === undefined ? nothing : faultForm(player)}</div>
       <div class="lanes ${lanes.length === 1 ? 'single' : ''}">${lanes.map((lane, i) => laneView(player, lane, i))}</div>
       ${legendView()}
       <div class="panels">
-        ${figuresView(player)} ${scenario === undefined ? nothing : [faultList(player, scenario), settingsView(player, scenario)]}
+        ${figuresView(player)}
+        ${scenario === undefined ? seedFaultList(player) : [faultList(player, scenario), settingsView(player, scenario)]}
       </div>
     </main>
     <footer>${shortcuts.map(([keys, action]) => html`<span><kbd>${keys}</kbd> ${action}</span>`)}</footer>
@@ -70,7 +80,7 @@ function lessonView(player: Player, { title, steps }: Lesson): TemplateResult {
     ${steps.map(
       ({ atMs, text }, i) =>
         html`<li aria-current=${i === current ? 'step' : nothing}>
-          <button @click=${() => player.seek(atMs)}><time>${timeText(atMs)}</time> <span>${text}</span></button>
+          <button @click=${() => player.playFrom(atMs)}><time>▶ from ${timeText(atMs)}</time> <span>${text}</span></button>
         </li>`,
     )}
   </ol>`;

@@ -110,8 +110,8 @@ export function parseCommandLine(argv: readonly string[], version: string): Comm
     .map((flag): FlagDefinition => (hasConfig && flag.name === 'protocol' ? { ...flag, kind: 'text' } : flag));
   const { values, problems } = flagValues(table.map(withDefault), given);
   const wrong = [...given.problems, ...problems].map(({ code, text }) => `${code}: ${text}`);
-  if (wrong.length === 0) wrong.push(...contradictions(name, values, new Set(given.values.keys())));
   if (name === 'view') wrong.push(...viewProblems(files, new Set(given.values.keys())));
+  if (wrong.length === 0) wrong.push(...contradictions(name, values, new Set(given.values.keys())));
   if (name === 'merge' && files.length === 0) wrong.push('E_FLAG_MISSING: merge needs the report files of the shards.');
   if (wrong.length > 0) return { kind: 'error', problems: wrong };
   return { kind: name, values, given: new Set(given.values.keys()), files };
@@ -124,10 +124,10 @@ function withDefault(flag: FlagDefinition): FlagDefinition {
 
 function viewProblems(runs: readonly string[], given: ReadonlySet<string>): string[] {
   if (runs.length > 1) return ['E_USAGE: view takes one link or lesson. Put a link in quotes.'];
-  const flag = ['seed', 'plan', 'config'].find((name) => given.has(name));
+  const flag = [...given].find((name) => name !== 'port');
   return runs.length === 0 || flag === undefined
     ? []
-    : [`E_FLAG_CONFLICT: --${flag} selects a run, and so does the link or lesson. Remove one of them.`];
+    : [`E_FLAG_CONFLICT: --${flag} belongs to a seed or plan, and cannot be combined with a link or lesson. Remove one of them.`];
 }
 
 function contradictions(name: CommandName, values: ReadonlyMap<string, FlagValue>, given: ReadonlySet<string>): string[] {

@@ -144,14 +144,12 @@ export const campaignFlags: readonly FlagDefinition[] = [
   },
 ];
 
+/** The flags that select a single run. */
+const oneRun = [protocol, seed, seconds, workload, config, plan];
+
 /** The flags of `replay`. */
 export const replayFlags: readonly FlagDefinition[] = [
-  protocol,
-  seed,
-  seconds,
-  workload,
-  config,
-  plan,
+  ...oneRun,
   { name: 'trace', kind: 'text', default: '-', help: 'file for the trace; - writes the trace to stdout' },
   {
     name: 'trace-format',
@@ -164,23 +162,13 @@ export const replayFlags: readonly FlagDefinition[] = [
 
 /** The flags of `view`. */
 export const viewFlags: readonly FlagDefinition[] = [
-  protocol,
-  seed,
-  seconds,
-  workload,
-  config,
-  plan,
+  ...oneRun,
   { name: 'port', kind: 'integer', default: '0', min: 0, max: 65_535, help: 'the port on 127.0.0.1; 0 chooses a free one' },
 ];
 
 /** The flags of `shrink`. */
 export const shrinkFlags: readonly FlagDefinition[] = [
-  protocol,
-  seed,
-  seconds,
-  workload,
-  config,
-  plan,
+  ...oneRun,
   budget,
   {
     name: 'out',

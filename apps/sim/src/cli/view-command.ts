@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { formatLink, parseLink, Recorder, runScenario } from '@quorate/playground';
 import type { Link } from '@quorate/playground';
@@ -37,9 +38,11 @@ async function viewOf({ values, config }: CommandInput, run: string | undefined,
     return 'problem' in chosen ? chosen : seedView(chosen, io);
   }
   if (run === undefined) return { fragment: '' };
-  const link = parseLink(/[#=]/u.test(run) ? run : `lesson=${run}`);
+  const link = parseLink(/[#=/]/u.test(run) ? run : `lesson=${run}`);
   if (!('problem' in link)) return linkView(link, io);
-  return { problem: `E_FORMAT: ${link.problem} Put a link in quotes; pass a plan file with --plan.`, exit: 65 };
+  // A shell cuts a link at its first "&", unless it is quoted.
+  const advice = existsSync(run) ? ' Pass a plan file with --plan.' : /check=\w*$/u.test(run) ? ' Put the link in quotes.' : '';
+  return { problem: `E_FORMAT: ${link.problem}${advice}`, exit: 65 };
 }
 
 /** A seed runs here and not in the page, which has neither the services nor the state of a config. */
@@ -47,14 +50,14 @@ function seedView({ subject, plan, note }: ChosenPlan, { stderr }: CommandIo): V
   if (note !== undefined) stderr(`${note}\n`);
   const { protocol, workload } = subject.names;
   const recorder = new Recorder(protocol);
-  const recording = recorder.finish(subject.run(plan, { watch: (scene) => [recorder.watch(scene)] }));
+  const report = subject.run(plan, { watch: (scene) => [recorder.watch(scene)] });
+  const recording = recorder.finish(report);
   const { traceHash, violation, fromMs } = recording;
-  const verdict =
-    violation === undefined ? 'no invariant was violated' : `${violation.invariant} at ${violation.atMs.toFixed(1)} ms`;
+  const verdict = violation === undefined ? 'no invariant was violated' : `${violation.invariant} was violated`;
   const kept = fromMs === 0 ? '' : `, from ${fromMs.toFixed(0)} ms on`;
-  const title = `${protocol}, ${workload}, seed ${plan.seed}${kept}`;
-  stderr(`${title}: ${verdict}; trace hash ${traceHash}\n`);
-  return { fragment: '#seed', seedFile: JSON.stringify({ title, recording }) };
+  const title = `${protocol}, ${workload}, seed ${plan.seed}${kept}: ${verdict}`;
+  stderr(`${title}; trace hash ${traceHash}\n`);
+  return { fragment: '#seed', seedFile: JSON.stringify({ title, details: report.describe?.() ?? '', recording }) };
 }
 
 /** The page runs the link itself. This run also checks each protocol's own invariants, and gives the hashes to compare. */

@@ -48,9 +48,9 @@ describe('flags', () => {
   });
 
   test.each([
-    ['no command', '', /^E_COMMAND: no command was given\. Use run, campaign, replay, shrink/u],
+    ['no command', '', /^E_COMMAND: no command was given\. Use run, campaign, replay, view, shrink/u],
     ['a misspelt command', 'rnu --seeds 1', /Did you mean run\?/u],
-    ['an unknown command', 'compile', /Use one of run, campaign, replay, shrink/u],
+    ['an unknown command', 'compile', /Use one of run, campaign, replay, view, shrink/u],
     ['a misspelt flag', 'run --sedes 3', /^E_FLAG_UNKNOWN: unknown flag --sedes\. Did you mean --seeds\?/u],
     ['a word without a flag', 'run raft', /^E_ARGUMENT: unexpected argument "raft"/u],
     ['another protocol', 'run --protocol paxos', /^E_PROTOCOL: --protocol must be one of raft.*, but is "paxos"/u],

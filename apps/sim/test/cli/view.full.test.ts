@@ -56,6 +56,9 @@ describe('quorate-sim view', () => {
   test.each([
     [['paxos'], 65, 'There is no lesson “paxos”'],
     [['#members=9'], 65, 'Members must be'],
+    [['#check=3c1a09b7'], 65, 'Put the link in quotes'],
+    [['package.json'], 65, 'Pass a plan file with --plan'],
+    [['election', '--seconds', '5'], 64, '--seconds belongs to a seed'],
     [['election', 'catch-up'], 64, 'one link or lesson'],
     [['election', '--seed', '1'], 64, 'E_FLAG_CONFLICT'],
     [['--protocol', 'zab'], 64, 'needs either --seed N or --plan FILE'],
