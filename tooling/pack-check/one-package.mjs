@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
+import { fileURLToPath } from 'node:url';
 import { exportsOf } from '@quorate/setup/one-package.mjs';
 import { runChild } from './child.mjs';
 import { linkProblems } from './inspect-tarball.mjs';
@@ -11,6 +12,7 @@ import { tarballOf } from './tarballs.mjs';
 /** An installation from a git URL fetches the tools and builds all packages. */
 const limitMs = 600_000;
 const version = ['quorate-kv', '--', '--version'];
+const view = ['--call', `node "${fileURLToPath(new URL('view-installed.mjs', import.meta.url))}"`];
 /** A short measurement of one protocol. It starts real members and clients from the place where npm installed them. */
 const measure = ['compare', '--protocols=raft', '--transports=tcp', '--storages=file', '--workloads=put', '--loops=closed'];
 const briefly = ['--repeats=1', '--seconds=1', '--warm-up=1', '--failover-trials=0', '--detector-seconds=0'];
@@ -25,7 +27,7 @@ export async function tryOnePackage({ stage, tarballs, directory }) {
   const manifest = readManifest(stage);
   const folders = publicPackages(stage).map(({ folder }) => folder);
   const tarball = tarballOf(tarballs, manifest);
-  const commands = [version, ['quorate-bench', '--', ...measure, ...briefly]];
+  const commands = [version, view, ['quorate-bench', '--', ...measure, ...briefly]];
   return [
     { title: `${manifest.name} exports every package`, problem: exportsProblem(manifest, exportsOf(stage, folders)) },
     { title: `${manifest.name} has no broken links`, problem: linkProblems(tarball).join('\n') || undefined },
@@ -43,7 +45,11 @@ export async function tryOnePackage({ stage, tarballs, directory }) {
 export async function tryGitUrl(root, directory) {
   const manifest = readManifest(root);
   const commit = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim();
-  const problem = await tryInstalled(directory, `git+file://${root}#${commit}`, [version, ['quorate-bench', '--', '--version']]);
+  const problem = await tryInstalled(directory, `git+file://${root}#${commit}`, [
+    version,
+    view,
+    ['quorate-bench', '--', '--version'],
+  ]);
   return [{ title: `${manifest.name} from its git URL, with npm alone`, problem }];
 }
 

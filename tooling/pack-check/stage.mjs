@@ -46,13 +46,19 @@ export async function stageRelease(root, stage) {
   return buildStage(stage, folders);
 }
 
-/** Compiles packages of a stage. Returns the problem, if there is one. */
+/** Compiles packages of a stage, and bundles their pages. Returns the problem, if there is one. */
 export async function buildStage(stage, folders) {
   const tsc = join(stage, 'node_modules', 'typescript', 'bin', 'tsc');
   const { problem } = await runChild(process.execPath, [tsc, '-b', ...folders], { cwd: stage, limitMs: 300_000 });
   // The compiler's build information is useful only for this build, so it is not published.
   for (const { folder } of publicPackages(stage)) rmSync(join(stage, folder, 'dist', '.tsbuildinfo'), { force: true });
-  return problem;
+  if (problem !== undefined) return problem;
+  const vite = join(stage, 'node_modules', 'vite', 'bin', 'vite.js');
+  for (const cwd of folders.map((folder) => join(stage, folder)).filter((folder) => existsSync(join(folder, 'vite.config.ts')))) {
+    const page = await runChild(process.execPath, [vite, 'build'], { cwd, limitMs: 300_000 });
+    if (page.problem !== undefined) return page.problem;
+  }
+  return undefined;
 }
 
 /** Source maps would point at sources that are not published. */
