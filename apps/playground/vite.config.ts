@@ -17,7 +17,8 @@ const config: UserConfig = defineConfig({
     emptyOutDir: true,
     target: 'es2023',
     modulePreload: false,
-    license: { fileName: 'licenses.txt' },
+    // pnpm leaves out the project's LICENSE if the name of any packed file resembles it.
+    license: { fileName: 'third-party.txt' },
     rolldownOptions: { output: { entryFileNames: 'page.js', assetFileNames: 'page[extname]' } },
   },
   server: { host: '127.0.0.1' },

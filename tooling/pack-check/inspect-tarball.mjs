@@ -9,7 +9,7 @@ import { brokenLinks } from './packed-links.mjs';
 import { filesBelow, readManifest } from './public-packages.mjs';
 
 /** What Vite makes of the playground's page. */
-const siteFiles = ['index.html', 'licenses.txt', 'page.css', 'page.js', 'worker.js'].map((name) => `dist/site/${name}`);
+const siteFiles = ['index.html', 'page.css', 'page.js', 'third-party.txt', 'worker.js'].map((name) => `dist/site/${name}`);
 
 /** All problems of a package's tarball, as texts: differences in its list of files, broken links, and the reports of publint and attw. */
 export async function inspectTarball(stage, folder, tarball) {
