@@ -492,6 +492,9 @@ importers:
       '@quorate/codec-protobuf':
         specifier: workspace:^
         version: link:../../packages/codec-protobuf
+      '@quorate/groups':
+        specifier: workspace:^
+        version: link:../../packages/groups
       '@quorate/health':
         specifier: workspace:^
         version: link:../health
@@ -605,6 +608,55 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+
+  packages/groups:
+    dependencies:
+      '@quorate/codec-protobuf':
+        specifier: workspace:^
+        version: link:../codec-protobuf
+      '@quorate/failure-detector':
+        specifier: workspace:^
+        version: link:../failure-detector
+      '@quorate/interface':
+        specifier: workspace:^
+        version: link:../interface
+      '@quorate/member':
+        specifier: workspace:^
+        version: link:../member
+      '@quorate/replica':
+        specifier: workspace:^
+        version: link:../replica
+    devDependencies:
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../conformance
+      '@quorate/multi-paxos':
+        specifier: workspace:^
+        version: link:../multi-paxos
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../raft
+      '@quorate/simulator':
+        specifier: workspace:^
+        version: link:../simulator
+      '@quorate/storage-file':
+        specifier: workspace:^
+        version: link:../storage-file
+      '@quorate/storage-memory':
+        specifier: workspace:^
+        version: link:../storage-memory
+      '@quorate/transport-memory':
+        specifier: workspace:^
+        version: link:../transport-memory
+      '@quorate/zab':
+        specifier: workspace:^
+        version: link:../zab
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
@@ -824,6 +876,9 @@ importers:
       '@quorate/codec-protobuf':
         specifier: workspace:^
         version: link:../codec-protobuf
+      '@quorate/groups':
+        specifier: workspace:^
+        version: link:../groups
       '@quorate/host':
         specifier: workspace:^
         version: link:../host

@@ -37,6 +37,9 @@ export const consensusErrorCodes = [
   'E_NOT_LEARNER',
   'E_UNAUTHENTICATED',
   'E_PERMISSION',
+  'E_NO_GROUP',
+  'E_GROUP_EXISTS',
+  'E_PLACEMENT',
 ] as const;
 
 /** One of {@link consensusErrorCodes}. */

@@ -57,6 +57,7 @@ export { frameHead, frameTypes, parseFrame } from './network/frame.ts';
 export type { Frame, FrameType } from './network/frame.ts';
 export type { Disk, Host } from './host.ts';
 export type { ExpectedIdentity, Identity, Storage, StorageMark, StoredMember } from './storage/storage.ts';
+export type { ReplicaStorage, SharedStorage, StoredReplica } from './storage/shared-storage.ts';
 export { at, invariant, InvariantViolation } from './validation/invariant.ts';
 export { emptyRecovered } from './storage/journal.ts';
 export type { Journal, JournalBatch, Recovered } from './storage/journal.ts';

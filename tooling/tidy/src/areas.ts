@@ -14,6 +14,7 @@ const belowServer = [
   'adapter',
   'runtime',
   'member',
+  'groups',
   'simulator',
   'conformance',
 ];
@@ -31,6 +32,7 @@ export const kinds: Readonly<Record<string, Kind>> = {
   runtime: { runtime: ['interface'], development: [] },
   // Of the adapters, a member uses only the codec and the failure detector. Its own tests check that.
   member: { runtime: ['interface', 'adapter', 'runtime'], development: ['conformance', 'core'] },
+  groups: { runtime: ['interface', 'adapter', 'runtime', 'member'], development: ['conformance', 'core', 'simulator'] },
   simulator: { runtime: ['interface', 'runtime'], development: [] },
   conformance: { runtime: ['interface', 'linearizability', 'simulator'], development: [] },
   testing: { runtime: belowServer, development: [] },
@@ -57,6 +59,7 @@ const kindOfFolder: Readonly<Record<string, string>> = {
   'packages/codec-protobuf': 'adapter',
   'packages/host': 'adapter',
   'packages/member': 'member',
+  'packages/groups': 'groups',
   'packages/replica': 'runtime',
   'packages/client': 'runtime',
   'packages/simulator': 'simulator',
@@ -105,7 +108,12 @@ function bindingOf(path: string): 'node' | 'promises' | undefined {
 }
 
 /** Folders of pure sources that return promises by contract: the member's API, and what a test runner awaits. */
-const promisingFolders: readonly string[] = ['packages/conformance/src/', 'packages/member/src/', 'packages/testing/src/'];
+const promisingFolders: readonly string[] = [
+  'packages/conformance/src/',
+  'packages/groups/src/api/',
+  'packages/member/src/',
+  'packages/testing/src/',
+];
 
 /** True if a pure file may create and await promises. */
 export function mayPromise(path: string): boolean {

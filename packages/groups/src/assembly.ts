@@ -1,0 +1,8 @@
+/**
+ * The parts of which `openNode` is made, for packages that assemble nodes in their own way, as `@quorate/server` and the simulator do.
+ * Programs need only `@quorate/groups`.
+ *
+ * @packageDocumentation
+ */
+
+export type { GroupId, NodeId } from './identifiers.ts';

@@ -1,0 +1,62 @@
+import type { Config, MemberId } from '@quorate/interface';
+import type { GroupId, NodeId } from '../identifiers.ts';
+import type { Locality, Placement } from '../placement/placement.ts';
+
+// The records are immutable plain data, and are stored as JSON in the directory's snapshots.
+
+/** A node, as it last announced itself. */
+export interface NodeRecord extends Locality {
+  readonly id: NodeId;
+  readonly name: string;
+  /** The keys of the node's option `machines`. It gets replicas only of those. */
+  readonly machines: readonly string[];
+  readonly isDraining: boolean;
+}
+
+/** One replica of a group. Its member id is unique among all groups, and is never reused. */
+export interface ReplicaRecord {
+  readonly member: MemberId;
+  readonly node: NodeId;
+}
+
+/** A replica that a node must hold. */
+export interface PlacedReplica extends ReplicaRecord {
+  /**
+   * The configuration that the replica starts with, which never changes. It is absent for a joiner that the group's leader has not added
+   * yet; its node does not create it until then.
+   */
+  readonly genesis?: Config;
+}
+
+/** A group. */
+export interface GroupRecord {
+  readonly id: GroupId;
+  readonly name: string;
+  /** The key of the group's state machine in the option `machines`. */
+  readonly machine: string;
+  readonly placement: Placement;
+  /** Every replica that must exist, including those that are joining or leaving. It is empty until the group has been placed. */
+  readonly replicas: readonly PlacedReplica[];
+  /** The members that will be the voters when the move in progress is complete. Absent if there is no move. */
+  readonly goal?: readonly MemberId[];
+  /**
+   * Present while a restore or a revival writes the state of the group's only replica. Such a group does not own its name yet, and the
+   * replica is neither created nor started from this record. `incarnation` is that of the node which writes it.
+   */
+  readonly seeding?: { readonly incarnation: number };
+}
+
+/** A node's copy of the directory, as far as it has applied the log. */
+export interface DirectoryView {
+  /** The ordinal of the last command that this copy reflects. */
+  readonly ordinal: number;
+  readonly nodes: ReadonlyMap<NodeId, NodeRecord>;
+  readonly groups: ReadonlyMap<GroupId, GroupRecord>;
+  /** Returns the group that owns a name. */
+  named(name: string): GroupRecord | undefined;
+  /**
+   * Calls `listener` within `apply` for each group that was added, changed or removed, and with undefined if a node has changed or a snapshot
+   * has replaced everything. The listener must only take note, and must not throw. Returns a function that removes it.
+   */
+  watch(listener: (group: GroupId | undefined) => void): () => void;
+}

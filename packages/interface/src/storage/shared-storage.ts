@@ -1,0 +1,53 @@
+import type { Failure } from '../errors.ts';
+import type { MemberId } from '../identifiers.ts';
+import type { Journal } from './journal.ts';
+import type { SnapshotStore } from './snapshot.ts';
+import type { Storage } from './storage.ts';
+
+/**
+ * The durable storage of a node, whose replicas of many groups share one journal and its syncs. As a {@link Storage} it is that of the
+ * node's replica of the directory group. The methods below may be used once that replica's `journal.open` has completed.
+ *
+ * The batches of all replicas become durable in the order in which they were appended, together with creations and drops.
+ * `journal.sequence` and `journal.met` describe the whole node: the first counts the writes of all replicas, and the second includes the
+ * `met` records of any replica's batch. A failed write or sync is reported to `onFailure` of every open journal.
+ */
+export interface SharedStorage extends Storage {
+  /** Lists the replicas that were durably created and not dropped, without the directory's. */
+  replicas(): readonly StoredReplica[];
+  /** The highest `ordinal` that was passed to `createReplica` or `dropReplica`, in this run or durably in an earlier one. 0 if none. */
+  readonly ordinal: number;
+  /**
+   * Durably adds an empty replica under a member id that this storage has never had. `ordinal` is that of the directory state which asks
+   * for it.
+   */
+  createReplica(replica: StoredReplica, ordinal: number, done: (failure?: Failure) => void): void;
+  /** Durably removes a replica, and then frees its entries and snapshots. Its journal must not be open. */
+  dropReplica(member: MemberId, ordinal: number, done: (failure?: Failure) => void): void;
+  /**
+   * Returns the journal and the snapshots of a replica. The journal numbers its own writes from 1, and has no `sequence` or `met`. After its
+   * `close` has completed, call this method again to reopen the replica.
+   */
+  storageOf(member: MemberId): ReplicaStorage;
+  /**
+   * Called instead of writing when anything asks for a flush: a journal's `flush` or `close`, a creation or a drop. It calls `flush` at once
+   * unless it is replaced. A node replaces it, so that all replicas of a turn share one write and one sync.
+   */
+  onFlushNeeded: () => void;
+  /** Writes and syncs the queued batches of all replicas, as {@link Journal.flush} does for one. */
+  flush(): void;
+}
+
+/** A replica in a {@link SharedStorage}. */
+export interface StoredReplica {
+  /** The replica's member id, which is unique among all groups of the cluster. */
+  readonly member: MemberId;
+  /** What the node needs to start the replica. The storage does not interpret it. */
+  readonly description: Uint8Array;
+}
+
+/** One replica's part of a {@link SharedStorage}. */
+export interface ReplicaStorage {
+  readonly journal: Journal;
+  readonly snapshots: SnapshotStore;
+}
