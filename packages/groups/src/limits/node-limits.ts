@@ -1,0 +1,63 @@
+import type { OptionRules } from '@quorate/interface';
+
+/** The resource limits of a node. Each holds for all of its groups together, except the directory, which has a member's limits. */
+export interface NodeLimits {
+  /**
+   * The maximum total size of the commands in flight: those of this node's callers, and those that its leaders have accepted from
+   * other nodes. A group is refused with `E_OVERLOADED` once it holds more than remains free, so a busy group leaves room for quiet
+   * ones. Default: 128 MiB.
+   */
+  readonly inFlightBytes: number;
+  /** The maximum number of reads that wait to be served, which groups share like `inFlightBytes`. Default: 131 072. */
+  readonly pendingReads: number;
+  /**
+   * The maximum size of the applied entries that replicas keep in memory for followers that lag. Older ones are read from the
+   * journal. Default: 64 MiB.
+   */
+  readonly cachedBytes: number;
+  /**
+   * The size of the entries in the journal beyond which the groups with the most take a snapshot, so that their entries can be
+   * discarded. It bounds the disk space of the journal and the time of a restart. Default: 256 MiB.
+   */
+  readonly journalBytes: number;
+  /** The maximum number of snapshots that are taken at a time. Default: 4. */
+  readonly snapshotsTaken: number;
+  /** The maximum number of snapshots that are received from other nodes at a time. Default: 4. */
+  readonly snapshotsReceived: number;
+  /** The rate at which this node sends snapshots and old entries to new replicas. Voters are never throttled. Default: 32 MiB. */
+  readonly learnerBytesPerSecond: number;
+  /** The maximum size of the messages queued for one other node. Beyond it, the link with the most is closed. Default: 64 MiB. */
+  readonly peerQueueBytes: number;
+}
+
+const mib = 1024 * 1024;
+
+/** The default limits, which are documented on the fields of {@link NodeLimits}. */
+export const defaultNodeLimits: NodeLimits = {
+  inFlightBytes: 128 * mib,
+  pendingReads: 131_072,
+  cachedBytes: 64 * mib,
+  journalBytes: 256 * mib,
+  snapshotsTaken: 4,
+  snapshotsReceived: 4,
+  learnerBytesPerSecond: 32 * mib,
+  peerQueueBytes: 64 * mib,
+};
+
+const count = { wholeFrom: 1 };
+
+/** The rules for the option `limits` of a node. */
+export const nodeLimitRules: OptionRules<NodeLimits> = {
+  defaults: defaultNodeLimits,
+  rules: {
+    inFlightBytes: count,
+    pendingReads: count,
+    cachedBytes: { wholeFrom: 0 },
+    journalBytes: count,
+    snapshotsTaken: count,
+    snapshotsReceived: count,
+    learnerBytesPerSecond: count,
+    // A smaller queue could not hold the largest frame behind another one.
+    peerQueueBytes: { wholeFrom: 8 * mib },
+  },
+};
