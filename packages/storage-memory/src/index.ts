@@ -6,6 +6,7 @@
 
 // For users.
 export { defaultMemoryStorageOptions, memoryStorage } from './memory-storage.ts';
+export { memorySharedStorage } from './memory-shared-storage.ts';
 export type { MemoryStorageOptions } from './memory-storage.ts';
 
 // For tests that restart or crash a member.

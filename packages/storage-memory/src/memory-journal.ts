@@ -11,7 +11,7 @@ import type {
   WriteNumber,
 } from '@quorate/interface';
 import { applyBatch } from './memory-medium.ts';
-import type { MemoryContent } from './memory-medium.ts';
+import type { MemoryContent, ReplicaContent } from './memory-medium.ts';
 
 /** When a flush becomes durable: `inline` before `flush` returns, or `turn` at the end of the event-loop turn. */
 export type MemorySync = 'inline' | 'turn';
@@ -49,11 +49,7 @@ class MemoryJournal implements Journal {
   }
 
   open(done: (result: Recovered | Failure) => void): void {
-    const { hardState, snapshot, commit, log } = this.#content;
-    const all = { from: log.below, to: log.last };
-    const configs = log.slice(all).filter(({ kind }) => kind === 'config');
-    const tail = log.slice({ from: Math.max(commit + 1, log.below), to: log.last });
-    done({ hardState, snapshot, commit, runs: log.epochs(), tail, configs, damaged: [] });
+    done(recoveredOf(this.#content));
   }
 
   append(batch: JournalBatch): WriteNumber {
@@ -71,19 +67,7 @@ class MemoryJournal implements Journal {
   }
 
   read(range: IndexRange, maxBytes: number, done: (entries: readonly EntryBatch[] | 'compacted' | Failure) => void): void {
-    const { log } = this.#content;
-    if (range.from < log.below) return done('compacted');
-    const found: EntryBatch[] = [];
-    let left = maxBytes;
-    for (const run of log.slice(range)) {
-      const count = countWithin(run, run.first, left);
-      const part = sliceEntries(run, run.first, run.first + count - 1);
-      if (found.length > 0 && payloadBytes(part) > left) break;
-      left -= payloadBytes(part);
-      found.push(part);
-      if (count < run.count) break;
-    }
-    done(found);
+    done(readEntries(this.#content, range, maxBytes));
   }
 
   grownBytes(): number {
@@ -123,7 +107,7 @@ class MemoryJournal implements Journal {
     const batches = this.#queue;
     if (batches.length === 0) return;
     this.#queue = [];
-    for (let i = 0; i < batches.length; i++) applyBatch(this.#content, at(batches, i));
+    for (let i = 0; i < batches.length; i++) applyBatch(this.#content, this.#content, at(batches, i));
     this.#durableWrite += batches.length;
     this.#syncs++;
     this.onDurable(this.#durableWrite);
@@ -132,4 +116,29 @@ class MemoryJournal implements Journal {
   #alive(): boolean {
     return this.#ownerId === this.#content.ownerId;
   }
+}
+
+/** Returns the result of `Journal.open`. */
+export function recoveredOf(content: ReplicaContent): Recovered {
+  const { hardState, snapshot, commit, log } = content;
+  const all = { from: log.below, to: log.last };
+  const configs = log.slice(all).filter(({ kind }) => kind === 'config');
+  const tail = log.slice({ from: Math.max(commit + 1, log.below), to: log.last });
+  return { hardState, snapshot, commit, runs: log.epochs(), tail, configs, damaged: [] };
+}
+
+/** Returns the result of `Journal.read`. */
+export function readEntries({ log }: ReplicaContent, range: IndexRange, maxBytes: number): EntryBatch[] | 'compacted' {
+  if (range.from < log.below) return 'compacted';
+  const found: EntryBatch[] = [];
+  let left = maxBytes;
+  for (const run of log.slice(range)) {
+    const count = countWithin(run, run.first, left);
+    const part = sliceEntries(run, run.first, run.first + count - 1);
+    if (found.length > 0 && payloadBytes(part) > left) break;
+    left -= payloadBytes(part);
+    found.push(part);
+    if (count < run.count) break;
+  }
+  return found;
 }

@@ -27,7 +27,7 @@ export interface MemoryMedium {
  * The durable data of a medium, for internal use by its storage. The package does not export this type, but other type
  * declarations refer to it.
  */
-export interface MemoryContent {
+export interface MemoryContent extends ReplicaContent {
   /** Increases with every open and every crash, so that calls from an earlier owner can be ignored. */
   ownerId: number;
   locked: boolean;
@@ -39,6 +39,18 @@ export interface MemoryContent {
   /** The number of batches that have become durable, across all restarts. */
   sequence: number;
   readonly met: Map<MemberId, IncarnationProgress>;
+  /** Set if the medium belongs to a shared storage. The fields of {@link ReplicaContent} are then those of the directory's replica. */
+  shared: SharedContent | undefined;
+}
+
+/** What a shared storage adds to a medium. */
+export interface SharedContent {
+  ordinal: number;
+  readonly replicas: Map<MemberId, { readonly description: Uint8Array; readonly content: ReplicaContent }>;
+}
+
+/** The durable journal and snapshots of one replica. */
+export interface ReplicaContent {
   hardState: Uint8Array | undefined;
   snapshot: SnapshotMeta | undefined;
   commit: Index;
@@ -67,14 +79,8 @@ export function memoryMedium(): MemoryMedium {
     lives: undefined,
     sequence: 0,
     met: new Map(),
-    hardState: undefined,
-    snapshot: undefined,
-    commit: 0,
-    grownBytes: 0,
-    log: createMemoryLog(),
-    snapshots: new Map(),
-    partials: new Map(),
-    crc32,
+    shared: undefined,
+    ...emptyReplicaContent(),
   };
   return {
     content,
@@ -85,11 +91,25 @@ export function memoryMedium(): MemoryMedium {
   };
 }
 
-/** Makes a batch durable. The shared bytes are not copied, because no code changes them. */
-export function applyBatch(content: MemoryContent, batch: JournalBatch): void {
-  const { log, met } = content;
-  content.sequence++;
-  if (batch.met !== undefined) for (const progress of batch.met) met.set(progress.member, progress);
+/** Creates the content of a replica that has written nothing. */
+export function emptyReplicaContent(): ReplicaContent {
+  return {
+    hardState: undefined,
+    snapshot: undefined,
+    commit: 0,
+    grownBytes: 0,
+    log: createMemoryLog(),
+    snapshots: new Map(),
+    partials: new Map(),
+    crc32,
+  };
+}
+
+/** Makes a batch of one of the medium's replicas durable. The shared bytes are not copied, because no code changes them. */
+export function applyBatch(medium: MemoryContent, content: ReplicaContent, batch: JournalBatch): void {
+  const { log } = content;
+  medium.sequence++;
+  if (batch.met !== undefined) for (const progress of batch.met) medium.met.set(progress.member, progress);
   if (batch.snapshotMark !== undefined) {
     content.snapshot = batch.snapshotMark;
     content.commit = Math.max(content.commit, batch.snapshotMark.index);

@@ -1,9 +1,9 @@
 import { failure, invariant } from '@quorate/interface';
 import type { Failure, SnapshotMeta, SnapshotStore, SnapshotWriter } from '@quorate/interface';
-import type { MemoryContent } from './memory-medium.ts';
+import type { ReplicaContent } from './memory-medium.ts';
 
-/** Creates a snapshot store over the content of a medium. */
-export function createMemorySnapshots(content: MemoryContent): SnapshotStore {
+/** Creates a snapshot store over the content of a replica. */
+export function createMemorySnapshots(content: ReplicaContent): SnapshotStore {
   return {
     list(done): void {
       const metas = [...content.snapshots.values()].map(({ meta }) => meta);
@@ -28,12 +28,12 @@ export function createMemorySnapshots(content: MemoryContent): SnapshotStore {
 
 class MemorySnapshotWriter implements SnapshotWriter {
   offset = 0;
-  readonly #content: MemoryContent;
+  readonly #content: ReplicaContent;
   readonly #meta: SnapshotMeta;
   readonly #chunks: Uint8Array[];
   #closed = false;
 
-  constructor(content: MemoryContent, meta: SnapshotMeta, chunks: Uint8Array[]) {
+  constructor(content: ReplicaContent, meta: SnapshotMeta, chunks: Uint8Array[]) {
     this.#content = content;
     this.#meta = meta;
     this.#chunks = chunks;

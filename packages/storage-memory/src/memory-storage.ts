@@ -18,7 +18,7 @@ import type {
 import { createMemoryJournal } from './memory-journal.ts';
 import type { MemorySync } from './memory-journal.ts';
 import { memoryMedium } from './memory-medium.ts';
-import type { MemoryMedium } from './memory-medium.ts';
+import type { MemoryContent, MemoryMedium } from './memory-medium.ts';
 import { createMemorySnapshots } from './memory-snapshots.ts';
 
 /** The options of {@link memoryStorage}. */
@@ -46,12 +46,18 @@ export const defaultMemoryStorageOptions: { readonly sync: MemorySync } = { sync
  * ```
  */
 export function memoryStorage(options: MemoryStorageOptions): Storage {
-  const defaults = { ...defaultMemoryStorageOptions, medium: memoryMedium() };
-  return new MemoryStorage(resolveOptions({ ...table, defaults }, options));
+  return new MemoryStorage(resolveMemoryOptions('memoryStorage', options));
 }
 
-const table: Omit<OptionTable<Required<MemoryStorageOptions>>, 'defaults'> = {
-  of: 'memoryStorage',
+/** Checks the options of the function named `of`, and fills in the defaults. */
+export function resolveMemoryOptions(of: string, options: MemoryStorageOptions): Required<MemoryStorageOptions> {
+  return resolveOptions<Required<MemoryStorageOptions>>(
+    { ...table, of, defaults: { ...defaultMemoryStorageOptions, medium: memoryMedium() } },
+    options,
+  );
+}
+
+const table: Pick<OptionTable<Required<MemoryStorageOptions>>, 'rules'> = {
   rules: {
     medium: { words: 'the result of memoryMedium()', accepts: (value) => (value as Partial<MemoryMedium>).content !== undefined },
     host: { having: ['endOfTurn'] },
@@ -59,7 +65,9 @@ const table: Omit<OptionTable<Required<MemoryStorageOptions>>, 'defaults'> = {
   },
 };
 
-class MemoryStorage implements Storage {
+/** The storage of a plain member. The shared storage extends it, and replaces its journal. */
+export class MemoryStorage implements Storage {
+  protected readonly isShared: boolean = false;
   readonly #options: Required<MemoryStorageOptions>;
   #journal: Journal | undefined;
   #snapshots: SnapshotStore | undefined;
@@ -106,7 +114,7 @@ class MemoryStorage implements Storage {
           78,
         ),
       );
-    const wrong = disagreement(content.identity, content.formatVersion, expected);
+    const wrong = otherKind(content, this.isShared) ?? disagreement(content.identity, content.formatVersion, expected);
     if (wrong !== undefined) return done(wrong);
     content.locked = true;
     this.#ownerId = ++content.ownerId;
@@ -127,9 +135,13 @@ class MemoryStorage implements Storage {
     };
     content.identity = identity;
     content.formatVersion = formatVersion;
-    this.#journal = createMemoryJournal(content, this.#options);
+    this.#journal = this.createJournal(content);
     this.#snapshots = createMemorySnapshots(content);
     done(identity);
+  }
+
+  protected createJournal(content: MemoryContent): Journal {
+    return createMemoryJournal(content, this.#options);
   }
 
   rememberPeer(peer: MemberId, diskId: string, done: (failed?: Failure) => void): void {
@@ -176,6 +188,13 @@ class MemoryStorage implements Storage {
     if (this.#journal === undefined) release();
     else this.#journal.close(release);
   }
+}
+
+function otherKind(content: MemoryContent, isShared: boolean): Failure | undefined {
+  if (content.identity === undefined || isShared === (content.shared !== undefined)) return undefined;
+  const [kind, opener] = isShared ? ['a plain member', 'memoryStorage'] : ['a node', 'memorySharedStorage'];
+  const text = `the in-memory disk (the option "medium") holds the data of ${kind}. Open it with ${opener}, or create a new one with memoryMedium().`;
+  return failure('E_DATA_KIND', text, 78);
 }
 
 function disagreement(known: Identity | undefined, formatVersion: number, expected: ExpectedIdentity): Failure | undefined {
