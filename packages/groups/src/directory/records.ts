@@ -11,6 +11,8 @@ export interface NodeRecord extends Locality {
   /** The keys of the node's option `machines`. It gets replicas only of those. */
   readonly machines: readonly string[];
   readonly isDraining: boolean;
+  /** The incarnation that made the announcement. */
+  readonly incarnation: number;
 }
 
 /** One replica of a group. Its member id is unique among all groups, and is never reused. */
@@ -35,6 +37,10 @@ export interface GroupRecord {
   /** The key of the group's state machine in the option `machines`. */
   readonly machine: string;
   readonly placement: Placement;
+  /** Counts the changes of the placement, the goal and the set of replicas. A command that was planned for another revision is refused. */
+  readonly revision: number;
+  /** Present after an operator has moved a replica, until the placement is set again. The placer does not rebalance such a group. */
+  readonly isPinned?: true;
   /** Every replica that must exist, including those that are joining or leaving. It is empty until the group has been placed. */
   readonly replicas: readonly PlacedReplica[];
   /** The members that will be the voters when the move in progress is complete. Absent if there is no move. */

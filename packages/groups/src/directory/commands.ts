@@ -1,0 +1,149 @@
+import { decodeConfig, decodeText, encodeText } from '@quorate/interface';
+import type { Config, ConsensusErrorCode, MemberId } from '@quorate/interface';
+import type { GroupId, NodeId } from '../identifiers.ts';
+import type { Placement } from '../placement/placement.ts';
+import type { NodeRecord } from './records.ts';
+
+// An entry of the directory's log is a JSON array of commands, and its reply an array of their results. The state machine's version is
+// the version of this format, and the limits below are part of it.
+
+/** The number of groups that a cluster can have. */
+export const maxGroups = 100_000;
+/** The length limit of the names of groups, state machines and localities, in UTF-16 code units. */
+export const maxNameLength = 255;
+
+interface NewGroup {
+  readonly name: string;
+  readonly machine: string;
+  readonly placement: Placement;
+}
+
+/** A change of the directory. Each checks its own precondition, because it may be applied late or without its predecessor. */
+export type Command =
+  /** Adds or updates a node, and abandons what its earlier incarnations were seeding. */
+  | ({ readonly do: 'announce' } & Omit<NodeRecord, 'isDraining'>)
+  | { readonly do: 'drain'; readonly node: NodeId; readonly isDraining: boolean }
+  /** Forgets a node. Its replicas stay in their groups' records until moves have replaced them. */
+  | { readonly do: 'remove'; readonly node: NodeId }
+  | ({ readonly do: 'create' } & NewGroup)
+  /** Gives a new group its initial voters. The first one should lead. */
+  | { readonly do: 'place'; readonly group: GroupId; readonly revision: number; readonly nodes: readonly NodeId[] }
+  | { readonly do: 'drop'; readonly group: GroupId }
+  | { readonly do: 'setPlacement'; readonly group: GroupId; readonly placement: Placement }
+  /** Step 1 of a move: sets the goal to the members `keep` and to new ones on the nodes `add`. It replaces any earlier goal. */
+  | {
+      readonly do: 'move';
+      readonly group: GroupId;
+      readonly revision: number;
+      readonly keep: readonly MemberId[];
+      readonly add: readonly NodeId[];
+      readonly pin?: boolean;
+    }
+  /** Step 2: makes a committed configuration the genesis of the joiners in it, whose nodes then create them (step 3). */
+  | { readonly do: 'joined'; readonly group: GroupId; readonly config: Config }
+  /** Step 4: reports the committed configuration that ends the move, so that the replicas outside it can be deleted. */
+  | {
+      readonly do: 'moved';
+      readonly group: GroupId;
+      readonly revision: number;
+      readonly configId: number;
+      readonly voters: readonly MemberId[];
+    }
+  /** Adds a group that is `seeding`, with one replica on `node`. */
+  | ({ readonly do: 'reserve'; readonly node: NodeId; readonly incarnation: number } & NewGroup)
+  /** Gives a seeded group its name, and drops the group `replaces`, which must own the name (absent: none may). */
+  | { readonly do: 'activate'; readonly group: GroupId; readonly replaces?: GroupId | undefined }
+  /** Drops a group if it is still `seeding`. */
+  | { readonly do: 'abandon'; readonly group: GroupId };
+
+/** Why a command changed nothing. */
+export interface Refusal {
+  readonly code: ConsensusErrorCode;
+  readonly text: string;
+}
+
+/** The result of a command: a refusal, or the id of the group that it concerned (0 for a node). */
+export type Result = Refusal | GroupId;
+
+type Test = (value: unknown) => boolean;
+
+/** True if the value can be the name of a group, a state machine or a locality. */
+export function isName(value: unknown): value is string {
+  return typeof value === 'string' && value.length > 0 && value.length <= maxNameLength;
+}
+
+const isText: Test = (value) => typeof value === 'string';
+const isFlag: Test = (value) => typeof value === 'boolean';
+const isCount: Test = (value) => Number.isSafeInteger(value) && (value as number) >= 0;
+const optional =
+  (test: Test): Test =>
+  (value) =>
+    value === undefined || test(value);
+const setOf =
+  (test: Test): Test =>
+  (value) =>
+    Array.isArray(value) && value.every(test) && new Set(value).size === value.length;
+const isIds = setOf(isCount);
+
+function matches(value: unknown, fields: Readonly<Record<string, Test>>): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return (
+    Object.keys(value).every((key) => Object.hasOwn(fields, key)) &&
+    Object.entries(fields).every(([key, test]) => test((value as Record<string, unknown>)[key]))
+  );
+}
+
+const placement: Test = (value) =>
+  matches(value, {
+    replicas: optional((count) => count === 1 || count === 3 || count === 5),
+    survive: optional((domain) => domain === 'machine' || domain === 'zone' || domain === 'region'),
+    regions: optional((regions) => Array.isArray(regions) && regions.every(isText)),
+    leaderRegion: optional(isText),
+  });
+const newGroup = { name: isName, machine: isName, placement };
+const planned = { group: isCount, revision: isCount };
+
+const shapes: Readonly<Record<Command['do'], Readonly<Record<string, Test>>>> = {
+  announce: {
+    id: isCount,
+    name: isText,
+    region: isText,
+    zone: isText,
+    machine: isText,
+    machines: setOf(isText),
+    incarnation: isCount,
+  },
+  drain: { node: isCount, isDraining: isFlag },
+  remove: { node: isCount },
+  create: newGroup,
+  place: { ...planned, nodes: isIds },
+  drop: { group: isCount },
+  setPlacement: { group: isCount, placement },
+  move: { ...planned, keep: isIds, add: isIds, pin: optional(isFlag) },
+  joined: { group: isCount, config: (value) => value !== undefined && decodeConfig(encodeJson(value)) !== undefined },
+  moved: { ...planned, configId: isCount, voters: isIds },
+  reserve: { ...newGroup, node: isCount, incarnation: isCount },
+  activate: { group: isCount, replaces: optional(isCount) },
+  abandon: { group: isCount },
+};
+
+/** True if the value is a well-formed command. */
+export function isCommand(value: unknown): value is Command {
+  const kind = (value as Partial<Command> | null)?.do;
+  return typeof kind === 'string' && Object.hasOwn(shapes, kind) && matches(value, { do: isText, ...shapes[kind] });
+}
+
+/** Encodes the commands of one entry, or their results. */
+export function encodeJson(value: unknown): Uint8Array {
+  return encodeText(JSON.stringify(value));
+}
+
+/** Decodes the commands of one entry, or their results. Malformed bytes hold none. */
+export function decodeList(bytes: Uint8Array): readonly unknown[] {
+  try {
+    const list: unknown = JSON.parse(decodeText(bytes) ?? '');
+    return Array.isArray(list) ? list : [];
+  } catch {
+    return []; // JSON.parse throws only on malformed input.
+  }
+}

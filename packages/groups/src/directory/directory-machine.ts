@@ -1,0 +1,77 @@
+import { crc32 } from '@quorate/interface';
+import type { ApplySink, SnapshotReader, SnapshotSink, Stamp, StateMachine } from '@quorate/interface';
+import type { GroupId, NodeId } from '../identifiers.ts';
+import { decodeList, encodeJson, isCommand } from './commands.ts';
+import type { Refusal } from './commands.ts';
+import { readSnapshot, restoreSnapshot } from './directory-snapshot.ts';
+import { DirectoryState } from './directory-state.ts';
+import type { DirectoryView, GroupRecord, NodeRecord } from './records.ts';
+
+const malformed: Refusal = { code: 'E_USAGE', text: 'the directory does not know this command. Run one release on all nodes.' };
+
+/** The state machine of the directory group, which records the nodes, the groups, and where their replicas are. */
+export class DirectoryMachine implements StateMachine, DirectoryView {
+  readonly name: string = 'quorate-directory';
+  readonly version: number = 1;
+  private state = new DirectoryState();
+  private readonly listeners = new Set<(group: GroupId | undefined) => void>();
+
+  constructor() {
+    this.adopt(this.state);
+  }
+
+  get ordinal(): number {
+    return this.state.ordinal;
+  }
+
+  get nodes(): ReadonlyMap<NodeId, NodeRecord> {
+    return this.state.nodes;
+  }
+
+  get groups(): ReadonlyMap<GroupId, GroupRecord> {
+    return this.state.groups;
+  }
+
+  named(name: string): GroupRecord | undefined {
+    return this.state.names.get(name);
+  }
+
+  watch(listener: (group: GroupId | undefined) => void): () => void {
+    this.listeners.add(listener);
+    return () => void this.listeners.delete(listener);
+  }
+
+  apply(entry: Uint8Array, { ordinal }: Stamp, out: ApplySink): void {
+    this.state.ordinal = ordinal;
+    const results = decodeList(entry).map((command) => (isCommand(command) ? this.state.apply(command) : malformed));
+    if (out.awaited) out.reply(encodeJson(results));
+  }
+
+  /** Nodes read their own copy. A query serves only to wait until that copy is current. */
+  query(): Uint8Array {
+    return new Uint8Array(0);
+  }
+
+  snapshot(): SnapshotReader {
+    return readSnapshot(this.state);
+  }
+
+  restore(): SnapshotSink {
+    return restoreSnapshot((state) => this.adopt(state));
+  }
+
+  stateHash(): number {
+    const reader = this.snapshot();
+    let hash = 0;
+    for (let chunk = reader.next(65_536); chunk !== undefined; chunk = reader.next(65_536)) hash = crc32(chunk, hash);
+    return hash;
+  }
+
+  private adopt(state: DirectoryState): void {
+    this.state = state;
+    state.onChange = (group) => {
+      for (const listener of this.listeners) listener(group);
+    };
+    state.onChange(undefined);
+  }
+}
