@@ -6,3 +6,6 @@
  */
 
 export type { GroupId, NodeId } from './identifiers.ts';
+export { quiescing } from './quiesce/quiescing.ts';
+export type { QuiesceOptions } from './quiesce/quiescing.ts';
+export type { QuiesceMessage } from './quiesce/signals.ts';

@@ -281,6 +281,7 @@ export class Turn<M> {
     for (const result of effects.reads) reads.found(result);
     for (const fetch of effects.fetches)
       this.parts.throttle.admit(fetch.peer, fetch.maxBytes, (maxBytes, spent) => this.fetch({ ...fetch, maxBytes }, spent));
+    links.watch.setQuiescent(effects.quiescent === true);
     if (effects.role !== undefined) this.roleChanged(effects.role);
     if (effects.config !== undefined) this.parts.membership.reached(effects.config);
     for (const order of effects.snapshots) this.orderSnapshot(order);

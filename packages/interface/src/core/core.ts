@@ -220,6 +220,8 @@ export interface CoreStatus {
    * the protocol always clears `role.leader` in that case.
    */
   readonly isCutOff?: boolean;
+  /** True while the member has stopped its timers (see `Effects.quiescent`). Absent if the core never does. */
+  readonly quiescent?: boolean;
   /** Protocol-specific status, as plain data. */
   readonly detail: object;
 }

@@ -70,6 +70,11 @@ export interface Effects<M> {
   readonly diverged: string | undefined;
   /** The monotonic time, in milliseconds, at which the core needs its next `wake` input. Infinity if it needs none. */
   readonly nextDeadline: number;
+  /**
+   * True if the member's group is idle and has agreed to send nothing, so that the replica must not take the leader's silence for
+   * a failure. Default: false.
+   */
+  readonly quiescent?: boolean;
   /** Protocol-specific trace events. Empty unless `CoreSetup.tracing` is set. */
   readonly trace: readonly object[];
 }

@@ -28,7 +28,8 @@ export class LeaderWatch<M> {
   /** The most recent leader. A core may forget its leader when the link closes, and still need the result of the redial. */
   private lastLeader: MemberId | undefined;
   private hasNewFrame = false;
-  /** The time at which the silent leader counts as lost. Infinity if there is no leader, or the core has already been told. */
+  private isQuiescent = false;
+  /** The time at which the silent leader counts as lost. Infinity if no frame is expected, or the core has already been told. */
   deadlineMs: number = Number.POSITIVE_INFINITY;
   /** Counts how often the leader's deadline has passed, even if this process was paused itself. */
   silences = 0;
@@ -63,13 +64,20 @@ export class LeaderWatch<M> {
     if (peer === (this.member.role?.leader ?? this.lastLeader)) this.member.step({ type: 'suspect', peer, lost: true });
   }
 
+  /** Suspends the deadline while the core is quiescent, and gives the leader the whole time again when it wakes. */
+  setQuiescent(isQuiescent: boolean): void {
+    if (isQuiescent === this.isQuiescent) return;
+    this.isQuiescent = isQuiescent;
+    this.deadlineMs = isQuiescent || this.leader === undefined ? Number.POSITIVE_INFINITY : this.member.now() + this.silenceMs;
+  }
+
   /** Renews or checks the leader's deadline. Called once per turn, after the turn's frames are handled. */
   proceed(now: number): void {
     const { role, options } = this.member;
     const leader = role?.leader === options.self ? undefined : role?.leader;
     const wasPaused = now - this.deadlineMs > lateShare * this.silenceMs;
     if (now >= this.deadlineMs) this.silences += 1;
-    if (leader === undefined) this.deadlineMs = Number.POSITIVE_INFINITY;
+    if (leader === undefined || this.isQuiescent) this.deadlineMs = Number.POSITIVE_INFINITY;
     else if (this.hasNewFrame || leader !== this.leader || wasPaused) this.deadlineMs = now + this.silenceMs;
     else if (now >= this.deadlineMs) {
       this.deadlineMs = Number.POSITIVE_INFINITY;
