@@ -1,0 +1,213 @@
+import { Chooser } from './choose-voters.ts';
+import { Topology } from './topology.ts';
+import type { Rule, Site, Voter } from './topology.ts';
+import type { PlacerGroup, PlacerStep, PlacerView } from './view.ts';
+
+/**
+ * What may be in progress towards one node. A copy counts once, and once more for each MiB, up to half of the limit: so a node receives
+ * two large groups at a time, or many small ones.
+ */
+export const placerLimits = { copies: 128, transfers: 128 } as const;
+
+/** Nodes whose counts differ by no more than this share are balanced, so that groups do not move whenever some are created or dropped. */
+const tolerance = 0.04;
+
+/** A group that has a quorum, and no change in progress or planned. */
+interface Subject {
+  readonly group: PlacerGroup;
+  readonly rule: Rule;
+  readonly voters: readonly Voter[];
+  readonly leader: Site | undefined;
+}
+
+/**
+ * Returns the next steps, the most urgent first and at most one for each group. They can all be taken at once. The same view always gives
+ * the same steps, and there are none once every group is placed as well as the nodes allow.
+ */
+export function planSteps(view: PlacerView): PlacerStep[] {
+  return new Plan(view).steps;
+}
+
+class Plan {
+  readonly steps: PlacerStep[] = [];
+  private readonly topology: Topology;
+  private isRepairWaiting = false;
+
+  constructor({ nodes, groups, votersNeeded }: PlacerView) {
+    this.topology = new Topology(nodes, votersNeeded);
+    const subjects = groups.flatMap((group) => this.takeStock(group) ?? []);
+    const byUrgency: Subject[][] = [[], [], [], [], []];
+    for (const subject of subjects) byUrgency[this.urgency(subject)]?.push(subject);
+    const sound = byUrgency.flat().filter((subject) => !this.repair(subject));
+    for (const group of groups) if (group.replicas.length === 0) this.place(group);
+    const movable = sound.filter((subject) => !this.returnLeader(subject) && subject.group.machine !== undefined);
+    const staying = this.isRepairWaiting ? movable : movable.filter((subject) => !this.balanceReplicas(subject));
+    for (const subject of staying) this.balanceLeader(subject);
+  }
+
+  /** Adds a group to its nodes' counters, and returns it if it can be changed. */
+  private takeStock(group: PlacerGroup): Subject | undefined {
+    const { topology } = this;
+    const rule = topology.ruleOf(group);
+    const voters = topology.votersOf(group, rule);
+    const hasQuorum = voters.length > 0 && topology.spareVoters(voters) >= 0;
+    const leaderNode = group.transferTo ?? group.leader;
+    const leader = voters.find(({ site, state }) => site.id === leaderNode && state === 'up')?.site;
+    for (const { node, change } of group.machine === undefined ? [] : group.replicas) {
+      const site = topology.site(node);
+      if (change !== 'leaving') site.replicas++;
+      if (change !== 'leaving' && site === leader) site.leaders++;
+      // A group without a quorum copies nothing, and must not hold up the others.
+      if (change === 'joining' && hasQuorum) site.copies += copyWeight(group);
+    }
+    if (group.transferTo !== undefined) topology.site(group.transferTo).transfers++;
+    if (!hasQuorum) return undefined;
+    if (group.replicas.every(({ change }) => change === undefined))
+      return group.transferTo === undefined ? { group, rule, voters, leader } : undefined;
+    const goal = group.replicas.filter(({ change }) => change !== 'leaving');
+    const lost = goal.filter((replica) => topology.voterOf(replica, rule).state === 'lost');
+    if (lost.some(({ change }) => change === 'joining') || goal.length - lost.length < topology.votersNeeded(goal.length))
+      this.steps.push({ type: 'cancel', group: group.id });
+    return undefined;
+  }
+
+  /** The directory comes first; then groups that lack voters, those without a spare one first; then those on draining nodes. */
+  private urgency({ rule, voters }: Subject): number {
+    if (rule.machine === undefined) return 0;
+    if (voters.some(({ state }) => state === 'lost') || voters.length < this.topology.wantedVoters(rule, voters))
+      return this.topology.spareVoters(voters) === 0 ? 1 : 2;
+    return voters.every(({ site }) => rule.eligible.has(site)) ? 4 : 3;
+  }
+
+  /** Moves a group to better voters. Returns false if there are none. */
+  private repair(subject: Subject): boolean {
+    const goal = this.betterVoters(subject);
+    if (goal === undefined) return false;
+    if (!this.move(subject, goal)) this.isRepairWaiting = true;
+    return true;
+  }
+
+  private betterVoters({ rule, voters, leader }: Subject): Voter[] | undefined {
+    const { topology } = this;
+    const wanted = topology.wantedVoters(rule, voters);
+    // A group grows only to an odd size, because one more voter than that makes it less available.
+    const sizes = wanted < voters.length ? [wanted] : [5, 3].filter((size) => size <= wanted && size > voters.length);
+    for (const size of [...sizes, voters.length]) {
+      const chooser = new Chooser(topology, rule, size);
+      if (chooser.isFlawless(voters)) return undefined;
+      const goal = chooser.choose(voters, leader);
+      if (goal.length < size || (size === voters.length && goal.every((voter) => voters.includes(voter)))) continue;
+      if (size > voters.length && goal.some(({ state }) => state === 'lost')) continue;
+      if (size < voters.length && goal.some(({ site, state }) => state !== 'up' || !rule.eligible.has(site))) continue;
+      if (topology.spareVoters(goal) < 0) continue;
+      if (topology.survived(goal) >= Math.min(topology.survived(voters), rule.level(size))) return goal;
+    }
+    return undefined;
+  }
+
+  private place(group: PlacerGroup): void {
+    const { topology } = this;
+    const rule = topology.ruleOf(group);
+    const size = topology.wantedVoters(rule, []);
+    // Unlike a move, a new group does not wait for its replicas, so it can include nodes that are not up if there are no others.
+    const absent = [...rule.eligible].filter(({ isUp }) => !isUp).map((site): Voter => ({ site, state: 'lost' }));
+    const voters = new Chooser(topology, rule, size).choose(absent, undefined);
+    const leader = bestLeader(rule, voters);
+    if (leader === undefined || voters.length < size || topology.spareVoters(voters) < 0) return;
+    leader.leaders++;
+    for (const { site } of voters) site.replicas++;
+    const others = voters.filter(({ site }) => site !== leader).map(({ site }) => site.id);
+    this.steps.push({ type: 'place', group: group.id, nodes: [leader.id, ...others], leader: leader.id });
+  }
+
+  /** Moves the leader off a draining node, or to its region. Returns false if it is where it should be. */
+  private returnLeader(subject: Subject): boolean {
+    const { rule, voters, leader } = subject;
+    const best = bestLeader(rule, voters);
+    if (leader === undefined || best === undefined || leaderRank(rule, best) >= leaderRank(rule, leader)) return false;
+    this.transfer(subject, leader, best);
+    return true;
+  }
+
+  /** Moves one replica to an emptier node that is located as well. Every such move lowers the sum of the squared counts, so they end. */
+  private balanceReplicas(subject: Subject): boolean {
+    const { group, rule, voters, leader } = subject;
+    if (group.isPinned === true || leader === undefined) return false;
+    if (voters.some(({ site, state }) => state !== 'up' || !rule.eligible.has(site))) return false;
+    const chooser = new Chooser(this.topology, rule, voters.length);
+    let goal: Voter[] | undefined;
+    let widestGap = 0;
+    for (const from of voters) {
+      const others = voters.filter((voter) => voter !== from);
+      const cost = chooser.locationCost(others, from.site);
+      for (const site of rule.targets) {
+        const gap = from.site.replicas - site.replicas;
+        if (gap <= widestGap || !isUneven(from.site.replicas, site.replicas) || !hasRoom(site, group)) continue;
+        if (chooser.locationCost(others, site) > cost || others.some((voter) => voter.site === site)) continue;
+        goal = [...others, { site, state: 'up' }];
+        widestGap = gap;
+      }
+    }
+    return goal !== undefined && this.move(subject, goal);
+  }
+
+  private balanceLeader(subject: Subject): void {
+    const { rule, voters, leader } = subject;
+    const best = bestLeader(rule, voters);
+    if (leader !== undefined && best !== undefined && isUneven(leader.leaders, best.leaders))
+      this.transfer(subject, leader, best);
+  }
+
+  /** Returns false if a node has no room for its copy yet. */
+  private move({ group, voters, leader }: Subject, goal: readonly Voter[]): boolean {
+    const added = goal.filter((voter) => !voters.includes(voter)).map(({ site }) => site);
+    // Every node has a copy of the directory already.
+    if (group.machine !== undefined) {
+      if (!added.every((site) => hasRoom(site, group))) return false;
+      for (const site of added) site.copies += copyWeight(group);
+      for (const { site } of voters) site.replicas--;
+      for (const { site } of goal) site.replicas++;
+      if (leader !== undefined && !goal.some(({ site }) => site === leader)) leader.leaders--;
+    }
+    this.steps.push({ type: 'move', group: group.id, nodes: goal.map(({ site }) => site.id), added: added.map(({ id }) => id) });
+    return true;
+  }
+
+  private transfer({ group }: Subject, from: Site, to: Site): void {
+    if (to.transfers >= placerLimits.transfers) return;
+    to.transfers++;
+    if (group.machine !== undefined) {
+      from.leaders--;
+      to.leaders++;
+    }
+    this.steps.push({ type: 'transfer', group: group.id, to: to.id });
+  }
+}
+
+function copyWeight({ bytes = 0 }: PlacerGroup): number {
+  return Math.min(placerLimits.copies / 2, 1 + Math.floor(bytes / 2 ** 20));
+}
+
+function hasRoom(site: Site, group: PlacerGroup): boolean {
+  return site.copies + copyWeight(group) <= placerLimits.copies;
+}
+
+function isUneven(more: number, fewer: number): boolean {
+  return more - fewer > Math.max(1, more * tolerance);
+}
+
+/** A lower rank is a better place for the leader. */
+function leaderRank({ eligible, placement }: Rule, site: Site): number {
+  return (eligible.has(site) ? 0 : 2) + (site.node?.region === placement.leaderRegion ? 0 : 1);
+}
+
+function bestLeader(rule: Rule, voters: readonly Voter[]): Site | undefined {
+  let best: Site | undefined;
+  for (const { site, state } of voters)
+    if (
+      state === 'up' &&
+      (best === undefined || (leaderRank(rule, site) - leaderRank(rule, best) || site.leaders - best.leaders) < 0)
+    )
+      best = site;
+  return best;
+}

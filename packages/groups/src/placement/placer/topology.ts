@@ -1,0 +1,141 @@
+import type { NodeId } from '../../identifiers.ts';
+import type { Placement } from '../placement.ts';
+import { canHold, capacity, domainKey, failureDomains, isInRegions, majority, runs } from '../requirements.ts';
+import type { VotersNeeded } from '../requirements.ts';
+import type { PlacerGroup, PlacerNode, PlacerReplica } from './view.ts';
+
+/** A node with the counters of one run of the placer. The counters include the changes in progress and the steps planned so far. */
+export interface Site {
+  readonly id: NodeId;
+  /** Undefined if the node has been removed. */
+  readonly node: PlacerNode | undefined;
+  readonly isUp: boolean;
+  /** Numbers that identify the node's machine, zone and region. */
+  readonly domains: readonly [number, number, number];
+  replicas: number;
+  leaders: number;
+  copies: number;
+  transfers: number;
+}
+
+/** How much a group survives: 0 for nothing, and 1, 2 or 3 for the loss of any one machine, zone or region. */
+export type Level = number;
+
+/** What follows from a machine and a placement. Groups that agree in both share one. */
+export interface Rule {
+  readonly machine: string | undefined;
+  readonly placement: Placement;
+  /** The nodes that may hold such a group, up or not. */
+  readonly eligible: ReadonlySet<Site>;
+  /** The eligible nodes that are up. */
+  readonly targets: readonly Site[];
+  /** Returns what a group with this many voters must survive. */
+  level(voters: number): Level;
+}
+
+/** A replica on its node. One that is `lost` is to be replaced, whereas one that is `down` is waited for. */
+export interface Voter {
+  readonly site: Site;
+  readonly state: 'up' | 'down' | 'lost';
+}
+
+/** The nodes of a view, indexed so that judging a group takes no time in proportion to their number. */
+export class Topology {
+  readonly votersNeeded: VotersNeeded;
+  private readonly sites = new Map<NodeId, Site>();
+  private readonly rules = new Map<string, Rule>();
+
+  constructor(nodes: readonly PlacerNode[], votersNeeded: VotersNeeded = majority) {
+    this.votersNeeded = memoized(votersNeeded);
+    const keys: string[] = [];
+    const numberOf = (key: string): number => (keys.includes(key) ? keys.indexOf(key) : keys.push(key) - 1);
+    for (const node of nodes) {
+      const [machine = 0, zone = 0, region = 0] = failureDomains.map((kind) => numberOf(domainKey(node, kind)));
+      this.add(node.id, node, [machine, zone, region]);
+    }
+  }
+
+  site(id: NodeId): Site {
+    const unique = -1 - this.sites.size;
+    return this.sites.get(id) ?? this.add(id, undefined, [unique, unique, unique]);
+  }
+
+  ruleOf({ machine, placement }: Pick<PlacerGroup, 'machine' | 'placement'>): Rule {
+    const key = JSON.stringify([machine, placement]);
+    const rule = this.rules.get(key) ?? this.createRule(machine, placement);
+    this.rules.set(key, rule);
+    return rule;
+  }
+
+  voterOf(replica: PlacerReplica, rule: Rule): Voter {
+    const site = this.site(replica.node);
+    const { node } = site;
+    if (node === undefined || node.liveness === 'dead' || replica.isFailed === true || !runs(node, rule.machine))
+      return { site, state: 'lost' };
+    // There is no point in waiting for a node that is being emptied.
+    return { site, state: site.isUp ? 'up' : node.isDraining ? 'lost' : 'down' };
+  }
+
+  /** Returns the group's voters before the move in progress. */
+  votersOf({ replicas }: PlacerGroup, rule: Rule): Voter[] {
+    return replicas.filter(({ change }) => change !== 'joining').map((replica) => this.voterOf(replica, rule));
+  }
+
+  /** Returns how many voters a group should have. */
+  wantedVoters(rule: Rule, voters: readonly Voter[]): number {
+    const { placement, eligible } = rule;
+    if (placement.replicas !== undefined) return placement.replicas;
+    if (rule.machine === undefined && eligible.size >= 5 && rule.level(5) >= rule.level(3)) return 5;
+    if (eligible.size >= 3) return 3;
+    // A lost voter counts even after its node has been removed, so that a group does not shrink while the node is being replaced.
+    const lost = voters.filter(
+      ({ site, state }) =>
+        state === 'lost' && !eligible.has(site) && (site.node === undefined || isInRegions(site.node, placement)),
+    );
+    return eligible.size + lost.length >= 3 || this.votersNeeded(1) > 1 ? 3 : 1;
+  }
+
+  /** Returns how many more voters can fail before the group loses its quorum. It is negative if it has none. */
+  spareVoters(voters: readonly Voter[]): number {
+    return voters.reduce((up, { state }) => (state === 'up' ? up + 1 : up), 0) - this.votersNeeded(voters.length);
+  }
+
+  /** Returns what the voters that are up survive. */
+  survived(voters: readonly Voter[]): Level {
+    const spare = this.spareVoters(voters);
+    const up = voters.filter(({ state }) => state === 'up');
+    let level = 0;
+    while (level < 3 && spare > 0 && up.every(({ site }) => sharing(up, site, level) <= spare)) level++;
+    return level;
+  }
+
+  private add(id: NodeId, node: PlacerNode | undefined, domains: Site['domains']): Site {
+    const site = { id, node, isUp: node?.liveness === 'up', domains, replicas: 0, leaders: 0, copies: 0, transfers: 0 };
+    this.sites.set(id, site);
+    return site;
+  }
+
+  private createRule(machine: string | undefined, placement: Placement): Rule {
+    const eligible = [...this.sites.values()].filter(({ node }) => node !== undefined && canHold(node, placement, machine));
+    const level = memoized((voters) => {
+      if (placement.survive !== undefined) return failureDomains.indexOf(placement.survive) + 1;
+      // Dead nodes count, so that a group which has lost a region is reported as at risk.
+      const nodes = eligible.flatMap(({ node }) => node ?? []);
+      return failureDomains.findLastIndex((kind) => capacity(nodes, kind, voters - this.votersNeeded(voters)) >= voters) + 1;
+    });
+    return { machine, placement, eligible: new Set(eligible), targets: eligible.filter(({ isUp }) => isUp), level };
+  }
+}
+
+/** Counts the voters in the same machine (`kind` 0), zone (1) or region (2) as a node. */
+export function sharing(voters: readonly Voter[], site: Site, kind: number): number {
+  const domain = site.domains[kind];
+  let count = 0;
+  for (const voter of voters) if (voter.site.domains[kind] === domain) count++;
+  return count;
+}
+
+function memoized(compute: (voters: number) => number): (voters: number) => number {
+  const known: number[] = [];
+  return (voters) => (known[voters] ??= compute(voters));
+}

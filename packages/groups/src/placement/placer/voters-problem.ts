@@ -1,0 +1,33 @@
+import type { NodeId } from '../../identifiers.ts';
+import { failureDomains, runs } from '../requirements.ts';
+import type { VotersNeeded } from '../requirements.ts';
+import { Topology } from './topology.ts';
+import type { PlacerGroup, PlacerNode } from './view.ts';
+
+/** Returns why voters on the `chosen` nodes would not meet a group's placement, so that the placer would move them again. */
+export function votersProblem(
+  group: Pick<PlacerGroup, 'machine' | 'placement'>,
+  chosen: readonly NodeId[],
+  nodes: readonly PlacerNode[],
+  votersNeeded?: VotersNeeded,
+): string | undefined {
+  const topology = new Topology(nodes, votersNeeded);
+  const rule = topology.ruleOf(group);
+  const sites = [...new Set(chosen)].map((id) => topology.site(id));
+  const advice = 'Choose other nodes, or change the placement first.';
+  for (const site of sites.filter((one) => !rule.eligible.has(one))) {
+    const { node } = site;
+    if (node === undefined) return 'one of the nodes is not in the cluster. List the nodes, and choose among them.';
+    if (node.isDraining) return `${node.name} is draining. Choose another node.`;
+    if (!runs(node, group.machine)) return `${node.name} does not have the machine "${group.machine}". Choose another node.`;
+    return `${node.name} is in "${node.region}", outside the group's regions. ${advice}`;
+  }
+  const wanted = topology.wantedVoters(rule, []);
+  if (sites.length !== wanted) return `the placement asks for ${wanted} different nodes, not ${sites.length}. ${advice}`;
+  const level = rule.level(wanted);
+  if (topology.survived(sites.map((site) => ({ site, state: 'up' }))) < level)
+    return `on these nodes the group would not survive the loss of a ${failureDomains[level - 1]}. ${advice}`;
+  const { leaderRegion } = group.placement;
+  if (leaderRegion === undefined || sites.some(({ node }) => node?.region === leaderRegion)) return undefined;
+  return `none of the nodes is in the leaderRegion "${leaderRegion}". ${advice}`;
+}
