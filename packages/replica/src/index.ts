@@ -31,6 +31,9 @@ export type {
 export type { PollHandler, ReplicaHooks, ReplicaObserver } from './replica-hooks.ts';
 export { decodeMemberFrame } from './peers/decode-frame.ts';
 export type { MemberFrame } from './peers/decode-frame.ts';
+export { shareResources } from './sharing/shared-resources.ts';
+export type { SharedLimits, SharedResources } from './sharing/shared-resources.ts';
+export type { Quota } from './sharing/quota.ts';
 export { memberName } from './membership/member-name.ts';
 export { versionedDiskId } from './versions/disk-version.ts';
 export { firstSnapshot } from './snapshots/first-snapshot.ts';

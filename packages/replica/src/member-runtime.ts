@@ -63,6 +63,7 @@ export class MemberRuntime<M> implements Replica {
   private readonly comparison: StateComparison<M>;
   private readonly shutdown: Shutdown<M>;
   private readonly membership: Membership<M>;
+  private wantsCampaign = false;
 
   constructor(options: ResolvedOptions<M>) {
     const member = new Member(options);
@@ -134,12 +135,25 @@ export class MemberRuntime<M> implements Replica {
       },
       onTenure: (listener) => tenures.listen(listener),
       confirm: (done) => this.reads.confirm(done),
+      campaign: () => {
+        this.wantsCampaign = true;
+        member.post(() => this.campaignIfLinked());
+      },
       logError: (text) => member.log('error', text),
       progress: () => ({
         index: apply.visible,
         hasLeader: member.role?.leader !== undefined && member.core?.status().isCutOff !== true,
       }),
     };
+  }
+
+  private campaignIfLinked(): void {
+    const { member, links } = this;
+    if (!this.wantsCampaign || member.core === undefined) return;
+    const { voters } = member.roster.config;
+    if (2 * voters.filter((id) => id === member.options.self || links.linkOf(id) !== undefined).length <= voters.length) return;
+    this.wantsCampaign = false;
+    if (member.core.status().role.leader === undefined) member.step({ type: 'campaign' });
   }
 
   private listen(): void {
@@ -150,6 +164,7 @@ export class MemberRuntime<M> implements Replica {
         versions.linkUp(peer);
         this.membership.announceMembers(peer);
         pull.linkUp();
+        this.campaignIfLinked();
       },
       down: (peer, link) => {
         pull.linkDown(link);
@@ -168,7 +183,7 @@ export class MemberRuntime<M> implements Replica {
       case 'forward': {
         if (!forwarding.check(peer, message, raw)) return false;
         if (!forwarding.isNew(link, message.token)) return true;
-        const refusal = this.forwardRefusal();
+        const refusal = this.forwardRefusal(raw.length);
         if (refusal === undefined) proposals.proposeForwarded(link, message, raw);
         else forwarding.refuse(link, message.token, refusal);
         return true;
@@ -199,12 +214,13 @@ export class MemberRuntime<M> implements Replica {
     }
   }
 
-  private forwardRefusal(): 'E_NOT_LEADER' | 'E_NOT_READY' | 'E_TRANSFERRING' | 'E_OVERLOADED' | undefined {
+  private forwardRefusal(bytes: number): 'E_NOT_LEADER' | 'E_NOT_READY' | 'E_TRANSFERRING' | 'E_OVERLOADED' | undefined {
     const { member, apply } = this;
     if (member.role?.role !== 'leader') return 'E_NOT_LEADER';
     if (!member.leading || this.versions.holdsCommands()) return 'E_NOT_READY';
     if (member.state !== 'running') return 'E_TRANSFERRING';
-    return apply.unapplied > member.options.limits.unappliedEntries ? 'E_OVERLOADED' : undefined;
+    const isFull = apply.unapplied > member.options.limits.unappliedEntries || member.share?.commands.take(bytes) === false;
+    return isFull ? 'E_OVERLOADED' : undefined;
   }
 
   start(done: (failure?: Failure) => void): void {

@@ -9,6 +9,8 @@ import type { ResolvedOptions } from './replica-options.ts';
 import { MemberStop } from './member-stop.ts';
 import { newCounters } from './replica-status.ts';
 import type { ReplicaCounters, ReplicaState } from './replica-status.ts';
+import { ReplicaShare } from './sharing/replica-share.ts';
+import { ResourcePool } from './sharing/shared-resources.ts';
 import type { Deliver } from './commands/waiters.ts';
 
 /** The state and functions that all components of one member share. `Turn` installs `request` and `post`. */
@@ -27,6 +29,8 @@ export class Member<M> {
   closing = false;
   readonly machine: GuardedMachine<M>;
   readonly roster: Roster<M>;
+  /** Defined if this is one of many replicas on a node. */
+  readonly share: ReplicaShare<M> | undefined;
   /**
    * True once the startup check for a stale data directory is over, because all peers have reported or `graceMs` has passed. Only
    * then does the member take part.
@@ -47,6 +51,7 @@ export class Member<M> {
     this.options = options;
     this.machine = new GuardedMachine(this);
     this.roster = new Roster(this);
+    this.share = options.shared instanceof ResourcePool ? new ReplicaShare(this, options.shared) : undefined;
   }
 
   now(): number {

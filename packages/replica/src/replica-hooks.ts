@@ -19,6 +19,11 @@ export interface ReplicaHooks {
    * a shutdown, and never calls `done` if the member stops first.
    */
   confirm(done: () => void): void;
+  /**
+   * Makes this member start an election as soon as it is connected to a majority, unless it knows a leader by then. That spares a new
+   * cluster the wait for an election timeout. ZAB elects at once anyway, and prefers the highest member id.
+   */
+  campaign(): void;
   /** Reports an error as a `log` event. */
   logError(text: string): void;
   /** Returns the parts of the status that are cheap enough to read for each request. */

@@ -19,6 +19,8 @@ import type { NewMember } from './membership/member-calls.ts';
 import type { ReplicaEvent } from './replica-event.ts';
 import { defaultReplicaLimits, derivedLimits } from './replica-limits.ts';
 import type { ReplicaLimits } from './replica-limits.ts';
+import { ResourcePool } from './sharing/shared-resources.ts';
+import type { SharedResources } from './sharing/shared-resources.ts';
 
 /** The components and settings of one member, for {@link createReplica}. */
 export interface ReplicaOptions<M> {
@@ -92,6 +94,11 @@ export interface ReplicaOptions<M> {
   readonly snapshotCount: number;
   /** Overrides of the resource limits. Default: {@link defaultReplicaLimits}. */
   readonly limits?: Partial<ReplicaLimits>;
+  /**
+   * Makes this one of many replicas on a node of `@quorate/groups`, whose limits hold besides its own. It then frees its buffers
+   * when it is idle, and keeps its turns short. Default: the member has the process to itself.
+   */
+  readonly shared?: SharedResources;
   /**
    * Makes the members compare `stateMachine.stateHash` after every so many commands, and report a differing member in log, status
    * and metrics. It must be the same on all members. Default: 0, which turns comparison off.
@@ -214,6 +221,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     preferredLeader: undefined,
     allowJoin: undefined,
     newMemberId: undefined,
+    shared: undefined,
     graceMs: 1000,
     compareStatesEvery: 0,
     limits: defaultReplicaLimits,
@@ -254,6 +262,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     snapshotCount: count,
     compareStatesEvery: countOrNone,
     limits: { options: limitRules(defaultReplicaLimits) },
+    shared: { words: 'the result of shareResources', accepts: (value) => value instanceof ResourcePool },
     readFrom: { oneOf: ['leader', 'quorum'] },
     notifyFollowersFirst: { oneOf: [true, false] },
     tracing: { oneOf: [true, false] },

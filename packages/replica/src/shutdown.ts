@@ -137,6 +137,7 @@ export class Shutdown<M> {
     const finalBatch = tracker.finalBatch();
     if (finalBatch !== undefined) storage.journal.append(finalBatch);
     member.closing = true;
+    member.share?.close();
     const closeStorage = (): void => storage.close((problem) => this.finish(problem));
     const closeClients = (): void => (clientTransport === undefined ? closeStorage() : clientTransport.close(closeStorage));
     if (startup.listening) transport.close(closeClients);

@@ -53,6 +53,7 @@ export class Startup<M> {
     const { options } = member;
     this.report = done;
     member.state = 'starting';
+    member.share?.pool.journal.join(member.share.journal);
     const expected = {
       clusterId: options.clusterId,
       member: options.self,
@@ -154,7 +155,7 @@ export class Startup<M> {
       genesis: { ...options.genesis, id: 0 },
       recovered,
       random: () => options.host.random(),
-      limits: options.limits.core,
+      limits: member.share?.coreLimits ?? options.limits.core,
       now: member.now(),
       tracing: options.tracing,
       redials: true,

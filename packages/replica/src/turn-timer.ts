@@ -42,7 +42,9 @@ export class TurnTimer<M> {
     if (lateness > counters.worstLatenessMs) counters.worstLatenessMs = lateness;
     if (lateness > lateMs) {
       counters.lateTurns += 1;
-      member.log('warn', `a timer fired ${Math.round(lateness)} ms late: the event loop was blocked`);
+      // On a node the directory's replica warns for all.
+      if (member.share === undefined)
+        member.log('warn', `a timer fired ${Math.round(lateness)} ms late: the event loop was blocked`);
     }
     member.request();
   }

@@ -151,6 +151,7 @@ export class Turn<M> {
     member.counters.turns += 1;
     this.takeInbox();
     const now = member.now();
+    member.share?.beginTurn(now, this.parts);
     this.reportDurable();
     proposals.refusals.expire(now);
     proposals.observe(now);
@@ -184,7 +185,9 @@ export class Turn<M> {
     shutdown.proceed(now);
     if (!member.alive) return;
     if (member.needsDrain || apply.due || (isHeld && !versions.holdsCommands())) this.request();
-    this.leftAtMs = apply.due ? member.now() : Number.POSITIVE_INFINITY;
+    // On a node the time until the next turn goes to other replicas, which is no reason for a longer slice.
+    this.leftAtMs = apply.due && member.share === undefined ? member.now() : Number.POSITIVE_INFINITY;
+    member.share?.endTurn(now, this.parts);
     this.timer.arm(
       Math.min(
         this.coreDeadlineMs,
@@ -198,6 +201,7 @@ export class Turn<M> {
         shutdown.nextDeadlineMs(),
         this.draining.deadlineMs,
         this.parts.membership.deadlineMs,
+        member.share?.deadlineMs ?? Number.POSITIVE_INFINITY,
       ),
       now,
     );
@@ -373,6 +377,7 @@ export class Turn<M> {
     const starting = member.state === 'starting';
     member.state = 'failed';
     this.timer.cancel();
+    member.share?.close();
     this.inbox = [];
     this.from = [];
     const { transport, clientTransport, storage } = member.options;

@@ -12,7 +12,10 @@ import { ReplyCollector } from './reply-collector.ts';
 import { SessionTable } from './session-table.ts';
 import type { Waiters } from '../commands/waiters.ts';
 
-/** The clock is checked once per this many applied commands. */
+/**
+ * The clock is checked once per this many applied commands, which is a power of two. On a node it is checked after each, because
+ * other groups wait for a slow state machine.
+ */
 const clockStride = 16;
 /**
  * The maximum number of steps of a long-running command per time slice. The time limit allows about as many; this one matters if
@@ -46,8 +49,9 @@ export class Apply<M> {
   onTenure: () => void = () => {};
   private readonly member: Member<M>;
   private readonly fetcher: EntryFetcher<M>;
-  private readonly cursor: EntryCursor;
-  private readonly reader = new EnvelopeReader();
+  private cursor: EntryCursor;
+  private reader = new EnvelopeReader();
+  private readonly clockMask: number;
   private readonly collector = new ReplyCollector();
   /**
    * The stamp and sequence number of the current command, which may take many turns. `sequence` is 0 if no caller on this member
@@ -72,6 +76,21 @@ export class Apply<M> {
     this.member = member;
     this.fetcher = new EntryFetcher(member);
     this.cursor = new EntryCursor(member.options.host.crc32);
+    this.clockMask = member.share === undefined ? clockStride - 1 : 0;
+  }
+
+  /** Lets go of the entries that were applied last. */
+  trim(): void {
+    if (this.isBehind) return;
+    this.cursor = new EntryCursor(this.member.options.host.crc32);
+    this.reader = new EnvelopeReader();
+    this.fetched = [];
+    this.fetcher.forget();
+  }
+
+  /** True if entries that may be applied have not been yet. */
+  get isBehind(): boolean {
+    return this.applied < this.open;
   }
 
   get unapplied(): number {
@@ -191,7 +210,7 @@ export class Apply<M> {
       this.applyCommand();
       if (this.midCommand) return false;
       this.applied += 1;
-      if (i % clockStride === 0 && this.member.now() >= until) return false;
+      if ((i & this.clockMask) === 0 && this.member.now() >= until) return false;
     }
     return this.member.now() < until;
   }

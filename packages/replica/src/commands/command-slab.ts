@@ -10,11 +10,18 @@ export class CommandSlab {
   /** The start of the range that `reserve` returned last. */
   start = 0;
   private used = 0;
+  private nextBytes: number;
+
+  /** Slabs double in size from `firstBytes` on, so that a member with few commands holds little. */
+  constructor(firstBytes: number = slabBytes) {
+    this.nextBytes = firstBytes;
+  }
 
   /** Reserves `bytes` bytes, which are then available in `chunk` at `start`. */
   reserve(bytes: number): void {
     if (this.used + bytes > this.chunk.length) {
-      this.chunk = new Uint8Array(Math.max(slabBytes, bytes));
+      this.chunk = new Uint8Array(Math.max(this.nextBytes, bytes));
+      this.nextBytes = Math.min(2 * this.chunk.length, slabBytes);
       this.view = new DataView(this.chunk.buffer);
       this.used = 0;
     }

@@ -32,7 +32,7 @@ const characterBytes = 3;
 export class Forwarding<M> {
   private readonly member: Member<M>;
   private readonly links: Links<M>;
-  private readonly reader = new EnvelopeReader();
+  private reader = new EnvelopeReader();
   private dispatched: ForwardedBatch[] = [];
   private nextToken = 1;
   /** The token of the latest batch received on each link. */
@@ -69,6 +69,11 @@ export class Forwarding<M> {
     const token = this.nextToken++;
     this.dispatched.push({ token, link, sequences });
     this.links.sendRuntime(link, 'log', { kind: 'forward', token, lengths: batch.lengths, hearsUnprepared: true }, batch.body);
+  }
+
+  /** Lets go of the last batch that was received. */
+  dropReader(): void {
+    this.reader = new EnvelopeReader();
   }
 
   /** Forgets batches whose commands have all been answered. */

@@ -1,4 +1,4 @@
-import { at, ConsensusError, invariant } from '@quorate/interface';
+import { at, ConsensusError, invariant, payloadBytes } from '@quorate/interface';
 import type { ConsensusErrorCode, Forward, Index, LinkId, RejectReason, PrepareFailed } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
 import type { ClusterClock } from './cluster-clock.ts';
@@ -32,6 +32,7 @@ export interface Submission {
 interface OpenRun {
   readonly firstId: number;
   readonly count: number;
+  readonly bytes: number;
   reported: number;
   /**
    * The sequence numbers of the commands, if they come from this member's callers. Undefined if the batch was forwarded or
@@ -52,6 +53,9 @@ export interface ProposalParts<M> {
   readonly forwarding: Forwarding<M>;
 }
 
+/** The initial sizes of the slab and of the ring of waiters on a node, where most replicas are idle. */
+const small = { slabBytes: 1024, waiters: 8 };
+
 const refusalCodes: Record<RejectReason, ConsensusErrorCode> = {
   'not-leader': 'E_NOT_LEADER',
   'not-ready': 'E_NOT_READY',
@@ -69,10 +73,10 @@ export class Proposals<M> {
   readonly refusals: Refusals<M>;
   readonly inDoubt: InDoubtCommands<M>;
   private readonly parts: ProposalParts<M>;
-  private readonly slab = new CommandSlab();
-  private readonly stamper = new EnvelopeStamper();
-  private readonly builder: RunBuilder;
-  private readonly batch = new SequenceList();
+  private slab: CommandSlab;
+  private stamper = new EnvelopeStamper();
+  private builder: RunBuilder;
+  private batch = new SequenceList();
   private runs: OpenRun[] = [];
   private nextId = 1;
   /** The highest index that may hold a command forwarded by another member. */
@@ -86,10 +90,24 @@ export class Proposals<M> {
   constructor(parts: ProposalParts<M>) {
     this.parts = parts;
     const { host, limits } = parts.member.options;
-    this.waiters = new Waiters(limits.inFlightCommands, parts.member.deliver);
+    const first = parts.member.share === undefined ? undefined : small;
+    this.slab = new CommandSlab(first?.slabBytes);
+    this.waiters = new Waiters(limits.inFlightCommands, parts.member.deliver, first?.waiters);
     this.inDoubt = new InDoubtCommands(parts.member, this.waiters);
     this.refusals = new Refusals({ waiters: this.waiters, inDoubt: this.inDoubt, ...parts });
     this.builder = new RunBuilder(host.crc32);
+  }
+
+  /** Frees the buffers that have grown with the load, and lets go of the last commands. Called between batches. */
+  trim(): void {
+    const { member, forwarding } = this.parts;
+    this.slab = new CommandSlab(small.slabBytes);
+    this.stamper = new EnvelopeStamper();
+    this.builder = new RunBuilder(member.options.host.crc32);
+    this.batch = new SequenceList();
+    this.waiters.trim();
+    forwarding.trim(this.waiters.lowest);
+    forwarding.dropReader();
   }
 
   submit(submission: Submission): void {
@@ -272,12 +290,12 @@ export class Proposals<M> {
     this.proposeRun({ own: undefined, link: 0, token: 0, onRejected });
   }
 
-  private proposeRun(source: Omit<OpenRun, 'firstId' | 'count' | 'reported'>): void {
+  private proposeRun(source: Omit<OpenRun, 'firstId' | 'count' | 'bytes' | 'reported'>): void {
     const { member } = this.parts;
     const payloads = this.builder.finish();
     const firstId = this.nextId;
     this.nextId += payloads.count;
-    this.runs.push({ firstId, count: payloads.count, reported: 0, ...source });
+    this.runs.push({ firstId, count: payloads.count, bytes: payloadBytes(payloads), reported: 0, ...source });
     member.counters.proposed += payloads.count;
     const { count, body, ends, checksums } = payloads;
     member.step({ type: 'propose', run: { firstId, count, body, ends, checksums } });
@@ -314,6 +332,10 @@ export class Proposals<M> {
 
   appended(first: number, count: number, index: Index): void {
     if (this.runs.some(({ own }) => own === undefined)) this.forwardedUpTo = index + count - 1;
+    const { share } = this.parts.member;
+    if (share !== undefined)
+      for (const { firstId, bytes, own } of this.runs)
+        if (firstId >= first && firstId < first + count) share.noteAppended(index + count - 1, bytes, own !== undefined);
     this.report(first, count, undefined);
   }
 

@@ -5,6 +5,7 @@ import type { InDoubtCommands } from './in-doubt-commands.ts';
 import type { Forwarding } from './forwarding.ts';
 import { LoadLimit } from './load-limit.ts';
 import type { Member } from '../member.ts';
+import { commandOverheadBytes } from '../sharing/replica-share.ts';
 import { waiterFlags } from './waiters.ts';
 import type { Waiters } from './waiters.ts';
 
@@ -64,9 +65,11 @@ export class Refusals<M> {
     if (bytes > limits.commandBytes)
       return this.refuse('E_TOO_LARGE', `the command has ${bytes} bytes, but the limit is ${limits.commandBytes}. Split it.`);
     const full = waiters.full || waiters.bytes + bytes > limits.inFlightBytes;
-    if (!full && (urgent || this.hasCapacity) && apply.unapplied <= limits.unappliedEntries) return undefined;
+    const fits = !full && (urgent || this.hasCapacity) && apply.unapplied <= limits.unappliedEntries;
+    if (fits && member.share?.commands.take(bytes + commandOverheadBytes, urgent) !== false) return undefined;
     member.counters.overloaded += 1;
-    return this.refuse('E_OVERLOADED', 'this member has too many commands in flight. Try again later.');
+    const what = fits ? "this group has its share of the node's limits.inFlightBytes" : 'this member has too many commands';
+    return this.refuse('E_OVERLOADED', `${what} in flight. Try again later.`);
   }
 
   private refuse(code: ConsensusErrorCode, text: string): ConsensusError {

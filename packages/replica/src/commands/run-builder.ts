@@ -10,8 +10,8 @@ export class RunBuilder {
   private readonly crc32: Crc32;
   private readonly view = new ChunkView();
   private body: Uint8Array[] = [];
-  private ends: Uint32Array = new Uint32Array(256);
-  private checksums: Uint32Array = new Uint32Array(256);
+  private ends: Uint32Array = new Uint32Array(16);
+  private checksums: Uint32Array = new Uint32Array(16);
   private count = 0;
   private bytes = 0;
   private chunk: Uint8Array | undefined;
@@ -76,7 +76,7 @@ export class RunBuilder {
 /** A growing list of sequence numbers, reused in every turn. */
 export class SequenceList {
   length = 0;
-  private items: Float64Array = new Float64Array(256);
+  private items: Float64Array = new Float64Array(8);
 
   push(sequence: number): void {
     if (this.length === this.items.length) {

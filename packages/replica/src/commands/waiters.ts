@@ -60,8 +60,6 @@ interface Straggler {
   readonly bytes: number;
 }
 
-const smallest = 1024;
-
 /**
  * The unanswered commands of this member's callers, by sequence number. The numbers are consecutive, so the commands are stored
  * in a ring buffer of parallel arrays, without an object for each. A command that is still unanswered when its slot is needed
@@ -78,15 +76,16 @@ export class Waiters {
   bytes = 0;
   /** The total size of all commands since the start. */
   bytesTaken = 0;
-  states: Uint8Array = new Uint8Array(smallest);
-  flags: Uint8Array = new Uint8Array(smallest);
-  starts: Uint32Array = new Uint32Array(smallest);
-  lengths: Uint32Array = new Uint32Array(smallest);
-  chunks: (Uint8Array | undefined)[] = Array.from({ length: smallest }, () => undefined);
-  mask: number = smallest - 1;
-  private deadlines = new Float64Array(smallest);
-  private tokens = new Float64Array(smallest);
-  private receivers: (Receiver | undefined)[] = Array.from({ length: smallest }, () => undefined);
+  states: Uint8Array = new Uint8Array(0);
+  flags: Uint8Array = new Uint8Array(0);
+  starts: Uint32Array = new Uint32Array(0);
+  lengths: Uint32Array = new Uint32Array(0);
+  chunks: (Uint8Array | undefined)[] = [];
+  mask = 0;
+  private deadlines = new Float64Array(0);
+  private tokens = new Float64Array(0);
+  private receivers: (Receiver | undefined)[] = [];
+  private readonly smallest: number;
   private readonly stragglers = new Map<number, Straggler>();
   private readonly capacity: number;
   /** A lower bound on all deadlines. It may be the deadline of a command that was already answered. */
@@ -94,9 +93,17 @@ export class Waiters {
 
   private readonly deliver: Deliver;
 
-  constructor(capacity: number, deliver: Deliver) {
+  /** `smallest` is the ring's initial size, which must be a power of two. */
+  constructor(capacity: number, deliver: Deliver, smallest = 1024) {
     this.capacity = capacity;
     this.deliver = deliver;
+    this.smallest = smallest;
+    this.resize(smallest);
+  }
+
+  /** Returns an empty ring to its initial size. */
+  trim(): void {
+    if (this.lowest === this.next && this.mask >= this.smallest) this.resize(this.smallest);
   }
 
   get full(): boolean {
@@ -236,7 +243,7 @@ export class Waiters {
 
   private makeRoom(): void {
     if (this.mask + 1 < this.capacity) {
-      this.grow();
+      this.resize((this.mask + 1) * 2);
       return;
     }
     const slot = this.lowest & this.mask;
@@ -252,8 +259,7 @@ export class Waiters {
     this.free(slot);
   }
 
-  private grow(): void {
-    const size = (this.mask + 1) * 2;
+  private resize(size: number): void {
     const { mask, states, flags, starts, lengths, deadlines, tokens, chunks, receivers } = this;
     this.mask = size - 1;
     this.states = new Uint8Array(size);

@@ -82,9 +82,10 @@ export class ChangeLeader<M> {
   // Refuses the first membership change unless all members are known to support changes. After it, admission refuses older
   // releases.
   private versionRefusal(step: Config): Refusal | undefined {
-    const { roster, tracker, links } = this.parts;
+    const { member, roster, tracker, links } = this.parts;
     const { config, presences } = roster;
-    if (isChanged(config)) return undefined;
+    // Every release that has nodes supports changes.
+    if (isChanged(config) || member.share !== undefined) return undefined;
 
     const isBehind = ({ id }: MemberInfo): boolean => {
       if (targetRoleOf(step, id) === 'gone' && links.linkOf(id) === undefined) return false;

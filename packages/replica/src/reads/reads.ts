@@ -122,7 +122,7 @@ export class Reads<M> {
       this.answerNow(query, query.request, level);
       return;
     }
-    if (this.unserved >= member.options.limits.pendingReads) {
+    if (this.unserved >= member.options.limits.pendingReads || member.share?.reads.take(1) === false) {
       member.counters.overloaded += 1;
       this.fail(
         query,
@@ -203,11 +203,33 @@ export class Reads<M> {
     this.lowestIndex = Number.POSITIVE_INFINITY;
     for (const { index } of this.rounds) if (index !== undefined) this.lowestIndex = Math.min(this.lowestIndex, index);
     if (ready.length > 0) this.member.replay.isPassed = true;
+    if (this.member.share !== undefined) return this.serveSlice(ready);
     for (const round of ready) {
       // The lease may have expired while apply was catching up, so check the clock just before serving.
       if (this.member.now() >= round.validUntilMs) this.gather(round.queries);
       else this.serve(round.queries, round.method);
     }
+  }
+
+  /** Serves reads for one time slice, because other groups wait for a slow state machine. The rest stay in their rounds. */
+  private serveSlice(ready: readonly Round[]): void {
+    const { member } = this;
+    let now = member.now();
+    const untilMs = now + member.options.limits.sliceMs;
+    const left: Round[] = [];
+    for (const round of ready) {
+      const { queries } = round;
+      let served = 0;
+      for (; served < queries.length && now < Math.min(untilMs, round.validUntilMs); now = member.now())
+        this.serve(queries.slice(served, ++served), round.method);
+      if (served === queries.length) continue;
+      if (now >= round.validUntilMs) this.gather(queries.slice(served));
+      else left.push({ ...round, queries: queries.slice(served) });
+    }
+    if (left.length === 0) return;
+    this.rounds = left.concat(this.rounds);
+    this.lowestIndex = 0;
+    member.request();
   }
 
   private serveWaitingLocal(): void {

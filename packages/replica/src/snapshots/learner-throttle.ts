@@ -19,6 +19,25 @@ const idleMs = 500;
 /** Reads at most `maxBytes`, or one larger entry, and reports the actual size to `spent`. */
 type Read = (maxBytes: number, spent: (bytes: number) => void) => void;
 
+/** The allowance of one member, or of all replicas of a node. */
+export interface TokenBucket {
+  readonly bytesPerMs: number;
+  /** The number of bytes that may be read now. It is negative after an entry that exceeded it, and capped at each refill. */
+  allowance: number;
+  refilledAtMs: number;
+  idleAtMs: number;
+}
+
+/** Creates a full bucket. */
+export function createBucket(bytesPerSecond: number): TokenBucket {
+  return { bytesPerMs: bytesPerSecond / 1000, allowance: Number.POSITIVE_INFINITY, refilledAtMs: 0, idleAtMs: 0 };
+}
+
+/** Records that commands are being committed, so that learners are throttled. */
+export function noteCommit(bucket: TokenBucket, now: number): void {
+  bucket.idleAtMs = now + idleMs;
+}
+
 /**
  * A token bucket that limits how fast learners get snapshots and old entries from this member's disk while commands are being
  * committed. At full speed, such a transfer would take most of the sender's event loop. Voters are never throttled, because a
@@ -27,21 +46,17 @@ type Read = (maxBytes: number, spent: (bytes: number) => void) => void;
 export class LearnerThrottle<M> {
   private readonly member: Member<M>;
   private readonly apply: Pick<Apply<M>, 'applied'>;
-  private readonly bytesPerMs: number;
+  private readonly bucket: TokenBucket;
   private readonly maxBytes: number;
   private readonly waiting: { readonly maxBytes: number; readonly read: Read }[] = [];
-  /** The number of bytes that may be read now. It is negative after an entry that exceeded it. */
-  private allowance: number;
   private seen = { atMs: 0, applied: 0, journalBytes: 0 };
-  private idleAtMs = 0;
 
   constructor(member: Member<M>, apply: Pick<Apply<M>, 'applied'>) {
     this.member = member;
     this.apply = apply;
     const { learnerBytesPerSecond = defaultLearnerBytesPerSecond, snapshotChunkBytes, core } = member.options.limits;
-    this.bytesPerMs = learnerBytesPerSecond / 1000;
+    this.bucket = member.share?.pool.learners ?? createBucket(learnerBytesPerSecond);
     this.maxBytes = Math.max(snapshotChunkBytes, core.messageBytes, chunkBytes);
-    this.allowance = this.maxBytes;
   }
 
   /** Calls `read` on behalf of a peer: at once for a voter, and when the allowance permits for a learner. */
@@ -54,14 +69,15 @@ export class LearnerThrottle<M> {
 
   /** Runs the waiting reads that the allowance covers. Called once per turn. */
   proceed(now: number): void {
+    const { bucket } = this;
     for (let [first] = this.waiting; first !== undefined; [first] = this.waiting) {
       this.refill(now);
-      if (this.allowance < Math.min(first.maxBytes, chunkBytes)) return;
+      if (bucket.allowance < Math.min(first.maxBytes, chunkBytes)) return;
       this.waiting.shift();
-      const granted = Math.min(first.maxBytes, Math.floor(this.allowance / chunkBytes) * chunkBytes || first.maxBytes);
+      const granted = Math.min(first.maxBytes, Math.floor(bucket.allowance / chunkBytes) * chunkBytes || first.maxBytes);
       // Charge only the bytes that were actually read, because most requests ask for far more than there is.
       first.read(granted, (bytes) => {
-        this.allowance -= bytes;
+        bucket.allowance -= bytes;
       });
     }
   }
@@ -69,17 +85,22 @@ export class LearnerThrottle<M> {
   nextDeadlineMs(): number {
     const [first] = this.waiting;
     if (first === undefined) return Number.POSITIVE_INFINITY;
-    const missing = Math.min(first.maxBytes, chunkBytes) - this.allowance;
-    return Math.min(this.seen.atMs + Math.ceil(missing / this.bytesPerMs), this.idleAtMs);
+    const { allowance, refilledAtMs, bytesPerMs, idleAtMs } = this.bucket;
+    const missing = Math.min(first.maxBytes, chunkBytes) - allowance;
+    return Math.min(refilledAtMs + Math.ceil(missing / bytesPerMs), idleAtMs);
   }
 
   private refill(now: number): void {
-    const { seen } = this;
+    const { seen, bucket } = this;
     const { applied } = this.apply;
     const journalBytes = this.member.options.storage.journal.grownBytes();
-    if (applied !== seen.applied) this.idleAtMs = now + idleMs;
-    const earned = Math.max(0, now - seen.atMs) * this.bytesPerMs + Math.max(0, journalBytes - seen.journalBytes) * gainFactor;
-    this.allowance = now >= this.idleAtMs ? this.maxBytes : Math.min(this.maxBytes, this.allowance + earned);
+    if (applied !== seen.applied) noteCommit(bucket, now);
+    // On a node, growth from before a copy began does not count. Otherwise each of many small groups would refill the bucket.
+    const isRecent = this.member.share === undefined || (seen.applied > 0 && now - seen.atMs < idleMs);
+    const grownBytes = isRecent ? Math.max(0, journalBytes - seen.journalBytes) : 0;
+    const earned = Math.max(0, now - bucket.refilledAtMs) * bucket.bytesPerMs + grownBytes * gainFactor;
+    bucket.allowance = now >= bucket.idleAtMs ? this.maxBytes : Math.min(this.maxBytes, bucket.allowance + earned);
+    bucket.refilledAtMs = now;
     this.seen = { atMs: now, applied, journalBytes };
   }
 }

@@ -22,6 +22,8 @@ interface Pull {
   link: LinkId;
   askedAtMs: number;
   writing: boolean;
+  /** True once the store was asked for the writer. On a node, a download does not open its file before it has a slot. */
+  hasBegun: boolean;
 }
 
 /**
@@ -57,7 +59,6 @@ export class SnapshotPull<M> {
       return;
     }
     this.cancel();
-    const { member } = this;
     const pull: Pull = {
       meta,
       writer: undefined,
@@ -69,10 +70,18 @@ export class SnapshotPull<M> {
       link: 0,
       askedAtMs: 0,
       writing: true,
+      hasBegun: false,
     };
     this.pull = pull;
     this.snapshots.arriving = meta.id;
-    member.options.storage.snapshots.writer(meta, true, (writer) =>
+    this.begin(pull);
+  }
+
+  private begin(pull: Pull): void {
+    const { member } = this;
+    if (!this.holdsSlot(this.source(pull))) return;
+    pull.hasBegun = true;
+    member.options.storage.snapshots.writer(pull.meta, true, (writer) =>
       member.post(() => {
         if (isFailure(writer)) this.giveUp(pull, `${writer.code}: ${writer.text}`);
         else if (this.pull !== pull) writer.abort();
@@ -90,6 +99,16 @@ export class SnapshotPull<M> {
     this.pull?.writer?.abort();
     this.pull = undefined;
     this.snapshots.arriving = undefined;
+    this.member.share?.pool.receiving.release(this.member);
+  }
+
+  /** False while a node's other downloads go first. One that has no source must not keep them waiting. */
+  private holdsSlot(source: MemberId | undefined): boolean {
+    const { member } = this;
+    const slots = member.share?.pool.receiving;
+    if (slots === undefined) return true;
+    if (source === undefined) slots.release(member);
+    return source !== undefined && slots.acquire(member);
   }
 
   private proceed(pull: Pull): void {
@@ -109,7 +128,8 @@ export class SnapshotPull<M> {
     // If no other source is left, try again those that were silent or lacked the snapshot.
     if (this.source(pull) === undefined) pull.without.clear();
     const peer = this.source(pull);
-    if (peer === undefined) return; // No member is connected. The download continues when a link comes up.
+    // The download continues when a link comes up, or a slot is free.
+    if (!this.holdsSlot(peer) || peer === undefined) return;
     const link = links.linkOf(peer);
     if (link === undefined) return;
     pull.link = link;
@@ -177,6 +197,7 @@ export class SnapshotPull<M> {
         }
         this.pull = undefined;
         this.snapshots.arriving = undefined;
+        member.share?.pool.receiving.release(member);
         this.snapshots.known.set(result.id, result);
         member.counters.snapshotsReceived += 1;
         member.emit({ type: 'snapshot', stage: 'received', meta: result });
@@ -205,13 +226,19 @@ export class SnapshotPull<M> {
     this.ask(pull);
   }
 
-  /** Switches to another source if the current one has not replied within `limits.snapshotPatienceMs`. */
+  /**
+   * Continues a download that has waited for a slot, or switches to another source if the current one has not replied within
+   * `limits.snapshotPatienceMs`. Called once per turn.
+   */
   expire(now: number): void {
-    const { pull } = this;
+    const { pull, member } = this;
+    if (pull?.hasBegun === false) this.begin(pull);
+    else if (pull !== undefined && member.share !== undefined) this.ask(pull);
     if (pull === undefined || pull.link === 0 || now < this.nextDeadlineMs()) return;
     const silent = this.links.peerOf(pull.link);
     pull.link = 0;
     if (silent !== undefined) pull.without.add(silent);
+    member.share?.pool.receiving.release(member);
     this.ask(pull);
   }
 

@@ -49,6 +49,11 @@ export class SnapshotSchedule {
     this.bytes = journalBytes * (1 + part / 4);
   }
 
+  /** Returns by how many bytes the journal has outgrown the state. While it has not, a snapshot costs more than it saves. */
+  excessBytes(growth: Growth): number {
+    return Math.max(0, growth.bytes - growth.snapshotBytes * growthFactor);
+  }
+
   isDue(growth: Growth): boolean {
     if (growth.entries < this.entries && growth.bytes < this.bytes) return false;
     return growth.journalBytes >= Math.max(growth.snapshotBytes * growthFactor, this.options.snapshotGrowthBytes);

@@ -86,8 +86,13 @@ export class Snapshots<M> {
 
   /** Starts a snapshot that is due, or continues one. Called once per turn. */
   work(pulling: boolean): void {
-    if (this.taking !== undefined) this.pull(this.taking);
-    else if (!pulling && this.isDue()) this.take();
+    if (this.taking !== undefined) return this.pull(this.taking);
+    const slots = this.member.share?.pool.taking;
+    if (!pulling && this.isDue()) {
+      if (slots?.acquire(this.member) === false) return;
+      this.take();
+    }
+    if (this.doing !== 'taking') slots?.release(this.member);
   }
 
   /**
@@ -113,7 +118,9 @@ export class Snapshots<M> {
     const { storage, stateMachine } = member.options;
     const journalBytes = storage.journal.grownBytes();
     const snapshotBytes = Math.min(this.current?.bytes ?? 0, stateMachine.snapshotBytes?.() ?? Infinity);
-    return this.schedule.isDue({ entries, bytes: journalBytes - this.triedBytes, journalBytes, snapshotBytes });
+    const growth = { entries, bytes: journalBytes - this.triedBytes, journalBytes, snapshotBytes };
+    const { share } = member;
+    return share?.pool.journal.report(share.journal, this.schedule.excessBytes(growth)) === true || this.schedule.isDue(growth);
   }
 
   private take(): void {
@@ -150,6 +157,7 @@ export class Snapshots<M> {
     this.unreadable = 0;
     this.triedBytes = storage.journal.grownBytes();
     this.schedule.draw();
+    member.share?.pool.journal.reset(member.share.journal);
     if (reader === undefined) {
       member.emit({ type: 'snapshot', stage: 'failed', meta });
       return;
@@ -225,6 +233,8 @@ export class Snapshots<M> {
           return;
         }
         this.taking = undefined;
+        member.share?.pool.taking.release(member);
+        member.share?.grantTail();
         this.known.set(result.id, result);
         member.counters.snapshotsTaken += 1;
         member.emit({ type: 'snapshot', stage: 'taken', meta: result });
@@ -249,6 +259,7 @@ export class Snapshots<M> {
     this.taking?.reader.close();
     this.taking?.writer?.abort();
     this.taking = undefined;
+    this.member.share?.pool.taking.release(this.member);
   }
 
   /**
@@ -273,7 +284,9 @@ export class Snapshots<M> {
   }
 
   private install(meta: SnapshotMeta): void {
+    const { share } = this.member;
     this.abandon();
+    share?.pool.journal.reset(share.journal);
     // Cancel any restore of an older snapshot, which could otherwise finish later and overwrite the newer state.
     this.restore?.cancel();
     this.restoring = meta;
