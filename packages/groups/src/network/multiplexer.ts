@@ -1,0 +1,245 @@
+import type { Host, Lane, LinkId, MemberId, SharedStorage, Transport } from '@quorate/interface';
+import type { Replica, ReplicaEvent } from '@quorate/replica';
+import type { NodeId } from '../identifiers.ts';
+import { DirectoryTransport } from './directory-transport.ts';
+import type { ConnectionListener } from './directory-transport.ts';
+import { NodeConnection } from './node-connection.ts';
+import type { ConnectionOwner } from './node-connection.ts';
+import { NodeDetector } from './node-detector.ts';
+import type { Channel, NetworkedReplica, NodeNetwork } from './node-network.ts';
+import { PeerSchedule } from './peer-schedule.ts';
+import { RemoteNode } from './remote-node.ts';
+import type { VirtualLink } from './virtual-link.ts';
+import { refuse, VirtualTransport } from './virtual-transport.ts';
+import type { TransportHub } from './virtual-transport.ts';
+import { decodeOpening, directoryAddress, recordKinds } from './wire-format.ts';
+
+/** The options of {@link createNodeNetwork}. */
+export interface NodeNetworkOptions {
+  /** The real transport. It must deliver in order, take frames of 512 KiB, and queue 4 MiB for a link. */
+  readonly transport: Transport;
+  readonly storage: { readonly journal: Pick<SharedStorage['journal'], 'sequence'> };
+  readonly host: Host;
+  /** Asks for a turn that ends with `NodeNetwork.flush`. */
+  requestFlush(): void;
+  readonly electionTimeoutMs: number;
+  /** The most that may be queued for one other node, over all groups. Default: 64 MiB. */
+  readonly peerQueueBytes?: number;
+  log(level: 'info' | 'warn' | 'error', text: string): void;
+}
+
+/** Creates the network of a node. Throws a `RangeError` (`E_USAGE`) if the transport delivers datagrams. */
+export function createNodeNetwork(options: NodeNetworkOptions): NodeNetwork {
+  if (options.transport.delivery !== 'fifo')
+    throw new RangeError('E_USAGE: the transport delivers datagrams, but a node needs ordered (FIFO) links.');
+  return new Multiplexer(options);
+}
+
+/** How soon a connection without room is tried again. A transport reports that it has drained only if its queue was half full. */
+const retryMs = 1;
+
+class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, ConnectionListener {
+  readonly host: Host;
+  readonly transport: Transport;
+  readonly peerQueueBytes: number;
+  readonly schedule: PeerSchedule;
+  readonly replicas = new Map<MemberId, VirtualTransport>();
+  readonly links = new Map<LinkId, VirtualLink>();
+  readonly directoryTransport: DirectoryTransport;
+  private readonly options: NodeNetworkOptions;
+  private readonly detector: NodeDetector;
+  private readonly nodes = new Map<NodeId, RemoteNode>();
+  private readonly connections = new Map<LinkId, NodeConnection>();
+  private readonly unflushed = new Set<NodeConnection>();
+  private readonly receivers = new Map<number, (from: NodeId, bytes: Uint8Array) => boolean>();
+  private readonly watchers = new Set<(node: NodeId, isUp: boolean) => void>();
+  private directory: Replica | undefined;
+  /** The directory's links that came up before `begin`. */
+  private readonly earlyLinks: LinkId[] = [];
+  private lastLinkId = 0;
+  private isFlushRequested = false;
+  private retry: { cancel(): void } | undefined;
+  private isClosed = false;
+
+  constructor(options: NodeNetworkOptions) {
+    const { host, electionTimeoutMs } = options;
+    this.options = options;
+    this.host = host;
+    this.transport = options.transport;
+    this.peerQueueBytes = options.peerQueueBytes ?? 64 * 1_048_576;
+    this.schedule = new PeerSchedule(host);
+    this.directoryTransport = new DirectoryTransport(this, this);
+    const silent = (node: NodeId, silenceMs: number): void => this.silent(node, silenceMs);
+    this.detector = new NodeDetector({ host, electionTimeoutMs, connections: this.connections, silent });
+  }
+
+  // ── NodeNetwork ────────────────────────────────────────────────────────────────────────────────────────
+
+  onDirectoryEvent(event: ReplicaEvent): void {
+    if (event.type !== 'link' || event.stage !== 'up') return;
+    if (this.directory === undefined) this.earlyLinks.push(event.link);
+    else this.admit(event.link);
+  }
+
+  begin(directory: Replica): void {
+    this.directory = directory;
+    for (const link of this.earlyLinks.splice(0)) this.admit(link);
+  }
+
+  transportOf(replica: NetworkedReplica): Transport {
+    return new VirtualTransport(this, replica);
+  }
+
+  send(node: NodeId, channel: Channel, lane: Lane, chunks: readonly Uint8Array[]): boolean {
+    const connection = this.nodes.get(node)?.connection;
+    return connection?.isUp === true && connection.sendMessage(channel, lane, chunks);
+  }
+
+  listen(channel: Channel, receive: (from: NodeId, bytes: Uint8Array) => boolean): void {
+    this.receivers.set(channel, receive);
+  }
+
+  isUp(node: NodeId): boolean {
+    return this.nodes.get(node)?.isUp === true;
+  }
+
+  watch(listener: (node: NodeId, isUp: boolean) => void): () => void {
+    this.watchers.add(listener);
+    return () => this.watchers.delete(listener);
+  }
+
+  flush(): void {
+    this.isFlushRequested = false;
+    if (this.unflushed.size === 0) return;
+    for (const connection of this.unflushed) if (connection.flush()) this.unflushed.delete(connection);
+    if (this.unflushed.size === 0 || this.isClosed) return;
+    this.retry ??= this.host.at(this.host.monotonicMs() + retryMs, () => {
+      this.retry = undefined;
+      this.flush();
+    });
+  }
+
+  // ── for the virtual transports and the connections ─────────────────────────────────────────────────────
+
+  nextLinkId(): LinkId {
+    return ++this.lastLinkId;
+  }
+
+  node(id: NodeId): RemoteNode {
+    let node = this.nodes.get(id);
+    if (node === undefined) this.nodes.set(id, (node = new RemoteNode(id)));
+    return node;
+  }
+
+  sequence(): number {
+    return this.options.storage.journal.sequence ?? 0;
+  }
+
+  queued(connection: NodeConnection): void {
+    this.unflushed.add(connection);
+    if (this.isFlushRequested) return;
+    this.isFlushRequested = true;
+    this.options.requestFlush();
+  }
+
+  ready(connection: NodeConnection): void {
+    const node = this.node(connection.node);
+    if (!connection.isUp) return;
+    node.isUnreachable = false;
+    for (const peer of node.peers) peer.nodeCameUp();
+    this.report(node, true);
+  }
+
+  open(connection: NodeConnection, number: number, payload: Uint8Array): boolean {
+    const opening = decodeOpening(payload);
+    if (opening === undefined || (opening.to !== directoryAddress && !connection.isUp)) return false;
+    const replica = this.replicas.get(opening.to);
+    if (replica === undefined) refuse(connection, number, `E_NO_GROUP: the replica ${opening.to} is not running on its node.`);
+    else replica.open(connection, number, opening);
+    return true;
+  }
+
+  message(connection: NodeConnection, channel: number, bytes: Uint8Array): boolean {
+    return this.receivers.get(channel)?.(connection.node, bytes) ?? true;
+  }
+
+  // ── events of the real transport ───────────────────────────────────────────────────────────────────────
+
+  connected(self: NodeId, id: NodeId, link: LinkId): void {
+    if (this.isClosed) return;
+    const node = this.node(id);
+    // A node that has restarted leads no group, even if it came back before a dial could fail.
+    if (node.helloIncarnation !== (node.incarnation ?? node.helloIncarnation)) node.becameUnreachable();
+    node.incarnation = node.helloIncarnation;
+    node.connection = new NodeConnection(this, { self, node: id, link });
+    this.connections.set(link, node.connection);
+    this.detector.expect(node.connection);
+    this.directoryTransport.members.want(id, id);
+  }
+
+  disconnected(link: LinkId, reason: string): void {
+    const connection = this.connections.get(link);
+    if (connection === undefined) return;
+    const node = this.node(connection.node);
+    this.connections.delete(link);
+    this.unflushed.delete(connection);
+    connection.isOver = true;
+    node.connection = undefined;
+    for (const carried of connection.links.values()) carried.end(reason, undefined);
+    this.directoryTransport.members.peerOf(node.id)?.drop(reason);
+    this.report(node, false);
+  }
+
+  unreachable(id: NodeId): void {
+    this.directoryTransport.unreachable(id);
+    if (!this.isUp(id)) this.node(id).becameUnreachable();
+  }
+
+  packet(link: LinkId, packet: Uint8Array): void {
+    const connection = this.connections.get(link);
+    if (connection === undefined || connection.isOver) return;
+    connection.heardMs = this.host.monotonicMs();
+    const problem = connection.receive(packet);
+    if (problem !== undefined) this.end(connection, problem);
+  }
+
+  closing(): void {
+    this.isClosed = true;
+    this.flush();
+    for (const connection of this.connections.values()) connection.isOver = true;
+    this.retry?.cancel();
+    this.detector.stop();
+    this.schedule.stop();
+  }
+
+  /** Lets all groups use the connection that carries this link of the directory, once the other node does so too. */
+  private admit(link: LinkId): void {
+    const connection = this.links.get(link)?.connection;
+    if (connection === undefined) return;
+    connection.beatsWithoutDirectory = undefined;
+    if (connection.isAdmitted) return;
+    connection.isAdmitted = true;
+    connection.signal(recordKinds.ready, 0);
+    this.ready(connection);
+  }
+
+  private silent(id: NodeId, silenceMs: number): void {
+    const { connection } = this.node(id);
+    const reason = `E_IDLE: no data from the node for ${Math.round(silenceMs)} ms. It is stalled, or the network drops packets; the connection is closed and will reconnect.`;
+    if (connection !== undefined) this.end(connection, reason);
+    this.unreachable(id);
+  }
+
+  private end(connection: NodeConnection, reason: string): void {
+    const name = this.directory?.status().config.members.find(({ id }) => id === connection.node)?.name;
+    this.options.log('warn', `${reason} [${name ?? connection.node.toString(16)}]`);
+    connection.close(reason);
+    this.disconnected(connection.link, reason);
+  }
+
+  private report(node: RemoteNode, isUp: boolean): void {
+    if (node.isUp === isUp) return;
+    node.isUp = isUp;
+    for (const watcher of this.watchers) watcher(node.id, isUp);
+  }
+}

@@ -1,0 +1,229 @@
+import type { Lane, LinkId, Transport } from '@quorate/interface';
+import type { NodeId } from '../identifiers.ts';
+import { packetBytes, SendQueues } from './send-queues.ts';
+import type { Stream } from './send-queues.ts';
+import { firstLinkNumber, malformed, readPacket, recordKinds } from './wire-format.ts';
+import type { PacketSink } from './wire-format.ts';
+
+/** How much may wait in the real transport. The rest waits here, where the streams take turns. */
+const windowBytes = 4 * packetBytes;
+const lastLinkNumber = 2 ** 32 - 1;
+
+/** A virtual link, as its connection sees it. */
+export interface CarriedLink extends Stream {
+  /** Handles a frame. Returns false if the link is not up. */
+  frame(frame: Uint8Array): boolean;
+  /** Handles a record of the handshake, or one that ends the link. Returns false if it is out of place. */
+  signal(kind: number, payload: Uint8Array): boolean;
+  /** Ends the link. `tell` is the kind of the record that informs the other end, if any. */
+  end(reason: string, tell: number | undefined, isOrderly?: boolean): void;
+  /** Called when the link's queue is no longer above half of the limit. */
+  drained(): void;
+}
+
+/** What a connection needs from the multiplexer. The methods that return a boolean return false for malformed input. */
+export interface ConnectionOwner {
+  readonly transport: Transport;
+  /** The most that may be queued for one node. */
+  readonly peerQueueBytes: number;
+  /** Returns how far this node's journal is durable. */
+  sequence(): number;
+  /** Called when the connection has something new to send. */
+  queued(connection: NodeConnection): void;
+  ready(connection: NodeConnection): void;
+  open(connection: NodeConnection, number: number, payload: Uint8Array): boolean;
+  message(connection: NodeConnection, channel: number, bytes: Uint8Array): boolean;
+}
+
+/** One real link to another node, with the virtual links and the channels that it carries. */
+export class NodeConnection implements PacketSink {
+  readonly node: NodeId;
+  readonly link: LinkId;
+  readonly links: Map<number, CarriedLink> = new Map();
+  readonly queues: SendQueues;
+  /** True once the directory's replica here has reported its link as up. `isPeerReady` says the same of the other node. */
+  isAdmitted = false;
+  isPeerReady = false;
+  isOver = false;
+  /** Records the peer's durability mark. Returns false if the peer's process is known to have been superseded. */
+  onMark: ((sequence: number) => boolean) | undefined;
+  /** True if a packet was sent since the failure detector last looked. */
+  hasSent = false;
+  /** When the last packet arrived, if one did since the failure detector last looked. */
+  heardMs: number | undefined;
+  /** The number of beat intervals since the directory's link ended. Undefined while it is up, and before it first is. */
+  beatsWithoutDirectory: number | undefined;
+  private readonly owner: ConnectionOwner;
+  private readonly channels: Stream[] = [];
+  private readonly aboveHalf = new Set<CarriedLink>();
+  /** The pieces of incomplete frames, by stream and lane. */
+  private readonly pieces = new Map<number, Uint8Array[]>();
+  private pieceBytes = 0;
+  private lastNumber: number;
+
+  constructor(owner: ConnectionOwner, ends: { readonly self: NodeId; readonly node: NodeId; readonly link: LinkId }) {
+    this.owner = owner;
+    this.node = ends.node;
+    this.link = ends.link;
+    // The node with the lower id gives its links even numbers, and the other one odd numbers.
+    this.lastNumber = firstLinkNumber - (ends.self < ends.node ? 2 : 1);
+    this.queues = new SendQueues({
+      sequence: () => owner.sequence(),
+      send: (chunks) => {
+        this.hasSent = true;
+        // One lane keeps all records in order. If the link has closed, its `linkDown` follows.
+        if (!this.isOver && !owner.transport.send(this.link, 'log', chunks)) this.isOver = true;
+      },
+    });
+  }
+
+  /** True if the frames of all groups may pass. */
+  get isUp(): boolean {
+    return this.isAdmitted && this.isPeerReady && !this.isOver;
+  }
+
+  nextNumber(): number {
+    if (this.lastNumber + 2 > lastLinkNumber) this.close('the numbers for links are used up');
+    return (this.lastNumber += 2);
+  }
+
+  /** Closes the real link. The virtual links end when the transport reports that. */
+  close(reason: string): void {
+    if (this.isOver) return;
+    this.isOver = true;
+    this.owner.transport.closeLink(this.link, reason);
+  }
+
+  signal(kind: number, number: number, chunks: readonly Uint8Array[] = []): void {
+    if (this.isOver) return;
+    this.queues.signal(kind, number, chunks);
+    this.owner.queued(this);
+    if (this.queues.bytes > 2 * this.owner.peerQueueBytes) this.close(this.overflowReason());
+  }
+
+  /** Queues a frame of a link. Above the limit, the links with the largest queues end, which may include this one. */
+  sendFrame(link: CarriedLink, lane: Lane, chunks: readonly Uint8Array[]): void {
+    this.queues.push(link, lane, chunks);
+    if (2 * link.queuedBytes > this.owner.peerQueueBytes) this.aboveHalf.add(link);
+    this.enforceLimit();
+  }
+
+  /** Queues a message of a channel, unless that channel already takes a quarter of the limit. */
+  sendMessage(channel: number, lane: Lane, chunks: readonly Uint8Array[]): boolean {
+    const stream = (this.channels[channel] ??= { number: channel, queuedBytes: 0, queues: [] });
+    if (4 * stream.queuedBytes >= this.owner.peerQueueBytes) return false;
+    this.queues.push(stream, lane, chunks);
+    this.enforceLimit();
+    return true;
+  }
+
+  private enforceLimit(): void {
+    this.owner.queued(this);
+    while (this.queues.bytes > this.owner.peerQueueBytes) {
+      let largest: CarriedLink | undefined;
+      for (const link of this.links.values()) if (link.queuedBytes > (largest?.queuedBytes ?? 0)) largest = link;
+      if (largest === undefined) return;
+      largest.end(this.overflowReason(), recordKinds.close);
+    }
+  }
+
+  private overflowReason(): string {
+    return `E_OVERFLOW: ${this.queues.bytes} bytes are queued for a node (allowed ${this.owner.peerQueueBytes}). That node reads too slowly; the link is closed and will reconnect.`;
+  }
+
+  /** Removes a link that has ended, with its queued frames and its pieces. */
+  remove(link: CarriedLink, isOrderly: boolean): void {
+    this.links.delete(link.number);
+    this.aboveHalf.delete(link);
+    this.queues.remove(link, isOrderly);
+    for (let lane = 0; lane < 3 && this.pieces.size > 0; lane++) this.takePieces(3 * link.number + lane);
+  }
+
+  /** Writes as much as the real transport has room for. Returns true if nothing is left. */
+  flush(): boolean {
+    const { transport, peerQueueBytes } = this.owner;
+    while (this.queues.bytes > 0 && !this.isOver) {
+      const room = windowBytes - transport.queuedBytes(this.link);
+      if (room <= 0) break;
+      this.queues.send(room);
+      transport.flush();
+    }
+    for (const link of this.aboveHalf) if (2 * link.queuedBytes <= peerQueueBytes && this.aboveHalf.delete(link)) link.drained();
+    return this.queues.bytes === 0 || this.isOver;
+  }
+
+  /** Sends an empty packet, unless others are waiting to be sent. */
+  beat(): void {
+    if (this.queues.bytes > 0 || this.owner.transport.queuedBytes(this.link) >= windowBytes) return;
+    this.queues.send(windowBytes);
+    this.owner.transport.flush();
+  }
+
+  /** Handles a packet. Returns the reason to end the connection, if there is one. */
+  receive(packet: Uint8Array): string | undefined {
+    return readPacket(packet, this);
+  }
+
+  mark(sequence: number): string | undefined {
+    if (this.onMark?.(sequence) !== false) return undefined;
+    return 'E_DUP_NODE: other nodes know a later start of that node. Stop the older process.';
+  }
+
+  record(kind: number, number: number, payload: Uint8Array): string | undefined {
+    if (this.isOver) return undefined;
+    if (kind < recordKinds.open) return this.data(kind, number, payload);
+    if (kind === recordKinds.ready && !this.isPeerReady) {
+      this.isPeerReady = true;
+      this.owner.ready(this);
+      return undefined;
+    }
+    if (number < firstLinkNumber || kind > recordKinds.close) return malformed;
+    const link = this.links.get(number);
+    // A record for an unknown link was sent before the other end learned that the link had ended.
+    if (kind !== recordKinds.open) return link === undefined || link.signal(kind, payload) ? undefined : malformed;
+    const isTheirs = link === undefined && number % 2 !== this.lastNumber % 2;
+    return isTheirs && this.owner.open(this, number, payload) ? undefined : malformed;
+  }
+
+  private data(kind: number, number: number, payload: Uint8Array): string | undefined {
+    const link = this.links.get(number);
+    if (link === undefined && number >= firstLinkNumber) return undefined;
+    const key = 3 * number + (kind % 3);
+    if (kind >= recordKinds.piece) {
+      // The sender counts a frame as queued until its last piece has left, so its own limit keeps it below this one.
+      this.pieceBytes += payload.length;
+      if (payload.length !== packetBytes || this.pieceBytes > maxPieceBytes + this.owner.peerQueueBytes) return malformed;
+      this.pieces.set(key, [...(this.pieces.get(key) ?? []), payload]);
+      return undefined;
+    }
+    const earlier = this.pieces.size === 0 ? undefined : this.takePieces(key);
+    const frame = earlier === undefined ? detached(kind, payload) : join([...earlier, payload]);
+    return (link === undefined ? this.isUp && this.owner.message(this, number, frame) : link.frame(frame))
+      ? undefined
+      : malformed;
+  }
+
+  private takePieces(key: number): readonly Uint8Array[] | undefined {
+    const pieces = this.pieces.get(key);
+    this.pieces.delete(key);
+    this.pieceBytes -= (pieces?.length ?? 0) * packetBytes;
+    return pieces;
+  }
+}
+
+/** How far the pieces of incomplete frames may exceed this node's limit, because the sender may have a higher one. */
+const maxPieceBytes = 256 * 1_048_576;
+
+/**
+ * Copies a frame that is a small part of its buffer. A replica keeps views of the entries that it receives and counts only their
+ * size, so a quiet group would otherwise hold on to the packets of busy ones. Frames of the control lane are not kept.
+ */
+function detached(kind: number, frame: Uint8Array): Uint8Array {
+  return kind !== recordKinds.data && 4 * frame.length < frame.buffer.byteLength ? new Uint8Array(frame) : frame;
+}
+
+function join(pieces: readonly Uint8Array[]): Uint8Array {
+  const frame = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
+  for (const [i, piece] of pieces.entries()) frame.set(piece, i * packetBytes);
+  return frame;
+}
