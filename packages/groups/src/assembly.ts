@@ -9,3 +9,15 @@ export type { GroupId, NodeId } from './identifiers.ts';
 export { quiescing } from './quiesce/quiescing.ts';
 export type { QuiesceOptions } from './quiesce/quiescing.ts';
 export type { QuiesceMessage } from './quiesce/signals.ts';
+
+// A node with promises.
+export { resolveNodeOptions } from './api/node-options.ts';
+export type { ResolvedNodeOptions } from './api/node-options.ts';
+export { startNode } from './api/open-node.ts';
+export type { StartedNode } from './api/open-node.ts';
+
+// A node with callbacks.
+export { createNodeRuntime } from './node/node-runtime.ts';
+export type { DirectoryParts, NodeRuntime } from './node/node-runtime.ts';
+export type { NodeContext, NodeRuntimeOptions } from './node/node-context.ts';
+export type { ReplicaDescription } from './replicas/replica-description.ts';

@@ -6,3 +6,8 @@
  */
 
 export type { FailureDomain, Placement } from './placement/placement.ts';
+export { openNode } from './api/open-node.ts';
+export type { GroupNode } from './api/node.ts';
+export type { Machines, NodeOptions } from './api/node-options.ts';
+export type { Group, GroupOf, GroupReadOptions, StateGroup } from './api/group.ts';
+export type { MachineFactory, NodeEvent } from './node/node-context.ts';

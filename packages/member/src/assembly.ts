@@ -6,21 +6,27 @@
  */
 
 // Options.
-export { resolveDefinition, resolveMemberOptions } from './options/member-options.ts';
+export { memberOptionRules, resolveDefinition, resolveMemberOptions } from './options/member-options.ts';
 export type { Definition, MemberDefaults, ResolvedOptions } from './options/member-options.ts';
 export { clusterOf, peerUrlOf, urlProblems, urlRulesOf, usage } from './options/member-addresses.ts';
 export type { UrlRules } from './options/member-addresses.ts';
 export { isLoopback, isSecure, isWildcard, parseMemberUrl, peerSchemes } from './options/member-url.ts';
 export type { MemberUrl } from './options/member-url.ts';
 export { splitUrls } from './connect.ts';
+
+// Errors.
 export { inOptionTerms } from './errors/option-terms.ts';
+export { errorOf, throwLater } from './errors/failures.ts';
+export { emitWarning } from './errors/emit-warning.ts';
 
 // The state machine of a plain-data state.
-export { decodeReply, encodeCommand, plainMachine, wholeState } from './state/plain-machine.ts';
+export { readOnly } from './state/read-only.ts';
+export { copyOfAnswer, decodeReply, encodeCommand, plainMachine, wholeState } from './state/plain-machine.ts';
 export type { PlainMachine } from './state/plain-machine.ts';
 
 // Identity and start.
-export { startMember } from './start-member.ts';
+export { LeaderTasks } from './leader-task/while-leader.ts';
+export { codecOf, startMember } from './start-member.ts';
 export type { Platform, StartedMember } from './start-member.ts';
 export { runningMachines } from './running-machines.ts';
 export type { MachineChecks } from './bootstrap/machine-checks.ts';

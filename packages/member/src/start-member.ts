@@ -113,7 +113,8 @@ async function startMachine<M>(
   return { member: plain === undefined ? member : stateMemberOf(member, plain, observers.changes), replica };
 }
 
-function codecOf<M>({ core, codec }: ResolvedOptions<M>): MessageCodec<M> {
+/** Returns the option `codec`, or else the built-in codec of the protocol. Throws `E_USAGE` if there is neither. */
+export function codecOf<M>({ core, codec }: Pick<ResolvedOptions<M>, 'core' | 'codec'>): MessageCodec<M> {
   const found = codec ?? protobufCodec(core.protocol);
   if (found === undefined)
     throw usage(`there is no built-in codec for the protocol ${core.protocol}. Pass one as the option "codec"`);

@@ -34,6 +34,7 @@ export type { MemberFrame } from './peers/decode-frame.ts';
 export { shareResources } from './sharing/shared-resources.ts';
 export type { SharedLimits, SharedResources } from './sharing/shared-resources.ts';
 export type { Quota } from './sharing/quota.ts';
+export { toPromise } from './replica-facade.ts';
 export { memberName } from './membership/member-name.ts';
 export { versionedDiskId } from './versions/disk-version.ts';
 export { firstSnapshot } from './snapshots/first-snapshot.ts';

@@ -17,11 +17,11 @@ export interface Leadership {
 
 /** Runs the `whileLeader` tasks of one member. */
 export class LeaderTasks {
-  readonly #hooks: ReplicaHooks;
+  readonly #hooks: Pick<ReplicaHooks, 'onTenure' | 'logError'>;
   readonly #stoppers = new Set<AbortController>();
   #isClosed = false;
 
-  constructor(hooks: ReplicaHooks) {
+  constructor(hooks: Pick<ReplicaHooks, 'onTenure' | 'logError'>) {
     this.#hooks = hooks;
   }
 

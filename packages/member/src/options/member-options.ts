@@ -228,6 +228,9 @@ export type ResolvedOptions<M> = Omit<ResolvedMemberOptions<M>, 'stateMachine'> 
 /** The rules and defaults of a set of options. */
 type AnyRules = OptionRules<Record<string, unknown>>;
 
+/** The rules and defaults of a member's options, except `state` and `stateMachine`. */
+export const memberOptionRules: AnyRules = { rules, defaults: optional };
+
 /**
  * Validates the options and fills in defaults. Throws one `E_USAGE` error that lists every problem. A package that builds on this
  * one passes its further options in `more`.

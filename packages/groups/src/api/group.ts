@@ -1,0 +1,121 @@
+import { argumentError, checkBytes, checkCallback, checkCallOptions, decodeText } from '@quorate/interface';
+import type { Consistency, StateMachine } from '@quorate/interface';
+import type { Execute, Leadership, StateDefinition, StopSignalOptions } from '@quorate/member';
+import { copyOfAnswer, decodeReply, encodeCommand, readOnly, wholeState } from '@quorate/member/assembly';
+import type { PlainMachine } from '@quorate/member/assembly';
+import { defaultReplicaLimits, toPromise } from '@quorate/replica';
+import type { CallOptions } from '@quorate/replica';
+import type { MachineFactory, NodeContext } from '../node/node-context.ts';
+import type { GroupTasks } from './group-tasks.ts';
+
+/** The options of a read of a group. */
+export interface GroupReadOptions extends CallOptions {
+  /**
+   * A `linearizable` read sees every command that was acknowledged before it. A `local` one sees what one replica has applied, and needs no
+   * quorum. Default: `linearizable`.
+   */
+  readonly consistency?: Consistency;
+}
+
+interface GroupBase {
+  readonly name: string;
+  /**
+   * Runs `task` once in each tenure of this node as the group's leader, as `Member.whileLeader` does. Call it on every node, because
+   * replicas and leaders move. The tokens of a restored or revived group may repeat earlier ones.
+   */
+  whileLeader(task: (leadership: Leadership) => unknown, options?: StopSignalOptions): Promise<void>;
+}
+
+/**
+ * A group whose commands and replies are bytes. It may be called at any node. Calls reject with a `ConsensusError`, whose `outcome` says
+ * whether a command may have taken effect: those of a member, `E_NO_GROUP`, `E_UNAVAILABLE` if no replica took the call in time, and
+ * `E_LINK_LOST`. The default timeout is 5 000 ms.
+ */
+export interface Group extends GroupBase {
+  /** Replicates a command and resolves with the state machine's reply. Do not modify `command` until then. */
+  execute(command: Uint8Array, options?: CallOptions): Promise<Uint8Array>;
+  /** Resolves with the state machine's response to a query. */
+  read(request: Uint8Array, options?: GroupReadOptions): Promise<Uint8Array>;
+}
+
+/** A group with a plain-data state. It may be called at any node, and its calls fail as those of a {@link Group} do. */
+export interface StateGroup<State, Command, Reply> extends GroupBase {
+  /** Replicates a command and resolves with what `apply` returned. An error in `apply` gives `E_STATE_MACHINE`. */
+  execute: Execute<Command, Reply>;
+  /**
+   * Calls `look` with a read-only view of the state, and resolves with a copy of its result. A node without a replica fetches the whole
+   * state for this, which may have up to 16 MiB.
+   */
+  read<Result>(look: (state: State) => Result, options?: GroupReadOptions): Promise<Result>;
+}
+
+/** The type of a group of one of the kinds in the option `machines`. */
+export type GroupOf<Kind> = Kind extends MachineFactory
+  ? Group
+  : Kind extends StateDefinition<infer State, infer Command, infer Reply, infer _Event>
+    ? StateGroup<State, Command, Reply>
+    : never;
+
+/** Which group a handle calls. */
+export interface GroupTarget {
+  readonly name: string;
+  readonly machine: string;
+  readonly isPlain: boolean;
+}
+
+/** Returns the monotonic time at which a call with these options times out. */
+export function deadlineOf(
+  { host }: Pick<NodeContext, 'host'>,
+  options: CallOptions | undefined,
+  defaultMs: number = defaultReplicaLimits.requestTimeoutMs,
+): number {
+  return host.monotonicMs() + (options?.timeoutMs ?? defaultMs);
+}
+
+/** Creates the handle of a group. It holds no state, and follows the name if the group is restored or revived. */
+export function groupHandle(
+  context: NodeContext,
+  tasks: GroupTasks,
+  { name, machine, isPlain }: GroupTarget,
+): Group | StateGroup<object, unknown, unknown> {
+  const { router } = context;
+  const whileLeader: Group['whileLeader'] = (task, options) => tasks.run(name, task, options);
+  const execute: Group['execute'] = (command, options) =>
+    toPromise(
+      (done) => {
+        checkBytes(command, 'command');
+        router.submit(name, machine, command, deadlineOf(context, options), done);
+      },
+      true,
+      options,
+    );
+  const read = (request: Uint8Array, options?: GroupReadOptions, onLocal?: (local: StateMachine) => void): Promise<Uint8Array> =>
+    toPromise(
+      (done) => {
+        checkBytes(request, 'request');
+        router.query(name, machine, request, consistencyOf(options), deadlineOf(context, options), done, onLocal);
+      },
+      false,
+      options,
+    );
+  if (!isPlain) return { name, whileLeader, execute, read: (request, options) => read(request, options) } satisfies Group;
+  return {
+    name,
+    whileLeader,
+    execute: async (command: unknown, options?: CallOptions) => decodeReply(await execute(encodeCommand(command), options)),
+    async read(look, options) {
+      checkCallback(look, 'look');
+      checkCallOptions(options, 0);
+      const found: { local?: PlainMachine<object> } = {};
+      const text = await read(wholeState, options, (local) => void (found.local = local as PlainMachine<object>));
+      // Commands that are applied before `look` runs only make the local state newer.
+      return copyOfAnswer(look(readOnly(found.local?.state() ?? (JSON.parse(decodeText(text) ?? '') as object))));
+    },
+  } satisfies StateGroup<object, unknown, unknown>;
+}
+
+function consistencyOf(options: GroupReadOptions | undefined): Consistency {
+  const consistency: string = options?.consistency ?? 'linearizable';
+  if (consistency === 'linearizable' || consistency === 'local') return consistency;
+  throw argumentError(`the consistency of a group's read must be linearizable or local, got ${consistency}.`);
+}

@@ -1,0 +1,133 @@
+import { ConsensusError, resolveOptions } from '@quorate/interface';
+import type { OptionRules, SharedStorage } from '@quorate/interface';
+import type { MemberOptions, StateDefinition } from '@quorate/member';
+import { defaultHealAfterMs, memberOptionRules, plainMachine, resolveDefinition } from '@quorate/member/assembly';
+import type { MemberDefaults } from '@quorate/member/assembly';
+import { defaultNodeLimits, nodeLimitRules } from '../limits/node-limits.ts';
+import type { NodeLimits } from '../limits/node-limits.ts';
+import type { MachineFactory, NodeEvent } from '../node/node-context.ts';
+
+/** The kinds of groups that a node can run, by name. Each is a state of plain data, or a function that creates a state machine. */
+export type Machines = Readonly<Record<string, MachineFactory | AnyState>>;
+
+type AnyState = Omit<StateDefinition<object, never, unknown>, 'apply' | 'prepare' | 'upgrade'> & {
+  readonly apply: (...given: never) => unknown;
+};
+
+const sharedWithMembers = [
+  'name',
+  'members',
+  'core',
+  'codec',
+  'transport',
+  'host',
+  'token',
+  'existing',
+  'join',
+  'joinTimeoutMs',
+  'joinTransport',
+  'allowJoin',
+  'forceNewCluster',
+  'snapshotCount',
+  'insecure',
+  'onFailure',
+] as const;
+
+/**
+ * The options of {@link openNode}. Those that a member has too mean the same here, because a node is a member of the directory: `members`
+ * lists the nodes that the cluster starts with.
+ */
+export interface NodeOptions<Kinds extends Machines, M = never> extends Pick<
+  MemberOptions<M>,
+  (typeof sharedWithMembers)[number]
+> {
+  /** The kinds of groups that this node can run. It gets no replicas of others. */
+  readonly machines: Kinds;
+  /** Where the node keeps the data of all its groups, such as `fileSharedStorage(…)`. */
+  readonly storage: SharedStorage;
+  /** The region that the node runs in. Default `default`. */
+  readonly region?: string;
+  /** Its zone within the region. Default `default`. */
+  readonly zone?: string;
+  /** Its machine within the zone, which tells the placer which nodes fail together. Default: the node's name. */
+  readonly machine?: string;
+  /** How many milliseconds a node must be down before its replicas are replaced. Default 300 000. */
+  readonly healAfterMs?: number;
+  /** Bounds on the memory and the work of the whole node. */
+  readonly limits?: Partial<NodeLimits>;
+  /** Receives role changes, snapshots and log lines of the node and of its replicas. Default: errors become process warnings. */
+  readonly onEvent?: (event: NodeEvent) => void;
+}
+
+/** The options of a node, with their defaults filled in. */
+export type ResolvedNodeOptions = Omit<NodeOptions<Machines>, keyof MemberDefaults | 'limits'> &
+  Omit<MemberDefaults, 'compareStatesEvery'> &
+  Required<Pick<NodeOptions<Machines>, 'region' | 'zone' | 'healAfterMs'>> & { readonly limits: NodeLimits };
+
+const label = {
+  words: 'a name of 1 to 255 characters',
+  accepts: (value: unknown) => typeof value === 'string' && value !== '' && value.length <= 255,
+};
+
+const rules = {
+  machines: {
+    words: 'an object with 1 to 255 states or functions that create a state machine, such as { room }',
+    accepts(value: unknown) {
+      const entries = typeof value === 'object' && !Array.isArray(value) ? Object.entries(value as object) : [];
+      const isKind = ([key, kind]: [string, unknown]): boolean =>
+        label.accepts(key) && ['function', 'object'].includes(typeof kind);
+      return entries.length > 0 && entries.length <= 255 && entries.every(isKind);
+    },
+  },
+  storage: { having: ['open', 'close', 'createReplica', 'storageOf'] },
+  region: label,
+  zone: label,
+  machine: label,
+  healAfterMs: { wholeFrom: 1 },
+  limits: { options: nodeLimitRules },
+  onEvent: { type: 'function' },
+} as const;
+
+const defaults = {
+  region: 'default',
+  zone: 'default',
+  machine: undefined,
+  healAfterMs: defaultHealAfterMs,
+  limits: defaultNodeLimits,
+};
+
+type AnyRules = OptionRules<Record<string, unknown>>;
+
+/**
+ * Validates the options and fills in defaults. Throws one `E_USAGE` error that lists every problem. A package that builds on this one passes
+ * its further options in `more`.
+ */
+export function resolveNodeOptions(given: object, more: AnyRules = { rules: {}, defaults: {} }): ResolvedNodeOptions {
+  const shared = Object.entries(memberOptionRules.rules).filter(([name]) => sharedWithMembers.some((one) => one === name));
+  const table = {
+    of: 'openNode',
+    error: (text: string) => new ConsensusError('E_USAGE', text, 'not-applied'),
+    rules: { ...Object.fromEntries(shared), ...rules, ...more.rules },
+    defaults: { ...memberOptionRules.defaults, ...defaults, ...more.defaults },
+  };
+  const options = resolveOptions<Record<string, unknown>>(table, given) as unknown as ResolvedNodeOptions;
+  for (const [key, state] of Object.entries(options.machines)) {
+    if (typeof state === 'function') continue;
+    if (state !== null && 'snapshot' in state)
+      throw table.error(
+        `openNode: machines.${key} is one state machine, but each group needs its own. Pass a function that creates one.`,
+      );
+    resolveDefinition({ state }, `openNode, machines.${key}`);
+  }
+  return options;
+}
+
+/** Returns a factory of state machines for each kind of group. */
+export function factoriesOf(machines: Machines): ReadonlyMap<string, MachineFactory> {
+  return new Map(
+    Object.entries(machines).map(([key, kind]) => [
+      key,
+      typeof kind === 'function' ? kind : () => plainMachine(kind as StateDefinition<object, unknown, unknown>),
+    ]),
+  );
+}

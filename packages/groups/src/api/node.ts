@@ -1,0 +1,57 @@
+import { argumentError, describeValue } from '@quorate/interface';
+import type { Closable } from '@quorate/member';
+import { closable, errorOf } from '@quorate/member/assembly';
+import type { NodeContext } from '../node/node-context.ts';
+import type { NodeRuntime } from '../node/node-runtime.ts';
+import { groupHandle } from './group.ts';
+import type { GroupOf } from './group.ts';
+import type { GroupTasks } from './group-tasks.ts';
+import type { Machines } from './node-options.ts';
+
+/** A running node. Every call works for every group of the cluster, whether or not this node has a replica of it. */
+export interface GroupNode<Kinds extends Machines = Machines> extends Closable {
+  readonly name: string;
+  /**
+   * Returns the handle of a group without asking whether it exists; its calls reject with `E_NO_GROUP` if it does not. Throws `E_USAGE`
+   * if `machine` is no key of the option `machines`.
+   */
+  group<Key extends keyof Kinds & string>(name: string, options: { readonly machine: Key }): GroupOf<Kinds[Key]>;
+  /** Shuts down gracefully: transfers leaderships, finishes the calls in flight, and closes files and sockets. It may be called more than once. */
+  close(): Promise<void>;
+}
+
+/** What a {@link GroupNode} is made of. */
+export interface NodeParts {
+  readonly runtime: NodeRuntime;
+  readonly context: NodeContext;
+  readonly tasks: GroupTasks;
+  readonly machines: Machines;
+}
+
+const closeMs = 8000;
+
+/** Wraps a running node in promises. */
+export function nodeOf({ runtime, context, tasks, machines }: NodeParts): GroupNode {
+  const group = (name: string, options: { readonly machine: string } | undefined): never => {
+    const machine = options?.machine ?? '';
+    if (typeof name !== 'string') throw argumentError(`the name of a group must be a string, got ${describeValue(name)}.`);
+    if (!Object.hasOwn(machines, machine))
+      throw argumentError(
+        `the option "machine" must be one of ${Object.keys(machines).join(', ')}, got ${describeValue(options?.machine)}.`,
+      );
+    return groupHandle(context, tasks, { name, machine, isPlain: typeof machines[machine] !== 'function' }) as never;
+  };
+  let closing: Promise<void> | undefined;
+  const close = (): Promise<void> =>
+    new Promise((resolve, reject) => {
+      tasks.close();
+      runtime.stop({ handOver: true, deadlineMs: context.host.monotonicMs() + closeMs }, (failed) =>
+        failed === undefined || failed.code === 'E_REMOVED' ? resolve() : reject(errorOf(failed)),
+      );
+    });
+  return closable({
+    name: context.options.name,
+    group,
+    close: () => (closing ??= close()),
+  });
+}

@@ -1,0 +1,98 @@
+import { isFailure } from '@quorate/interface';
+import type { CoreKind, Failure, MessageCodec } from '@quorate/interface';
+import { codecOf, emitWarning, errorOf, startMember, throwLater } from '@quorate/member/assembly';
+import type { Platform } from '@quorate/member/assembly';
+import type { NodeContext, NodeEvent } from '../node/node-context.ts';
+import { createNodeRuntime } from '../node/node-runtime.ts';
+import { GroupTasks } from './group-tasks.ts';
+import { nodeOf } from './node.ts';
+import type { GroupNode } from './node.ts';
+import { factoriesOf, resolveNodeOptions } from './node-options.ts';
+import type { Machines, NodeOptions, ResolvedNodeOptions } from './node-options.ts';
+import { inNodeTerms } from './node-terms.ts';
+
+/**
+ * Opens a node from the parts that you give it: recovers its storage, connects to the other nodes, and starts its replicas. Resolves without
+ * waiting for the others; calls wait until they can be served. Rejects with an error whose `code` names the cause, such as `E_USAGE` for
+ * invalid options, `E_DATA_LOCKED`, or `E_SERVICE` if a stored group's state machine is missing or was changed.
+ *
+ * @example
+ * ```ts
+ * const host = webHost();
+ * await using node = await openNode({
+ *   name: 'n1',
+ *   members: { n1: 'memory://n1' },
+ *   machines: { room: { name: 'room', initial: [] as string[], apply: (names: string[], name: string) => names.push(name) } },
+ *   core: raft(),
+ *   transport: memoryNetwork({ host }).transport('memory://n1'),
+ *   storage: memorySharedStorage({ host }),
+ *   host,
+ * });
+ * const lobby = await node.createGroup('lobby', { machine: 'room' });
+ * console.log(await lobby.execute('ann'));
+ * ```
+ */
+export async function openNode<Kinds extends Machines, M = never>(given: NodeOptions<Kinds, M>): Promise<GroupNode<Kinds>> {
+  return (await startNode(resolveNodeOptions(given))).node as unknown as GroupNode<Kinds>;
+}
+
+/** A node, and the parts inside it. */
+export interface StartedNode {
+  readonly node: GroupNode;
+  readonly context: NodeContext;
+}
+
+/** Implements `openNode` for options that have been validated. */
+export async function startNode(options: ResolvedNodeOptions, platform: Platform = {}): Promise<StartedNode> {
+  const { machines, region, zone, machine = options.name, healAfterMs, limits, onEvent: _onEvent, ...shared } = options;
+  const started: { tasks?: GroupTasks } = {};
+  const runtime = createNodeRuntime({
+    ...shared,
+    core: options.core as CoreKind<unknown>,
+    codec: codecOf(options) as MessageCodec<unknown>,
+    locality: { region, zone, machine },
+    machines: factoriesOf(machines),
+    healAfterMs,
+    limits,
+    onEvent: eventHandlerOf(options),
+  });
+  const onFailure = (failure: Failure): void => {
+    started.tasks?.close();
+    (options.onFailure ?? ((failed) => throwLater(options.host, failed)))(translated(failure));
+  };
+  const { replica } = await startMember(
+    { ...shared, ...runtime.directoryParts, compareStatesEvery: 0, onFailure },
+    platform,
+  ).catch((error: unknown) => {
+    if (error instanceof Error) error.message = inNodeTerms(error.message);
+    throw error;
+  });
+  const context = runtime.begin(replica);
+  if (isFailure(context)) {
+    await new Promise((resolve) => runtime.stop({ handOver: false, deadlineMs: 0 }, resolve));
+    throw errorOf(context);
+  }
+  started.tasks = new GroupTasks(context);
+  return { node: nodeOf({ runtime, context, tasks: started.tasks, machines }), context };
+}
+
+function translated(failure: Failure): Failure {
+  return { ...failure, text: inNodeTerms(failure.text) };
+}
+
+/** Passes events to the program, with advice that names the calls of a node. An exception there must not reach the node's own code. */
+function eventHandlerOf({ onEvent = warnOfErrors }: ResolvedNodeOptions): (event: NodeEvent) => void {
+  return (event) => {
+    try {
+      if (event.type === 'log') onEvent({ ...event, text: inNodeTerms(event.text) });
+      else onEvent(event.type === 'fatal' ? { ...event, failure: translated(event.failure) } : event);
+    } catch (error) {
+      emitWarning(`onEvent threw ${String(error)}`);
+    }
+  };
+}
+
+function warnOfErrors(event: NodeEvent): void {
+  if (event.type === 'log' && event.level === 'error')
+    emitWarning(event.group === undefined ? event.text : `group ${event.group}: ${event.text}`);
+}

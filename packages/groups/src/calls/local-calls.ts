@@ -1,0 +1,55 @@
+import { ConsensusError } from '@quorate/interface';
+import type { Done } from '@quorate/replica';
+import type { GroupId } from '../identifiers.ts';
+import type { NodeContext } from '../node/node-context.ts';
+import type { HostedReplica } from '../replicas/hosted-replica.ts';
+import { decodeCall, encodeResult } from './call-format.ts';
+import type { Operation } from './call-format.ts';
+import type { Serve } from './exchange.ts';
+
+/** Runs calls on this node's replicas, for its own callers and for other nodes. */
+export class LocalCalls {
+  private readonly context: Omit<NodeContext, 'router'>;
+
+  constructor(context: Omit<NodeContext, 'router'>) {
+    this.context = context;
+  }
+
+  /**
+   * Returns the replica that takes a group's calls here. A joiner takes none until it has caught up. A leaving follower takes none either,
+   * because its removal would end the calls in flight with an unknown outcome.
+   */
+  serving(group: GroupId): HostedReplica | undefined {
+    const { replicas, directory } = this.context;
+    const hosted = replicas.of(group);
+    if (hosted === undefined || hosted.isLeader) return hosted;
+    return hosted.staysVoter && directory.groups.get(group)?.goal?.includes(hosted.member) !== false ? hosted : undefined;
+  }
+
+  /** Returns why this node has no serving replica of a group, and lets a waiting one start next. */
+  refusal(group: GroupId): ConsensusError {
+    const { replicas, options } = this.context;
+    const failure = replicas.wanted(group)?.failure;
+    if (failure === undefined)
+      return new ConsensusError('E_NOT_READY', `${options.name} has no running voter of it`, 'not-applied');
+    return new ConsensusError('E_UNAVAILABLE', `its replica on ${options.name} has failed with ${failure.code}`, 'not-applied');
+  }
+
+  run({ replica }: HostedReplica, operation: Operation, bytes: Uint8Array, deadlineMs: number, done: Done): void {
+    if (operation === 'command') replica?.submit(bytes, deadlineMs, done);
+    else replica?.query(bytes, operation, deadlineMs, done);
+  }
+
+  /** Serves a call from another node. It is never passed on to a third, so that calls cannot go round in circles. */
+  readonly serve: Serve = (_from, request, respond) => {
+    const call = decodeCall(request);
+    if (call === undefined) return false;
+    const hosted = this.serving(call.group);
+    if (hosted === undefined) respond(this.refusal(call.group));
+    else
+      this.run(hosted, call.operation, call.bytes, this.context.host.monotonicMs() + call.timeoutMs, (error, result) =>
+        respond(error ?? encodeResult(hosted.leaderNode, result as Uint8Array)),
+      );
+    return true;
+  };
+}

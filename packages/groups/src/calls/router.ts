@@ -1,0 +1,236 @@
+import { ConsensusError } from '@quorate/interface';
+import type { ConsensusErrorCode, Consistency, StateMachine } from '@quorate/interface';
+import { defaultReplicaLimits } from '@quorate/replica';
+import type { Done } from '@quorate/replica';
+import type { GroupRecord } from '../directory/records.ts';
+import type { GroupId, NodeId } from '../identifiers.ts';
+import { channels } from '../network/node-network.ts';
+import type { NodeContext } from '../node/node-context.ts';
+import { decodeResult, encodeCall } from './call-format.ts';
+import type { Operation } from './call-format.ts';
+import { Exchange } from './exchange.ts';
+import { LocalCalls } from './local-calls.ts';
+
+interface Call {
+  readonly name: string;
+  readonly machine: string;
+  readonly operation: Operation;
+  readonly bytes: Uint8Array;
+  readonly deadlineMs: number;
+  readonly done: Done;
+  readonly onLocal: ((machine: StateMachine) => void) | undefined;
+  attempts: number;
+  /** True once this node's directory reflects every change that completed before the call. */
+  isConfirmed: boolean;
+}
+
+/** With the outcome `not-applied`, these errors concern one replica, and another may serve the call. */
+const elsewhere: ReadonlySet<ConsensusErrorCode> = new Set(['E_NOT_READY', 'E_STOPPED', 'E_UNAVAILABLE', 'E_LINK_LOST']);
+const maxRetryMs = 100;
+/** A node stops serving a forwarded call at its deadline. Waiting a little longer for its error tells the caller the outcome. */
+const responseMs = 250;
+const nothing = new Uint8Array(0);
+
+/**
+ * Takes a call for any group to this node's replica, or else to a node that has one. A command is sent again only after `not-applied`, so it
+ * takes effect at most once. A stale directory costs attempts, but gives no wrong result, because calls name a group's id.
+ */
+export class Router {
+  private readonly context: Omit<NodeContext, 'router'>;
+  private readonly local: LocalCalls;
+  private readonly exchange: Exchange;
+  /** The node that last led each group without a replica here. */
+  private readonly leaders = new Map<GroupId, NodeId>();
+  private pending = 0;
+  private pendingBytes = 0;
+  private stopping: { readonly callbacks: (() => void)[]; readonly timers: { cancel(): void }[]; isOver: boolean } | undefined;
+
+  constructor(context: Omit<NodeContext, 'router'>) {
+    const { host, network, directory } = context;
+    this.context = context;
+    this.local = new LocalCalls(context);
+    this.exchange = new Exchange(host, network, { channel: channels.calls, lane: 'log' }, this.local.serve);
+    directory.watch((group) => (group === undefined ? this.leaders.clear() : void this.leaders.delete(group)));
+  }
+
+  /** Replicates a command in the group of this name, which must have this state machine. Do not modify `command` until `done` is called. */
+  submit(name: string, machine: string, command: Uint8Array, deadlineMs: number, done: Done): void {
+    this.begin(newCall(name, machine, 'command', command, deadlineMs, done, undefined));
+  }
+
+  /**
+   * Reads a group's state machine. If `onLocal` is given and a replica on this node serves the read, `onLocal` gets its state machine once
+   * that is current enough, and the result is empty.
+   */
+  query(
+    name: string,
+    machine: string,
+    request: Uint8Array,
+    consistency: Consistency,
+    deadlineMs: number,
+    done: Done,
+    onLocal?: Call['onLocal'],
+  ): void {
+    this.begin(newCall(name, machine, consistency, request, deadlineMs, done, onLocal));
+  }
+
+  /** Refuses new calls, and calls `done` once those in flight have ended or the deadline has passed. */
+  stop(deadlineMs: number, done: () => void): void {
+    const stopping = (this.stopping ??= { callbacks: [], timers: [], isOver: false });
+    stopping.callbacks.push(done);
+    if (this.pending === 0) this.finishStop();
+    else stopping.timers.push(this.context.host.at(deadlineMs, () => this.finishStop()));
+  }
+
+  private finishStop(): void {
+    const { stopping } = this;
+    if (stopping === undefined) return;
+    stopping.isOver = true;
+    for (const timer of stopping.timers.splice(0)) timer.cancel();
+    const callbacks = stopping.callbacks.splice(0);
+    this.exchange.close();
+    for (const done of callbacks) done();
+  }
+
+  private begin(call: Call): void {
+    const refusal = this.refusal(call.bytes.length);
+    if (refusal !== undefined) return call.done(refusal, undefined);
+    this.pending += 1;
+    this.pendingBytes += call.bytes.length;
+    return this.attempt(call);
+  }
+
+  private refusal(bytes: number): ConsensusError | undefined {
+    const { commandBytes, inFlightBytes, inFlightCommands } = defaultReplicaLimits;
+    if (this.stopping !== undefined) return stopped();
+    if (bytes > commandBytes)
+      return refused('E_TOO_LARGE', `the call has ${bytes} bytes, but the limit is ${commandBytes}. Split it.`);
+    if (this.pending < inFlightCommands && this.pendingBytes + bytes <= inFlightBytes) return undefined;
+    return refused('E_OVERLOADED', 'this node has too many calls in flight. Try again later.');
+  }
+
+  private end(call: Call, error: ConsensusError | undefined, result?: Uint8Array): void {
+    this.pending -= 1;
+    this.pendingBytes -= call.bytes.length;
+    if (this.pending === 0 && this.stopping !== undefined) this.context.host.endOfTurn(() => this.finishStop());
+    call.done(error, result);
+  }
+
+  private attempt(call: Call): void {
+    const { directory, replicas } = this.context;
+    if (this.stopping?.isOver === true) return this.end(call, stopped());
+    if (!replicas.isOpen) return this.retry(call, 'this node is starting');
+    const group = directory.named(call.name);
+    if (group?.machine !== call.machine) return this.lookUp(call, group);
+    const hosted = this.local.serving(group.id);
+    if (hosted === undefined) return this.forward(call, group);
+    const { onLocal } = call;
+    return this.local.run(
+      hosted,
+      call.operation,
+      onLocal === undefined ? call.bytes : nothing,
+      call.deadlineMs,
+      (error, result) => {
+        if (error !== undefined) return this.failed(call, error);
+        if (hosted.machine !== undefined) onLocal?.(hosted.machine);
+        return this.end(call, undefined, result);
+      },
+    );
+  }
+
+  /** The group may have been created at another node a moment ago, so only a current directory can say that it does not exist. */
+  private lookUp(call: Call, group: GroupRecord | undefined): void {
+    const { name, machine } = call;
+    if (call.isConfirmed && group === undefined)
+      return this.end(call, refused('E_NO_GROUP', `there is no group ${JSON.stringify(name)}. Create it with createGroup.`));
+    if (call.isConfirmed)
+      return this.end(
+        call,
+        refused(
+          'E_USAGE',
+          `the group ${JSON.stringify(name)} has the machine ${group?.machine}, not ${machine}. Correct the option "machine".`,
+        ),
+      );
+    return this.context.directoryReplica.query(nothing, 'linearizable', call.deadlineMs, (error) => {
+      call.isConfirmed = true;
+      if (error === undefined) return this.attempt(call);
+      const text = `this node knows no group ${JSON.stringify(name)} of ${machine}, and cannot ask the directory: ${error.message}`;
+      return this.end(call, refused(error.code, text));
+    });
+  }
+
+  private forward(call: Call, group: GroupRecord): void {
+    const { host, self } = this.context;
+    const isPlacedHere = group.replicas.some(({ node }) => node === self);
+    const own = isPlacedHere ? textOf(this.local.refusal(group.id)) : undefined;
+    const targets = this.targetsOf(group);
+    const node = targets[call.attempts % targets.length];
+    if (node === undefined)
+      return this.retry(call, own ?? (group.replicas.length === 0 ? 'it has not been placed yet' : 'all its nodes are down'));
+    const { operation, bytes, deadlineMs } = call;
+    const request = encodeCall({ operation, group: group.id, timeoutMs: deadlineMs - host.monotonicMs(), bytes });
+    return this.exchange.ask(node, [request], deadlineMs + responseMs, (error, response) => {
+      if (error !== undefined) return this.failed(call, error);
+      const { leader, result } = decodeResult(response as Uint8Array);
+      if (leader !== 0 && this.context.directory.groups.has(group.id)) this.leaders.set(group.id, leader);
+      return this.end(call, undefined, result);
+    });
+  }
+
+  /** Lists the reachable nodes with a replica: first the last known leader, then those in the leader's region, then those in this one. */
+  private targetsOf({ id, replicas, placement }: GroupRecord): readonly NodeId[] {
+    const { network, directory, options } = this.context;
+    const rank = (node: NodeId): number => {
+      const region = directory.nodes.get(node)?.region;
+      return [node === this.leaders.get(id), region === placement.leaderRegion, region === options.locality.region, true].indexOf(
+        true,
+      );
+    };
+    return replicas
+      .map(({ node }) => node)
+      .filter((node) => network.isUp(node))
+      .toSorted((a, b) => rank(a) - rank(b));
+  }
+
+  private failed(call: Call, error: ConsensusError): void {
+    const isRead = call.operation !== 'command';
+    if (elsewhere.has(error.code) && (isRead || error.outcome === 'not-applied')) this.retry(call, textOf(error));
+    else if (isRead && error.outcome === 'unknown') this.end(call, refused(error.code, textOf(error)));
+    else this.end(call, error);
+  }
+
+  private retry(call: Call, obstacle: string): void {
+    const { host } = this.context;
+    const now = host.monotonicMs();
+    if (now < call.deadlineMs) {
+      host.at(Math.min(call.deadlineMs, now + Math.min(2 ** call.attempts++, maxRetryMs)), () => this.attempt(call));
+      return;
+    }
+    const text = `no replica of the group ${JSON.stringify(call.name)} took the call in time: ${obstacle.replace(/\.$/u, '')}. See its health in listGroups.`;
+    this.end(call, refused('E_UNAVAILABLE', text));
+  }
+}
+
+function newCall(
+  name: string,
+  machine: string,
+  operation: Operation,
+  bytes: Uint8Array,
+  deadlineMs: number,
+  done: Done,
+  onLocal: Call['onLocal'],
+): Call {
+  return { name, machine, operation, bytes, deadlineMs, done, onLocal, attempts: 0, isConfirmed: false };
+}
+
+function refused(code: ConsensusErrorCode, text: string): ConsensusError {
+  return new ConsensusError(code, text, 'not-applied');
+}
+
+function stopped(): ConsensusError {
+  return refused('E_STOPPED', 'this node is closed or has failed. Call another node.');
+}
+
+function textOf({ code, message }: ConsensusError): string {
+  return message.slice(code.length + ': '.length);
+}

@@ -1,0 +1,137 @@
+import { invariant } from '@quorate/interface';
+import type { Failure } from '@quorate/interface';
+import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
+import { NodeRequests } from '../calls/node-requests.ts';
+import { Router } from '../calls/router.ts';
+import { DirectoryMachine } from '../directory/directory-machine.ts';
+import { NodeLoop } from '../loop/node-loop.ts';
+import { createNodeNetwork } from '../network/multiplexer.ts';
+import type { NodeNetwork } from '../network/node-network.ts';
+import { quiescing } from '../quiesce/quiescing.ts';
+import { ReplicaSet } from '../replicas/replica-set.ts';
+import { joinCallbacks } from './join-callbacks.ts';
+import type { NodeContext, NodeRuntimeOptions } from './node-context.ts';
+
+/** The options of the directory's replica that the node supplies. */
+export type DirectoryParts = Pick<ReplicaOptions<unknown>, 'host' | 'transport' | 'storage' | 'stateMachine' | 'onEvent'>;
+
+/**
+ * One node, with callbacks instead of promises. The caller creates and starts the directory's replica from `directoryParts`, and then calls
+ * `begin`.
+ */
+export interface NodeRuntime {
+  readonly directoryParts: DirectoryParts;
+  /** Starts the node's own work and its other replicas. After a failure, call `stop`. */
+  begin(directoryReplica: Replica): NodeContext | Failure;
+  /** Stops all replicas, the directory's last, which closes the transport and the storage. It may be called once, after `begin`. */
+  stop(options: StopOptions, done: (failure?: Failure) => void): void;
+}
+
+/** Creates a node from its components. It does nothing until the directory's replica is started. */
+export function createNodeRuntime(options: NodeRuntimeOptions): NodeRuntime {
+  return new Runtime(options);
+}
+
+class Runtime implements NodeRuntime {
+  readonly directoryParts: DirectoryParts;
+  private readonly options: NodeRuntimeOptions;
+  private readonly loop: NodeLoop;
+  private readonly network: NodeNetwork;
+  private readonly directory = new DirectoryMachine();
+  private readonly electionTimeoutMs: number;
+  private context: NodeContext | undefined;
+  /** The background work that ends as soon as the node begins to stop. */
+  private tasks: { stop(): void }[] = [];
+
+  constructor(options: NodeRuntimeOptions) {
+    const { storage, transport } = options;
+    const electionTimeoutMs = options.core.electionTimeoutMs ?? 1000;
+    const loop = new NodeLoop(options.host, { network: () => this.network.flush(), journal: () => storage.flush() });
+    const { host } = loop;
+    const requestFlush = (): void => loop.request();
+    storage.onFlushNeeded = requestFlush;
+    this.options = options;
+    this.loop = loop;
+    this.electionTimeoutMs = electionTimeoutMs;
+    this.network = createNodeNetwork({ transport, storage, host, requestFlush, electionTimeoutMs, log: this.log });
+    this.directoryParts = {
+      host,
+      storage,
+      transport: this.network.directoryTransport,
+      stateMachine: this.directory,
+      onEvent: (event) => this.onDirectoryEvent(event),
+    };
+  }
+
+  private readonly log: NodeContext['log'] = (level, text, group) =>
+    this.options.onEvent({ type: 'log', level, text, peer: undefined, ...(group !== undefined && { group }) });
+
+  begin(directoryReplica: Replica): NodeContext | Failure {
+    const { options, network } = this;
+    const { identity } = directoryReplica.status();
+    invariant(identity !== undefined, "the directory's replica must have started");
+    const { host } = this.loop;
+    const parts: Omit<NodeContext, 'replicas' | 'router'> = {
+      options,
+      host,
+      self: identity.member,
+      incarnation: identity.incarnation,
+      clusterId: identity.clusterId,
+      electionTimeoutMs: this.electionTimeoutMs,
+      protocol: (options.wrapCore ?? quiescing)(options.core, options.codec),
+      storage: options.storage,
+      network,
+      requests: new NodeRequests(host, network, identity.member),
+      directory: this.directory,
+      directoryReplica,
+      log: this.log,
+    };
+    const replicas = new ReplicaSet(parts);
+    const context = { ...parts, replicas, router: new Router({ ...parts, replicas }) };
+    this.context = context;
+    const problem = replicas.load();
+    if (problem !== undefined) return problem;
+    network.begin(directoryReplica);
+    this.openReplicasWhenCurrent(context);
+    return context;
+  }
+
+  /**
+   * Lets the groups start once this node's copy of the directory is current, so that replicas which were dropped while it was down serve
+   * nobody. Without a directory quorum they start after two election timeouts. The check for a stale data directory is over by then.
+   */
+  private openReplicasWhenCurrent({ host, directoryReplica, replicas }: NodeContext): void {
+    const timer = host.at(host.monotonicMs() + 2 * Math.max(1000, this.electionTimeoutMs), () => replicas.open());
+    this.tasks.push({ stop: () => timer.cancel() });
+    directoryReplica.hooks?.confirm(() => {
+      timer.cancel();
+      replicas.open();
+    });
+  }
+
+  private onDirectoryEvent(event: ReplicaEvent): void {
+    this.network.onDirectoryEvent(event);
+    // The node has failed, or was removed. Its other replicas must acknowledge nothing more either.
+    if (event.type === 'fatal') this.stopGroups({ handOver: false, deadlineMs: 0 }, () => undefined);
+    this.options.onEvent(event);
+  }
+
+  stop(options: StopOptions, done: (failure?: Failure) => void): void {
+    const { context } = this;
+    invariant(context !== undefined, 'the node must have begun');
+    this.stopGroups(options, () => {
+      context.requests.close();
+      context.directoryReplica.stop(options, done);
+    });
+  }
+
+  private stopGroups(options: StopOptions, done: () => void): void {
+    const { context } = this;
+    if (context === undefined) return done();
+    for (const task of this.tasks.splice(0)) task.stop();
+    joinCallbacks(
+      [(next) => context.router.stop(options.deadlineMs, next), (next) => context.replicas.stop(options, next)],
+      done,
+    );
+  }
+}

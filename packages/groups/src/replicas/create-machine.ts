@@ -1,0 +1,47 @@
+import { failure, isFailure } from '@quorate/interface';
+import type { Failure, StateMachine } from '@quorate/interface';
+import type { PlainMachine } from '@quorate/member/assembly';
+import type { NodeRuntimeOptions } from '../node/node-context.ts';
+import type { ReplicaDescription } from './replica-description.ts';
+
+type Options = Pick<NodeRuntimeOptions, 'machines'>;
+
+/** Calls the program's factory for the state machine of a group. */
+export function createMachine(
+  { machines }: Options,
+  { name, machine }: Pick<ReplicaDescription, 'name' | 'machine'>,
+): StateMachine | Failure {
+  const factory = machines.get(machine);
+  if (factory === undefined)
+    return failure(
+      'E_SERVICE',
+      `the group ${name} needs machines.${machine}, which this node lacks. Add it to the option "machines".`,
+      78,
+    );
+  try {
+    const created = factory({ name }) as Partial<StateMachine> | undefined;
+    if (typeof created?.apply === 'function' && typeof created.name === 'string' && Number.isSafeInteger(created.version))
+      return created as StateMachine;
+    return failure(
+      'E_USAGE',
+      `machines.${machine} must return a state machine, with name, version, apply, query, snapshot and restore.`,
+      64,
+    );
+  } catch (error) {
+    return failure('E_STATE_MACHINE', `machines.${machine} threw ${String(error)}.`, 70);
+  }
+}
+
+/** Creates the state machine of a stored replica, and checks that it is the one that wrote the data. */
+export function machineFor(options: Options, description: ReplicaDescription): StateMachine | Failure {
+  const machine: (StateMachine & Partial<PlainMachine<object>>) | Failure = createMachine(options, description);
+  if (isFailure(machine)) return machine;
+  const written = description.stateMachine.name;
+  if (machine.name === written || machine.adoptName?.(written) === true) return machine;
+  const what = `the group ${description.name} holds the state machine ${written}, but machines.${description.machine} is ${machine.name}`;
+  return failure(
+    'E_SERVICE',
+    `${what}. Undo the change of its name or initial state, and raise its version instead. The data was not changed.`,
+    78,
+  );
+}

@@ -1,0 +1,153 @@
+import { runtimeCodec } from '@quorate/codec-protobuf';
+import { failure, invariant, isFailure } from '@quorate/interface';
+import type { Failure, MemberId, StateMachine } from '@quorate/interface';
+import { createReplica } from '@quorate/replica';
+import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
+import { parseReplicaUrl } from '../identifiers.ts';
+import type { NodeId } from '../identifiers.ts';
+import type { NodeContext } from '../node/node-context.ts';
+import { machineFor } from './create-machine.ts';
+import type { ReplicaDescription } from './replica-description.ts';
+import { replicaStorage } from './replica-storage.ts';
+
+/** The parts of a node that its replicas use. */
+export type HostingContext = Omit<NodeContext, 'replicas' | 'router'>;
+
+/** An event of a replica, or the end of its start. A start that fails is reported as `fatal`. */
+export type HostedEvent = ReplicaEvent | { readonly type: 'started' };
+
+/**
+ * One replica of a group on this node. It starts at most once in a run of the node, because replies to commands are matched by the
+ * member's id and the node's incarnation.
+ */
+export class HostedReplica {
+  readonly member: MemberId;
+  readonly description: ReplicaDescription;
+  /** `closed` before the start, after `stop`, and after the replica has learned that it was removed from its group. */
+  state: 'closed' | 'starting' | 'running' | 'stopping' | 'failed' = 'closed';
+  failure: Failure | undefined;
+  replica: Replica | undefined;
+  machine: StateMachine | undefined;
+  isLeader = false;
+  /** The node of the group's leader, as far as this replica knows. */
+  leaderNode: NodeId | undefined;
+  /** True if the replica is a voter, and the membership change in progress, if any, leaves it one. */
+  staysVoter = false;
+  /** True until `start` or `stop` is called. */
+  mayStart = true;
+  private readonly context: HostingContext;
+  private readonly notify: (hosted: HostedReplica, event: HostedEvent) => void;
+
+  constructor(context: HostingContext, description: ReplicaDescription, notify: HostedReplica['notify']) {
+    this.context = context;
+    this.description = description;
+    this.member = description.member;
+    this.notify = notify;
+  }
+
+  start(): void {
+    invariant(this.mayStart, 'a replica must start at most once');
+    this.mayStart = false;
+    this.state = 'starting';
+    const { options } = this.context;
+    const machine = this.machine ?? machineFor(options, this.description);
+    if (isFailure(machine)) return this.fail(machine);
+    this.machine = machine;
+    try {
+      this.replica = (options.createReplica ?? createReplica)(this.replicaOptions(machine), this.description);
+    } catch (error) {
+      return this.fail(failure('E_USAGE', `machines.${this.description.machine} is invalid: ${String(error)}`, 64));
+    }
+    return this.replica.start((problem) => {
+      if (problem !== undefined) return this.fail(problem);
+      if (this.state !== 'starting') return undefined;
+      this.state = 'running';
+      this.refresh();
+      return this.notify(this, { type: 'started' });
+    });
+  }
+
+  /** Stops the replica for good, and closes its journal. */
+  stop(options: StopOptions, done: () => void): void {
+    this.mayStart = false;
+    if (this.replica === undefined) return done();
+    if (this.state === 'starting' || this.state === 'running') this.state = 'stopping';
+    // A failure during the shutdown also arrives as a `fatal` event, which reports it.
+    return this.replica.stop(options, () => {
+      if (this.state === 'stopping') this.state = 'closed';
+      done();
+    });
+  }
+
+  /** Marks the replica as failed. The other replicas of the node go on. */
+  fail(problem: Failure): void {
+    const isRemoved = problem.code === 'E_REMOVED';
+    this.mayStart = false;
+    this.state = isRemoved ? 'closed' : 'failed';
+    this.isLeader = false;
+    this.staysVoter = false;
+    this.leaderNode = undefined;
+    if (isRemoved) return this.notify(this, { type: 'stopped' });
+    this.failure = problem;
+    const text = `${problem.code}: this node's replica has failed, and is replaced if its group has a quorum. The cause: ${problem.text}`;
+    this.context.log('error', text, this.description.name);
+    return this.notify(this, { type: 'fatal', failure: problem });
+  }
+
+  private replicaOptions(stateMachine: StateMachine): ReplicaOptions<unknown> {
+    const { context, description, member } = this;
+    const { options, directory } = context;
+    const { group, genesis } = description;
+    return {
+      host: context.host,
+      core: context.protocol.core,
+      codec: context.protocol.codec,
+      runtimeCodec,
+      transport: context.network.transportOf({
+        member,
+        nodeOf: (peer) => directory.groups.get(group)?.replicas.find((replica) => replica.member === peer)?.node,
+        isBusy: () => this.isBusy(),
+      }),
+      storage: replicaStorage(context, description),
+      stateMachine,
+      self: member,
+      // The node may have been renamed since. Keeping the first name spares every group a membership change.
+      name: genesis.members.find(({ id }) => id === member)?.name ?? options.name,
+      clusterId: `${context.clusterId}/${group}`,
+      genesis,
+      newMemberId: idInUrl,
+      newDiskId: 'node',
+      graceMs: context.electionTimeoutMs,
+      snapshotCount: options.snapshotCount,
+      onEvent: (event) => this.onEvent(event),
+    };
+  }
+
+  private isBusy(): boolean {
+    const queues = this.replica?.queues();
+    return queues !== undefined && queues.inFlight + queues.reads > 0;
+  }
+
+  private onEvent(event: ReplicaEvent): void {
+    if (event.type === 'fatal') return this.fail(event.failure);
+    if (event.type === 'role' || event.type === 'config') this.refresh();
+    this.notify(this, event);
+    return event.type === 'stopped' ? undefined : this.context.options.onEvent({ group: this.description.name, ...event });
+  }
+
+  private refresh(): void {
+    if (this.replica === undefined) return;
+    const { config, role } = this.replica.status();
+    const info = (id: MemberId | undefined) => config.members.find((member) => member.id === id);
+    this.isLeader = role?.role === 'leader';
+    this.leaderNode = parseReplicaUrl(info(role?.leader)?.peerUrls[0])?.node;
+    this.staysVoter = config.voters.includes(this.member) && info(this.member)?.becomes === undefined;
+  }
+}
+
+/** The directory chooses the ids of new members, and passes them in their URLs. */
+function idInUrl({ peerUrls }: { readonly peerUrls: readonly string[] }): MemberId {
+  const member = parseReplicaUrl(peerUrls[0])?.member;
+  invariant(member !== undefined, "a new member's URL must name its id");
+  return member;
+}
