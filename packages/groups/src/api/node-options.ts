@@ -1,4 +1,4 @@
-import { ConsensusError, resolveOptions } from '@quorate/interface';
+import { ConsensusError, coreTime, resolveOptions } from '@quorate/interface';
 import type { OptionRules, SharedStorage } from '@quorate/interface';
 import type { MemberOptions, StateDefinition } from '@quorate/member';
 import { defaultHealAfterMs, memberOptionRules, plainMachine, resolveDefinition } from '@quorate/member/assembly';
@@ -51,6 +51,11 @@ export interface NodeOptions<Kinds extends Machines, M = never> extends Pick<
   readonly zone?: string;
   /** Its machine within the zone, which tells the placer which nodes fail together. Default: the node's name. */
   readonly machine?: string;
+  /**
+   * The election timeout that `core` was given, from which the node derives how long another may be silent. Set it only if you change that of
+   * `zab()`, which does not tell its own. Default: that of `core`, or else 1 000.
+   */
+  readonly electionTimeoutMs?: number;
   /** How many milliseconds a node must be down before its replicas are replaced. Default 300 000. */
   readonly healAfterMs?: number;
   /** Bounds on the memory and the work of the whole node. */
@@ -83,6 +88,7 @@ const rules = {
   region: label,
   zone: label,
   machine: label,
+  electionTimeoutMs: coreTime,
   healAfterMs: { wholeFrom: 1 },
   limits: { options: nodeLimitRules },
   onEvent: { type: 'function' },
@@ -92,6 +98,7 @@ const defaults = {
   region: 'default',
   zone: 'default',
   machine: undefined,
+  electionTimeoutMs: undefined,
   healAfterMs: defaultHealAfterMs,
   limits: defaultNodeLimits,
 };

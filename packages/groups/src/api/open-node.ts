@@ -44,7 +44,17 @@ export interface StartedNode {
 
 /** Implements `openNode` for options that have been validated. */
 export async function startNode(options: ResolvedNodeOptions, platform: Platform = {}): Promise<StartedNode> {
-  const { machines, region, zone, machine = options.name, healAfterMs, limits, onEvent: _onEvent, ...shared } = options;
+  const {
+    machines,
+    region,
+    zone,
+    machine = options.name,
+    electionTimeoutMs,
+    healAfterMs,
+    limits,
+    onEvent: _onEvent,
+    ...shared
+  } = options;
   const started: { tasks?: GroupTasks } = {};
   const runtime = createNodeRuntime({
     ...shared,
@@ -52,6 +62,7 @@ export async function startNode(options: ResolvedNodeOptions, platform: Platform
     codec: codecOf(options) as MessageCodec<unknown>,
     locality: { region, zone, machine },
     machines: factoriesOf(machines),
+    electionTimeoutMs,
     healAfterMs,
     limits,
     onEvent: eventHandlerOf(options),

@@ -1,5 +1,5 @@
 import type { CoreKind, Host, MessageCodec, SharedStorage, StateMachine, Transport } from '@quorate/interface';
-import type { Replica, ReplicaEvent, ReplicaOptions } from '@quorate/replica';
+import type { Replica, ReplicaEvent, ReplicaOptions, SharedResources } from '@quorate/replica';
 import type { NodeRequests } from '../calls/node-requests.ts';
 import type { Router } from '../calls/router.ts';
 import type { DirectoryMachine } from '../directory/directory-machine.ts';
@@ -30,6 +30,8 @@ export interface NodeRuntimeOptions extends Protocol {
   readonly transport: Transport;
   readonly storage: SharedStorage;
   readonly machines: ReadonlyMap<string, MachineFactory>;
+  /** The election timeout of `core`, for a protocol that does not tell its own. Default: that of `core`, or else 1 000. */
+  readonly electionTimeoutMs?: number | undefined;
   /** How long a node must be down before its replicas are replaced. */
   readonly healAfterMs: number;
   readonly snapshotCount: number;
@@ -53,6 +55,8 @@ export interface NodeContext {
   readonly electionTimeoutMs: number;
   /** The protocol of all groups but the directory. */
   readonly protocol: Protocol;
+  /** The node's limits, which all replicas but the directory's draw on. */
+  readonly shared: SharedResources;
   readonly storage: SharedStorage;
   readonly network: NodeNetwork;
   readonly requests: NodeRequests;

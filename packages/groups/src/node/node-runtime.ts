@@ -1,5 +1,6 @@
 import { invariant } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
+import { shareResources } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
 import { NodeRequests } from '../calls/node-requests.ts';
 import { Router } from '../calls/router.ts';
@@ -45,7 +46,7 @@ class Runtime implements NodeRuntime {
 
   constructor(options: NodeRuntimeOptions) {
     const { storage, transport } = options;
-    const electionTimeoutMs = options.core.electionTimeoutMs ?? 1000;
+    const electionTimeoutMs = options.electionTimeoutMs ?? options.core.electionTimeoutMs ?? 1000;
     const loop = new NodeLoop(options.host, { network: () => this.network.flush(), journal: () => storage.flush() });
     const { host } = loop;
     const requestFlush = (): void => loop.request();
@@ -79,6 +80,7 @@ class Runtime implements NodeRuntime {
       clusterId: identity.clusterId,
       electionTimeoutMs: this.electionTimeoutMs,
       protocol: (options.wrapCore ?? quiescing)(options.core, options.codec),
+      shared: shareResources(options.limits),
       storage: options.storage,
       network,
       requests: new NodeRequests(host, network, identity.member),

@@ -35,6 +35,8 @@ export class HostedReplica {
   staysVoter = false;
   /** True until `start` or `stop` is called. */
   mayStart = true;
+  /** True if the group is new, and the placer has chosen this replica to lead it. */
+  isFirstLeader = false;
   private readonly context: HostingContext;
   private readonly notify: (hosted: HostedReplica, event: HostedEvent) => void;
 
@@ -58,6 +60,7 @@ export class HostedReplica {
     } catch (error) {
       return this.fail(failure('E_USAGE', `machines.${this.description.machine} is invalid: ${String(error)}`, 64));
     }
+    if (this.isFirstLeader) this.replica.hooks?.campaign();
     return this.replica.start((problem) => {
       if (problem !== undefined) return this.fail(problem);
       if (this.state !== 'starting') return undefined;
@@ -119,6 +122,7 @@ export class HostedReplica {
       newDiskId: 'node',
       graceMs: context.electionTimeoutMs,
       snapshotCount: options.snapshotCount,
+      shared: context.shared,
       onEvent: (event) => this.onEvent(event),
     };
   }

@@ -187,6 +187,7 @@ export class ReplicaSet {
     const machine = createMachine(options, { name, machine: key });
     const stateMachine = isFailure(machine) ? { name: '', version: 0 } : { name: machine.name, version: machine.version };
     const hosted = this.add({ ...replica, group: id, name, machine: key, stateMachine, isSeeded: seeding !== undefined });
+    hosted.isFirstLeader = replica.genesis.id === 0 && replica.genesis.voters[0] === replica.member;
     this.busy.add(hosted);
     this.unstored.add(hosted);
     const stored = (problem?: Failure): void => {
