@@ -54,7 +54,16 @@ class Runtime implements NodeRuntime {
     this.options = options;
     this.loop = loop;
     this.electionTimeoutMs = electionTimeoutMs;
-    this.network = createNodeNetwork({ transport, storage, host, requestFlush, electionTimeoutMs, log: this.log });
+    const { peerQueueBytes } = options.limits;
+    this.network = createNodeNetwork({
+      transport,
+      storage,
+      host,
+      requestFlush,
+      electionTimeoutMs,
+      peerQueueBytes,
+      log: this.log,
+    });
     this.directoryParts = {
       host,
       storage,

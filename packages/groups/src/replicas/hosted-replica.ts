@@ -3,7 +3,7 @@ import { failure, invariant, isFailure } from '@quorate/interface';
 import type { Failure, MemberId, StateMachine } from '@quorate/interface';
 import { createReplica } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
-import { parseReplicaUrl } from '../identifiers.ts';
+import { parseReplicaUrl, replicaUrl } from '../identifiers.ts';
 import type { NodeId } from '../identifiers.ts';
 import type { NodeContext } from '../node/node-context.ts';
 import { machineFor } from './create-machine.ts';
@@ -118,6 +118,7 @@ export class HostedReplica {
       name: genesis.members.find(({ id }) => id === member)?.name ?? options.name,
       clusterId: `${context.clusterId}/${group}`,
       genesis,
+      peerUrls: [replicaUrl(context.self, member)],
       newMemberId: idInUrl,
       newDiskId: 'node',
       graceMs: context.electionTimeoutMs,
