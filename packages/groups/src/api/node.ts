@@ -3,13 +3,15 @@ import type { Closable } from '@quorate/member';
 import { closable, errorOf } from '@quorate/member/assembly';
 import type { NodeContext } from '../node/node-context.ts';
 import type { NodeRuntime } from '../node/node-runtime.ts';
+import { adminCalls } from './admin-calls.ts';
+import type { AdminCalls } from './admin-calls.ts';
 import { groupHandle } from './group.ts';
 import type { GroupOf } from './group.ts';
 import type { GroupTasks } from './group-tasks.ts';
 import type { Machines } from './node-options.ts';
 
 /** A running node. Every call works for every group of the cluster, whether or not this node has a replica of it. */
-export interface GroupNode<Kinds extends Machines = Machines> extends Closable {
+export interface GroupNode<Kinds extends Machines = Machines> extends AdminCalls<Kinds>, Closable {
   readonly name: string;
   /**
    * Returns the handle of a group without asking whether it exists; its calls reject with `E_NO_GROUP` if it does not. Throws `E_USAGE`
@@ -52,6 +54,7 @@ export function nodeOf({ runtime, context, tasks, machines }: NodeParts): GroupN
   return closable({
     name: context.options.name,
     group,
+    ...adminCalls(context, group),
     close: () => (closing ??= close()),
   });
 }

@@ -36,7 +36,7 @@ const nothing = new Uint8Array(0);
  * takes effect at most once. A stale directory costs attempts, but gives no wrong result, because calls name a group's id.
  */
 export class Router {
-  private readonly context: Omit<NodeContext, 'router'>;
+  private readonly context: Omit<NodeContext, 'router' | 'admin'>;
   private readonly local: LocalCalls;
   private readonly exchange: Exchange;
   /** The node that last led each group without a replica here. */
@@ -45,7 +45,7 @@ export class Router {
   private pendingBytes = 0;
   private stopping: { readonly callbacks: (() => void)[]; readonly timers: { cancel(): void }[]; isOver: boolean } | undefined;
 
-  constructor(context: Omit<NodeContext, 'router'>) {
+  constructor(context: Omit<NodeContext, 'router' | 'admin'>) {
     const { host, network, directory } = context;
     this.context = context;
     this.local = new LocalCalls(context);

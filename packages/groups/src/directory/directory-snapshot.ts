@@ -22,7 +22,7 @@ type Line = readonly [
   settings: Shared,
   geneses: readonly Genesis[],
   replicas: readonly (readonly [...Pair, genesis: number])[],
-  goal?: readonly MemberId[],
+  move?: Pick<GroupRecord, 'goal' | 'origin'>,
 ];
 
 /** Returns a reader of the state as it is now. */
@@ -56,7 +56,7 @@ export function readSnapshot(state: DirectoryState): SnapshotReader {
 }
 
 function lineOf(group: GroupRecord, share: (value: unknown) => Shared): Line {
-  const { id, name, revision, machine, placement, isPinned, seeding, replicas, goal } = group;
+  const { id, name, revision, machine, placement, isPinned, seeding, replicas, goal, origin } = group;
   const configs = [...new Set(replicas.flatMap(({ genesis }) => genesis ?? []))];
   const pairOf = (info: MemberInfo): Pair => [
     info.id,
@@ -70,11 +70,11 @@ function lineOf(group: GroupRecord, share: (value: unknown) => Shared): Line {
     configs.map((config) => [config.id, config.voters, config.learners, config.members.map(pairOf)] as const),
     replicas.map(({ member, node, genesis }) => [member, share(node), genesis ? configs.indexOf(genesis) : -1] as const),
   ] as const;
-  return goal === undefined ? line : [...line, goal];
+  return goal === undefined || origin === undefined ? line : [...line, { goal, origin }];
 }
 
 function groupOf(
-  [id, name, revision, settings, geneses, replicas, goal]: Line,
+  [id, name, revision, settings, geneses, replicas, move]: Line,
   resolve: (shared: Shared) => unknown,
 ): GroupRecord {
   const fields = resolve(settings) as Settings;
@@ -89,7 +89,7 @@ function groupOf(
     const genesis = configs[i];
     return { member, node: resolve(node) as NodeId, ...(genesis && { genesis }) };
   });
-  return { id, name, revision, ...fields, replicas: placed, ...(goal && { goal }) };
+  return { id, name, revision, ...fields, replicas: placed, ...move };
 }
 
 /** Returns a sink that passes the state in a snapshot to `done`. It throws if the snapshot is malformed or incomplete. */

@@ -138,7 +138,9 @@ export class DirectoryState {
   }
 
   private found(nodes: readonly NodeId[]): readonly PlacedReplica[] {
-    const replicas = nodes.map((node) => ({ member: ++this.lastMember, node }));
+    this.lastMember += nodes.length;
+    // Among equal logs ZAB elects the highest id, which therefore goes to the first node.
+    const replicas = nodes.map((node, i) => ({ member: this.lastMember - i, node }));
     const members = replicas.map(({ member, node }) => ({
       id: member,
       name: this.nodes.get(node)?.name ?? '',
@@ -164,6 +166,7 @@ export class DirectoryState {
     return this.revise({
       ...group,
       replicas: [...staying, ...joiners],
+      origin: group.origin ?? replicas.map(({ member }) => member),
       goal: [...kept, ...joiners].map(({ member }) => member),
       ...(pin === true && { isPinned: true }),
     });
@@ -176,7 +179,7 @@ export class DirectoryState {
     return this.put({ ...group, replicas });
   }
 
-  private moved({ goal: _, ...group }: GroupRecord, { configId, voters }: Of<'moved'>): Result {
+  private moved({ goal: _goal, origin: _origin, ...group }: GroupRecord, { configId, voters }: Of<'moved'>): Result {
     const replicas = group.replicas.filter(({ member }) => voters.includes(member));
     // A configuration proves that a member was removed only if it is not older than the one in which the member joined.
     const isStale = group.replicas.some(({ genesis }) => genesis === undefined || genesis.id > configId);

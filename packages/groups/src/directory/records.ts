@@ -45,6 +45,8 @@ export interface GroupRecord {
   readonly replicas: readonly PlacedReplica[];
   /** The members that will be the voters when the move in progress is complete. Absent if there is no move. */
   readonly goal?: readonly MemberId[];
+  /** The members that were the voters before the move in progress. It is present together with `goal`. */
+  readonly origin?: readonly MemberId[];
   /**
    * Present while a restore or a revival writes the state of the group's only replica. Such a group does not own its name yet, and the
    * replica is neither created nor started from this record. `incarnation` is that of the node which writes it.

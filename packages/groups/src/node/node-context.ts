@@ -1,7 +1,9 @@
 import type { CoreKind, Host, MessageCodec, SharedStorage, StateMachine, Transport } from '@quorate/interface';
 import type { Replica, ReplicaEvent, ReplicaOptions, SharedResources } from '@quorate/replica';
+import type { Admin } from '../admin/admin.ts';
 import type { NodeRequests } from '../calls/node-requests.ts';
 import type { Router } from '../calls/router.ts';
+import type { PlacementCounters } from '../controller/placement-task.ts';
 import type { DirectoryMachine } from '../directory/directory-machine.ts';
 import type { NodeId } from '../identifiers.ts';
 import type { NodeLimits } from '../limits/node-limits.ts';
@@ -64,5 +66,10 @@ export interface NodeContext {
   readonly directoryReplica: Replica;
   readonly replicas: ReplicaSet;
   readonly router: Router;
+  readonly admin: Admin;
+  readonly placementCounters: PlacementCounters;
   log(level: 'info' | 'warn' | 'error', text: string, group?: string): void;
 }
+
+/** The parts of a node that its controller and its `Admin` use. */
+export type ControlContext = Omit<NodeContext, 'admin'>;

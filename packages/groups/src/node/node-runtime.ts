@@ -2,8 +2,10 @@ import { invariant } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import { shareResources } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
+import { Admin } from '../admin/admin.ts';
 import { NodeRequests } from '../calls/node-requests.ts';
 import { Router } from '../calls/router.ts';
+import { Controller } from '../controller/controller.ts';
 import { DirectoryMachine } from '../directory/directory-machine.ts';
 import { NodeLoop } from '../loop/node-loop.ts';
 import { createNodeNetwork } from '../network/multiplexer.ts';
@@ -41,6 +43,7 @@ class Runtime implements NodeRuntime {
   private readonly directory = new DirectoryMachine();
   private readonly electionTimeoutMs: number;
   private context: NodeContext | undefined;
+  private controller: Controller | undefined;
   /** The background work that ends as soon as the node begins to stop. */
   private tasks: { stop(): void }[] = [];
 
@@ -81,7 +84,7 @@ class Runtime implements NodeRuntime {
     const { identity } = directoryReplica.status();
     invariant(identity !== undefined, "the directory's replica must have started");
     const { host } = this.loop;
-    const parts: Omit<NodeContext, 'replicas' | 'router'> = {
+    const parts: Omit<NodeContext, 'replicas' | 'router' | 'admin'> = {
       options,
       host,
       self: identity.member,
@@ -95,14 +98,18 @@ class Runtime implements NodeRuntime {
       requests: new NodeRequests(host, network, identity.member),
       directory: this.directory,
       directoryReplica,
+      placementCounters: { moves: 0, canceledMoves: 0, transfers: 0 },
       log: this.log,
     };
     const replicas = new ReplicaSet(parts);
-    const context = { ...parts, replicas, router: new Router({ ...parts, replicas }) };
+    const control = { ...parts, replicas, router: new Router({ ...parts, replicas }) };
+    const context = { ...control, admin: new Admin(control) };
     this.context = context;
     const problem = replicas.load();
     if (problem !== undefined) return problem;
     network.begin(directoryReplica);
+    this.controller = new Controller(context);
+    this.tasks.push(this.controller, context.admin);
     this.openReplicasWhenCurrent(context);
     return context;
   }
@@ -122,6 +129,7 @@ class Runtime implements NodeRuntime {
 
   private onDirectoryEvent(event: ReplicaEvent): void {
     this.network.onDirectoryEvent(event);
+    this.controller?.onDirectoryEvent(event);
     // The node has failed, or was removed. Its other replicas must acknowledge nothing more either.
     if (event.type === 'fatal') this.stopGroups({ handOver: false, deadlineMs: 0 }, () => undefined);
     this.options.onEvent(event);

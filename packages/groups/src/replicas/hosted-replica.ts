@@ -11,7 +11,7 @@ import type { ReplicaDescription } from './replica-description.ts';
 import { replicaStorage } from './replica-storage.ts';
 
 /** The parts of a node that its replicas use. */
-export type HostingContext = Omit<NodeContext, 'replicas' | 'router'>;
+export type HostingContext = Omit<NodeContext, 'replicas' | 'router' | 'admin'>;
 
 /** An event of a replica, or the end of its start. A start that fails is reported as `fatal`. */
 export type HostedEvent = ReplicaEvent | { readonly type: 'started' };

@@ -1,0 +1,60 @@
+import { ConsensusError } from '@quorate/interface';
+import type { ConsensusErrorCode, MemberInfo } from '@quorate/interface';
+import { Observations, placerNodes } from '../controller/observations.ts';
+import type { Report } from '../controller/reporter.ts';
+import type { GroupRecord } from '../directory/records.ts';
+import type { NodeId } from '../identifiers.ts';
+import { joinCallbacks } from '../node/join-callbacks.ts';
+import type { ControlContext } from '../node/node-context.ts';
+import type { PlacerNode } from '../placement/placer/view.ts';
+
+/** Returns the error of a call that has changed nothing. */
+export function refusal(code: ConsensusErrorCode, text: string): ConsensusError {
+  return new ConsensusError(code, text, 'not-applied');
+}
+
+export function groupNamed({ directory }: ControlContext, name: string): GroupRecord | ConsensusError {
+  return (
+    directory.named(name) ??
+    refusal('E_NO_GROUP', `there is no group ${JSON.stringify(name)}. Call listGroups to see which exist.`)
+  );
+}
+
+/** Returns the members of the directory, which include the nodes that have never announced themselves. */
+export function members({ directoryReplica }: ControlContext): readonly MemberInfo[] {
+  return directoryReplica.status().config.members;
+}
+
+export function nodeNamed(context: ControlContext, name: string): NodeId | ConsensusError {
+  const all = members(context);
+  // A node that is being removed may share its name with the one that replaces it.
+  const named = all.filter((member) => member.name === name);
+  const found = named.find(({ becomes }) => becomes?.leaves !== true) ?? named[0];
+  const names = all.map((member) => member.name).toSorted();
+  return found?.id ?? refusal('E_NOT_MEMBER', `there is no node ${JSON.stringify(name)}. The nodes are ${names.join(', ')}.`);
+}
+
+export function isUp({ self, network }: ControlContext, node: NodeId): boolean {
+  return node === self || network.isUp(node);
+}
+
+/** Describes the nodes for the placer, as this node sees them. */
+export function nodesSeenBy(context: ControlContext): PlacerNode[] {
+  return placerNodes(context.directory.nodes, (node) => (isUp(context, node) ? 'up' : 'down'));
+}
+
+/** Asks every reachable node for a full report. It needs no quorum, and leaves out the nodes that do not answer in time. */
+export function survey(context: ControlContext, deadlineMs: number, done: (observations: Observations) => void): void {
+  const { requests, host, electionTimeoutMs } = context;
+  const observations = new Observations();
+  const untilMs = Math.min(deadlineMs, host.monotonicMs() + 2 * electionTimeoutMs);
+  const ask = (node: NodeId, next: () => void): void =>
+    requests.ask<Report>(node, 'status', null, untilMs, (_error, report) => {
+      if (report !== undefined) observations.take(node, report);
+      next();
+    });
+  joinCallbacks(
+    members(context).map((member) => (next) => ask(member.id, next)),
+    () => done(observations),
+  );
+}

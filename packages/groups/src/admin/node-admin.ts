@@ -1,0 +1,120 @@
+import { ConsensusError } from '@quorate/interface';
+import { propose } from '../directory/propose.ts';
+import type { NodeId } from '../identifiers.ts';
+import type { ControlContext } from '../node/node-context.ts';
+import { canHold, placementProblem } from '../placement/requirements.ts';
+import { isUp, members, nodeNamed, refusal, survey } from './lookups.ts';
+import type { Finished, Until, Waits } from './waits.ts';
+
+/** The calls that add, drain and remove nodes, in callback form. Their arguments must be valid; `AdminCalls` describes them. */
+export class NodeAdmin {
+  private readonly context: ControlContext;
+  private readonly waits: Waits;
+
+  constructor(context: ControlContext, waits: Waits) {
+    this.context = context;
+    this.waits = waits;
+  }
+
+  add(node: { readonly name: string; readonly peerUrls: readonly string[] }, until: Until, done: Finished): void {
+    this.context.directoryReplica.changeMembers({ do: 'add', ...node, learner: true }, until.deadlineMs, (error) => done(error));
+  }
+
+  drain(name: string, until: Until, done: Finished): void {
+    const { directory, directoryReplica } = this.context;
+    const awaitEmpty = (node: NodeId): void => {
+      const wasUndone = (): boolean => directory.nodes.get(node)?.isDraining === false;
+      const obstacle = (): ConsensusError => {
+        const text = `${name} still has ${this.loadOf(node)}. The drain continues in the background; call listGroups to see why, or undrain to end it.`;
+        return new ConsensusError('E_TIMEOUT', text, 'unknown');
+      };
+      this.waits.add(
+        until,
+        () => (wasUndone() || this.loadOf(node) === undefined ? undefined : obstacle),
+        (error) =>
+          done(wasUndone() ? new ConsensusError('E_ABORTED', `undrain has ended the drain of ${name}.`, 'unknown') : error),
+      );
+    };
+    const begin = (node: NodeId): void => {
+      const problem = this.drainProblem(node);
+      if (problem !== undefined) return done(refusal('E_PLACEMENT', `${name} cannot be drained: ${problem}`));
+      return propose(directoryReplica, { do: 'drain', node, isDraining: true }, until.deadlineMs, (error) =>
+        error === undefined ? awaitEmpty(node) : done(error),
+      );
+    };
+    const isReady = (node: NodeId): boolean =>
+      members(this.context).every(({ id }) => directory.nodes.has(id)) ||
+      (directory.nodes.has(node) && this.drainProblem(node) === undefined);
+    this.withNode(name, until, done, (node) =>
+      this.waits.briefly(
+        until,
+        () => isReady(node),
+        () => begin(node),
+      ),
+    );
+  }
+
+  undrain(name: string, until: Until, done: Finished): void {
+    this.withNode(name, until, done, (node) =>
+      propose(this.context.directoryReplica, { do: 'drain', node, isDraining: false }, until.deadlineMs, (error) => done(error)),
+    );
+  }
+
+  /** The directory's leader deletes the node's record once its member is gone, whether or not this node is still there to ask for it. */
+  remove(name: string, until: Until, done: Finished): void {
+    const { context } = this;
+    const { directory, directoryReplica, self } = context;
+    const obstacle = (): ConsensusError =>
+      new ConsensusError('E_TIMEOUT', `${name} is being removed. Call listNodes to check.`, 'unknown');
+    this.withNode(name, until, done, (node) =>
+      survey(context, until.deadlineMs, (seen) => {
+        const isDrained = directory.nodes.get(node)?.isDraining !== false && this.replicasOn(node) === 0;
+        if (!isDrained && (isUp(context, node) || seen.isReached(node)))
+          return done(refusal('E_USAGE', `${name} is running and has not been drained. Call drain first, or stop it.`));
+        return directoryReplica.changeMembers({ do: 'remove', id: node }, until.deadlineMs, (error) => {
+          if (error !== undefined || node === self) done(error);
+          else this.waits.add(until, () => directory.nodes.get(node) && obstacle, done);
+        });
+      }),
+    );
+  }
+
+  private withNode(name: string, until: Until, fail: Finished, next: (node: NodeId) => void): void {
+    this.context.directoryReplica.changeMembers({ do: 'list' }, until.deadlineMs, (error) => {
+      const node = error ?? nodeNamed(this.context, name);
+      if (typeof node !== 'number') fail(node);
+      else if (until.isCanceled?.() === true) fail(refusal('E_ABORTED', 'the caller stopped waiting.'));
+      else next(node);
+    });
+  }
+
+  private replicasOn(id: NodeId): number {
+    let count = 0;
+    for (const { replicas } of this.context.directory.groups.values()) if (replicas.some(({ node }) => node === id)) count++;
+    return count;
+  }
+
+  /** Describes what a node has yet to give up, if anything. */
+  private loadOf(node: NodeId): string | undefined {
+    const replicas = this.replicasOn(node);
+    if (replicas > 0) return replicas === 1 ? '1 replica' : `${replicas} replicas`;
+    return this.context.directoryReplica.status().config.voters.includes(node) ? 'a vote in the directory' : undefined;
+  }
+
+  private drainProblem(id: NodeId): string | undefined {
+    const { directory, options } = this.context;
+    const nodes = [...directory.nodes.values()].map((node) => (node.id === id ? { ...node, isDraining: true } : node));
+    if (!nodes.some((node) => canHold(node, {}, undefined))) return 'no other node could hold the directory. Add a node first.';
+    const checked = new Set<string>();
+    for (const { name, machine, placement, replicas, goal } of directory.groups.values()) {
+      if (!replicas.some(({ node }) => node === id)) continue;
+      // A drain must not cost a group its redundancy merely because its placement leaves the number of replicas open.
+      const asked = { replicas: (goal ?? replicas).length >= 3 ? 3 : 1, ...placement } as const;
+      const key = JSON.stringify([machine, asked]);
+      const problem = checked.has(key) ? undefined : placementProblem(asked, machine, nodes, options.core.votersNeeded);
+      if (problem !== undefined) return `for the group ${JSON.stringify(name)}, ${problem}`;
+      checked.add(key);
+    }
+    return undefined;
+  }
+}

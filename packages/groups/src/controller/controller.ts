@@ -1,0 +1,92 @@
+import { sameEpoch } from '@quorate/interface';
+import type { Epoch, RoleChange } from '@quorate/interface';
+import type { ReplicaEvent } from '@quorate/replica';
+import { propose } from '../directory/propose.ts';
+import type { ControlContext } from '../node/node-context.ts';
+import type { HostedEvent, HostedReplica } from '../replicas/hosted-replica.ts';
+import { Alarm } from './alarm.ts';
+import { Mover } from './mover.ts';
+import { PlacementTask } from './placement-task.ts';
+import type { Transfer } from './placement-task.ts';
+import { Reporter, reportOf } from './reporter.ts';
+import type { Report } from './reporter.ts';
+
+/**
+ * The background work that keeps groups placed. Every node announces itself, reports to the directory's leader, and carries out the moves
+ * of the groups that it leads. The directory's leader also runs the placer. All of it is driven by events, so an idle cluster does nothing.
+ */
+export class Controller {
+  private readonly context: ControlContext;
+  private readonly reporter: Reporter;
+  private readonly mover: Mover;
+  private readonly announcement: Alarm;
+  private readonly unwatch: readonly (() => void)[];
+  private leading: { readonly epoch: Epoch; readonly task: PlacementTask } | undefined;
+  private isStopped = false;
+
+  constructor(context: ControlContext) {
+    const { directory, directoryReplica, network, replicas, requests, host } = context;
+    this.context = context;
+    this.reporter = new Reporter(context);
+    this.mover = new Mover(context);
+    this.announcement = new Alarm(host, () => this.announce());
+    this.announcement.setIn(0);
+    this.unwatch = [
+      directory.watch((group) => {
+        this.mover.check(group);
+        this.leading?.task.wake();
+      }),
+      network.watch((node, isUp) => {
+        this.reporter.onConnection(node);
+        this.leading?.task.onConnection(node, isUp);
+      }),
+      replicas.watch((hosted, event) => this.onReplicaEvent(hosted, event)),
+    ];
+    requests.serve<Report, boolean>('report', (report, reply, from) => reply(this.leading?.task.onReport(from, report) ?? false));
+    requests.serve<null, Report>('status', (_body, reply) => reply(reportOf(context)));
+    requests.serve<readonly Transfer[], null>('transfer', (transfers, reply) => {
+      const deadlineMs = host.monotonicMs() + 2 * context.electionTimeoutMs;
+      for (const [group, to] of transfers) replicas.of(group)?.replica?.moveLeader?.({ to }, deadlineMs, () => {});
+      reply(null);
+    });
+    const { role, config } = directoryReplica.status();
+    if (config.id === 0 && config.voters[0] === context.self) directoryReplica.hooks?.campaign();
+    if (role !== undefined) this.onRole(role);
+  }
+
+  /** Must be given every event of the directory's replica. */
+  onDirectoryEvent(event: ReplicaEvent): void {
+    if (event.type === 'role') this.onRole(event.role);
+    else if (event.type === 'config') this.leading?.task.wake();
+  }
+
+  stop(): void {
+    this.isStopped = true;
+    for (const unwatch of this.unwatch) unwatch();
+    for (const part of [this.reporter, this.mover, this.announcement, this.leading?.task]) part?.stop();
+    this.leading = undefined;
+  }
+
+  private onRole({ role, leader, epoch }: RoleChange): void {
+    if (this.isStopped) return;
+    this.reporter.onLeader(leader, epoch);
+    if (role === 'leader' && this.leading !== undefined && sameEpoch(epoch, this.leading.epoch)) return this.leading.task.wake();
+    this.leading?.task.stop();
+    this.leading = role === 'leader' ? { epoch, task: new PlacementTask(this.context) } : undefined;
+  }
+
+  private onReplicaEvent(hosted: HostedReplica, { type }: HostedEvent): void {
+    const { group } = hosted.description;
+    if (type === 'started' || type === 'role' || type === 'config') this.mover.check(group);
+    const leads = hosted.isLeader && (type === 'started' || type === 'snapshot');
+    if (leads || type === 'role' || type === 'fatal' || type === 'stopped') this.reporter.onReplica(hosted);
+  }
+
+  private announce(): void {
+    const { directoryReplica, options, self, incarnation, host, electionTimeoutMs } = this.context;
+    const node = { id: self, name: options.name, ...options.locality, machines: [...options.machines.keys()], incarnation };
+    propose(directoryReplica, { do: 'announce', ...node }, host.monotonicMs() + 4 * electionTimeoutMs, (error) => {
+      if (error !== undefined) this.announcement.setIn(electionTimeoutMs / 10);
+    });
+  }
+}

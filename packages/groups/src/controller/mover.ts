@@ -1,0 +1,147 @@
+import type { Config, ConsensusError } from '@quorate/interface';
+import type { Replica } from '@quorate/replica';
+import type { Command } from '../directory/commands.ts';
+import { catchUp, propose } from '../directory/propose.ts';
+import type { GroupRecord, PlacedReplica } from '../directory/records.ts';
+import { replicaUrl } from '../identifiers.ts';
+import type { GroupId } from '../identifiers.ts';
+import type { ControlContext } from '../node/node-context.ts';
+import { Alarm } from './alarm.ts';
+import { changeVoters, futureVoters, isChanging, sameMembers } from './change-voters.ts';
+
+/**
+ * Brings the configurations of the groups that this node leads in line with the directory. It keeps no progress of its own: each step
+ * follows from the group's committed configuration and its record, so any leader can continue a move.
+ *
+ * A step is planned by reading the configuration first and an up-to-date record second, and applies only to that configuration. So it
+ * cannot undo what another leader did for a later goal, however far this node lags.
+ */
+export class Mover {
+  private readonly context: ControlContext;
+  private readonly alarm: Alarm;
+  private readonly retryAlarm: Alarm;
+  private readonly due = new Set<GroupId>();
+  private readonly failed = new Set<GroupId>();
+  /** For each group with a step in flight, the configuration and the revision that it was planned for. */
+  private readonly inFlight = new Map<GroupId, string>();
+  private isReading = false;
+
+  constructor(context: ControlContext) {
+    this.context = context;
+    this.alarm = new Alarm(context.host, () => this.read());
+    this.retryAlarm = new Alarm(context.host, () => {
+      for (const group of this.failed) this.check(group);
+      this.failed.clear();
+    });
+  }
+
+  /** Notes that a group's record, configuration or leader may have changed. Undefined stands for all groups. */
+  check(group: GroupId | undefined): void {
+    const { replicas } = this.context;
+    if (group === undefined) for (const { description } of replicas.all()) this.check(description.group);
+    else if (replicas.of(group)?.isLeader === true) {
+      this.due.add(group);
+      this.alarm.setIn(0);
+    }
+  }
+
+  stop(): void {
+    this.alarm.stop();
+    this.retryAlarm.stop();
+  }
+
+  private get deadlineMs(): number {
+    return this.context.host.monotonicMs() + 4 * this.context.electionTimeoutMs;
+  }
+
+  private read(): void {
+    const { directory, directoryReplica, replicas } = this.context;
+    if (this.isReading) return;
+    const unsettled = [...this.due].flatMap((group) => {
+      const [hosted, record] = [replicas.of(group), directory.groups.get(group)];
+      if (hosted?.replica === undefined || !hosted.isLeader || record === undefined) return [];
+      const { member, replica } = hosted;
+      const { config } = replica.status();
+      // Another event follows both the genesis and a joint configuration.
+      return config.id === 0 || config.next !== undefined || isSettled(record, config) ? [] : { group, member, replica, config };
+    });
+    this.due.clear();
+    if (unsettled.length === 0) return;
+    this.isReading = true;
+    catchUp(directoryReplica, this.deadlineMs, (error) => {
+      this.isReading = false;
+      if (this.due.size > 0) this.alarm.setIn(0);
+      for (const { group, member, replica, config } of unsettled) {
+        const record = directory.groups.get(group);
+        if (error !== undefined) this.retry(group);
+        else if (record !== undefined && !isSettled(record, config)) this.step(record, member, replica, config);
+      }
+    });
+  }
+
+  private retry(group: GroupId): void {
+    this.failed.add(group);
+    this.retryAlarm.setIn(this.context.electionTimeoutMs / 2);
+  }
+
+  private step(record: GroupRecord, self: number, replica: Replica, config: Config): void {
+    const { directory, directoryReplica } = this.context;
+    const { id: group, revision } = record;
+    const key = `${config.id}/${revision}`;
+    if (this.inFlight.get(group) === key) return;
+    if (record.replicas.some(({ genesis }) => genesis !== undefined && genesis.id > config.id)) return this.retry(group);
+    const begin = (): ((error: ConsensusError | undefined) => void) => {
+      this.inFlight.set(group, key);
+      return (error) => {
+        if (this.inFlight.get(group) === key) this.inFlight.delete(group);
+        if (error === undefined) this.check(group);
+        else this.retry(group);
+      };
+    };
+    const report = (command: Command): void => propose(directoryReplica, command, this.deadlineMs, begin());
+    const has = ({ member }: PlacedReplica): boolean => config.members.some(({ id }) => id === member);
+    if (record.replicas.some((one) => one.genesis === undefined && has(one))) return report({ do: 'joined', group, config });
+
+    const goal = goalOf(record, config);
+    const members = goal.map(({ member }) => member);
+    const successor = this.successor(record, goal, config);
+    const future = futureVoters(config);
+    const needsSuccessor = !members.includes(self) && successor === undefined;
+    if (needsSuccessor && sameMembers(future, [...members, self])) return this.retry(group);
+    if (members.includes(self) && sameMembers(future, members) && (isChanging(config) || config.learners.length === 0))
+      return isChanging(config) ? undefined : report({ do: 'moved', group, revision, configId: config.id, voters: members });
+    const voters = goal.map((one) =>
+      has(one) ? one.member : { name: directory.nodes.get(one.node)?.name ?? '', peerUrls: [replicaUrl(one.node, one.member)] },
+    );
+    return changeVoters(replica, { self, config, voters, learners: [], successor }, this.deadlineMs, begin());
+  }
+
+  /** Picks at random among the best candidates, so that one which cannot take over does not block the move. */
+  private successor({ placement }: GroupRecord, goal: readonly PlacedReplica[], config: Config): number | undefined {
+    const { directory, network, host } = this.context;
+    const future = futureVoters(config);
+    const able = goal.filter(
+      ({ member, node }) => config.voters.includes(member) && future.includes(member) && network.isUp(node),
+    );
+    const near = able.filter(({ node }) => directory.nodes.get(node)?.region === placement.leaderRegion);
+    const best = near.length > 0 ? near : able;
+    return best[Math.floor(host.random() * best.length)]?.member;
+  }
+}
+
+function isSettled({ goal, replicas }: GroupRecord, config: Config): boolean {
+  const members = replicas.map(({ member }) => member);
+  return goal === undefined && !isChanging(config) && config.learners.length === 0 && sameMembers(config.voters, members);
+}
+
+/**
+ * Returns the replicas that should be the voters. A move may have been given up after it had removed a member, which can never return.
+ * If that leaves nobody, the present voters stay.
+ */
+function goalOf({ goal, replicas }: GroupRecord, { members, voters }: Config): readonly PlacedReplica[] {
+  const possible = replicas.filter(
+    ({ member, genesis }) =>
+      (goal?.includes(member) ?? true) && (genesis === undefined || members.some(({ id }) => id === member)),
+  );
+  return possible.length > 0 ? possible : replicas.filter(({ member }) => voters.includes(member));
+}

@@ -1,0 +1,81 @@
+import type { Config, MemberId } from '@quorate/interface';
+import type { GroupRecord, NodeRecord } from '../directory/records.ts';
+import type { NodeId } from '../identifiers.ts';
+import type { PlacerGroup, PlacerNode, PlacerReplica } from '../placement/placer/view.ts';
+import type { Report } from './reporter.ts';
+
+interface NodeState {
+  readonly leaders: Map<MemberId, number>;
+  readonly failed: Set<MemberId>;
+  reachable: readonly NodeId[];
+}
+
+/** What the nodes have reported, combined with the directory's records into the placer's view. */
+export class Observations {
+  private readonly states = new Map<NodeId, NodeState>();
+
+  /** Returns false if the report is about changes to one that is not known here. */
+  take(node: NodeId, { isFull, leaders, failed, others, reachable }: Report): boolean {
+    const state = isFull
+      ? { leaders: new Map<MemberId, number>(), failed: new Set<MemberId>(), reachable }
+      : this.states.get(node);
+    if (state === undefined) return false;
+    for (const member of [...others, ...failed]) state.leaders.delete(member);
+    for (const member of others) state.failed.delete(member);
+    for (const member of failed) state.failed.add(member);
+    for (const [member, bytes] of leaders) state.leaders.set(member, bytes);
+    state.reachable = reachable;
+    this.states.set(node, state);
+    return true;
+  }
+
+  forget(node: NodeId): void {
+    this.states.delete(node);
+  }
+
+  has(node: NodeId): boolean {
+    return this.states.has(node);
+  }
+
+  /** True if any node that has reported is connected to this one. */
+  isReached(node: NodeId): boolean {
+    return [...this.states.values()].some(({ reachable }) => reachable.includes(node));
+  }
+
+  /** Describes a group for the placer. A joiner whose move was given up is left out. */
+  groupOf({ id, machine, placement, replicas, goal, origin, isPinned }: GroupRecord): PlacerGroup {
+    const leader = replicas.find(({ node, member }) => this.states.get(node)?.leaders.has(member) === true);
+    const placed = replicas.flatMap(({ node, member }): PlacerReplica | [] => {
+      const [was, stays] = [origin?.includes(member) ?? true, goal?.includes(member) ?? true];
+      const isFailed = this.states.get(node)?.failed.has(member);
+      return was || stays ? { node, change: changeOf(was, stays), isFailed } : [];
+    });
+    const bytes = leader && this.states.get(leader.node)?.leaders.get(leader.member);
+    return { id, machine, placement, replicas: placed, leader: leader?.node, bytes, isPinned };
+  }
+}
+
+/** The id under which the placer knows the directory group. */
+export const directoryGroup = 0;
+
+/** Describes the directory group for the placer. Its learners are left out, because every node has a copy. */
+export function directoryGroupOf({ members, voters }: Config, leader: NodeId): PlacerGroup {
+  const replicas = members.flatMap(({ id, becomes }): PlacerReplica | [] => {
+    const [was, stays] = [voters.includes(id), becomes?.votes ?? voters.includes(id)];
+    return was || stays ? { node: id, change: changeOf(was, stays) } : [];
+  });
+  return { id: directoryGroup, machine: undefined, placement: {}, replicas, leader };
+}
+
+/** Describes the nodes for the placer. */
+export function placerNodes(
+  nodes: ReadonlyMap<NodeId, NodeRecord>,
+  liveness: (node: NodeId) => PlacerNode['liveness'],
+): PlacerNode[] {
+  return [...nodes.values()].map((node) => ({ ...node, liveness: liveness(node.id) }));
+}
+
+function changeOf(was: boolean, stays: boolean): PlacerReplica['change'] {
+  if (!was) return 'joining';
+  return stays ? undefined : 'leaving';
+}

@@ -1,0 +1,216 @@
+import type { Config, MemberId } from '@quorate/interface';
+import type { Command } from '../directory/commands.ts';
+import { proposeAll } from '../directory/propose.ts';
+import type { GroupRecord } from '../directory/records.ts';
+import type { GroupId, NodeId } from '../identifiers.ts';
+import type { ControlContext } from '../node/node-context.ts';
+import { planSteps } from '../placement/placer/plan.ts';
+import type { PlacerGroup, PlacerNode, PlacerStep } from '../placement/placer/view.ts';
+import { Alarm } from './alarm.ts';
+import { Backoff } from './backoff.ts';
+import { changeVoters, sameMembers } from './change-voters.ts';
+import { directoryGroup, directoryGroupOf, Observations, placerNodes } from './observations.ts';
+import type { Report } from './reporter.ts';
+
+/** What the directory's leader on this node has started, since the process did. */
+export interface PlacementCounters {
+  moves: number;
+  canceledMoves: number;
+  transfers: number;
+}
+
+/** Asks a group's leader to make a member its successor. */
+export type Transfer = readonly [GroupId, MemberId];
+
+const commandsPerEntry = 128;
+const entriesPerRun = 16;
+
+/**
+ * The task of the directory's leader: it runs the placer whenever something has changed, and starts its steps. Each leadership has its own
+ * instance, so that a leader acts only on its own observations.
+ */
+export class PlacementTask {
+  private readonly context: ControlContext;
+  private readonly alarm: Alarm;
+  private readonly observations = new Observations();
+  /** Since when no node has been connected to a node. */
+  private readonly silentSinceMs = new Map<NodeId, number>();
+  private readonly transfers: Backoff<NodeId>;
+  /** Replacements of failed replicas, whose successors may well fail for the same reason. */
+  private readonly replacements: Backoff<true>;
+  private deadNodes: readonly NodeId[] = [];
+  private entriesInFlight = 0;
+  private isChangingDirectory = false;
+  private earliestRunMs = 0;
+
+  constructor(context: ControlContext) {
+    this.context = context;
+    this.alarm = new Alarm(context.host, () => this.run());
+    this.transfers = new Backoff(2 * context.electionTimeoutMs);
+    this.replacements = new Backoff(2 * context.electionTimeoutMs);
+    this.wake();
+  }
+
+  wake(): void {
+    this.alarm.set(Math.max(this.context.host.monotonicMs(), this.earliestRunMs));
+  }
+
+  /** Returns false if the node must send a full report. */
+  onReport(node: NodeId, report: Report): boolean {
+    for (const reached of report.reachable) this.silentSinceMs.delete(reached);
+    this.wake();
+    return this.observations.take(node, report);
+  }
+
+  onConnection(node: NodeId, isUp: boolean): void {
+    if (isUp) this.silentSinceMs.delete(node);
+    else this.observations.forget(node);
+    this.transfers.resetAll();
+    this.wake();
+  }
+
+  stop(): void {
+    this.alarm.stop();
+  }
+
+  private run(): void {
+    const { host, directory, directoryReplica, options, electionTimeoutMs } = this.context;
+    const { config, settled } = directoryReplica.status();
+    if (!settled || this.entriesInFlight > 0) return;
+    const now = host.monotonicMs();
+    const departed = [...directory.nodes.keys()].filter((node) => !config.members.some(({ id }) => id === node));
+    if (departed.length > 0) return this.propose(departed.map((node) => ({ do: 'remove', node })));
+    this.watchNodes(config, now);
+    const nodes = placerNodes(directory.nodes, (node) => this.liveness(node));
+    // Until every node that is up has reported, the leaders and the failed replicas are only partly known.
+    const isInformed = nodes.every(({ id, liveness }) => liveness !== 'up' || this.observations.has(id));
+    const groups = [...directory.groups.values()]
+      .filter(({ seeding }) => seeding === undefined)
+      .map((record) => this.viewOf(record, now));
+    // A member that has not announced itself would look like a removed one.
+    const knowsAll = config.members.every(({ id }) => directory.nodes.has(id) || this.deadNodes.includes(id));
+    if (knowsAll && !this.isChangingDirectory && config.id > 0 && config.next === undefined)
+      groups.unshift(directoryGroupOf(config, this.context.self));
+    const steps = planSteps({ nodes, groups, votersNeeded: options.core.votersNeeded });
+    this.start(isInformed ? steps : steps.filter(({ type }) => type !== 'transfer'), config, now);
+    this.alarm.set(Math.min(this.transfers.nextMs(now), this.replacements.nextMs(now)));
+    // A run takes time in proportion to the number of groups, so it is limited to a fifth of this node's time.
+    const endMs = host.monotonicMs();
+    this.earliestRunMs = endMs + Math.max(electionTimeoutMs / 100, 4 * (endMs - now));
+  }
+
+  private isUp(node: NodeId): boolean {
+    return node === this.context.self || this.context.network.isUp(node);
+  }
+
+  private liveness(node: NodeId): PlacerNode['liveness'] {
+    if (this.isUp(node)) return 'up';
+    return this.deadNodes.includes(node) ? 'dead' : 'down';
+  }
+
+  private watchNodes({ members }: Config, now: number): void {
+    const { healAfterMs } = this.context.options;
+    const silent = members.filter(({ id }) => !this.isUp(id) && !this.observations.isReached(id));
+    for (const node of this.silentSinceMs.keys()) if (!silent.some(({ id }) => id === node)) this.silentSinceMs.delete(node);
+    const dead: NodeId[] = [];
+    for (const { id, name } of silent) {
+      const sinceMs = this.silentSinceMs.get(id) ?? now;
+      this.silentSinceMs.set(id, sinceMs);
+      if (now < sinceMs + healAfterMs) this.alarm.set(sinceMs + healAfterMs);
+      else {
+        dead.push(id);
+        if (this.deadNodes.includes(id)) continue;
+        this.context.log(
+          'warn',
+          `no node has reached ${name} for ${healAfterMs} ms, so its replicas are replaced where other nodes can hold them`,
+        );
+      }
+    }
+    this.deadNodes = dead;
+  }
+
+  private viewOf(record: GroupRecord, now: number): PlacerGroup {
+    const group = this.observations.groupOf(record);
+    const transferTo = this.transfers.pending(record.id, now);
+    if (hasFailed(group)) {
+      const mustWait = this.replacements.pending(record.id, now) !== undefined;
+      return mustWait
+        ? { ...group, isPinned: true, replicas: group.replicas.map(({ node, change }) => ({ node, change })) }
+        : group;
+    }
+    if (transferTo === undefined) return group;
+    if (transferTo !== group.leader) return { ...group, transferTo };
+    this.transfers.reset(record.id);
+    return group;
+  }
+
+  private start(steps: readonly PlacerStep[], config: Config, now: number): void {
+    const { directory, requests, placementCounters, electionTimeoutMs } = this.context;
+    const commands: Command[] = [];
+    const transfers = new Map<NodeId, Transfer[]>();
+    for (const step of steps) {
+      const record = directory.groups.get(step.group);
+      if (step.group === directoryGroup) this.changeDirectory(step, config);
+      if (record === undefined || (record.goal !== undefined && step.type !== 'cancel')) continue;
+      const group = this.observations.groupOf(record);
+      if (step.type === 'transfer') {
+        const member = record.replicas.find(({ node }) => node === step.to)?.member;
+        if (group.leader === undefined || member === undefined) continue;
+        transfers.set(group.leader, [...(transfers.get(group.leader) ?? []), [record.id, member]]);
+        this.transfers.note(record.id, step.to, now);
+        placementCounters.transfers++;
+      } else if (commands.length < commandsPerEntry * entriesPerRun) {
+        const command = this.commandFor(step, record);
+        if (command === undefined) continue;
+        commands.push(command);
+        if (hasFailed(group)) this.replacements.note(record.id, true, now);
+        if (step.type !== 'place') placementCounters[step.type === 'move' ? 'moves' : 'canceledMoves']++;
+      }
+    }
+    // The reports show whether a transfer has worked, and it is repeated if it has not.
+    for (const [node, list] of transfers) requests.ask(node, 'transfer', list, now + electionTimeoutMs, () => {});
+    for (let i = 0; i < commands.length; i += commandsPerEntry) this.propose(commands.slice(i, i + commandsPerEntry));
+  }
+
+  private commandFor(step: Exclude<PlacerStep, { type: 'transfer' }>, record: GroupRecord): Command | undefined {
+    const { id: group, revision, replicas, origin = [], goal = [] } = record;
+    if (step.type === 'place') return { do: 'place', group, revision, nodes: step.nodes };
+    if (step.type === 'move') {
+      const kept = replicas.filter(({ node }) => step.nodes.includes(node) && !step.added.includes(node));
+      return { do: 'move', group, revision, keep: kept.map(({ member }) => member), add: step.added };
+    }
+    const { nodes } = this.context.directory;
+    const keep = replicas.filter(({ member, node }) => origin.includes(member) && nodes.has(node)).map(({ member }) => member);
+    return keep.length === 0 || sameMembers(keep, goal) ? undefined : { do: 'move', group, revision, keep, add: [] };
+  }
+
+  private propose(commands: readonly Command[]): void {
+    const { directoryReplica, host, electionTimeoutMs } = this.context;
+    this.entriesInFlight++;
+    proposeAll(directoryReplica, commands, host.monotonicMs() + 4 * electionTimeoutMs, (_error, results) => {
+      this.entriesInFlight--;
+      if (results.some((result) => typeof result === 'number')) this.wake();
+      else this.alarm.setIn(electionTimeoutMs / 4);
+    });
+  }
+
+  private changeDirectory(step: PlacerStep, config: Config): void {
+    const { directoryReplica, self, host, electionTimeoutMs } = this.context;
+    const deadlineMs = host.monotonicMs() + 4 * electionTimeoutMs;
+    const done = (error: unknown): void => {
+      this.isChangingDirectory = false;
+      this.alarm.setIn(error === undefined ? 0 : electionTimeoutMs);
+    };
+    this.isChangingDirectory = true;
+    if (step.type === 'transfer') return directoryReplica.moveLeader?.({ to: step.to }, deadlineMs, done);
+    const voters = step.type === 'cancel' ? config.voters : step.nodes;
+    const learners = config.members.filter(({ becomes }) => becomes?.leaves !== true).map(({ id }) => id);
+    const able = voters.filter((id) => id !== self && config.voters.includes(id) && this.isUp(id));
+    const successor = able[Math.floor(host.random() * able.length)];
+    return changeVoters(directoryReplica, { self, config, voters, learners, successor }, deadlineMs, done);
+  }
+}
+
+function hasFailed({ replicas }: PlacerGroup): boolean {
+  return replicas.some(({ isFailed, change }) => isFailed === true && change !== 'leaving');
+}

@@ -1,0 +1,99 @@
+import { sameEpoch } from '@quorate/interface';
+import type { Epoch, MemberId } from '@quorate/interface';
+import type { NodeId } from '../identifiers.ts';
+import type { ControlContext } from '../node/node-context.ts';
+import type { HostedReplica } from '../replicas/hosted-replica.ts';
+import { Alarm } from './alarm.ts';
+
+/** What a node knows about its replicas and its connections. Reports are not replicated, and safety never depends on them. */
+export interface Report {
+  /** True if the report replaces all earlier ones. Otherwise it is about the replicas that have changed since the last one. */
+  readonly isFull: boolean;
+  /** The replicas that lead, each with the size of its snapshot in bytes. */
+  readonly leaders: readonly (readonly [MemberId, number])[];
+  readonly failed: readonly MemberId[];
+  /** The replicas that neither lead nor have failed. A full report omits them. */
+  readonly others: readonly MemberId[];
+  /** All nodes that the sender is connected to. */
+  readonly reachable: readonly NodeId[];
+}
+
+/** Returns this node's report about some of its replicas, or a full one. */
+export function reportOf({ replicas, directoryReplica, network }: ControlContext, changed?: Iterable<HostedReplica>): Report {
+  const hosted = [...(changed ?? replicas.all())];
+  const members = (test: (one: HostedReplica) => boolean): MemberId[] => hosted.filter(test).map(({ member }) => member);
+  return {
+    isFull: changed === undefined,
+    leaders: hosted.filter(leads).map(({ member, replica }) => [member, replica?.status().snapshot.bytes ?? 0]),
+    failed: members(({ state }) => state === 'failed'),
+    others: changed === undefined ? [] : members((one) => !leads(one) && one.state !== 'failed'),
+    reachable: directoryReplica.status().config.members.flatMap(({ id }) => (network.isUp(id) ? id : [])),
+  };
+}
+
+function leads({ isLeader, state }: HostedReplica): boolean {
+  return isLeader && state === 'running';
+}
+
+/** Keeps the directory's leader informed. It sends a full report to each new leader, and from then on only changes. */
+export class Reporter {
+  private readonly context: ControlContext;
+  private readonly alarm: Alarm;
+  private readonly changed = new Set<HostedReplica>();
+  private leader: { readonly node: NodeId; readonly epoch: Epoch } | undefined;
+  private needsFull = true;
+  private hasNews = false;
+  private isSending = false;
+
+  constructor(context: ControlContext) {
+    this.context = context;
+    this.alarm = new Alarm(context.host, () => this.send());
+  }
+
+  onLeader(node: NodeId | undefined, epoch: Epoch): void {
+    if (this.leader !== undefined && node === this.leader.node && sameEpoch(epoch, this.leader.epoch)) return;
+    this.leader = node === undefined ? undefined : { node, epoch };
+    this.startOver();
+  }
+
+  /** The leader forgets a node's report when their connection ends. */
+  onConnection(node: NodeId): void {
+    if (node === this.leader?.node) this.startOver();
+    else this.wake();
+  }
+
+  onReplica(hosted: HostedReplica): void {
+    if (!this.needsFull) this.changed.add(hosted);
+    this.wake();
+  }
+
+  stop(): void {
+    this.alarm.stop();
+  }
+
+  private startOver(delayMs?: number): void {
+    this.needsFull = true;
+    this.changed.clear();
+    this.wake(delayMs);
+  }
+
+  private wake(delayMs = this.context.electionTimeoutMs / 50): void {
+    this.hasNews = true;
+    this.alarm.setIn(delayMs);
+  }
+
+  private send(): void {
+    const { requests, network, host, self, electionTimeoutMs } = this.context;
+    const node = this.leader?.node;
+    if (node === undefined || this.isSending || (node !== self && !network.isUp(node))) return;
+    const report = reportOf(this.context, this.needsFull ? undefined : this.changed);
+    this.changed.clear();
+    this.needsFull = this.hasNews = false;
+    this.isSending = true;
+    requests.ask<boolean>(node, 'report', report, host.monotonicMs() + 2 * electionTimeoutMs, (_error, isAccepted) => {
+      this.isSending = false;
+      if (isAccepted !== true) this.startOver(electionTimeoutMs / 4);
+      else if (this.hasNews) this.wake();
+    });
+  }
+}
