@@ -121,11 +121,11 @@ export class MemberRuntime<M> implements Replica {
     this.comparison = comparison;
     this.shutdown = shutdown;
     this.membership = membership;
-    this.hooks = this.hooksOf(tenures);
+    this.hooks = this.hooksOf(tenures, tracker);
     this.listen();
   }
 
-  private hooksOf(tenures: TenureManager<M>): ReplicaHooks {
+  private hooksOf(tenures: TenureManager<M>, tracker: IncarnationTracker<M>): ReplicaHooks {
     const { member, apply, clientServer } = this;
     return {
       observe: (observer) => void (member.observer = observer),
@@ -139,6 +139,8 @@ export class MemberRuntime<M> implements Replica {
         this.wantsCampaign = true;
         member.post(() => this.campaignIfLinked());
       },
+      marksOf: (peer) => tracker.marksOf(peer),
+      takePeerProgress: () => tracker.progressToWrite(),
       logError: (text) => member.log('error', text),
       progress: () => ({
         index: apply.visible,

@@ -1,4 +1,4 @@
-import type { ConsensusError, Failure, Index, Stamp } from '@quorate/interface';
+import type { ConsensusError, Failure, IncarnationProgress, Index, MemberId, Stamp } from '@quorate/interface';
 
 /**
  * What `@quorate/member` builds `watch`, `events` and `whileLeader` on; programs use those instead. All callbacks run inside a
@@ -24,6 +24,13 @@ export interface ReplicaHooks {
    * cluster the wait for an election timeout. ZAB elects at once anyway, and prefers the highest member id.
    */
   campaign(): void;
+  /**
+   * Returns a function that records how far the journal of a linked peer is durable, for marks that arrive with the frames of other
+   * replicas. That function returns false once a later incarnation of the peer is known. Undefined if incarnations are not tracked.
+   */
+  marksOf?(peer: MemberId): ((sequence: number) => boolean) | undefined;
+  /** Returns the peers' progress that is not in the journal yet, for the option `peerProgress` of a replica that shares the journal. */
+  takePeerProgress?(): readonly IncarnationProgress[];
   /** Reports an error as a `log` event. */
   logError(text: string): void;
   /** Returns the parts of the status that are cheap enough to read for each request. */

@@ -4,6 +4,7 @@ import type {
   CoreKind,
   DetectorStrategy,
   Host,
+  IncarnationProgress,
   MemberId,
   MessageCodec,
   OptionRules,
@@ -82,6 +83,11 @@ export interface ReplicaOptions<M> {
   readonly newDiskId: string;
   /** A random safe integer that identifies this start (see `Incarnation.id`). Default: drawn from `host.random`. */
   readonly newLifeId?: number;
+  /**
+   * Supplies `JournalBatch.met` for each batch that writes or commits entries, if another replica tracks the incarnations for a shared
+   * journal. Default: this replica tracks them itself, if its storage can.
+   */
+  readonly peerProgress?: (() => readonly IncarnationProgress[]) | undefined;
   /**
    * How long a starting member waits for peers that may know that its data directory is stale. It stops waiting once all peers
    * have connected. Choose about an election timeout. Default: 1 000 ms.
@@ -215,6 +221,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     clientGuard: undefined,
     service: '',
     newLifeId: undefined,
+    peerProgress: undefined,
     peerUrls: undefined,
     addresses: undefined,
     healing: undefined,
@@ -258,6 +265,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     newMemberId: { type: 'function' },
     newDiskId: text,
     newLifeId: countOrNone,
+    peerProgress: { type: 'function' },
     graceMs: { from: 0, upTo: 3_600_000 },
     snapshotCount: count,
     compareStatesEvery: countOrNone,

@@ -21,6 +21,8 @@ import type { Member } from '../member.ts';
  */
 const maxIncarnations = 32;
 
+const noProgress: readonly IncarnationProgress[] = [];
+
 /** The known incarnations of another member. Only `newest` changes, with each durability mark from that member. */
 interface PeerHistory {
   readonly since: number;
@@ -237,6 +239,17 @@ export class IncarnationTracker<M> {
     this.changes += 1;
   }
 
+  /** See `ReplicaHooks.marksOf`. */
+  marksOf(peer: MemberId): ((held: number) => boolean) | undefined {
+    const id = this.linked.get(peer);
+    if (id === undefined) return undefined;
+    return (held) => {
+      const isNewest = this.others.get(peer)?.newest.id === id;
+      if (isNewest) this.onDurabilityMark(peer, held);
+      return isNewest;
+    };
+  }
+
   /**
    * Adopts the histories in a peer's report that are newer than the stored ones. In this way followers learn how far the other
    * followers' journals got, although they exchange entries only with the leader.
@@ -267,7 +280,15 @@ export class IncarnationTracker<M> {
   attachProgress(write: JournalBatch): JournalBatch {
     const hasDecided = write.entries.length > 0 || write.commit > this.commit;
     this.commit = write.commit;
-    if (!hasDecided || this.unwrittenPeers.size === 0) return write;
+    if (!hasDecided) return write;
+    const met = this.member.options.peerProgress?.() ?? this.progressToWrite();
+    // The spread comes last, so that all these batches share one hidden class in V8.
+    return met.length === 0 ? write : { met, ...write };
+  }
+
+  /** Returns the peers' unwritten progress, which the caller must add to a batch that writes or commits entries. */
+  progressToWrite(): readonly IncarnationProgress[] {
+    if (this.unwrittenPeers.size === 0) return noProgress;
     if (!this.current.worked) {
       this.current = { ...this.current, worked: true };
       this.unwrittenPeers.add(this.member.options.self);
@@ -275,9 +296,7 @@ export class IncarnationTracker<M> {
     }
     // In memory, a peer counts as having `worked` only once its journal has grown. A restart loses that detail, and assumes that
     // it has.
-    const met = this.takeProgress();
-    // The spread comes last, so that all these batches share one hidden class in V8.
-    return met.length === 0 ? write : { met, ...write };
+    return this.takeProgress();
   }
 
   /**
