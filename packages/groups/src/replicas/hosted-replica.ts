@@ -121,6 +121,7 @@ export class HostedReplica {
       peerUrls: [replicaUrl(context.self, member)],
       newMemberId: idInUrl,
       newDiskId: 'node',
+      peerProgress: () => context.directoryReplica.hooks?.takePeerProgress?.() ?? [],
       graceMs: context.electionTimeoutMs,
       snapshotCount: options.snapshotCount,
       shared: context.shared,
