@@ -33,6 +33,7 @@ export { decodeMemberFrame } from './peers/decode-frame.ts';
 export type { MemberFrame } from './peers/decode-frame.ts';
 export { shareResources } from './sharing/shared-resources.ts';
 export type { SharedLimits, SharedResources } from './sharing/shared-resources.ts';
+export { createQuota } from './sharing/quota.ts';
 export type { Quota } from './sharing/quota.ts';
 export { toPromise } from './replica-facade.ts';
 export { memberName } from './membership/member-name.ts';

@@ -4,6 +4,7 @@ import { defaultReplicaLimits } from '@quorate/replica';
 import type { Done } from '@quorate/replica';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
+import { CallQuotas } from '../limits/call-quotas.ts';
 import { channels } from '../network/node-network.ts';
 import type { NodeContext } from '../node/node-context.ts';
 import { decodeResult, encodeCall } from './call-format.ts';
@@ -22,6 +23,8 @@ interface Call {
   attempts: number;
   /** True once this node's directory reflects every change that completed before the call. */
   isConfirmed: boolean;
+  /** True while the call counts against the node's limits here, and not in a replica. */
+  isCounted: boolean;
 }
 
 /** With the outcome `not-applied`, these errors concern one replica, and another may serve the call. */
@@ -39,16 +42,17 @@ export class Router {
   private readonly context: Omit<NodeContext, 'router' | 'admin'>;
   private readonly local: LocalCalls;
   private readonly exchange: Exchange;
+  private readonly quotas: CallQuotas;
   /** The node that last led each group without a replica here. */
   private readonly leaders = new Map<GroupId, NodeId>();
   private pending = 0;
-  private pendingBytes = 0;
   private stopping: { readonly callbacks: (() => void)[]; readonly timers: { cancel(): void }[]; isOver: boolean } | undefined;
 
   constructor(context: Omit<NodeContext, 'router' | 'admin'>) {
     const { host, network, directory } = context;
     this.context = context;
     this.local = new LocalCalls(context);
+    this.quotas = new CallQuotas(context.shared, context.options.limits.peerQueueBytes);
     this.exchange = new Exchange(host, network, { channel: channels.calls, lane: 'log' }, this.local.serve);
     directory.watch((group) => (group === undefined ? this.leaders.clear() : void this.leaders.delete(group)));
   }
@@ -96,22 +100,20 @@ export class Router {
     const refusal = this.refusal(call.bytes.length);
     if (refusal !== undefined) return call.done(refusal, undefined);
     this.pending += 1;
-    this.pendingBytes += call.bytes.length;
     return this.attempt(call);
   }
 
   private refusal(bytes: number): ConsensusError | undefined {
-    const { commandBytes, inFlightBytes, inFlightCommands } = defaultReplicaLimits;
+    const { commandBytes } = defaultReplicaLimits;
     if (this.stopping !== undefined) return stopped();
     if (bytes > commandBytes)
       return refused('E_TOO_LARGE', `the call has ${bytes} bytes, but the limit is ${commandBytes}. Split it.`);
-    if (this.pending < inFlightCommands && this.pendingBytes + bytes <= inFlightBytes) return undefined;
-    return refused('E_OVERLOADED', 'this node has too many calls in flight. Try again later.');
+    return undefined;
   }
 
   private end(call: Call, error: ConsensusError | undefined, result?: Uint8Array): void {
     this.pending -= 1;
-    this.pendingBytes -= call.bytes.length;
+    this.quotas.remove(call);
     if (this.pending === 0 && this.stopping !== undefined) this.context.host.endOfTurn(() => this.finishStop());
     call.done(error, result);
   }
@@ -125,6 +127,7 @@ export class Router {
     const hosted = this.local.serving(group.id);
     if (hosted === undefined) return this.forward(call, group);
     const { onLocal } = call;
+    this.quotas.remove(call);
     return this.local.run(
       hosted,
       call.operation,
@@ -151,6 +154,7 @@ export class Router {
           `the group ${JSON.stringify(name)} has the machine ${group?.machine}, not ${machine}. Correct the option "machine".`,
         ),
       );
+    if (!this.quotas.add(call)) return this.end(call, overloaded());
     return this.context.directoryReplica.query(nothing, 'linearizable', call.deadlineMs, (error) => {
       call.isConfirmed = true;
       if (error === undefined) return this.attempt(call);
@@ -167,9 +171,12 @@ export class Router {
     const node = targets[call.attempts % targets.length];
     if (node === undefined)
       return this.retry(call, own ?? (group.replicas.length === 0 ? 'it has not been placed yet' : 'all its nodes are down'));
+    const free = this.quotas.add(call) ? this.quotas.reserve(call, node) : undefined;
+    if (free === undefined) return this.end(call, overloaded());
     const { operation, bytes, deadlineMs } = call;
     const request = encodeCall({ operation, group: group.id, timeoutMs: deadlineMs - host.monotonicMs(), bytes });
     return this.exchange.ask(node, [request], deadlineMs + responseMs, (error, response) => {
+      free();
       if (error !== undefined) return this.failed(call, error);
       const { leader, result } = decodeResult(response as Uint8Array);
       if (leader !== 0 && this.context.directory.groups.has(group.id)) this.leaders.set(group.id, leader);
@@ -202,6 +209,7 @@ export class Router {
   private retry(call: Call, obstacle: string): void {
     const { host } = this.context;
     const now = host.monotonicMs();
+    if (!this.quotas.add(call)) return this.end(call, overloaded());
     if (now < call.deadlineMs) {
       host.at(Math.min(call.deadlineMs, now + Math.min(2 ** call.attempts++, maxRetryMs)), () => this.attempt(call));
       return;
@@ -220,11 +228,15 @@ function newCall(
   done: Done,
   onLocal: Call['onLocal'],
 ): Call {
-  return { name, machine, operation, bytes, deadlineMs, done, onLocal, attempts: 0, isConfirmed: false };
+  return { name, machine, operation, bytes, deadlineMs, done, onLocal, attempts: 0, isConfirmed: false, isCounted: false };
 }
 
 function refused(code: ConsensusErrorCode, text: string): ConsensusError {
   return new ConsensusError(code, text, 'not-applied');
+}
+
+function overloaded(): ConsensusError {
+  return refused('E_OVERLOADED', "this group's calls in flight have used up its share of this node's limits. Try again later.");
 }
 
 function stopped(): ConsensusError {
