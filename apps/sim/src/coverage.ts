@@ -139,6 +139,17 @@ const healthMarks = [
   'snapshot installed under a running agent',
 ] as const;
 
+const quiesceMarks = [
+  'group quiesced',
+  'group quiesced with a member down',
+  'follower quiesced',
+  'learner quiesced',
+  'quiescent member woken by a new link',
+  'quiescent leader lost a link',
+  'quiescent follower lost its leader',
+  'lease read after quiescing',
+] as const;
+
 /** The name of a coverage point: a noteworthy situation, such as a snapshot being installed, that the runs should reach. */
 export type CoveragePoint =
   | (typeof commonMarks)[number]
@@ -146,6 +157,7 @@ export type CoveragePoint =
   | (typeof multiPaxosMarks)[number]
   | (typeof zabMarks)[number]
   | (typeof kvMarks)[number]
+  | (typeof quiesceMarks)[number]
   | LockMark
   | ZooKeeperMark
   | HealthMark;
@@ -176,16 +188,22 @@ const ownMarks: Readonly<Record<string, readonly CoveragePoint[]>> = {
 /** All coverage points, without duplicates. */
 export const marks: readonly CoveragePoint[] = [
   ...new Set([...commonMarks, ...Object.values(ownMarks).flat(), ...kvMarks, ...Object.values(workloadMarks).flat()]),
+  ...quiesceMarks,
 ];
 
 /**
  * Returns the coverage points that apply to a protocol and a workload. The report lists those that were never reached, because
  * they were not tested.
  */
-export function marksOf(protocol: string, workload: string | undefined): readonly CoveragePoint[] {
+export function marksOf(protocol: string, workload: string | undefined, quiesces = false): readonly CoveragePoint[] {
   // The state of a config is no known workload, and its protocols vary.
   if (workload === undefined) return commonMarks;
-  return [...commonMarks, ...(ownMarks[protocol] ?? []), ...(workloadMarks[workload] ?? kvMarks)];
+  return [
+    ...commonMarks,
+    ...(ownMarks[protocol] ?? []),
+    ...(workloadMarks[workload] ?? kvMarks),
+    ...(quiesces ? quiesceMarks : []),
+  ];
 }
 
 /** How often each coverage point was reached. */

@@ -6,6 +6,7 @@ import { planOf as drawnPlan, simulationSetup } from '@quorate/testing/seeds';
 import { Coverage } from './coverage.ts';
 import type { CoverageCounts } from './coverage.ts';
 import type { ProtocolUnderTest } from './protocols.ts';
+import { protocolFor, quiesceObservers } from './quiesce/quiescing-run.ts';
 import { kvUnderTest } from './services.ts';
 import type { ServiceUnderTest } from './services.ts';
 import type { CheckedWorkload, UnknownCall } from './workloads/workload.ts';
@@ -50,7 +51,8 @@ export function planOf(protocol: ProtocolUnderTest, seed: number, seconds: numbe
  * ```
  */
 export function runSeed(run: SeedRun): SeedReport {
-  const { protocol, service = kvUnderTest, plan, plants, watch, told, crc32 = portableCrc32 } = run;
+  const { service = kvUnderTest, plan, plants, watch, told, crc32 = portableCrc32 } = run;
+  const protocol = protocolFor(run.protocol, plan);
   const coverage = new Coverage();
   const workloads: CheckedWorkload[] = [];
   const result = simulate({
@@ -65,6 +67,7 @@ export function runSeed(run: SeedRun): SeedReport {
     observers: (scene) => [
       ...protocol.invariants(scene).map(skipStaleMembers),
       coverage.observer(scene),
+      ...quiesceObservers(scene, coverage.counts),
       ...(watch?.(scene) ?? []),
     ],
     ...(plants === undefined ? {} : { plants }),

@@ -5,6 +5,7 @@ import { Coverage } from './coverage.ts';
 import { nodeCrc32 } from './node-crc32.ts';
 import { protocolNamed } from './protocols.ts';
 import type { ProtocolUnderTest } from './protocols.ts';
+import { quiescingPlan } from './quiesce/quiescing-plan.ts';
 import { planOf, runSeed } from './run-seed.ts';
 import type { SeedReport, SeedRun } from './run-seed.ts';
 import { serviceNamed } from './services.ts';
@@ -15,6 +16,8 @@ export interface SubjectNames {
   readonly workload: string;
   /** The path of the config. */
   readonly config?: string;
+  /** True if the plans of seeds are adapted to members that quiesce. */
+  readonly quiesce?: boolean;
 }
 
 /** What a run tests. */
@@ -26,11 +29,12 @@ export interface Subject {
 }
 
 /** Returns the subject of names that have been validated. */
-export function subjectOf({ protocol, workload }: SubjectNames, config: Config | undefined): Subject {
+export function subjectOf({ protocol, workload, quiesce }: SubjectNames, config: Config | undefined): Subject {
   if (config !== undefined) return configSubject(config, protocol);
   const known = protocolNamed(protocol);
   invariant(known !== undefined, 'the protocol name must have been validated when it was read');
-  return serviceSubject(known, workload);
+  const subject = serviceSubject(known, workload);
+  return quiesce === true ? { ...subject, planOf: (seed, seconds) => quiescingPlan(subject.planOf(seed, seconds)) } : subject;
 }
 
 /** Returns the subject for one of the services. `plants` must return fresh bug injectors for each run. */

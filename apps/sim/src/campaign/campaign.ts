@@ -41,6 +41,7 @@ export async function runCampaign(
         protocol,
         workload,
         ...(config !== undefined && { config }),
+        ...(campaign.quiesce === true && { quiesce: true }),
         seed: firstSeed + i,
         seconds,
         twice: i % twiceEvery === 0,

@@ -29,7 +29,10 @@ export async function chosenPlan(
   if (config !== undefined && !values.has('seed')) return planOfReplay(config);
   const seed = Number(values.get('seed'));
   const protocol = String(values.get('protocol') ?? config?.fuzzer.protocolOf(seed).name);
-  const subject = subjectOf({ protocol, workload: String(values.get('workload')) }, config);
+  const subject = subjectOf(
+    { protocol, workload: String(values.get('workload')), quiesce: values.get('quiesce') === true },
+    config,
+  );
   return { subject, plan: subject.planOf(seed, Number(values.get('seconds'))) };
 }
 

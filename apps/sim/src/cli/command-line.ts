@@ -134,6 +134,8 @@ function contradictions(name: CommandName, values: ReadonlyMap<string, FlagValue
   if (name === 'merge') return [];
   if (given.has('config') && given.has('workload'))
     return ['E_FLAG_CONFLICT: --workload cannot be combined with --config, which has its own workload. Remove one of them.'];
+  if (given.has('config') && given.has('quiesce'))
+    return ['E_FLAG_CONFLICT: --quiesce cannot be combined with --config, which has its own plans. Remove one of them.'];
   if (given.has('shard') && parseShard(String(values.get('shard'))) === undefined)
     return [
       `E_FLAG_VALUE: --shard must be I/N with I from 0 to N - 1, such as 0/4, but is ${JSON.stringify(values.get('shard'))}.`,
@@ -148,7 +150,7 @@ function contradictions(name: CommandName, values: ReadonlyMap<string, FlagValue
   if (!['seed', 'plan', 'config'].some((flag) => given.has(flag)) && (name !== 'view' || given.size > Number(given.has('port'))))
     return [`E_FLAG_MISSING: ${name} needs either --seed N or --plan FILE.`];
   if (given.has('plan')) {
-    const idle = ['seed', 'seconds', 'protocol'].filter((flag) => given.has(flag));
+    const idle = ['seed', 'seconds', 'protocol', 'quiesce'].filter((flag) => given.has(flag));
     if (idle.length > 0)
       return [
         `E_FLAG_CONFLICT: --${idle.join(' and --')} cannot be combined with --plan, because the plan file already has that setting. Remove --${idle.join(' and --')} or --plan.`,

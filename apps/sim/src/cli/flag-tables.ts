@@ -28,6 +28,12 @@ const workload: FlagDefinition = {
   choices: serviceNames,
   help: 'the service that clients use: the key-value store, the lock service or the health-check service',
 };
+const quiesce: FlagDefinition = {
+  name: 'quiesce',
+  kind: 'switch',
+  default: 'false',
+  help: "let idle members quiesce, as a node's groups do, and add idle gaps to the seeds' plans",
+};
 const seed: FlagDefinition = {
   name: 'seed',
   kind: 'integer',
@@ -85,6 +91,7 @@ export const runFlags: readonly FlagDefinition[] = [
   },
   seconds,
   workload,
+  quiesce,
   config,
   {
     name: 'shard',
@@ -145,7 +152,7 @@ export const campaignFlags: readonly FlagDefinition[] = [
 ];
 
 /** The flags that select a single run. */
-const oneRun = [protocol, seed, seconds, workload, config, plan];
+const oneRun = [protocol, seed, seconds, workload, quiesce, config, plan];
 
 /** The flags of `replay`. */
 export const replayFlags: readonly FlagDefinition[] = [

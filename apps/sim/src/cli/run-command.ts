@@ -95,6 +95,7 @@ function campaignOf({ values, config }: CommandInput): Campaign {
     protocolOf: (seed) => String(only ?? config?.fuzzer.protocolOf(seed).name),
     workload: config?.fuzzer.name ?? String(values.get('workload')),
     ...(config && { config: config.path }),
+    ...(values.get('quiesce') === true && { quiesce: true }),
     shard: parseShard(String(values.get('shard'))) ?? wholeRun,
     firstSeed: Number(values.get('first-seed')),
     seeds: Number(values.get('seeds')),
@@ -133,7 +134,7 @@ async function shrinkAll(
   for (const { seed, invariant } of first.values()) {
     if (invariant === 'determinism' || invariant === 'process' || plans.has(seed)) continue;
     const protocol = campaign.protocolOf(seed);
-    const subject = subjectOf({ protocol, workload }, config);
+    const subject = subjectOf({ ...campaign, protocol }, config);
     const out = join(traceDirectory, `${runName(protocol, workload)}-seed-${seed}.plan.json`);
     const small = await shrinkFailure(subject.names, subject.planOf(seed, seconds), { ...context, out });
     if (small !== undefined) plans.set(seed, { plan: out, ...(small.text !== undefined && { shrunk: small.text }) });

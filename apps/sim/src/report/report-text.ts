@@ -19,7 +19,7 @@ function head(report: Report): string[] {
   const part = shard === undefined ? '' : `shard ${shard.index}/${shard.count} of `;
   const unknown = `${histories.unknown} of ${histories.judged} history checks inconclusive (allowed: ${unknownShare * 100} %)`;
   return [
-    `${report.protocol}, ${report.workload}, commit ${describeCheckout(report)}`,
+    `${report.protocol}, ${report.workload}${report.quiesce === true ? ', quiescing' : ''}, commit ${describeCheckout(report)}`,
     `${seeds.done} of ${seeds.asked} seeds (${part}${seeds.first} to ${last}), ${report.secondsPerSeed} s of faults each; ${seeds.twice} of them run twice`,
     `${endings.live} recovered, ${endings.halted} halted safely without a majority, ${seeds.failed} failed`,
     `${report.operations} operations checked, ${report.committed} entries committed${report.config === undefined ? `, ${unknown}` : ''}`,

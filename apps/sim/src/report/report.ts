@@ -119,13 +119,14 @@ export function reportOf(totals: Totals, facts: RunFacts): Report {
   const { protocol, workload, checkout, firstSeed, seeds, seconds, jobs, cpuSeconds, wallSeconds, plant, plans, traceDirectory } =
     facts;
   const { events } = totals;
-  const { config, shard } = facts;
-  const own = marksOf(protocol, config === undefined ? workload : undefined);
+  const { config, shard, quiesce } = facts;
+  const own = marksOf(protocol, config === undefined ? workload : undefined, quiesce);
   const simulatedSeconds = totals.simulatedMs / 1000;
   const report = {
     protocol,
     workload,
     ...(config !== undefined && { config }),
+    ...(quiesce === true && { quiesce }),
     ...(shard && { shard }),
     commit: checkout.commit,
     dirty: checkout.dirty,
@@ -184,7 +185,8 @@ function reported(failure: Failure, facts: RunFacts, shrunk: ShrunkFailure | und
   const { checkout, config, workload, seconds } = facts;
   const protocol = shellWord(failure.protocol ?? facts.protocol);
   const service = config !== undefined || workload === kvUnderTest.name ? '' : ` --workload ${workload}`;
-  const reproduce = `${replayCommandOf(config)} --protocol ${protocol}${service} --seed ${failure.seed} --seconds ${seconds}`;
+  const quiesce = facts.quiesce === true ? ' --quiesce' : '';
+  const reproduce = `${replayCommandOf(config)} --protocol ${protocol}${service}${quiesce} --seed ${failure.seed} --seconds ${seconds}`;
   return { ...failure, claim: invariantDescriptions[failure.invariant], commit: checkout.commit, reproduce, ...shrunk };
 }
 

@@ -6,6 +6,7 @@ const optionalFields: Readonly<Record<OptionalKey<Plan>, true>> = {
   calls: true,
   distancesMs: true,
   nodeShare: true,
+  quiesce: true,
   spares: true,
 };
 
@@ -24,7 +25,11 @@ export function shapedPlan(
     if (typeof number !== 'number') return { problem: `plan.${name} is ${JSON.stringify(number)}, but must be a number` };
   const defaults = referencePlan(Number(seed), Number(chaosMs));
   const plan = completed(defaults, value) as Plan;
-  const problem = differenceOf(defaults, plan, 'plan') ?? actionsProblem(plan.actions) ?? callsProblem(plan.calls);
+  const problem =
+    differenceOf(defaults, plan, 'plan') ??
+    actionsProblem(plan.actions) ??
+    callsProblem(plan.calls) ??
+    quiesceProblem(plan.quiesce);
   return problem === undefined
     ? { plan, unknown: unknownFields({ ...defaults, ...optionalFields }, value, 'plan') }
     : { problem };
@@ -66,6 +71,12 @@ export function differenceOf(like: unknown, got: unknown, path: string): string 
     if (found !== undefined) return found;
   }
   return undefined;
+}
+
+function quiesceProblem(quiesce: Plan['quiesce']): string | undefined {
+  if (quiesce === undefined) return undefined;
+  const lease = quiesce?.lease === undefined ? {} : { lease: { durationMs: 0, maxDrift: 0 } };
+  return differenceOf({ afterMs: 0, ...lease }, quiesce, 'plan.quiesce');
 }
 
 function callsProblem(calls: unknown = []): string | undefined {

@@ -25,9 +25,9 @@ const delayingKinds: ReadonlySet<FaultKind> = new Set([
   'large-reads',
 ]);
 
-/** Returns the time within which a leader must notice that it is cut off. */
-export function cutOffBoundMs({ electionTimeoutMs }: Plan): number {
-  return 2 * electionTimeoutMs + inFlightMs;
+/** Returns the time within which a leader must notice that it is cut off. A quiescent one counts from the end of its links. */
+export function cutOffBoundMs({ electionTimeoutMs, quiesce, idleMs }: Plan): number {
+  return (quiesce === undefined ? 0 : idleMs) + 2 * electionTimeoutMs + inFlightMs;
 }
 
 /** True if `other` may make the leader miss that deadline. A fault's effects, such as a backlog, can outlast the fault itself. */

@@ -1,4 +1,4 @@
-import type { MemberId } from '@quorate/interface';
+import type { LeaseOptions, MemberId } from '@quorate/interface';
 import type { ReplicaLimits } from '@quorate/replica';
 import type { NetworkFaults } from '../network/network-faults.ts';
 import type { Distances } from '../network/sim-network.ts';
@@ -22,6 +22,8 @@ export interface Plan {
   readonly heartbeatMs: number;
   /** A number in [0, 1), from which the protocol derives its own options. */
   readonly variant: number;
+  /** If present, the members quiesce after `afterMs` without work, and the leader reads from this lease. Default: neither. */
+  readonly quiesce?: { readonly afterMs: number; readonly lease?: LeaseOptions };
   readonly snapshotCount: number;
   readonly segmentBytes: number;
   readonly limits: Partial<ReplicaLimits>;

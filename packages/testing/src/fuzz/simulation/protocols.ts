@@ -1,4 +1,4 @@
-import type { CoreKind, MessageCodec } from '@quorate/interface';
+import type { CoreKind, LeaseOptions, MessageCodec } from '@quorate/interface';
 import { multiPaxos } from '@quorate/multi-paxos';
 import type { MultiPaxosOptions } from '@quorate/multi-paxos';
 import { raft } from '@quorate/raft';
@@ -19,27 +19,29 @@ export interface SimulatedProtocol {
 export const builtInProtocols: readonly SimulatedProtocol[] = [
   {
     name: 'raft',
-    core: ({ electionTimeoutMs, heartbeatMs, variant }) =>
+    core: ({ electionTimeoutMs, heartbeatMs, variant, quiesce }) =>
       raft({
         electionTimeoutMs,
         heartbeatMs,
         commitNotice: variant < 0.3 ? 'piggyback' : 'eager',
         voteStickiness: fraction(variant * 100) > 0.1,
+        ...leaseOf(quiesce),
       }) as unknown as CoreKind<never>,
   },
   {
     name: 'multi-paxos',
-    core: (plan) => multiPaxos(multiPaxosOptions(plan)) as unknown as CoreKind<never>,
+    core: (plan) => multiPaxos({ ...multiPaxosOptions(plan), ...leaseOf(plan.quiesce) }) as unknown as CoreKind<never>,
   },
   {
     name: 'zab',
-    core: ({ electionTimeoutMs, heartbeatMs, variant }) =>
+    core: ({ electionTimeoutMs, heartbeatMs, variant, quiesce }) =>
       zab({
         electionTimeoutMs,
         heartbeatMs,
         finalizeWaitMs: electionTimeoutMs / (variant < 0.3 ? 10 : 5),
         // In some runs the counter overflows repeatedly (ZOOKEEPER-1277).
         ...(fraction(variant * 100) < 0.1 ? { counterLimit: 300 } : {}),
+        ...leaseOf(quiesce),
       }) as unknown as CoreKind<never>,
   },
 ];
@@ -60,6 +62,10 @@ export function multiPaxosOptions({ electionTimeoutMs, heartbeatMs, variant, vot
     q1Size: 0,
     q2Size: chooseByHalf ? voters / 2 : 0,
   };
+}
+
+function leaseOf(quiesce: Plan['quiesce']): { readonly lease?: LeaseOptions } {
+  return quiesce?.lease === undefined ? {} : { lease: quiesce.lease };
 }
 
 function fraction(value: number): number {

@@ -1,0 +1,3 @@
+import { isChaos, testConformance } from './conformance.ts';
+
+testConformance(isChaos);
