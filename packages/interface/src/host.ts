@@ -70,6 +70,8 @@ export interface Disk {
    * only after its parent is synced.
    */
   makeDirectory(path: string, done: (failure?: Failure) => void): void;
+  /** Removes an empty directory. Without this optional method, a node keeps the empty folders of the replicas that it has dropped. */
+  removeDirectory?(path: string, done: (failure?: Failure) => void): void;
   /**
    * Locks the path against other processes until `unlock` is called or the process exits. A lock left by a dead process is taken
    * over.

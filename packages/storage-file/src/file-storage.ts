@@ -15,6 +15,7 @@ import type {
   StoredMember,
 } from '@quorate/interface';
 import { createFileJournal } from './journal/file-journal.ts';
+import type { JournalContext } from './journal/segment.ts';
 import { createFileSnapshots } from './snapshots/file-snapshots.ts';
 import type { FileSnapshotStore } from './snapshots/file-snapshots.ts';
 import { checkIdentity, encodeIdentity, newIdentity } from './identity/identity-file.ts';
@@ -40,7 +41,9 @@ export function fileStorage(options: FileStorageOptions): Storage {
   return new FileStorage(resolveFileStorageOptions(options));
 }
 
-class FileStorage implements Storage {
+/** The storage of a plain member. The shared storage extends it, and replaces its journal. */
+export class FileStorage implements Storage {
+  protected readonly isShared: boolean = false;
   readonly #options: Required<FileStorageOptions>;
   #journal: Journal | undefined;
   #snapshots: FileSnapshotStore | undefined;
@@ -70,7 +73,7 @@ class FileStorage implements Storage {
   }
 
   readMember(done: (member: StoredMember | Failure) => void): void {
-    readMember(this.#options, this.#begin(done));
+    readMember(this.#options, this.isShared, this.#begin(done));
   }
 
   rememberGenesis(genesis: Config, done: Done): void {
@@ -184,8 +187,16 @@ class FileStorage implements Storage {
     };
     const release = (failed?: Failure): void => this.#unlock((unlockFailure) => finish(failed ?? unlockFailure));
     this.#snapshots?.close();
-    if (this.#journal === undefined) release();
-    else this.#journal.close(release);
+    this.closeJournal(release);
+  }
+
+  protected createJournal(context: JournalContext): Journal {
+    return createFileJournal(context);
+  }
+
+  protected closeJournal(done: Done): void {
+    if (this.#journal === undefined) done();
+    else this.#journal.close(done);
   }
 
   /** Counts a call as in flight, and returns the callback that completes it. */
@@ -210,7 +221,7 @@ class FileStorage implements Storage {
       if (names.includes('identity'))
         return readFile(disk, path, (bytes) => {
           if (isFailure(bytes)) return done(bytes);
-          const found = checkIdentity({ path, bytes }, expected, disk.crc32);
+          const found = checkIdentity({ path, bytes, isShared: this.isShared }, expected, disk.crc32);
           if (isFailure(found)) done(found);
           else store({ ...found, incarnation: found.incarnation + 1 });
         });
@@ -225,7 +236,7 @@ class FileStorage implements Storage {
 
   #write(identity: Identity, done: Done): void {
     const { directory, disk } = this.#options;
-    const bytes = encodeIdentity(identity, this.#formatVersion, disk.crc32);
+    const bytes = encodeIdentity(identity, this.#formatVersion, disk.crc32, this.isShared);
     replaceFile(disk, { directory, name: 'identity' }, bytes, (failed) => {
       if (failed === undefined) this.#identity = identity;
       done(failed);
@@ -237,7 +248,7 @@ class FileStorage implements Storage {
     // The salt is derived from the disk id, so that batches from another data directory are rejected.
     const owner = { group, salt: disk.crc32(encodeText(identity.diskId), 0) };
     const { incarnation } = identity;
-    this.#journal = createFileJournal({
+    this.#journal = this.createJournal({
       disk,
       host,
       directory: `${directory}/journal`,

@@ -1,7 +1,7 @@
 import { resolveOptions } from '@quorate/interface';
 import type { Disk, Host, OptionTable } from '@quorate/interface';
 
-/** The options of {@link fileStorage}. */
+/** The options of {@link fileStorage} and {@link fileSharedStorage}. */
 export interface FileStorageOptions {
   /** The data directory; created if it is missing. No other program may write into it. */
   readonly directory: string;
@@ -32,15 +32,14 @@ export const defaultFileStorageOptions: { readonly group: number; readonly segme
 };
 
 /** Fills in the defaults, and throws a `RangeError` (`E_USAGE`) that names every problem. */
-export function resolveFileStorageOptions(options: FileStorageOptions): Required<FileStorageOptions> {
-  return resolveOptions(table, options);
+export function resolveFileStorageOptions(options: FileStorageOptions, of = 'fileStorage'): Required<FileStorageOptions> {
+  return resolveOptions<Required<FileStorageOptions>>({ ...table, of }, options);
 }
 
 const smallest = 4_096;
 const largest = 1_073_741_824;
 
-const table: OptionTable<Required<FileStorageOptions>> = {
-  of: 'fileStorage',
+const table: Omit<OptionTable<Required<FileStorageOptions>>, 'of'> = {
   defaults: { ...defaultFileStorageOptions, report: () => undefined, onSync: () => undefined },
   rules: {
     directory: { words: 'a path', accepts: (value) => typeof value === 'string' && value !== '' },

@@ -79,17 +79,26 @@ const firstStagingBytes = 65_536;
 /** A batch up to this size is copied into one buffer, because one checksum call and one write cost less than many. */
 const copiedBytes = 1_048_576;
 
+/** Returns a function that provides a buffer of at least the given size. It reuses the buffer, unless a large batch has inflated it. */
+export function createStaging(): (needed: number) => { readonly staging: Uint8Array; readonly view: DataView } {
+  const allocate = (bytes: number): { staging: Uint8Array; view: DataView } => {
+    const staging = new Uint8Array(bytes);
+    return { staging, view: new DataView(staging.buffer) };
+  };
+  let held = allocate(firstStagingBytes);
+  return (needed) => {
+    const { length } = held.staging;
+    if (needed > length || length > copiedBytes * 2) held = allocate(Math.max(firstStagingBytes, powerOfTwo(needed)));
+    return held;
+  };
+}
+
 /** Creates an encoder, which reuses its buffer for all batches. */
 export function createBatchEncoder(
   owner: JournalOwner,
   crc32: Crc32,
 ): (content: BatchContent, location: BatchLocation) => EncodedBatch {
-  let staging = new Uint8Array(firstStagingBytes);
-  let view = new DataView(staging.buffer);
-  const resize = (bytes: number): void => {
-    staging = new Uint8Array(bytes);
-    view = new DataView(staging.buffer);
-  };
+  const reserve = createStaging();
 
   return (content, location) => {
     const metaBytes = measureMeta(content);
@@ -99,12 +108,11 @@ export function createBatchEncoder(
     const zeros = zerosAfter(location.offset + bytes, location.segmentBytes);
     const copied = bytes <= copiedBytes;
     const needed = copied ? bytes + zeros : headerBytes + metaBytes + 8 + markBytes + zeros;
-    if (needed > staging.length) resize(powerOfTwo(needed));
-    else if (staging.length > copiedBytes * 2) resize(Math.max(firstStagingBytes, powerOfTwo(needed)));
+    const { staging, view } = reserve(needed);
 
     const heads: number[] = [];
     const payloads: number[] = [];
-    const lastIndex = writeMeta(view, content, { heads, payloads, payloadAt: headerBytes + metaBytes });
+    const lastIndex = writeMeta(view, content, { heads, payloads, recordsAt: headerBytes, payloadAt: headerBytes + metaBytes });
     const body: Uint8Array[] = [];
     let end = headerBytes + metaBytes;
     if (copied) end = copyPayloads(staging, end, content.batches);
@@ -133,7 +141,8 @@ function hasMet({ restate, batches }: BatchContent): boolean {
   return (restate !== undefined && restate.met.length > 0) || batches.some(({ met }) => met !== undefined && met.length > 0);
 }
 
-function measureMeta(content: BatchContent): number {
+/** Returns the size of the records. */
+export function measureMeta(content: BatchContent): number {
   let bytes = stateBytes;
   const { restate } = content;
   if (restate?.hardState !== undefined) bytes += blobBytes(restate.hardState);
@@ -143,7 +152,7 @@ function measureMeta(content: BatchContent): number {
   return bytes;
 }
 
-function measurePayload(batches: readonly JournalBatch[]): number {
+export function measurePayload(batches: readonly JournalBatch[]): number {
   let bytes = 0;
   for (const batch of batches) for (const run of batch.entries) bytes += payloadBytes(run);
   return bytes;
@@ -152,12 +161,13 @@ function measurePayload(batches: readonly JournalBatch[]): number {
 interface RecordOffsets {
   readonly heads: number[];
   readonly payloads: number[];
+  readonly recordsAt: number;
   readonly payloadAt: number;
 }
 
-/** Writes the records after the header, and returns the highest log index among their entries. */
-function writeMeta(view: DataView, content: BatchContent, offsets: RecordOffsets): number {
-  let at = headerBytes;
+/** Writes the records, and returns the highest log index among their entries. */
+export function writeMeta(view: DataView, content: BatchContent, offsets: RecordOffsets): number {
+  let at = offsets.recordsAt;
   writeState(view, at, content.state);
   at += stateBytes;
   const blob = (type: 2 | 3, detail: number, bytes: Uint8Array | undefined): void => {
@@ -197,7 +207,8 @@ function writeMeta(view: DataView, content: BatchContent, offsets: RecordOffsets
   return lastIndex;
 }
 
-function copyPayloads(target: Uint8Array, from: number, batches: readonly JournalBatch[]): number {
+/** Copies all payloads to the offset `from`, and returns the offset after them. */
+export function copyPayloads(target: Uint8Array, from: number, batches: readonly JournalBatch[]): number {
   let at = from;
   for (const batch of batches) for (const run of batch.entries) at = copyRun(target, at, run);
   return at;

@@ -16,6 +16,8 @@ export const journalVersion = 1;
  * contains such a batch, but can read all others.
  */
 export const metVersion = 2;
+/** The format version of the segments and batches of a shared journal, whose batches have a section for each replica. */
+export const sharedVersion = 3;
 export const headerBytes = 64;
 export const markBytes = 32;
 /**
@@ -31,6 +33,8 @@ export interface JournalOwner {
   readonly group: number;
   /** The CRC-32 of the disk id. */
   readonly salt: number;
+  /** @internal Set for a shared journal: the version that it writes, and the newest that it reads. */
+  readonly version?: number;
 }
 
 /** The header of a batch. */
@@ -85,13 +89,13 @@ export function writeHeader(
   return hash;
 }
 
-/** Reads the batch header at offset `from`. `bytes` must contain the whole header. */
-export function readHeader(bytes: Uint8Array, from: number, crc32: Crc32): HeaderFound {
+/** Reads the batch header at offset `from`. `bytes` must contain the whole header. `newest` is the highest version to accept. */
+export function readHeader(bytes: Uint8Array, from: number, crc32: Crc32, newest: number = metVersion): HeaderFound {
   const view = new DataView(bytes.buffer, bytes.byteOffset + from, headerBytes);
   if (view.getUint32(0, true) !== magics.batch) return isZero(bytes, from, headerBytes) ? 'zeros' : 'invalid';
   const hash = view.getUint32(60, true);
   if (crc32(bytes.subarray(from, from + 60), 0) !== hash) return 'invalid';
-  if (view.getUint8(4) > metVersion || view.getUint8(5) !== crc32Polynomial) return 'newer';
+  if (view.getUint8(4) > newest || view.getUint8(5) !== crc32Polynomial) return 'newer';
   return {
     group: view.getUint32(8, true),
     salt: view.getUint32(12, true),
@@ -166,12 +170,16 @@ export function encodeSegmentHeader(header: SegmentHeader, crc32: Crc32): Uint8A
 }
 
 /** Reads a segment's header. Returns `invalid` if it is damaged or missing, and `newer` for a later format version. */
-export function readSegmentHeader(bytes: Uint8Array, crc32: Crc32): SegmentHeader | 'invalid' | 'newer' {
+export function readSegmentHeader(
+  bytes: Uint8Array,
+  crc32: Crc32,
+  newest: number = journalVersion,
+): SegmentHeader | 'invalid' | 'newer' {
   if (bytes.length < headerBytes) return 'invalid';
   const view = new DataView(bytes.buffer, bytes.byteOffset, headerBytes);
   if (view.getUint32(0, true) !== magics.segment) return 'invalid';
   if (crc32(bytes.subarray(0, 60), 0) !== view.getUint32(60, true)) return 'invalid';
-  if (view.getUint8(4) !== journalVersion || view.getUint8(5) !== crc32Polynomial) return 'newer';
+  if (view.getUint8(4) > newest || view.getUint8(5) !== crc32Polynomial) return 'newer';
   return {
     group: view.getUint32(8, true),
     salt: view.getUint32(12, true),
@@ -193,7 +201,7 @@ export function padded(bytes: number): number {
   return (bytes + 7) & ~7;
 }
 
-function stamp(view: DataView, magic: number, owner: JournalOwner & { readonly version?: number }): void {
+function stamp(view: DataView, magic: number, owner: JournalOwner): void {
   view.setUint32(0, magic, true);
   view.setUint8(4, owner.version ?? journalVersion);
   view.setUint8(5, crc32Polynomial);

@@ -4,13 +4,22 @@ import { encodeChecked, parseChecked } from '../format/checked-json.ts';
 
 /** The version of the data directory's layout. */
 export const directoryFormat = 1;
+/** The version of a node's data directory. It is higher, so that programs which know only plain members refuse the directory. */
+const sharedFormat = 2;
+
+/** An identity file, and whether its reader expects the shared storage of a node. */
+interface IdentityFile {
+  readonly path: string;
+  readonly bytes: Uint8Array;
+  readonly isShared: boolean;
+}
 
 /** Encodes the file `identity`: a line of JSON and its checksum. */
-export function encodeIdentity(identity: Identity, formatVersion: number, crc32: Crc32): Uint8Array {
+export function encodeIdentity(identity: Identity, formatVersion: number, crc32: Crc32, isShared = false): Uint8Array {
   const { clusterId, member, name, protocol, diskId, incarnation, peerDisks, machine } = identity;
   const peers = [...peerDisks].sort(([a], [b]) => a - b);
-  const format = directoryFormat;
-  const fields = { format, clusterId, member, name, protocol, protocolFormat: formatVersion, diskId, incarnation, peers };
+  const layout = isShared ? { format: sharedFormat, shared: true } : { format: directoryFormat };
+  const fields = { ...layout, clusterId, member, name, protocol, protocolFormat: formatVersion, diskId, incarnation, peers };
   return encodeChecked(machine === undefined ? fields : { ...fields, machine }, crc32);
 }
 
@@ -25,17 +34,14 @@ export function newIdentity(expected: ExpectedIdentity): Identity {
  * Decodes the identity file and checks it against the expected identity. The result has the incarnation number of the previous
  * start.
  */
-export function checkIdentity(
-  file: { readonly path: string; readonly bytes: Uint8Array },
-  expected: ExpectedIdentity,
-  crc32: Crc32,
-): Identity | Failure {
+export function checkIdentity(file: IdentityFile, expected: ExpectedIdentity, crc32: Crc32): Identity | Failure {
   const { path } = file;
   const fields = parseChecked(file.bytes, crc32) as Partial<Record<string, unknown>> | undefined;
   if (fields === undefined) return damaged(path);
   const { format, protocolFormat, clusterId, member, name, protocol } = fields;
   if (typeof format !== 'number' || typeof protocolFormat !== 'number') return damaged(path);
-  if (format > directoryFormat) return newer({ field: 'format', got: format, allowed: directoryFormat }, path);
+  const unreadable = otherLayout(file, format, fields['shared'] === true);
+  if (unreadable !== undefined) return unreadable;
   const machine = machineOf(fields['machine']);
   if (machine !== undefined && expected.machine !== undefined && !isSameMachine(machine, expected.machine))
     return failure(
@@ -69,12 +75,26 @@ export function checkIdentity(
 }
 
 /** Reads the identity without comparing it with anything. */
-export function decodeOwner(path: string, bytes: Uint8Array, crc32: Crc32): Identity | Failure {
+export function decodeOwner(file: IdentityFile, crc32: Crc32): Identity | Failure {
+  const { path, bytes } = file;
   const fields = parseChecked(bytes, crc32) as Partial<Record<string, unknown>> | undefined;
   const format = fields?.['format'];
   if (fields === undefined || typeof format !== 'number') return damaged(path);
-  if (format > directoryFormat) return newer({ field: 'format', got: format, allowed: directoryFormat }, path);
+  const unreadable = otherLayout(file, format, fields['shared'] === true);
+  if (unreadable !== undefined) return unreadable;
   return identityOf(fields) ?? damaged(path);
+}
+
+function otherLayout({ path, isShared }: IdentityFile, format: number, holdsNode: boolean): Failure | undefined {
+  if (holdsNode !== isShared) {
+    const [kind, opener] = holdsNode
+      ? ['a node with many groups', 'openNode']
+      : ['a plain member', 'openMember or the service that wrote it'];
+    const what = `the data directory ${path.replace(/\/identity$/u, '')} belongs to ${kind}`;
+    return failure('E_DATA_KIND', `${what}. Start it with ${opener}, or use another data directory; nothing was changed.`, 78);
+  }
+  const allowed = isShared ? sharedFormat : directoryFormat;
+  return format > allowed ? newer({ field: 'format', got: format, allowed }, path) : undefined;
 }
 
 function identityOf(fields: Partial<Record<string, unknown>>): Identity | undefined {

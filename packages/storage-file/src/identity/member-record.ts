@@ -16,14 +16,18 @@ const genesisName = 'genesis.json';
 const allMarks: readonly StorageMark[] = ['forced', 'restoring', 'restored'];
 
 /** Reads `identity`, `genesis.json` and the marks. A directory that cannot be listed counts as new: `open` reports the cause. */
-export function readMember({ disk, directory }: Location, done: (member: StoredMember | Failure) => void): void {
+export function readMember(
+  { disk, directory }: Location,
+  isShared: boolean,
+  done: (member: StoredMember | Failure) => void,
+): void {
   disk.list(directory, (listed) => {
     const names = isFailure(listed) ? [] : listed;
     const read = (name: string, next: (bytes: Uint8Array | Failure | undefined) => void): void =>
       names.includes(name) ? readFile(disk, `${directory}/${name}`, next) : next(undefined);
     read('identity', (identity) => {
       if (isFailure(identity)) return done(identity);
-      const owner = identity && decodeOwner(`${directory}/identity`, identity, disk.crc32);
+      const owner = identity && decodeOwner({ path: `${directory}/identity`, bytes: identity, isShared }, disk.crc32);
       if (isFailure(owner)) return done(owner);
       read(genesisName, (bytes) => {
         const genesis = bytes === undefined || isFailure(bytes) ? undefined : decodeGenesis(bytes, disk);

@@ -1,6 +1,6 @@
 import { isFailure } from '@quorate/interface';
 import { parseChecked, encodeChecked } from '../format/checked-json.ts';
-import type { JournalState } from './journal-state.ts';
+import type { ChainState } from './journal-state.ts';
 import type { JournalContext } from './segment.ts';
 import { readFile, replaceFile } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
@@ -22,7 +22,7 @@ export interface CleanMarker {
 const name = 'clean';
 
 /** Durably records a graceful shutdown, at which all batches are known to be complete. */
-export function writeCleanMarker(context: JournalContext, state: JournalState, done: Done): void {
+export function writeCleanMarker(context: JournalContext, state: ChainState, done: Done): void {
   const { disk, directory } = context;
   const marker = { sequence: state.sequence, hash: state.chain, incarnation: context.incarnation };
   replaceFile(disk, { directory, name }, encodeChecked(marker, disk.crc32), done);

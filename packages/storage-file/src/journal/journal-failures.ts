@@ -1,17 +1,20 @@
 import { failure, lostDataAdvice } from '@quorate/interface';
 import type { Failure, Index } from '@quorate/interface';
+import { metVersion } from '../format/batch-format.ts';
 
 /**
  * The failure for damage that recovery must not repair by guessing (docs/internals/storage-and-network.md). It names the file, the position and the affected
  * entries.
  */
 export function corrupt(
-  location: { path: string; offset: number; after: Index; upTo?: Index | undefined },
+  location: { path: string; offset: number; after: Index | undefined; upTo?: Index | undefined },
   what: string,
 ): Failure {
   const { path, offset, after, upTo } = location;
-  const range = upTo === undefined || upTo <= after ? `entries after ${after}` : `entries ${after + 1} to ${upTo}`;
-  return failure('E_JOURNAL_CORRUPT', `${what} (file ${path}, offset ${offset}, ${range}). ${lostDataAdvice}`, 65);
+  let range = '';
+  if (after !== undefined)
+    range = upTo === undefined || upTo <= after ? `, entries after ${after}` : `, entries ${after + 1} to ${upTo}`;
+  return failure('E_JOURNAL_CORRUPT', `${what} (file ${path}, offset ${offset}${range}). ${lostDataAdvice}`, 65);
 }
 
 /**
@@ -23,10 +26,10 @@ export function isDamage({ code }: Failure): boolean {
 }
 
 /** The failure for data in a later version of the format. */
-export function newerFormat(path: string, offset: number): Failure {
+export function newerFormat(path: string, offset: number, newest: number = metVersion): Failure {
   return failure(
     'E_VERSION',
-    `the journal was written by a newer version (file ${path}, offset ${offset}; this version reads up to format 2). Start the version that wrote it; nothing was changed.`,
+    `the journal was written by a newer version (file ${path}, offset ${offset}; this version reads up to format ${newest}). Start the version that wrote it; nothing was changed.`,
     78,
   );
 }

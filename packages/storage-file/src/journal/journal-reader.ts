@@ -123,7 +123,8 @@ function readPart(
   });
 }
 
-function parseRow(row: Row, bytes: Uint8Array, base: number): EntryBatch | undefined {
+/** Parses the whole record of a row from `bytes`, which were read at the offset `base`. Returns undefined if it is damaged. */
+export function parseRow(row: Row, bytes: Uint8Array, base: number): EntryBatch | undefined {
   const placed = parseHead(row, bytes, row.head - base);
   if (placed === undefined) return undefined;
   const from = row.payload - base;
@@ -151,7 +152,7 @@ function parseHead(row: Row, bytes: Uint8Array, offset: number): EntryBatch | un
   return { first: row.first, count: row.count, epoch, kind: row.kind, body: [], ends, checksums };
 }
 
-function matchesChecksums(context: JournalContext, part: EntryBatch): boolean {
+export function matchesChecksums(context: JournalContext, part: EntryBatch): boolean {
   for (let i = 0; i < part.count; i++)
     if (context.disk.crc32(payloadOf(part, part.first + i), 0) !== at(part.checksums, i)) return false;
   return true;
@@ -162,6 +163,7 @@ function damagedRow(segment: Segment, row: Row): Failure {
   return corrupt(location, 'entries do not match their checksums');
 }
 
-function endOf(row: Row): number {
+/** Returns the offset after a row's record and payloads. */
+export function endOf(row: Row): number {
   return Math.max(row.head + entriesBytes(row.count), row.payload + row.payloadBytes);
 }

@@ -1,48 +1,78 @@
 import { lastOf, payloadBytes } from '@quorate/interface';
 import type { Index, JournalBatch, MemberId, IncarnationProgress, SnapshotMeta } from '@quorate/interface';
-import type { EncodedBatch } from '../format/batch-encoder.ts';
+import type { BatchLocation, EncodedBatch } from '../format/batch-encoder.ts';
+import { batchBytes, headerBytes } from '../format/batch-format.ts';
+import type { BatchHeader } from '../format/batch-format.ts';
+import { visitRecords } from '../format/batch-records.ts';
 import type { RecordVisitor, StateRecord } from '../format/batch-records.ts';
 import { createLogIndex } from './log-index.ts';
 import type { LogIndex } from './log-index.ts';
 import { decodeMeta, encodeMeta } from '../format/snapshot-meta.ts';
 
+/** What recovery and the segment log know about the durable batches, whatever these contain. */
+export interface ChainState {
+  /** The sequence number and hash of the newest batch; both 0 before the first. */
+  sequence: number;
+  chain: number;
+  /** Segments of lower generations are no longer needed. It never decreases. */
+  firstGeneration: number;
+  /** Returns the highest log index, for error messages. A shared journal has none. */
+  lastIndex(): Index | undefined;
+  /** Applies a batch that recovery has read. Returns the `lastIndex` of its end mark, or undefined if its content is malformed. */
+  replay(batch: FoundBatch): Index | undefined;
+}
+
+/** A batch on disk whose checksums match. */
+export interface FoundBatch {
+  readonly header: BatchHeader;
+  /** The batch from its header on. The bytes are valid only during the call. */
+  readonly bytes: Uint8Array;
+}
+
 /**
- * The state that results from all durable batches, without payloads. Recovery builds it, and each later batch updates it once it
+ * The state of one log that results from all durable batches, without payloads. Recovery builds it, and each later batch updates it once it
  * is durable.
  */
-export interface JournalState {
+export interface LogState {
   hardState: Uint8Array | undefined;
   snapshot: SnapshotMeta | undefined;
   /** The encoded metadata of `snapshot`. */
   mark: Uint8Array | undefined;
   /** The commit index, which never decreases. */
   commit: Index;
-  /** Segments of lower generations are no longer needed. It never decreases. */
-  firstGeneration: number;
   /** The bytes written since the newest snapshot was recorded. */
   grownBytes: number;
-  /** The sequence number and hash of the newest batch; both 0 before the first. */
-  sequence: number;
-  chain: number;
-  /** The latest recorded incarnation and progress of each peer. */
+  /** The latest recorded incarnation and progress of each peer. All logs of a shared journal have the same map. */
   readonly met: Map<MemberId, IncarnationProgress>;
   readonly index: LogIndex;
 }
 
+/** The state of a plain member's journal, which holds one log. */
+export interface JournalState extends ChainState, LogState {}
+
+/** The state of a log that was never written. */
+export function createLogState(met: LogState['met'], index: LogIndex): LogState {
+  return { hardState: undefined, snapshot: undefined, mark: undefined, commit: 0, grownBytes: 0, met, index };
+}
+
 /** The state of a journal that was never written. */
 export function createJournalState(): JournalState {
-  return {
-    hardState: undefined,
-    snapshot: undefined,
-    mark: undefined,
-    commit: 0,
-    firstGeneration: 1,
-    grownBytes: 0,
+  const state: JournalState = {
+    ...createLogState(new Map(), createLogIndex()),
     sequence: 0,
     chain: 0,
-    met: new Map(),
-    index: createLogIndex(),
+    firstGeneration: 1,
+    lastIndex: () => state.index.last,
+    replay({ header, bytes }) {
+      const { generation, offset, metaBytes, bodyBytes } = header;
+      if (metaBytes > bodyBytes) return undefined;
+      const metaEnd = headerBytes + metaBytes;
+      const location = { generation, offset: offset + headerBytes, payloadAt: offset + metaEnd, bytes: batchBytes(header) };
+      const visitor = recordsInto(state, state, location);
+      return visitRecords(bytes.subarray(headerBytes, metaEnd), bodyBytes - metaBytes, visitor) ? visitor.lastIndex : undefined;
+    },
   };
+  return state;
 }
 
 /**
@@ -50,7 +80,8 @@ export function createJournalState(): JournalState {
  * the offsets of its records and payloads in that segment.
  */
 export function recordsInto(
-  state: JournalState,
+  chain: ChainState,
+  state: LogState,
   location: { readonly generation: number; readonly offset: number; readonly payloadAt: number; readonly bytes: number },
 ): RecordVisitor & { lastIndex: Index } {
   const { generation, offset, payloadAt, bytes } = location;
@@ -58,7 +89,7 @@ export function recordsInto(
     lastIndex: 0,
     state({ commit, below, firstGeneration, grownBytes }: StateRecord): void {
       state.commit = Math.max(state.commit, commit);
-      state.firstGeneration = Math.max(state.firstGeneration, firstGeneration);
+      chain.firstGeneration = Math.max(chain.firstGeneration, firstGeneration);
       state.grownBytes = grownBytes + bytes;
       state.index.compact(below);
     },
@@ -98,21 +129,16 @@ export function recordsInto(
   };
 }
 
-/** Applies batches that have become durable at `offset` of segment `generation`. */
+/**
+ * Applies batches that have become durable at `offset` of segment `generation`. `encoded` locates their runs of entries, and
+ * `encoded.bytes` is added to the log's growth.
+ */
 export function applyDurable(
-  state: JournalState,
+  state: LogState,
   batches: readonly JournalBatch[],
-  written: {
-    readonly encoded: EncodedBatch;
-    readonly generation: number;
-    readonly offset: number;
-    readonly firstGeneration: number;
-  },
+  encoded: Pick<EncodedBatch, 'bytes' | 'heads' | 'payloads'>,
+  { generation, offset }: BatchLocation,
 ): void {
-  const { encoded, generation, offset } = written;
-  state.sequence++;
-  state.chain = encoded.hash;
-  state.firstGeneration = written.firstGeneration;
   state.grownBytes += encoded.bytes;
   let run = 0;
   for (const batch of batches) {
@@ -151,14 +177,14 @@ export function applyDurable(
 }
 
 /** Returns the lowest log index that remains stored once `batches` are applied. */
-export function belowOf(state: JournalState, batches: readonly JournalBatch[]): Index {
+export function belowOf(state: LogState, batches: readonly JournalBatch[]): Index {
   let below = state.index.below;
   for (const batch of batches) if (batch.compactBelow !== undefined && batch.compactBelow > below) below = batch.compactBelow;
   return below;
 }
 
 /** Returns the commit index once `batches` are applied. */
-export function commitOf(state: JournalState, batches: readonly JournalBatch[]): Index {
+export function commitOf(state: LogState, batches: readonly JournalBatch[]): Index {
   let commit = state.commit;
   for (const batch of batches) {
     if (batch.commit > commit) commit = batch.commit;
@@ -167,7 +193,7 @@ export function commitOf(state: JournalState, batches: readonly JournalBatch[]):
   return commit;
 }
 
-function setMark(state: JournalState, meta: SnapshotMeta, json: Uint8Array): void {
+function setMark(state: LogState, meta: SnapshotMeta, json: Uint8Array): void {
   state.snapshot = meta;
   state.mark = json;
   state.commit = Math.max(state.commit, meta.index);

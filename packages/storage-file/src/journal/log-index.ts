@@ -39,15 +39,21 @@ export interface LogIndex {
   runs(): EpochRun[];
   /** Returns the generation of the oldest segment that holds an entry, or undefined if the log is empty. */
   oldestGeneration(): number | undefined;
+  /** Returns the rows whose records lie in this generation or an older one. */
+  rowsUpTo(generation: number): Row[];
+  /** Estimates the bytes of all entries on disk, without the headers of their records. Entries of one record count as equally large. */
+  entryBytes(): number;
+  /** Gives back memory if most rows have been removed. */
+  shrink(): void;
 }
 
 const kinds: readonly EntryKind[] = ['command', 'noop', 'config'];
 const width = 11;
-const column = { from: 0, to: 1, generation: 7 } as const;
+const column = { from: 0, to: 1, count: 3, generation: 7, payloadBytes: 10 } as const;
 
-/** Creates an empty index. */
-export function createLogIndex(): LogIndex {
-  return new Rows();
+/** Creates an empty index, with room for `rows` rows before it first grows. */
+export function createLogIndex(rows = 64): LogIndex {
+  return new Rows(rows);
 }
 
 class Rows implements LogIndex {
@@ -55,8 +61,12 @@ class Rows implements LogIndex {
   count = 0;
   // The rows in use are `start` to `start + count − 1`, sorted by log index and disjoint. Compaction advances `start`; growing
   // moves the rows back to the front.
-  #cells = new Float64Array(64 * width);
+  #cells: Float64Array;
   #start = 0;
+
+  constructor(rows: number) {
+    this.#cells = new Float64Array(rows * width);
+  }
 
   get last(): Index {
     return this.count === 0 ? 0 : this.#cell(this.count - 1, column.to);
@@ -131,6 +141,31 @@ class Rows implements LogIndex {
     let oldest = Number.POSITIVE_INFINITY;
     for (let position = 0; position < this.count; position++) oldest = Math.min(oldest, this.#cell(position, column.generation));
     return this.count === 0 ? undefined : oldest;
+  }
+
+  rowsUpTo(generation: number): Row[] {
+    const rows: Row[] = [];
+    for (let position = 0; position < this.count; position++)
+      if (this.#cell(position, column.generation) <= generation) rows.push(this.row(position));
+    return rows;
+  }
+
+  entryBytes(): number {
+    let bytes = 0;
+    for (let position = 0; position < this.count; position++) {
+      const entries = this.#cell(position, column.to) - this.#cell(position, column.from) + 1;
+      bytes += entries * (8 + this.#cell(position, column.payloadBytes) / this.#cell(position, column.count));
+    }
+    return Math.ceil(bytes);
+  }
+
+  shrink(): void {
+    const rows = 2 * this.count + 2;
+    if (this.#cells.length <= 2 * rows * width) return;
+    const cells = new Float64Array(rows * width);
+    cells.set(this.#cells.subarray(this.#start * width, (this.#start + this.count) * width));
+    this.#cells = cells;
+    this.#start = 0;
   }
 
   /** Removes the entries `from` to `to` from the rows, and returns the position at which a row for them must be inserted. */

@@ -281,6 +281,10 @@ class NodeDisk implements Disk {
     });
   }
 
+  removeDirectory(name: string, done: Done): void {
+    fs.rmdir(name, (error) => done(error ? diskFailure('remove directory', name, error) : undefined));
+  }
+
   lock(name: string, done: Done): void {
     void callBack(this.#lock(name), done, done);
   }

@@ -5,8 +5,7 @@ import { readCleanMarker } from '../journal/clean-marker.ts';
 import type { CleanMarker } from '../journal/clean-marker.ts';
 import { FileWindow } from './file-window.ts';
 import { corrupt, isDamage, missingSegment } from '../journal/journal-failures.ts';
-import { createJournalState } from '../journal/journal-state.ts';
-import type { JournalState } from '../journal/journal-state.ts';
+import type { ChainState } from '../journal/journal-state.ts';
 import { inOrder, loop } from '../io/loop.ts';
 import { openSegments } from './segment-open.ts';
 import { rewriteSegment } from './segment-rewrite.ts';
@@ -22,7 +21,7 @@ import type { Done } from '../io/whole-file.ts';
 
 /** The journal after recovery: repaired as far as that is safe (docs/internals/storage-and-network.md), and ready for new batches. */
 export interface FoundJournal {
-  readonly state: JournalState;
+  readonly state: ChainState;
   /** The segments with batches, oldest first; the last one is active. */
   readonly segments: readonly Segment[];
   /** The segments that are prepared and empty. */
@@ -38,7 +37,11 @@ export interface FoundJournal {
 const tornCopyBytes = 1_048_576;
 
 /** Opens every segment, reads every batch, and applies the recovery rules of docs/internals/storage-and-network.md. */
-export function recoverJournal(context: JournalContext, done: (found: FoundJournal | Failure) => void): void {
+export function recoverJournal(
+  context: JournalContext,
+  createState: () => ChainState,
+  done: (found: FoundJournal | Failure) => void,
+): void {
   readCleanMarker(context, (marker) => {
     openSegments(context, (opened) => {
       if (isFailure(opened)) return done(opened);
@@ -47,7 +50,7 @@ export function recoverJournal(context: JournalContext, done: (found: FoundJourn
         done(result);
       };
       const newest = marker?.isLast === true ? marker.sequence : undefined;
-      scanCheckingMarker(context, { segments: opened.segments, newest }, (scanned) => {
+      scanCheckingMarker(context, { segments: opened.segments, newest, createState }, (scanned) => {
         if (isFailure(scanned)) return close(scanned);
         const { segments, skipped, isCertain } = scanned;
         // The existing segments must include the oldest generation that the journal still needs.
@@ -78,6 +81,8 @@ export function recoverJournal(context: JournalContext, done: (found: FoundJourn
 interface SegmentRange {
   readonly segments: readonly Segment[];
   readonly newest: number | undefined;
+  /** Each attempt to scan starts from a new state. */
+  readonly createState: () => ChainState;
 }
 
 /** The result of a scan, with the segments that it covered. */
@@ -152,7 +157,7 @@ function scanNeeded(context: JournalContext, range: SegmentRange, done: (scanned
 }
 
 interface Scanned {
-  readonly state: JournalState;
+  readonly state: ChainState;
   /** The number of segments that hold batches. */
   readonly usedCount: number;
   /** Where the scan ended in the last segment with batches, or in the first segment if none has any. */
@@ -166,7 +171,7 @@ const nothing: ScanEnd = { offset: headerBytes, why: 'clean', unmarked: undefine
 /** Scans all given segments. After a failure, `at` is the position of the damaged segment in the list. */
 function scanAll(context: JournalContext, range: SegmentRange, scanned: (scanned: Scanned | Failure, at: number) => void): void {
   const { segments, newest } = range;
-  const state = createJournalState();
+  const state = range.createState();
   const window = new FileWindow(context.disk);
   let usedCount = 0;
   let end = nothing;
@@ -189,7 +194,7 @@ function scanAll(context: JournalContext, range: SegmentRange, scanned: (scanned
       if (end.unmarked !== undefined) {
         const { path } = segments[usedCount - 1] as Segment;
         return done(
-          corrupt({ path, offset: end.unmarked.offset, after: state.index.last }, 'the end mark of a journal batch is damaged'),
+          corrupt({ path, offset: end.unmarked.offset, after: state.lastIndex() }, 'the end mark of a journal batch is damaged'),
         );
       }
       segment.used = found.offset;
@@ -229,9 +234,9 @@ function examineEnd(
   });
 }
 
-function damaged(state: JournalState, found: { tail: Segment; offset: number; stray: Stray }): Failure {
+function damaged(state: ChainState, found: { tail: Segment; offset: number; stray: Stray }): Failure {
   const { tail, offset, stray } = found;
-  const location = { path: tail.path, offset, after: state.index.last, upTo: stray.upTo };
+  const location = { path: tail.path, offset, after: state.lastIndex(), upTo: stray.upTo };
   const proof = stray.segment === tail ? `offset ${stray.offset}` : `${stray.segment.path} offset ${stray.offset}`;
   return corrupt(location, `a journal batch that was once written completely is damaged (valid data follows at ${proof})`);
 }
@@ -250,7 +255,7 @@ function settle(
   if (named && (marker.sequence !== state.sequence || marker.hash !== state.chain) && usedCount > 0) {
     const tail = segments[usedCount - 1] as Segment;
     return done(
-      corrupt({ path: tail.path, offset: end.offset, after: state.index.last }, 'batches are missing at the end of the journal'),
+      corrupt({ path: tail.path, offset: end.offset, after: state.lastIndex() }, 'batches are missing at the end of the journal'),
     );
   }
   if (named && usedCount === 0 && marker.sequence > 0) {

@@ -85,9 +85,9 @@ function wrongHeader(
   file: { path: string; generation: number; bytes: number },
 ): Failure | undefined {
   const { path, generation, bytes } = file;
-  const header = readSegmentHeader(head, context.disk.crc32);
-  const location = { path, offset: 0, after: 0 };
-  if (header === 'newer') return newerFormat(path, 0);
+  const header = readSegmentHeader(head, context.disk.crc32, context.owner.version);
+  const location = { path, offset: 0, after: context.owner.version === undefined ? 0 : undefined };
+  if (header === 'newer') return newerFormat(path, 0, context.owner.version);
   if (header === 'invalid')
     return corrupt(location, `the header of a journal segment is damaged or missing (the file has ${bytes} bytes)`);
   if (header.group !== context.owner.group || header.salt !== context.owner.salt) return foreignSegment(path, 0);

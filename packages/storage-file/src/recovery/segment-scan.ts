@@ -2,11 +2,9 @@ import { isFailure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import { batchBytes, headerBytes, markBytes, readHeader, readMark } from '../format/batch-format.ts';
 import type { BatchHeader, Mark } from '../format/batch-format.ts';
-import { visitRecords } from '../format/batch-records.ts';
 import type { FileWindow } from './file-window.ts';
 import { corrupt, foreignSegment, newerFormat } from '../journal/journal-failures.ts';
-import { recordsInto } from '../journal/journal-state.ts';
-import type { JournalState } from '../journal/journal-state.ts';
+import type { ChainState } from '../journal/journal-state.ts';
 import { loop } from '../io/loop.ts';
 import type { JournalContext, Segment } from '../journal/segment.ts';
 
@@ -25,7 +23,7 @@ export interface ScanEnd {
 
 /** The state from which a scan continues. */
 export interface ScanStart {
-  readonly state: JournalState;
+  readonly state: ChainState;
   readonly window: FileWindow;
   /** The apparent end of the previous segment, or undefined for the first segment. */
   readonly previousEnd: { readonly path: string; readonly offset: number } | undefined;
@@ -52,10 +50,10 @@ export function scanSegment(
     window.at(segment.file, offset, headerBytes, (head) => {
       if (isFailure(head)) return done(head);
       if (head.length < headerBytes) return stop('clean');
-      const header = readHeader(head, 0, context.disk.crc32);
+      const header = readHeader(head, 0, context.disk.crc32, context.owner.version);
       if (header === 'zeros') return stop('clean');
       if (header === 'invalid') return stop('invalid');
-      if (header === 'newer') return done(newerFormat(segment.path, offset));
+      if (header === 'newer') return done(newerFormat(segment.path, offset, context.owner.version));
       if (header.generation < segment.generation) return stop('clean');
       const wrong = misplaced(context, segment, { header, offset, state, isFirstBatch, previousEnd });
       if (wrong !== undefined) return done(wrong);
@@ -64,14 +62,16 @@ export function scanSegment(
         if (isFailure(bytes)) return done(bytes);
         if (!bodyMatchesChecksum(context, header, bytes)) return stop('invalid');
         if (unmarked !== undefined) {
-          const location = { path: segment.path, offset: unmarked.offset, after: state.index.last };
+          const location = { path: segment.path, offset: unmarked.offset, after: state.lastIndex() };
           return done(corrupt(location, 'the end mark of a journal batch is damaged'));
         }
-        const lastIndex = apply(state, { segment, header, offset }, bytes);
+        const lastIndex = state.replay({ header, bytes });
         if (lastIndex === undefined) {
-          const location = { path: segment.path, offset, after: state.index.last };
+          const location = { path: segment.path, offset, after: state.lastIndex() };
           return done(corrupt(location, 'a journal batch contains malformed records'));
         }
+        state.sequence = header.sequence;
+        state.chain = header.hash;
         unmarked = checkMark(context, { header, offset, lastIndex }, bytes);
         offset += batchBytes(header);
         isFirstBatch = false;
@@ -90,7 +90,7 @@ function misplaced(
   const { header, offset, state, isFirstBatch, previousEnd } = found;
   const { group, salt } = context.owner;
   if (header.group !== group || header.salt !== salt) return foreignSegment(segment.path, offset);
-  const location = { path: segment.path, offset, after: state.index.last };
+  const location = { path: segment.path, offset, after: state.lastIndex() };
   if (header.generation !== segment.generation || header.offset !== offset)
     return corrupt(
       location,
@@ -99,7 +99,7 @@ function misplaced(
   if (!isFirstBatch && (header.sequence !== state.sequence + 1 || header.chain !== state.chain)) {
     // If the chain breaks at the start of a segment, the missing batches were at the end of the previous one, so the error points
     // there.
-    const gap = offset === headerBytes && previousEnd !== undefined ? { ...previousEnd, after: state.index.last } : location;
+    const gap = offset === headerBytes && previousEnd !== undefined ? { ...previousEnd, after: state.lastIndex() } : location;
     return corrupt(
       gap,
       `the hash chain of journal batches is broken (found batch ${header.sequence}, expected ${state.sequence + 1})`,
@@ -111,29 +111,6 @@ function misplaced(
 function bodyMatchesChecksum(context: JournalContext, header: BatchHeader, bytes: Uint8Array): boolean {
   const end = headerBytes + header.bodyBytes;
   return bytes.length === batchBytes(header) && context.disk.crc32(bytes.subarray(headerBytes, end), 0) === header.bodyCrc;
-}
-
-/**
- * Applies the records of a batch, and returns the highest log index among them. Returns undefined if the records are malformed.
- */
-function apply(
-  state: JournalState,
-  batch: { segment: Segment; header: BatchHeader; offset: number },
-  bytes: Uint8Array,
-): number | undefined {
-  const { segment, header, offset } = batch;
-  if (header.metaBytes > header.bodyBytes) return undefined;
-  const metaEnd = headerBytes + header.metaBytes;
-  const visitor = recordsInto(state, {
-    generation: segment.generation,
-    offset: offset + headerBytes,
-    payloadAt: offset + metaEnd,
-    bytes: batchBytes(header),
-  });
-  if (!visitRecords(bytes.subarray(headerBytes, metaEnd), header.bodyBytes - header.metaBytes, visitor)) return undefined;
-  state.sequence = header.sequence;
-  state.chain = header.hash;
-  return visitor.lastIndex;
 }
 
 /** Checks a batch's end mark. Returns undefined if it is valid, or else the mark that should be there. */

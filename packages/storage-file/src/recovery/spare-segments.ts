@@ -55,7 +55,7 @@ function isProvablyUnused(context: JournalContext, { file, generation }: Segment
   disk.read(file, 0, 2 * headerBytes, (head) => {
     if (isFailure(head) || head.length < 2 * headerBytes) return done(false);
     const wrong = headerOf(context, generation).filter((byte, position) => byte !== head[position]).length;
-    const first = readHeader(head, headerBytes, disk.crc32);
+    const first = readHeader(head, headerBytes, disk.crc32, context.owner.version);
     done(wrong <= maxWrongBytes && (first === 'zeros' || (typeof first !== 'string' && first.generation < generation)));
   });
 }

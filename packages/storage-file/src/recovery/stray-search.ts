@@ -52,7 +52,7 @@ function searchChunk(
       if (mark !== undefined && mark.generation === segment.generation >>> 0)
         return { segment, offset: offset + at, upTo: mark.lastIndex === 0 ? undefined : mark.lastIndex };
     } else if (magic === magics.batch && at + headerBytes <= chunk.length) {
-      const header = readHeader(chunk, at, disk.crc32);
+      const header = readHeader(chunk, at, disk.crc32, owner.version);
       if (typeof header === 'string' || header.salt !== owner.salt || header.group !== owner.group) continue;
       if (header.generation === segment.generation && header.offset === offset + at)
         return { segment, offset: offset + at, upTo: undefined };

@@ -1,0 +1,91 @@
+import { invariant } from '@quorate/interface';
+import type { Journal, MemberId, ReplicaStorage, SharedStorage, StoredReplica } from '@quorate/interface';
+import { FileStorage } from '../file-storage.ts';
+import type { Done } from '../io/whole-file.ts';
+import type { JournalContext } from '../journal/segment.ts';
+import { resolveFileStorageOptions } from '../options.ts';
+import type { FileStorageOptions } from '../options.ts';
+import { DirectoryJournal, ReplicaJournal } from './replica-journal.ts';
+import { SnapshotFolders } from './replica-snapshots.ts';
+import { SharedJournal } from './shared-journal.ts';
+
+/**
+ * Creates the storage of a node in one directory. The replicas of all its groups share one journal, and their snapshots lie in
+ * `replicas/`. Create a new storage for each start of the node. Throws `RangeError` (`E_USAGE`) on invalid options; all other errors
+ * are passed to callbacks as a `Failure`. A plain member's directory is refused with `E_DATA_KIND`.
+ *
+ * @example
+ * ```ts
+ * const storage = fileSharedStorage({ directory: './n1.quorate', disk: nodeDisk(), host: nodeHost() });
+ * ```
+ */
+export function fileSharedStorage(options: FileStorageOptions): SharedStorage {
+  return new FileSharedStorage(resolveFileStorageOptions(options, 'fileSharedStorage'));
+}
+
+interface OpenParts {
+  readonly journal: SharedJournal;
+  readonly folders: SnapshotFolders;
+}
+
+class FileSharedStorage extends FileStorage implements SharedStorage {
+  onFlushNeeded: () => void = () => this.flush();
+  protected override readonly isShared = true;
+  readonly #options: Required<FileStorageOptions>;
+  private parts: OpenParts | undefined;
+
+  constructor(options: Required<FileStorageOptions>) {
+    super(options);
+    this.#options = options;
+  }
+
+  get ordinal(): number {
+    return this.parts?.journal.ordinal ?? 0;
+  }
+
+  replicas(): readonly StoredReplica[] {
+    const all = [...this.#openParts().journal.state.replicas.values()];
+    return all.flatMap(({ member, base }) => (base === undefined ? [] : [{ member, description: base.description }]));
+  }
+
+  createReplica(replica: StoredReplica, ordinal: number, done: Done): void {
+    this.#openParts().journal.create(replica, ordinal, done);
+  }
+
+  dropReplica(member: MemberId, ordinal: number, done: Done): void {
+    const { journal, folders } = this.#openParts();
+    journal.drop(member, ordinal, (failed) => {
+      if (failed === undefined) folders.remove(member);
+      done(failed);
+    });
+  }
+
+  storageOf(member: MemberId): ReplicaStorage {
+    const { journal, folders } = this.#openParts();
+    const replica = journal.state.replicas.get(member);
+    invariant(replica?.base !== undefined, 'the storage has no replica with this member id');
+    return { journal: new ReplicaJournal(journal, replica), snapshots: folders.storeOf(member) };
+  }
+
+  flush(): void {
+    this.parts?.journal.flush();
+  }
+
+  protected override createJournal(context: JournalContext): Journal {
+    const journal = new SharedJournal(context, () => this.onFlushNeeded());
+    const folders = new SnapshotFolders(this.#options);
+    this.parts = { journal, folders };
+    return new DirectoryJournal(journal, (done) => folders.open((member) => journal.state.replicas.has(member), done));
+  }
+
+  protected override closeJournal(done: Done): void {
+    if (this.parts === undefined) return done();
+    this.parts.folders.close();
+    this.parts.journal.close(done);
+  }
+
+  #openParts(): OpenParts {
+    invariant(this.parts !== undefined, 'the storage is not open');
+    return this.parts;
+  }
+}
