@@ -2,12 +2,13 @@ import { plan } from '@quorate/conformance';
 import { storageSuite } from '@quorate/conformance/storage';
 import type { Storage } from '@quorate/interface';
 import { expect, test } from 'vitest';
+import { memoryStorage } from '../src/index.ts';
 import { memoryManifest, openMemoryHarness } from './fixtures/memory-harness.ts';
 
 /** The suite on a storage whose methods are replaced or hidden. */
 function suiteWith(changes: Partial<Record<keyof Storage, unknown>>) {
   return storageSuite(async () => {
-    const harness = await openMemoryHarness('turn');
+    const harness = await openMemoryHarness(memoryStorage, 'turn');
     return { ...harness, storage: () => Object.assign(harness.storage(), changes) };
   });
 }

@@ -5,7 +5,8 @@
  */
 
 // Run the suite against a storage.
-export type { StorageCapability, StorageHarness } from './storage-harness.ts';
+export type { SharedStorageHarness, StorageCapability, StorageHarness } from './storage-harness.ts';
+export { sharedStorageSuite } from './shared-storage-suite.ts';
 export { storageSuite } from './storage-suite.ts';
 
 // Sample data and a reference model of a journal, for further tests of your storage.

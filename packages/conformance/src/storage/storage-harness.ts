@@ -1,4 +1,4 @@
-import type { Storage } from '@quorate/interface';
+import type { SharedStorage, Storage } from '@quorate/interface';
 
 /**
  * The optional capability of a storage. `keepsPartials`: every byte of a partly written snapshot survives a crash. A storage
@@ -25,4 +25,9 @@ export interface StorageHarness {
   until(condition: () => boolean, what: string): Promise<void>;
   /** Releases the harness's resources at the end of the case. */
   close(): Promise<void>;
+}
+
+/** A {@link StorageHarness} for the shared storage of a node. */
+export interface SharedStorageHarness extends StorageHarness {
+  storage(): SharedStorage;
 }

@@ -50,7 +50,11 @@ export function storageSuite(open: () => Promise<StorageHarness>): readonly Conf
   ];
 }
 
-async function withFixture<T>(open: () => Promise<StorageHarness>, check: (fixture: StorageFixture) => Promise<T>): Promise<T> {
+/** Runs a check over new data, and releases the harness afterwards. */
+export async function withFixture<T>(
+  open: () => Promise<StorageHarness>,
+  check: (fixture: StorageFixture) => Promise<T>,
+): Promise<T> {
   const harness = await open();
   try {
     const fixture = new StorageFixture(harness);
