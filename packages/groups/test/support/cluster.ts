@@ -135,6 +135,12 @@ export class TestCluster<Kinds extends Machines = typeof defaultMachines> {
     this.#world.partition(names.length === 0 ? undefined : (from, to) => side.has(from) !== side.has(to));
   }
 
+  /** Drops everything that this node sends, while it still receives. `isolate()` ends that. */
+  mute(name: string): void {
+    const { number } = this.machine(name);
+    this.#world.partition((from) => from === number);
+  }
+
   machine(name: string): Machine {
     const found = this.#machines.get(name);
     if (found === undefined) throw new Error(`there is no node ${name}`);
