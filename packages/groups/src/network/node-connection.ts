@@ -54,7 +54,7 @@ export class NodeConnection implements PacketSink {
   /** The number of beat intervals since the directory's link ended. Undefined while it is up, and before it first is. */
   beatsWithoutDirectory: number | undefined;
   private readonly owner: ConnectionOwner;
-  private readonly channels: Stream[] = [];
+  private readonly channels = new Map<number, Stream>();
   private readonly aboveHalf = new Set<CarriedLink>();
   /** The pieces of incomplete frames, by stream and lane. */
   private readonly pieces = new Map<number, Uint8Array[]>();
@@ -98,7 +98,7 @@ export class NodeConnection implements PacketSink {
     if (this.isOver) return;
     this.queues.signal(kind, number, chunks);
     this.owner.queued(this);
-    if (this.queues.bytes > 2 * this.owner.peerQueueBytes) this.close(this.overflowReason());
+    if (this.exceeds(2 * this.owner.peerQueueBytes)) this.close(this.overflowReason());
   }
 
   /** Queues a frame of a link. Above the limit, the links with the largest queues end, which may include this one. */
@@ -110,7 +110,8 @@ export class NodeConnection implements PacketSink {
 
   /** Queues a message of a channel, unless that channel already takes a quarter of the limit. */
   sendMessage(channel: number, lane: Lane, chunks: readonly Uint8Array[]): boolean {
-    const stream = (this.channels[channel] ??= { number: channel, queuedBytes: 0, queues: [] });
+    let stream = this.channels.get(channel);
+    if (stream === undefined) this.channels.set(channel, (stream = { number: channel, queuedBytes: 0, queues: [] }));
     if (4 * stream.queuedBytes >= this.owner.peerQueueBytes) return false;
     this.queues.push(stream, lane, chunks);
     this.enforceLimit();
@@ -119,12 +120,20 @@ export class NodeConnection implements PacketSink {
 
   private enforceLimit(): void {
     this.owner.queued(this);
-    while (this.queues.bytes > this.owner.peerQueueBytes) {
+    while (this.exceeds(this.owner.peerQueueBytes)) {
       let largest: CarriedLink | undefined;
       for (const link of this.links.values()) if (link.queuedBytes > (largest?.queuedBytes ?? 0)) largest = link;
       if (largest === undefined) return;
       largest.end(this.overflowReason(), recordKinds.close);
     }
+  }
+
+  /** A channel counts with at most its quarter. Otherwise one huge message would end the links of all groups. */
+  private exceeds(limitBytes: number): boolean {
+    let { bytes } = this.queues;
+    if (bytes <= limitBytes) return false;
+    for (const { queuedBytes } of this.channels.values()) bytes -= Math.max(0, queuedBytes - this.owner.peerQueueBytes / 4);
+    return bytes > limitBytes;
   }
 
   private overflowReason(): string {
@@ -193,7 +202,7 @@ export class NodeConnection implements PacketSink {
       // The sender counts a frame as queued until its last piece has left, so its own limit keeps it below this one.
       this.pieceBytes += payload.length;
       if (payload.length !== packetBytes || this.pieceBytes > maxPieceBytes + this.owner.peerQueueBytes) return malformed;
-      this.pieces.set(key, [...(this.pieces.get(key) ?? []), payload]);
+      if (this.pieces.get(key)?.push(payload) === undefined) this.pieces.set(key, [payload]);
       return undefined;
     }
     const earlier = this.pieces.size === 0 ? undefined : this.takePieces(key);

@@ -81,7 +81,7 @@ class Runtime implements NodeRuntime {
 
   begin(directoryReplica: Replica): NodeContext | Failure {
     const { options, network } = this;
-    const { identity } = directoryReplica.status();
+    const { identity, state } = directoryReplica.status();
     invariant(identity !== undefined, "the directory's replica must have started");
     const { host } = this.loop;
     const parts: Omit<NodeContext, 'replicas' | 'router' | 'admin'> = {
@@ -111,6 +111,8 @@ class Runtime implements NodeRuntime {
     this.controller = new Controller(context);
     this.tasks.push(this.controller, context.admin);
     this.openReplicasWhenCurrent(context);
+    // A peer can report a stale data directory between the replica's start and this call.
+    if (state === 'failed') this.stopGroups({ handOver: false, deadlineMs: 0 }, () => undefined);
     return context;
   }
 

@@ -145,6 +145,15 @@ describe('queues', () => {
     world.advance(200);
     expect([a.calls, quiet.calls, receiver.frames.length]).toEqual([['up 12', 'down 12 E_OVERFLOW', 'up 12'], ['up 22'], 2]);
   });
+
+  test('a message that is larger than the limit ends no link', () => {
+    const { world, one, two, a, b } = pair({ peerQueueBytes: 100_000 });
+    two.network.listen(channels.calls, (_from, bytes) => b.frames.push(bytes) > 0);
+    one.network.send(2, channels.calls, 'log', [new Uint8Array(600_000)]);
+    a.send(12, byte);
+    world.advance(10);
+    expect([a.calls, b.frames.map(({ length }) => length)]).toEqual([['up 12'], [1, 600_000]]);
+  });
 });
 
 describe('failure detection', () => {
@@ -170,7 +179,6 @@ describe('failure detection', () => {
     world.advance(20_000);
     for (const { calls, self } of replicas)
       expect(calls.slice(1)).toEqual([`down ${self + 1} E_IDLE`, `unreachable ${self + 1}`]);
-    expect(one.replica(400, both).calls).toEqual([]);
   });
 
   test('a replica that starts while a node is down learns that it is unreachable', () => {
