@@ -27,12 +27,20 @@ export class Chooser {
 
   /** Returns how much worse a set becomes by a node's location. It is negative for the first voter in the leader's region. */
   locationCost(others: readonly Voter[], site: Site): number {
-    let cost = 0;
-    for (let kind = this.level - 1; kind >= 0 && sharing(others, site, kind) >= this.perDomain; kind--)
+    let cost = this.regionCost(others, site);
+    for (let kind = Math.min(this.level - 1, 1); kind >= 0 && sharing(others, site, kind) >= this.perDomain; kind--)
       cost += weights.crowded[kind] ?? 0;
+    return cost;
+  }
+
+  /** Returns the part of `locationCost` that all nodes of a region have. The rest is never negative. */
+  regionCost(others: readonly Voter[], site: Site): number {
+    const neighbours = sharing(others, site, 2);
+    const crowding = this.level === 3 && neighbours >= this.perDomain ? (weights.crowded[2] ?? 0) : 0;
     const { leaderRegion } = this.rule.placement;
-    const isFirst = leaderRegion !== undefined && site.node?.region === leaderRegion && sharing(others, site, 2) === 0;
-    return isFirst ? cost - weights.noLeaderRegion : cost;
+    return leaderRegion !== undefined && neighbours === 0 && site.node?.region === leaderRegion
+      ? crowding - weights.noLeaderRegion
+      : crowding;
   }
 
   /** True if no set is better, which is much cheaper to find out than the best set. */
@@ -58,6 +66,7 @@ export class Chooser {
    */
   choose(present: readonly Voter[], leader: Site | undefined): Voter[] {
     const chosen: Voter[] = [];
+    const cheapestCopy = weights.copy - (this.rule.placement.leaderRegion === undefined ? 0 : weights.noLeaderRegion);
     while (chosen.length < this.size) {
       let best: Voter | undefined;
       let lowest = Infinity;
@@ -70,7 +79,7 @@ export class Chooser {
       };
       for (const voter of present) consider(voter.site, this.keepingCost(voter, leader), voter);
       // What made a replica fail may lie in its node, so another node is preferred for its replacement.
-      for (const site of this.rule.targets)
+      for (const site of lowest < cheapestCopy ? [] : this.rule.targets)
         consider(site, weights.copy + (present.some((voter) => voter.site === site) ? weights.reluctance : 0), undefined);
       if (best === undefined) break;
       chosen.push(best);

@@ -1,5 +1,5 @@
 import { Chooser } from './choose-voters.ts';
-import { Topology } from './topology.ts';
+import { obtain, Topology } from './topology.ts';
 import type { Rule, Site, Voter } from './topology.ts';
 import type { PlacerGroup, PlacerStep, PlacerView } from './view.ts';
 
@@ -20,6 +20,12 @@ interface Subject {
   readonly leader: Site | undefined;
 }
 
+/** The emptiest node of a region, and its count when balancing began. It rules out most moves without a look at every node. */
+interface RegionLow {
+  readonly site: Site;
+  readonly replicas: number;
+}
+
 /**
  * Returns the next steps, the most urgent first and at most one for each group. They can all be taken at once. The same view always gives
  * the same steps, and there are none once every group is placed as well as the nodes allow.
@@ -31,6 +37,7 @@ export function planSteps(view: PlacerView): PlacerStep[] {
 class Plan {
   readonly steps: PlacerStep[] = [];
   private readonly topology: Topology;
+  private readonly emptiest = new Map<Rule, readonly RegionLow[]>();
   private isRepairWaiting = false;
 
   constructor({ nodes, groups, votersNeeded }: PlacerView) {
@@ -135,11 +142,15 @@ class Plan {
     if (group.isPinned === true || leader === undefined) return false;
     if (voters.some(({ site, state }) => state !== 'up' || !rule.eligible.has(site))) return false;
     const chooser = new Chooser(this.topology, rule, voters.length);
+    const lows = obtain(this.emptiest, rule, () => regionLows(rule));
     let goal: Voter[] | undefined;
     let widestGap = 0;
     for (const from of voters) {
+      if (!lows.some(({ replicas }) => isUneven(from.site.replicas, replicas))) continue;
       const others = voters.filter((voter) => voter !== from);
       const cost = chooser.locationCost(others, from.site);
+      if (!lows.some((low) => isUneven(from.site.replicas, low.replicas) && chooser.regionCost(others, low.site) <= cost))
+        continue;
       for (const site of rule.targets) {
         const gap = from.site.replicas - site.replicas;
         if (gap <= widestGap || !isUneven(from.site.replicas, site.replicas) || !hasRoom(site, group)) continue;
@@ -182,6 +193,14 @@ class Plan {
     }
     this.steps.push({ type: 'transfer', group: group.id, to: to.id });
   }
+}
+
+function regionLows({ targets }: Rule): RegionLow[] {
+  const lows = new Map<number, RegionLow>();
+  for (const site of targets)
+    if (site.replicas < (lows.get(site.domains[2])?.replicas ?? Infinity))
+      lows.set(site.domains[2], { site, replicas: site.replicas });
+  return [...lows.values()];
 }
 
 function copyWeight({ bytes = 0 }: PlacerGroup): number {

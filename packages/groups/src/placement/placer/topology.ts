@@ -39,11 +39,14 @@ export interface Voter {
   readonly state: 'up' | 'down' | 'lost';
 }
 
+/** Placements are immutable and outlive a run, and serialising them anew would take much of its time. */
+const placementKeys = new WeakMap<Placement, string>();
+
 /** The nodes of a view, indexed so that judging a group takes no time in proportion to their number. */
 export class Topology {
   readonly votersNeeded: VotersNeeded;
   private readonly sites = new Map<NodeId, Site>();
-  private readonly rules = new Map<string, Rule>();
+  private readonly rules = new Map<string | undefined, Map<string, Rule>>();
 
   constructor(nodes: readonly PlacerNode[], votersNeeded: VotersNeeded = majority) {
     this.votersNeeded = memoized(votersNeeded);
@@ -61,10 +64,9 @@ export class Topology {
   }
 
   ruleOf({ machine, placement }: Pick<PlacerGroup, 'machine' | 'placement'>): Rule {
-    const key = JSON.stringify([machine, placement]);
-    const rule = this.rules.get(key) ?? this.createRule(machine, placement);
-    this.rules.set(key, rule);
-    return rule;
+    const key = obtain(placementKeys, placement, () => JSON.stringify(placement));
+    const rules = obtain(this.rules, machine, () => new Map<string, Rule>());
+    return obtain(rules, key, () => this.createRule(machine, placement));
   }
 
   voterOf(replica: PlacerReplica, rule: Rule): Voter {
@@ -133,6 +135,13 @@ export function sharing(voters: readonly Voter[], site: Site, kind: number): num
   let count = 0;
   for (const voter of voters) if (voter.site.domains[kind] === domain) count++;
   return count;
+}
+
+/** Returns the value of a key, after creating it if there is none. */
+export function obtain<K, V>(map: { get(key: K): V | undefined; set(key: K, value: V): unknown }, key: K, create: () => V): V {
+  let value = map.get(key);
+  if (value === undefined) map.set(key, (value = create()));
+  return value;
 }
 
 function memoized(compute: (voters: number) => number): (voters: number) => number {

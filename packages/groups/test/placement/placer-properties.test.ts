@@ -1,0 +1,153 @@
+import * as fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { Placement } from '../../src/placement/placement.ts';
+import { healthJudge } from '../../src/placement/placer/health.ts';
+import type { PlacerGroup, PlacerNode, PlacerStep } from '../../src/placement/placer/view.ts';
+import { placementProblem } from '../../src/placement/requirements.ts';
+import { after, newGroups, nodesAt, settle, working } from './model.ts';
+
+// The oracles below try every loss and every set of nodes, and share no code with the placer.
+
+const kinds = ['machine', 'zone', 'region'] as const;
+const regions = fc.constantFrom('eu', 'us', 'ap');
+const mostly = <T>(usual: T, ...rare: T[]): fc.Arbitrary<T> => fc.constantFrom(usual, usual, usual, usual, usual, ...rare);
+const optional = <T>(value: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> => fc.option(value, { nil: undefined, freq: 2 });
+
+const clusters = (liveness: fc.Arbitrary<PlacerNode['liveness']>): fc.Arbitrary<PlacerNode[]> =>
+  fc
+    .array(
+      fc.record({
+        region: regions,
+        zone: fc.constantFrom('a', 'b'),
+        machine: fc.constantFrom('x', 'y'),
+        machines: mostly(['room'], []),
+        isDraining: mostly(false, true),
+        liveness,
+      }),
+      { minLength: 1, maxLength: 9, size: 'max' },
+    )
+    .map((nodes) => nodes.map((node, i) => ({ ...node, id: i + 1, name: `n${i + 1}` })));
+
+const placements = fc.record({
+  replicas: optional(fc.constantFrom(1, 3, 5)),
+  survive: optional(fc.constantFrom(...kinds)),
+  regions: optional(fc.uniqueArray(regions, { minLength: 1 })),
+  leaderRegion: optional(regions),
+}) as fc.Arbitrary<Placement>;
+
+const groupLists: fc.Arbitrary<PlacerGroup[]> = fc
+  .array(
+    fc.record({
+      placement: placements,
+      replicas: fc.uniqueArray(fc.record({ node: fc.integer({ min: 1, max: 7 }), isFailed: mostly(false, true) }), {
+        maxLength: 5,
+        selector: ({ node }) => node,
+      }),
+    }),
+    { minLength: 1, maxLength: 12, size: 'max' },
+  )
+  .map((groups) => groups.map((group, i) => ({ ...group, id: i + 1, machine: 'room' })));
+
+const quorum = (voters: number): number => Math.floor(voters / 2) + 1;
+const domainOf = (node: PlacerNode, kind: number): string => [node.region, node.zone, node.machine].slice(0, 3 - kind).join();
+const isAllowed = (node: PlacerNode, placement: Placement): boolean =>
+  !node.isDraining && node.machines.includes('room') && (placement.regions?.includes(node.region) ?? true);
+
+/** Returns how many kinds of domains, from the narrowest, the nodes `up` of a group of `size` survive the loss of. */
+function survival(up: readonly PlacerNode[], size: number): number {
+  const survives = (kind: number): boolean =>
+    up.length > 0 &&
+    up.every((lost) => up.filter((node) => domainOf(node, kind) !== domainOf(lost, kind)).length >= quorum(size));
+  return [0, 1, 2].filter(survives).length;
+}
+
+function subsets<T>(items: readonly T[], size: number): T[][] {
+  return size === 0 ? [[]] : items.flatMap((item, i) => subsets(items.slice(i + 1), size - 1).map((rest) => [item, ...rest]));
+}
+
+function required(placement: Placement, nodes: readonly PlacerNode[], size: number): number {
+  if (placement.survive !== undefined) return kinds.indexOf(placement.survive) + 1;
+  const allowed = nodes.filter((node) => isAllowed(node, placement));
+  return Math.max(0, ...subsets(allowed, size).map((set) => survival(set, size)));
+}
+
+/** Returns a test of whether a set of nodes meets a placement, and whether any set of `usable` nodes does. */
+function judge(placement: Placement, nodes: readonly PlacerNode[], usable: readonly PlacerNode[]) {
+  const allowed = nodes.filter((node) => isAllowed(node, placement));
+  const size = placement.replicas ?? (allowed.length >= 3 || placement.survive !== undefined ? 3 : 1);
+  const level = required(placement, nodes, size);
+  const meets = (set: readonly PlacerNode[]): boolean =>
+    set.length === size &&
+    set.every((node) => allowed.includes(node)) &&
+    survival(set, size) >= level &&
+    (placement.leaderRegion === undefined || set.some(({ region }) => region === placement.leaderRegion));
+  return { meets, size, canBeMet: subsets(usable, size).some(meets) };
+}
+
+function checkStep(step: PlacerStep, before: PlacerGroup, nodes: readonly PlacerNode[]): void {
+  const group = after(before, step);
+  const [was, is] = [working(before, nodes), working(group, nodes)];
+  const size = group.replicas.length;
+  expect(new Set(group.replicas.map(({ node }) => node)).size).toBe(size);
+  expect(is.length).toBeGreaterThanOrEqual(quorum(size));
+  if (step.type === 'transfer' || step.type === 'place') expect(is.map(({ id }) => id)).toContain(group.leader);
+  if (step.type !== 'move') return;
+  expect(was.length).toBeGreaterThanOrEqual(quorum(before.replicas.length));
+  expect(is.filter((node) => step.added.includes(node.id) && isAllowed(node, group.placement))).toHaveLength(step.added.length);
+  const owed = Math.min(survival(was, before.replicas.length), required(group.placement, nodes, size));
+  expect(survival(is, size)).toBeGreaterThanOrEqual(owed);
+}
+
+describe('from any state, the placer', () => {
+  it('converges by steps that keep a quorum, the regions and what the group survives', () => {
+    const property = fc.property(clusters(mostly('up', 'down', 'dead')), groupLists, (nodes, groups) => {
+      const { steps } = settle({ nodes, groups }, (step, before) => checkStep(step, before, nodes));
+      expect(settle({ nodes, groups }).steps).toEqual(steps);
+    });
+    fc.assert(property);
+  });
+
+  it('meets every placement that the nodes which are up can meet', () => {
+    let met = 0;
+    const property = fc.property(clusters(mostly('up', 'dead')), groupLists, (nodes, groups) => {
+      const up = nodes.filter(({ liveness }) => liveness === 'up');
+      for (const group of settle({ nodes, groups }).groups) {
+        const { placement, replicas } = group;
+        const voters = working(group, nodes);
+        const { meets, size, canBeMet } = judge(placement, nodes, up);
+        if (!canBeMet || (replicas.length > 0 && voters.length < quorum(replicas.length))) continue;
+        // A group with the default size keeps the place of a voter that it has lost.
+        if (size === 1 && placement.replicas === undefined && voters.length < replicas.length) continue;
+        expect(meets(voters) && voters.length === replicas.length, JSON.stringify(group)).toBe(true);
+        expect(healthJudge(nodes)(group)).toEqual({ health: 'ok' });
+        const leader = voters.find(({ id }) => id === group.leader);
+        expect(leader?.region).toBe(placement.leaderRegion ?? leader?.region);
+        met++;
+      }
+    });
+    fc.assert(property);
+    expect(met).toBeGreaterThan(50);
+  });
+});
+
+it('refuses exactly the placements that no set of nodes meets', () => {
+  const property = fc.property(clusters(mostly('up', 'dead')), placements, (nodes, placement) => {
+    expect(placementProblem(placement, 'room', nodes) === undefined).toBe(judge(placement, nodes, nodes).canBeMet);
+  });
+  fc.assert(property);
+});
+
+it('gives a new node its share of replicas and leaders within 10 %, and moves no more than that', () => {
+  const property = fc.property(fc.integer({ min: 100, max: 300 }), fc.integer({ min: 3, max: 6 }), (count, old) => {
+    const nodes = nodesAt(...Array.from({ length: old + 1 }, () => 'eu'));
+    const placed = settle({ nodes: nodes.slice(0, old), groups: newGroups(count) }).groups;
+    const { groups, steps } = settle({ nodes, groups: placed });
+    for (const { id } of nodes) {
+      const replicas = groups.filter((group) => group.replicas.some(({ node }) => node === id)).length;
+      expect(Math.abs(replicas / ((3 * count) / nodes.length) - 1)).toBeLessThanOrEqual(0.1);
+      expect(Math.abs(groups.filter(({ leader }) => leader === id).length / (count / nodes.length) - 1)).toBeLessThanOrEqual(0.1);
+    }
+    expect(steps.filter(({ type }) => type === 'move').length).toBeLessThanOrEqual((3 * count) / nodes.length);
+  });
+  fc.assert(property, { numRuns: 5, examples: [[200, 3]] });
+});
