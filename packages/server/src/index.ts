@@ -1,6 +1,7 @@
 /**
- * Runs a cluster member inside your own program ({@link openMember}), connects a client to members ({@link connect}), or runs a service as
- * a command ({@link runService}). The building blocks for writing a service are in `@quorate/server/service`.
+ * Runs a cluster member ({@link openMember}) or a node with many groups ({@link openNode}) inside your own program, connects a client to
+ * members ({@link connect}), or runs a service as a command ({@link runService}). The building blocks for writing a service are in
+ * `@quorate/server/service`.
  *
  * @packageDocumentation
  */
@@ -23,6 +24,11 @@ export type { TlsOptions } from '@quorate/transport-tcp';
 export type { CurveOptions } from './flags/member-flags.ts';
 export { nodeHost } from '@quorate/host/node';
 export type { NodeHost } from '@quorate/host/node';
+
+// Embedding a node, which runs many groups.
+export { openNode } from './embed/open-node.ts';
+export type { GroupNode, NodeOptions } from './embed/open-node.ts';
+export type { Group, Machines, Placement, StateGroup } from '@quorate/groups';
 
 // Running a service as a command.
 export { runService } from './service/run-service.ts';

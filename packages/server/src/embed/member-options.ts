@@ -1,7 +1,7 @@
 import { resolveMemberOptions } from '@quorate/member/assembly';
 import type { Definition, MemberDefaults } from '@quorate/member/assembly';
 import type * as portable from '@quorate/member';
-import type { CoreKind, Host, OptionRule, Stamp, Storage, Transport } from '@quorate/interface';
+import type { CoreKind, Host, OptionRule, OptionRules, Stamp, Storage, Transport } from '@quorate/interface';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { CurveOptions } from '../flags/member-flags.ts';
 
@@ -70,19 +70,23 @@ function filesRule(...names: readonly (keyof TlsOptions | keyof CurveOptions)[])
   };
 }
 
-const rules = {
+const peerRules = {
   directory: { words: 'a path', accepts: (value) => typeof value === 'string' && value !== '' },
   listenUrl: { type: 'string' },
-  clientUrl: { type: 'string' },
   peerTls: filesRule('certFile', 'keyFile', 'trustedCaFile'),
   peerCurve: filesRule('keyFile', 'trustedKeysFile'),
-  clientTls: filesRule('certFile', 'keyFile'),
 } satisfies Record<string, OptionRule>;
 
-// The parts that the portable member requires are optional here.
-const defaults = Object.fromEntries(
-  ['core', 'transport', 'storage', 'host', ...Object.keys(rules)].map((name) => [name, undefined]),
-);
+/** The rules for what both `openMember` and `openNode` add to their portable forms. The parts that those require are optional here. */
+export const platformRules: OptionRules<Record<string, unknown>> = {
+  rules: peerRules,
+  defaults: Object.fromEntries(
+    ['core', 'transport', 'storage', 'host', ...Object.keys(peerRules)].map((name) => [name, undefined]),
+  ),
+};
+
+const rules = { ...peerRules, clientUrl: { type: 'string' }, clientTls: filesRule('certFile', 'keyFile') } as const;
+const defaults = { ...platformRules.defaults, clientUrl: undefined, clientTls: undefined };
 
 /** Validates the options and fills in defaults. Throws one `E_USAGE` error that lists every problem. */
 export function resolveServerOptions<M>(given: object): ResolvedOptions<M> {

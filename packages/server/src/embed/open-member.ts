@@ -5,11 +5,10 @@ import { startMember } from '@quorate/member/assembly';
 import type { BackupInfo } from '../backup/backup-format.ts';
 import type { BackupOptions } from '../backup/backup-stream.ts';
 import { saveBackup } from '../backup/embedded-backups.ts';
-import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { checkJoinAuthority } from './join-authority.ts';
 import { resolveServerOptions } from './member-options.ts';
 import type { MemberOptions, StateMemberOptions } from './member-options.ts';
-import { clientTransportOf, clusterOf, coreOf, listenUrlsOf, loadPeerTransport, partOrThrow, storageOf } from './member-parts.ts';
+import { clientTransportOf, peerPartsOf, storageOf } from './member-parts.ts';
 
 /** A running member with a state machine: the one of `@quorate/member`, with `backup`. */
 export interface Member extends portable.Member {
@@ -49,20 +48,13 @@ export async function openMember<M = never>(given: MemberOptions<M>): Promise<Me
 export async function openMember(given: object): Promise<object> {
   const options = resolveServerOptions(given);
   const { host = nodeHost() } = options;
-  const { own, urlRules } = clusterOf(options);
-  const listen = listenUrlsOf(options, own.peerUrls, urlRules);
-  const core = await coreOf(options);
-  const transport = options.transport ?? partOrThrow(await loadPeerTransport(options, listen));
+  const { core, transport, platform } = await peerPartsOf(options);
   const clientTransport = await clientTransportOf(options);
   checkJoinAuthority(options);
   const { storage } = await storageOf(options, host);
   const { member, replica } = await startMember(
     { ...options, host, core, transport, storage, ...(clientTransport && { clientTransport }) },
-    {
-      checks: nodeChecks,
-      urlRules,
-      joinTransport: options.transport === undefined ? () => loadPeerTransport(options, []) : undefined,
-    },
+    platform,
   );
   const backup: Member['backup'] = (target, backupOptions) => saveBackup(replica, target, backupOptions);
   return Object.assign(member, { backup });
