@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { counter, TestCluster } from '../support/cluster.ts';
+
+test.each([
+  [{ machines: {} }, '"machines"'],
+  [{ machines: { room: { name: 'room', initial: {} } } }, 'machines.room'],
+  [{ machines: { room: { name: 'room', apply() {}, snapshot() {} } } }, 'each group needs its own'],
+  [{ machines: { room: null } }, 'machines.room'],
+  [{ region: '' }, '"region"'],
+  [{ state: counter }, '"state"'],
+  [{ limits: { inFlightBytes: 0 } }, 'inFlightBytes'],
+  [{ storage: { open() {}, close() {} } }, 'createReplica'],
+])('openNode refuses %j', async (options, text) => {
+  await expect(TestCluster.start({ nodes: { n1: options as never } })).rejects.toMatchObject({
+    code: 'E_USAGE',
+    message: expect.stringContaining(text),
+  });
+});
+
+test('an exception from onEvent does not stop the node', async () => {
+  let thrown = 0;
+  const onEvent = ({ group }: { group?: string }): void => {
+    if (group === 'a' && thrown++ === 0) throw new Error('expected by this test');
+  };
+  const cluster = await TestCluster.start({ nodes: { n1: { onEvent } } });
+  const group = await cluster.run(cluster.node('n1').createGroup('a', { machine: 'counter' }));
+  expect(await cluster.run(group.execute(1))).toBe(1);
+  expect(thrown).toBeGreaterThan(1);
+});
