@@ -23,7 +23,7 @@ const examples = fileURLToPath(new URL('..', import.meta.url));
 export async function copyOfExamples(): Promise<string> {
   mkdirSync(join(examples, '.cache'), { recursive: true });
   const folder = mkdtempSync(join(examples, '.cache', 'run-'));
-  const port = await freeRange();
+  const port = await freeRange([1, 2, 3, 11, 12, 13, 21, 22, 23]);
   for (const file of readdirSync(examples).filter((name) => name.endsWith('.mjs'))) {
     const text = readFileSync(join(examples, file), 'utf8');
     writeFileSync(
@@ -66,11 +66,11 @@ export function run(folder: string, program: string, ...words: readonly string[]
   };
 }
 
-/** Finds a port that is followed by as many free ports as the examples need. */
-async function freeRange(): Promise<number> {
+/** Finds a port that has free ports at these offsets. */
+export async function freeRange(offsets: readonly number[]): Promise<number> {
   for (;;) {
     const port = 20_000 + Math.floor(Math.random() * 10_000);
-    const servers = [1, 2, 3, 11, 12, 13, 21, 22, 23].map((offset) => createServer().listen(port + offset, '127.0.0.1'));
+    const servers = offsets.map((offset) => createServer().listen(port + offset, '127.0.0.1'));
     const listening = await Promise.all(
       servers.map((server) =>
         once(server, 'listening').then(

@@ -3,11 +3,10 @@ import type { ConsensusErrorCode, Host, Lane } from '@quorate/interface';
 import type { NodeId } from '../identifiers.ts';
 import type { Channel, NodeNetwork } from '../network/node-network.ts';
 
-// A message is its kind (u8), the id of the request (u32, little-endian) and a body. A response is any number of parts and then its end.
+// A message is its kind (u8), the id of the request (u32, little-endian) and a body.
 // The body of an error is a byte that is 1 if the outcome is unknown, and the text `E_NAME: text`.
-const kinds = { request: 1, part: 2, end: 3, error: 4 } as const;
+const kinds = { request: 1, response: 2, error: 3 } as const;
 const headerBytes = 5;
-const partBytes = 512 * 1024;
 const maxResponseBytes = 16 * 1024 * 1024;
 /** Deadlines are checked at most this often, so that a stream of requests needs no timer for each. */
 const sweepMs = 20;
@@ -26,7 +25,6 @@ interface Pending {
   readonly node: NodeId;
   readonly deadlineMs: number;
   readonly done: Answered;
-  parts: Uint8Array[] | undefined;
 }
 
 /** Requests and responses between nodes on one channel. A request is sent once, and ends with its response, its deadline or its connection. */
@@ -62,7 +60,7 @@ export class Exchange {
     this.lastId = (this.lastId + 1) >>> 0;
     const id = this.lastId;
     if (this.send(node, kinds.request, id, request)) {
-      this.pending.set(id, { node, deadlineMs, done, parts: undefined });
+      this.pending.set(id, { node, deadlineMs, done });
       this.arm(deadlineMs);
     } else if (this.network.isUp(node))
       done(
@@ -95,12 +93,11 @@ export class Exchange {
       });
     }
     const pending = this.pending.get(id);
-    if (kind !== kinds.part && kind !== kinds.end && kind !== kinds.error) return false;
+    if (kind !== kinds.response && kind !== kinds.error) return false;
     if (pending?.node !== from) return true;
-    if (kind === kinds.part) return (pending.parts ??= []).push(body) * partBytes <= maxResponseBytes;
     this.pending.delete(id);
     if (kind === kinds.error) pending.done(decodeError(body), undefined);
-    else pending.done(undefined, pending.parts === undefined ? body : concatenate([...pending.parts, body]));
+    else pending.done(undefined, body);
     return true;
   }
 
@@ -117,13 +114,8 @@ export class Exchange {
       const text = `the response has ${bytes} bytes, but at most ${maxResponseBytes} can be sent to another node. Request less, or call a node that has a replica.`;
       return new ConsensusError('E_TOO_LARGE', text, 'unknown');
     }
-    let isSent = bytes > partBytes || this.send(node, kinds.end, id, chunks);
-    const whole = bytes > partBytes ? concatenate(chunks) : undefined;
-    for (let at = 0; whole !== undefined && isSent && at < bytes; at += partBytes)
-      isSent = this.send(node, at + partBytes < bytes ? kinds.part : kinds.end, id, [whole.subarray(at, at + partBytes)]);
-    return isSent
-      ? undefined
-      : new ConsensusError('E_OVERLOADED', 'the serving node had no room to send the response.', 'unknown');
+    if (this.send(node, kinds.response, id, chunks)) return undefined;
+    return new ConsensusError('E_OVERLOADED', 'the serving node had no room to send the response.', 'unknown');
   }
 
   private arm(deadlineMs: number): void {
@@ -157,14 +149,4 @@ function decodeError(body: Uint8Array): ConsensusError {
   // A newer release may have more codes.
   const text = known === undefined ? message : message.slice(known.length + 2);
   return new ConsensusError(known ?? 'E_UNAVAILABLE', text, body[0] === 0 ? 'not-applied' : 'unknown');
-}
-
-function concatenate(chunks: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const chunk of chunks) {
-    whole.set(chunk, at);
-    at += chunk.length;
-  }
-  return whole;
 }

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { counter, TestCluster } from '../support/cluster.ts';
 
 test.each([
-  [{ machines: {} }, '"machines"'],
+  [{ machines: {} }, '1 to 255 states'],
   [{ machines: { room: { name: 'room', initial: {} } } }, 'machines.room'],
   [{ machines: { room: { name: 'room', apply() {}, snapshot() {} } } }, 'each group needs its own'],
   [{ machines: { room: null } }, 'machines.room'],
-  [{ region: '' }, '"region"'],
-  [{ state: counter }, '"state"'],
+  [{ region: '' }, 'region is'],
+  [{ state: counter }, 'state is'],
   [{ limits: { inFlightBytes: 0 } }, 'inFlightBytes'],
   [{ storage: { open() {}, close() {} } }, 'createReplica'],
 ])('openNode refuses %j', async (options, text) => {
