@@ -118,7 +118,7 @@ export class GroupAdmin {
       [...directory.nodes.values()].some((node) => node.name === move.to && isUp(this.context, node.id)) ||
       nodeNamed(this.context, move.to) instanceof ConsensusError;
     this.withGroup(name, until, done, ({ id }) =>
-      this.waits.briefly(until, isReady, () => whenSettled(id, 'not-applied', begin)),
+      this.waits.briefly(until, isReady, done, () => whenSettled(id, 'not-applied', begin)),
     );
   }
 

@@ -2,7 +2,7 @@ import { ConsensusError } from '@quorate/interface';
 import { propose } from '../directory/propose.ts';
 import type { NodeId } from '../identifiers.ts';
 import type { ControlContext } from '../node/node-context.ts';
-import { canHold, placementProblem } from '../placement/requirements.ts';
+import { canHold, majority, placementProblem } from '../placement/requirements.ts';
 import { isUp, members, nodeNamed, refusal, survey } from './lookups.ts';
 import type { Finished, Until, Waits } from './waits.ts';
 
@@ -49,6 +49,7 @@ export class NodeAdmin {
       this.waits.briefly(
         until,
         () => isReady(node),
+        done,
         () => begin(node),
       ),
     );
@@ -61,7 +62,7 @@ export class NodeAdmin {
   }
 
   /** The directory's leader deletes the node's record once its member is gone, whether or not this node is still there to ask for it. */
-  remove(name: string, until: Until, done: Finished): void {
+  remove(name: string, until: Until & { readonly force?: boolean }, done: Finished): void {
     const { context } = this;
     const { directory, directoryReplica, self } = context;
     const obstacle = (): ConsensusError =>
@@ -71,6 +72,8 @@ export class NodeAdmin {
         const isDrained = directory.nodes.get(node)?.isDraining !== false && this.replicasOn(node) === 0;
         if (!isDrained && (isUp(context, node) || seen.isReached(node)))
           return done(refusal('E_USAGE', `${name} is running and has not been drained. Call drain first, or stop it.`));
+        const problem = until.force === true ? undefined : this.removalProblem(node);
+        if (problem !== undefined) return done(refusal('E_NO_QUORUM', `${name} cannot be removed: ${problem}`));
         return directoryReplica.changeMembers({ do: 'remove', id: node }, until.deadlineMs, (error) => {
           if (error !== undefined || node === self) done(error);
           else this.waits.add(until, () => directory.nodes.get(node) && obstacle, done);
@@ -99,6 +102,24 @@ export class NodeAdmin {
     const replicas = this.replicasOn(node);
     if (replicas > 0) return replicas === 1 ? '1 replica' : `${replicas} replicas`;
     return this.context.directoryReplica.status().config.voters.includes(node) ? 'a vote in the directory' : undefined;
+  }
+
+  /** A node that is down may only be restarting, so its removal must not cost a group its quorum for good. */
+  private removalProblem(id: NodeId): string | undefined {
+    const { directory, options } = this.context;
+    const { votersNeeded = majority } = options.core;
+    const lost = [...directory.groups.values()].filter(({ replicas, origin, seeding }) => {
+      const voters = replicas.filter(({ member }) => origin?.includes(member) ?? true);
+      const left = voters.filter(({ node }) => node !== id && directory.nodes.has(node));
+      return seeding === undefined && voters.some(({ node }) => node === id) && left.length < votersNeeded(voters.length);
+    });
+    if (lost.length === 0) return undefined;
+    const names = lost
+      .slice(0, 3)
+      .map(({ name }) => JSON.stringify(name))
+      .join(', ');
+    const more = lost.length > 3 ? ` and ${lost.length - 3} more` : '';
+    return `these groups would never have a quorum again: ${names}${more}. Start and drain the node. If its data is lost, pass { force: true }, and then revive, restore or drop those groups.`;
   }
 
   private drainProblem(id: NodeId): string | undefined {

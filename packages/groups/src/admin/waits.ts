@@ -41,10 +41,15 @@ export class Waits {
     }
   }
 
-  /** Gives a node that has just joined a few election timeouts to announce itself, and calls `next` either way. */
-  briefly(until: Until, isReady: () => boolean, next: () => void): void {
+  /** Gives a node that has just joined a few election timeouts to announce itself, and then calls `next` even if it has not. */
+  briefly(until: Until, isReady: () => boolean, fail: Finished, next: () => void): void {
     const deadlineMs = Math.min(until.deadlineMs, this.context.host.monotonicMs() + 4 * this.context.electionTimeoutMs);
-    this.add({ ...until, deadlineMs }, () => (isReady() ? undefined : stopped), next);
+    const isOver = (): boolean => isReady() || this.context.host.monotonicMs() >= deadlineMs;
+    this.add(
+      { ...until, deadlineMs },
+      () => (isOver() ? undefined : stopped),
+      (error) => (error === undefined ? next() : fail(error)),
+    );
   }
 
   stop(): void {

@@ -51,9 +51,10 @@ export interface AdminCalls<Kinds extends Machines = Machines> {
   addNode(node: { readonly name: string; readonly peerUrls: readonly string[] }, options?: CallOptions): Promise<void>;
   /**
    * Removes a node that has been drained or is down, for good. Any replicas on it are lost, and are replaced at once in the groups that
-   * have a quorum without them. Rejects with `E_USAGE` if the node is running and has not been drained.
+   * have a quorum without them. Rejects with `E_USAGE` if the node is running and has not been drained, and with `E_NO_QUORUM` if a
+   * group would lose its quorum for good, unless `force` is true.
    */
-  removeNode(node: string, options?: CallOptions): Promise<void>;
+  removeNode(node: string, options?: CallOptions & { readonly force?: boolean }): Promise<void>;
   /** Lists the nodes by name. Without a directory quorum, it answers from this node's copy of the directory. */
   listNodes(options?: CallOptions): Promise<NodeInfo[]>;
   /** Lists the groups by name, with their replicas, leaders and health. Like `listNodes`, it needs no quorum. */
@@ -110,7 +111,8 @@ export function adminCalls(
         const table = { of: 'addNode', rules: { name: text, peerUrls: anyValue }, defaults: {} };
         nodes.add(resolveOptions<typeof node>(table, node), until, done);
       }),
-    removeNode: (node, options) => call(options, (until, done) => nodes.remove(nodeName(node), until, done)),
+    removeNode: (node, options) =>
+      call(options, (until, done) => nodes.remove(nodeName(node), { ...until, force: options?.force === true }, done)),
     listNodes: async (options) => (await list(options)).nodes(),
     listGroups: async (options) => (await list(options)).groups(),
   };

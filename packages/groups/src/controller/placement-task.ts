@@ -35,9 +35,11 @@ export class PlacementTask {
   private readonly observations = new Observations();
   /** Since when no node has been connected to a node. */
   private readonly silentSinceMs = new Map<NodeId, number>();
-  private readonly transfers: Backoff<NodeId>;
+  /** A new group's first election counts too, which keeps the placer from balancing leaders that are not elected yet. */
+  private readonly transfers: Backoff<{ readonly to: NodeId; readonly isFirstElection?: true }>;
   /** Replacements of failed replicas, whose successors may well fail for the same reason. */
   private readonly replacements: Backoff<true>;
+  private readonly stopping = new Set<NodeId>();
   private deadNodes: readonly NodeId[] = [];
   private entriesInFlight = 0;
   private isChangingDirectory = false;
@@ -57,6 +59,7 @@ export class PlacementTask {
 
   /** Returns false if the node must send a full report. */
   onReport(node: NodeId, report: Report): boolean {
+    if (report.isStopping === true) this.stopping.add(node);
     for (const reached of report.reachable) this.silentSinceMs.delete(reached);
     this.wake();
     return this.observations.take(node, report);
@@ -65,6 +68,7 @@ export class PlacementTask {
   onConnection(node: NodeId, isUp: boolean): void {
     if (isUp) this.silentSinceMs.delete(node);
     else this.observations.forget(node);
+    this.stopping.delete(node);
     this.transfers.resetAll();
     this.wake();
   }
@@ -100,7 +104,7 @@ export class PlacementTask {
   }
 
   private isUp(node: NodeId): boolean {
-    return node === this.context.self || this.context.network.isUp(node);
+    return node === this.context.self || (this.context.network.isUp(node) && !this.stopping.has(node));
   }
 
   private liveness(node: NodeId): PlacerNode['liveness'] {
@@ -131,15 +135,16 @@ export class PlacementTask {
 
   private viewOf(record: GroupRecord, now: number): PlacerGroup {
     const group = this.observations.groupOf(record);
-    const transferTo = this.transfers.pending(record.id, now);
+    const transfer = this.transfers.pending(record.id, now);
     if (hasFailed(group)) {
       const mustWait = this.replacements.pending(record.id, now) !== undefined;
       return mustWait
         ? { ...group, isPinned: true, replicas: group.replicas.map(({ node, change }) => ({ node, change })) }
         : group;
     }
-    if (transferTo === undefined) return group;
-    if (transferTo !== group.leader) return { ...group, transferTo };
+    if (transfer === undefined) return group;
+    const isOver = transfer.isFirstElection === true ? group.leader !== undefined : group.leader === transfer.to;
+    if (!isOver) return { ...group, transferTo: transfer.to };
     this.transfers.reset(record.id);
     return group;
   }
@@ -157,14 +162,15 @@ export class PlacementTask {
         const member = record.replicas.find(({ node }) => node === step.to)?.member;
         if (group.leader === undefined || member === undefined) continue;
         transfers.set(group.leader, [...(transfers.get(group.leader) ?? []), [record.id, member]]);
-        this.transfers.note(record.id, step.to, now);
+        this.transfers.note(record.id, { to: step.to }, now);
         placementCounters.transfers++;
       } else if (commands.length < commandsPerEntry * entriesPerRun) {
         const command = this.commandFor(step, record);
         if (command === undefined) continue;
         commands.push(command);
         if (hasFailed(group)) this.replacements.note(record.id, true, now);
-        if (step.type !== 'place') placementCounters[step.type === 'move' ? 'moves' : 'canceledMoves']++;
+        if (step.type === 'place') this.transfers.note(record.id, { to: step.leader, isFirstElection: true }, now);
+        else placementCounters[step.type === 'move' ? 'moves' : 'canceledMoves']++;
       }
     }
     // The reports show whether a transfer has worked, and it is repeated if it has not.

@@ -16,6 +16,8 @@ export interface Report {
   readonly others: readonly MemberId[];
   /** All nodes that the sender is connected to. */
   readonly reachable: readonly NodeId[];
+  /** Present in the last report of a node that is shutting down, which must not be given its leaderships back. */
+  readonly isStopping?: true;
 }
 
 /** Returns this node's report about some of its replicas, or a full one. */
@@ -68,7 +70,11 @@ export class Reporter {
   }
 
   stop(): void {
+    const { requests, host, electionTimeoutMs } = this.context;
+    const report: Report = { isFull: true, leaders: [], failed: [], others: [], reachable: [], isStopping: true };
     this.alarm.stop();
+    if (this.leader !== undefined)
+      requests.ask(this.leader.node, 'report', report, host.monotonicMs() + electionTimeoutMs, () => {});
   }
 
   private startOver(delayMs?: number): void {

@@ -1,5 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
-import type { Replica } from '@quorate/replica';
+import type { Done, Replica } from '@quorate/replica';
 import type { GroupId } from '../identifiers.ts';
 import { decodeList, encodeJson } from './commands.ts';
 import type { Command, Result } from './commands.ts';
@@ -11,9 +11,9 @@ export function proposeAll(
   deadlineMs: number,
   done: (error: ConsensusError | undefined, results: readonly Result[]) => void,
 ): void {
-  directoryReplica.submit(encodeJson(commands), deadlineMs, (error, reply) =>
-    done(error, reply === undefined ? [] : (decodeList(reply) as Result[])),
-  );
+  const answered: Done = (error, reply) => done(error, reply === undefined ? [] : (decodeList(reply) as Result[]));
+  // The commands are urgent, because a node that is busy with its groups would otherwise shed those that relieve it.
+  directoryReplica.submit(encodeJson(commands), deadlineMs, answered, true);
 }
 
 /** Replicates one command, and passes on the id of its group. A refusal becomes an error with the outcome `not-applied`. */

@@ -138,6 +138,8 @@ export class HostedReplica {
     if (event.type === 'fatal') return this.fail(event.failure);
     if (event.type === 'role' || event.type === 'config') this.refresh();
     this.notify(this, event);
+    // A replica that has moved away is refused by its former peers, which is no cause for a warning.
+    if (event.type === 'log' && event.text.startsWith('E_REMOVED')) return undefined;
     return event.type === 'stopped' ? undefined : this.context.options.onEvent({ group: this.description.name, ...event });
   }
 

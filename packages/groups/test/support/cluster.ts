@@ -141,6 +141,12 @@ export class TestCluster<Kinds extends Machines = typeof defaultMachines> {
     this.#world.partition((from) => from === number);
   }
 
+  /** Cuts only the connection between two nodes. `isolate()` ends that. */
+  cut(a: string, b: string): void {
+    const ends = new Set([this.machine(a).number, this.machine(b).number]);
+    this.#world.partition((from, to) => ends.has(from) && ends.has(to));
+  }
+
   machine(name: string): Machine {
     const found = this.#machines.get(name);
     if (found === undefined) throw new Error(`there is no node ${name}`);
