@@ -202,6 +202,11 @@ async function describesNode(fixture: StorageFixture): Promise<void> {
   expectThat(sequence > before, "the node's sequence counts another replica's write");
   expectEqual(journal.met, met, "the node's met has the records of another replica's batch");
   expectThat(replica.journal.sequence === undefined && replica.journal.met === undefined, 'a replica has no sequence and no met');
+  const later = [{ member: 7, life: 3, held: 13 }];
+  replica.append({ met: [{ member: 7, life: 3, held: 12 }] });
+  await node.directory.write({ met: later });
+  expectEqual(journal.met, later, 'of the met records in one flush, the one that was appended last applies');
+  replica.append({ met });
   await replica.close();
   await node.drop(1, 2);
   const again = await fixture.restart();

@@ -1,5 +1,5 @@
 import { at, lastOf, payloadBytes, sameEpoch } from '@quorate/interface';
-import type { EntryBatch, JournalBatch } from '@quorate/interface';
+import type { EntryBatch, IncarnationProgress, JournalBatch, MemberId } from '@quorate/interface';
 import type { BatchLocation } from '../format/batch-encoder.ts';
 import { headerBytes, markBytes, padded } from '../format/batch-format.ts';
 import { blobBytes, entriesBytes, stateBytes } from '../format/batch-records.ts';
@@ -38,7 +38,9 @@ export class BatchDraft {
   readonly #state: SharedState;
   readonly #firstGeneration: number;
   readonly #parts = new Map<ReplicaState, Part>();
-  #sections: Section[] = [];
+  /** The latest `met` records. They go into the directory's section, because sections do not keep the order between replicas. */
+  readonly #met = new Map<MemberId, IncarnationProgress>();
+  readonly #sections: Section[] = [];
 
   constructor(state: SharedState, firstGeneration: number) {
     this.#state = state;
@@ -53,7 +55,8 @@ export class BatchDraft {
     const part = this.#partOf(replica);
     if (batch.snapshotMark !== undefined) part.grownBytes = 0;
     part.grownBytes += bytes + (part.batches.length === 0 ? sectionBytes : 0);
-    part.batches.push(batch);
+    part.batches.push(batch.met === undefined ? batch : { ...batch, met: [] });
+    if (batch.met !== undefined) for (const progress of batch.met) this.#met.set(progress.member, progress);
     this.bytes += bytes;
     if ((batch.compactBelow ?? 0) > replica.log.index.below) this.freesSpace = true;
   }
@@ -88,7 +91,7 @@ export class BatchDraft {
   encode(encoder: SharedEncoder, location: BatchLocation): EncodedSharedBatch {
     const { directory, met } = this.#state;
     const firstGeneration = this.#firstGeneration;
-    this.#sections = [];
+    if (this.#met.size > 0) this.#partOf(directory).batches.push({ entries: [], commit: 0, met: [...this.#met.values()] });
     for (const [replica, part] of this.#parts) {
       const { member, log } = replica;
       const { description, isDropped, grownBytes } = part;

@@ -52,6 +52,8 @@ export class Relocator {
   #bases: ReplicaState[] = [];
   #copies: Copy[] = [];
   #retries: Copy[] = [];
+  /** The replicas whose damage has been reported. */
+  readonly #damaged = new WeakSet<ReplicaState>();
   #reads = 0;
   #needsSurvey = true;
   /** True after a read has failed twice. No new round begins before the next segment does. */
@@ -227,7 +229,9 @@ export class Relocator {
       this.#isBlocked = true;
       return undefined;
     }
-    this.#context.report(`some of the ${entries} are damaged; that replica cannot read them any more. Check the disk.`);
+    if (!this.#damaged.has(replica))
+      this.#context.report(`some of the ${entries} are damaged; that replica cannot read them any more. Check the disk.`);
+    this.#damaged.add(replica);
     return record ?? unreadable(row);
   }
 }

@@ -1,39 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import {
-  emptyJournalModel,
-  matchesJournal,
-  randomBatch,
-  sampleEntries as entries,
-  type JournalModel,
-} from '@quorate/conformance/storage';
+import { sampleEntries as entries, type JournalModel } from '@quorate/conformance/storage';
 import { failure, isFailure } from '@quorate/interface';
 import type { Failure, Recovered } from '@quorate/interface';
 import { readHeader, writeHeader, writeMark } from '../../src/format/batch-format.ts';
+import { checkBitFlips } from '../fixtures/bit-flips.ts';
 import { observe } from '../fixtures/observe.ts';
 import { SimDisk, seeded } from '../fixtures/sim-disk.ts';
 import { directory, openNow, simJournal } from '../fixtures/subject.ts';
+import { plainWorkload } from '../fixtures/workloads.ts';
 
 const segment = (generation: number): string => `${directory}/${String(generation).padStart(16, '0')}.seg`;
-
-/** A journal of several segments whose batches are all acknowledged, after a crash or a graceful shutdown. */
-function written(seed: number, end: 'crash' | 'close'): { disk: SimDisk; model: JournalModel } {
-  const random = seeded(seed);
-  const disk = new SimDisk({ random });
-  const journal = simJournal(disk);
-  openNow(disk, journal);
-  let model = emptyJournalModel;
-  for (let i = 0; i < 150; i++) {
-    const { batch, next } = randomBatch(model, random, i);
-    journal.append(batch);
-    journal.flush();
-    disk.run();
-    model = next;
-  }
-  if (end === 'close') journal.close(() => undefined);
-  disk.run();
-  disk.crash('kill');
-  return { disk, model };
-}
 
 function reopen(disk: SimDisk, salt?: number): { recovered: Recovered | Failure; seen: JournalModel | Failure | undefined } {
   const journal = simJournal(disk, salt === undefined ? {} : { salt });
@@ -44,38 +20,7 @@ function reopen(disk: SimDisk, salt?: number): { recovered: Recovered | Failure;
 describe('a flipped bit in a segment', () => {
   it.each(['crash', 'close'] as const)(
     'is reported with file, offset and entries, unless it hit unused bytes (after a %s)',
-    (end) => {
-      let refused = 0;
-      let unused = 0;
-      for (const seed of [1, 2, 3]) {
-        const { disk, model } = written(seed, end);
-        const random = seeded(seed + 1000);
-        const files = disk.paths().filter((path) => path.endsWith('.seg'));
-        expect(files.length).toBeGreaterThan(1);
-        for (let flip = 0; flip < 60; flip++) {
-          const twin = disk.copy();
-          const path = files[Math.floor(random() * files.length)] ?? '';
-          const bytes = twin.content(path).slice();
-          const at = Math.floor(random() * bytes.length);
-          bytes[at] = (bytes[at] ?? 0) ^ (1 << Math.floor(random() * 8));
-          twin.replace(path, bytes);
-          const { recovered, seen } = reopen(twin);
-          if (isFailure(recovered)) {
-            refused++;
-            expect(recovered.code).toMatch(/^E_JOURNAL_CORRUPT$/u);
-            expect(recovered.text).toMatch(/file data\/journal\/\d{16}\.seg, offset \d+, entries (after )?\d+/u);
-            expect(recovered.exit).toBe(65);
-          } else {
-            unused++;
-            expect(seen !== undefined && !isFailure(seen) && matchesJournal(model, seen), `seed ${seed}, ${path} at ${at}`).toBe(
-              true,
-            );
-          }
-        }
-      }
-      expect(refused).toBeGreaterThan(20);
-      expect(unused).toBeGreaterThan(5);
-    },
+    (end) => checkBitFlips(plainWorkload, end),
   );
 
   it('in the newest batch is refused, unless it is in the end mark and the batch itself is intact', () => {
