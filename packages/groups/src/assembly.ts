@@ -15,6 +15,7 @@ export { resolveNodeOptions } from './api/node-options.ts';
 export type { ResolvedNodeOptions } from './api/node-options.ts';
 export { startNode } from './api/open-node.ts';
 export type { StartedNode } from './api/open-node.ts';
+export { openGroupBackup, prepareGroupRestore } from './api/recovery-calls.ts';
 
 // A node with callbacks.
 export { createNodeRuntime } from './node/node-runtime.ts';

@@ -15,3 +15,5 @@ export type { AdminCalls, CreateGroupOptions } from './api/admin-calls.ts';
 export type { ReplicaMove } from './admin/group-admin.ts';
 export type { GroupInfo, NodeInfo, ReplicaInfo } from './admin/listings.ts';
 export type { GroupHealth } from './placement/placer/health.ts';
+export type { GroupBackupOptions, ReviveOptions } from './api/recovery-calls.ts';
+export type { RevivedGroup } from './recovery/revival.ts';

@@ -46,3 +46,7 @@ export {
   unsupported,
   withOpenStorage,
 } from './bootstrap/stored-member.ts';
+
+// Metrics in the Prometheus text format.
+export { createMetrics } from './metrics.ts';
+export type { Counter, Histogram, MetricLabels, Metrics, MetricSample } from './metrics.ts';

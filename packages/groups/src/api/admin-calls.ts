@@ -1,4 +1,5 @@
 import { argumentError, describeValue, resolveOptions } from '@quorate/interface';
+import type { OptionTest } from '@quorate/interface';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
 import type { ReplicaMove } from '../admin/group-admin.ts';
@@ -62,7 +63,7 @@ export interface AdminCalls<Kinds extends Machines = Machines> {
 }
 
 const defaultTimeoutMs = 30_000;
-const anyValue = { words: 'any value', accepts: (): boolean => true };
+export const anyValue: OptionTest = { words: 'any value', accepts: (): boolean => true };
 const text = { type: 'string' } as const;
 
 /** Wraps a node's `Admin` in promises. `handleOf` checks the option `machine`, and returns the handle of a group. */
@@ -70,18 +71,18 @@ export function adminCalls(
   { host, admin }: NodeContext,
   handleOf: (name: string, options: { readonly machine: string }) => never,
 ): AdminCalls {
-  const untilOf = (options: CallOptions | undefined, timeoutMs = defaultTimeoutMs): Until => ({
-    deadlineMs: host.monotonicMs() + (options?.timeoutMs ?? timeoutMs),
-    isCanceled: () => options?.signal?.aborted === true,
-  });
   const call = (
     options: CallOptions | undefined,
     begin: (until: Until, done: Finished) => void,
     timeoutMs?: number,
   ): Promise<void> =>
-    toPromise<void>((done) => begin(untilOf(options, timeoutMs), (error) => done(error, undefined)), true, options);
+    toPromise<void>((done) => begin(untilOf({ host }, options, timeoutMs), (error) => done(error, undefined)), true, options);
   const list = (options: CallOptions | undefined): Promise<Listing> =>
-    toPromise<Listing>((done) => admin.list(untilOf(options).deadlineMs, (listing) => done(undefined, listing)), false, options);
+    toPromise<Listing>(
+      (done) => admin.list(untilOf({ host }, options).deadlineMs, (listing) => done(undefined, listing)),
+      false,
+      options,
+    );
   const { groups, nodes } = admin;
   return {
     async createGroup(name, options) {
@@ -118,7 +119,19 @@ export function adminCalls(
   };
 }
 
-function groupName(name: unknown): string {
+/** Returns how long a call with these options may take. */
+export function untilOf(
+  { host }: Pick<NodeContext, 'host'>,
+  options: CallOptions | undefined,
+  timeoutMs: number = defaultTimeoutMs,
+): Until {
+  return {
+    deadlineMs: host.monotonicMs() + (options?.timeoutMs ?? timeoutMs),
+    isCanceled: () => options?.signal?.aborted === true,
+  };
+}
+
+export function groupName(name: unknown): string {
   if (isName(name)) return name;
   const got = typeof name === 'string' ? `${name.length} characters` : describeValue(name);
   throw argumentError(`the name of a group must be a string of 1 to ${maxNameLength} characters, got ${got}.`);

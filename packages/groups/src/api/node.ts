@@ -1,6 +1,7 @@
 import { argumentError, describeValue } from '@quorate/interface';
 import type { Closable } from '@quorate/member';
 import { closable, errorOf } from '@quorate/member/assembly';
+import { nodeMetrics } from '../metrics/node-metrics.ts';
 import type { NodeContext } from '../node/node-context.ts';
 import type { NodeRuntime } from '../node/node-runtime.ts';
 import { adminCalls } from './admin-calls.ts';
@@ -9,15 +10,22 @@ import { groupHandle } from './group.ts';
 import type { GroupOf } from './group.ts';
 import type { GroupTasks } from './group-tasks.ts';
 import type { Machines } from './node-options.ts';
+import { recoveryCalls } from './recovery-calls.ts';
+import type { RecoveryCalls } from './recovery-calls.ts';
 
 /** A running node. Every call works for every group of the cluster, whether or not this node has a replica of it. */
-export interface GroupNode<Kinds extends Machines = Machines> extends AdminCalls<Kinds>, Closable {
+export interface GroupNode<Kinds extends Machines = Machines> extends AdminCalls<Kinds>, RecoveryCalls, Closable {
   readonly name: string;
   /**
    * Returns the handle of a group without asking whether it exists; its calls reject with `E_NO_GROUP` if it does not. Throws `E_USAGE`
    * if `machine` is no key of the option `machines`.
    */
   group<Key extends keyof Kinds & string>(name: string, options: { readonly machine: Key }): GroupOf<Kinds[Key]>;
+  /**
+   * Returns this node's metrics in the Prometheus text format (`text/plain; version=0.0.4`). They are summed over its replicas, so no
+   * series belongs to one group.
+   */
+  metrics(): string;
   /** Shuts down gracefully: transfers leaderships, finishes the calls in flight, and closes files and sockets. It may be called more than once. */
   close(): Promise<void>;
 }
@@ -55,6 +63,8 @@ export function nodeOf({ runtime, context, tasks, machines }: NodeParts): GroupN
     name: context.options.name,
     group,
     ...adminCalls(context, group),
+    ...recoveryCalls(context),
+    metrics: nodeMetrics(context),
     close: () => (closing ??= close()),
   });
 }

@@ -9,9 +9,9 @@ import type { Serve } from './exchange.ts';
 
 /** Runs calls on this node's replicas, for its own callers and for other nodes. */
 export class LocalCalls {
-  private readonly context: Omit<NodeContext, 'router' | 'admin'>;
+  private readonly context: Omit<NodeContext, 'router' | 'admin' | 'recovery'>;
 
-  constructor(context: Omit<NodeContext, 'router' | 'admin'>) {
+  constructor(context: Omit<NodeContext, 'router' | 'admin' | 'recovery'>) {
     this.context = context;
   }
 

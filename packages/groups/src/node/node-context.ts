@@ -9,6 +9,7 @@ import type { NodeId } from '../identifiers.ts';
 import type { NodeLimits } from '../limits/node-limits.ts';
 import type { NodeNetwork } from '../network/node-network.ts';
 import type { Locality } from '../placement/placement.ts';
+import type { GroupRecovery } from '../recovery/recovery.ts';
 import type { ReplicaDescription } from '../replicas/replica-description.ts';
 import type { ReplicaSet } from '../replicas/replica-set.ts';
 
@@ -67,9 +68,10 @@ export interface NodeContext {
   readonly replicas: ReplicaSet;
   readonly router: Router;
   readonly admin: Admin;
+  readonly recovery: GroupRecovery;
   readonly placementCounters: PlacementCounters;
   log(level: 'info' | 'warn' | 'error', text: string, group?: string): void;
 }
 
 /** The parts of a node that its controller and its `Admin` use. */
-export type ControlContext = Omit<NodeContext, 'admin'>;
+export type ControlContext = Omit<NodeContext, 'admin' | 'recovery'>;

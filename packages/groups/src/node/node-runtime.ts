@@ -11,6 +11,7 @@ import { NodeLoop } from '../loop/node-loop.ts';
 import { createNodeNetwork } from '../network/multiplexer.ts';
 import type { NodeNetwork } from '../network/node-network.ts';
 import { quiescing } from '../quiesce/quiescing.ts';
+import { GroupRecovery } from '../recovery/recovery.ts';
 import { ReplicaSet } from '../replicas/replica-set.ts';
 import { joinCallbacks } from './join-callbacks.ts';
 import type { NodeContext, NodeRuntimeOptions } from './node-context.ts';
@@ -84,7 +85,7 @@ class Runtime implements NodeRuntime {
     const { identity, state } = directoryReplica.status();
     invariant(identity !== undefined, "the directory's replica must have started");
     const { host } = this.loop;
-    const parts: Omit<NodeContext, 'replicas' | 'router' | 'admin'> = {
+    const parts: Omit<NodeContext, 'replicas' | 'router' | 'admin' | 'recovery'> = {
       options,
       host,
       self: identity.member,
@@ -103,7 +104,8 @@ class Runtime implements NodeRuntime {
     };
     const replicas = new ReplicaSet(parts);
     const control = { ...parts, replicas, router: new Router({ ...parts, replicas }) };
-    const context = { ...control, admin: new Admin(control) };
+    const managed = { ...control, admin: new Admin(control) };
+    const context = { ...managed, recovery: new GroupRecovery(managed) };
     this.context = context;
     const problem = replicas.load();
     if (problem !== undefined) return problem;
@@ -151,7 +153,11 @@ class Runtime implements NodeRuntime {
     if (context === undefined) return done();
     for (const task of this.tasks.splice(0)) task.stop();
     joinCallbacks(
-      [(next) => context.router.stop(options.deadlineMs, next), (next) => context.replicas.stop(options, next)],
+      [
+        (next) => context.router.stop(options.deadlineMs, next),
+        (next) => context.replicas.stop(options, next),
+        (next) => context.recovery.stop(next),
+      ],
       done,
     );
   }

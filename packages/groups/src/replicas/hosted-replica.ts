@@ -1,6 +1,6 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { failure, invariant, isFailure } from '@quorate/interface';
-import type { Failure, MemberId, StateMachine } from '@quorate/interface';
+import type { Failure, MemberId, StateMachine, Storage } from '@quorate/interface';
 import { createReplica } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
 import { parseReplicaUrl, replicaUrl } from '../identifiers.ts';
@@ -11,7 +11,7 @@ import type { ReplicaDescription } from './replica-description.ts';
 import { replicaStorage } from './replica-storage.ts';
 
 /** The parts of a node that its replicas use. */
-export type HostingContext = Omit<NodeContext, 'replicas' | 'router' | 'admin'>;
+export type HostingContext = Omit<NodeContext, 'replicas' | 'router' | 'admin' | 'recovery'>;
 
 /** An event of a replica, or the end of its start. A start that fails is reported as `fatal`. */
 export type HostedEvent = ReplicaEvent | { readonly type: 'started' };
@@ -28,6 +28,8 @@ export class HostedReplica {
   failure: Failure | undefined;
   replica: Replica | undefined;
   machine: StateMachine | undefined;
+  /** The storage that the replica has open. Others may only read its log. */
+  storage: Storage | undefined;
   isLeader = false;
   /** The node of the group's leader, as far as this replica knows. */
   leaderNode: NodeId | undefined;
@@ -111,7 +113,7 @@ export class HostedReplica {
         nodeOf: (peer) => directory.groups.get(group)?.replicas.find((replica) => replica.member === peer)?.node,
         isBusy: () => this.isBusy(),
       }),
-      storage: replicaStorage(context, description),
+      storage: (this.storage = replicaStorage(context, description)),
       stateMachine,
       self: member,
       // The node may have been renamed since. Keeping the first name spares every group a membership change.

@@ -1,5 +1,5 @@
-import { failure, isFailure } from '@quorate/interface';
-import type { Config, CoreKind, Crc32, Failure, MachineName, MemberId } from '@quorate/interface';
+import { failure, isFailure, placeEntries } from '@quorate/interface';
+import type { Config, CoreKind, Crc32, EntryBatch, Failure, MachineName, MemberId } from '@quorate/interface';
 import type { SnapshotMeta, SnapshotWriter, Storage } from '@quorate/interface';
 import { firstSnapshot } from '../snapshots/first-snapshot.ts';
 import { initialSnapshotMark } from './initial-snapshot-mark.ts';
@@ -19,7 +19,11 @@ export interface InitialState {
   readonly ordinal?: number;
   /** The cluster time at which the snapshot was taken. Default: 0. */
   readonly clusterMs?: number;
-  /** A command to apply to the state before any other. Default: none. */
+  /** The log entries that followed the state. Their commands count as committed, and other entries are left out. Default: none. */
+  readonly entries?: readonly EntryBatch[];
+  /** The tenure in which the state was captured, without which the leader's commands in `entries` would be skipped. Default: 0. */
+  readonly tenure?: number;
+  /** A command to apply after `entries`, and before any other. Default: none. */
   readonly recovery?: StampedRecovery | undefined;
 }
 
@@ -44,14 +48,19 @@ export function seedStorage(storage: Storage, options: SeedOptions, done: (failu
   const meta = { ...base, id: `seed-m${self}`, ordinal, stateMachine: machine.name, version, bytes: 0 };
   const mark = (snapshotMark: SnapshotMeta | Failure): void => {
     if (isFailure(snapshotMark)) return done(snapshotMark);
-    const entries = recoveryEntries(seed.recovery, base.index + 1, base.epoch);
-    const commit = base.index + (entries[0]?.count ?? 0);
+    const entries: EntryBatch[] = [];
+    let commit = base.index;
+    for (const batch of [...(seed.entries ?? []), ...recoveryEntries(seed.recovery, 0, base.epoch)]) {
+      if (batch.kind !== 'command') continue;
+      entries.push(placeEntries(batch, commit + 1, base.epoch, 'command'));
+      commit += batch.count;
+    }
     const batch = { snapshotMark, entries, hardState, commit, compactBelow: base.index + 1 };
     storage.journal.open((found) => (isFailure(found) ? done(found) : appendDurably(storage.journal, batch, done)));
   };
   storage.snapshots.writer(meta, false, (writer) => {
     if (isFailure(writer)) done(writer);
-    else writeAll(writer, firstSnapshot(versionInForce, seed.state, crc32, ordinal, clusterMs), crc32, mark);
+    else writeAll(writer, firstSnapshot(versionInForce, seed.state, crc32, ordinal, clusterMs, seed.tenure), crc32, mark);
   });
 }
 

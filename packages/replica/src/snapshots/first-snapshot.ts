@@ -11,10 +11,11 @@ export function* firstSnapshot(
   crc32: Crc32,
   ordinal = 0,
   clusterMs = 0,
+  tenure = 0,
 ): Generator<Uint8Array, void> {
   // A `wallMs` of 0 means that no command was applied yet, so the members treat the cluster as new and may activate their own
   // version (see `VersionNegotiator`).
-  const head = encodeReplicaState({ ordinal, clusterMs, wallMs: 0, tenure: 0, version, sessions: [] });
+  const head = encodeReplicaState({ ordinal, clusterMs, wallMs: 0, tenure, version, sessions: [] });
   let checksum = crc32(head, 0);
   yield head;
   for (const chunk of state) {

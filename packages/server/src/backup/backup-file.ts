@@ -20,6 +20,8 @@ export interface BackupReader<Machine extends StateMachine> extends Pick<
   readonly machine: Machine;
   /** Called with the name of the backup's state machine, before it is compared with that of `machine`. */
   readonly onName?: ((name: string) => unknown) | undefined;
+  /** Returns the end of the error for another state machine's backup. Default: the advice to use another program. */
+  readonly mismatch?: (own: string) => string;
 }
 
 /** A backup file whose checksum has been verified. */
@@ -96,15 +98,15 @@ async function check(path: string, file: number, format: BackupFormat): Promise<
 async function load<Machine extends StateMachine>(
   path: string,
   checked: CheckedFile,
-  { service, machine, onName }: BackupReader<Machine>,
+  { service, machine, onName, mismatch = otherProgram }: BackupReader<Machine>,
 ): Promise<LoadedBackup<Machine>> {
   const { info } = checked;
   onName?.(info.stateMachine);
   const theirs = { service: info.service, name: info.stateMachine };
   const own = { service, name: machine.name };
   if (!isSameMachine(theirs, own)) {
-    const what = `${path} is a backup of ${describeMachine(theirs)}, and this program runs ${describeMachine(own)}`;
-    throw new CommandError('E_BACKUP_FOREIGN', `${what}. Use the program that made it.`, 65);
+    const text = `${path} is a backup of ${describeMachine(theirs)}, and ${mismatch(describeMachine(own))}`;
+    throw new CommandError('E_BACKUP_FOREIGN', text, 65);
   }
   if (Math.max(info.version, info.versionInForce) > machine.version) throw newer(path);
   try {
@@ -118,6 +120,10 @@ async function load<Machine extends StateMachine>(
     throw damaged(path, error instanceof Error ? error.message : String(error));
   }
   return { ...checked, machine };
+}
+
+function otherProgram(own: string): string {
+  return `this program runs ${own}. Use the program that made it.`;
 }
 
 /** Returns the error for a file that this program cannot read, naming the file's format if it is recognised. */

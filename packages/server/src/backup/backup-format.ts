@@ -78,24 +78,40 @@ export function* encodeBackup(
   state: Iterable<Uint8Array>,
   format: BackupFormat = commonFormat,
 ): Generator<Uint8Array, void> {
-  const hash = createHash('sha256');
-  const hashed = (chunk: Uint8Array): Uint8Array => {
-    hash.update(chunk);
-    return chunk;
-  };
+  const encoder = backupEncoder(info, format);
+  yield encoder.head;
+  for (const chunk of state) yield encoder.add(chunk);
+  yield* encoder.end();
+}
+
+/** The parts of a backup file, for a state that does not arrive synchronously. */
+export interface BackupEncoder {
+  readonly head: Uint8Array;
+  /** Takes the next chunk of the state, and returns it. */
+  add(chunk: Uint8Array): Uint8Array;
+  /** Returns the padding and the checksum. */
+  end(): readonly Uint8Array[];
+}
+
+export function backupEncoder(info: BackupInfo, format: BackupFormat = commonFormat): BackupEncoder {
   const text = `${format.magic}${JSON.stringify(format.head(info))}`;
   const head = Buffer.alloc(inBlocks(Buffer.byteLength(text)), ' ');
   head.write(text);
-  yield hashed(head);
+  const hash = createHash('sha256').update(head);
   let stateBytes = 0;
-  for (const chunk of state) {
-    stateBytes += chunk.length;
-    yield hashed(chunk);
-  }
-  const padding = Buffer.alloc(inBlocks(stateBytes + sizeFieldBytes) - stateBytes);
-  padding.writeBigUInt64BE(BigInt(stateBytes), padding.length - sizeFieldBytes);
-  yield hashed(padding);
-  yield hash.digest();
+  return {
+    head,
+    add(chunk) {
+      stateBytes += chunk.length;
+      hash.update(chunk);
+      return chunk;
+    },
+    end() {
+      const padding = Buffer.alloc(inBlocks(stateBytes + sizeFieldBytes) - stateBytes);
+      padding.writeBigUInt64BE(BigInt(stateBytes), padding.length - sizeFieldBytes);
+      return [padding, hash.update(padding).digest()];
+    },
+  };
 }
 
 /** Chunks are small enough that reading and hashing one takes well below a millisecond. */

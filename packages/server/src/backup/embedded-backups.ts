@@ -13,10 +13,11 @@ import { plainMachine, resolveDefinition, usage, runningMachines } from '@quorat
 import type { PlainMachine } from '@quorate/member/assembly';
 import type { StateDefinition } from '@quorate/member';
 import { checkBackup, withBackup } from './backup-file.ts';
+import type { BackupReader } from './backup-file.ts';
 import type { BackupInfo } from './backup-format.ts';
 import { seedOf } from './seed-of.ts';
 import { openBackup, sendBackup } from './backup-stream.ts';
-import type { BackupOptions } from './backup-stream.ts';
+import type { BackupOptions, BackupStream } from './backup-stream.ts';
 import type { LoadedBackup } from './backup-definition.ts';
 
 /** A backup file that has passed its checks. */
@@ -33,15 +34,20 @@ export interface RestoredMember {
 }
 
 /** Implements `Member.backup`: writes a backup to a new file or to a stream. */
-export async function saveBackup(replica: Replica, target: string | Writable, options?: BackupOptions): Promise<BackupInfo> {
+export function saveBackup(replica: Replica, target: string | Writable, options?: BackupOptions): Promise<BackupInfo> {
+  return saveTo(target, () => openBackup(replica, options));
+}
+
+/** Writes a backup to a new file or to a stream. It is opened only once the target has been checked. */
+export async function saveTo(target: string | Writable, open: () => Promise<BackupStream>): Promise<BackupInfo> {
   if (typeof target === 'object' && typeof (target as Partial<Writable> | null)?.write === 'function') {
-    const backup = await openBackup(replica, options);
+    const backup = await open();
     await sendBackup(backup, target);
     return backup.info;
   }
   return onFile(target, (path) =>
     withNewFile(path, async (save) => {
-      const backup = await openBackup(replica, options);
+      const backup = await open();
       await save(backup).finally(() => backup.close());
       return backup.info;
     }),
@@ -108,18 +114,20 @@ export async function restoreBackup<State extends object, Command, Reply, M = ne
   });
 }
 
-function load<Machine extends StateMachine, T>(
+/** Verifies a backup file, loads it into a new state machine, and calls `use` while the file is open. */
+export function load<Machine extends StateMachine, T>(
   path: string,
   machine: Machine,
   use: (backup: LoadedBackup<Machine>) => T | Promise<T>,
+  texts: Pick<BackupReader<Machine>, 'sources' | 'mismatch'> = { sources: "a member's backup()" },
 ): Promise<T> {
   if (runningMachines().has(machine))
     throw usage('the given stateMachine belongs to a running member, whose state the backup would replace. Pass a new instance');
   const { adoptName: onName } = machine as Partial<PlainMachine<object>>;
-  return onFile(path, () => withBackup(path, { service: '', machine, onName, sources: "a member's backup()" }, use));
+  return onFile(path, () => withBackup(path, { service: '', machine, onName, ...texts }, use));
 }
 
-function verified({ info, sha256 }: Pick<LoadedBackup, 'info' | 'sha256'>): VerifiedBackup {
+export function verified({ info, sha256 }: Pick<LoadedBackup, 'info' | 'sha256'>): VerifiedBackup {
   return { ...info, sha256 };
 }
 

@@ -1,7 +1,10 @@
 import { hostname } from 'node:os';
+import type { Writable } from 'node:stream';
 import type * as portable from '@quorate/groups';
 import { nodeHost } from '@quorate/host/node';
 import type { Host, SharedStorage } from '@quorate/interface';
+import type { BackupInfo } from '../backup/backup-format.ts';
+import type { VerifiedBackup } from '../backup/embedded-backups.ts';
 import { platformRules } from './member-options.ts';
 import type { MemberOptions } from './member-options.ts';
 import { peerPartsOf, storageWarning } from './member-parts.ts';
@@ -20,8 +23,23 @@ export interface NodeOptions<Kinds extends portable.Machines, M = never>
   readonly machine?: string;
 }
 
-/** A running node: the one of `@quorate/groups`. */
-export interface GroupNode<Kinds extends portable.Machines = portable.Machines> extends portable.GroupNode<Kinds> {}
+/** A running node: the one of `@quorate/groups`, with backups. */
+export interface GroupNode<Kinds extends portable.Machines = portable.Machines> extends portable.GroupNode<Kinds> {
+  /**
+   * Writes a backup of one group to a new file, or to a stream that it then ends, while the group keeps running. This node needs no
+   * replica of it. The file appears only once it is complete and synced, and has the format of a member's backup, so `verifyBackup` and
+   * `inspectBackup` read it. Rejects with `E_BACKUP_FILE` if the file exists or cannot be written, with `E_NO_GROUP`, and with `E_TIMEOUT` or
+   * `E_NO_LEADER` without a quorum.
+   */
+  backupGroup(name: string, target: string | Writable, options?: portable.GroupBackupOptions): Promise<BackupInfo>;
+  /**
+   * Creates a group from a backup of a group or of a member. The group applies its state machine's `recoveryCommand`, and starts with one
+   * voter on this node, to which the placer adds the others. Rejects with the errors of `verifyBackup`, with `E_GROUP_EXISTS` if the name is
+   * taken, and with `E_PLACEMENT` if the placement cannot be met or excludes this node. `timeoutMs` (default 30 000) does not limit the
+   * writing of the state.
+   */
+  restoreGroup(name: string, path: string, options: portable.CreateGroupOptions<keyof Kinds & string>): Promise<VerifiedBackup>;
+}
 
 /**
  * Opens a node, which runs the replicas of many groups: recovers its directory, connects to the other nodes, and starts its replicas.
@@ -45,6 +63,7 @@ export async function openNode<Kinds extends portable.Machines, M = never>(
 ): Promise<GroupNode<Kinds>> {
   // Loaded on demand, so that a program with plain members starts no slower for it.
   const { resolveNodeOptions, startNode } = await import('@quorate/groups/assembly');
+  const { backupGroup, restoreGroup } = await import('../backup/group-backups.ts');
   const resolved = resolveNodeOptions(given, platformRules);
   const {
     name,
@@ -57,8 +76,12 @@ export async function openNode<Kinds extends portable.Machines, M = never>(
   const { limits: _, ...peerOptions } = resolved;
   const { core, transport, platform } = await peerPartsOf(peerOptions);
   const storage = optional.storage ?? (await filesIn(directory, host, (text) => optional.onEvent?.(storageWarning(text))));
-  const { node } = await startNode({ ...resolved, host, machine, core, transport, storage }, platform);
-  return node as unknown as GroupNode<Kinds>;
+  const { node, context } = await startNode({ ...resolved, host, machine, core, transport, storage }, platform);
+  const backups: Pick<GroupNode, 'backupGroup' | 'restoreGroup'> = {
+    backupGroup: (group, target, options) => backupGroup(context, group, target, options),
+    restoreGroup: (group, path, options) => restoreGroup(context, group, path, options),
+  };
+  return Object.assign(node, backups) as unknown as GroupNode<Kinds>;
 }
 
 async function filesIn(directory: string, host: Host, report: (text: string) => void): Promise<SharedStorage> {

@@ -1,7 +1,7 @@
 import { reportedMethods } from '@quorate/interface';
 import { memberName } from '@quorate/replica';
 import type { Replica, ReplicaStatus } from '@quorate/replica';
-import type { MetricLabels, MetricSample } from './metrics.ts';
+import type { MetricLabels, MetricSample } from '@quorate/member/assembly';
 import type { NodeHost } from '@quorate/host/node';
 import { processMemory } from '../service/process-memory.ts';
 

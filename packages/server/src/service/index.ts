@@ -46,8 +46,8 @@ export { peerUrlsOf } from '../flags/url-flags.ts';
 // Logs, metrics and the status page.
 export { createLogger } from '../observability/logger.ts';
 export type { Logger, LoggerOptions, LogFields, LogLevel } from '../observability/logger.ts';
-export { createMetrics } from '../observability/metrics.ts';
-export type { Metrics, Counter, Histogram, MetricLabels, MetricSample } from '../observability/metrics.ts';
+export { createMetrics } from '@quorate/member/assembly';
+export type { Metrics, Counter, Histogram, MetricLabels, MetricSample } from '@quorate/member/assembly';
 export { statusPageFiles } from '../observability/status-page-files.ts';
 export { clusterStatus } from '../observability/cluster-status.ts';
 export type { ClusterStatus } from '../observability/cluster-status.ts';

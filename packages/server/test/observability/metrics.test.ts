@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { processSamples } from '../../src/observability/member-metrics.ts';
-import { createMetrics } from '../../src/observability/metrics.ts';
+import { createMetrics } from '@quorate/member/assembly';
 import { nodeHost } from '@quorate/host/node';
 
 test('counters, histograms and readings in the Prometheus text format', () => {
