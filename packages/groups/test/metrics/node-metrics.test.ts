@@ -16,13 +16,14 @@ it('sums the replicas of a node, in a fixed number of series, with counters that
     const group = await cluster.run(node.createGroup(name, { machine: 'counter' }));
     await cluster.run(group.execute(1));
   }
-  await cluster.until(() => samples(node.metrics())['quiescent_replicas'] === 3);
+  await cluster.advance(3500);
   const idle = samples(node.metrics());
   expect(Object.keys(idle)).toEqual(series);
   expect(idle).toMatchObject({
     'groups{health="ok"}': 3,
     'replicas{state="running"}': 3,
     leaders: 1,
+    quiescent_replicas: 3,
     commands_submitted_total: 3,
   });
   expect(idle['journal_syncs_total']).toBeGreaterThan(0);

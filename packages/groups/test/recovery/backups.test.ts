@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { openGroupBackup } from '../../src/assembly.ts';
 import { protocols, TestCluster } from '../support/cluster.ts';
 import type { ClusterOptions } from '../support/cluster.ts';
-import { backUp, grown, notes, read, restore, stored, write } from './notes.ts';
+import { backUp, crashWhileSeeding, grown, notes, read, restore, stored, write } from './notes.ts';
 import type { Cluster } from './notes.ts';
 
 const nodes = { n1: { region: 'eu' }, n2: { region: 'eu' }, n3: { region: 'eu' }, n4: { region: 'us' } };
@@ -86,15 +86,18 @@ describe('a restore', () => {
     const { directory } = cluster.get('n1').context;
     const only = { placement: { regions: ['us'] } };
     const record = (name: string) => [...directory.groups.values()].find((group) => group.name === name);
-    const steps = {
-      reserved: () => record('reserved') !== undefined,
-      created: () => stored(cluster, 'n4').length > 0,
-      activated: () => directory.named('activated') !== undefined,
-    };
-    for (const [name, isReached] of Object.entries(steps)) {
-      restore(cluster, 'n4', name, backup, only).catch(() => undefined);
-      await cluster.stepUntil(isReached);
+    const crashWhen = (isReached: () => boolean): void => {
+      cluster.stepUntil(isReached);
       cluster.crash('n4');
+    };
+    const steps = {
+      reserved: async () => crashWhen(() => record('reserved') !== undefined),
+      written: () => crashWhileSeeding(cluster, 'n4'),
+      activated: async () => crashWhen(() => directory.named('activated') !== undefined),
+    };
+    for (const [name, crash] of Object.entries(steps)) {
+      restore(cluster, 'n4', name, backup, only).catch(() => undefined);
+      await crash();
       await cluster.restart('n4');
       if (name === 'activated') expect(await read(cluster, 'n1', name)).toBe('a,(restore)');
       else await cluster.until(() => record(name) === undefined && stored(cluster, 'n4').length === 0);

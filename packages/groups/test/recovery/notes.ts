@@ -5,6 +5,9 @@ import type { CreateGroupOptions, GroupBackupOptions } from '../../src/index.ts'
 import type { GroupBackupInfo } from '../../src/recovery/backups.ts';
 import type { TestCluster } from '../support/cluster.ts';
 
+/** Called when a new group's replica has been created, but its state has not been written yet. */
+const seeding = { onBegin: (): void => undefined };
+
 /** A list of texts, to which a recovery adds its cause. Its snapshot is one chunk, whatever size is asked for. */
 export function notes(): StateMachine {
   let list: string[] = [];
@@ -13,7 +16,10 @@ export function notes(): StateMachine {
     version: 1,
     apply: (command) => void list.push(decodeText(command) ?? ''),
     query: () => encodeText(list.join()),
-    recoveryCommand: ({ cause }) => ({ command: encodeText(`(${cause})`), version: 1 }),
+    recoveryCommand({ cause }) {
+      seeding.onBegin();
+      return { command: encodeText(`(${cause})`), version: 1 };
+    },
     snapshot() {
       const chunks = [encodeText(JSON.stringify(list))];
       return { version: 1, next: () => chunks.pop(), close: () => undefined };
@@ -62,6 +68,17 @@ export function restore(
   options?: Partial<CreateGroupOptions>,
 ): Promise<void> {
   return prepareGroupRestore(cluster.get(node).context, name, { machine: 'notes', ...options }).run(backup);
+}
+
+/** Cuts a node off when it begins to seed a group, and crashes it once the state is written. The group never gets its name. */
+export async function crashWhileSeeding(cluster: Cluster, node: string): Promise<void> {
+  const { length } = stored(cluster, node);
+  seeding.onBegin = () => cluster.isolate(node);
+  await cluster.until(() => stored(cluster, node).length > length);
+  seeding.onBegin = () => undefined;
+  await cluster.advance(10);
+  cluster.crash(node);
+  cluster.isolate();
 }
 
 /** The member ids of the replicas in a node's storage. */

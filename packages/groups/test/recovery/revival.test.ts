@@ -2,7 +2,7 @@ import { encodeText } from '@quorate/interface';
 import { describe, expect, it } from 'vitest';
 import { protocols, TestCluster } from '../support/cluster.ts';
 import type { ClusterOptions } from '../support/cluster.ts';
-import { grown, notes, read, stored, write } from './notes.ts';
+import { crashWhileSeeding, grown, notes, read, stored, write } from './notes.ts';
 import type { Cluster } from './notes.ts';
 
 /** Five nodes, of which the group has n1, n2 and n3, so that the directory outlives the group's majority. */
@@ -52,7 +52,7 @@ describe.each(protocols)('%s', (_name, core) => {
     const { context } = cluster.get(leader);
     let isAcknowledged = false;
     context.router.submit('g', 'notes', encodeText('b'), Infinity, (error) => (isAcknowledged = error === undefined));
-    await cluster.stepUntil(() => isAcknowledged);
+    cluster.stepUntil(() => isAcknowledged);
     for (const name of [leader, survivor]) cluster.crash(name);
 
     await cluster.restart(survivor);
@@ -106,8 +106,7 @@ it('leaves the old group as it was if the survivor crashes, and revives once if 
   for (const name of ['n1', 'n2']) cluster.crash(name);
   const before = stored(cluster, 'n3');
   const interrupted = cluster.node('n4').reviveGroup('g');
-  await cluster.stepUntil(() => stored(cluster, 'n3').length === 2);
-  cluster.crash('n3');
+  await crashWhileSeeding(cluster, 'n3');
   await expect(cluster.run(interrupted)).rejects.toMatchObject({ code: 'E_LINK_LOST', outcome: 'unknown' });
   await cluster.restart('n3');
   await cluster.until(() => stored(cluster, 'n3').length === 1);

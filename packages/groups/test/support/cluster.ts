@@ -164,6 +164,16 @@ export class TestCluster<Kinds extends Machines = typeof defaultMachines> {
     }
   }
 
+  /** Like `until`, but stops within 0.02 ms, so that a fault can strike between two steps. Promises do not settle meanwhile. */
+  stepUntil(isDone: () => boolean, limitMs = 10_000): void {
+    const { time } = this.#world;
+    const endMs = time.nowMs + limitMs;
+    while (!isDone()) {
+      if (time.nowMs >= endMs) throw new Error(`not within ${limitMs} ms: ${String(isDone)}`);
+      time.runUntil(time.nowMs + 0.02);
+    }
+  }
+
   async run<T>(promise: Promise<T>, limitMs?: number): Promise<T> {
     let isSettled = false;
     const settle = (): void => void (isSettled = true);
