@@ -1,7 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { execFile } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { freeRange, run } from './running.ts';
 
@@ -12,7 +14,10 @@ interface Listed {
   readonly replicas: readonly { readonly node: string; readonly change?: string }[];
 }
 
-const program = fileURLToPath(new URL('../tenants/start', import.meta.url));
+const root = new URL('../../../', import.meta.url);
+const guide = readFileSync(new URL('docs/guides/groups.md', root), 'utf8');
+const [start = '', requests = ''] = [...guide.matchAll(/```sh\n(.+?)```/gsu)].map(([, block]) => block);
+const program = fileURLToPath(new URL(/^node (\S+)\.mjs\n$/u.exec(start)?.[1] ?? '', root));
 const names = ['eu-1', 'eu-2', 'us-1', 'us-2', 'ap-1', 'ap-2'];
 const tenants = Array.from({ length: 12 }, (_, i) => `tenant-${i}`);
 const patience = { timeout: 60_000, interval: 200 };
@@ -59,6 +64,10 @@ test.each(['raft', 'multi-paxos', 'zab'])(
         }),
       ),
     ];
+    const script = requests.replaceAll(/\b71(\d\d)\b/gu, (_, offset: string) => String(port + Number(offset)));
+    expect((await promisify(execFile)('bash', ['-ec', script])).stdout).toMatch(
+      /^"created"\n1\n\["a note"\]\n\[\{"name":"acme"/u,
+    );
     expect(await Promise.all(tenants.map((name) => call(name, 'PUT')))).toEqual(tenants.map(() => 'created'));
     await expect.poll(states, patience).toEqual(['ok eu ap,eu,us']);
 
