@@ -92,7 +92,7 @@ describe('a restore', () => {
     };
     const steps = {
       reserved: async () => crashWhen(() => record('reserved') !== undefined),
-      written: () => crashWhileSeeding(cluster, 'n4'),
+      created: () => crashWhileSeeding(cluster, 'n4'),
       activated: async () => crashWhen(() => directory.named('activated') !== undefined),
     };
     for (const [name, crash] of Object.entries(steps)) {

@@ -70,15 +70,11 @@ export function restore(
   return prepareGroupRestore(cluster.get(node).context, name, { machine: 'notes', ...options }).run(backup);
 }
 
-/** Cuts a node off when it begins to seed a group, and crashes it once the state is written. The group never gets its name. */
+/** Crashes a node when it has created the replica of a new group, and is about to write its state. */
 export async function crashWhileSeeding(cluster: Cluster, node: string): Promise<void> {
-  const { length } = stored(cluster, node);
-  seeding.onBegin = () => cluster.isolate(node);
-  await cluster.until(() => stored(cluster, node).length > length);
+  seeding.onBegin = () => cluster.crash(node);
+  await cluster.until(() => !cluster.running.has(node));
   seeding.onBegin = () => undefined;
-  await cluster.advance(10);
-  cluster.crash(node);
-  cluster.isolate();
 }
 
 /** The member ids of the replicas in a node's storage. */
