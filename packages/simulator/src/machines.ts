@@ -4,6 +4,7 @@ import { healthyDisk } from './disk/disk-faults.ts';
 import { SimMedium } from './disk/sim-medium.ts';
 import { MemberClock } from './member-clock.ts';
 import { calmNetwork } from './network/network-faults.ts';
+import type { Distances } from './network/sim-network.ts';
 import { drawKinds } from './random-source.ts';
 import type { VirtualTime } from './scheduler.ts';
 import { World } from './world.ts';
@@ -29,14 +30,28 @@ export interface SimMachines {
   partition(isBlocked: ((from: number, to: number) => boolean) | undefined): void;
 }
 
-/** Creates simulated machines. The same seed and the same calls give the same run. */
-export function createMachines(seed: number, crc32: Crc32): SimMachines {
+/**
+ * Creates simulated machines. The same seed and the same calls give the same run. `distancesMs` adds a one-way delay between each
+ * pair of machines, starting with machine 1. Default: none.
+ */
+export function createMachines(
+  seed: number,
+  crc32: Crc32,
+  { distancesMs }: { readonly distancesMs?: Distances } = {},
+): SimMachines {
   const faults = { ...calmNetwork(), jitterMs: 0.1 };
   const world = new World({
     seed,
     crc32,
     loop: { inputsPerTurn: 64, turnMs: 0, lookMs: 0 },
-    network: { faults, delivery: 'fifo', numbered: false, idleMs: 5000, queueBytes: 64 * 1024 * 1024 },
+    network: {
+      faults,
+      delivery: 'fifo',
+      numbered: false,
+      idleMs: 5000,
+      queueBytes: 64 * 1024 * 1024,
+      ...(distancesMs && { distancesMs }),
+    },
   });
   const { time, chance, network } = world;
   const media = new Map<number, SimMedium>();
