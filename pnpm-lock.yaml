@@ -177,6 +177,9 @@ importers:
       '@quorate/failure-detector':
         specifier: workspace:^
         version: link:../../packages/failure-detector
+      '@quorate/groups':
+        specifier: workspace:^
+        version: link:../../packages/groups
       '@quorate/interface':
         specifier: workspace:^
         version: link:../../packages/interface
@@ -204,6 +207,9 @@ importers:
       '@quorate/storage-file':
         specifier: workspace:^
         version: link:../../packages/storage-file
+      '@quorate/storage-memory':
+        specifier: workspace:^
+        version: link:../../packages/storage-memory
       '@quorate/transport-tcp':
         specifier: workspace:^
         version: link:../../packages/transport-tcp
@@ -217,9 +223,6 @@ importers:
       '@quorate/chromium':
         specifier: workspace:^
         version: link:../../tests/support/chromium
-      '@quorate/storage-memory':
-        specifier: workspace:^
-        version: link:../../packages/storage-memory
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43

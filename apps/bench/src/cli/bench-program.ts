@@ -3,6 +3,7 @@ import { calibrateCommand } from './calibrate-command.ts';
 import { parseCommandLine } from './command-line.ts';
 import { compareCommand } from './compare-command.ts';
 import { embeddedCommand } from './embedded-command.ts';
+import { groupsCommand } from './groups-command.ts';
 import { overloadCommand } from './overload-command.ts';
 import { reportCommand } from './report-command.ts';
 import { scorecardCommand } from './scorecard-command.ts';
@@ -25,6 +26,8 @@ export async function benchProgram(argv: readonly string[], io: CommandIo): Prom
         return await calibrateCommand(argv, line.values, io);
       case 'compare':
         return await compareCommand(argv, line, io);
+      case 'groups':
+        return await groupsCommand(argv, line.values, io);
       case 'overload':
         return await overloadCommand(argv, line.values, io);
       case 'run':

@@ -1,7 +1,15 @@
 import { flagValues, nearest, parseSubcommand } from '@quorate/server/service';
 import type { FlagDefinition, FlagValue, Subcommand } from '@quorate/server/service';
 import { mergeSubcommand, runSubcommand } from '../remote/remote-flags.ts';
-import { calibrateFlags, compareFlags, overloadFlags, reportFlags, scorecardFlags, versusFlags } from './flag-tables.ts';
+import {
+  calibrateFlags,
+  compareFlags,
+  groupsFlags,
+  overloadFlags,
+  reportFlags,
+  scorecardFlags,
+  versusFlags,
+} from './flag-tables.ts';
 
 /** A subcommand of the bench, with its presets. */
 interface Command extends Subcommand {
@@ -13,7 +21,7 @@ const exits =
   'Exit codes: 0 success, 1 a measurement failed, 64 usage, 69 a program is missing, 70 internal error, 74 file error, 130 interrupted.';
 
 /** Commands of `quorate-bench`. */
-export type CommandName = 'calibrate' | 'compare' | 'versus' | 'overload' | 'report' | 'run' | 'merge';
+export type CommandName = 'calibrate' | 'compare' | 'groups' | 'versus' | 'overload' | 'report' | 'run' | 'merge';
 
 const commands: Readonly<Record<CommandName, Command>> = {
   calibrate: {
@@ -54,6 +62,20 @@ const commands: Readonly<Record<CommandName, Command>> = {
         'detector-seconds': '5',
       },
     },
+  },
+  groups: {
+    flags: groupsFlags,
+    description: 'compares the protocols with many groups on each node, and across regions',
+    notes: [
+      'Real processes show what idle and busy groups cost beside plain members, and how long the death of a node stops writes. Virtual',
+      'time shows latency between regions, the loss of a region, and a node that joins. The default run takes about five minutes.',
+      'Each plain member needs about 25 MiB of disk and 22 open files in each process.',
+      exits.replace(', 69 a program is missing', ''),
+      '',
+      'Example: quorate-bench groups --json groups.json --html groups.html',
+      'Example: quorate-bench groups --protocols raft --parts processes --groups 5000',
+    ],
+    presets: { quick: { groups: '100', 'busy-groups': '10', 'virtual-groups': '24', rounds: '3', 'slice-ms': '300' } },
   },
   versus: {
     flags: versusFlags,
@@ -135,6 +157,8 @@ export function parseCommandLine(argv: readonly string[], version: string): Comm
     wrong.push(`E_FLAG_CONFLICT: ${chosen.map((one) => `--${one}`).join(' and ')} contradict each other. Give one of them.`);
   wrong.push(...flags.flatMap((flag) => listProblems(flag, values.get(flag.name))));
   if (name === 'compare') wrong.push(...contradictions(values), ...simulatedConflicts(values, [...given.values.keys()]));
+  if (name === 'groups' && Number(values.get('busy-groups')) > Number(values.get('groups')))
+    wrong.push('E_FLAG_RANGE: --busy-groups must be at most --groups. Lower it, or create more groups.');
   if (name === 'versus') wrong.push(...scorecardConflicts(values, [...given.values.keys()]));
   if (wrong.length > 0) return { kind: 'error', problems: wrong };
   return { kind: name, values, given: new Set(given.values.keys()), ...(operands && { operands }) };

@@ -136,6 +136,26 @@ export const compareFlags: readonly FlagDefinition[] = [
   ...outputs,
 ];
 
+/** The flags of `groups`. */
+export const groupsFlags: readonly FlagDefinition[] = [
+  list('protocols', protocolNames, 'protocols to compare'),
+  list('parts', ['processes', 'regions'], 'processes: costs and SIGKILL, on this machine; regions: in virtual time'),
+  integer('groups', { default: 1000, min: 2, max: 20_000 }, 'number of groups on three nodes'),
+  integer(
+    'busy-groups',
+    { default: 100, min: 2, max: 300 },
+    'how many of them are loaded, and compared with as many plain members',
+  ),
+  integer('virtual-groups', { default: 200, min: 3, max: 2000 }, 'number of groups in virtual time'),
+  integer('rounds', { default: 6, min: 1, max: 1000 }, 'number of rounds; each round runs nodes and plain members for one slice'),
+  integer('slice-ms', { default: 700, min: 50, max: 10_000 }, 'milliseconds in a slice'),
+  { ...inFlight, default: '256', help: 'writes in flight, over all groups' },
+  { ...seed, help: 'random seed for the order within rounds, and for virtual time' },
+  { ...quick, help: 'a first look with a tenth of the groups and 3 short rounds' },
+  folder,
+  ...outputs,
+];
+
 /** The flags of `overload`. */
 export const overloadFlags: readonly FlagDefinition[] = [
   list('protocols', protocolNames, 'protocols of the clusters'),
@@ -155,7 +175,7 @@ export const reportFlags: readonly FlagDefinition[] = [
     kind: 'text',
     default: '',
     placeholder: 'FILE',
-    help: 'result that compare, calibrate or versus wrote with --json',
+    help: 'result that compare, groups, calibrate or versus wrote with --json',
   },
   {
     name: 'simulated',

@@ -126,6 +126,7 @@ async function resultOf(
     ...(simulated && { simulated }),
     ...(run.scorecard && { scorecard: run.scorecard }),
     ...(run.embedded && { embedded: run.embedded }),
+    ...(run.manyGroups && { manyGroups: run.manyGroups }),
     checkPerf,
     checkPerfRatios: checkPerfRatios(checkPerf),
     warnings,

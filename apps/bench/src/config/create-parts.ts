@@ -13,6 +13,11 @@ const cores = {
   zab: async (timers: Timers) => (await import('@quorate/zab')).zab(timers),
 };
 
+/** Loads a built-in core by its name, which must be valid. */
+export function builtInCore(protocol: string, timers: Timers): Promise<CoreKind<never>> {
+  return cores[protocol as keyof typeof cores](timers) as Promise<CoreKind<never>>;
+}
+
 /** A core and its codec. Only these two know the type of the messages. */
 export interface Protocol {
   readonly core: CoreKind<never>;

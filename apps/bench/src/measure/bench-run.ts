@@ -5,6 +5,7 @@ import type { EmbeddedComparison } from '../report/result/embedded.ts';
 import type { FailoverCell } from '../report/result/failover.ts';
 import type { Group } from '../report/result/group.ts';
 import type { LoadCurve } from '../report/result/load-curve.ts';
+import type { ManyGroups } from '../report/result/many-groups.ts';
 import type { SimulatedSystems } from '../report/result/simulated-systems.ts';
 import type { CheckPerf } from '../report/result/check-perf.ts';
 import type { NotMeasured, Warning } from '../report/result/warning.ts';
@@ -30,6 +31,7 @@ export interface BenchRun {
   simulated: SimulatedAnswers | undefined;
   scorecard?: Scorecard;
   embedded?: EmbeddedComparison;
+  manyGroups?: ManyGroups;
   readonly checkPerf: CheckPerf[];
   readonly warnings: Warning[];
   readonly notMeasured: NotMeasured[];

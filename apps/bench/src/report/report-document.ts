@@ -4,6 +4,7 @@ import { cellText } from './document.ts';
 import type { Cell, ReportDocument, Section } from './document.ts';
 import { embeddedDocument } from './embedded-document.ts';
 import { listed } from './format.ts';
+import { groupsDocument } from './groups/groups-document.ts';
 import type { ReportSource } from './report-source.ts';
 import { answerId, answerSection } from './answer/answer-section.ts';
 import { scorecardDocument } from './scorecard/scorecard-document.ts';
@@ -36,7 +37,7 @@ import { protocolName, protocolsByName } from './systems.ts';
  */
 export function reportDocument(source: ReportSource): ReportDocument {
   const { measured, simulated, detectors } = source;
-  const page = measured && versusDocument(measured);
+  const page = measured && ownDocument(measured);
   if (page !== undefined) {
     const others = [...(simulated === undefined ? [] : simulatedSections(simulated)), detectors && detectorSection(detectors)];
     return { ...page, sections: [...page.sections, ...others.flatMap((section) => section ?? [])].map(withoutEmptyColumns) };
@@ -55,8 +56,9 @@ export function reportDocument(source: ReportSource): ReportDocument {
   return { ...headline(source), sections: sections.flatMap((section) => section ?? []).map(withoutEmptyColumns) };
 }
 
-/** Returns the report of `versus --all` or `versus --embedded`, which have layouts of their own. */
-function versusDocument(measured: BenchResult): ReportDocument | undefined {
+/** Returns the report of `groups`, `versus --all` or `versus --embedded`, which have layouts of their own. */
+function ownDocument(measured: BenchResult): ReportDocument | undefined {
+  if (measured.manyGroups !== undefined) return groupsDocument(measured, measured.manyGroups);
   if (measured.embedded !== undefined) return embeddedDocument(measured, measured.embedded);
   return measured.scorecard && scorecardDocument(measured, measured.scorecard);
 }

@@ -7,6 +7,7 @@ import type { Group, Ratio } from './group.ts';
 import type { LoadCurve } from './load-curve.ts';
 import type { SimulatedSystems } from './simulated-systems.ts';
 import type { Machine } from './machine.ts';
+import type { ManyGroups } from './many-groups.ts';
 import type { CheckPerf } from './check-perf.ts';
 import type { Scorecard } from './scorecard.ts';
 import type { SimulatedAnswers } from '../../studies/simulated/simulated-result.ts';
@@ -20,6 +21,7 @@ export const resultFormat = 'quorate-bench/1';
 /** Result of one run of `quorate-bench`, as plain JSON. Times are milliseconds unless a name says otherwise. */
 export interface BenchResult {
   readonly format: typeof resultFormat;
+  /** The kind of result. That of `groups` is `compare`. */
   readonly command: 'calibrate' | 'compare' | 'versus';
   /** The version of `@quorate/bench` that produced the result. */
   readonly version: string;
@@ -52,6 +54,8 @@ export interface BenchResult {
   readonly scorecard?: Scorecard;
   /** The measurements of `versus --embedded`. Absent for other commands. */
   readonly embedded?: EmbeddedComparison;
+  /** The measurements of `groups`. Absent for other commands. */
+  readonly manyGroups?: ManyGroups;
   /** Runs of `etcdctl check perf`; only `versus` has any. */
   readonly checkPerf: readonly CheckPerf[];
   /** The ratios between systems in the `checkPerf` runs: of puts per second, and of the members' CPU time per put. */

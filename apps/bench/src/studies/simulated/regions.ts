@@ -20,6 +20,13 @@ export const fiveRegions: Regions = {
   ],
 };
 
+/** The first three of {@link fiveRegions}. */
+export const threeRegions: Regions = {
+  source: fiveRegions.source,
+  names: fiveRegions.names.slice(0, 3),
+  roundTripsMs: fiveRegions.roundTripsMs.slice(0, 3).map((row) => row.slice(0, 3)),
+};
+
 /**
  * Predicts the latency of a write: the round trip from the client's region to the leader, plus the leader's round trip to the
  * farthest member of its nearest quorum. `writeQuorum` includes the leader.

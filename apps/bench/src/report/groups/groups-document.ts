@@ -1,0 +1,60 @@
+import { prose } from '../document.ts';
+import type { ReportDocument, Section } from '../document.ts';
+import { byteSize, counted, exactMs, listed, whole } from '../format.ts';
+import type { BenchResult } from '../result/bench-result.ts';
+import type { ManyGroups } from '../result/many-groups.ts';
+import { calibrationSection } from '../sections/calibration.ts';
+import { missingSection } from '../sections/machine.ts';
+import { protocolName } from '../systems.ts';
+import { processSection } from './process-section.ts';
+import { regionSection } from './region-section.ts';
+
+/** Builds the report of `quorate-bench groups`. */
+export function groupsDocument(result: BenchResult, study: ManyGroups): ReportDocument {
+  const names = [...new Set([...study.processes, ...study.regions].map(({ protocol }) => protocolName(protocol)))];
+  const sentences = study.processes.length === 0 ? [] : result.warnings.map(({ text }) => text);
+  const caveats: Section = { id: 'doubts', heading: 'Caveats', brief: true, blocks: [{ kind: 'lesson', sentences }] };
+  const sections = [
+    missingSection(result.notMeasured),
+    study.processes.length === 0 ? undefined : processSection(study),
+    study.regions.length === 0 ? undefined : regionSection(study),
+    sentences.length === 0 ? undefined : caveats,
+    methodSection(result, study),
+    calibrationSection(result),
+  ];
+  return {
+    title: `${names.length === 0 ? 'Nodes' : listed(names)} with many groups`,
+    subtitle: 'Each group has three replicas and a state that only counts its commands.',
+    sections: sections.flatMap((section) => section ?? []),
+  };
+}
+
+function methodSection({ machine, commandLine, version, startedAt }: BenchResult, { plan }: ManyGroups): Section {
+  const items = [
+    {
+      name: 'groups',
+      value: `Commands of ${whole(plan.commandBytes)} bytes, an election timeout of 1 s, no TLS. Every group is written to once before it is measured.`,
+    },
+    { name: 'processes', value: 'Three with synced files. Each runs either one node, or one plain member of every group.' },
+    {
+      name: 'load',
+      value: `${counted(plan.inFlight, 'write')} in flight, each to a random one of the busy groups and called in its leader’s process.`,
+    },
+    {
+      name: 'rounds',
+      value: `${counted(plan.rounds, 'round')} of ${exactMs(plan.sliceMs)} after a warm-up, nodes and plain members in random order. Idle clusters are measured at the same time.`,
+    },
+    {
+      name: 'kill',
+      value:
+        'One trial. The groups are quiescent, and the node that leads the directory gets SIGKILL. The two others then write to every group, and repeat a write that fails.',
+    },
+    {
+      name: 'machine',
+      value: `${machine.cpuModel}, ${counted(machine.cores, 'core')}, ${byteSize(machine.memoryBytes)}, ${machine.system}, file system ${machine.fileSystem ?? 'unknown'}`,
+    },
+    { name: 'command', value: `${['quorate-bench', ...commandLine].join(' ')} (version ${version}, started ${startedAt})` },
+  ];
+  const note = prose('In virtual time, code and disks take no time, and the result depends only on the seed.');
+  return { id: 'method', heading: 'Method and configuration', brief: false, blocks: [{ kind: 'facts', items }, note] };
+}

@@ -1,0 +1,63 @@
+import { at } from '@quorate/interface';
+import { threeRegions } from '../../studies/simulated/regions.ts';
+import { columns, prose } from '../document.ts';
+import type { Block, Section } from '../document.ts';
+import { counted, duration, exactMs, listed, percentage, whole } from '../format.ts';
+import type { GroupsInRegions, ManyGroups } from '../result/many-groups.ts';
+import { protocolName } from '../systems.ts';
+import { protocolBars } from './bars.ts';
+
+/** Builds the section on regions and on a new node, from a study with at least one protocol in virtual time. */
+export function regionSection({ plan, regions }: ManyGroups): Section {
+  const { region, roundTripMs } = at(regions, 0).silence;
+  const all = counted(plan.virtualGroups, 'group');
+  const head = { label: `${region} falls silent until ${all} write again`, source: 'exact', unit: 'ms' } as const;
+  const blocks: Block[] = [
+    {
+      kind: 'question',
+      question: 'How long does the loss of a region stop writes?',
+      groups: protocolBars(head, regions, ({ silence }) => silence.lastMs, duration),
+      note: `The election timeout is 1 s, and a round trip between the two other regions takes ${exactMs(roundTripMs)}.`,
+    },
+    prose(
+      `There is a node in each of ${listed(threeRegions.names)} (${threeRegions.source}). Each group has a replica on every node, and a third of the leaders are in each region.`,
+    ),
+    latencyTable(regions),
+    prose(
+      'The least time is the round trip to the leader plus that to its nearest follower. In parentheses is the first write into a quiescent group.',
+    ),
+    {
+      kind: 'table',
+      caption: `${region} falls silent, and each group gets a call every 100 ms`,
+      columns: columns('protocol', '>leaders lost', '>half write again', '>all write again'),
+      rows: regions.map(({ protocol, silence: { led, medianMs, lastMs } }) => ({
+        cells: [protocolName(protocol), whole(led), duration(medianMs), duration(lastMs)],
+      })),
+    },
+    {
+      kind: 'table',
+      caption: `A fourth node joins three nearby ones with ${all}: an even share is 25 %`,
+      columns: columns('protocol', '>its replicas', '>its leaders', '>last change after', '>calls', '>failed'),
+      rows: regions.map(({ protocol, growth: { replicaShare, leaderShare, ms, calls, failed } }) => ({
+        cells: [
+          protocolName(protocol),
+          percentage(replicaShare),
+          percentage(leaderShare),
+          duration(ms),
+          whole(calls),
+          whole(failed),
+        ],
+      })),
+    },
+  ];
+  return { id: 'regions', heading: 'Across regions, in virtual time', brief: true, blocks };
+}
+
+function latencyTable(regions: readonly GroupsInRegions[]): Block {
+  const rows = at(regions, 0).latencies.map(({ caller, leader, expectedMs }, i) => {
+    const times = regions.map(({ latencies }) => `${exactMs(at(latencies, i).medianMs, 0)} (${whole(at(latencies, i).firstMs)})`);
+    return { cells: [caller, leader, exactMs(expectedMs), ...times] };
+  });
+  const names = columns('caller', 'leader', '>least', ...regions.map(({ protocol }) => `>${protocolName(protocol)}`));
+  return { kind: 'table', caption: 'Latency of a write', columns: names, rows, keys: 2 };
+}

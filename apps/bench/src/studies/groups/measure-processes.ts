@@ -1,0 +1,74 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import type { BenchRun } from '../../measure/bench-run.ts';
+import { shuffled } from '../../measure/shuffle.ts';
+import { seededRandom } from '../../measure/statistics/random.ts';
+import type { GroupsOnProcesses, ManyGroupsPlan, Usage, UsagePair } from '../../report/result/many-groups.ts';
+import { HostCluster } from './host-cluster.ts';
+import type { HostPlan } from './host-requests.ts';
+import { quiescentAfterMs } from './subjects.ts';
+
+/** The stages of `measureProcesses`, for the progress display. */
+export const processStages = 5;
+
+type Clusters = Readonly<Record<keyof UsagePair, HostCluster>>;
+
+/**
+ * Measures nodes against plain members, and fills in `result` step by step. The nodes with many groups run throughout. Each
+ * other cluster runs only while it is needed, because many plain members use much CPU even when they are idle.
+ */
+export function measureProcesses(run: BenchRun, plan: ManyGroupsPlan, result: GroupsOnProcesses): Promise<void> {
+  const { protocol, footprints } = result;
+  const { progress } = run;
+  const using = (kind: HostPlan['kind'], groups: number, use: (cluster: HostCluster) => Promise<void>): Promise<void> =>
+    run.children.using(
+      () => new HostCluster({ kind, protocol, groups, commandBytes: plan.commandBytes }, run.directory),
+      async (cluster) => {
+        await cluster.open();
+        await use(cluster);
+      },
+    );
+  const stage = (text: string): void => {
+    progress.done();
+    progress.begin(`${protocol}: ${text}`);
+  };
+  progress.begin(`${protocol}: creating ${plan.groups} groups`);
+  return using('nodes', plan.groups, async (many) => {
+    await using('members', 1, (members) =>
+      using('nodes', 1, async (nodes) => {
+        stage('idle groups');
+        await pause(quiescentAfterMs);
+        for (let round = 0; round < plan.rounds; round++) {
+          const [ofNodes, ofMembers] = await Promise.all([many.idle(plan.sliceMs), members.idle(plan.sliceMs)]);
+          result.idle.push({ nodes: ofNodes, members: ofMembers });
+        }
+        footprints.manyGroups = await many.footprint();
+        footprints.oneGroup = await nodes.footprint();
+        footprints.oneMember = await members.footprint();
+        stage('writes into one group');
+        await alternate(run, { ...plan, groups: 1 }, { nodes, members }, result.single);
+      }),
+    );
+    stage(`writes into ${plan.busyGroups} groups`);
+    await using('members', plan.busyGroups, async (members) => {
+      footprints.manyMembers = await members.footprint();
+      await alternate(run, { ...plan, groups: plan.busyGroups }, { nodes: many, members }, result.busy);
+    });
+    stage('killing a node');
+    await pause(quiescentAfterMs);
+    result.kill = await many.kill();
+    progress.done();
+  });
+}
+
+/** Warms both clusters up, and then loads them in turns, in a new order in each round. */
+async function alternate({ settings }: BenchRun, plan: ManyGroupsPlan, clusters: Clusters, pairs: UsagePair[]): Promise<void> {
+  const { groups, inFlight, sliceMs: ms, rounds } = plan;
+  const random = seededRandom(settings.seed);
+  for (const cluster of Object.values(clusters)) await cluster.load({ groups, inFlight, ms: 3 * ms });
+  for (let round = 0; round < rounds; round++) {
+    const pair: Partial<Record<keyof UsagePair, Usage>> = {};
+    for (const kind of shuffled(['nodes', 'members'] as const, random))
+      pair[kind] = await clusters[kind].load({ groups, inFlight, ms });
+    pairs.push(pair as UsagePair);
+  }
+}
