@@ -525,6 +525,9 @@ importers:
       '@quorate/simulator':
         specifier: workspace:^
         version: link:../../packages/simulator
+      '@quorate/storage-file':
+        specifier: workspace:^
+        version: link:../../packages/storage-file
       '@quorate/testing':
         specifier: workspace:^
         version: link:../../packages/testing

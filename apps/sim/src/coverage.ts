@@ -150,6 +150,51 @@ const quiesceMarks = [
   'lease read after quiescing',
 ] as const;
 
+const nodeMarks = [
+  'group created',
+  'group dropped',
+  'group restored',
+  'group revived',
+  'placement changed',
+  'placement refused',
+  'move requested',
+  'replica joined a group',
+  'replica deleted',
+  'replica failed alone',
+  'failed replica replaced',
+  'replica of a group restored from its snapshot',
+  'node added',
+  'node drained',
+  'node removed',
+  'region lost',
+  'region cut off',
+  'directory without a quorum',
+  'voters of the directory changed',
+  'journal copied live records',
+  'group quiesced',
+  'quiescent group woke',
+  'stale copy refused for writes of groups alone',
+  'call answered at a node without a replica',
+  'call failed as not applied',
+  'call with an unknown outcome was applied',
+  'write acknowledged without a directory leader',
+] as const;
+
+/** These points need faults or clients that a cluster of nodes does not get. */
+const plainOnlyMarks: ReadonlySet<CoveragePoint> = new Set<CoveragePoint>([
+  'client retried a command of its session',
+  'requests refused for load',
+  'overload with nothing else wrong',
+  'large reads with nothing else wrong',
+  'new cluster served with a member missing',
+  'duties of a cut-off leader ended in time',
+  'standby chosen for a dead voter',
+  'numbered link ended at a gap',
+]);
+
+/** A coverage point of a cluster of nodes. */
+export type NodeMark = (typeof nodeMarks)[number];
+
 /** The name of a coverage point: a noteworthy situation, such as a snapshot being installed, that the runs should reach. */
 export type CoveragePoint =
   | (typeof commonMarks)[number]
@@ -160,7 +205,8 @@ export type CoveragePoint =
   | (typeof quiesceMarks)[number]
   | LockMark
   | ZooKeeperMark
-  | HealthMark;
+  | HealthMark
+  | NodeMark;
 
 /** Counts a coverage point of the key-value workload. */
 export type CountKvMark = (mark: (typeof kvMarks)[number]) => void;
@@ -177,6 +223,7 @@ export type HealthMark = (typeof healthMarks)[number];
 const workloadMarks: Readonly<Record<string, readonly CoveragePoint[]>> = {
   lock: [...lockMarks, ...zooKeeperMarks],
   health: healthMarks,
+  groups: nodeMarks,
 };
 
 const ownMarks: Readonly<Record<string, readonly CoveragePoint[]>> = {
@@ -198,12 +245,13 @@ export const marks: readonly CoveragePoint[] = [
 export function marksOf(protocol: string, workload: string | undefined, quiesces = false): readonly CoveragePoint[] {
   // The state of a config is no known workload, and its protocols vary.
   if (workload === undefined) return commonMarks;
-  return [
+  const all = [
     ...commonMarks,
     ...(ownMarks[protocol] ?? []),
     ...(workloadMarks[workload] ?? kvMarks),
     ...(quiesces ? quiesceMarks : []),
   ];
+  return workload === 'groups' ? all.filter((mark) => !plainOnlyMarks.has(mark)) : all;
 }
 
 /** How often each coverage point was reached. */
@@ -311,6 +359,13 @@ export class Coverage {
         if ((counters?.lateTurns ?? 0) > 0) this.hit('timer late');
         if ((counters?.overloaded ?? 0) > 0) this.hit('requests refused for load');
       },
+      groupAdded: (ledger) =>
+        ledger.add({
+          event: (_member, event) => {
+            if (event.type === 'trace') for (const each of event.events) this.traced(each);
+            if (event.type === 'snapshot' && event.stage === 'restored') this.hit('snapshot installed');
+          },
+        }),
       borne: ({ kind }) => {
         const mark = withstoodMarks[kind];
         if (mark !== undefined) this.hit(mark);

@@ -35,9 +35,10 @@ export interface SeedReport extends SimulationResult {
   readonly unknownPartitions: number;
 }
 
-/** Draws the plan of a seed (an integer from 0 to 2⁵³ − 1), with a fault phase of `seconds` virtual seconds. */
-export function planOf(protocol: ProtocolUnderTest, seed: number, seconds: number): Plan {
-  return drawnPlan(protocol, seed, seconds);
+/** Draws the plan of a seed (an integer from 0 to 2⁵³ − 1), with a fault phase of `seconds` virtual seconds. Pass the `service` unless it runs on plain members. */
+export function planOf(protocol: ProtocolUnderTest, seed: number, seconds: number, service?: ServiceUnderTest): Plan {
+  const plan = drawnPlan(protocol, seed, seconds);
+  return service?.adaptPlan?.(plan) ?? plan;
 }
 
 /**
@@ -55,8 +56,10 @@ export function runSeed(run: SeedRun): SeedReport {
   const protocol = protocolFor(run.protocol, plan);
   const coverage = new Coverage();
   const workloads: CheckedWorkload[] = [];
+  const setup = simulationSetup(protocol, plan, service);
   const result = simulate({
-    ...simulationSetup(protocol, plan, service),
+    ...setup,
+    assembly: (context) => (workloads[0]?.assembly ?? setup.assembly)(context),
     crc32,
     tracing: true,
     workload: (scene) => {

@@ -1,9 +1,13 @@
-import { encodeText } from '@quorate/interface';
+import { encodeText, invariant } from '@quorate/interface';
 import { kvStateMachine, Method } from '@quorate/kv/state-machine';
 import { lockCommands, lockStateMachine } from '@quorate/lock/state-machine';
-import type { SimulationContext } from '@quorate/simulator';
+import type { Plan, SimulationContext } from '@quorate/simulator';
 import type { SimulatedService } from '@quorate/testing/seeds';
+import type { NodeBugs } from './nodes/node-cluster.ts';
+import { nodePlan } from './nodes/node-plan.ts';
 import type { ProtocolUnderTest } from './protocols.ts';
+import { GroupsWorkload } from './workloads/groups/groups-workload.ts';
+import { appendCommand, ListMachine } from './workloads/groups/list-machine.ts';
 import { hashedHealthMachine } from './workloads/health/health-machine.ts';
 import { HealthWorkload } from './workloads/health/health-workload.ts';
 import { isKeyWrite } from './workloads/health/sessions/session-client.ts';
@@ -17,6 +21,10 @@ import type { CheckedWorkload } from './workloads/workload.ts';
 export interface ServiceUnderTest extends SimulatedService {
   /** The value of `--workload` that selects the service. */
   readonly name: string;
+  /** The default of `--seconds` for `run`, `replay`, `shrink` and `view`. Default: 60. */
+  readonly seconds?: number;
+  /** Turns the plan that a seed gives plain members into this service's. Default: it stays as it is. */
+  readonly adaptPlan?: (plan: Plan) => Plan;
   /** Creates the workload. If `protocol` is given, the workload may start further clusters to test disaster recovery. */
   workload(scene: SimulationContext, protocol?: ProtocolUnderTest): CheckedWorkload;
 }
@@ -57,7 +65,24 @@ export const healthUnderTest: ServiceUnderTest = {
   workload: (scene) => new HealthWorkload(scene),
 };
 
-const services: readonly ServiceUnderTest[] = [kvUnderTest, lockUnderTest, healthUnderTest];
+/** Returns the service of many groups on whole nodes. `bugs` is called for each run. */
+export function groupsUnderTest(bugs: () => NodeBugs = () => ({})): ServiceUnderTest {
+  return {
+    name: 'groups',
+    seconds: 10,
+    adaptPlan: nodePlan,
+    stateMachine: () => new ListMachine(0, () => undefined),
+    // This concerns the directory, whose commands are repeated.
+    isUnique: () => false,
+    loadCommand: appendCommand,
+    workload(scene, protocol) {
+      invariant(protocol !== undefined, 'nodes need a protocol');
+      return new GroupsWorkload(scene, protocol, bugs());
+    },
+  };
+}
+
+const services: readonly ServiceUnderTest[] = [kvUnderTest, lockUnderTest, healthUnderTest, groupsUnderTest()];
 
 /** The values of `--workload`, the default first. */
 export const serviceNames: readonly string[] = services.map(({ name }) => name);

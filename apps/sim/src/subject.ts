@@ -43,7 +43,7 @@ export function serviceSubject(protocol: ProtocolUnderTest, workload: string, pl
   invariant(service !== undefined, 'the workload name must have been validated when it was read');
   return {
     names: { protocol: protocol.name, workload },
-    planOf: (seed, seconds) => planOf(protocol, seed, seconds),
+    planOf: (seed, seconds) => planOf(protocol, seed, seconds, service),
     run: (plan, hooks) => runSeed({ protocol, service, plan, crc32: nodeCrc32, ...hooks, ...(plants && { plants: plants() }) }),
   };
 }

@@ -21,4 +21,6 @@ export { openGroupBackup, prepareGroupRestore } from './api/recovery-calls.ts';
 export { createNodeRuntime } from './node/node-runtime.ts';
 export type { DirectoryParts, NodeRuntime } from './node/node-runtime.ts';
 export type { NodeContext, NodeRuntimeOptions } from './node/node-context.ts';
+export { defaultNodeLimits } from './limits/node-limits.ts';
+export type { DirectoryView, GroupRecord } from './directory/records.ts';
 export type { ReplicaDescription } from './replicas/replica-description.ts';

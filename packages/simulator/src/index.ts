@@ -9,7 +9,7 @@ export { simulate, simulateFaultPhase } from './simulation.ts';
 export type { SimulationContext, SimulationResult, SimulationSetup, Workload } from './simulation.ts';
 export { drawPlan, referencePlan } from './plan/draw-plan.ts';
 export type { PlanChoice } from './plan/draw-plan.ts';
-export type { DiskPlan, Plan, PlannedCall, WorkloadPlan } from './plan/plan.ts';
+export type { DiskPlan, NodeAction, NodesPlan, Plan, PlannedCall, WorkloadPlan } from './plan/plan.ts';
 export { faultKinds } from './plan/action.ts';
 export type { Action, FaultKind } from './plan/action.ts';
 export type { Violation } from './recording/ledger.ts';
@@ -18,7 +18,7 @@ export type { InvariantName } from './invariants/descriptions.ts';
 
 // Writing assemblies, workloads, invariants and injected bugs.
 export { clientUrl, peerUrl } from './cluster/assembly.ts';
-export type { Assembly, AssemblyContext, MemberParts, BugInjectors } from './cluster/assembly.ts';
+export type { Assembly, AssemblyContext, MemberParts, NodeParts, BugInjectors } from './cluster/assembly.ts';
 export { drawKinds, createRandomSource } from './random-source.ts';
 export type { RandomSource } from './random-source.ts';
 export { Ledger } from './recording/ledger.ts';
@@ -31,6 +31,8 @@ export { entryChecksum } from './recording/shadow-log.ts';
 export type { ShadowLog } from './recording/shadow-log.ts';
 export type { SimCluster } from './cluster/sim-cluster.ts';
 export type { SimMember } from './cluster/sim-member.ts';
+export { SimGroup } from './cluster/sim-group.ts';
+export type { GroupSetup } from './cluster/sim-group.ts';
 export type { Nemesis } from './faults/nemesis.ts';
 export type { WholeRead } from './load/large-reads.ts';
 export type { LoadCommand } from './load/overload.ts';

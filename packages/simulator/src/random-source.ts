@@ -81,6 +81,8 @@ export const drawKinds = {
   closing: 20,
   olderCopy: 21,
   members: 22,
+  nodes: 23,
+  nodeAction: 24,
 } as const;
 
 /** Selects an item by a random number in [0, 1). */

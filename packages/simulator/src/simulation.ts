@@ -10,16 +10,8 @@ import type { Observer } from './recording/observer.ts';
 import { Nemesis } from './faults/nemesis.ts';
 import type { FaultKind } from './plan/action.ts';
 import type { Plan } from './plan/plan.ts';
-import { appliedDurably } from './invariants/applied-durably.ts';
-import { ballotSafety } from './invariants/ballot-safety.ts';
-import { configurationSafety } from './invariants/configuration-safety.ts';
-import { exactlyOnce } from './invariants/exactly-once.ts';
 import { failStop } from './invariants/fail-stop.ts';
-import { hardState } from './invariants/hard-state.ts';
-import { monotonicCounters } from './invariants/monotonic-counters.ts';
-import { oneHistory } from './invariants/one-history.ts';
-import { replicaEquality } from './invariants/replica-equality.ts';
-import { stateMachineSafety } from './invariants/state-machine-safety.ts';
+import { groupInvariants } from './invariants/group-invariants.ts';
 import { runLiveness } from './liveness.ts';
 import type { WholeRead } from './load/large-reads.ts';
 import type { LoadCommand } from './load/overload.ts';
@@ -39,6 +31,8 @@ export interface Workload {
   readonly pending: number;
   /** The number of operations that began after `sinceMs` and succeeded. */
   succeededSince(sinceMs: number): number;
+  /** Ends the faults and checks that the cluster recovers, in place of the check for a single group. */
+  recover?(): SimulationResult['ending'];
   /** Checks the history, at the end of the run. */
   check(): void;
 }
@@ -116,7 +110,8 @@ export function simulate(setup: SimulationSetup): SimulationResult {
   const { scene, workload, result } = start(setup);
   const { world, plan } = scene;
   let ending: SimulationResult['ending'] = 'violation';
-  if (world.runUntil(plan.chaosMs)) ending = runLiveness(scene, workload, setup.electsThroughPartialLinks);
+  if (world.runUntil(plan.chaosMs))
+    ending = workload.recover?.() ?? runLiveness(scene, workload, setup.electsThroughPartialLinks);
   if (world.ledger.violations.length === 0) workload.check();
   return { ...result(), ending: world.ledger.violations.length === 0 ? ending : 'violation' };
 }
@@ -215,17 +210,8 @@ function buildScene(setup: SimulationSetup): SimulationContext {
     nemesis.copies.observer,
     failStop(ledger, (member, code) => nemesis.mayFail(member, code), setup.prepareMayThrow),
   ];
-  const observers = [
-    stateMachineSafety(ledger, crc32),
-    appliedDurably(ledger),
-    oneHistory(ledger),
-    hardState(ledger),
-    monotonicCounters(ledger),
-    configurationSafety(ledger, cluster.genesis, setup.changesAtOnce),
-    ballotSafety(ledger),
-    exactlyOnce(ledger, crc32, setup.isUnique),
-    replicaEquality(ledger, hashEvery, hashOf),
-  ];
+  const { changesAtOnce, isUnique } = setup;
+  const observers = groupInvariants(ledger, { crc32, genesis: cluster.genesis, changesAtOnce, isUnique, hashEvery, hashOf });
   for (const observer of [...ofAll, ...observers.map(skipStaleMembers), ...setup.observers(scene)]) ledger.add(observer);
   return scene;
 }
@@ -247,13 +233,15 @@ function traceHash({ world }: SimulationContext): () => string {
     mix(b);
     mix(c);
   };
-  world.ledger.add({
+  const observer: Observer = {
     appended: (member, batch, write) => fold(1, member.id * 4096 + write, batch.commit),
     drained: (member, effects) => fold(2, member.id * 65_536 + effects.sends.length, effects.commit.index),
     applied: (member, _command, stamp) => fold(3, member.id, stamp.index),
     ended: (member) => fold(4, member.id, member.lives),
     struck: (action, target) => fold(5, target, action.atMs),
-  });
+    groupAdded: (ledger) => ledger.add(observer),
+  };
+  world.ledger.add(observer);
   return () => {
     fold(6, world.time.events, world.network.counters.bytes);
     return (hash >>> 0).toString(16).padStart(8, '0');

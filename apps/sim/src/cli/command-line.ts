@@ -1,5 +1,6 @@
 import { flagValues, parseSubcommand } from '@quorate/server/service';
 import type { FlagDefinition, FlagValue, Subcommand } from '@quorate/server/service';
+import { serviceNamed } from '../services.ts';
 import { parseShard } from '../campaign/shard.ts';
 import { campaignFlags, highestSeed, mergeFlags, replayFlags, runFlags, shrinkFlags, viewFlags } from './flag-tables.ts';
 
@@ -114,7 +115,13 @@ export function parseCommandLine(argv: readonly string[], version: string): Comm
   if (wrong.length === 0) wrong.push(...contradictions(name, values, new Set(given.values.keys())));
   if (name === 'merge' && files.length === 0) wrong.push('E_FLAG_MISSING: merge needs the report files of the shards.');
   if (wrong.length > 0) return { kind: 'error', problems: wrong };
-  return { kind: name, values, given: new Set(given.values.keys()), files };
+  const seconds = given.values.has('seconds') ? undefined : serviceNamed(String(values.get('workload')))?.seconds;
+  return {
+    kind: name,
+    values: seconds === undefined ? values : new Map([...values, ['seconds', seconds]]),
+    given: new Set(given.values.keys()),
+    files,
+  };
 }
 
 // The flag parser rejects an empty default for an integer, so substitute a valid one. The given value overrides it.
@@ -136,6 +143,8 @@ function contradictions(name: CommandName, values: ReadonlyMap<string, FlagValue
     return ['E_FLAG_CONFLICT: --workload cannot be combined with --config, which has its own workload. Remove one of them.'];
   if (given.has('config') && given.has('quiesce'))
     return ['E_FLAG_CONFLICT: --quiesce cannot be combined with --config, which has its own plans. Remove one of them.'];
+  if (given.has('quiesce') && values.get('workload') === 'groups')
+    return ['E_FLAG_CONFLICT: --quiesce is for plain members, and the groups of nodes always quiesce. Remove it.'];
   if (given.has('shard') && parseShard(String(values.get('shard'))) === undefined)
     return [
       `E_FLAG_VALUE: --shard must be I/N with I from 0 to N - 1, such as 0/4, but is ${JSON.stringify(values.get('shard'))}.`,

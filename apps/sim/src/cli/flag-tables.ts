@@ -19,14 +19,14 @@ const seconds: FlagDefinition = {
   default: '60',
   min: 1,
   max: 86_400,
-  help: 'length of the fault phase of each seed, in virtual seconds; recovery takes extra time',
+  help: 'length of the fault phase of each seed, in virtual seconds; recovery takes extra time. The workload groups has the default 10',
 };
 const workload: FlagDefinition = {
   name: 'workload',
   kind: 'choice',
   default: 'kv',
   choices: serviceNames,
-  help: 'the service that clients use: the key-value store, the lock service or the health-check service',
+  help: 'the service that clients use: the key-value store, the lock service, the health-check service, or many groups on whole nodes',
 };
 const quiesce: FlagDefinition = {
   name: 'quiesce',

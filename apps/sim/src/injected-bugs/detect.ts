@@ -23,7 +23,7 @@ export function detectInjectedBug(protocol: ProtocolUnderTest, bug: InjectedBug)
   let runs = 0;
   for (const seed of bug.seeds) {
     runs += 1;
-    const plan = bug.change(planOf(protocol, seed, bug.seconds));
+    const plan = bug.change(planOf(protocol, seed, bug.seconds, service));
     const found = runSeed({ protocol, service, plan, plants: bug.plants(), crc32: nodeCrc32 }).violations[0];
     if (found !== undefined) return { plant: bug.name, text: bug.text, found, seed, runs };
   }

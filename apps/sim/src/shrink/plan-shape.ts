@@ -1,10 +1,13 @@
 import { faultKinds, referencePlan } from '@quorate/simulator';
-import type { Plan } from '@quorate/simulator';
+import type { NodeAction, Plan } from '@quorate/simulator';
+import { defaultNodes, isNodeActionKind } from '../nodes/node-plan.ts';
 
 /** The optional fields of a plan. */
 const optionalFields: Readonly<Record<OptionalKey<Plan>, true>> = {
   calls: true,
   distancesMs: true,
+  nodeActions: true,
+  nodes: true,
   nodeShare: true,
   quiesce: true,
   spares: true,
@@ -29,7 +32,8 @@ export function shapedPlan(
     differenceOf(defaults, plan, 'plan') ??
     actionsProblem(plan.actions) ??
     callsProblem(plan.calls) ??
-    quiesceProblem(plan.quiesce);
+    quiesceProblem(plan.quiesce) ??
+    nodesProblem(plan);
   return problem === undefined
     ? { plan, unknown: unknownFields({ ...defaults, ...optionalFields }, value, 'plan') }
     : { problem };
@@ -84,6 +88,17 @@ function callsProblem(calls: unknown = []): string | undefined {
   const isCount = (value: unknown): boolean => Number.isInteger(value) && Number(value) >= 0;
   const i = calls.findIndex((call) => !isRecord(call) || ![call['id'], call['atMs'], call['client']].every(isCount));
   return i < 0 ? undefined : `plan.calls[${i}] must have the whole numbers id, atMs and client`;
+}
+
+function nodesProblem({ nodes = defaultNodes, nodeActions = [] }: Plan): string | undefined {
+  if (!Array.isArray(nodeActions)) return 'plan.nodeActions must be an array';
+  for (const [i, action] of (nodeActions as readonly NodeAction[]).entries()) {
+    const problem = differenceOf({ id: 0, atMs: 0, kind: '', forMs: 0 }, action, `plan.nodeActions[${i}]`);
+    if (problem !== undefined) return problem;
+    if (!isNodeActionKind(action.kind))
+      return `plan.nodeActions[${i}].kind is ${JSON.stringify(action.kind)}, which is not a known kind`;
+  }
+  return differenceOf(defaultNodes, nodes, 'plan.nodes');
 }
 
 function actionsProblem(actions: Plan['actions']): string | undefined {

@@ -3,7 +3,7 @@ export interface TraceLine {
   /** Virtual milliseconds since the start of the run. */
   readonly atMs: number;
   /**
-   * The origin of the event: `n2.1` for the first incarnation of member 2, `call 3` for a client operation, or `world` for faults
+   * The origin of the event: `n2.1` for the first incarnation of member 2, `g4m9.1` for that of member 9 in group 4, `call 3` for a client operation, or `world` for faults
    * and violations.
    */
   readonly who: string;

@@ -1,12 +1,17 @@
 import { lastOf } from '@quorate/interface';
 import type { Epoch, JournalBatch, RoleChange } from '@quorate/interface';
-import type { MemberRecord, Observer, SimulationContext } from '@quorate/simulator';
+import type { MemberRecord, Observer, SimulationContext, World } from '@quorate/simulator';
 import type { TraceLine } from './trace-format.ts';
 
 /** Returns an observer that writes a trace line for each event of each member. */
 export function tracer({ world }: SimulationContext, write: (line: TraceLine) => void): Observer {
+  return groupTracer(world, 'n', write);
+}
+
+/** `prefix` precedes the id of each member. */
+function groupTracer(world: World, prefix: string, write: (line: TraceLine) => void): Observer {
   const say = (member: MemberRecord, what: string, text: string, data: object = {}): void =>
-    write({ atMs: world.time.nowMs, who: `n${member.id}.${member.lives}`, what, text, data: { ...data, text } });
+    write({ atMs: world.time.nowMs, who: `${prefix}${member.id}.${member.lives}`, what, text, data: { ...data, text } });
   return {
     recovered: (member, { commit, snapshot, runs, damaged }) => {
       const last = runs.at(-1);
@@ -25,6 +30,7 @@ export function tracer({ world }: SimulationContext, write: (line: TraceLine) =>
       if (role !== undefined) say(member, 'role', describeRole(role), { role });
     },
     committed: (member, from, to) => say(member, 'commit', from === to ? `entry ${to}` : `entries ${from}-${to}`, { from, to }),
+    groupAdded: (ledger, name) => ledger.add(groupTracer(world, `${name}m`, write)),
     restored: (member) => say(member, 'restore', 'the state machine was restored from a snapshot'),
     event: (member, event) => {
       if (event.type === 'trace') for (const each of event.events) say(member, 'core', describeEvent(each), each);
@@ -33,7 +39,7 @@ export function tracer({ world }: SimulationContext, write: (line: TraceLine) =>
         say(
           member,
           'link',
-          `link ${event.link} to n${event.peer} is ${event.stage}${event.reason === undefined ? '' : `: ${event.reason}`}`,
+          `link ${event.link} to ${prefix}${event.peer} is ${event.stage}${event.reason === undefined ? '' : `: ${event.reason}`}`,
         );
       else if (event.type === 'snapshot')
         say(member, 'snapshot', `${event.stage} at ${event.meta.index} (${event.meta.bytes} bytes)`, {

@@ -1,4 +1,4 @@
-import type { Workload } from '@quorate/simulator';
+import type { Assembly, Workload } from '@quorate/simulator';
 import type { CoverageCounts } from '../coverage.ts';
 
 /**
@@ -20,6 +20,8 @@ export interface UnknownCall {
 
 /** A workload that records all responses and checks them at the end. */
 export interface CheckedWorkload extends Workload {
+  /** Assembles the members as nodes. Default: they are plain members with the service's state machine. */
+  readonly assembly?: Assembly;
   /** Set by `check`. */
   readonly judgement: HistoryCheckResult | undefined;
   unknownCalls(): readonly UnknownCall[];

@@ -2,6 +2,7 @@ import type {
   CoreKind,
   DetectorStrategy,
   Disk,
+  Failure,
   Host,
   MemberId,
   MessageCodec,
@@ -10,7 +11,7 @@ import type {
   Storage,
   Transport,
 } from '@quorate/interface';
-import type { HealingOptions, ReplicaLimits } from '@quorate/replica';
+import type { HealingOptions, Replica, ReplicaEvent, ReplicaLimits } from '@quorate/replica';
 
 /** The inputs from which one incarnation of a member is assembled. `life` is the number of the incarnation, starting at 1. */
 export interface AssemblyContext {
@@ -20,6 +21,8 @@ export interface AssemblyContext {
   readonly disk: Disk;
   /** Receives the log lines that the storage writes while it opens. */
   readonly report: (text: string) => void;
+  /** The machine's transport for peers, from which a node builds {@link NodeParts.transport}. */
+  readonly transport?: Transport;
 }
 
 /** The production components of one member. They are created again for each incarnation. */
@@ -36,6 +39,21 @@ export interface MemberParts {
   readonly graceMs?: number;
   /** The failure detector for self-healing; its timeout should be one election timeout. Without it no voter is replaced. */
   readonly detector?: DetectorStrategy;
+  /** Present if the member shares its machine with members of other groups. Default: it has the machine to itself. */
+  readonly node?: NodeParts;
+}
+
+/** The program that shares a machine's event loop, transport and disk among the members of many groups. */
+export interface NodeParts {
+  /** The cluster's own member uses this host and this transport instead of the machine's. */
+  readonly host: Host;
+  readonly transport: Transport;
+  /** Receives the events of that member. */
+  onEvent(event: ReplicaEvent): void;
+  /** Called once that member has started. */
+  begin(replica: Replica): void;
+  /** Shuts all members down gracefully. */
+  stop(deadlineMs: number, done: (failure?: Failure) => void): void;
 }
 
 /** How long a voter must be suspected before self-healing replaces it. */

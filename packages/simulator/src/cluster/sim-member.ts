@@ -32,7 +32,10 @@ export interface ClusterSettings {
   readonly numbering: boolean;
 }
 
-/** One machine with its disk, which outlives its processes. */
+/**
+ * One machine with its disk, which outlives its processes, and the member of the cluster that runs on it. The machine of a node also runs
+ * members of other groups: see `SimGroup`.
+ */
 export class SimMember {
   readonly id: MemberId;
   /** The ledger's record for the disk that the member currently uses. */
@@ -85,7 +88,8 @@ export class SimMember {
     this.process = process;
     const disk = routedDisk(medium.disk(process), process, { beforeChange: () => this.countDown() });
     const report = (text: string): void => this.event(process, { type: 'log', level: 'info', text, peer: undefined });
-    const parts = assembly({ member: this.id, life: record.lives, host: process.host, disk, report });
+    const transport = this.peerTransport(process);
+    const parts = assembly({ member: this.id, life: record.lives, host: process.host, disk, report, transport });
     this.parts = parts;
     const { plants } = this.shape;
     const core = recordingCore(parts.core, world.ledger, record);
@@ -97,11 +101,11 @@ export class SimMember {
     });
     const replica = createReplica({
       ...this.identity(),
-      host: process.host,
+      host: parts.node?.host ?? process.host,
       core: plants?.core?.(core, this.id) ?? core,
       codec: parts.codec,
       runtimeCodec: parts.runtimeCodec,
-      transport: this.peerTransport(process),
+      transport: parts.node?.transport ?? transport,
       clientTransport: world.network.transport(process, this.id, clientUrl(this.id)),
       storage: plants?.storage?.(storage, this.id) ?? storage,
       stateMachine: plants?.machine?.(machine, this.id) ?? machine,
@@ -113,12 +117,16 @@ export class SimMember {
       snapshotCount: parts.snapshotCount,
       limits: plants?.limits?.(parts.limits, this.id) ?? parts.limits,
       tracing,
-      onEvent: (event) => this.event(process, event),
+      onEvent: (event) => {
+        this.event(process, event);
+        parts.node?.onEvent(event);
+      },
     });
     this.replica = replica;
     process.input(() =>
       replica.start((failed) => {
-        if (failed !== undefined) this.failed(process, failed);
+        if (failed === undefined) parts.node?.begin(replica);
+        else this.failed(process, failed);
       }),
     );
   }
@@ -139,13 +147,15 @@ export class SimMember {
 
   /** Shuts the process down gracefully, as SIGTERM does. */
   stop(deadlineInMs: number): void {
-    const { process, replica } = this;
+    const { process, replica, parts } = this;
     process?.input(() => {
       const deadlineMs = process.host.monotonicMs() + deadlineInMs;
-      replica?.stop({ handOver: true, deadlineMs }, (failed) => {
+      const done = (failed?: Failure): void => {
         if (failed === undefined) this.later(process, { how: 'stopped' });
         else this.failed(process, failed);
-      });
+      };
+      if (parts?.node === undefined) replica?.stop({ handOver: true, deadlineMs }, done);
+      else parts.node.stop(deadlineMs, done);
     });
   }
 

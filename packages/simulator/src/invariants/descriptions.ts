@@ -52,6 +52,13 @@ export const invariantDescriptions = {
   'plans-end': 'After the faults end, every failover plan ends, even if its candidate stays dead.',
   'true-status':
     'Sessions end with their checks. After the faults end, checks show the truth, and each Redis primary has all its known replicas.',
+  'created-once': 'A replica is created once, on one node, and a voter is deleted only after it has left its group.',
+  'writes-kept':
+    'A group keeps every acknowledged write until it is dropped, and a restored or revived one starts with its source.',
+  'true-outcomes': 'A call to a group that failed as not applied never is applied, and only expected errors occur.',
+  'quiet-groups': 'An idle group quiesces, and then sends no frame and writes nothing.',
+  'placements-met':
+    'After the faults end, no move is left, every feasible placement is met, and nodes store only their own replicas.',
   'primary-order': 'ZAB commits transactions in the order in which each leader proposed them, without gaps.',
   'history-first': 'A ZAB leader proposes nothing until a quorum has synchronised with its history.',
   'legal-messages': 'No ZAB member receives a message that is malformed or not allowed in its current phase.',

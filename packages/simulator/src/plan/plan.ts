@@ -50,6 +50,26 @@ export interface Plan {
   readonly actions: readonly Action[];
   /** The calls of the clients, for a workload that follows the plan so that they can be shrunk. Default: the workload decides. */
   readonly calls?: readonly PlannedCall[];
+  /** Present if the members are nodes that run many groups. `voters` and `learners` then describe their directory. */
+  readonly nodes?: NodesPlan;
+  /** The faults and the operator's calls that exist only in a cluster of nodes. Default: none. */
+  readonly nodeActions?: readonly NodeAction[];
+}
+
+/** The settings of a cluster of nodes. */
+export interface NodesPlan {
+  /** The nodes are assigned to this many regions in turn. */
+  readonly regions: number;
+  readonly healAfterMs: number;
+  readonly quiesceAfterMs: number;
+}
+
+/** Like an {@link Action}, but the workload defines its kinds. `id` is the key of the random numbers that choose its targets. */
+export interface NodeAction {
+  readonly id: number;
+  readonly atMs: number;
+  readonly kind: string;
+  readonly forMs: number;
 }
 
 /** A call that a client makes at `atMs`, or as soon as its earlier calls have ended. `id` is the key of its random numbers. */

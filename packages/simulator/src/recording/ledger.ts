@@ -86,6 +86,7 @@ export class Ledger {
   private readonly observersByEvent: Readonly<Record<keyof Observer, Observer[]>> = noObservers();
   private readonly nowMs: () => number;
   private onlyInvariant: InvariantName | undefined;
+  private parent: { readonly ledger: Ledger; readonly name: string } | undefined;
 
   constructor(nowMs: () => number) {
     this.nowMs = nowMs;
@@ -111,7 +112,16 @@ export class Ledger {
 
   violate(invariant: InvariantName, text: string): void {
     if (this.onlyInvariant !== undefined && this.onlyInvariant !== invariant) return;
-    this.violations.push({ invariant, text, atMs: this.nowMs() });
+    if (this.parent === undefined) this.violations.push({ invariant, text, atMs: this.nowMs() });
+    else this.parent.ledger.violate(invariant, `${this.parent.name}: ${text}`);
+  }
+
+  /** Creates the ledger of a further group, whose violations are reported to this one. */
+  addGroup(name: string): Ledger {
+    const ledger = new Ledger(this.nowMs);
+    ledger.parent = { ledger: this, name };
+    for (const observer of this.observersByEvent.groupAdded) observer.groupAdded?.(ledger, name);
+    return ledger;
   }
 
   member(id: MemberId): MemberRecord {
@@ -258,6 +268,7 @@ function noObservers(): Record<keyof Observer, Observer[]> {
     event: [],
     struck: [],
     borne: [],
+    groupAdded: [],
     ended: [],
   };
 }

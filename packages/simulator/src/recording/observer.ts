@@ -1,7 +1,7 @@
 import type { CoreStatus, Effects, Index, JournalBatch, MemberId, Recovered, Stamp, WriteNumber } from '@quorate/interface';
 import type { ReplicaEvent } from '@quorate/replica';
 import type { Action } from '../plan/action.ts';
-import type { MemberRecord } from './ledger.ts';
+import type { Ledger, MemberRecord } from './ledger.ts';
 
 /**
  * Observes the calls between each replica and its core, storage and state machine, in order. An observer must not throw, because
@@ -27,6 +27,8 @@ export interface Observer {
    * Called when the cluster has been tested under a fault that has its own check, such as an overload with no other fault active.
    */
   borne?(action: Action): void;
+  /** A group of a cluster of nodes has started its first member. Its events go to the observers of its own ledger. */
+  groupAdded?(ledger: Ledger, name: string): void;
   /** The process has ended, as `end` describes. */
   ended?(member: MemberRecord, end: ProcessEnd): void;
 }

@@ -1,4 +1,5 @@
-import type { Observer, SimulationContext } from '@quorate/simulator';
+import type { Observer } from '@quorate/simulator';
+import type { RecordedGroup } from '../recorded-group.ts';
 import { chosenOnce } from './chosen-once.ts';
 import { committedDurably } from './committed-durably.ts';
 import { completePromises } from './complete-promises.ts';
@@ -7,14 +8,13 @@ import { safeProposals } from './safe-proposals.ts';
 import { votesRise } from './votes-rise.ts';
 
 /** Returns the invariants that are specific to Multi-Paxos. `q2` is the size of the phase-2 quorum, or 0 for a majority. */
-export function multiPaxosInvariants({ world, cluster }: SimulationContext, q2: number): readonly Observer[] {
-  const { ledger } = world;
+export function multiPaxosInvariants({ ledger, configs }: RecordedGroup, q2: number): readonly Observer[] {
   return [
     promiseKept(ledger),
     votesRise(ledger),
     safeProposals(ledger),
     completePromises(ledger),
     chosenOnce(ledger),
-    committedDurably(ledger, cluster.configs, q2),
+    committedDurably(ledger, configs, q2),
   ];
 }

@@ -1,4 +1,5 @@
-import type { Observer, SimulationContext } from '@quorate/simulator';
+import type { Observer } from '@quorate/simulator';
+import type { RecordedGroup } from '../recorded-group.ts';
 import { majorityHolds } from '../majority-holds.ts';
 import { committedTerms } from './committed-terms.ts';
 import { electionSafety } from './election-safety.ts';
@@ -8,14 +9,13 @@ import { matchIndexes } from './match-indexes.ts';
 import { oneVotePerTerm } from './one-vote-per-term.ts';
 
 /** Returns the invariants that are specific to Raft. */
-export function raftInvariants({ world, cluster }: SimulationContext): readonly Observer[] {
-  const { ledger } = world;
+export function raftInvariants({ ledger, configs }: RecordedGroup): readonly Observer[] {
   return [
     electionSafety(ledger),
     oneVotePerTerm(ledger),
     logMatching(ledger),
     leaderCompleteness(ledger),
-    majorityHolds(ledger, cluster.configs),
+    majorityHolds(ledger, configs),
     committedTerms(ledger),
     matchIndexes(ledger),
   ];

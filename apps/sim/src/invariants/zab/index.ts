@@ -1,4 +1,5 @@
-import type { Observer, SimulationContext } from '@quorate/simulator';
+import type { Observer } from '@quorate/simulator';
+import type { RecordedGroup } from '../recorded-group.ts';
 import { majorityHolds } from '../majority-holds.ts';
 import { acknowledged } from './acknowledged.ts';
 import { activationBarrier } from './activation-barrier.ts';
@@ -11,17 +12,15 @@ import { primaryOrder } from './primary-order.ts';
 import { illegalMessages } from './illegal-messages.ts';
 
 /** Returns the invariants that are specific to ZAB. */
-export function zabInvariants({ world, cluster }: SimulationContext): readonly Observer[] {
-  const { ledger } = world;
-
+export function zabInvariants({ ledger, configs }: RecordedGroup): readonly Observer[] {
   return [
     leadership(ledger),
     prefixConsistency(ledger),
     initialHistory(ledger),
-    majorityHolds(ledger, cluster.configs),
+    majorityHolds(ledger, configs),
     epochsOnDisk(ledger),
     countedOnce(ledger),
-    activationBarrier(ledger, cluster.configs),
+    activationBarrier(ledger, configs),
     primaryOrder(ledger),
     illegalMessages(ledger),
     acknowledged(ledger),

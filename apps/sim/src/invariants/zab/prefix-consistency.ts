@@ -47,7 +47,8 @@ export function prefixConsistency(ledger: Ledger): Observer {
     const { snapshot } = member.latest;
     if (snapshot === undefined) return;
     const chain = chainOf(member);
-    const known = prefixes.get(snapshot.epoch.round)?.get(snapshot.index);
+    // Nobody appended the entries of the snapshot that a restored group starts with.
+    const known = prefixes.get(snapshot.epoch.round)?.get(snapshot.index) ?? (snapshot.id.startsWith('seed-') ? 0 : undefined);
     if (known === undefined || chain[snapshot.index] === known) return;
     chain.length = snapshot.index;
     chain[snapshot.index] = known;

@@ -54,6 +54,7 @@ export async function shrinkPlan(plan: Plan, options: ShrinkOptions): Promise<Sh
   for (let before: Plan | undefined; before !== search.best && !search.isOver;) {
     before = search.best;
     await shrinkList(search, 'actions');
+    await shrinkList(search, 'nodeActions');
     await shrinkList(search, 'calls');
     await reduce(search);
   }
@@ -91,7 +92,7 @@ class Search {
 }
 
 /** Removes halves of the faults or calls, then quarters, and finally single ones. */
-async function shrinkList(search: Search, list: 'actions' | 'calls'): Promise<void> {
+async function shrinkList(search: Search, list: 'actions' | 'nodeActions' | 'calls'): Promise<void> {
   const items = (): readonly unknown[] => search.best[list] ?? [];
   for (let size = Math.ceil(items().length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let from = 0; from < items().length && !search.isOver;) {
@@ -123,6 +124,7 @@ function cutAfter(plan: Plan, failedAtMs: number | undefined): Plan {
     ...plan,
     chaosMs,
     actions: plan.actions.filter(isEarlier),
+    ...(plan.nodeActions && { nodeActions: plan.nodeActions.filter(isEarlier) }),
     ...(plan.calls && { calls: plan.calls.filter(isEarlier) }),
   };
 }

@@ -1,0 +1,250 @@
+import { createNodeRuntime, defaultNodeLimits, quiescing } from '@quorate/groups/assembly';
+import type { DirectoryView, GroupId, NodeContext, NodeRuntimeOptions, ReplicaDescription } from '@quorate/groups/assembly';
+import { invariant, isFailure } from '@quorate/interface';
+import type { CoreKind, MemberId, SharedStorage, StateMachine } from '@quorate/interface';
+import type { Replica, ReplicaOptions } from '@quorate/replica';
+import { SimGroup } from '@quorate/simulator';
+import type { Assembly, AssemblyContext, MemberParts, NodesPlan, SimMember, SimulationContext } from '@quorate/simulator';
+import { fileSharedStorage } from '@quorate/storage-file';
+import { assembly } from '@quorate/testing/seeds';
+import type { CoverageCounts, NodeMark } from '../coverage.ts';
+import { decorateSend } from '../injected-bugs/decorate.ts';
+import type { ProtocolUnderTest } from '../protocols.ts';
+import { defaultNodes, regionOf } from './node-plan.ts';
+import { ReplicaLifetimes } from './replica-lifetimes.ts';
+
+/** Decorators that inject known bugs into nodes. */
+export interface NodeBugs {
+  readonly storage?: (storage: SharedStorage) => SharedStorage;
+  /** Decorates a replica of a group other than the directory. */
+  readonly replica?: (replica: Replica) => Replica;
+  /** Decorates the core of such a replica, around the wrapper that lets it quiesce. */
+  readonly core?: (core: CoreKind<never>) => CoreKind<never>;
+}
+
+/** What runs on the nodes. */
+export interface NodeSetup {
+  readonly protocol: ProtocolUnderTest;
+  /** Creates the state machine of a replica. Without a description nothing is applied to it, or its node's data directory is stale. */
+  readonly createMachine: (description?: ReplicaDescription) => StateMachine & { stateHash(): number };
+  readonly bugs: NodeBugs;
+}
+
+/** A node that has begun. */
+export interface RunningNode {
+  readonly machine: SimMember;
+  readonly context: NodeContext;
+}
+
+/** The key of the only state machine that the nodes have. */
+export const machineKey = 'simulated';
+
+/** Runs a whole node on each machine of a simulation. The simulation's own members and ledger are those of the directory group. */
+export class NodeCluster {
+  readonly scene: SimulationContext;
+  readonly settings: NodesPlan;
+  readonly groups: Map<GroupId, SimGroup> = new Map();
+  /** The members whose state machines throw at every command. */
+  readonly broken: Set<MemberId> = new Set();
+  readonly marks: Partial<CoverageCounts> = {};
+  /** The newest frame or write of any group but the directory. */
+  lastActivity: { readonly atMs: number; readonly member: MemberId; readonly what: string } | undefined;
+  private readonly setup: NodeSetup;
+  private readonly plain: Assembly;
+  private readonly contexts = new Map<SimMember, NodeContext>();
+  private readonly lifetimes: ReplicaLifetimes;
+  private newest: DirectoryView | undefined;
+
+  constructor(scene: SimulationContext, setup: NodeSetup) {
+    const { plan, world, cluster } = (this.scene = scene);
+    this.setup = setup;
+    this.settings = plan.nodes ?? defaultNodes;
+    this.lifetimes = new ReplicaLifetimes(this);
+    this.plain = assembly(setup.protocol, plan, {
+      stateMachine: setup.createMachine,
+      storage: ({ disk, host, report }) =>
+        fileSharedStorage({ directory: 'data', disk, host, segmentBytes: plan.segmentBytes, report }),
+    });
+    world.ledger.add({
+      ended: ({ id }) => {
+        const machine = cluster.member(id);
+        if (Number(machine.lastStatus?.journal?.['relocatedBytes']) > 0) this.count('journal copied live records');
+        this.contexts.delete(machine);
+      },
+      event: (member, event) => {
+        if (
+          event.type === 'config' &&
+          event.stage === 'committed' &&
+          member.role?.role === 'leader' &&
+          event.config.voters.join() !== cluster.genesis.voters.join()
+        )
+          this.count('voters of the directory changed');
+      },
+    });
+  }
+
+  /** The nodes that run on their own data directories. */
+  get running(): readonly RunningNode[] {
+    return [...this.contexts].flatMap(([machine, context]) =>
+      machine.record.isCopy || machine.record.wiped ? [] : [{ machine, context }],
+    );
+  }
+
+  /** The most advanced copy of the directory that a node has had, or undefined before the first one has begun. */
+  get directory(): DirectoryView | undefined {
+    for (const { context } of this.running)
+      if (context.directory.ordinal >= (this.newest?.ordinal ?? 0)) this.newest = context.directory;
+    return this.newest;
+  }
+
+  count(mark: NodeMark): void {
+    this.marks[mark] = (this.marks[mark] ?? 0) + 1;
+  }
+
+  regionOf(machine: MemberId): string {
+    return `r${regionOf(machine, this.settings)}`;
+  }
+
+  /** True if a machine will never serve again. */
+  isLost({ id, record }: SimMember): boolean {
+    const { nemesis, cluster } = this.scene;
+    const wasRemoved = !cluster.configs.newest.members.some((member) => member.id === id);
+    return record.wiped || record.damaged || nemesis.supervisor.retired.has(id) || wasRemoved;
+  }
+
+  readonly assembly: Assembly = (context) => {
+    const machine = this.scene.cluster.member(context.member);
+    const parts = this.plain(context);
+    const runtime = createNodeRuntime(this.runtimeOptions(machine, context, parts));
+    const { host, transport, storage, stateMachine, onEvent } = runtime.directoryParts;
+    return {
+      ...parts,
+      storage,
+      stateMachine,
+      stateHash: () => stateMachine.stateHash?.() ?? 0,
+      node: {
+        host,
+        transport,
+        onEvent,
+        begin: (replica) => {
+          const begun = runtime.begin(replica);
+          if (isFailure(begun)) this.scene.world.ledger.violate('clean-end', `node ${machine.id} did not begin: ${begun.text}`);
+          else if (machine.replica === replica) this.contexts.set(machine, begun);
+        },
+        // A program can close a node only once it has opened.
+        stop: (deadlineMs, done) => (this.contexts.has(machine) ? runtime.stop({ handOver: true, deadlineMs }, done) : done()),
+      },
+    };
+  };
+
+  private runtimeOptions(
+    machine: SimMember,
+    { host, transport, report }: AssemblyContext,
+    parts: MemberParts,
+  ): NodeRuntimeOptions {
+    invariant(transport !== undefined, "a node needs its machine's transport");
+    const { createMachine, bugs } = this.setup;
+    const { plan } = this.scene;
+    const name = `n${machine.id}`;
+    const storage = this.lifetimes.watch(machine, parts.storage as SharedStorage);
+    const isTight = plan.limits.core !== undefined;
+    return {
+      name,
+      locality: { region: this.regionOf(machine.id), zone: name, machine: name },
+      core: parts.core as CoreKind<unknown>,
+      codec: parts.codec,
+      host,
+      transport,
+      storage: bugs.storage?.(storage) ?? storage,
+      machines: new Map([[machineKey, () => createMachine()]]),
+      electionTimeoutMs: plan.electionTimeoutMs,
+      healAfterMs: this.settings.healAfterMs,
+      snapshotCount: plan.snapshotCount,
+      limits: {
+        ...defaultNodeLimits,
+        ...(isTight && { cachedBytes: 2048, journalBytes: 32_768, snapshotsTaken: 1, snapshotsReceived: 1 }),
+      },
+      onEvent: (event) => {
+        // The replicas' own events reach their ledgers directly.
+        if (event.type === 'log' && event.group === undefined && event.peer === undefined) report(event.text);
+      },
+      createReplica: (options, description) => {
+        const replica = this.createReplica(machine, { ...(options as ReplicaOptions<never>), core: parts.core }, description);
+        return bugs.replica?.(replica) ?? replica;
+      },
+    };
+  }
+
+  private createReplica(machine: SimMember, options: ReplicaOptions<never>, description: ReplicaDescription): Replica {
+    const { plan } = this.scene;
+    const { createMachine, bugs } = this.setup;
+    const { transport, self } = options;
+    if (description.genesis.id > 0 && this.groups.get(description.group)?.machineOf(self) === undefined)
+      this.count('replica joined a group');
+    const stateMachine = createMachine(machine.record.isCopy ? undefined : description);
+    const apply = stateMachine.apply.bind(stateMachine);
+    stateMachine.apply = (...command) => {
+      if (this.broken.has(self)) throw new Error('this state machine was broken by a fault');
+      apply(...command);
+    };
+    const send: typeof transport.send = (...frame) => {
+      this.noteActivity(self, 'sent a frame');
+      return transport.send(...frame);
+    };
+    const watched = {
+      ...options,
+      stateMachine,
+      transport: decorateSend(transport, send),
+      limits: { ...options.limits, ...plan.limits },
+    };
+    return this.groupOf(description).createReplica(machine, watched, (recorded) => {
+      const core = this.countQuiescence(
+        quiescing(recorded, options.codec, { afterMs: this.settings.quiesceAfterMs }).core as CoreKind<never>,
+      );
+      return bugs.core?.(core) ?? core;
+    });
+  }
+
+  private countQuiescence(kind: CoreKind<never>): CoreKind<never> {
+    return {
+      ...kind,
+      create: (setup) => {
+        const core = kind.create(setup);
+        const drain = core.drain.bind(core);
+        let wasQuiescent = false;
+        core.drain = (now) => {
+          const effects = drain(now);
+          if (wasQuiescent !== (effects.quiescent === true)) this.count(wasQuiescent ? 'quiescent group woke' : 'group quiesced');
+          wasQuiescent = effects.quiescent === true;
+          return effects;
+        };
+        return core;
+      },
+    };
+  }
+
+  private noteActivity(member: MemberId, what: string): void {
+    this.lastActivity = { atMs: this.scene.world.time.nowMs, member, what };
+  }
+
+  private groupOf({ group: id, genesis }: ReplicaDescription): SimGroup {
+    const known = this.groups.get(id);
+    if (known !== undefined) return known;
+    const { protocol } = this.setup;
+    const changesAtOnce = protocol.core(this.scene.plan).protocol !== 'raft';
+    const group = new SimGroup(this.scene, {
+      name: `g${id}`,
+      genesis,
+      changesAtOnce,
+      isBroken: (member) => this.broken.has(member),
+    });
+    for (const observer of protocol.groupInvariants?.(group, this.scene.plan) ?? []) group.ledger.add(observer);
+    group.ledger.add({
+      appended: (member) => this.noteActivity(member.id, 'wrote to the journal'),
+      event: (_member, { type }) => void (type === 'fatal' && this.count('replica failed alone')),
+      recovered: (_member, { snapshot }) => void (snapshot && this.count('replica of a group restored from its snapshot')),
+    });
+    this.groups.set(id, group);
+    return group;
+  }
+}
