@@ -153,6 +153,7 @@ const quiesceMarks = [
 const nodeMarks = [
   'group created',
   'group dropped',
+  'group backed up',
   'group restored',
   'group revived',
   'placement changed',

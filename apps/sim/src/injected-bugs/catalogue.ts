@@ -1,5 +1,6 @@
 import { kvUnderTest } from '../services.ts';
 import { commitGate, hastyRead, sendGates } from './core-bugs.ts';
+import { groupBugs } from './group-bugs.ts';
 import { healthBugs } from './health-bugs.ts';
 import type { InjectedBug } from './injected-bug.ts';
 import { forgottenCommand, kvBugs } from './kv-bugs.ts';
@@ -38,6 +39,7 @@ export const injectedBugs: readonly InjectedBug[] = [
   ...znodeBugs,
   ...recoveryBugs,
   ...healthBugs,
+  ...groupBugs,
 ];
 
 /** Returns the injected bugs that apply to a protocol and a workload. */

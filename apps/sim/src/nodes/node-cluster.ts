@@ -1,7 +1,14 @@
 import { createNodeRuntime, defaultNodeLimits, quiescing } from '@quorate/groups/assembly';
-import type { DirectoryView, GroupId, NodeContext, NodeRuntimeOptions, ReplicaDescription } from '@quorate/groups/assembly';
+import type {
+  DirectoryView,
+  GroupId,
+  GroupRecord,
+  NodeContext,
+  NodeRuntimeOptions,
+  ReplicaDescription,
+} from '@quorate/groups/assembly';
 import { invariant, isFailure } from '@quorate/interface';
-import type { CoreKind, MemberId, SharedStorage, StateMachine } from '@quorate/interface';
+import type { CoreKind, Index, MemberId, SharedStorage, StateMachine } from '@quorate/interface';
 import type { Replica, ReplicaOptions } from '@quorate/replica';
 import { SimGroup } from '@quorate/simulator';
 import type { Assembly, AssemblyContext, MemberParts, NodesPlan, SimMember, SimulationContext } from '@quorate/simulator';
@@ -17,9 +24,9 @@ import { ReplicaLifetimes } from './replica-lifetimes.ts';
 export interface NodeBugs {
   readonly storage?: (storage: SharedStorage) => SharedStorage;
   /** Decorates a replica of a group other than the directory. */
-  readonly replica?: (replica: Replica) => Replica;
-  /** Decorates the core of such a replica, around the wrapper that lets it quiesce. */
-  readonly core?: (core: CoreKind<never>) => CoreKind<never>;
+  readonly replica?: (replica: Replica, record: () => GroupRecord | undefined) => Replica;
+  /** Replaces the wrapper that lets the core of such a replica quiesce. */
+  readonly wrapCore?: (core: CoreKind<never>) => CoreKind<never>;
 }
 
 /** What runs on the nodes. */
@@ -101,6 +108,11 @@ export class NodeCluster {
     this.marks[mark] = (this.marks[mark] ?? 0) + 1;
   }
 
+  /** Returns the index of the last entry that a revived group has taken from its predecessor's log, or 0. */
+  inheritedTo(group: GroupId): Index {
+    return this.lifetimes.seeds.get(this.groups.get(group)?.configs.committed[0]?.config.voters[0] ?? 0)?.commit ?? 0;
+  }
+
   regionOf(machine: MemberId): string {
     return `r${regionOf(machine, this.settings)}`;
   }
@@ -170,7 +182,7 @@ export class NodeCluster {
       },
       createReplica: (options, description) => {
         const replica = this.createReplica(machine, { ...(options as ReplicaOptions<never>), core: parts.core }, description);
-        return bugs.replica?.(replica) ?? replica;
+        return bugs.replica?.(replica, () => this.contexts.get(machine)?.directory.groups.get(description.group)) ?? replica;
       },
     };
   }
@@ -201,7 +213,7 @@ export class NodeCluster {
       const core = this.countQuiescence(
         quiescing(recorded, options.codec, { afterMs: this.settings.quiesceAfterMs }).core as CoreKind<never>,
       );
-      return bugs.core?.(core) ?? core;
+      return bugs.wrapCore?.(recorded) ?? core;
     });
   }
 
@@ -227,7 +239,7 @@ export class NodeCluster {
     this.lastActivity = { atMs: this.scene.world.time.nowMs, member, what };
   }
 
-  private groupOf({ group: id, genesis }: ReplicaDescription): SimGroup {
+  private groupOf({ group: id, member: first, genesis }: ReplicaDescription): SimGroup {
     const known = this.groups.get(id);
     if (known !== undefined) return known;
     const { protocol } = this.setup;
@@ -235,6 +247,7 @@ export class NodeCluster {
     const group = new SimGroup(this.scene, {
       name: `g${id}`,
       genesis,
+      seed: this.lifetimes.seeds.get(first),
       changesAtOnce,
       isBroken: (member) => this.broken.has(member),
     });

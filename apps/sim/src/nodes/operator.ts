@@ -1,6 +1,7 @@
 import type { Placement } from '@quorate/groups';
 import type { GroupRecord, NodeContext } from '@quorate/groups/assembly';
-import type { Config, ConsensusError, MemberId } from '@quorate/interface';
+import { ConsensusError, isFailure } from '@quorate/interface';
+import type { Config, Failure, MemberId } from '@quorate/interface';
 import { drawKinds, peerUrl } from '@quorate/simulator';
 import type { NodeAction, SimMember } from '@quorate/simulator';
 import type { NodeMark } from '../coverage.ts';
@@ -15,6 +16,8 @@ type Random = () => number;
 type Finished = (error: ConsensusError | undefined) => void;
 type AdminCall = (context: NodeContext, until: { readonly deadlineMs: number }, done: Finished) => void;
 
+type Backup = Parameters<NodeContext['recovery']['restore']>[1];
+
 /** The time limit of a call, in election timeouts. */
 const callTimeouts = 8;
 
@@ -28,7 +31,7 @@ export class Operator {
   /** The names whose groups a call may have dropped or replaced. */
   private readonly removedNames = new Set<string>();
   private readonly repairs: Random;
-  /** Until then a call may be in flight. */
+  /** The calls in flight, with the process that each was made in. */
   private readonly calls = new Set<{ readonly machine: SimMember; readonly lives: number }>();
   private isResting = false;
 
@@ -115,8 +118,18 @@ export class Operator {
       const [name, placement] = [pick(this.names, next()), this.drawPlacement(next)];
       this.call('placement changed', next, ({ admin }, ...rest) => admin.groups.setPlacement(name, placement, ...rest));
     },
-    'restore-group': () => undefined,
-    'revive-group': () => undefined,
+    'restore-group': (_nodes, _action, next) => this.restore(pick(this.names, next()), next),
+    'revive-group': (nodes, { forMs }, next) => {
+      const { cluster, nemesis, plan } = nodes.scene;
+      const name = pick(this.names, next());
+      const replicas = nodes.directory?.named(name)?.replicas ?? [];
+      const survivor = pick(replicas, next());
+      // The operator may be wrong to give up on the others: those whose nodes were only killed come back.
+      for (const { member, node } of replicas.filter((replica) => replica !== survivor))
+        if (next() < 0.6) nodes.broken.add(member);
+        else nemesis.supervisor.end(cluster.member(node), false, forMs);
+      nemesis.later(3 * plan.electionTimeoutMs, () => this.revive(name, next));
+    },
   };
 
   /** Makes a call at a random node. `then` is not called if that node's process ends first. */
@@ -157,9 +170,36 @@ export class Operator {
     });
   }
 
-  private drop(name: string, next: Random): void {
+  private drop(name: string, next: Random, then?: Finished): void {
     this.removedNames.add(name);
-    this.call('group dropped', next, ({ admin }, ...rest) => admin.groups.drop(name, ...rest));
+    this.call('group dropped', next, ({ admin }, ...rest) => admin.groups.drop(name, ...rest), then);
+  }
+
+  /** Backs a group up, drops it, and restores it. */
+  private restore(name: string, next: Random): void {
+    const consistency = pick(['linearizable', 'local'] as const, next());
+    const group = { name, machine: machineKey, placement: this.drawPlacement(next) };
+    let backup: Backup | undefined;
+    const take: AdminCall = (context, { deadlineMs }, done) =>
+      readBackup(context, { name, consistency }, deadlineMs, (error, read) => {
+        backup = read;
+        done(error);
+      });
+    this.call('group backed up', next, take, () => {
+      const taken = backup;
+      if (taken === undefined || this.isResting) return;
+      this.drop(name, next, () =>
+        this.call('group restored', next, ({ recovery }, until, done) =>
+          recovery.restore(group, taken, until, (error) => done(errorOf(error))),
+        ),
+      );
+      this.createSoon(name, next, callTimeouts * this.nodes.scene.plan.electionTimeoutMs);
+    });
+  }
+
+  private revive(name: string, next: Random, then?: Finished): void {
+    this.removedNames.add(name);
+    this.call('group revived', next, ({ recovery }, ...rest) => recovery.revival.revive(name, undefined, ...rest), then);
   }
 
   private drawPlacement(next: Random): Placement {
@@ -211,7 +251,7 @@ export class Operator {
     this.call(
       'node removed',
       next,
-      ({ admin }, ...rest) => admin.nodes.remove(`n${id}`, ...rest),
+      ({ admin }, until, done) => admin.nodes.remove(`n${id}`, { ...until, force: true }, done),
       (error) => {
         if (error === undefined) this.addNode(next);
       },
@@ -241,7 +281,34 @@ export class Operator {
         ({ description, state, member }) => description.group === id && state === 'failed' && !nodes.broken.has(member),
       ),
     );
-    if (failed === undefined) this.drop(name, this.repairs);
-    else nodes.scene.nemesis.supervisor.end(failed.machine, false, 0);
+    if (failed !== undefined) return void nodes.scene.nemesis.supervisor.end(failed.machine, false, 0);
+    return this.revive(name, this.repairs, (error) => {
+      if (error?.code === 'E_UNAVAILABLE' || error?.code === 'E_NOT_CAUGHT_UP') this.drop(name, this.repairs);
+    });
   }
+}
+
+function readBackup(
+  { recovery }: NodeContext,
+  request: Parameters<NodeContext['recovery']['backups']['open']>[0],
+  deadlineMs: number,
+  done: (error: ConsensusError | undefined, backup?: Backup) => void,
+): void {
+  recovery.backups.open(request, deadlineMs, (refusal, backup) => {
+    if (backup === undefined) return done(refusal);
+    const state: Uint8Array[] = [];
+    const take: Parameters<typeof backup.next>[0] = (error, chunk) => {
+      if (chunk === undefined) {
+        backup.close();
+        return error === undefined ? done(undefined, { info: backup.info, state }) : done(error);
+      }
+      state.push(chunk.slice());
+      return backup.next(take);
+    };
+    return backup.next(take);
+  });
+}
+
+function errorOf(error: ConsensusError | Failure | undefined): ConsensusError | undefined {
+  return isFailure(error) ? new ConsensusError('E_UNAVAILABLE', error.text, 'unknown') : error;
 }

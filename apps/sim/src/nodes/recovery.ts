@@ -75,7 +75,7 @@ export class Recovery {
    */
   private refuseStaleCopy(): boolean {
     const { nodes } = this;
-    const { world, nemesis, cluster } = nodes.scene;
+    const { world, nemesis, cluster, plan } = nodes.scene;
     const group = [...(nodes.directory?.groups.values() ?? [])].find(({ replicas }) => replicas.length > 1);
     const machine = nodes.running.find(({ context }) => context.self === group?.replicas[0]?.node)?.machine;
     // A group that lacks a replica may have no other node that could know.
@@ -89,11 +89,13 @@ export class Recovery {
     medium.restore(image);
     machine.record = world.ledger.copyOf(record, record);
     machine.start();
-    const wasRefused = this.until('older-copies', () => {
-      if (machine.failure?.code === 'E_DATA_OLD' && !machine.isUp) return undefined;
-      return `node ${machine.id} runs on a copy of its data directory that lacks writes of g${group?.id}`;
-    });
-    if (!wasRefused) return false;
+    world.runUntil(world.time.nowMs + plan.electionTimeoutMs);
+    const isRefused = (): boolean => machine.failure?.code === 'E_DATA_OLD' && !machine.isUp;
+    const accepted = `node ${machine.id} runs on a copy of its data directory that lacks writes of g${group?.id}`;
+    // The peers count a link as up only after its handshake, which includes the check.
+    if (machine.replica?.status().links.some(({ peer }) => group?.replicas.some(({ node }) => node === peer)) === true)
+      world.ledger.violate('older-copies', accepted);
+    if (!this.until('older-copies', () => (isRefused() ? undefined : accepted))) return false;
     nodes.count('stale copy refused for writes of groups alone');
     medium.restore(newest);
     record.lives = machine.record.lives;

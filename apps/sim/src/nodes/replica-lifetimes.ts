@@ -1,9 +1,11 @@
-import type { MemberId, SharedStorage } from '@quorate/interface';
+import type { JournalBatch, MemberId, SharedStorage } from '@quorate/interface';
 import type { SimMember } from '@quorate/simulator';
 import type { NodeCluster } from './node-cluster.ts';
 
 /** Checks the creation and the deletion of every replica, as its node's storage sees them. */
 export class ReplicaLifetimes {
+  /** The first batch of each replica that a restore or a revival has written. */
+  readonly seeds: Map<MemberId, JournalBatch> = new Map();
   private readonly nodes: NodeCluster;
   /** The machines that were asked to create each member, and whether that became durable. */
   private readonly created = new Map<MemberId, { readonly machine: MemberId; isDurable: boolean }>();
@@ -27,6 +29,16 @@ export class ReplicaLifetimes {
     storage.dropReplica = (member, ordinal, done) => {
       if (process?.alive === true) this.dropping(machine, member);
       drop(member, ordinal, done);
+    };
+    const storageOf = storage.storageOf.bind(storage);
+    storage.storageOf = (member) => {
+      const { journal, snapshots } = storageOf(member);
+      const append = journal.append.bind(journal);
+      journal.append = (batch) => {
+        if (batch.snapshotMark?.id === `seed-m${member}`) this.seeds.set(member, batch);
+        return append(batch);
+      };
+      return { journal, snapshots };
     };
     return storage;
   }

@@ -1,4 +1,5 @@
-import type { Config, CoreKind, MemberId, Recovered, StateMachine } from '@quorate/interface';
+import { at } from '@quorate/interface';
+import type { Config, CoreKind, JournalBatch, MemberId, StateMachine } from '@quorate/interface';
 import { createReplica, defaultReplicaLimits } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions } from '@quorate/replica';
 import { boundedMemory } from '../invariants/bounded-memory.ts';
@@ -19,6 +20,8 @@ export interface GroupSetup {
   /** The group's name in violations and traces. */
   readonly name: string;
   readonly genesis: Config;
+  /** For a restored group: the batch that was written to the journal of its only voter before that started. */
+  readonly seed?: JournalBatch | undefined;
   /** True if one log entry may replace all voters. */
   readonly changesAtOnce: boolean;
   /** True if the member's state machine was made to throw, so that it may fail with `E_STATE_MACHINE`. */
@@ -48,12 +51,17 @@ export class SimGroup {
 
   constructor(scene: SimulationContext, setup: GroupSetup) {
     const { world, nemesis } = (this.scene = scene);
-    const { name, genesis, changesAtOnce } = (this.setup = setup);
+    const { name, genesis, seed, changesAtOnce } = (this.setup = setup);
     const ledger = (this.ledger = world.ledger.addGroup(name));
     this.configs = new ConfigHistory(ledger, genesis);
+    if (seed !== undefined) {
+      const { latest, durable } = ledger.member(at(genesis.voters, 0));
+      for (const log of [latest, durable]) log.apply(seed);
+      // No leader of this group has proposed those entries.
+      while (ledger.committedTo < seed.commit) ledger.committed.push(undefined);
+    }
     const hashOf = (id: MemberId): number => this.starts.get(id)?.stateMachine.stateHash?.() ?? 0;
     ledger.add({
-      recovered: adoptSeed,
       drained: ({ id }) => this.starts.get(id)?.checkQueues(),
       durable: ({ id }) => {
         const machine = this.machineOf(id);
@@ -129,19 +137,4 @@ export class SimGroup {
       if (machine.record.wiped && !record.wiped) this.ledger.wiped(record);
     }
   }
-}
-
-/** The first member of a restored group finds a snapshot that was written before it started, and that its record must begin with. */
-function adoptSeed(record: MemberRecord, { snapshot, hardState, tail, commit }: Recovered): void {
-  const isUnwritten = record.pending.length === 0 && record.latest.last === 0 && record.latest.hardState === undefined;
-  if (snapshot === undefined || !isUnwritten) return;
-  const batch = {
-    snapshotMark: snapshot,
-    entries: tail,
-    commit,
-    compactBelow: snapshot.index + 1,
-    ...(hardState && { hardState }),
-  };
-  record.latest.apply(batch);
-  record.durable.apply(batch);
 }

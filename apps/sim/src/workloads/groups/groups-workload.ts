@@ -49,10 +49,10 @@ export class GroupsWorkload implements CheckedWorkload {
       protocol,
       bugs,
       createMachine: (replica) =>
-        new ListMachine(
-          replica?.group ?? 0,
-          (state, appended) => void (replica && histories.reached(replica.name, state, appended)),
-        ),
+        new ListMachine(replica?.group ?? 0, (state, { value, index } = { value: 0, index: 0 }) => {
+          if (replica !== undefined)
+            histories.reached(replica.name, state, value || undefined, index <= this.nodes.inheritedTo(state.group));
+        }),
     });
     this.assembly = this.nodes.assembly;
     this.operator = new Operator(this.nodes);

@@ -39,8 +39,11 @@ export class ListHistories {
     return this.applied.has(value);
   }
 
-  /** Records a state that a replica has reached. */
-  reached(name: string, state: ListState, appended: number | undefined): void {
+  /**
+   * Records a state that a replica has reached. A revived group applies what its survivor had logged, whatever became of that in the old
+   * group, so the callers of such an `isInherited` number were promised nothing.
+   */
+  reached(name: string, state: ListState, appended: number | undefined, isInherited: boolean): void {
     const { group, length, hash } = state;
     const { hashes } = this.of(group, name);
     const known = hashes[length];
@@ -49,7 +52,7 @@ export class ListHistories {
     if (known !== undefined && known !== hash)
       this.ledger.violate('equal-states', `the replicas of g${group} have different lists of ${length} numbers`);
     hashes[length] = hash;
-    if (appended === undefined || known !== undefined) return;
+    if (appended === undefined || known !== undefined || isInherited) return;
     const before = this.applied.get(appended);
     if (before !== undefined)
       this.ledger.violate(

@@ -1,5 +1,5 @@
 import type { GroupId } from '@quorate/groups/assembly';
-import type { ApplySink, SnapshotReader, SnapshotSink, Stamp, StateMachine } from '@quorate/interface';
+import type { ApplySink, Index, SnapshotReader, SnapshotSink, Stamp, StateMachine } from '@quorate/interface';
 
 /** The list of one group at one moment: its length, and a hash of its numbers. Every reply is such a state. */
 export interface ListState {
@@ -9,7 +9,7 @@ export interface ListState {
 }
 
 /** Called with each new state, and with the number that was appended unless the state comes from a snapshot. */
-export type ListWatcher = (state: ListState, appended: number | undefined) => void;
+export type ListWatcher = (state: ListState, appended?: { readonly value: number; readonly index: Index }) => void;
 
 const stateBytes = 12;
 /** Snapshots are padded, so that they take several chunks under the small limits of a plan. */
@@ -40,12 +40,12 @@ export class ListMachine implements StateMachine {
     this.watcher = watcher;
   }
 
-  apply(command: Uint8Array, _stamp: Stamp, out: ApplySink): void {
+  apply(command: Uint8Array, { index }: Stamp, out: ApplySink): void {
     const value = new DataView(command.buffer, command.byteOffset).getUint32(0);
     const { group, length, hash } = this.state;
     const mixed = Math.imul(hash ^ value, 0x9e37_79b1);
     this.state = { group, length: length + 1, hash: (mixed ^ (mixed >>> 15)) >>> 0 };
-    this.watcher(this.state, value);
+    this.watcher(this.state, { value, index });
     out.reply(this.query());
   }
 
@@ -75,7 +75,7 @@ export class ListMachine implements StateMachine {
       write: (chunk) => void bytes.push(...chunk),
       finish: () => {
         this.state = { ...decodeState(Uint8Array.from(bytes)), group: this.state.group };
-        this.watcher(this.state, undefined);
+        this.watcher(this.state);
       },
     };
   }
