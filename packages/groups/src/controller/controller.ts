@@ -75,10 +75,13 @@ export class Controller {
     this.leading = role === 'leader' ? { epoch, task: new PlacementTask(this.context) } : undefined;
   }
 
-  private onReplicaEvent(hosted: HostedReplica, { type }: HostedEvent): void {
+  private onReplicaEvent(hosted: HostedReplica, event: HostedEvent): void {
+    const { type } = event;
     const { group } = hosted.description;
     if (type === 'started' || type === 'role' || type === 'config') this.mover.check(group);
-    const leads = hosted.isLeader && (type === 'started' || type === 'snapshot');
+    // The placer weighs groups in whole MiB, and every report makes it run.
+    const isLarge = event.type === 'snapshot' && event.stage === 'taken' && event.meta.bytes >= 2 ** 20;
+    const leads = hosted.isLeader && (type === 'started' || isLarge);
     if (leads || type === 'role' || type === 'fatal' || type === 'stopped') this.reporter.onReplica(hosted);
   }
 

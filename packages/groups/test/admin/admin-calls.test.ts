@@ -97,10 +97,10 @@ test('a call that is waiting fails when its node closes', async () => {
   expect(await cluster.run(node().listNodes())).toContainEqual(
     expect.objectContaining({ name: 'sa1', isUp: false, machines: [] }),
   );
-  const creating = expect(node().createGroup('x', { machine: 'counter', placement: { replicas: 5 } })).rejects.toThrow(
-    /E_STOPPED/u,
-  );
+  const creating = node()
+    .createGroup('x', { machine: 'counter', placement: { replicas: 5 } })
+    .catch((error: unknown) => error);
   await cluster.advance(50);
   await cluster.close('eu1');
-  await creating;
+  expect(await creating).toMatchObject({ code: 'E_STOPPED' });
 });

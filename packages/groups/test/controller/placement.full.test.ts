@@ -67,6 +67,12 @@ describe.each(protocols)('%s', (_protocol, core) => {
     const cluster = await TestCluster.start({ core, nodes: { ...four, n5: {} } });
     const names = await createGroups(cluster, 1, { replicas: 1 });
     const finish = keepWriting(cluster, 'n1', names);
+    const keptOwnVote = new Set<boolean>();
+    for (const { context } of cluster.running.values())
+      context.replicas.watch(({ member }, event) => {
+        if (event.type === 'config' && event.stage === 'proposed')
+          keptOwnVote.add((event.config.next ?? event.config).voters.includes(member));
+      });
     for (const replicas of [3, 5, 3, 1] as const) {
       await cluster.run(cluster.node('n2').setPlacement('g0', { replicas }));
       await settle(cluster, (group) => group.replicas.length === replicas);
@@ -75,6 +81,7 @@ describe.each(protocols)('%s', (_protocol, core) => {
     const to = from === 'n5' ? 'n4' : 'n5';
     await cluster.run(cluster.node('n3').move('g0', { from, to }));
     await settle(cluster, (group) => group.leader === to && group.replicas.length === 1);
+    expect([...keptOwnVote]).toEqual([true]);
     await finish();
   });
 
@@ -100,7 +107,9 @@ describe.each(protocols)('%s', (_protocol, core) => {
   test('a move is given up if its joiner dies', async () => {
     const { cluster, names, leader, from, to, config } = await beforeMove(core, options);
     const { directory } = cluster.get(to).context;
-    directory.watch(() => void (directory.named('g0')?.replicas[3]?.genesis && cluster.crash(to)));
+    directory.watch(() => {
+      if (directory.named('g0')?.replicas[3]?.genesis !== undefined) cluster.crash(to);
+    });
     await expect(cluster.run(cluster.node(leader).move('g0', { from, to }))).rejects.toMatchObject({ code: 'E_UNAVAILABLE' });
     await settle(cluster, (group) => isSound(group) && nodesOf(group).includes(from));
     expect(config().members).toHaveLength(3);

@@ -51,11 +51,11 @@ export async function settle(cluster: TestCluster, isWanted: (group: GroupInfo, 
 
 /** Keeps one command in flight for each group. The returned function ends that, and checks that none has failed or was lost. */
 export function keepWriting(cluster: TestCluster, at: string, names: string[]): () => Promise<void> {
-  let isOver = false;
+  const end = new AbortController();
   const { node, context } = cluster.get(at);
   const write = async (name: string): Promise<void> => {
     const group = node.group(name, { machine: 'counter' });
-    for (let total = await group.execute(0); !isOver; total++) {
+    for (let total = await group.execute(0); !end.signal.aborted; total++) {
       expect(await group.execute(1)).toBe(total + 1);
       await new Promise<void>((resolve) => context.host.at(context.host.monotonicMs() + 40, resolve));
     }
@@ -63,7 +63,7 @@ export function keepWriting(cluster: TestCluster, at: string, names: string[]): 
   const writing = Promise.all(names.map(write));
   writing.catch(() => undefined);
   return async () => {
-    isOver = true;
+    end.abort();
     await cluster.run(writing);
   };
 }
