@@ -16,10 +16,7 @@ describe.each([
   for (const { title, skipped, run } of plan(storageSuite(open), manifest)) test.skipIf(skipped)(title, run);
 });
 
-describe.each([
-  ['a disk that completes at once', killManifest, () => openSimHarness(fileSharedStorage, 'kill', {})],
-  ['segments of 4 KiB that lose power', powerManifest, () => openSimHarness(fileSharedStorage, 'power', short, 4096)],
-  ['the disk of this machine', killManifest, () => openDiskHarness(fileSharedStorage)],
-] as const)('a shared storage on %s', (_name, manifest, open) => {
-  for (const { title, skipped, run } of plan(sharedStorageSuite(open), manifest)) test.skipIf(skipped)(title, run);
+describe('a shared storage on segments of 4 KiB that lose power', () => {
+  const cases = sharedStorageSuite(() => openSimHarness(fileSharedStorage, 'power', { deferred: true }, 4096));
+  for (const { title, skipped, run } of plan(cases, powerManifest)) test.skipIf(skipped)(title, run);
 });

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { sampleEntries, sampleIdentity, sampleMeta, textsOf } from '@quorate/conformance/storage';
 import { crc32 } from '@quorate/interface';
 import type { Failure, Identity, Recovered, SnapshotMeta, SnapshotWriter, Storage } from '@quorate/interface';
-import { memoryMedium, memoryStorage } from '../src/index.ts';
+import { memoryMedium, memorySharedStorage, memoryStorage } from '../src/index.ts';
 
 // Tests of this storage's own features; conformance.test.ts covers its promises as a storage. All calls here complete at once.
 
@@ -128,5 +128,18 @@ describe('the advice of a refusal', () => {
     expect(`${code}: ${text}`).toMatch(/^E_SNAP_MISSING: .*Use an id that list\(\) returns/u);
     const listed = now<readonly SnapshotMeta[] | Failure>((done) => snapshots.list(done)) as SnapshotMeta[];
     expect(listed.map(({ id }) => read(id))).toEqual([bytes]);
+  });
+});
+
+describe('a medium of the other kind', () => {
+  it.each([
+    ['a plain member', memoryStorage, memorySharedStorage],
+    ['a node', memorySharedStorage, memoryStorage],
+  ])('is refused if it holds the data of %s', (kind, owner, other) => {
+    const options = { medium: memoryMedium(), host: { endOfTurn: () => undefined } };
+    open(owner(options));
+    options.medium.crash();
+    expect(open(other(options))).toMatchObject({ code: 'E_DATA_KIND', text: expect.stringContaining(kind) as unknown });
+    expect(open(owner(options))).toMatchObject({ incarnation: 2 });
   });
 });

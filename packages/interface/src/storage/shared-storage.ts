@@ -11,6 +11,9 @@ import type { Storage } from './storage.ts';
  * The batches of all replicas become durable in the order in which they were appended, together with creations and drops.
  * `journal.sequence` and `journal.met` describe the whole node: the first counts the writes of all replicas, and the second includes the
  * `met` records of any replica's batch. A failed write or sync is reported to `onFailure` of every open journal.
+ *
+ * `close` writes what is queued without calling `onFlushNeeded`. Whatever is flushed afterwards fails with `E_CLOSED`. `open` refuses a plain
+ * member's data with `E_DATA_KIND`.
  */
 export interface SharedStorage extends Storage {
   /** Lists the replicas that were durably created and not dropped, without the directory's. */
@@ -25,7 +28,7 @@ export interface SharedStorage extends Storage {
   /** Durably removes a replica, and then frees its entries and snapshots. Its journal must not be open. */
   dropReplica(member: MemberId, ordinal: number, done: (failure?: Failure) => void): void;
   /**
-   * Returns the journal and the snapshots of a replica. The journal numbers its own writes from 1, and has no `sequence` or `met`. After its
+   * Returns the journal and the snapshots of a replica that `replicas` lists. The journal numbers its own writes from 1, and has no `sequence` or `met`. After its
    * `close` has completed, call this method again to reopen the replica.
    */
   storageOf(member: MemberId): ReplicaStorage;

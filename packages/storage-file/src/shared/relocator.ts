@@ -56,6 +56,8 @@ export class Relocator {
   readonly #damaged = new WeakSet<ReplicaState>();
   #reads = 0;
   #needsSurvey = true;
+  /** The newest segment in which a read has found damage, or 0. */
+  #damagedGeneration = 0;
   /** True after a read has failed twice. No new round begins before the next segment does. */
   #isBlocked = false;
   #isStopped = false;
@@ -90,6 +92,12 @@ export class Relocator {
       if (this.#copies.length === 0 && this.#needsSurvey) this.#survey();
     }
     this.#schedule();
+  }
+
+  /** Relocates all segments up to a damaged one, however much of them is live, because the node could not start with it. */
+  evacuate(generation: number): void {
+    this.#damagedGeneration = Math.max(this.#damagedGeneration, generation);
+    this.#needsSurvey = true;
   }
 
   stop(): void {
@@ -135,7 +143,7 @@ export class Relocator {
     const needed = segments.filter(({ generation }) => generation >= oldest);
     // The allowance of two segments keeps a small journal from being copied again and again.
     const excess = needed.reduce((sum, { used }) => sum + used, 0) - 2 * liveBytes - 2 * this.#context.segmentBytes;
-    if (excess <= 0 || needed.length === 1 || this.#isBlocked) return;
+    if ((excess <= 0 && oldest > this.#damagedGeneration) || needed.length === 1 || this.#isBlocked) return;
     // The further relocation lags behind, the more segments a round covers. It never covers the active one.
     let count = 1;
     for (let bytes = at(needed, 0).used; count < needed.length - 1; count++) {

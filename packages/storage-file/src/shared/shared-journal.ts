@@ -138,9 +138,13 @@ export class SharedJournal {
 
   read(replica: ReplicaState, range: IndexRange, maxBytes: number, done: ReadDone): void {
     if (this.#log.phase === 'closed') return done(closed);
-    this.#log.read(replica.log.index, range, maxBytes, (result, isChecked) => {
-      if (isFailure(result)) done(replica.member === directoryMember ? adviseNode(result) : adviseReplica(result));
-      else done(result === 'compacted' ? result : detachPayloads(result), isChecked);
+    const { index } = replica.log;
+    this.#log.read(index, range, maxBytes, (result, isChecked) => {
+      if (!isFailure(result)) return done(result === 'compacted' ? result : detachPayloads(result), isChecked);
+      // One read covers one segment, so the damage is in that of its first entry.
+      const position = index.find(range.from);
+      if (result.code === 'E_JOURNAL_CORRUPT' && position < index.count) this.relocator.evacuate(index.row(position).generation);
+      done(replica.member === directoryMember ? adviseNode(result) : adviseReplica(result));
     });
   }
 

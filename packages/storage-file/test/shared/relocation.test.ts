@@ -124,6 +124,19 @@ describe('relocation of damaged records', () => {
     expect(node.restarted()).toEqual({ 1: 'E_JOURNAL_CORRUPT', ...others });
   });
 
+  it('lets the node start again once a replica has compacted the damage that it read, although most of the journal is live', () => {
+    const node = new TestNode();
+    for (let index = 4; index < 30; index++)
+      node.write(node.idle, { entries: [entries(index, ['y'.repeat(800)])], commit: index });
+    const bytes = node.disk.content(firstSegment);
+    bytes[Buffer.from(bytes).indexOf('onetwothree')] = 0xff;
+    expect(now(node.disk, (done) => node.idle.read({ from: 1, to: 3 }, 1_000, done))).toMatchObject({
+      code: 'E_JOURNAL_CORRUPT',
+    });
+    node.write(node.idle, { compactBelow: 4 });
+    expect(node.restarted()).toEqual({ 1: {}, ...others });
+  });
+
   it('reads again if only the first read was wrong', () => {
     const node = new TestNode();
     const read = node.disk.read.bind(node.disk);
