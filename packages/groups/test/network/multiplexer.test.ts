@@ -181,6 +181,22 @@ describe('failure detection', () => {
       expect(calls.slice(1)).toEqual([`down ${self + 1} E_IDLE`, `unreachable ${self + 1}`]);
   });
 
+  test('a replica that is waiting for its turn learns of a failed node before it gets a frame', () => {
+    const world = new BareWorld();
+    const ids = [1, 2, 3];
+    const nodes = ids.map((id) => new BareNode(id, world.host, world.memory.transport(urlOf(id))).start(ids));
+    const groups = Array.from({ length: 600 }, (_, i) => nodes.map((node) => node.replica(i + 1, ids)));
+    world.advance(100);
+    const [voter, candidate] = groups.at(-1) as [Recorder, Recorder];
+    candidate.isBusy = true;
+    candidate.onCall = (call) => call.startsWith('unreachable') && candidate.send(voter.self, byte);
+    let known: string | undefined;
+    voter.onCall = (call) => call === 'frame' && (known = voter.calls.at(-1));
+    nodes[2]?.real.close(() => {});
+    world.advance(1);
+    expect(known).toBe('unreachable 6003');
+  });
+
   test('a replica that starts while a node is down learns that it is unreachable', () => {
     const { world, one, two } = pair();
     two.boot.powerOff();
