@@ -188,17 +188,24 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
     for (const carried of connection.links.values()) carried.end(reason, undefined);
     this.directoryTransport.members.peerOf(node.id)?.drop(reason);
     this.report(node, false);
+    if (connection.hasFailedDial) this.unreachable(node.id);
   }
 
   unreachable(id: NodeId): void {
-    this.directoryTransport.unreachable(id);
-    if (!this.isUp(id)) this.node(id).becameUnreachable();
+    const node = this.node(id);
+    // A transport may report this before the end of the link, and need not repeat it.
+    if (node.connection !== undefined) node.connection.hasFailedDial = true;
+    else {
+      this.directoryTransport.unreachable(id);
+      node.becameUnreachable();
+    }
   }
 
   packet(link: LinkId, packet: Uint8Array): void {
     const connection = this.connections.get(link);
     if (connection === undefined || connection.isOver) return;
     connection.heardMs = this.host.monotonicMs();
+    connection.hasFailedDial = false;
     const problem = connection.receive(packet);
     if (problem !== undefined) this.end(connection, problem);
   }

@@ -47,6 +47,8 @@ export class NodeConnection implements PacketSink {
   isOver = false;
   /** Records the peer's durability mark. Returns false if the peer's process is known to have been superseded. */
   onMark: ((sequence: number) => boolean) | undefined;
+  /** True if the transport has reported the node as unreachable since the last packet. */
+  hasFailedDial = false;
   /** True if a packet was sent since the failure detector last looked. */
   hasSent = false;
   /** When the last packet arrived, if one did since the failure detector last looked. */

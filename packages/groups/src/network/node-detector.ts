@@ -24,7 +24,7 @@ export class NodeDetector {
   private readonly parts: DetectorParts;
   private readonly silenceMs: number;
   private readonly beatMs: number;
-  private readonly detector: FailureDetector<NodeId>;
+  private readonly detector: FailureDetector;
   private readonly timer: ExpiryTimer;
   private nextBeatMs = 0;
 

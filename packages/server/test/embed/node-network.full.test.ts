@@ -35,7 +35,7 @@ async function open(options: Omit<NodeOptions<typeof machines, unknown>, 'machin
     onEvent: (event) =>
       void events.push(event.type === 'log' ? event.text : `${event.type} of ${event.group ?? 'the directory'}`),
     ...options,
-  } as NodeOptions<typeof machines, unknown>);
+  });
   onTestFinished(() => node.close());
   const logs = (text: string) => vi.waitFor(() => expect(events.join('\n')).toContain(text), wait);
   return { node, events, logs };
