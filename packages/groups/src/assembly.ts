@@ -20,7 +20,8 @@ export { openGroupBackup, prepareGroupRestore } from './api/recovery-calls.ts';
 // A node with callbacks.
 export { createNodeRuntime } from './node/node-runtime.ts';
 export type { DirectoryParts, NodeRuntime } from './node/node-runtime.ts';
-export type { NodeContext, NodeRuntimeOptions } from './node/node-context.ts';
+export type { NodeContext } from './node/node-context.ts';
+export type { NodeRuntimeOptions } from './node/runtime-options.ts';
 export { defaultNodeLimits } from './limits/node-limits.ts';
 export type { DirectoryView, GroupRecord } from './directory/records.ts';
 export type { ReplicaDescription } from './replicas/replica-description.ts';

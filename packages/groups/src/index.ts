@@ -10,7 +10,7 @@ export { openNode } from './api/open-node.ts';
 export type { GroupNode } from './api/node.ts';
 export type { Machines, NodeOptions } from './api/node-options.ts';
 export type { Group, GroupOf, GroupReadOptions, StateGroup } from './api/group.ts';
-export type { MachineFactory, NodeEvent } from './node/node-context.ts';
+export type { MachineFactory, NodeEvent } from './node/runtime-options.ts';
 export type { AdminCalls, CreateGroupOptions } from './api/admin-calls.ts';
 export type { ReplicaMove } from './admin/group-admin.ts';
 export type { GroupInfo, NodeInfo, ReplicaInfo } from './admin/listings.ts';

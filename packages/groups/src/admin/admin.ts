@@ -1,4 +1,4 @@
-import type { ControlContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 import { GroupAdmin } from './group-admin.ts';
 import { list } from './listings.ts';
 import type { Listing } from './listings.ts';

@@ -4,7 +4,7 @@ import { catchUp, propose } from '../directory/propose.ts';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId } from '../identifiers.ts';
 import { joinCallbacks } from '../node/join-callbacks.ts';
-import type { ControlContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 import type { Placement } from '../placement/placement.ts';
 import { votersProblem } from '../placement/placer/voters-problem.ts';
 import { placementProblem } from '../placement/requirements.ts';

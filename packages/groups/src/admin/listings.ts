@@ -2,7 +2,7 @@ import { placerNodes } from '../controller/observations.ts';
 import type { Observations } from '../controller/observations.ts';
 import { catchUp } from '../directory/propose.ts';
 import type { NodeId } from '../identifiers.ts';
-import type { ControlContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 import type { Locality, Placement } from '../placement/placement.ts';
 import { healthJudge } from '../placement/placer/health.ts';
 import type { GroupHealth } from '../placement/placer/health.ts';

@@ -5,7 +5,7 @@ import type { Report } from '../controller/reporter.ts';
 import type { GroupRecord } from '../directory/records.ts';
 import type { NodeId } from '../identifiers.ts';
 import { joinCallbacks } from '../node/join-callbacks.ts';
-import type { ControlContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 import type { PlacerNode } from '../placement/placer/view.ts';
 
 /** Returns the error of a call that has changed nothing. */

@@ -1,7 +1,7 @@
 import { ConsensusError } from '@quorate/interface';
 import { propose } from '../directory/propose.ts';
 import type { NodeId } from '../identifiers.ts';
-import type { ControlContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 import { canHold, majority, placementProblem } from '../placement/requirements.ts';
 import { isUp, members, nodeNamed, refusal, survey } from './lookups.ts';
 import type { Finished, Until, Waits } from './waits.ts';

@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import { Alarm } from '../controller/alarm.ts';
-import type { ControlContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 
 /** Receives the error of a call, or undefined if it has succeeded. */
 export type Finished = (error: ConsensusError | undefined) => void;

@@ -5,7 +5,8 @@ import { copyOfAnswer, decodeReply, encodeCommand, readOnly, wholeState } from '
 import type { PlainMachine } from '@quorate/member/assembly';
 import { defaultReplicaLimits, toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
-import type { MachineFactory, NodeContext } from '../node/node-context.ts';
+import type { MachineFactory } from '../node/runtime-options.ts';
+import type { NodeContext } from '../node/node-context.ts';
 import type { GroupTasks } from './group-tasks.ts';
 
 /** The options of a read of a group. */

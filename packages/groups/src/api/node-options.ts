@@ -5,7 +5,7 @@ import { defaultHealAfterMs, memberOptionRules, plainMachine, resolveDefinition 
 import type { MemberDefaults } from '@quorate/member/assembly';
 import { defaultNodeLimits, nodeLimitRules } from '../limits/node-limits.ts';
 import type { NodeLimits } from '../limits/node-limits.ts';
-import type { MachineFactory, NodeEvent } from '../node/node-context.ts';
+import type { MachineFactory, NodeEvent } from '../node/runtime-options.ts';
 
 /** The kinds of groups that a node can run, by name. Each is a state of plain data, or a function that creates a state machine. */
 export type Machines = Readonly<Record<string, MachineFactory | AnyState>>;

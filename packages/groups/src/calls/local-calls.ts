@@ -1,7 +1,7 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Done } from '@quorate/replica';
 import type { GroupId } from '../identifiers.ts';
-import type { NodeContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';
 import { decodeCall, encodeResult } from './call-format.ts';
 import type { Operation } from './call-format.ts';
@@ -9,9 +9,9 @@ import type { Serve } from './exchange.ts';
 
 /** Runs calls on this node's replicas, for its own callers and for other nodes. */
 export class LocalCalls {
-  private readonly context: Omit<NodeContext, 'router' | 'admin' | 'recovery'>;
+  private readonly context: ControlContext;
 
-  constructor(context: Omit<NodeContext, 'router' | 'admin' | 'recovery'>) {
+  constructor(context: ControlContext) {
     this.context = context;
   }
 

@@ -6,7 +6,7 @@ import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
 import { CallQuotas } from '../limits/call-quotas.ts';
 import { channels } from '../network/node-network.ts';
-import type { NodeContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 import { decodeResult, encodeCall } from './call-format.ts';
 import type { Operation } from './call-format.ts';
 import { Exchange } from './exchange.ts';
@@ -39,7 +39,7 @@ const nothing = new Uint8Array(0);
  * takes effect at most once. A stale directory costs attempts, but gives no wrong result, because calls name a group's id.
  */
 export class Router {
-  private readonly context: Omit<NodeContext, 'router' | 'admin' | 'recovery'>;
+  private readonly context: ControlContext;
   private readonly local: LocalCalls;
   private readonly exchange: Exchange;
   private readonly quotas: CallQuotas;
@@ -48,7 +48,7 @@ export class Router {
   private pending = 0;
   private stopping: { readonly callbacks: (() => void)[]; readonly timers: { cancel(): void }[]; isOver: boolean } | undefined;
 
-  constructor(context: Omit<NodeContext, 'router' | 'admin' | 'recovery'>) {
+  constructor(context: ControlContext) {
     const { host, network, directory } = context;
     this.context = context;
     this.local = new LocalCalls(context);

@@ -2,7 +2,7 @@ import { sameEpoch } from '@quorate/interface';
 import type { Epoch, RoleChange } from '@quorate/interface';
 import type { ReplicaEvent } from '@quorate/replica';
 import { propose } from '../directory/propose.ts';
-import type { ControlContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 import type { HostedEvent, HostedReplica } from '../replicas/hosted-replica.ts';
 import { Alarm } from './alarm.ts';
 import { Mover } from './mover.ts';

@@ -5,7 +5,7 @@ import { catchUp, propose } from '../directory/propose.ts';
 import type { GroupRecord, PlacedReplica } from '../directory/records.ts';
 import { replicaUrl } from '../identifiers.ts';
 import type { GroupId } from '../identifiers.ts';
-import type { ControlContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 import { Alarm } from './alarm.ts';
 import { changeVoters, futureVoters, isChanging, sameMembers } from './change-voters.ts';
 

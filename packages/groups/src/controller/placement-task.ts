@@ -3,7 +3,7 @@ import type { Command } from '../directory/commands.ts';
 import { proposeAll } from '../directory/propose.ts';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
-import type { ControlContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 import { planSteps } from '../placement/placer/plan.ts';
 import type { PlacerGroup, PlacerNode, PlacerStep } from '../placement/placer/view.ts';
 import { Alarm } from './alarm.ts';
@@ -11,13 +11,6 @@ import { Backoff } from './backoff.ts';
 import { changeVoters, sameMembers } from './change-voters.ts';
 import { directoryGroup, directoryGroupOf, Observations, placerNodes } from './observations.ts';
 import type { Report } from './reporter.ts';
-
-/** What the directory's leader on this node has started, since the process did. */
-export interface PlacementCounters {
-  moves: number;
-  canceledMoves: number;
-  transfers: number;
-}
 
 /** Asks a group's leader to make a member its successor. */
 export type Transfer = readonly [GroupId, MemberId];

@@ -1,7 +1,7 @@
 import { sameEpoch } from '@quorate/interface';
 import type { Epoch, MemberId } from '@quorate/interface';
 import type { NodeId } from '../identifiers.ts';
-import type { ControlContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';
 import { Alarm } from './alarm.ts';
 

@@ -13,8 +13,10 @@ import type { NodeNetwork } from '../network/node-network.ts';
 import { quiescing } from '../quiesce/quiescing.ts';
 import { GroupRecovery } from '../recovery/recovery.ts';
 import { ReplicaSet } from '../replicas/replica-set.ts';
+import type { HostingContext } from './hosting-context.ts';
 import { joinCallbacks } from './join-callbacks.ts';
-import type { NodeContext, NodeRuntimeOptions } from './node-context.ts';
+import type { NodeContext } from './node-context.ts';
+import type { NodeRuntimeOptions } from './runtime-options.ts';
 
 /** The options of the directory's replica that the node supplies. */
 export type DirectoryParts = Pick<ReplicaOptions<unknown>, 'host' | 'transport' | 'storage' | 'stateMachine' | 'onEvent'>;
@@ -85,7 +87,7 @@ class Runtime implements NodeRuntime {
     const { identity, state } = directoryReplica.status();
     invariant(identity !== undefined, "the directory's replica must have started");
     const { host } = this.loop;
-    const parts: Omit<NodeContext, 'replicas' | 'router' | 'admin' | 'recovery'> = {
+    const parts: HostingContext = {
       options,
       host,
       self: identity.member,
@@ -99,12 +101,11 @@ class Runtime implements NodeRuntime {
       requests: new NodeRequests(host, network, identity.member),
       directory: this.directory,
       directoryReplica,
-      placementCounters: { moves: 0, canceledMoves: 0, transfers: 0 },
       log: this.log,
     };
     const replicas = new ReplicaSet(parts);
-    const control = { ...parts, replicas, router: new Router({ ...parts, replicas }) };
-    const managed = { ...control, admin: new Admin(control) };
+    const control = { ...parts, replicas, placementCounters: { moves: 0, canceledMoves: 0, transfers: 0 } };
+    const managed = { ...control, router: new Router(control), admin: new Admin(control) };
     const context = { ...managed, recovery: new GroupRecovery(managed) };
     this.context = context;
     const problem = replicas.load();

@@ -5,7 +5,7 @@ import { groupNamed, refusal } from '../admin/lookups.ts';
 import { catchUp } from '../directory/propose.ts';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
-import type { ControlContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 import { survivorOn, takeCensus } from './survivors.ts';
 
 /** What a backup records besides the state. */

@@ -1,9 +1,10 @@
 import type { ConsensusError } from '@quorate/interface';
 import { refusal } from '../admin/lookups.ts';
+import type { Admin } from '../admin/admin.ts';
 import type { Until } from '../admin/waits.ts';
 import { catchUp } from '../directory/propose.ts';
 import type { GroupRecord } from '../directory/records.ts';
-import type { NodeContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 import { canHold } from '../placement/requirements.ts';
 import { Backups } from './backups.ts';
 import type { GroupBackupInfo } from './backups.ts';
@@ -18,10 +19,10 @@ type NewGroup = Pick<GroupRecord, 'name' | 'machine' | 'placement'>;
 export class GroupRecovery {
   readonly backups: Backups;
   readonly revival: Revival;
-  private readonly context: Omit<NodeContext, 'recovery'>;
+  private readonly context: ControlContext & { readonly admin: Admin };
   private readonly seeding: Seeding;
 
-  constructor(context: Omit<NodeContext, 'recovery'>) {
+  constructor(context: ControlContext & { readonly admin: Admin }) {
     this.context = context;
     this.backups = new Backups(context);
     this.seeding = new Seeding(context);

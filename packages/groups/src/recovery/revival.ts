@@ -5,7 +5,7 @@ import { groupNamed, refusal } from '../admin/lookups.ts';
 import type { Until } from '../admin/waits.ts';
 import { catchUp } from '../directory/propose.ts';
 import type { GroupId } from '../identifiers.ts';
-import type { ControlContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 import { majority } from '../placement/requirements.ts';
 import type { Seeding } from './seeding.ts';
 import { readLogAfter, survivorOn, takeCensus } from './survivors.ts';

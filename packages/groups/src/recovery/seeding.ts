@@ -8,7 +8,7 @@ import { propose } from '../directory/propose.ts';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId } from '../identifiers.ts';
 import { joinCallbacks } from '../node/join-callbacks.ts';
-import type { ControlContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 
 /** A new group, and the state that it starts with. */
 export interface Seed {

@@ -4,7 +4,7 @@ import { nodeNamed, refusal } from '../admin/lookups.ts';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
 import { joinCallbacks } from '../node/join-callbacks.ts';
-import type { ControlContext } from '../node/node-context.ts';
+import type { ControlContext } from '../node/control-context.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';
 
 /** A running replica of a group, as it describes itself. */

@@ -1,7 +1,7 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { Failure, StateMachine } from '@quorate/interface';
 import type { PlainMachine } from '@quorate/member/assembly';
-import type { NodeRuntimeOptions } from '../node/node-context.ts';
+import type { NodeRuntimeOptions } from '../node/runtime-options.ts';
 import type { ReplicaDescription } from './replica-description.ts';
 
 type Options = Pick<NodeRuntimeOptions, 'machines'>;

@@ -5,13 +5,10 @@ import { createReplica } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
 import { parseReplicaUrl, replicaUrl } from '../identifiers.ts';
 import type { NodeId } from '../identifiers.ts';
-import type { NodeContext } from '../node/node-context.ts';
+import type { HostingContext } from '../node/hosting-context.ts';
 import { machineFor } from './create-machine.ts';
 import type { ReplicaDescription } from './replica-description.ts';
 import { replicaStorage } from './replica-storage.ts';
-
-/** The parts of a node that its replicas use. */
-export type HostingContext = Omit<NodeContext, 'replicas' | 'router' | 'admin' | 'recovery'>;
 
 /** An event of a replica, or the end of its start. A start that fails is reported as `fatal`. */
 export type HostedEvent = ReplicaEvent | { readonly type: 'started' };

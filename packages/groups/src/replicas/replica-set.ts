@@ -3,10 +3,11 @@ import type { Config, Failure, MemberId, StateMachine, Storage } from '@quorate/
 import type { StopOptions } from '@quorate/replica';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId } from '../identifiers.ts';
+import type { HostingContext } from '../node/hosting-context.ts';
 import { joinCallbacks } from '../node/join-callbacks.ts';
 import { createMachine, machineFor } from './create-machine.ts';
 import { HostedReplica } from './hosted-replica.ts';
-import type { HostedEvent, HostingContext } from './hosted-replica.ts';
+import type { HostedEvent } from './hosted-replica.ts';
 import { decodeDescription, encodeDescription } from './replica-description.ts';
 import { replicaStorage } from './replica-storage.ts';
 import { StartQueue } from './start-queue.ts';

@@ -1,6 +1,6 @@
 import type { Failure, Identity, ReplicaStorage, Storage } from '@quorate/interface';
 import { versionedDiskId } from '@quorate/replica';
-import type { NodeContext } from '../node/node-context.ts';
+import type { HostingContext } from '../node/hosting-context.ts';
 import type { ReplicaDescription } from './replica-description.ts';
 
 /**
@@ -8,7 +8,7 @@ import type { ReplicaDescription } from './replica-description.ts';
  * the directory's replica has checked those for the whole node before any other replica gets a link.
  */
 export function replicaStorage(
-  { storage, incarnation }: Pick<NodeContext, 'storage' | 'incarnation'>,
+  { storage, incarnation }: Pick<HostingContext, 'storage' | 'incarnation'>,
   description: ReplicaDescription,
 ): Storage {
   return new HostedStorage(storage.storageOf(description.member), incarnation, description.stateMachine.version);

@@ -1,0 +1,29 @@
+import type { Host, SharedStorage } from '@quorate/interface';
+import type { Replica, SharedResources } from '@quorate/replica';
+import type { NodeRequests } from '../calls/node-requests.ts';
+import type { DirectoryMachine } from '../directory/directory-machine.ts';
+import type { NodeId } from '../identifiers.ts';
+import type { NodeNetwork } from '../network/node-network.ts';
+import type { NodeRuntimeOptions, Protocol } from './runtime-options.ts';
+
+/** The parts of a running node that its replicas use. */
+export interface HostingContext {
+  readonly options: NodeRuntimeOptions;
+  /** The host of all parts and replicas. Its turns end with one flush of the network and one sync of the journal. */
+  readonly host: Host;
+  readonly self: NodeId;
+  /** The start counter of the data directory. */
+  readonly incarnation: number;
+  readonly clusterId: string;
+  readonly electionTimeoutMs: number;
+  /** The protocol of all groups but the directory. */
+  readonly protocol: Protocol;
+  /** The node's limits, which all replicas but the directory's draw on. */
+  readonly shared: SharedResources;
+  readonly storage: SharedStorage;
+  readonly network: NodeNetwork;
+  readonly requests: NodeRequests;
+  readonly directory: DirectoryMachine;
+  readonly directoryReplica: Replica;
+  log(level: 'info' | 'warn' | 'error', text: string, group?: string): void;
+}
