@@ -21,7 +21,7 @@ const exits =
   'Exit codes: 0 success, 1 a measurement failed, 64 usage, 69 a program is missing, 70 internal error, 74 file error, 130 interrupted.';
 
 /** Commands of `quorate-bench`. */
-export type CommandName = 'calibrate' | 'compare' | 'groups' | 'versus' | 'overload' | 'report' | 'run' | 'merge';
+export type CommandName = 'calibrate' | 'compare' | 'versus' | 'groups' | 'overload' | 'report' | 'run' | 'merge';
 
 const commands: Readonly<Record<CommandName, Command>> = {
   calibrate: {
@@ -63,20 +63,6 @@ const commands: Readonly<Record<CommandName, Command>> = {
       },
     },
   },
-  groups: {
-    flags: groupsFlags,
-    description: 'compares the protocols with many groups on each node, and across regions',
-    notes: [
-      'Real processes show what idle and busy groups cost beside plain members, and how long the death of a node stops writes. Virtual',
-      'time shows latency between regions, the loss of a region, and a node that joins. The default run takes about five minutes.',
-      'Each plain member needs about 25 MiB of disk and 22 open files in each process.',
-      exits.replace(', 69 a program is missing', ''),
-      '',
-      'Example: quorate-bench groups --json groups.json --html groups.html',
-      'Example: quorate-bench groups --protocols raft --parts processes --groups 5000',
-    ],
-    presets: { quick: { groups: '100', 'busy-groups': '10', 'virtual-groups': '24', rounds: '3', 'slice-ms': '300' } },
-  },
   versus: {
     flags: versusFlags,
     description: 'compares a Quorate cluster with etcd on the same machine; with --all also with ZooKeeper',
@@ -93,6 +79,20 @@ const commands: Readonly<Record<CommandName, Command>> = {
       'Example: quorate-bench versus --embedded --starts 3 --rounds 12',
     ],
     presets: { quick: { repeats: '3', seconds: '2', 'warm-up': '6', rounds: '3', starts: '1', 'check-perf-rounds': '1' } },
+  },
+  groups: {
+    flags: groupsFlags,
+    description: 'compares the protocols with many groups on each node, and across regions',
+    notes: [
+      'Real processes show what idle and busy groups cost beside plain members, and how long the death of a node stops writes. Virtual',
+      'time shows latency between regions, the loss of a region, and a node that joins. The default run takes about five minutes.',
+      'With 100 busy groups, the plain members need 2.5 GB of disk, and over 2 200 open files in each process.',
+      exits.replace(', 69 a program is missing', ''),
+      '',
+      'Example: quorate-bench groups --json groups.json --html groups.html',
+      'Example: quorate-bench groups --protocols raft --parts processes --groups 5000',
+    ],
+    presets: { quick: { groups: '100', 'busy-groups': '10', 'virtual-groups': '24', rounds: '3', 'slice-ms': '300' } },
   },
   overload: {
     flags: overloadFlags,

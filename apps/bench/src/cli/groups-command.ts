@@ -4,6 +4,7 @@ import type { CommandIo } from './command-io.ts';
 import { runCommand } from './run-command.ts';
 import { runSettings } from './run-settings.ts';
 import { runGroups } from '../studies/groups/run-groups.ts';
+import { quiescentAfterMs } from '../studies/groups/subjects.ts';
 
 /** Runs `quorate-bench groups`. Returns the exit code. */
 export function groupsCommand(argv: readonly string[], values: ReadonlyMap<string, FlagValue>, io: CommandIo): Promise<number> {
@@ -14,6 +15,7 @@ export function groupsCommand(argv: readonly string[], values: ReadonlyMap<strin
     virtualGroups: number('virtual-groups'),
     rounds: number('rounds'),
     sliceMs: number('slice-ms'),
+    settleMs: quiescentAfterMs,
     inFlight: number('in-flight'),
     commandBytes: 256,
   };

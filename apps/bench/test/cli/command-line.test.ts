@@ -22,6 +22,10 @@ describe('the command line', () => {
     ]);
   });
 
+  it('refuses more busy groups than groups', () => {
+    expect(refused(['groups', '--groups', '50'])).toEqual([expect.stringMatching(/--busy-groups must be at most --groups/u)]);
+  });
+
   it('suggests the closest command', () => {
     expect(refused(['comapre'])[0]).toMatch(/Did you mean compare\?/);
     expect(refused([])[0]).toMatch(/Use calibrate, compare, versus/);

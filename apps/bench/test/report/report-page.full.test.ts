@@ -9,6 +9,7 @@ import { htmlReport } from '../../src/report/html/html-report.ts';
 import { reportDocument } from '../../src/report/report-document.ts';
 import type { BenchResult } from '../../src/report/result/bench-result.ts';
 import { sampleDetectors } from '../fixtures/sample-detectors.ts';
+import { sampleGroups } from '../fixtures/sample-groups.ts';
 import { sampleResult } from '../fixtures/sample-result.ts';
 import { storedComparison } from '../fixtures/stored-comparison.ts';
 
@@ -89,6 +90,11 @@ describe.skipIf(!installed)(`the page in headless Chromium${installed ? '' : ` â
     const shown = await show(opened, { viewport: { width, height }, colorScheme });
     expect([shown.overflow, shown.errors, shown.textOutside]).toEqual([0, [], []]);
     expect(shown.printed).toBe('rgb(255, 255, 255)');
+  });
+
+  test('the report of many groups fits a phone', async () => {
+    const shown = await show(htmlReport(reportDocument({ measured: sampleGroups() })), { viewport: { width: 360, height: 740 } });
+    expect([shown.overflow, shown.errors]).toEqual([0, []]);
   });
 
   test('a hostile result runs nothing', async () => {

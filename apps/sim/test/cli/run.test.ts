@@ -80,6 +80,13 @@ describe('a run', () => {
     expect(io.err).toContain('4/4 seeds');
   });
 
+  test('--quiesce reaches the seeds, the coverage and the command that reproduces a failure', async () => {
+    const { io, tasks } = await run('--seeds 3 --seconds 30 --quiesce', failing(3));
+    expect(tasks.filter(({ kind }) => kind === 'seed')).toMatchObject([{ quiesce: true }, { quiesce: true }, { quiesce: true }]);
+    expect(io.out).toContain('group quiesced');
+    expect(io.out).toContain('replay --protocol raft --quiesce --seed 3 --seconds 30\n');
+  });
+
   test('stops at the first failure and exits 1, with the command that reproduces it', async () => {
     const { code, io, tasks } = await run('--seeds 50 --seconds 30 --jobs 1', failing(3));
     expect(code).toBe(1);

@@ -12,11 +12,12 @@ import { regionSection } from './region-section.ts';
 /** Builds the report of `quorate-bench groups`. */
 export function groupsDocument(result: BenchResult, study: ManyGroups): ReportDocument {
   const names = [...new Set([...study.processes, ...study.regions].map(({ protocol }) => protocolName(protocol)))];
-  const sentences = study.processes.length === 0 ? [] : result.warnings.map(({ text }) => text);
+  const processes = study.processes.filter(({ idle }) => idle.length > 0);
+  const sentences = processes.length === 0 ? [] : result.warnings.map(({ text }) => text);
   const caveats: Section = { id: 'doubts', heading: 'Caveats', brief: true, blocks: [{ kind: 'lesson', sentences }] };
   const sections = [
     missingSection(result.notMeasured),
-    study.processes.length === 0 ? undefined : processSection(study),
+    processes.length === 0 ? undefined : processSection({ ...study, processes }),
     study.regions.length === 0 ? undefined : regionSection(study),
     sentences.length === 0 ? undefined : caveats,
     methodSection(result, study),

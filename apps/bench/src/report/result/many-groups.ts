@@ -15,6 +15,8 @@ export interface ManyGroupsPlan {
   readonly virtualGroups: number;
   readonly rounds: number;
   readonly sliceMs: number;
+  /** How long real nodes get no calls before their groups count as idle. */
+  readonly settleMs: number;
   /** The number of writes in flight, over all groups. */
   readonly inFlight: number;
   readonly commandBytes: number;

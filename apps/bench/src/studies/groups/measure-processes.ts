@@ -5,7 +5,6 @@ import { seededRandom } from '../../measure/statistics/random.ts';
 import type { GroupsOnProcesses, ManyGroupsPlan, Usage, UsagePair } from '../../report/result/many-groups.ts';
 import { HostCluster } from './host-cluster.ts';
 import type { HostPlan } from './host-requests.ts';
-import { quiescentAfterMs } from './subjects.ts';
 
 /** The stages of `measureProcesses`, for the progress display. */
 export const processStages = 5;
@@ -36,7 +35,7 @@ export function measureProcesses(run: BenchRun, plan: ManyGroupsPlan, result: Gr
     await using('members', 1, (members) =>
       using('nodes', 1, async (nodes) => {
         stage('idle groups');
-        await pause(quiescentAfterMs);
+        await pause(plan.settleMs);
         for (let round = 0; round < plan.rounds; round++) {
           const [ofNodes, ofMembers] = await Promise.all([many.idle(plan.sliceMs), members.idle(plan.sliceMs)]);
           result.idle.push({ nodes: ofNodes, members: ofMembers });
@@ -54,7 +53,7 @@ export function measureProcesses(run: BenchRun, plan: ManyGroupsPlan, result: Gr
       await alternate(run, { ...plan, groups: plan.busyGroups }, { nodes: many, members }, result.busy);
     });
     stage('killing a node');
-    await pause(quiescentAfterMs);
+    await pause(plan.settleMs);
     result.kill = await many.kill();
     progress.done();
   });
