@@ -11,6 +11,7 @@ import { decodeResult, encodeCall } from './call-format.ts';
 import type { Operation } from './call-format.ts';
 import { Exchange } from './exchange.ts';
 import { LocalCalls } from './local-calls.ts';
+import { Retries } from './retries.ts';
 
 interface Call {
   readonly name: string;
@@ -29,7 +30,6 @@ interface Call {
 
 /** With the outcome `not-applied`, these errors concern one replica, and another may serve the call. */
 const elsewhere: ReadonlySet<ConsensusErrorCode> = new Set(['E_NOT_READY', 'E_STOPPED', 'E_UNAVAILABLE', 'E_LINK_LOST']);
-const maxRetryMs = 100;
 /** A node stops serving a forwarded call at its deadline. Waiting a little longer for its error tells the caller the outcome. */
 const responseMs = 250;
 const nothing = new Uint8Array(0);
@@ -43,6 +43,7 @@ export class Router {
   private readonly local: LocalCalls;
   private readonly exchange: Exchange;
   private readonly quotas: CallQuotas;
+  private readonly retries: Retries;
   /** The node that last led each group without a replica here. */
   private readonly leaders = new Map<GroupId, NodeId>();
   private pending = 0;
@@ -52,6 +53,10 @@ export class Router {
     const { host, network, directory } = context;
     this.context = context;
     this.local = new LocalCalls(context);
+    this.retries = new Retries(host);
+    context.replicas.watch(({ description }, { type }) => {
+      if (type === 'started' || type === 'config') this.retries.wake(description.name);
+    });
     this.quotas = new CallQuotas(context.shared, context.options.limits.peerQueueBytes);
     this.exchange = new Exchange(host, network, { channel: channels.calls, lane: 'log' }, this.local.serve);
     directory.watch((group) => (group === undefined ? this.leaders.clear() : void this.leaders.delete(group)));
@@ -164,13 +169,17 @@ export class Router {
   }
 
   private forward(call: Call, group: GroupRecord): void {
-    const { host, self } = this.context;
-    const isPlacedHere = group.replicas.some(({ node }) => node === self);
-    const own = isPlacedHere ? textOf(this.local.refusal(group.id)) : undefined;
+    const { host, self, replicas } = this.context;
+    const own = group.replicas.some(({ node }) => node === self) ? replicas.wanted(group.id) : undefined;
     const targets = this.targetsOf(group);
+    // Each other node has been asked, and so starts its replica next. Asking again would only slow them down.
+    if (own?.isComing === true && call.attempts >= targets.length)
+      return this.retry(call, "this node's replica has not started yet");
     const node = targets[call.attempts % targets.length];
-    if (node === undefined)
-      return this.retry(call, own ?? (group.replicas.length === 0 ? 'it has not been placed yet' : 'all its nodes are down'));
+    if (node === undefined) {
+      const obstacle = group.replicas.length === 0 ? 'it has not been placed yet' : 'all its nodes are down';
+      return this.retry(call, own === undefined ? obstacle : textOf(this.local.refusal(group.id)));
+    }
     const free = this.quotas.add(call) ? this.quotas.reserve(call, node) : undefined;
     if (free === undefined) return this.end(call, overloaded());
     const { operation, bytes, deadlineMs } = call;
@@ -211,7 +220,8 @@ export class Router {
     const now = host.monotonicMs();
     if (!this.quotas.add(call)) return this.end(call, overloaded());
     if (now < call.deadlineMs) {
-      host.at(Math.min(call.deadlineMs, now + Math.min(2 ** call.attempts++, maxRetryMs)), () => this.attempt(call));
+      this.retries.add(call, () => this.attempt(call));
+      call.attempts += 1;
       return;
     }
     const text = `no replica of the group ${JSON.stringify(call.name)} took the call in time: ${obstacle.replace(/\.$/u, '')}. See its health in listGroups.`;

@@ -91,9 +91,9 @@ export class PlacementTask {
     const steps = planSteps({ nodes, groups, votersNeeded: options.core.votersNeeded });
     this.start(isInformed ? steps : steps.filter(({ type }) => type !== 'transfer'), config, now);
     this.alarm.set(Math.min(this.transfers.nextMs(now), this.replacements.nextMs(now)));
-    // A run takes time in proportion to the number of groups, so it is limited to a fifth of this node's time.
+    // A run takes time in proportion to the number of groups, so it is limited to a twentieth of this node's time.
     const endMs = host.monotonicMs();
-    this.earliestRunMs = endMs + Math.max(electionTimeoutMs / 100, 4 * (endMs - now));
+    this.earliestRunMs = endMs + Math.max(electionTimeoutMs / 100, 19 * (endMs - now));
   }
 
   private isUp(node: NodeId): boolean {

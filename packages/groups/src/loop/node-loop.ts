@@ -3,6 +3,8 @@ import { CoarseTimers } from './coarse-timers.ts';
 
 /** How long the loop runs replicas before it lets the event loop handle input. */
 const sliceMs = 10;
+/** While replicas are left waiting, the slice is as long as the input since the last one took, up to this. */
+const maxSliceMs = 50;
 /** The maximum number of flushes in one turn. It ends the turn if the clock stands still, as in the simulator. */
 const maxFlushes = 4;
 
@@ -27,6 +29,8 @@ export class NodeLoop {
   /** True from the request for a turn until its end. */
   #isActive = false;
   #needsFlush = false;
+  /** When the last slice ran out. Infinity if it did not. */
+  #leftAtMs = Number.POSITIVE_INFINITY;
 
   constructor(host: Host, flush: Flushes) {
     const timers = new CoarseTimers(host);
@@ -70,7 +74,10 @@ export class NodeLoop {
   };
 
   #turn(): void {
-    const untilMs = this.#outer.monotonicMs() + sliceMs;
+    const now = this.#outer.monotonicMs();
+    // A flood of input must not starve the replicas, which alone can complete what it asks for.
+    const untilMs = now + Math.min(Math.max(now - this.#leftAtMs, sliceMs), maxSliceMs);
+    this.#leftAtMs = Number.POSITIVE_INFINITY;
     let hasTime = this.#runReady(untilMs);
     for (let flushes = 1; ; flushes++) {
       const waiting = this.#ready.length;
@@ -97,7 +104,10 @@ export class NodeLoop {
     const ready = this.#ready;
     for (const end = ready.length; this.#next < end;) {
       (ready[this.#next++] as () => void)();
-      if (this.#outer.monotonicMs() >= untilMs) return false;
+      const now = this.#outer.monotonicMs();
+      if (now < untilMs) continue;
+      if (this.#next < end) this.#leftAtMs = now;
+      return false;
     }
     return true;
   }

@@ -1,8 +1,9 @@
 import type { Host } from '@quorate/interface';
+import { PacedTask } from '../loop/paced-task.ts';
 import type { Peer } from './peer.ts';
 
 /** The number of peers that are served in one turn. Each of them may start an election or a handshake. */
-const peersPerTurn = 128;
+const peersPerTurn = { usual: 64, overloaded: 8 };
 
 /** Spreads the events and the dials of all virtual links over turns, and runs their backoffs on shared timers. */
 export class PeerSchedule {
@@ -10,10 +11,11 @@ export class PeerSchedule {
   private readonly notices = new Set<Peer>();
   private readonly dials = new Set<Peer>();
   private readonly backoffs = new Map<number, { readonly peers: Set<Peer>; readonly timer: { cancel(): void } }>();
-  private isRequested = false;
+  private readonly task: PacedTask;
 
   constructor(host: Host) {
     this.host = host;
+    this.task = new PacedTask(host, (isOverloaded) => this.run(isOverloaded ? peersPerTurn.overloaded : peersPerTurn.usual));
   }
 
   now(): number {
@@ -27,7 +29,7 @@ export class PeerSchedule {
 
   notifySoon(peer: Peer): void {
     this.notices.add(peer);
-    this.request();
+    this.task.request();
   }
 
   /** Delivers a peer's events ahead of their turn. */
@@ -37,7 +39,7 @@ export class PeerSchedule {
 
   dialSoon(peer: Peer): void {
     this.dials.add(peer);
-    this.request();
+    this.task.request();
   }
 
   /** Dials after about `delayMs`. The time is rounded to a multiple of the delay, so that peers share timers and packets. */
@@ -61,30 +63,23 @@ export class PeerSchedule {
     this.backoffs.clear();
   }
 
-  private request(): void {
-    if (this.isRequested) return;
-    this.isRequested = true;
-    this.host.endOfTurn(this.run);
+  private run(count: number): void {
+    for (const peer of takeNext(this.notices, count)) peer.notify();
+    for (const peer of takeNext(this.dials, count)) peer.dial();
+    if (this.notices.size + this.dials.size > 0) this.task.request();
   }
-
-  private readonly run = (): void => {
-    this.isRequested = false;
-    for (const peer of takeNext(this.notices)) peer.notify();
-    for (const peer of takeNext(this.dials)) peer.dial();
-    if (this.notices.size + this.dials.size > 0) this.request();
-  };
 }
 
 /** Removes and returns the peers for one turn, those of busy replicas first. */
-function takeNext(waiting: Set<Peer>): readonly Peer[] {
+function takeNext(waiting: Set<Peer>, count: number): readonly Peer[] {
   const busy: Peer[] = [];
   const idle: Peer[] = [];
   for (const peer of waiting) {
     if (peer.replica.isBusy()) busy.push(peer);
-    else if (idle.length < peersPerTurn) idle.push(peer);
-    if (busy.length === peersPerTurn) break;
+    else if (idle.length < count) idle.push(peer);
+    if (busy.length === count) break;
   }
-  const next = [...busy, ...idle].slice(0, peersPerTurn);
+  const next = [...busy, ...idle].slice(0, count);
   for (const peer of next) waiting.delete(peer);
   return next;
 }

@@ -19,6 +19,16 @@ export class CoreClock {
     return this.lastMs;
   }
 
+  /** Returns by how much the core's deadline has passed. */
+  lateMs(now: number): number {
+    return now - this.offsetMs - this.deadlineMs;
+  }
+
+  /** The core's time, without letting any pass. */
+  get stopped(): number {
+    return this.lastMs;
+  }
+
   /** Hides the time since the last `read` from the core. */
   skipTo(now: number): void {
     this.offsetMs = Math.max(this.offsetMs, now - this.lastMs);

@@ -13,6 +13,7 @@ import type {
   Send,
 } from '@quorate/interface';
 import { CoreClock } from './core-clock.ts';
+import type { IdleTime } from './idle-time.ts';
 import { QuiesceSignal } from './signals.ts';
 import type { QuiesceMessage } from './signals.ts';
 
@@ -25,7 +26,6 @@ interface Pause<M> {
   readonly untilMs: number;
   /** What they sent before they got the request. The core might reply to it, which would wake them again. */
   readonly held: CoreInput<M>[];
-  readonly commit: Effects<M>['commit'];
 }
 
 /** The maximum number of messages that a leader holds. It expects only the replies to its last few heartbeats. */
@@ -50,11 +50,13 @@ export class QuiescingCore<M> implements Core<QuiesceMessage<M>> {
   private readonly core: Core<M>;
   private readonly clock: CoreClock;
   private readonly self: MemberId;
-  private readonly afterMs: number;
+  private readonly idleTime: IdleTime;
   private readonly links = new Map<MemberId, LinkId>();
   private pause: Pause<M> | undefined;
   /** The time of the last work. Messages without entries are not work, because heartbeats are among them. */
   private workedAtMs: number;
+  /** A leadership transfer that may still be pending keeps the leader awake until then, however short the idle time is. */
+  private transferUntilMs = 0;
   private isSettledLeader = false;
   private lastWrite = 0;
   private durableWrite = 0;
@@ -66,12 +68,13 @@ export class QuiescingCore<M> implements Core<QuiesceMessage<M>> {
   /** The links on which `awake` is sent at the end of this turn. */
   private readonly toWake = new Set<LinkId>();
 
-  constructor(kind: CoreKind<M>, setup: CoreSetup, afterMs: number) {
+  constructor(kind: CoreKind<M>, setup: CoreSetup, idleTime: IdleTime) {
     this.kind = kind;
     this.core = kind.create(setup);
     this.clock = new CoreClock(setup.now);
     this.self = setup.self;
-    this.afterMs = afterMs;
+    this.idleTime = idleTime;
+    idleTime.noteWake(setup.now);
     this.workedAtMs = setup.now;
   }
 
@@ -84,7 +87,7 @@ export class QuiescingCore<M> implements Core<QuiesceMessage<M>> {
     if (this.pause !== undefined) {
       if (input.type === 'wake' || hold(this.pause, forCore)) return;
       this.resume(now);
-    }
+    } else if (input.type === 'wake') this.idleTime.noteTimer(now, this.clock.lateMs(now));
     if (input.type !== 'wake') this.note(forCore, now);
     this.core.step(forCore, this.clock.read(now));
   }
@@ -92,7 +95,9 @@ export class QuiescingCore<M> implements Core<QuiesceMessage<M>> {
   drain(now: number): Effects<QuiesceMessage<M>> {
     const { pause } = this;
     if (pause !== undefined) {
-      if (pause.awaited.size === 0 || now < pause.untilMs) return pausedEffects(pause);
+      // Without input or time the core has no effects, but it does shrink its cache if the replica has lowered the limit.
+      if (pause.awaited.size === 0 || now < pause.untilMs)
+        return { ...this.clock.convert(this.core.drain(this.clock.stopped)), ...timersOf(pause) };
       this.resume(now);
     }
     const effects = this.clock.convert(this.core.drain(this.clock.read(now)));
@@ -102,7 +107,7 @@ export class QuiescingCore<M> implements Core<QuiesceMessage<M>> {
     this.unanswered += effects.fetches.length - effects.reads.length;
     let signal: Send<QuiesceSignal> | undefined;
     if (this.asked !== undefined) signal = this.answer(this.asked, effects, now);
-    else if (this.isSettledLeader && this.isIdle(effects, now, this.afterMs)) signal = this.ask(effects, now);
+    else if (this.isSettledLeader && this.isIdle(effects, now, this.idleTime.at(now))) signal = this.ask(now);
     return this.pause === undefined && this.toWake.size === 0 ? effects : this.withSignals(effects, signal);
   }
 
@@ -125,6 +130,7 @@ export class QuiescingCore<M> implements Core<QuiesceMessage<M>> {
     if (input.type === 'message' && input.entries.length === 0) return;
     this.workedAtMs = now;
     if (input.type === 'persisted') this.durableWrite = input.write;
+    else if (input.type === 'transfer') this.transferUntilMs = now + this.idleTime.maxMs;
     else if (input.type === 'read') this.unanswered += 1;
     else if (input.type === 'fetched') this.unanswered -= 1;
     else if (input.type === 'linkUp') this.links.set(input.peer, input.link);
@@ -154,6 +160,7 @@ export class QuiescingCore<M> implements Core<QuiesceMessage<M>> {
     if (pause === undefined) return;
     this.pause = undefined;
     this.workedAtMs = now;
+    this.idleTime.noteWake(now);
     const isLeader = pause.leader === this.self;
     if (!isLeader) this.clock.skipTo(now);
     for (const [peer, link] of this.links) if (peer !== signaller && (isLeader || peer === pause.leader)) this.toWake.add(link);
@@ -162,11 +169,11 @@ export class QuiescingCore<M> implements Core<QuiesceMessage<M>> {
 
   private isIdle(effects: Effects<M>, now: number, forMs: number): boolean {
     const isDone = this.unanswered === 0 && this.durableWrite === this.lastWrite && effects.nextDeadline > now;
-    return isDone && now - this.workedAtMs >= forMs;
+    return isDone && now >= this.transferUntilMs && now - this.workedAtMs >= forMs;
   }
 
   /** Stops this leader's timers if its group can quiesce, and returns the request to the other members. */
-  private ask({ commit }: Effects<M>, now: number): Send<QuiesceSignal> | undefined {
+  private ask(now: number): Send<QuiesceSignal> | undefined {
     // Whatever the outcome, the next attempt is a whole idle time away.
     this.workedAtMs = now;
     const { role, applied, last, config, isCutOff } = this.core.status();
@@ -179,7 +186,7 @@ export class QuiescingCore<M> implements Core<QuiesceMessage<M>> {
     if (voters.filter((id) => id === this.self || this.links.has(id)).length < needed) return undefined;
     const peers = [...this.links].filter(([peer]) => voters.includes(peer) || learners.includes(peer));
     const awaited = new Set(peers.map(([peer]) => peer));
-    this.pause = { leader: this.self, awaited, untilMs: now + this.afterMs, held: [], commit };
+    this.pause = { leader: this.self, awaited, untilMs: now + this.idleTime.maxMs, held: [] };
     const links = peers.map(([, link]) => link);
     return links.length === 0
       ? undefined
@@ -192,12 +199,12 @@ export class QuiescingCore<M> implements Core<QuiesceMessage<M>> {
     const { role, applied } = this.core.status();
     const isInStep = role.leader === from && sameEpoch(role.epoch, signal.epoch) && applied === signal.index;
     // A follower finishes its work later than the leader, so it has been idle for less time.
-    if (!isInStep || this.links.get(from) !== link || !this.isIdle(effects, now, this.afterMs / 2)) {
+    if (!isInStep || this.links.get(from) !== link || !this.isIdle(effects, now, this.idleTime.at(now) / 2)) {
       this.refuse();
       return undefined;
     }
     this.asked = undefined;
-    this.pause = { leader: from, awaited: new Set(), untilMs: now, held: [], commit: effects.commit };
+    this.pause = { leader: from, awaited: new Set(), untilMs: now, held: [] };
     return signalOn([link], new QuiesceSignal('quiesced', signal.request));
   }
 
@@ -226,24 +233,4 @@ function signalOn(links: readonly LinkId[], message: QuiesceSignal): Send<Quiesc
 function timersOf<M>({ awaited, untilMs }: Pause<M>): Pick<Effects<M>, 'nextDeadline' | 'quiescent'> {
   const quiescent = awaited.size === 0;
   return { nextDeadline: quiescent ? Number.POSITIVE_INFINITY : untilMs, quiescent };
-}
-
-function pausedEffects<M>(pause: Pause<M>): Effects<M> {
-  return {
-    write: undefined,
-    sends: none,
-    closes: none,
-    commit: pause.commit,
-    chosen: none,
-    fetches: none,
-    appended: none,
-    rejected: none,
-    reads: none,
-    snapshots: none,
-    config: undefined,
-    role: undefined,
-    diverged: undefined,
-    trace: none,
-    ...timersOf(pause),
-  };
 }

@@ -1,12 +1,13 @@
 import { coreTime, resolveOptions } from '@quorate/interface';
 import type { CoreKind, MessageCodec, OptionTable } from '@quorate/interface';
+import { IdleTime } from './idle-time.ts';
 import { QuiescingCore } from './quiescing-core.ts';
 import { describeSignal, QuiesceSignal, withSignals } from './signals.ts';
 import type { QuiesceMessage } from './signals.ts';
 
 /** The options of {@link quiescing}. */
 export interface QuiesceOptions {
-  /** How long a leader must have had no work before its group quiesces. Default 2000. It must exceed a round trip. */
+  /** How long a leader must have had no work before its group quiesces. Default 2000. It must exceed a round trip. The time shrinks to a sixteenth while many groups wake. */
   readonly afterMs: number;
 }
 
@@ -23,11 +24,11 @@ export function quiescing<M>(
   codec: MessageCodec<M>,
   options: Partial<QuiesceOptions> = {},
 ): { readonly core: CoreKind<QuiesceMessage<M>>; readonly codec: MessageCodec<QuiesceMessage<M>> } {
-  const { afterMs } = resolveOptions(table, options);
+  const idleTime = new IdleTime(resolveOptions(table, options).afterMs);
   return {
     core: {
       ...core,
-      create: (setup) => new QuiescingCore(core, setup, afterMs),
+      create: (setup) => new QuiescingCore(core, setup, idleTime),
       describe: (message) => (message instanceof QuiesceSignal ? describeSignal(message) : core.describe(message)),
     },
     codec: withSignals(codec),

@@ -46,6 +46,11 @@ export class HostedReplica {
     this.notify = notify;
   }
 
+  /** True until the replica's start is over, for better or worse. */
+  get isComing(): boolean {
+    return this.mayStart || this.state === 'starting';
+  }
+
   start(): void {
     invariant(this.mayStart, 'a replica must start at most once');
     this.mayStart = false;

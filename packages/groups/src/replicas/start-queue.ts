@@ -1,8 +1,11 @@
 import type { Host } from '@quorate/interface';
+import { PacedTask } from '../loop/paced-task.ts';
 import type { HostedEvent, HostedReplica } from './hosted-replica.ts';
 
 /** How many replicas may be starting or looking for their first leader at a time. */
 const maxStarting = 100;
+/** So many start even on an overloaded node. Otherwise so many more start in each turn. */
+const minStarting = 8;
 
 /**
  * Starts a node's replicas in batches, those with callers first. Thousands of elections at once would overload the event loop, and their
@@ -15,10 +18,11 @@ export class StartQueue {
   private readonly wanted = new Set<HostedReplica>();
   /** The replicas that count as starting, with the timers after which they no longer do, even without a leader. */
   private readonly starting = new Map<HostedReplica, { cancel(): void }>();
-  private isScheduled = false;
+  private readonly task: PacedTask;
 
   constructor(host: Host, timeoutMs: number) {
     this.host = host;
+    this.task = new PacedTask(host, (isOverloaded) => this.step(isOverloaded));
     this.timeoutMs = timeoutMs;
   }
 
@@ -42,19 +46,20 @@ export class StartQueue {
   }
 
   private schedule(): void {
-    if (this.isScheduled || this.waiting.size + this.wanted.size === 0) return;
-    this.isScheduled = true;
-    this.host.endOfTurn(() => {
-      this.isScheduled = false;
-      this.startFrom(this.wanted);
-      this.startFrom(this.waiting);
-    });
+    if (this.waiting.size + this.wanted.size > 0 && this.starting.size < maxStarting) this.task.request();
   }
 
-  private startFrom(queue: Set<HostedReplica>): void {
+  private step(isOverloaded: boolean): void {
+    const limit = isOverloaded ? minStarting : Math.min(this.starting.size + minStarting, maxStarting);
+    this.startFrom(this.wanted, limit);
+    this.startFrom(this.waiting, limit);
+    this.schedule();
+  }
+
+  private startFrom(queue: Set<HostedReplica>, limit: number): void {
     const { host, starting } = this;
     for (const hosted of queue) {
-      if (starting.size >= maxStarting) return;
+      if (starting.size >= limit) return;
       queue.delete(hosted);
       if (!hosted.mayStart) continue;
       starting.set(

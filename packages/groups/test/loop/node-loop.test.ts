@@ -1,6 +1,7 @@
 import type { Host } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
 import { NodeLoop } from '../../src/loop/node-loop.ts';
+import { PacedTask } from '../../src/loop/paced-task.ts';
 
 /** A loop on a host whose clock, turns and timers the test drives. `log` records what ran. */
 function rig() {
@@ -73,6 +74,14 @@ describe('a turn of the node', () => {
     expect(iterate()).toBe('c a send sync');
   });
 
+  test('gives waiting replicas as much time as a flood of input took', () => {
+    const { state, ask, iterate } = rig();
+    for (const name of 'abcdefgh') ask(name, () => void (state.nowMs += 6));
+    expect(iterate()).toBe('a b send sync');
+    state.nowMs += 20;
+    expect(iterate()).toBe('c d e f send sync');
+  });
+
   test('ends although the clock stands still and every sync causes another', () => {
     const { state, ask, iterate } = rig();
     state.onSync = () => ask('a');
@@ -123,4 +132,17 @@ describe('the timers of a node', () => {
     expect([...timers][0]?.run).toThrow(SyntaxError);
     expect(iterate()).toBe('second');
   });
+});
+
+test('a paced task learns whether it had to wait long for its turn', () => {
+  const { loop, state, ask, iterate } = rig();
+  const steps: boolean[] = [];
+  const task = new PacedTask(loop.host, (isOverloaded) => void steps.push(isOverloaded));
+  for (const busyMs of [5, 100]) {
+    ask('other', () => void (state.nowMs += busyMs));
+    task.request();
+    task.request();
+    while (state.ends.length > 0) iterate();
+  }
+  expect(steps).toEqual([false, true]);
 });
