@@ -80,9 +80,11 @@ export class HostedReplica {
     if (this.replica === undefined) return done();
     if (this.state === 'starting' || this.state === 'running') this.state = 'stopping';
     // A failure during the shutdown also arrives as a `fatal` event, which reports it.
-    return this.replica.stop(options, () => {
+    return this.replica.stop(options, (problem) => {
+      // A replica that fails while it stops leaves its journal open. A second call closes that, and reports no failure.
+      if (problem !== undefined) return this.stop(options, done);
       if (this.state === 'stopping') this.state = 'closed';
-      done();
+      return done();
     });
   }
 

@@ -72,3 +72,21 @@ test('a factory that throws fails its own group only', async () => {
   expect(await cluster.run((await cluster.run(node.createGroup('b', { machine: 'counter' }))).execute(1))).toBe(1);
   expect(failures).toEqual([]);
 });
+
+test('a replica that fails while it stops has closed its journal, so that it can be deleted', async () => {
+  const cluster = await TestCluster.start({ nodes: { n1: {} } });
+  const { node, context } = cluster.get('n1');
+  await cluster.run((await cluster.run(node.createGroup('a', { machine: 'counter' }))).execute(1));
+  const [hosted = expect.unreachable('the node must hold the group')] = context.replicas.all();
+  Object.assign(hosted.machine ?? {}, { apply: () => expect.unreachable('the state machine fails') });
+  const deadlineMs = context.host.monotonicMs() + 1000;
+  hosted.replica?.submit(new Uint8Array(1), deadlineMs, () => undefined);
+  await cluster.run(
+    new Promise((resolve) =>
+      context.host.endOfTurn(() =>
+        hosted.stop({ handOver: false, deadlineMs }, () => context.storage.dropReplica(hosted.member, 0, resolve)),
+      ),
+    ),
+  );
+  expect([hosted.failure?.code, stored(cluster, 'n1')]).toEqual(['E_STATE_MACHINE', 0]);
+});
