@@ -150,7 +150,8 @@ const quiesceMarks = [
   'lease read after quiescing',
 ] as const;
 
-const nodeMarks = [
+/** The coverage points of a cluster of nodes. */
+export const nodeMarks = [
   'group created',
   'group dropped',
   'group backed up',

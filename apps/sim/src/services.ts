@@ -69,7 +69,7 @@ export const healthUnderTest: ServiceUnderTest = {
 export function groupsUnderTest(bugs: () => NodeBugs = () => ({})): ServiceUnderTest {
   return {
     name: 'groups',
-    seconds: 10,
+    seconds: 8,
     adaptPlan: nodePlan,
     stateMachine: () => new ListMachine(0, () => undefined),
     // This concerns the directory, whose commands are repeated.

@@ -19,7 +19,7 @@ const seconds: FlagDefinition = {
   default: '60',
   min: 1,
   max: 86_400,
-  help: 'length of the fault phase of each seed, in virtual seconds; recovery takes extra time. The workload groups has the default 10',
+  help: 'length of the fault phase of each seed, in virtual seconds; recovery takes extra time. The workload groups has the default 8',
 };
 const workload: FlagDefinition = {
   name: 'workload',

@@ -9,7 +9,7 @@ import type {
 } from '@quorate/groups/assembly';
 import { invariant, isFailure } from '@quorate/interface';
 import type { CoreKind, Index, MemberId, SharedStorage, StateMachine } from '@quorate/interface';
-import type { Replica, ReplicaOptions } from '@quorate/replica';
+import type { Replica, ReplicaEvent, ReplicaOptions } from '@quorate/replica';
 import { SimGroup } from '@quorate/simulator';
 import type { Assembly, AssemblyContext, MemberParts, NodesPlan, SimMember, SimulationContext } from '@quorate/simulator';
 import { fileSharedStorage } from '@quorate/storage-file';
@@ -60,6 +60,8 @@ export class NodeCluster {
   private readonly plain: Assembly;
   private readonly contexts = new Map<SimMember, NodeContext>();
   private readonly lifetimes: ReplicaLifetimes;
+  /** The newest event of a directory's replica, which its node passes on with its own. */
+  private directoryEvent: ReplicaEvent | undefined;
   private newest: DirectoryView | undefined;
 
   constructor(scene: SimulationContext, setup: NodeSetup) {
@@ -137,7 +139,10 @@ export class NodeCluster {
       node: {
         host,
         transport,
-        onEvent,
+        onEvent: (event) => {
+          this.directoryEvent = event;
+          onEvent(event);
+        },
         begin: (replica) => {
           const begun = runtime.begin(replica);
           if (isFailure(begun)) this.scene.world.ledger.violate('clean-end', `node ${machine.id} did not begin: ${begun.text}`);
@@ -178,7 +183,7 @@ export class NodeCluster {
       },
       onEvent: (event) => {
         // The replicas' own events reach their ledgers directly.
-        if (event.type === 'log' && event.group === undefined && event.peer === undefined) report(event.text);
+        if (event.type === 'log' && event.group === undefined && event !== this.directoryEvent) report(event.text);
       },
       createReplica: (options, description) => {
         const replica = this.createReplica(machine, { ...(options as ReplicaOptions<never>), core: parts.core }, description);

@@ -56,11 +56,11 @@ const spares = 3;
 export function nodePlan(plain: Plan): Plan {
   const next = createRandomSource(plain.seed).stream(drawKinds.nodes);
   const count = pick([3, 3, 4, 4, 5, 6], next());
-  const electionTimeoutMs = pick([200, 300, 400], next());
+  const electionTimeoutMs = pick([300, 500, 700], next());
   const nodes = {
     regions: pick([1, 2, 3, 3, 3], next()),
-    healAfterMs: electionTimeoutMs * pick([3, 5, 10], next()),
-    quiesceAfterMs: electionTimeoutMs * pick([0.5, 1, 2], next()),
+    healAfterMs: electionTimeoutMs * pick([2, 3, 6], next()),
+    quiesceAfterMs: electionTimeoutMs * pick([0.4, 0.7, 1.5], next()),
   };
   const farMs = pick([1, 5, electionTimeoutMs / 20], next());
   const regions = Array.from({ length: count + spares }, (_, i) => regionOf(i + 1, nodes));

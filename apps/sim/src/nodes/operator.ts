@@ -34,6 +34,8 @@ export class Operator {
   /** The calls in flight, with the process that each was made in. */
   private readonly calls = new Set<{ readonly machine: SimMember; readonly lives: number }>();
   private isResting = false;
+  /** Called when a backup begins. The function that it returns gets the state machine's snapshot, if the backup succeeds. */
+  onBackup: ((name: string, isLinearizable: boolean) => (state: Iterable<Uint8Array>) => void) | undefined;
 
   constructor(nodes: NodeCluster) {
     const { plan, world } = nodes.scene;
@@ -179,10 +181,12 @@ export class Operator {
   private restore(name: string, next: Random): void {
     const consistency = pick(['linearizable', 'local'] as const, next());
     const group = { name, machine: machineKey, placement: this.drawPlacement(next) };
+    const check = this.onBackup?.(name, consistency === 'linearizable');
     let backup: Backup | undefined;
     const take: AdminCall = (context, { deadlineMs }, done) =>
       readBackup(context, { name, consistency }, deadlineMs, (error, read) => {
         backup = read;
+        if (read !== undefined) check?.(read.state);
         done(error);
       });
     this.call('group backed up', next, take, () => {

@@ -50,7 +50,9 @@ function groupProblem(nodes: NodeCluster, { id, replicas, seeding, goal }: Group
   const absent = replicas.find(
     (replica) => !isRunning(replica) && nodes.directory?.nodes.has(replica.node) === true && isEligible(nodes, id, replica.node),
   );
-  return absent === undefined ? undefined : `does not run member ${absent.member}`;
+  if (absent !== undefined) return `does not run member ${absent.member}`;
+  const applied = nodes.running.flatMap(({ context }) => context.replicas.of(id)?.replica?.status().applied ?? []);
+  return new Set(applied).size > 1 ? 'has a replica that lags' : undefined;
 }
 
 function isEligible(nodes: NodeCluster, group: number, node: MemberId): boolean {

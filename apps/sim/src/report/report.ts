@@ -23,6 +23,12 @@ const restrictions: readonly string[] = [
   'retries of commands without a session: only sessions guarantee that a retried command is applied once',
 ];
 
+/** These replace the restrictions on membership and sessions for the workload `groups`. */
+const nodeRestrictions: readonly string[] = [
+  'forcing a new directory after it has lost its majority: such a run counts as halted',
+  'overload, leader tasks, lease reads and links that are not ordered',
+];
+
 /**
  * A run fails if more than this fraction of its history checks is inconclusive, because an inconclusive check must not count as a
  * pass.
@@ -161,10 +167,17 @@ export function reportOf(totals: Totals, facts: RunFacts): Report {
     marksNeverReached: own.filter((mark) => totals.marks[mark] === 0),
     plant,
     failures: totals.failures.map((failure) => reported(failure, facts, plans.get(failure.seed))),
-    restrictions: restrictions.filter((text) => config === undefined || text !== fixedMembership),
+    restrictions: restrictionsOf(facts),
     traceDirectory,
   };
   return { verdict: verdictOf(totals, facts, report.histories), ...report };
+}
+
+function restrictionsOf({ config, workload }: RunFacts): readonly string[] {
+  if (config !== undefined) return restrictions.filter((text) => text !== fixedMembership);
+  return workload === 'groups'
+    ? [...restrictions.slice(0, restrictions.indexOf(fixedMembership)), ...nodeRestrictions]
+    : restrictions;
 }
 
 /** Returns the exit code: 0 for a clean run, 130 for an interrupted one, and 1 otherwise. */

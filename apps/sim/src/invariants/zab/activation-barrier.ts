@@ -26,7 +26,9 @@ export function activationBarrier(ledger: Ledger, configs: Pick<ConfigHistory, '
     },
     appended(member, { entries }) {
       for (const { epoch, first } of entries) {
-        if (begun.has(epoch.round)) continue;
+        // A revived group begins with committed transactions that none of its leaders has proposed.
+        const isSeeded = first <= ledger.committedTo && ledger.committed[first] === undefined;
+        if (isSeeded || begun.has(epoch.round)) continue;
         begun.add(epoch.round);
         const voters = configs.votersAt(first);
         const members = voters.filter((id) => accepted.get(epoch.round)?.has(id) === true).length;

@@ -56,6 +56,11 @@ export class GroupsWorkload implements CheckedWorkload {
     });
     this.assembly = this.nodes.assembly;
     this.operator = new Operator(this.nodes);
+    // A backup is a read.
+    this.operator.onBackup = (name, isLinearizable) => {
+      const call = histories.begin(name, undefined, isLinearizable);
+      return (chunks) => histories.answered(call, decodeState(Uint8Array.from([...chunks].flatMap((chunk) => [...chunk]))));
+    };
   }
 
   /** A call ends with its node's process. */
@@ -163,8 +168,6 @@ export class GroupsWorkload implements CheckedWorkload {
 
   private succeeded(call: PendingCall, reply: Uint8Array): void {
     const state = decodeState(reply);
-    // A replica on a stale data directory belongs to no recorded group.
-    if (state.group === 0) return;
     this.answered += 1;
     this.histories.answered(call, state);
     if (call.node.context.replicas.of(state.group) === undefined) this.nodes.count('call answered at a node without a replica');

@@ -70,6 +70,8 @@ export class ListHistories {
   }
 
   answered({ name, value, seen }: ListCall, { group, length, hash }: ListState): void {
+    // A replica on a stale data directory belongs to no recorded group.
+    if (group === 0) return;
     const history = this.of(group, name);
     const what = `${value === undefined ? 'a read of' : `appending ${value} to`} ${name} returned ${length} numbers of g${group}`;
     const own = value === undefined ? undefined : this.applied.get(value);
