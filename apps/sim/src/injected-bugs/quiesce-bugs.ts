@@ -27,14 +27,15 @@ const clients = 12;
 
 /**
  * The group quiesces, and its leader is cut off by links that stay open. The clients of the other members return first, and elect
- * a new leader and write. Then those of the old leader return, and read.
+ * a new leader and write. Then those of the old leader return, and read. All this happens before a key's lease can
+ * expire, which would wake the old leader early.
  */
 const actions: readonly Action[] = [
-  { atMs: 700, kind: 'transfer', member: 0, peer: 1, forMs: 0, amount: 0 },
+  { atMs: 450, kind: 'transfer', member: 0, peer: 1, forMs: 0, amount: 0 },
   ...Array.from({ length: clients }, (_, peer): Action => {
-    return { atMs: 1000, kind: 'client-pause', member: 1, peer, forMs: peer % 3 === 0 ? 2200 : 700, amount: 0 };
+    return { atMs: 650, kind: 'client-pause', member: 1, peer, forMs: peer % 3 === 0 ? 600 : 160, amount: 0 };
   }),
-  { atMs: 1600, kind: 'split', member: 0, peer: 1, forMs: 2200, amount: 0 },
+  { atMs: 800, kind: 'split', member: 0, peer: 1, forMs: 900, amount: 0 },
 ];
 
 /** A deposed leader wakes with a lease that seems valid, and serves stale reads. */
@@ -43,7 +44,7 @@ export const stoppedLeaderClock: InjectedBug = {
   text: "a quiescent leader's clock stops",
   plants: () => ({ core: (kind) => decorateCore(kind, withStoppedClock) }),
   seeds: [1, 2, 3, 4, 5, 6, 7, 8],
-  seconds: 4,
+  seconds: 2,
   change: (plan) =>
     baselinePlan(plan, {
       quiesce: { afterMs: 40, lease: { durationMs: 150, maxDrift: 0.01 } },
