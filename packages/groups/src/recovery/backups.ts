@@ -151,16 +151,13 @@ export class Backups {
     const { replica, machine } = replicas.of(group) ?? {};
     if (replica?.capture === undefined || machine === undefined)
       return reply(refusal('E_NOT_READY', 'the replica has stopped. Try again.'));
+    if (this.sessions.size >= maxSessions) return reply(overloaded());
     return replica.capture(consistency, host.monotonicMs() + timeoutMs, (error, state) => {
       if (state === undefined)
         return reply(error?.code === 'E_TIMEOUT' || error?.code === 'E_NO_LEADER' ? noQuorum(error) : error);
       if (this.isStopped || this.sessions.size >= maxSessions) {
         state.close();
-        return reply(
-          this.isStopped
-            ? stopped()
-            : refusal('E_OVERLOADED', `a node serves at most ${maxSessions} backups at a time. Take fewer at once.`),
-        );
+        return reply(this.isStopped ? stopped() : overloaded());
       }
       const id = ++this.lastId;
       this.keep(id, { reader, state, rest: new Uint8Array(0), timer: undefined });
@@ -214,6 +211,10 @@ export class Backups {
 
 function stopped(): ConsensusError {
   return refusal('E_STOPPED', 'this node has stopped. Ask another node.');
+}
+
+function overloaded(): ConsensusError {
+  return refusal('E_OVERLOADED', `a node serves at most ${maxSessions} backups at a time. Take fewer at once.`);
 }
 
 function noQuorum({ code }: ConsensusError): ConsensusError {

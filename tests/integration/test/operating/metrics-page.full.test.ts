@@ -33,8 +33,9 @@ async function namesAt(urls: readonly string[]): Promise<readonly string[]> {
 
 test('the page on metrics has those that members serve, and no other', async () => {
   const [page = ''] = (await readFile(new URL('docs/reference/metrics.md', root), 'utf8')).split('### Without an equivalent');
+  // The metrics of nodes are compared in group-backups.full.test.ts.
   const documented = new Set<string>(
-    [...page.matchAll(/`((?:quorate|process|nodejs|etcd|grpc_server)_[a-z_]+)`/gu)].map(([, name = '']) => name),
+    [...page.matchAll(/`((?:quorate(?!_node_)|process|nodejs|etcd|grpc_server)_[a-z_]+)`/gu)].map(([, name = '']) => name),
   );
   const names = new Set([...(await served('kv')), ...(await served('lock')), ...(await servedByHealth())]);
   expect([...documented].toSorted()).toEqual([...names].toSorted());
