@@ -3,7 +3,7 @@ export type FailureDomain = 'machine' | 'zone' | 'region';
 
 /** Where the replicas of a group should be. */
 export interface Placement {
-  /** The number of voters. Default: 3, or 1 if fewer than three nodes can hold the group. */
+  /** The number of voters. Default: 3, or 1 until three nodes can hold the group. It does not fall back to 1 when nodes are lost. */
   readonly replicas?: 1 | 3 | 5;
   /**
    * The kind of failure domain whose loss the group must survive: no one of them holds so many voters that the others lack a quorum.

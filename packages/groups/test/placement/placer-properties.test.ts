@@ -116,8 +116,13 @@ describe('from any state, the placer', () => {
         const voters = working(group, nodes);
         const { meets, size, canBeMet } = judge(placement, nodes, up);
         if (!canBeMet || (replicas.length > 0 && voters.length < quorum(replicas.length))) continue;
-        // A group with the default size keeps the place of a voter that it has lost.
-        if (size === 1 && placement.replicas === undefined && voters.length < replicas.length) continue;
+        // A group with the default size keeps the place of a voter that is lost or draining.
+        if (
+          size === 1 &&
+          placement.replicas === undefined &&
+          voters.filter(({ isDraining }) => !isDraining).length < replicas.length
+        )
+          continue;
         expect(meets(voters) && voters.length === replicas.length, JSON.stringify(group)).toBe(true);
         expect(healthJudge(nodes)(group)).toEqual({ health: 'ok' });
         const leader = voters.find(({ id }) => id === group.leader);

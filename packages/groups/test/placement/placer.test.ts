@@ -70,10 +70,11 @@ describe('the placer', () => {
     expect([3, 6]).toContain(back.leader);
   });
 
-  it('grows and shrinks a default group with the nodes, but not because one died or was removed', () => {
+  it('grows a default group with the nodes, and shrinks it only to fit its regions', () => {
     expect(nodesOf(settled(three.slice(0, 2), groupOn([1])))).toEqual([1]);
     expect(nodesOf(settled(three, groupOn([1])))).toEqual([1, 2, 3]);
-    expect(nodesOf(settled(changed(three, [1], { isDraining: true }), groupOn([1, 2, 3])))).toHaveLength(1);
+    expect(nodesOf(settled(three, groupOn([1, 2, 3], { regions: ['us'] })))).toEqual([2]);
+    expect(stepsFor(changed(three, [3], { isDraining: true }), groupOn([1, 2, 3]))).toEqual([]);
     expect(stepsFor(changed(three, [3], { liveness: 'dead' }), groupOn([1, 2, 3]))).toEqual([]);
     expect(stepsFor(changed(three, [3], { liveness: 'dead', isDraining: true }), groupOn([1, 2, 3]))).toEqual([]);
     expect(stepsFor(three.slice(0, 2), groupOn([1, 2, 3]))).toEqual([]);

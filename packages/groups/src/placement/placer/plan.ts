@@ -7,7 +7,10 @@ import type { PlacerGroup, PlacerStep, PlacerView } from './view.ts';
  * What may be in progress towards one node. A copy counts once, and once more for each MiB, up to half of the limit: so a node receives
  * two large groups at a time, or many small ones.
  */
-export const placerLimits = { copies: 128, transfers: 128 } as const;
+const placerLimits = { copies: 128, transfers: 128 } as const;
+
+/** Placing a group looks at every node, so a burst of new groups is spread over several runs. */
+const placementsPerRun = 2048;
 
 /** Nodes whose counts differ by no more than this share are balanced, so that groups do not move whenever some are created or dropped. */
 const tolerance = 0.04;
@@ -46,7 +49,8 @@ class Plan {
     const byUrgency: Subject[][] = [[], [], [], [], []];
     for (const subject of subjects) byUrgency[this.urgency(subject)]?.push(subject);
     const sound = byUrgency.flat().filter((subject) => !this.repair(subject));
-    for (const group of groups) if (group.replicas.length === 0) this.place(group);
+    const limit = this.steps.length + placementsPerRun;
+    for (const group of groups) if (group.replicas.length === 0 && this.steps.length < limit) this.place(group);
     const movable = sound.filter((subject) => !this.returnLeader(subject) && subject.group.machine !== undefined);
     const staying = this.isRepairWaiting ? movable : movable.filter((subject) => !this.balanceReplicas(subject));
     for (const subject of staying) this.balanceLeader(subject);

@@ -89,12 +89,13 @@ export class Topology {
     if (placement.replicas !== undefined) return placement.replicas;
     if (rule.machine === undefined && eligible.size >= 5 && rule.level(5) >= rule.level(3)) return 5;
     if (eligible.size >= 3) return 3;
-    // A lost voter counts even after its node has been removed, so that a group does not shrink while the node is being replaced.
-    const lost = voters.filter(
-      ({ site, state }) =>
-        state === 'lost' && !eligible.has(site) && (site.node === undefined || isInRegions(site.node, placement)),
+    // Voters on nodes that are draining or have been removed count too, so that a group does not shrink while a node is being replaced.
+    // The directory does shrink, or the last nodes could never be drained.
+    const leaving = voters.filter(
+      ({ site }) => !eligible.has(site) && (site.node === undefined || isInRegions(site.node, placement)),
     );
-    return eligible.size + lost.length >= 3 || this.votersNeeded(1) > 1 ? 3 : 1;
+    const places = eligible.size + (rule.machine === undefined ? 0 : leaving.length);
+    return places >= 3 || this.votersNeeded(1) > 1 ? 3 : 1;
   }
 
   /** Returns how many more voters can fail before the group loses its quorum. It is negative if it has none. */
