@@ -37,8 +37,6 @@ type Opened = (error: ConsensusError | undefined, backup: GroupBackup | undefine
 interface Session {
   readonly reader: NodeId;
   readonly state: CapturedState;
-  /** What did not fit into the last response. */
-  rest: Uint8Array;
   timer: { cancel(): void } | undefined;
 }
 
@@ -160,7 +158,7 @@ export class Backups {
         return reply(this.isStopped ? stopped() : overloaded());
       }
       const id = ++this.lastId;
-      this.keep(id, { reader, state, rest: new Uint8Array(0), timer: undefined });
+      this.keep(id, { reader, state, timer: undefined });
       const { version, versionInForce, ordinal, clusterMs } = state;
       const owner = { stateMachine: machine.name, clusterId: `${clusterId}/${group}`, wallMs: host.wallMs() };
       return reply({
@@ -179,12 +177,10 @@ export class Backups {
     let filled = 0;
     try {
       while (filled < chunkBytes) {
-        const bytes = session.rest.length > 0 ? session.rest : session.state.next(chunkBytes - filled);
+        const bytes = session.state.next(chunkBytes - filled);
         if (bytes === undefined) break;
-        const part = bytes.subarray(0, chunkBytes - filled);
-        chunk.set(part, filled);
-        filled += part.length;
-        session.rest = bytes.subarray(part.length);
+        chunk.set(bytes, filled);
+        filled += bytes.length;
       }
     } catch (error) {
       this.end(id);

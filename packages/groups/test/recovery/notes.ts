@@ -8,7 +8,7 @@ import type { TestCluster } from '../support/cluster.ts';
 /** Called when a new group's replica has been created, but its state has not been written yet. */
 const seeding = { onBegin: (): void => undefined };
 
-/** A list of texts, to which a recovery adds its cause. Its snapshot is one chunk, whatever size is asked for. */
+/** A list of texts, to which a recovery adds its cause. */
 export function notes(): StateMachine {
   let list: string[] = [];
   return {
