@@ -1,4 +1,4 @@
-import { failure, invariant } from '@quorate/interface';
+import { at, failure, invariant } from '@quorate/interface';
 import type { ConsensusError, CoreKind, Failure, Recovery } from '@quorate/interface';
 import { seedStorage } from '@quorate/replica';
 import type { InitialState } from '@quorate/replica';
@@ -96,7 +96,7 @@ export class Seeding {
 
   private write(record: GroupRecord, seed: Seed, done: Seeded): void {
     const { replicas, options, host } = this.context;
-    const [{ member: self = 0, genesis = undefined } = {}] = record.replicas;
+    const { member: self, genesis } = at(record.replicas, 0);
     const state = interruptible(seed.initial.state, () => this.objection(seed));
     this.writing++;
     replicas.seed(

@@ -17,7 +17,7 @@ describe.each(protocols)('%s', (_name, core) => {
   it('revives a group from its survivor, and deletes the old majority when it returns together', async () => {
     const cluster = await start({ core });
     await expect(cluster.run(cluster.node('n4').reviveGroup('g'))).rejects.toThrow('E_USAGE: the group has a quorum');
-    const old = ['n1', 'n2', 'n3'].flatMap((node) => stored(cluster, node));
+    const old = new Set(['n1', 'n2', 'n3'].flatMap((node) => stored(cluster, node)));
     cluster.isolate('n3');
     await cluster.advance(3000);
     await write(cluster, 'n1', 'lost');
@@ -36,7 +36,7 @@ describe.each(protocols)('%s', (_name, core) => {
     await grown(cluster, 'n1', 'g', 3);
     const now = ['n1', 'n2', 'n3'].flatMap((node) => stored(cluster, node));
     expect(now).toHaveLength(3);
-    expect(now.filter((member) => old.includes(member))).toEqual([]);
+    expect(now.filter((member) => old.has(member))).toEqual([]);
     expect(await read(cluster, 'n2')).toBe('a,(force),b,c');
   });
 });

@@ -106,9 +106,10 @@ export class Topology {
   /** Returns what the voters that are up survive. */
   survived(voters: readonly Voter[]): Level {
     const spare = this.spareVoters(voters);
+    if (spare <= 0) return 0;
     const up = voters.filter(({ state }) => state === 'up');
     let level = 0;
-    while (level < 3 && spare > 0 && up.every(({ site }) => sharing(up, site, level) <= spare)) level++;
+    while (level < 3 && up.every(({ site }) => sharing(up, site, level) <= spare)) level++;
     return level;
   }
 
