@@ -98,7 +98,7 @@ export class Revival {
 
   /** Runs on the survivor's node. The old replica keeps running until the new group has replaced it, so a failure changes nothing. */
   private continueFrom({ group: id, member, timeoutMs }: Order, reply: (result: RevivedGroup | ConsensusError) => void): void {
-    const { directory, replicas, host, options, log } = this.context;
+    const { directory, replicas, host, options } = this.context;
     const [group, hosted] = [directory.groups.get(id), replicas.of(id)];
     const replica = hosted?.member === member ? hosted.replica : undefined;
     if (group === undefined || hosted === undefined || replica?.capture === undefined) return reply(replaced());
@@ -131,7 +131,7 @@ export class Revival {
               );
             if (failed !== undefined) return finish(failed.code === 'E_GROUP_EXISTS' ? replaced() : failed);
             const result = resultOf(options.name, ordinal, entries);
-            log('warn', result.warning, name);
+            this.context.log('warn', result.warning, name);
             return finish(result);
           },
         );

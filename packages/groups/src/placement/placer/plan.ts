@@ -1,4 +1,4 @@
-import { Chooser } from './choose-voters.ts';
+import { Chooser } from './chooser.ts';
 import { obtain, Topology } from './topology.ts';
 import type { Rule, Site, Voter } from './topology.ts';
 import type { PlacerGroup, PlacerStep, PlacerView } from './view.ts';
