@@ -12,8 +12,8 @@ const stableMs = 800;
 const maxBackoffMs = 12_800;
 /** The groups' connection depends on the directory's link, which must therefore return soon. */
 const maxDirectoryBackoffMs = 100;
-/** Nodes create and drop a group's replicas at different times, so `E_NO_GROUP` is logged only after so many attempts. */
-const quietAttempts = 9;
+/** A node may need minutes to start thousands of replicas, so `E_NO_GROUP` is logged only after so many attempts, or two minutes. */
+const quietAttempts = 18;
 
 /** Another member of a replica's group: its link, the backoff for dialling it, and the events that the replica has yet to get. */
 export class Peer {

@@ -19,7 +19,7 @@ function harnessOf(
     async until(condition, what) {
       world.advance(0);
       for (let step = 0; !condition(); step++) {
-        if (step === 400) throw new Error(`the condition never held: ${what}`);
+        if (step === 600) throw new Error(`the condition never held: ${what}`);
         world.advance(step);
       }
     },

@@ -81,8 +81,10 @@ describe('admission', () => {
     world.advance(5);
     expect(waiting.calls).toEqual(['unreachable 22']);
     world.advance(60_000);
+    expect(new Set(waiting.calls)).toEqual(new Set(['unreachable 22']));
+    world.advance(90_000);
     expect(waiting.calls.filter((call) => call.startsWith('trouble'))).toEqual(['trouble E_NO_GROUP']);
-    expect(waiting.calls.length).toBeLessThan(18);
+    expect(waiting.calls.length).toBeLessThan(25);
     two.replica(2, both);
     world.advance(5);
     expect(waiting.calls.at(-1)).toBe('up 22');
