@@ -15,9 +15,9 @@ const identity = { clusterId: 'c', member: 1, name: 'n1', protocol: 'raft', form
 const epoch = { round: 1, owner: 0 };
 const host = {
   monotonicMs: () => performance.now(),
-  endOfTurn: (run) => void setImmediate(run),
+  endOfTurn: (run) => void setImmediate(() => run()),
   at: (deadlineMs, run) => {
-    const timer = setTimeout(run, deadlineMs - performance.now());
+    const timer = setTimeout(() => run(), deadlineMs - performance.now());
     return { cancel: () => clearTimeout(timer) };
   },
 };

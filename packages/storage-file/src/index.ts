@@ -6,7 +6,7 @@
 
 // For users.
 export { fileStorage } from './file-storage.ts';
-export { fileSharedStorage } from './shared/shared-storage.ts';
+export { fileSharedStorage } from './shared-journal/shared-storage.ts';
 export { nodeDisk } from './node/node-disk.ts';
 export type { NodeDiskOptions } from './node/node-disk.ts';
 export { defaultFileStorageOptions } from './options.ts';

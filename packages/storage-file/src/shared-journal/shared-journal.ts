@@ -188,7 +188,7 @@ export class SharedJournal {
     }
     this.#taken = this.#queue;
     this.#queue = this.#taken.splice(count);
-    this.relocator.fill(draft);
+    this.relocator.addCopies(draft);
     this.#draft = draft;
     return draft.bytes;
   }

@@ -52,8 +52,7 @@ class TestNode {
       read(file, offset, bytes, (data) => (deliver = () => done(data)));
     };
     this.churn(20);
-    expect(this.stat('segments')).toBeGreaterThan(4);
-    if (deliver === undefined) throw new Error('relocation has not begun');
+    if (deliver === undefined || this.stat('segments') <= 4) throw new Error('relocation is not waiting for the read');
     return deliver;
   }
 
@@ -61,7 +60,8 @@ class TestNode {
   restarted(): Record<number, Record<number, string> | string> {
     this.disk.crash('power');
     const storage = simNode(this.disk);
-    expect(openNode(this.disk, storage)).not.toHaveProperty('failure');
+    const opened = openNode(this.disk, storage);
+    if (isFailure(opened)) throw new Error(opened.text);
     const found = (result: Recovered | Failure): Record<number, string> | string =>
       isFailure(result) ? result.code : textsOf(result.tail);
     return Object.fromEntries(

@@ -69,7 +69,7 @@ export class Relocator {
   }
 
   /** Adds copies to the next batch. No other batch is in flight, so the index shows exactly the log that this batch continues. */
-  fill(draft: BatchDraft): void {
+  addCopies(draft: BatchDraft): void {
     this.isDue = false;
     const before = draft.bytes;
     const limit = before + Math.max(before, Math.min(stepBytes, this.#context.segmentBytes / 4));
@@ -170,7 +170,7 @@ export class Relocator {
     // A very large segment takes several rounds.
     const near = copies.filter(({ row, span }) => row.head < span.from + roundBytes);
     for (const { row, span } of near) span.to = Math.max(span.to, endOf(row));
-    this.#read(near.reverse(), [...spans.values()]);
+    this.#read(near.toReversed(), [...spans.values()]);
   }
 
   #retry(): void {

@@ -6,7 +6,7 @@ import type { JournalContext } from '../journal/segment.ts';
 import { resolveFileStorageOptions } from '../options.ts';
 import type { FileStorageOptions } from '../options.ts';
 import { DirectoryJournal, ReplicaJournal } from './replica-journal.ts';
-import { SnapshotFolders } from './replica-snapshots.ts';
+import { SnapshotFolders } from './snapshot-folders.ts';
 import { SharedJournal } from './shared-journal.ts';
 
 /**

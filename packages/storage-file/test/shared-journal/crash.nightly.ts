@@ -4,5 +4,7 @@ import { sharedWorkload } from '../fixtures/workloads.ts';
 
 describe.each(seedsFrom(1, 5))(
   'after a crash, the shared journal holds a prefix with everything acknowledged (part %i)',
-  (part) => crashTests(sharedWorkload, seedsFrom(100 * part, 100)),
+  (part) => {
+    crashTests(sharedWorkload, seedsFrom(100 * part, 100));
+  },
 );
