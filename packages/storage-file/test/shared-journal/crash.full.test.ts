@@ -5,7 +5,7 @@ import { sharedWorkload } from '../fixtures/workloads.ts';
 
 // crash.nightly.ts runs more seeds.
 describe('after a crash, the shared journal holds a prefix with everything acknowledged', () => {
-  crashTests(sharedWorkload, seedsFrom(1, 30));
+  crashTests(sharedWorkload, seedsFrom(1, 20));
 });
 
 describe('a flipped bit in a segment of the shared journal', () => {
