@@ -162,7 +162,9 @@ export interface ResolvedOptions<M> extends ReplicaOptions<M> {
 export function resolveReplicaOptions<M>(options: ReplicaOptions<M>): ResolvedOptions<M> {
   const limits = { options: limitRules(derivedLimits(options.limits)) };
   const fitting = { ...table, rules: { ...table.rules, limits } };
-  return resolveOptions(fitting as unknown as OptionTable<ResolvedOptions<M>>, options as Partial<ResolvedOptions<M>>);
+  const resolved = resolveOptions(fitting as unknown as OptionTable<ResolvedOptions<M>>, options as Partial<ResolvedOptions<M>>);
+  // The limits are read in every turn, and only a copy has fast properties in V8.
+  return Object.assign(resolved, { limits: { ...resolved.limits } });
 }
 
 const count = { wholeFrom: 1 };

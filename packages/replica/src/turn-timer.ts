@@ -20,6 +20,8 @@ export class TurnTimer<M> {
   arm(dueMs: number, nowMs: number): void {
     // A deadline that is already in the past must not count as timer lateness.
     const deadlineMs = Math.max(dueMs, nowMs);
+    // On a node, a group that has quiesced must not have another turn.
+    if (deadlineMs === Number.POSITIVE_INFINITY && this.member.share !== undefined) this.cancel();
     if (deadlineMs >= this.atMs) return;
     this.armed?.cancel();
     this.atMs = deadlineMs;

@@ -151,7 +151,7 @@ export class Turn<M> {
     member.counters.turns += 1;
     this.takeInbox();
     const now = member.now();
-    member.share?.beginTurn(now, this.parts);
+    member.share?.beginTurn(this.parts);
     this.reportDurable();
     proposals.refusals.expire(now);
     proposals.observe(now);
@@ -167,6 +167,7 @@ export class Turn<M> {
     if (!isHeld) proposals.flush(now);
     reads.flush(now);
     this.drainAll();
+    if (member.share?.beginTrim(now, links.watch.isQuiescent) === true) this.drainAll();
     if (!member.alive) return;
     this.draining.proceed(now);
     this.catchUp.proceed();

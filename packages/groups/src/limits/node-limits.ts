@@ -17,14 +17,18 @@ export interface NodeLimits {
   readonly cachedBytes: number;
   /**
    * The size of the entries in the journal beyond which the groups with the most take a snapshot, so that their entries can be
-   * discarded. It bounds the disk space of the journal and the time of a restart. Default: 256 MiB.
+   * discarded. Each group may also keep twice the size of its state, so that a large one is not rewritten after a few changes. This
+   * bounds the disk space of the journal and the time of a restart. Default: 256 MiB.
    */
   readonly journalBytes: number;
   /** The maximum number of snapshots that are taken at a time. Default: 4. */
   readonly snapshotsTaken: number;
   /** The maximum number of snapshots that are received from other nodes at a time. Default: 4. */
   readonly snapshotsReceived: number;
-  /** The rate at which this node sends snapshots and old entries to new replicas. Voters are never throttled. Default: 32 MiB. */
+  /**
+   * The rate at which this node sends snapshots and old entries to new replicas while any group commits commands. Four times a
+   * group's own write rate is added, so that its new replica always catches up. Voters are never throttled. Default: 32 MiB.
+   */
   readonly learnerBytesPerSecond: number;
   /** The maximum size of the messages queued for one other node. Beyond it, the link with the most is closed. Default: 64 MiB. */
   readonly peerQueueBytes: number;

@@ -5,7 +5,7 @@ import type { HostedEvent, HostedReplica } from './hosted-replica.ts';
 /** How many replicas may be starting or looking for their first leader at a time. */
 const maxStarting = 100;
 /** So many start even on an overloaded node. Otherwise so many more start in each turn. */
-const minStarting = 8;
+const minStarting = 16;
 
 /**
  * Starts a node's replicas in batches, those with callers first. Thousands of elections at once would overload the event loop, and their

@@ -28,7 +28,8 @@ export class LeaderWatch<M> {
   /** The most recent leader. A core may forget its leader when the link closes, and still need the result of the redial. */
   private lastLeader: MemberId | undefined;
   private hasNewFrame = false;
-  private isQuiescent = false;
+  /** True while the core's timers are stopped. Only `setQuiescent` changes it. */
+  isQuiescent = false;
   /** The time at which the silent leader counts as lost. Infinity if no frame is expected, or the core has already been told. */
   deadlineMs: number = Number.POSITIVE_INFINITY;
   /** Counts how often the leader's deadline has passed, even if this process was paused itself. */

@@ -59,15 +59,22 @@ export class ReplicaShare<M> {
   }
 
   /** Sets the size of the core's cache for this turn. Called before the core is drained. */
-  beginTurn(now: number, { apply }: ShareParts<M>): void {
+  beginTurn({ apply }: ShareParts<M>): void {
     const { member, pool, coreLimits } = this;
     const { memoryBytes, appliedBytes = memoryBytes } = member.options.limits.core;
     const share = pool.cachedBytes / Math.max(pool.caching, 1);
-    this.isTrimming = now >= this.deadlineMs;
-    member.needsDrain ||= this.isTrimming;
-    coreLimits.appliedBytes = this.isTrimming ? 0 : Math.min(appliedBytes, share);
+    coreLimits.appliedBytes = Math.min(appliedBytes, share);
     // Entries that apply is about to take must not be evicted, unless it cannot keep up with them.
     coreLimits.memoryBytes = apply.isBehind ? Math.min(memoryBytes, share) : memoryBytes;
+  }
+
+  /** Returns true if a trim is due, for which the core must be drained again. A quiescent group does not wait for the time. */
+  beginTrim(now: number, isQuiescent: boolean): boolean {
+    this.isTrimming = now >= this.deadlineMs || (isQuiescent && Number.isFinite(this.deadlineMs));
+    if (!this.isTrimming) return false;
+    this.coreLimits.appliedBytes = 0;
+    this.member.needsDrain = true;
+    return true;
   }
 
   /** Gives back what the turn has freed. */
