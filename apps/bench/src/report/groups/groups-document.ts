@@ -1,6 +1,6 @@
 import { prose } from '../document.ts';
 import type { ReportDocument, Section } from '../document.ts';
-import { byteSize, counted, exactMs, listed, whole } from '../format.ts';
+import { byteSize, capital, counted, exactMs, listed, plain, whole } from '../format.ts';
 import type { BenchResult } from '../result/bench-result.ts';
 import type { ManyGroups } from '../result/many-groups.ts';
 import { calibrationSection } from '../sections/calibration.ts';
@@ -13,8 +13,13 @@ import { regionSection } from './region-section.ts';
 export function groupsDocument(result: BenchResult, study: ManyGroups): ReportDocument {
   const names = [...new Set([...study.processes, ...study.regions].map(({ protocol }) => protocolName(protocol)))];
   const processes = study.processes.filter(({ idle }) => idle.length > 0);
-  const sentences = processes.length === 0 ? [] : result.warnings.map(({ text }) => text);
-  const caveats: Section = { id: 'doubts', heading: 'Caveats', brief: true, blocks: [{ kind: 'lesson', sentences }] };
+  const sentences = processes.length === 0 ? [] : warningsOf(result);
+  const caveats: Section = {
+    id: 'doubts',
+    heading: 'Caveats',
+    brief: true,
+    blocks: sentences.map((text) => prose(`${capital(text)}${text.endsWith('.') ? '' : '.'}`)),
+  };
   const sections = [
     missingSection(result.notMeasured),
     processes.length === 0 ? undefined : processSection({ ...study, processes }),
@@ -28,6 +33,11 @@ export function groupsDocument(result: BenchResult, study: ManyGroups): ReportDo
     subtitle: 'Each group has three replicas and a state that only counts its commands.',
     sections: sections.flatMap((section) => section ?? []),
   };
+}
+
+function warningsOf({ warnings, machine: { loadAverage, cores } }: BenchResult): readonly string[] {
+  const busy = `the machine was busy before the run, with a load average of ${plain(loadAverage, 1)} on ${counted(cores, 'core')}`;
+  return [...warnings.map(({ text }) => text), ...(loadAverage > cores / 2 ? [busy] : [])];
 }
 
 function methodSection({ machine, commandLine, version, startedAt }: BenchResult, { plan }: ManyGroups): Section {
