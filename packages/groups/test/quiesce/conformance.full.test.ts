@@ -1,4 +1,4 @@
-import { isChaos, testConformance } from './conformance.ts';
+import { isLong, testConformance } from './conformance.ts';
 
-// conformance.nightly.ts covers the other seeds.
-testConformance((title) => !isChaos(title) || title.includes('(seed 1)'));
+// conformance.nightly.ts covers the long cases.
+testConformance((title) => !isLong(title));

@@ -1,3 +1,3 @@
-import { isChaos, testConformance } from './conformance.ts';
+import { isLong, testConformance } from './conformance.ts';
 
-testConformance(isChaos);
+testConformance(isLong);

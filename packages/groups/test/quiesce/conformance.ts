@@ -19,7 +19,7 @@ export function testConformance(isChosen: (title: string) => boolean): void {
   });
 }
 
-/** True for the cases with random faults, which take most of the suite's time. */
-export function isChaos(title: string): boolean {
-  return title.includes('(seed ');
+/** True for the cases that try random faults or every variation of one, which take most of the suite's time. */
+export function isLong(title: string): boolean {
+  return /\(seed |crash in the turn of any write|any field changed/u.test(title);
 }
