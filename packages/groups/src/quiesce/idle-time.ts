@@ -37,6 +37,8 @@ export class IdleTime {
   }
 
   private wakesAt(now: number): number {
-    return this.wakes * Math.exp(Math.min(0, this.countedAtMs - now) / this.maxMs);
+    // The first terms of the exponential series, because engines round the exact function differently.
+    const x = Math.max(0, now - this.countedAtMs) / this.maxMs;
+    return this.wakes / (1 + x + (x * x) / 2 + (x * x * x) / 6);
   }
 }
