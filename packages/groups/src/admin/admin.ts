@@ -11,6 +11,8 @@ export class Admin {
   readonly nodes: NodeAdmin;
   private readonly context: ControlContext;
   private readonly waits: Waits;
+  /** True once the node has begun to stop, or has failed. */
+  isStopped = false;
 
   constructor(context: ControlContext) {
     this.context = context;
@@ -25,6 +27,7 @@ export class Admin {
 
   /** Fails the calls that are waiting. */
   stop(): void {
+    this.isStopped = true;
     this.waits.stop();
   }
 }

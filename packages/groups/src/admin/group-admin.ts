@@ -7,7 +7,7 @@ import { joinCallbacks } from '../node/join-callbacks.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import type { Placement } from '../placement/placement.ts';
 import { votersProblem } from '../placement/placer/voters-problem.ts';
-import { placementProblem } from '../placement/requirements.ts';
+import { placementProblem, unknownRegionProblem } from '../placement/requirements.ts';
 import { groupNamed, isUp, members, nodeNamed, nodesSeenBy, refusal } from './lookups.ts';
 import type { Finished, Until, Waits } from './waits.ts';
 
@@ -171,7 +171,8 @@ export class GroupAdmin {
   ): void {
     const { directory, host, options, electionTimeoutMs } = this.context;
     const problemOf = (asked: Placement): string | undefined =>
-      placementProblem(asked, machine, directory.nodes.values(), options.core.votersNeeded);
+      placementProblem(asked, machine, directory.nodes.values(), options.core.votersNeeded) ??
+      unknownRegionProblem(asked, [...directory.nodes.values()]);
     const briefMs = Math.min(until.deadlineMs, (this.currentSinceMs ??= host.monotonicMs()) + 2 * electionTimeoutMs);
     const obstacle = (): (() => ConsensusError) | undefined => {
       const all = members(this.context);

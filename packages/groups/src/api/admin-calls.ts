@@ -1,4 +1,4 @@
-import { argumentError, describeValue, resolveOptions } from '@quorate/interface';
+import { argumentError, ConsensusError, describeValue, resolveOptions } from '@quorate/interface';
 import type { OptionTest } from '@quorate/interface';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
@@ -79,7 +79,11 @@ export function adminCalls(
     toPromise<void>((done) => begin(untilOf({ host }, options, timeoutMs), (error) => done(error, undefined)), true, options);
   const list = (options: CallOptions | undefined): Promise<Listing> =>
     toPromise<Listing>(
-      (done) => admin.list(untilOf({ host }, options).deadlineMs, (listing) => done(undefined, listing)),
+      (done) => {
+        if (admin.isStopped)
+          throw new ConsensusError('E_STOPPED', 'this node is closed or has failed. Ask another node.', 'not-applied');
+        admin.list(untilOf({ host }, options).deadlineMs, (listing) => done(undefined, listing));
+      },
       false,
       options,
     );

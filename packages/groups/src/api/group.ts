@@ -1,4 +1,4 @@
-import { argumentError, checkBytes, checkCallback, checkCallOptions, decodeText } from '@quorate/interface';
+import { argumentError, checkBytes, checkCallback, decodeText } from '@quorate/interface';
 import type { Consistency, StateMachine } from '@quorate/interface';
 import type { Execute, Leadership, StateDefinition, StopSignalOptions } from '@quorate/member';
 import { copyOfAnswer, decodeReply, encodeCommand, readOnly, wholeState } from '@quorate/member/assembly';
@@ -64,6 +64,9 @@ export interface GroupTarget {
   readonly isPlain: boolean;
 }
 
+const callOptions = ['timeoutMs', 'signal'];
+const readOptions = [...callOptions, 'consistency'];
+
 /** Returns the monotonic time at which a call with these options times out. */
 export function deadlineOf(
   { host }: Pick<NodeContext, 'host'>,
@@ -85,20 +88,26 @@ export function groupHandle(
     toPromise(
       (done) => {
         checkBytes(command, 'command');
+        checkNames(options, callOptions);
         router.submit(name, machine, command, deadlineOf(context, options), done);
       },
       true,
       options,
     );
-  const read = (request: Uint8Array, options?: GroupReadOptions, onLocal?: (local: StateMachine) => void): Promise<Uint8Array> =>
-    toPromise(
-      (done) => {
-        checkBytes(request, 'request');
-        router.query(name, machine, request, consistencyOf(options), deadlineOf(context, options), done, onLocal);
-      },
+  const read = async (
+    request: Uint8Array,
+    options?: GroupReadOptions,
+    onLocal?: (local: StateMachine) => void,
+  ): Promise<Uint8Array> => {
+    checkBytes(request, 'request');
+    checkNames(options, readOptions);
+    const consistency = consistencyOf(options);
+    return toPromise(
+      (done) => router.query(name, machine, request, consistency, deadlineOf(context, options), done, onLocal),
       false,
       options,
     );
+  };
   if (!isPlain) return { name, whileLeader, execute, read: (request, options) => read(request, options) } satisfies Group;
   return {
     name,
@@ -106,7 +115,6 @@ export function groupHandle(
     execute: async (command: unknown, options?: CallOptions) => decodeReply(await execute(encodeCommand(command), options)),
     async read(look, options) {
       checkCallback(look, 'look');
-      checkCallOptions(options, 0);
       const found: { local?: PlainMachine<object> } = {};
       const text = await read(wholeState, options, (local) => void (found.local = local as PlainMachine<object>));
       // Commands that are applied before `look` runs only make the local state newer.
@@ -119,4 +127,11 @@ function consistencyOf(options: GroupReadOptions | undefined): Consistency {
   const consistency: string = options?.consistency ?? 'linearizable';
   if (consistency === 'linearizable' || consistency === 'local') return consistency;
   throw argumentError(`the consistency of a group's read must be linearizable or local, got ${consistency}.`);
+}
+
+/** A misspelt option would otherwise be ignored without notice. */
+function checkNames(options: object | undefined, allowed: readonly string[]): void {
+  if (typeof options !== 'object') return;
+  for (const name in options)
+    if (!allowed.includes(name)) throw argumentError(`unknown option ${name} (allowed: ${allowed.join(', ')}).`);
 }

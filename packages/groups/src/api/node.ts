@@ -47,7 +47,7 @@ export function nodeOf({ runtime, context, tasks, machines }: NodeParts): GroupN
     if (typeof name !== 'string') throw argumentError(`the name of a group must be a string, got ${describeValue(name)}.`);
     if (!Object.hasOwn(machines, machine))
       throw argumentError(
-        `the option "machine" must be one of ${Object.keys(machines).join(', ')}, got ${describeValue(options?.machine)}.`,
+        `the option "machine" must be one of ${Object.keys(machines).join(', ')}, got ${typeof options?.machine === 'string' ? JSON.stringify(machine) : describeValue(options?.machine)}.`,
       );
     return groupHandle(context, tasks, { name, machine, isPlain: typeof machines[machine] !== 'function' }) as never;
   };

@@ -88,6 +88,13 @@ export function placementProblem(
   return `${voters} replicas need ${voters} nodes ${which}, but the cluster has ${eligible.length}${besides}. Add ${count(voters - eligible.length, 'node')}, or lower replicas.`;
 }
 
+/** Returns a problem if `regions` names a region without nodes. A typo there would otherwise cost replicas without notice. */
+export function unknownRegionProblem({ regions = [] }: Placement, nodes: readonly Locality[]): string | undefined {
+  const unknown = regions.filter((name) => !nodes.some(({ region }) => region === name));
+  if (unknown.length === 0) return undefined;
+  return `no node is in ${quoted(unknown)}. The nodes are in ${regionsOf(nodes)}. Add a node there, or correct regions.`;
+}
+
 function regionsOf(nodes: readonly Locality[]): string {
   return quoted([...new Set(nodes.map(({ region }) => region))].sort());
 }

@@ -145,7 +145,7 @@ function resultOf(from: string, applied: number, entries: readonly EntryBatch[])
   const warning =
     `the group was revived from its replica on ${from}, with ${applied} applied and ${unconfirmed} unconfirmed commands. ` +
     'Acknowledged commands that had not reached this replica are lost, as is whatever the old majority accepts while it is cut off. ' +
-    'The old replicas are deleted when their nodes return.';
+    'The old replicas are deleted when their nodes return to this cluster. After forceNewCluster they cannot: empty those directories.';
   return { from, applied, unconfirmed, warning };
 }
 

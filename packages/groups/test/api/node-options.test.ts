@@ -7,7 +7,7 @@ test.each([
   [{ machines: { room: { name: 'room', apply() {}, snapshot() {} } } }, 'each group needs its own'],
   [{ machines: { room: null } }, 'machines.room'],
   [{ region: '' }, 'region is'],
-  [{ state: counter }, 'state'],
+  [{ state: counter }, 'unknown option state'],
   [{ limits: { inFlightBytes: 0 } }, 'inFlightBytes'],
   [{ storage: { open() {}, close() {} } }, 'createReplica'],
 ])('openNode refuses %j', async (options, text) => {

@@ -62,9 +62,13 @@ test('a call says why no replica took it', async () => {
   const fails = (call: Promise<unknown>) => expect(cluster.run(call)).rejects;
   await fails(far.group('b', { machine: 'counter' }).execute(1)).toMatchObject({ code: 'E_NO_GROUP', outcome: 'not-applied' });
   await fails(far.group('a', { machine: 'sized' }).execute(encodeText('1'))).toThrow('has the machine counter, not sized');
-  expect(() => far.group('a', { machine: 'constructor' as never })).toThrow('must be one of counter, sized');
+  expect(() => far.group('a', { machine: 'constructor' as never })).toThrow('must be one of counter, sized, got "constructor"');
   const group = far.group('a', { machine: 'counter' });
   await fails(group.read(() => 0, { consistency: 'session' as never })).toThrow('must be linearizable or local');
+
+  await fails(group.read(() => 0, { consistency: 'locl' as never })).toThrow('must be linearizable or local');
+  await fails(group.execute(1, { timeout: 1 } as never)).toThrow('unknown option timeout');
+  await fails(far.createGroup('b', { machine: 'counter', placement: { regions: ['eu', 'su'] } })).toThrow('no node is in "su"');
 
   cluster.isolate('far');
   await cluster.advance(2000);
@@ -82,4 +86,5 @@ test('a call says why no replica took it', async () => {
   await cluster.run(far.close());
   expect(await last).toBe(6);
   await fails(group.execute(1)).toMatchObject({ code: 'E_STOPPED', outcome: 'not-applied' });
+  await fails(far.listGroups()).toMatchObject({ code: 'E_STOPPED' });
 });

@@ -33,15 +33,19 @@ export function healthJudge(nodes: readonly PlacerNode[], votersNeeded?: VotersN
     }
     const absent = voters.filter(({ state }) => state !== 'up');
     const up = voters.length - absent.length;
-    const why = absent.length === 0 ? '' : `: ${absent.map(describeAbsence).join(', ')}`;
+    const why = absent.length === 0 ? '' : `: ${[...new Set(absent.map(describeAbsence))].join(', ')}`;
     const needed = topology.votersNeeded(voters.length);
     if (up < needed)
       return { health: 'no-quorum', reason: `${up} of ${voters.length} voters are up, and ${needed} are needed${why}.` };
     const wanted = Math.max(topology.wantedVoters(rule, voters), voters.length);
     if (up < wanted) return { health: 'under-replicated', reason: `${up} of ${wanted} voters are up${why}.` };
     const survived = topology.survived(voters);
-    if (survived < rule.level(voters.length))
-      return { health: 'at-risk', reason: `the loss of one ${failureDomains[survived]} could leave the group without a quorum.` };
+    const level = rule.level(voters.length);
+    if (survived < level)
+      return {
+        health: 'at-risk',
+        reason: `the loss of one ${failureDomains[level - 1]} could leave the group without a quorum.`,
+      };
     const outside = voters.find(({ site }) => site.node !== undefined && !isInRegions(site.node, group.placement))?.site.node;
     if (outside === undefined) return { health: 'ok' };
     return { health: 'at-risk', reason: `the voter on ${outside.name} is in "${outside.region}", outside the group's regions.` };
