@@ -56,7 +56,7 @@ export function observed(kind: CoreKind<unknown>): { core: CoreKind<unknown>; ca
   const cores: Core<unknown>[] = [];
   const create: typeof kind.create = (setup) => {
     const core = kind.create(setup);
-    if (setup.genesis.members[0]?.peerUrls[0]?.startsWith('node://') === true) cores.push(core);
+    if (setup.genesis.members[0]?.peerUrls[0]?.startsWith('node://')) cores.push(core);
     return core;
   };
   const bytesOf = (core: Core<unknown>): number => {

@@ -57,6 +57,8 @@ export class Snapshots<M> {
   /** The index at which the last snapshot was begun. `triedBytes` is the journal's growth at that time. */
   private lastIndex: Index = 0;
   private triedBytes = 0;
+  /** On a node: the estimated size of the entries after the last snapshot that were written before its mark, and so are no growth. */
+  private carriedBytes = 0;
   private count = 0;
   /** The first index of the last journal read that failed, or 0 once a snapshot was begun to cover it. */
   private unreadable: Index = 0;
@@ -120,7 +122,11 @@ export class Snapshots<M> {
     const snapshotBytes = Math.min(this.current?.bytes ?? 0, stateMachine.snapshotBytes?.() ?? Infinity);
     const growth = { entries, bytes: journalBytes - this.triedBytes, journalBytes, snapshotBytes };
     const { share } = member;
-    return share?.pool.journal.report(share.journal, this.schedule.excessBytes(growth)) === true || this.schedule.isDue(growth);
+    if (share === undefined) return this.schedule.isDue(growth);
+    const bytes = growth.bytes + (this.triedBytes === 0 ? this.carriedBytes : 0);
+    return (
+      share.pool.journal.report(share.journal, this.schedule.excessBytes({ ...growth, bytes })) || this.schedule.isDue(growth)
+    );
   }
 
   private take(): void {
@@ -233,14 +239,24 @@ export class Snapshots<M> {
           return;
         }
         this.taking = undefined;
-        member.share?.pool.taking.release(member);
-        member.share?.grantTail();
+        this.settleShare(result.index);
         this.known.set(result.id, result);
         member.counters.snapshotsTaken += 1;
         member.emit({ type: 'snapshot', stage: 'taken', meta: result });
         member.step({ type: 'snapshotTaken', meta: result });
       }),
     );
+  }
+
+  /** On a node: frees the slot, and accounts for the entries that stay in the journal besides a new snapshot at `index`. */
+  private settleShare(index: Index): void {
+    const { member } = this;
+    if (member.share === undefined || member.core === undefined) return;
+    const { last } = member.core.status();
+    const bytes = this.carriedBytes + member.options.storage.journal.grownBytes();
+    this.carriedBytes = Math.round((bytes * (last - index)) / Math.max(1, last - (this.current?.index ?? 0)));
+    member.share.pool.taking.release(member);
+    member.share.grantTail();
   }
 
   /**
@@ -287,6 +303,7 @@ export class Snapshots<M> {
     const { share } = this.member;
     this.abandon();
     share?.pool.journal.reset(share.journal);
+    this.carriedBytes = 0;
     // Cancel any restore of an older snapshot, which could otherwise finish later and overwrite the newer state.
     this.restore?.cancel();
     this.restoring = meta;
