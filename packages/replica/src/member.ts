@@ -30,7 +30,7 @@ export class Member<M> {
   readonly machine: GuardedMachine<M>;
   readonly roster: Roster<M>;
   /** Defined if this is one of many replicas on a node. */
-  readonly share: ReplicaShare<M> | undefined;
+  readonly share: ReplicaShare | undefined;
   /**
    * True once the startup check for a stale data directory is over, because all peers have reported or `graceMs` has passed. Only
    * then does the member take part.

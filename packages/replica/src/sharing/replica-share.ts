@@ -1,9 +1,5 @@
-import type { CoreLimits, Index } from '@quorate/interface';
-import type { Apply } from '../apply/apply.ts';
-import type { Proposals } from '../commands/proposals.ts';
-import type { Member } from '../member.ts';
-import type { Reads } from '../reads/reads.ts';
-import { noteCommit } from '../snapshots/learner-throttle.ts';
+import type { CoreLimits, Index, Storage } from '@quorate/interface';
+import { noteCommit } from '../snapshots/token-bucket.ts';
 import type { JournalUse } from './journal-budget.ts';
 import { Holding } from './quota.ts';
 import type { ResourcePool } from './shared-resources.ts';
@@ -17,14 +13,22 @@ export const commandOverheadBytes = 128;
 const trimAfterMs = 1000;
 
 /** The components of the member whose memory `ReplicaShare` counts and frees. */
-interface ShareParts<M> {
-  readonly apply: Apply<M>;
-  readonly proposals: Proposals<M>;
-  readonly reads: Reads<M>;
+interface ShareParts {
+  readonly apply: { readonly applied: Index; readonly isBehind: boolean; trim(): void };
+  readonly proposals: { readonly waiters: Readonly<Record<'bytes' | 'pending' | 'next', number>>; trim(): void };
+  readonly reads: { readonly pending: number };
+}
+
+/** What `ReplicaShare` needs of its member. */
+interface SharingMember {
+  readonly options: { readonly limits: { readonly core: CoreLimits }; readonly storage: Storage };
+  readonly leading: boolean;
+  needsDrain: boolean;
+  request(): void;
 }
 
 /** One replica's part of what the replicas of a node share. A member that has a process to itself has none. */
-export class ReplicaShare<M> {
+export class ReplicaShare {
   readonly pool: ResourcePool;
   readonly commands: Holding;
   readonly reads: Holding;
@@ -33,7 +37,7 @@ export class ReplicaShare<M> {
   readonly coreLimits: { -readonly [Name in keyof CoreLimits]: CoreLimits[Name] };
   /** The time of the next trim. Infinity if the replica was not used since the last one. */
   deadlineMs: number = Number.POSITIVE_INFINITY;
-  private readonly member: Member<M>;
+  private readonly member: SharingMember;
   /** The batches that this replica has appended as the leader and not applied yet, and their totals. */
   private readonly appended: { readonly last: Index; readonly bytes: number; readonly isOwn: boolean }[] = [];
   private ownBytes = 0;
@@ -42,7 +46,7 @@ export class ReplicaShare<M> {
   private seenSequence = 1;
   private isTrimming = false;
 
-  constructor(member: Member<M>, pool: ResourcePool) {
+  constructor(member: SharingMember, pool: ResourcePool) {
     this.member = member;
     this.pool = pool;
     this.commands = new Holding(pool.commands);
@@ -59,7 +63,7 @@ export class ReplicaShare<M> {
   }
 
   /** Sets the size of the core's cache for this turn. Called before the core is drained. */
-  beginTurn({ apply }: ShareParts<M>): void {
+  beginTurn({ apply }: ShareParts): void {
     const { member, pool, coreLimits } = this;
     const { memoryBytes, appliedBytes = memoryBytes } = member.options.limits.core;
     const share = pool.cachedBytes / Math.max(pool.caching, 1);
@@ -78,7 +82,7 @@ export class ReplicaShare<M> {
   }
 
   /** Gives back what the turn has freed. */
-  endTurn(now: number, { apply, proposals, reads }: ShareParts<M>): void {
+  endTurn(now: number, { apply, proposals, reads }: ShareParts): void {
     const { pool, appended } = this;
     const { waiters } = proposals;
     // A later leader may replace the entries, so that this replica would never apply up to their indexes.

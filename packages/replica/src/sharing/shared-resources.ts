@@ -1,5 +1,5 @@
-import { createBucket } from '../snapshots/learner-throttle.ts';
-import type { TokenBucket } from '../snapshots/learner-throttle.ts';
+import { createBucket } from '../snapshots/token-bucket.ts';
+import type { TokenBucket } from '../snapshots/token-bucket.ts';
 import { JournalBudget } from './journal-budget.ts';
 import { createQuota } from './quota.ts';
 import type { Quota } from './quota.ts';

@@ -2,6 +2,8 @@ import type { MemberId } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
 import type { Member } from '../member.ts';
 import { defaultLearnerBytesPerSecond } from '../replica-limits.ts';
+import { createBucket, idleMs, noteCommit } from './token-bucket.ts';
+import type { TokenBucket } from './token-bucket.ts';
 
 /**
  * The unit of throttled reads. It is small, because a command may have to wait behind a whole chunk. On a slow link the allowance
@@ -10,33 +12,9 @@ import { defaultLearnerBytesPerSecond } from '../replica-limits.ts';
 const chunkBytes = 128 * 1024;
 /** Each byte that the journal grows adds this many bytes to the allowance, so that a learner catches up under any write load. */
 const gainFactor = 4;
-/**
- * After this long without a commit, throttling stops. Either no client would be slowed down, or the cluster is waiting for this
- * learner.
- */
-const idleMs = 500;
 
 /** Reads at most `maxBytes`, or one larger entry, and reports the actual size to `spent`. */
 type Read = (maxBytes: number, spent: (bytes: number) => void) => void;
-
-/** The allowance of one member, or of all replicas of a node. */
-export interface TokenBucket {
-  readonly bytesPerMs: number;
-  /** The number of bytes that may be read now. It is negative after an entry that exceeded it, and capped at each refill. */
-  allowance: number;
-  refilledAtMs: number;
-  idleAtMs: number;
-}
-
-/** Creates a full bucket. */
-export function createBucket(bytesPerSecond: number): TokenBucket {
-  return { bytesPerMs: bytesPerSecond / 1000, allowance: Number.POSITIVE_INFINITY, refilledAtMs: 0, idleAtMs: 0 };
-}
-
-/** Records that commands are being committed, so that learners are throttled. */
-export function noteCommit(bucket: TokenBucket, now: number): void {
-  bucket.idleAtMs = now + idleMs;
-}
 
 /**
  * A token bucket that limits how fast learners get snapshots and old entries from this member's disk while commands are being
