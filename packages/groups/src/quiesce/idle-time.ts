@@ -12,7 +12,7 @@ const lateWeight = 10;
 export class IdleTime {
   /** The time while few groups wake. */
   readonly maxMs: number;
-  /** The number of groups that woke in about the last `maxMs` before `countedAtMs`. It decays exponentially. */
+  /** The number of groups that woke in about the last `maxMs` before `countedAtMs`. It decays with the time since then. */
   private wakes = 0;
   private countedAtMs = 0;
 
@@ -37,8 +37,6 @@ export class IdleTime {
   }
 
   private wakesAt(now: number): number {
-    // The first terms of the exponential series, because engines round the exact function differently.
-    const x = Math.max(0, now - this.countedAtMs) / this.maxMs;
-    return this.wakes / (1 + x + (x * x) / 2 + (x * x * x) / 6);
+    return this.wakes * Math.max(0, 1 - Math.max(0, now - this.countedAtMs) / this.maxMs);
   }
 }
