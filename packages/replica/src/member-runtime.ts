@@ -261,12 +261,12 @@ export class MemberRuntime<M> implements Replica {
     this.reads.query({ request, deadlineMs, receiver: done, token: 0, onStream, after, onServed }, consistency ?? 'linearizable');
   }
 
-  capture(consistency: 'linearizable' | 'local', deadlineMs: number, done: CaptureDone): void {
+  capture(consistency: 'linearizable' | 'local', deadlineMs: number, done: CaptureDone, evenIfJoining = false): void {
     if (consistency !== 'linearizable' && consistency !== 'local')
       throw argumentError(`consistency must be linearizable or local, got ${describeValue(consistency)}.`);
     checkMilliseconds(deadlineMs, 'deadlineMs');
     checkCallback(done, 'done');
-    this.captures.begin(consistency, deadlineMs, done);
+    this.captures.begin(consistency, deadlineMs, done, evenIfJoining);
   }
 
   execute(command: Uint8Array, options?: CallOptions): ReturnType<Replica['execute']> {

@@ -79,9 +79,9 @@ export interface Replica extends ReplicaFacade {
   /**
    * Opens a snapshot of the state for a backup. A `linearizable` one includes every command that was acknowledged before the
    * call. A `local` one includes what this member has applied, and needs no other member. Every replica from `createReplica` has
-   * this method.
+   * this method. A member that is still joining fails with `E_NOT_READY`, unless `evenIfJoining` (default: false) is set.
    */
-  capture?(consistency: 'linearizable' | 'local', deadlineMs: number, done: CaptureDone): void;
+  capture?(consistency: 'linearizable' | 'local', deadlineMs: number, done: CaptureDone, evenIfJoining?: boolean): void;
   /** Subscribes to the events of all commands, in log order, as this member applies them. Returns a function that unsubscribes. */
   subscribe(listener: EventListener): () => void;
   /** The hooks that `@quorate/member` uses. Every replica from `createReplica` has them. */

@@ -69,7 +69,8 @@ export const groupBugs: readonly InjectedBug[] = [
     {
       name: 'stale-journal-copy',
       text: 'the shared journal copies entries from an old segment although they were replaced or dropped since it read them',
-      seeds: Array.from({ length: 12 }, (_, i) => i + 5),
+      // About one seed in five reveals this bug, and the first one listed does.
+      seeds: Array.from({ length: 30 }, (_, i) => i + 9),
       seconds: 6,
       change: (plan) =>
         calmNodes(plan, {

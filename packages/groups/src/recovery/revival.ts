@@ -1,6 +1,6 @@
 import { ConsensusError, isFailure } from '@quorate/interface';
 import type { Config, EntryBatch, MemberId } from '@quorate/interface';
-import type { CapturedState } from '@quorate/replica';
+import type { CapturedState, CaptureDone } from '@quorate/replica';
 import { groupNamed, refusal } from '../admin/lookups.ts';
 import type { Until } from '../admin/waits.ts';
 import { catchUp } from '../directory/propose.ts';
@@ -76,7 +76,9 @@ export class Revival {
       survivors.filter(({ member }) => voters.includes(member)).length >= votersNeeded(voters.length) &&
       (next === undefined || hasQuorum(next));
     const [newest] = survivors.toSorted((a, b) => b.config.id - a.config.id);
-    if (survivors.some((survivor) => survivor.hasQuorum) || (newest !== undefined && hasQuorum(newest.config))) return working();
+    const later = survivors.flatMap(({ pending }) => pending).filter(({ id }) => id > (newest?.config.id ?? 0));
+    const canElect = newest !== undefined && [newest.config, ...later].every(hasQuorum);
+    if (canElect || survivors.some((survivor) => survivor.hasQuorum)) return working();
     if (census.isIncomplete)
       return refusal('E_NOT_READY', "some of the group's replicas are starting or do not answer. Try again.");
     if (from !== undefined) return survivorOn(this.context, census, from);
@@ -85,7 +87,7 @@ export class Revival {
         'E_UNAVAILABLE',
         'no replica of the group is running. Start one of its nodes, or drop the group and restore a backup.',
       );
-    if (!survivors.some(({ member, config }) => config.voters.includes(member)))
+    if (!survivors.some(({ member, config }) => [...config.voters, ...(config.next?.voters ?? [])].includes(member)))
       return refusal(
         'E_NOT_CAUGHT_UP',
         'only a replica that was still joining is running, and it may lack most of the data. Restore a backup, or name its node in the option "from".',
@@ -103,7 +105,7 @@ export class Revival {
     const replica = hosted?.member === member ? hosted.replica : undefined;
     if (group === undefined || hosted === undefined || replica?.capture === undefined) return reply(replaced());
     const { name, machine, placement } = group;
-    return replica.capture('local', 0, (error, state) => {
+    const captured: CaptureDone = (error, state) => {
       if (state === undefined) return reply(error ?? replaced());
       const { tenure, core, leader: lastLeader } = replica.status();
       const { version, versionInForce, ordinal, clusterMs } = state;
@@ -136,7 +138,9 @@ export class Revival {
           },
         );
       });
-    });
+    };
+    // A new voter counts as joining until a quorum has confirmed it, which can no longer happen.
+    return replica.capture('local', 0, captured, true);
   }
 }
 

@@ -1,4 +1,4 @@
-import { ConsensusError, isFailure, lastOf } from '@quorate/interface';
+import { ConsensusError, decodeConfig, isFailure, lastOf, payloadOf } from '@quorate/interface';
 import type { Config, EntryBatch, Index, MemberId } from '@quorate/interface';
 import { nodeNamed, refusal } from '../admin/lookups.ts';
 import type { GroupRecord } from '../directory/records.ts';
@@ -12,6 +12,8 @@ export interface Survivor {
   readonly node: NodeId;
   readonly member: MemberId;
   readonly config: Config;
+  /** The configurations in its log beyond `applied`. They may have been committed, so an election needs their quorums too. */
+  readonly pending: readonly Config[];
   readonly applied: Index;
   /** The round of its last entry, and `applied` plus the number of entries that it has beyond that. */
   readonly round: number;
@@ -29,7 +31,7 @@ export interface Census {
 
 interface Question {
   readonly group: GroupId;
-  /** If false, `round`, `held` and `hasQuorum` are not determined. */
+  /** If false, `pending`, `round`, `held` and `hasQuorum` are not determined. */
   readonly isThorough: boolean;
 }
 
@@ -78,15 +80,16 @@ export function serveCensus(context: ControlContext): void {
     }
     const { replica, member } = hosted;
     const { config, applied, leader, role } = replica.status();
-    const known = { node: self, member, config, applied, round: 0, held: applied, hasQuorum: false };
+    const known = { node: self, member, config, pending: [], applied, round: 0, held: applied, hasQuorum: false };
     if (!isThorough) return reply(known);
     const describeLog = (): void =>
       readLogAfter(hosted, applied, (tail) => {
         if (tail instanceof ConsensusError) return reply(tail.code === 'E_COMPACTED' ? 'starting' : 'gone');
         const held = tail.reduce((sum, { count }) => sum + count, applied);
+        const pending = tail.flatMap((batch) => (batch.kind === 'config' && decodeConfig(payloadOf(batch, batch.first))) || []);
         return readLogAfter(hosted, Math.max(0, held - 1), (end) => {
           const last = end instanceof ConsensusError ? undefined : end.at(-1);
-          reply({ ...known, held, round: (last ?? role)?.epoch.round ?? 0 });
+          reply({ ...known, pending, held, round: (last ?? role)?.epoch.round ?? 0 });
         });
       });
     if (leader === undefined) return describeLog();

@@ -19,9 +19,9 @@ export class StateCapture<M> {
     this.reads = reads;
   }
 
-  begin(consistency: 'linearizable' | 'local', deadlineMs: number, done: CaptureDone): void {
+  begin(consistency: 'linearizable' | 'local', deadlineMs: number, done: CaptureDone, evenIfJoining: boolean): void {
     const finish = (error?: ConsensusError): void => {
-      const result = error ?? this.open();
+      const result = error ?? this.open(evenIfJoining);
       if (result instanceof ConsensusError) done(result, undefined);
       else done(undefined, result);
     };
@@ -31,11 +31,11 @@ export class StateCapture<M> {
     else this.reads.query({ request: barrierRequest, deadlineMs, receiver: finish, token: 0 }, consistency);
   }
 
-  private open(): CapturedState | ConsensusError {
+  private open(evenIfJoining: boolean): CapturedState | ConsensusError {
     const { member, apply, replacements } = this;
     if (member.state !== 'running')
       return member.error(member.notRunningCode, `this member is ${member.state}. Ask another member.`, 'not-applied');
-    if (member.joining)
+    if (member.joining && !evenIfJoining)
       return member.error(
         'E_NOT_READY',
         'this member is still joining and does not have all data yet. Ask another member.',
