@@ -1,4 +1,6 @@
 import type { MemberRecord, Observer, SimulationContext } from '@quorate/simulator';
+import { nodeMarks } from './nodes/node-marks.ts';
+import type { NodeMark } from './nodes/node-marks.ts';
 
 // These coverage points apply to every protocol. All names in this file are keys of JSON reports, so they must not change.
 const commonMarks = [
@@ -150,38 +152,6 @@ const quiesceMarks = [
   'lease read after quiescing',
 ] as const;
 
-/** The coverage points of a cluster of nodes. */
-export const nodeMarks = [
-  'group created',
-  'group dropped',
-  'group backed up',
-  'group restored',
-  'group revived',
-  'placement changed',
-  'placement refused',
-  'move requested',
-  'replica joined a group',
-  'replica deleted',
-  'replica failed alone',
-  'failed replica replaced',
-  'replica of a group restored from its snapshot',
-  'node added',
-  'node drained',
-  'node removed',
-  'region lost',
-  'region cut off',
-  'directory without a quorum',
-  'voters of the directory changed',
-  'journal copied live records',
-  'group quiesced',
-  'quiescent group woke',
-  'stale copy refused for writes of groups alone',
-  'call answered at a node without a replica',
-  'call failed as not applied',
-  'call with an unknown outcome was applied',
-  'write acknowledged without a directory leader',
-] as const;
-
 /** These points need faults or clients that a cluster of nodes does not get. */
 const plainOnlyMarks: ReadonlySet<CoveragePoint> = new Set<CoveragePoint>([
   'client retried a command of its session',
@@ -193,9 +163,6 @@ const plainOnlyMarks: ReadonlySet<CoveragePoint> = new Set<CoveragePoint>([
   'standby chosen for a dead voter',
   'numbered link ended at a gap',
 ]);
-
-/** A coverage point of a cluster of nodes. */
-export type NodeMark = (typeof nodeMarks)[number];
 
 /** The name of a coverage point: a noteworthy situation, such as a snapshot being installed, that the runs should reach. */
 export type CoveragePoint =

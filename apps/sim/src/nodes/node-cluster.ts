@@ -14,9 +14,10 @@ import { SimGroup } from '@quorate/simulator';
 import type { Assembly, AssemblyContext, MemberParts, NodesPlan, SimMember, SimulationContext } from '@quorate/simulator';
 import { fileSharedStorage } from '@quorate/storage-file';
 import { assembly } from '@quorate/testing/seeds';
-import type { CoverageCounts, NodeMark } from '../coverage.ts';
+import type { CoverageCounts } from '../coverage.ts';
 import { decorateSend } from '../injected-bugs/decorate.ts';
 import type { ProtocolUnderTest } from '../protocols.ts';
+import type { NodeMark } from './node-marks.ts';
 import { defaultNodes, regionOf } from './node-plan.ts';
 import { ReplicaLifetimes } from './replica-lifetimes.ts';
 
@@ -168,7 +169,7 @@ export class NodeCluster {
     return {
       name,
       locality: { region: this.regionOf(machine.id), zone: name, machine: name },
-      core: parts.core as CoreKind<unknown>,
+      core: parts.core,
       codec: parts.codec,
       host,
       transport,
@@ -260,7 +261,9 @@ export class NodeCluster {
     group.ledger.add({
       appended: (member) => this.noteActivity(member.id, 'wrote to the journal'),
       event: (_member, { type }) => void (type === 'fatal' && this.count('replica failed alone')),
-      recovered: (_member, { snapshot }) => void (snapshot && this.count('replica of a group restored from its snapshot')),
+      recovered: (_member, { snapshot }) => {
+        if (snapshot !== undefined) this.count('replica of a group restored from its snapshot');
+      },
     });
     this.groups.set(id, group);
     return group;

@@ -4,7 +4,7 @@ import { ConsensusError, isFailure } from '@quorate/interface';
 import type { Config, Failure, MemberId } from '@quorate/interface';
 import { drawKinds, peerUrl } from '@quorate/simulator';
 import type { NodeAction, SimMember } from '@quorate/simulator';
-import type { NodeMark } from '../coverage.ts';
+import type { NodeMark } from './node-marks.ts';
 import { pick } from '../workloads/pick.ts';
 import { machineKey } from './node-cluster.ts';
 import type { NodeCluster } from './node-cluster.ts';

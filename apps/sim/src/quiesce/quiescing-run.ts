@@ -16,7 +16,7 @@ export function protocolFor(protocol: ProtocolUnderTest, plan: Plan): ProtocolUn
   return {
     ...protocol,
     core: (each) => wrapped(each).core as CoreKind<never>,
-    codec: wrapped(plan).codec as MessageCodec<unknown>,
+    codec: wrapped(plan).codec,
   };
 }
 
