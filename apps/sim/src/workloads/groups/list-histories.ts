@@ -29,6 +29,7 @@ export class ListHistories {
   private readonly ledger: Ledger;
   /** The state that each applied number led to. */
   private readonly applied = new Map<number, ListState>();
+  private readonly inherited = new Map<number, ListState>();
   private readonly refusals = new Map<number, string>();
 
   constructor(ledger: Ledger) {
@@ -41,7 +42,7 @@ export class ListHistories {
 
   /**
    * Records a state that a replica has reached. A revived group applies what its survivor had logged, whatever became of that in the old
-   * group, so the callers of such an `isInherited` number were promised nothing.
+   * group, so such an `isInherited` number may be applied in both. It must still not be one that was refused.
    */
   reached(name: string, state: ListState, appended: number | undefined, isInherited: boolean): void {
     const { group, length, hash } = state;
@@ -52,7 +53,12 @@ export class ListHistories {
     if (known !== undefined && known !== hash)
       this.ledger.violate('equal-states', `the replicas of g${group} have different lists of ${length} numbers`);
     hashes[length] = hash;
-    if (appended === undefined || known !== undefined || isInherited) return;
+    if (appended === undefined || known !== undefined) return;
+    if (isInherited) {
+      this.inherited.set(appended, state);
+      this.checkRefusal(appended);
+      return;
+    }
     const before = this.applied.get(appended);
     if (before !== undefined)
       this.ledger.violate(
@@ -91,7 +97,7 @@ export class ListHistories {
   }
 
   private checkRefusal(value: number): void {
-    const [state, message] = [this.applied.get(value), this.refusals.get(value)];
+    const [state, message] = [this.applied.get(value) ?? this.inherited.get(value), this.refusals.get(value)];
     if (state !== undefined && message !== undefined)
       this.ledger.violate('true-outcomes', `g${state.group} applied ${value}, whose call failed as not applied: ${message}`);
   }
