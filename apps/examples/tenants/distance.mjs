@@ -8,7 +8,7 @@ export function relay({ port, targetPort, delayMs, isNear }) {
     let waitMs = delayMs;
     // A node begins each connection with its hello, which has its name.
     caller.once('data', (hello) => (waitMs = isNear(hello) ? 0 : delayMs));
-    const later = (step) => (waitMs === 0 ? step() : setTimeout(step, waitMs));
+    const later = (step) => (waitMs === 0 ? step() : setTimeout(() => step(), waitMs));
     for (const [from, to] of [
       [caller, target],
       [target, caller],

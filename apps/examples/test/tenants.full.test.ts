@@ -81,7 +81,8 @@ test.each(['raft', 'multi-paxos', 'zab'])(
     example.type('kill eu');
     await Promise.all(writers.slice(0, 2).map(({ ended }) => ended));
     const unhealed = async () => (await states()).filter((state) => !/^at-risk (?:ap|us) ap,(?:ap|us),us$/u.test(state));
-    await Promise.all([eachWrites(survivors), expect.poll(unhealed, patience).toEqual([])]);
+    await eachWrites(survivors);
+    await expect.poll(unhealed, patience).toEqual([]);
 
     example.type('start eu');
     await expect.poll(states, patience).toEqual(['ok eu ap,eu,us']);

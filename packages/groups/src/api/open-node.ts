@@ -1,5 +1,5 @@
 import { isFailure } from '@quorate/interface';
-import type { CoreKind, Failure, MessageCodec } from '@quorate/interface';
+import type { Failure, MessageCodec } from '@quorate/interface';
 import { codecOf, emitWarning, errorOf, startMember, throwLater } from '@quorate/member/assembly';
 import type { Platform } from '@quorate/member/assembly';
 import type { NodeContext } from '../node/node-context.ts';
@@ -34,7 +34,7 @@ import { inNodeTerms } from './node-terms.ts';
  * ```
  */
 export async function openNode<Kinds extends Machines, M = never>(given: NodeOptions<Kinds, M>): Promise<GroupNode<Kinds>> {
-  return (await startNode(resolveNodeOptions(given))).node as unknown as GroupNode<Kinds>;
+  return (await startNode(resolveNodeOptions(given))).node;
 }
 
 /** A node, and the parts inside it. */
@@ -59,7 +59,6 @@ export async function startNode(options: ResolvedNodeOptions, platform: Platform
   const started: { tasks?: GroupTasks } = {};
   const runtime = createNodeRuntime({
     ...shared,
-    core: options.core as CoreKind<unknown>,
     codec: codecOf(options) as MessageCodec<unknown>,
     locality: { region, zone, machine },
     machines: factoriesOf(machines),

@@ -104,7 +104,7 @@ export class Mover {
 
     const goal = goalOf(record, config);
     const members = goal.map(({ member }) => member);
-    const successor = this.successor(record, goal, config);
+    const successor = this.successor(record, goal, config, replica);
     const future = futureVoters(config);
     const needsSuccessor = !members.includes(self) && successor === undefined;
     if (needsSuccessor && sameMembers(future, [...members, self])) return this.retry(group);
@@ -117,11 +117,18 @@ export class Mover {
   }
 
   /** Picks at random among the best candidates, so that one which cannot take over does not block the move. */
-  private successor({ placement }: GroupRecord, goal: readonly PlacedReplica[], config: Config): number | undefined {
-    const { directory, network, host } = this.context;
+  private successor(
+    { placement }: GroupRecord,
+    goal: readonly PlacedReplica[],
+    config: Config,
+    replica: Replica,
+  ): number | undefined {
+    const { directory, host } = this.context;
+    // A node may be up while its replica has failed, so only a link shows that a member can take over.
+    const linked = replica.status().links.map(({ peer }) => peer);
     const future = futureVoters(config);
     const able = goal.filter(
-      ({ member, node }) => config.voters.includes(member) && future.includes(member) && network.isUp(node),
+      ({ member }) => config.voters.includes(member) && future.includes(member) && linked.includes(member),
     );
     const near = able.filter(({ node }) => directory.nodes.get(node)?.region === placement.leaderRegion);
     const best = near.length > 0 ? near : able;

@@ -37,6 +37,7 @@ export function createNodeNetwork(options: NodeNetworkOptions): NodeNetwork {
 
 /** How soon a connection without room is tried again. A transport reports that it has drained only if its queue was half full. */
 const retryMs = 1;
+const superseded = 'superseded by a newer link';
 
 class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, ConnectionListener {
   readonly host: Host;
@@ -168,6 +169,10 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
   connected(self: NodeId, id: NodeId, link: LinkId): void {
     if (this.isClosed) return;
     const node = this.node(id);
+    // A transport may report the new link before the end of the old one, which must then not take the new one with it.
+    const old = node.connection;
+    old?.close(superseded);
+    if (old !== undefined) this.disconnected(old.link, superseded);
     // A node that has restarted leads no group, even if it came back before a dial could fail.
     if (node.helloIncarnation !== (node.incarnation ?? node.helloIncarnation)) node.becameUnreachable();
     node.incarnation = node.helloIncarnation;

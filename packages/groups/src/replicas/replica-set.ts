@@ -1,4 +1,4 @@
-import { invariant, isFailure } from '@quorate/interface';
+import { at, invariant, isFailure } from '@quorate/interface';
 import type { Config, Failure, MemberId, StateMachine, Storage } from '@quorate/interface';
 import type { StopOptions } from '@quorate/replica';
 import type { GroupRecord } from '../directory/records.ts';
@@ -101,7 +101,7 @@ export class ReplicaSet {
     write: (storage: Storage, machine: StateMachine, done: (failure?: Failure) => void) => void,
     done: (failure?: Failure) => void,
   ): void {
-    const [{ member = 0, genesis = undefined } = {}] = group.replicas;
+    const { member, genesis } = at(group.replicas, 0);
     const isCurrent = group.seeding?.incarnation === this.context.incarnation && !this.byGroup.has(group.id);
     invariant(isCurrent && genesis !== undefined, 'a group must be seeded once, by the run of the node that reserved it');
     this.create(group, { member, genesis }, (hosted, finish) => {
@@ -205,10 +205,10 @@ export class ReplicaSet {
   }
 
   private drop(hosted: HostedReplica): void {
-    const { storage, directory, log } = this.context;
+    const { storage, directory } = this.context;
     const { group, name } = hosted.description;
     const forget = (problem?: Failure): void => {
-      if (problem !== undefined) log('error', `${problem.code}: cannot delete a replica: ${problem.text}`, name);
+      if (problem !== undefined) this.context.log('error', `${problem.code}: cannot delete a replica: ${problem.text}`, name);
       const others = this.byGroup.get(group)?.filter((other) => other !== hosted) ?? [];
       if (others.length === 0) this.byGroup.delete(group);
       else this.byGroup.set(group, others);

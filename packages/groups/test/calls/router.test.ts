@@ -59,20 +59,30 @@ test('a call says why no replica took it', async () => {
   const cluster = await TestCluster.start({ nodes, machines });
   const far = cluster.node('far');
   await cluster.run(far.createGroup('a', { machine: 'counter', placement }));
-  const fails = (call: Promise<unknown>) => expect(cluster.run(call)).rejects;
-  await fails(far.group('b', { machine: 'counter' }).execute(1)).toMatchObject({ code: 'E_NO_GROUP', outcome: 'not-applied' });
-  await fails(far.group('a', { machine: 'sized' }).execute(encodeText('1'))).toThrow('has the machine counter, not sized');
+  await expect(cluster.run(far.group('b', { machine: 'counter' }).execute(1))).rejects.toMatchObject({
+    code: 'E_NO_GROUP',
+    outcome: 'not-applied',
+  });
+  await expect(cluster.run(far.group('a', { machine: 'sized' }).execute(encodeText('1')))).rejects.toThrow(
+    'has the machine counter, not sized',
+  );
   expect(() => far.group('a', { machine: 'constructor' as never })).toThrow('must be one of counter, sized, got "constructor"');
   const group = far.group('a', { machine: 'counter' });
-  await fails(group.read(() => 0, { consistency: 'session' as never })).toThrow('must be linearizable or local');
+  await expect(cluster.run(group.read(() => 0, { consistency: 'session' as never }))).rejects.toThrow(
+    'must be linearizable or local',
+  );
 
-  await fails(group.read(() => 0, { consistency: 'locl' as never })).toThrow('must be linearizable or local');
-  await fails(group.execute(1, { timeout: 1 } as never)).toThrow('unknown option timeout');
-  await fails(far.createGroup('b', { machine: 'counter', placement: { regions: ['eu', 'su'] } })).toThrow('no node is in "su"');
+  await expect(cluster.run(group.read(() => 0, { consistency: 'locl' as never }))).rejects.toThrow(
+    'must be linearizable or local',
+  );
+  await expect(cluster.run(group.execute(1, { timeout: 1 } as never))).rejects.toThrow('unknown option timeout');
+  await expect(cluster.run(far.createGroup('b', { machine: 'counter', placement: { regions: ['eu', 'su'] } }))).rejects.toThrow(
+    'no node is in "su"',
+  );
 
   cluster.isolate('far');
   await cluster.advance(2000);
-  await fails(group.execute(1, { timeoutMs: 500 })).toMatchObject({
+  await expect(cluster.run(group.execute(1, { timeoutMs: 500 }))).rejects.toMatchObject({
     code: 'E_UNAVAILABLE',
     outcome: 'not-applied',
     message: expect.stringContaining('all its nodes are down'),
@@ -85,6 +95,6 @@ test('a call says why no replica took it', async () => {
   const last = group.execute(1);
   await cluster.run(far.close());
   expect(await last).toBe(6);
-  await fails(group.execute(1)).toMatchObject({ code: 'E_STOPPED', outcome: 'not-applied' });
-  await fails(far.listGroups()).toMatchObject({ code: 'E_STOPPED' });
+  await expect(cluster.run(group.execute(1))).rejects.toMatchObject({ code: 'E_STOPPED', outcome: 'not-applied' });
+  await expect(cluster.run(far.listGroups())).rejects.toMatchObject({ code: 'E_STOPPED' });
 });

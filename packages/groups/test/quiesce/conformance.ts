@@ -15,7 +15,8 @@ export function testConformance(isChosen: (title: string) => boolean): void {
     const { core: kind } = wrapped(protocol);
     const impossible = [{ what: 'an epoch of 0', message: invalid[protocol] }];
     const cases = coreSuite({ kind, settleMs: 500, electionTimeoutMs, impossible: () => impossible });
-    for (const { title, skipped, run } of plan(cases, coreManifest(kind))) if (isChosen(title)) test.skipIf(skipped)(title, run);
+    for (const { title, skipped, run } of plan(cases, coreManifest(kind)).filter((one) => isChosen(one.title)))
+      test.skipIf(skipped)(title, run);
   });
 }
 
