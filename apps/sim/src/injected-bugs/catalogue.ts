@@ -7,7 +7,7 @@ import { forgottenCommand, kvBugs } from './kv-bugs.ts';
 import { readBugs, workInVain } from './load-bugs.ts';
 import { lockBugs } from './lock-bugs.ts';
 import { lockModeBugs } from './lock-mode-bugs.ts';
-import { stoppedLeaderClock } from './quiesce-bugs.ts';
+import { stoppedLeaderClock } from './stopped-leader-clock.ts';
 import { recoveryBugs } from './recovery-bugs.ts';
 import { scenarioBugs } from './scenario-bugs.ts';
 import { doubleVote, durableEarly, keptTail } from './storage-bugs.ts';

@@ -255,3 +255,28 @@ async function beforeMove(core: (typeof protocols)[number][1], nodeOptions = {})
     config: () => replica.status().config,
   };
 }
+
+test("a leaving leader does not wait for a failed replica in the leader's region", async () => {
+  let isBroken = false;
+  const fragile = () => {
+    const machine = plainMachine(counter);
+    const { apply: whole } = machine;
+    machine.apply = (...given) => {
+      if (isBroken) throw new Error('broken');
+      whole.apply(machine, given);
+    };
+    return machine;
+  };
+  const [us, ap] = [{ region: 'us' }, { region: 'ap' }];
+  const nodes = { n1: us, n2: us, n3: ap, n4: ap, n5: { region: 'eu', machines: { counter: fragile } } };
+  const cluster = await TestCluster.start({ nodes });
+  const names = await createGroups(cluster, 1, { regions: ['eu', 'us'], leaderRegion: 'eu' });
+  const { node, context } = cluster.get('n1');
+  const placed = node.setPlacement('g0', { regions: ['eu', 'ap'], leaderRegion: 'eu' });
+  cluster.stepUntil(() => context.directory.named('g0')?.goal !== undefined);
+  isBroken = true;
+  await cluster.run(Promise.allSettled([placed, node.group('g0', { machine: 'counter' }).execute(0)]));
+  isBroken = false;
+  await settle(cluster, (group) => nodesOf(group).join() === 'n3,n4,n5' && group.leader === 'n5');
+  await expectTotals(cluster, names, 1);
+});

@@ -332,3 +332,26 @@ describe('malformed input', () => {
     fc.assert(property, { seed: 1, numRuns: 200 });
   });
 });
+
+test('a connection that is reported before the end of the one that it replaces stays usable', () => {
+  const world = new BareWorld();
+  const [one, two] = [world.node(1), world.node(2)];
+  const start = one.real.start.bind(one.real);
+  const late: (() => void)[] = [];
+  one.real.start = (handlers, done) =>
+    start({ ...handlers, linkDown: (...ended) => void late.push(() => handlers.linkDown(...ended)) }, done);
+  const links: number[] = [];
+  const send = two.real.send.bind(two.real);
+  two.real.send = (link, ...frame) => links.push(link) > 0 && send(link, ...frame);
+  const received: Uint8Array[] = [];
+  two.network.listen(channels.calls, (_from, bytes) => received.push(bytes) > 0);
+  for (const node of [one, two]) node.start(both);
+  world.advance(2000);
+  two.real.closeLink(links.at(-1), 'reconnect');
+  world.advance(500);
+  expect(late).not.toEqual([]);
+  for (const end of late.splice(0)) end();
+  expect([one.network.isUp(2), one.network.send(2, channels.calls, 'log', [byte])]).toEqual([true, true]);
+  world.advance(100);
+  expect(received).toHaveLength(1);
+});
