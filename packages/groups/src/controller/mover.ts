@@ -113,7 +113,29 @@ export class Mover {
     const voters = goal.map((one) =>
       has(one) ? one.member : { name: directory.nodes.get(one.node)?.name ?? '', peerUrls: [replicaUrl(one.node, one.member)] },
     );
-    return changeVoters(replica, { self, config, voters, learners: [], successor }, this.deadlineMs, begin());
+    const done = begin();
+    return changeVoters(replica, { self, config, voters, learners: [], successor }, this.deadlineMs, (error) => {
+      const onlyRemoves = members.every((member) => config.voters.includes(member));
+      if (error?.code === 'E_NO_QUORUM' && onlyRemoves) this.giveUp(record, self, replica, config, done);
+      else done(error);
+    });
+  }
+
+  /**
+   * Ends a move at the present voters, because the remaining ones would have no quorum. The placer cannot always tell: while a move is in
+   * progress, it does not know how far the group's configuration has got.
+   */
+  private giveUp(
+    { id: group, revision }: GroupRecord,
+    self: number,
+    replica: Replica,
+    config: Config,
+    done: (error: ConsensusError | undefined) => void,
+  ): void {
+    const { id: configId, voters } = config;
+    if (isChanging(config) || config.learners.length > 0)
+      changeVoters(replica, { self, config, voters, learners: [], successor: undefined }, this.deadlineMs, done);
+    else propose(this.context.directoryReplica, { do: 'moved', group, revision, configId, voters }, this.deadlineMs, done);
   }
 
   /** Picks at random among the best candidates, so that one which cannot take over does not block the move. */

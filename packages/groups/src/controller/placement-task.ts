@@ -129,12 +129,7 @@ export class PlacementTask {
   private viewOf(record: GroupRecord, now: number): PlacerGroup {
     const group = this.observations.groupOf(record);
     const transfer = this.transfers.pending(record.id, now);
-    if (hasFailed(group)) {
-      const mustWait = this.replacements.pending(record.id, now) !== undefined;
-      return mustWait
-        ? { ...group, isPinned: true, replicas: group.replicas.map(({ node, change }) => ({ node, change })) }
-        : group;
-    }
+    if (hasFailed(group)) return { ...group, isBackingOff: this.replacements.pending(record.id, now) !== undefined };
     if (transfer === undefined) return group;
     const isOver = transfer.isFirstElection === true ? group.leader !== undefined : group.leader === transfer.to;
     if (!isOver) return { ...group, transferTo: transfer.to };

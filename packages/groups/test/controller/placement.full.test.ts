@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { plainMachine } from '@quorate/member/assembly';
 import { raft } from '@quorate/raft';
+import { propose } from '../../src/directory/propose.ts';
 import { counter, protocols, TestCluster } from '../support/cluster.ts';
 import {
   anyNode,
@@ -278,5 +279,23 @@ test("a leaving leader does not wait for a failed replica in the leader's region
   await cluster.run(Promise.allSettled([placed, node.group('g0', { machine: 'counter' }).execute(0)]));
   isBroken = false;
   await settle(cluster, (group) => nodesOf(group).join() === 'n3,n4,n5' && group.leader === 'n5');
+  await expectTotals(cluster, names, 1);
+});
+
+test('a move ends at the present voters if the remaining ones would have no quorum', async () => {
+  const cluster = await TestCluster.start();
+  const names = await createGroups(cluster, 1);
+  const [leader] = cluster.holders('g0', 'leader');
+  const lost = leader === 'n3' ? 'n2' : 'n3';
+  const keptNodes = [leader, lost].map((name) => cluster.get(name).context.self);
+  cluster.crash(lost);
+  await cluster.advance(5000);
+  const { directory, directoryReplica } = cluster.get(leader).context;
+  const { id: group, revision, replicas } = directory.named('g0');
+  const keep = replicas.filter(({ node }) => keptNodes.includes(node)).map(({ member }) => member);
+  propose(directoryReplica, { do: 'move', group, revision, keep, add: [] }, Infinity, () => {});
+  await cluster.until(() => directory.named('g0').goal !== undefined);
+  await cluster.until(() => directory.named('g0').goal === undefined, 10_000);
+  expect(directory.named('g0').replicas).toEqual(replicas);
   await expectTotals(cluster, names, 1);
 });

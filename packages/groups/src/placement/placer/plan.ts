@@ -74,7 +74,7 @@ class Plan {
     if (group.transferTo !== undefined) topology.site(group.transferTo).transfers++;
     if (!hasQuorum) return undefined;
     if (group.replicas.every(({ change }) => change === undefined))
-      return group.transferTo === undefined ? { group, rule, voters, leader } : undefined;
+      return group.transferTo === undefined && group.isBackingOff !== true ? { group, rule, voters, leader } : undefined;
     const goal = group.replicas.filter(({ change }) => change !== 'leaving');
     const lost = goal.filter((replica) => topology.voterOf(replica, rule).state === 'lost');
     if (lost.some(({ change }) => change === 'joining') || goal.length - lost.length < topology.votersNeeded(goal.length))

@@ -31,6 +31,8 @@ export interface PlacerGroup {
   readonly leader?: NodeId | undefined;
   /** The target of a leadership transfer in progress. */
   readonly transferTo?: NodeId | undefined;
+  /** True if a replacement has just failed as well. No new change begins, but one in progress may be canceled. */
+  readonly isBackingOff?: boolean;
   /** Roughly how much a new replica has to copy. Default: next to nothing. */
   readonly bytes?: number | undefined;
   /** True if an operator has chosen the nodes. The replicas then move for any reason but balance. */
