@@ -289,6 +289,7 @@ export class Turn<M> {
     links.watch.setQuiescent(effects.quiescent === true);
     if (effects.role !== undefined) this.roleChanged(effects.role);
     if (effects.config !== undefined) this.parts.membership.reached(effects.config);
+    if (effects.config?.stage === 'committed') snapshots.configCommitted(effects.config.config, effects.config.index);
     for (const order of effects.snapshots) this.orderSnapshot(order);
     if (effects.trace.length > 0) member.emit({ type: 'trace', events: [...effects.trace] });
     apply.commit(effects.commit.index, effects.commit.gate, this.durable);

@@ -299,3 +299,20 @@ test('a move ends at the present voters if the remaining ones would have no quor
   expect(directory.named('g0').replicas).toEqual(replicas);
   await expectTotals(cluster, names, 1);
 });
+
+test.each(protocols)(
+  '%s: an idle group that has grown survives a power loss without its first voter',
+  async (_protocol, core) => {
+    const cluster = await TestCluster.start({ core });
+    const names = await createGroups(cluster, 1, { replicas: 1 });
+    const [first] = cluster.holders('g0');
+    await cluster.run(anyNode(cluster).setPlacement('g0', { replicas: 3 }));
+    await settle(cluster, (group) => isSound(group) && group.replicas.length === 3);
+    await cluster.advance(3000);
+    const all = [...cluster.running.keys()];
+    for (const name of all) cluster.crash(name);
+    for (const name of all.filter((other) => other !== first)) await cluster.restart(name);
+    await cluster.advance(5000);
+    await expectTotals(cluster, names, 1);
+  },
+);
