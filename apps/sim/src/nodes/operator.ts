@@ -21,6 +21,9 @@ type Backup = Parameters<NodeContext['recovery']['restore']>[1];
 /** The time limit of a call, in election timeouts. */
 const callTimeouts = 8;
 
+/** How long the survivors of a group get to learn of its newest configuration. */
+const learningMs = 20_000;
+
 /** Carries out the plan's `nodeActions`, whatever else is going on, and repairs after the faults what a cluster cannot repair itself. */
 export class Operator {
   /** The names of the groups, which need not exist at all times. */
@@ -34,6 +37,7 @@ export class Operator {
   /** The calls in flight, with the process that each was made in. */
   private readonly calls = new Set<{ readonly machine: SimMember; readonly lives: number }>();
   private isResting = false;
+  private repairsSinceMs: number | undefined;
   /** Called when a backup begins. The function that it returns gets the state machine's snapshot, if the backup succeeds. */
   onBackup: ((name: string, isLinearizable: boolean) => (state: Iterable<Uint8Array>) => void) | undefined;
 
@@ -274,7 +278,20 @@ export class Operator {
     const { configs } = nodes.groups.get(id) ?? {};
     const all: readonly (Config | undefined)[] =
       configs === undefined ? [replicas[0]?.genesis] : [configs.newest, ...configs.open];
-    return seeding === undefined && all.some((config) => config !== undefined && !hasQuorum(config, isAvailable));
+    const known = this.configOfSurvivors(id);
+    return seeding === undefined && [...all, known].some((config) => config !== undefined && !hasQuorum(config, isAvailable));
+  }
+
+  /**
+   * Returns the newest configuration that the running replicas of a group know, once they have had time to learn a later one. If only lost
+   * replicas knew that a change was committed, the survivors need a quorum of the former voters.
+   */
+  private configOfSurvivors(group: number): Config | undefined {
+    const { nodes } = this;
+    const { nowMs } = nodes.scene.world.time;
+    if (nowMs < (this.repairsSinceMs ??= nowMs) + learningMs) return undefined;
+    const configs = nodes.running.flatMap(({ context }) => context.replicas.of(group)?.replica?.status().core?.config ?? []);
+    return configs.toSorted((a, b) => b.id - a.id)[0];
   }
 
   /** A replica that a disk fault has ended runs again after a restart of its node. Otherwise the group's majority is gone. */

@@ -80,6 +80,8 @@ export class Recovery {
     const machine = nodes.running.find(({ context }) => context.self === group?.replicas[0]?.node)?.machine;
     // A group that lacks a replica may have no other node that could know.
     if (machine === undefined || group?.replicas.some(({ node }) => nodes.isLost(cluster.member(node))) === true) return true;
+    // The directory's only voter commits entries of its own before anybody can refuse it.
+    if (machine.replica?.status().config.voters.every((id) => id === machine.id) === true) return true;
     const { record, medium } = machine;
     const image = medium.image();
     if (!this.serve() || !this.serve() || !this.fallSilent()) return false;

@@ -126,9 +126,16 @@ class Runtime implements NodeRuntime {
   private openReplicasWhenCurrent({ host, directoryReplica, replicas }: NodeContext): void {
     const timer = host.at(host.monotonicMs() + 2 * Math.max(1000, this.electionTimeoutMs), () => replicas.open());
     this.tasks.push({ stop: () => timer.cancel() });
-    directoryReplica.hooks?.confirm(() => {
+    const open = (error?: unknown): void => {
+      if (error !== undefined) return;
       timer.cancel();
       replicas.open();
+    };
+    directoryReplica.hooks?.confirm(() => {
+      const { voters, learners } = directoryReplica.status().config;
+      // The only voter confirms itself before any peer could report a stale data directory. A local read waits for that check.
+      if (voters.length === 1 && learners.length > 0) directoryReplica.query(new Uint8Array(0), 'local', Infinity, open);
+      else open();
     });
   }
 

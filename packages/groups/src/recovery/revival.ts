@@ -77,7 +77,11 @@ export class Revival {
       (next === undefined || hasQuorum(next));
     const [newest] = survivors.toSorted((a, b) => b.config.id - a.config.id);
     const later = survivors.flatMap(({ pending }) => pending).filter(({ id }) => id > (newest?.config.id ?? 0));
-    const canElect = newest !== undefined && [newest.config, ...later].every(hasQuorum);
+    const active = survivors
+      .map((survivor) => survivor.active)
+      .toSorted((a, b) => b.id - a.id)
+      .slice(0, 1);
+    const canElect = newest !== undefined && [newest.config, ...active, ...later].every(hasQuorum);
     if (canElect || survivors.some((survivor) => survivor.hasQuorum)) return working();
     if (census.isIncomplete)
       return refusal('E_NOT_READY', "some of the group's replicas are starting or do not answer. Try again.");

@@ -12,6 +12,8 @@ export interface Survivor {
   readonly node: NodeId;
   readonly member: MemberId;
   readonly config: Config;
+  /** The configuration that its core uses. It is older than `config` if only a peer has said that that one is committed. */
+  readonly active: Config;
   /** The configurations in its log beyond `applied`. They may have been committed, so an election needs their quorums too. */
   readonly pending: readonly Config[];
   readonly applied: Index;
@@ -79,8 +81,18 @@ export function serveCensus(context: ControlContext): void {
       return reply(newest === undefined || newest.mayStart || newest.state === 'starting' ? 'starting' : 'gone');
     }
     const { replica, member } = hosted;
-    const { config, applied, leader, role } = replica.status();
-    const known = { node: self, member, config, pending: [], applied, round: 0, held: applied, hasQuorum: false };
+    const { config, core, applied, leader, role } = replica.status();
+    const known = {
+      node: self,
+      member,
+      config,
+      active: core?.config ?? config,
+      pending: [],
+      applied,
+      round: 0,
+      held: applied,
+      hasQuorum: false,
+    };
     if (!isThorough) return reply(known);
     const describeLog = (): void =>
       readLogAfter(hosted, applied, (tail) => {

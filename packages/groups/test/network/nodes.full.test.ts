@@ -99,3 +99,26 @@ describe.each(protocols)('%s', (_name, core) => {
     for (const name of names) expect(cluster.holders(name, 'leader').filter((holder) => holder !== mute)).toHaveLength(1);
   });
 });
+
+test("the directory's only voter serves no group from a stale storage while a peer may still object", async () => {
+  const cluster = await TestCluster.start({ nodes: { n1: { region: 'a' }, n2: { region: 'b' } } });
+  const voters = (): readonly number[] => cluster.get('n1').context.directoryReplica.status().config.voters;
+  await cluster.until(() => voters().length === 1);
+  const { name, context } = cluster.get(voters()[0] === cluster.get('n1').context.self ? 'n1' : 'n2');
+  const placement = { regions: [context.options.locality.region] };
+  const group = await cluster.run(cluster.node(name).createGroup('g', { ...machine, placement }));
+  await cluster.run(group.execute(1));
+  const older = copyOf(cluster.machine(name).medium);
+  await cluster.run(group.execute(1));
+  await cluster.run(cluster.node(name).createGroup('later', machine));
+  await cluster.advance(3000);
+
+  cluster.crash(name);
+  cluster.machine(name).medium = older;
+  cluster.isolate(name);
+  const stale = await cluster.restart(name);
+  const written = stale.node.group('g', machine).execute(1, { timeoutMs: 500 });
+  await expect(cluster.run(written)).rejects.toMatchObject({ outcome: 'not-applied' });
+  cluster.isolate();
+  await cluster.until(() => stale.failures.length > 0);
+});
