@@ -147,11 +147,9 @@ export class Mover {
   ): number | undefined {
     const { directory, host } = this.context;
     // A node may be up while its replica has failed, so only a link shows that a member can take over.
-    const linked = replica.status().links.map(({ peer }) => peer);
+    const linked = new Set(replica.status().links.map(({ peer }) => peer));
     const future = futureVoters(config);
-    const able = goal.filter(
-      ({ member }) => config.voters.includes(member) && future.includes(member) && linked.includes(member),
-    );
+    const able = goal.filter(({ member }) => config.voters.includes(member) && future.includes(member) && linked.has(member));
     const near = able.filter(({ node }) => directory.nodes.get(node)?.region === placement.leaderRegion);
     const best = near.length > 0 ? near : able;
     return best[Math.floor(host.random() * best.length)]?.member;

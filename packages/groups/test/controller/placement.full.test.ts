@@ -287,12 +287,12 @@ test('a move ends at the present voters if the remaining ones would have no quor
   const names = await createGroups(cluster, 1);
   const [leader] = cluster.holders('g0', 'leader');
   const lost = leader === 'n3' ? 'n2' : 'n3';
-  const keptNodes = [leader, lost].map((name) => cluster.get(name).context.self);
+  const keptNodes = new Set([leader, lost].map((name) => cluster.get(name).context.self));
   cluster.crash(lost);
   await cluster.advance(5000);
   const { directory, directoryReplica } = cluster.get(leader).context;
   const { id: group, revision, replicas } = directory.named('g0');
-  const keep = replicas.filter(({ node }) => keptNodes.includes(node)).map(({ member }) => member);
+  const keep = replicas.filter(({ node }) => keptNodes.has(node)).map(({ member }) => member);
   propose(directoryReplica, { do: 'move', group, revision, keep, add: [] }, Infinity, () => {});
   await cluster.until(() => directory.named('g0').goal !== undefined);
   await cluster.until(() => directory.named('g0').goal === undefined, 10_000);
