@@ -65,11 +65,19 @@ export interface AdminCalls<Kinds extends Machines = Machines> {
 const defaultTimeoutMs = 30_000;
 export const anyValue: OptionTest = { words: 'any value', accepts: (): boolean => true };
 const text = { type: 'string' } as const;
+const urls = {
+  words: 'a list of URLs',
+  accepts: (value: unknown) => Array.isArray(value) && value.every((url) => typeof url === 'string'),
+};
 
-/** Wraps a node's `Admin` in promises. `handleOf` checks the option `machine`, and returns the handle of a group. */
+/**
+ * Wraps a node's `Admin` in promises. `handleOf` checks the option `machine`, and returns the handle of a group. `urlOf` normalises a peer
+ * URL, and throws if it is not allowed.
+ */
 export function adminCalls(
   { host, admin }: NodeContext,
   handleOf: (name: string, options: { readonly machine: string }) => never,
+  urlOf: (url: string) => string,
 ): AdminCalls {
   const call = (
     options: CallOptions | undefined,
@@ -113,8 +121,9 @@ export function adminCalls(
     undrain: (node, options) => call(options, (until, done) => nodes.undrain(nodeName(node), until, done)),
     addNode: (node, options) =>
       call(options, (until, done) => {
-        const table = { of: 'addNode', rules: { name: text, peerUrls: anyValue }, defaults: {} };
-        nodes.add(resolveOptions<typeof node>(table, node), until, done);
+        const table = { of: 'addNode', rules: { name: text, peerUrls: urls }, defaults: {} };
+        const { name, peerUrls } = resolveOptions<typeof node>(table, node);
+        nodes.add({ name, peerUrls: peerUrls.map(urlOf) }, until, done);
       }),
     removeNode: (node, options) =>
       call(options, (until, done) => nodes.remove(nodeName(node), { ...until, force: options?.force === true }, done)),

@@ -36,12 +36,14 @@ export interface NodeParts {
   readonly context: NodeContext;
   readonly tasks: GroupTasks;
   readonly machines: Machines;
+  /** Normalises a peer URL, and throws if it is not allowed. */
+  readonly urlOf: (url: string) => string;
 }
 
 const closeMs = 8000;
 
 /** Wraps a running node in promises. */
-export function nodeOf({ runtime, context, tasks, machines }: NodeParts): GroupNode {
+export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts): GroupNode {
   const group = (name: string, options: { readonly machine: string } | undefined): never => {
     const machine = options?.machine ?? '';
     if (typeof name !== 'string') throw argumentError(`the name of a group must be a string, got ${describeValue(name)}.`);
@@ -62,7 +64,7 @@ export function nodeOf({ runtime, context, tasks, machines }: NodeParts): GroupN
   return closable({
     name: context.options.name,
     group,
-    ...adminCalls(context, group),
+    ...adminCalls(context, group, urlOf),
     ...recoveryCalls(context),
     metrics: nodeMetrics(context),
     close: () => (closing ??= close()),

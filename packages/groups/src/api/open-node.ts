@@ -1,6 +1,6 @@
 import { isFailure } from '@quorate/interface';
 import type { Failure, MessageCodec } from '@quorate/interface';
-import { codecOf, emitWarning, errorOf, startMember, throwLater } from '@quorate/member/assembly';
+import { codecOf, emitWarning, errorOf, peerUrlOf, startMember, throwLater, urlRulesOf } from '@quorate/member/assembly';
 import type { Platform } from '@quorate/member/assembly';
 import type { NodeContext } from '../node/node-context.ts';
 import type { NodeEvent } from '../node/runtime-options.ts';
@@ -84,7 +84,9 @@ export async function startNode(options: ResolvedNodeOptions, platform: Platform
     throw errorOf(context);
   }
   started.tasks = new GroupTasks(context);
-  return { node: nodeOf({ runtime, context, tasks: started.tasks, machines }), context };
+  const { urlRules = urlRulesOf(options.transport, options.insecure) } = platform;
+  const urlOf = (url: string): string => peerUrlOf(url, 'the node', urlRules);
+  return { node: nodeOf({ runtime, context, tasks: started.tasks, machines, urlOf }), context };
 }
 
 function translated(failure: Failure): Failure {

@@ -27,3 +27,9 @@ test('an exception from onEvent does not stop the node', async () => {
   expect(await cluster.run(group.execute(1))).toBe(1);
   expect(thrown).toBeGreaterThan(1);
 });
+
+test('addNode refuses a URL beyond loopback without protection, as addMember does', async () => {
+  const cluster = await TestCluster.start({ nodes: { n1: {} } });
+  const added = cluster.node('n1').addNode({ name: 'n2', peerUrls: ['tcp://192.0.2.1:7001'] });
+  await expect(cluster.run(added)).rejects.toThrow('is not a loopback address');
+});
