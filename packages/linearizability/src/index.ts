@@ -1,6 +1,6 @@
 /**
- * Checks histories of concurrent operations for linearizability, and shrinks a violation to a small example. The package has no
- * dependencies and does no I/O.
+ * Checks histories of concurrent operations for linearizability, and shrinks a violation to a small example. It also checks
+ * transactions on lists for strict serializability. The package has no dependencies and does no I/O.
  *
  * @packageDocumentation
  */
@@ -43,6 +43,13 @@ export { renderTimeline } from './report/timeline.ts';
 export type { KvChange, WatchEvent, WatchHistory, WatchRecord, WatchSpec } from './checkers/watch-history.ts';
 export { watchProblems } from './checkers/watch-problems.ts';
 export type { WatchProblem } from './checkers/watch-problems.ts';
+
+// Check transactions for strict serializability.
+export { checkListAppend } from './transactions/check-list-append.ts';
+export type { ListAppendReport } from './transactions/check-list-append.ts';
+export type { ListStep, ListTransaction } from './transactions/list-history.ts';
+export { describeListViolation } from './transactions/list-violation.ts';
+export type { ListDependency, ListViolation } from './transactions/list-violation.ts';
 
 // Write your own model or recorder.
 export { groupByKeys } from './models/group-by-keys.ts';
