@@ -25,3 +25,17 @@ export type { NodeRuntimeOptions } from './node/runtime-options.ts';
 export { defaultNodeLimits } from './limits/node-limits.ts';
 export type { DirectoryView, GroupRecord } from './directory/records.ts';
 export type { ReplicaDescription } from './replicas/replica-description.ts';
+
+// What `@quorate/shards` builds spaces from.
+export { untilOf } from './api/admin-calls.ts';
+export { checkNames, consistencyOf, deadlineOf } from './api/group.ts';
+export type { Until } from './admin/waits.ts';
+export { Alarm } from './controller/alarm.ts';
+export { isName } from './directory/commands.ts';
+export type { Command as DirectoryCommand } from './directory/commands.ts';
+export { partitionMachineKey, partitionName } from './directory/partition-names.ts';
+export { catchUp, propose } from './directory/propose.ts';
+export type { PartitionRecord, SpaceId, SpaceRecord } from './directory/records.ts';
+export { joinCallbacks } from './node/join-callbacks.ts';
+export { resolvePlacement } from './placement/placement-rules.ts';
+export type { HostedReplica } from './replicas/hosted-replica.ts';

@@ -40,6 +40,11 @@ export const consensusErrorCodes = [
   'E_NO_GROUP',
   'E_GROUP_EXISTS',
   'E_PLACEMENT',
+  'E_NO_SPACE',
+  'E_SPACE_EXISTS',
+  'E_REFUSED',
+  'E_CONFLICT',
+  'E_QUOTA',
 ] as const;
 
 /** One of {@link consensusErrorCodes}. */

@@ -20,6 +20,7 @@ export { errorOf, throwLater } from './errors/failures.ts';
 export { emitWarning } from './errors/emit-warning.ts';
 
 // The state machine of a plain-data state.
+export { plainProblem } from './state/plain-data.ts';
 export { readOnly } from './state/read-only.ts';
 export { copyOfAnswer, decodeReply, encodeCommand, plainMachine, wholeState } from './state/plain-machine.ts';
 export type { PlainMachine } from './state/plain-machine.ts';

@@ -9,8 +9,8 @@ import { Waits } from './waits.ts';
 export class Admin {
   readonly groups: GroupAdmin;
   readonly nodes: NodeAdmin;
+  readonly waits: Waits;
   private readonly context: ControlContext;
-  private readonly waits: Waits;
   /** True once the node has begun to stop, or has failed. */
   isStopped = false;
 

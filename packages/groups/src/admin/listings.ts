@@ -17,6 +17,8 @@ export interface NodeInfo extends Partial<Locality> {
   /** True if the node that was asked is connected to it, directly or through one other node. */
   readonly isUp: boolean;
   readonly isDraining: boolean;
+  /** True while its records exceed its option `quotaBytes`. */
+  readonly isFull: boolean;
   /** Its role in the directory group. */
   readonly directoryRole: 'leader' | 'voter' | 'learner';
   /** The number of its replicas, and of the groups that it leads. */
@@ -39,6 +41,8 @@ export interface GroupInfo {
   readonly name: string;
   /** The key of its state machine in the option `machines`. */
   readonly machine: string;
+  /** The name of the space that the group is a partition of, if it is one. */
+  readonly space?: string;
   readonly placement: Placement;
   readonly replicas: readonly ReplicaInfo[];
   /** The node that leads it. Absent during an election, or if that node did not answer. */
@@ -85,6 +89,7 @@ function nodesOf(context: ControlContext, seen: Observations): NodeInfo[] {
       machines: [...(record?.machines ?? [])],
       isUp: isUp(context, id) || seen.isReached(id),
       isDraining: record?.isDraining ?? false,
+      isFull: record?.isFull ?? false,
       directoryRole: id === leader ? 'leader' : role,
       replicas: replicas.get(id) ?? 0,
       leaders: leaders.get(id) ?? 0,
@@ -101,6 +106,7 @@ function groupsOf(context: ControlContext, seen: Observations): GroupInfo[] {
   const records = [...directory.groups.values()].filter(({ seeding }) => seeding === undefined);
   return records.toSorted(byName).map((record): GroupInfo => {
     const { name, machine, placement } = record;
+    const space = record.partition && directory.spaces.get(record.partition.space)?.name;
     const group = seen.groupOf(record);
     const leader = known.get(group.leader)?.name;
     const replicas = group.replicas.map(({ node: id, change, isFailed }): ReplicaInfo => {
@@ -111,6 +117,7 @@ function groupsOf(context: ControlContext, seen: Observations): GroupInfo[] {
     return {
       name,
       machine,
+      ...(space !== undefined && { space }),
       placement: { ...placement, ...(placement.regions && { regions: [...placement.regions] }) },
       replicas,
       ...(leader !== undefined && { leader }),

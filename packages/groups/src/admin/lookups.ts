@@ -2,7 +2,9 @@ import { ConsensusError } from '@quorate/interface';
 import type { ConsensusErrorCode, MemberInfo } from '@quorate/interface';
 import { Observations, placerNodes } from '../controller/observations.ts';
 import type { Report } from '../controller/reporter.ts';
+import { isPartitionName } from '../directory/partition-names.ts';
 import type { GroupRecord } from '../directory/records.ts';
+import { partitionOnly } from '../directory/refusals.ts';
 import type { NodeId } from '../identifiers.ts';
 import { joinCallbacks } from '../node/join-callbacks.ts';
 import type { ControlContext } from '../node/control-context.ts';
@@ -18,6 +20,11 @@ export function groupNamed({ directory }: ControlContext, name: string): GroupRe
     directory.named(name) ??
     refusal('E_NO_GROUP', `there is no group ${JSON.stringify(name)}. Call listGroups to see which exist.`)
   );
+}
+
+/** Returns a group for a call that would break the transactions of a partition. */
+export function plainGroupNamed(context: ControlContext, name: string): GroupRecord | ConsensusError {
+  return isPartitionName(name) ? refusal(partitionOnly.code, partitionOnly.text) : groupNamed(context, name);
 }
 
 /** Returns the members of the directory, which include the nodes that have never announced themselves. */

@@ -123,14 +123,14 @@ export function groupHandle(
   } satisfies StateGroup<object, unknown, unknown>;
 }
 
-function consistencyOf(options: GroupReadOptions | undefined): Consistency {
+export function consistencyOf(options: GroupReadOptions | undefined): Consistency {
   const consistency: string = options?.consistency ?? 'linearizable';
   if (consistency === 'linearizable' || consistency === 'local') return consistency;
-  throw argumentError(`the consistency of a group's read must be linearizable or local, got ${consistency}.`);
+  throw argumentError(`the consistency of a read must be linearizable or local, got ${consistency}.`);
 }
 
 /** A misspelt option would otherwise be ignored without notice. */
-function checkNames(options: object | undefined, allowed: readonly string[]): void {
+export function checkNames(options: object | undefined, allowed: readonly string[]): void {
   if (typeof options !== 'object') return;
   for (const name in options)
     if (!allowed.includes(name)) throw argumentError(`unknown option ${name} (allowed: ${allowed.join(', ')}).`);

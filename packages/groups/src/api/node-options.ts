@@ -3,6 +3,7 @@ import type { OptionRules, SharedStorage } from '@quorate/interface';
 import type { MemberOptions, StateDefinition } from '@quorate/member';
 import { defaultHealAfterMs, memberOptionRules, plainMachine, resolveDefinition } from '@quorate/member/assembly';
 import type { MemberDefaults } from '@quorate/member/assembly';
+import { isPartitionMachineKey } from '../directory/partition-names.ts';
 import { defaultNodeLimits, nodeLimitRules } from '../limits/node-limits.ts';
 import type { NodeLimits } from '../limits/node-limits.ts';
 import type { MachineFactory, NodeEvent } from '../node/runtime-options.ts';
@@ -119,6 +120,7 @@ export function resolveNodeOptions(given: object, more: AnyRules = { rules: {}, 
   };
   const options = resolveOptions<Record<string, unknown>>(table, given) as unknown as ResolvedNodeOptions;
   for (const [key, state] of Object.entries(options.machines)) {
+    if (isPartitionMachineKey(key)) throw table.error(`openNode: the key machines.${key} is reserved for spaces. Rename it.`);
     if (typeof state === 'function') continue;
     if (state !== null && 'snapshot' in state)
       throw table.error(

@@ -3,7 +3,7 @@ import type { Failure, MessageCodec } from '@quorate/interface';
 import { codecOf, emitWarning, errorOf, peerUrlOf, startMember, throwLater, urlRulesOf } from '@quorate/member/assembly';
 import type { Platform } from '@quorate/member/assembly';
 import type { NodeContext } from '../node/node-context.ts';
-import type { NodeEvent } from '../node/runtime-options.ts';
+import type { MachineFactory, NodeEvent } from '../node/runtime-options.ts';
 import { createNodeRuntime } from '../node/node-runtime.ts';
 import { GroupTasks } from './group-tasks.ts';
 import { nodeOf } from './node.ts';
@@ -43,8 +43,12 @@ export interface StartedNode {
   readonly context: NodeContext;
 }
 
-/** Implements `openNode` for options that have been validated. */
-export async function startNode(options: ResolvedNodeOptions, platform: Platform = {}): Promise<StartedNode> {
+/** Implements `openNode` for options that have been validated. No handle of a group can reach one of the `partitionMachines`. */
+export async function startNode(
+  options: ResolvedNodeOptions,
+  platform: Platform = {},
+  partitionMachines: ReadonlyMap<string, MachineFactory> = new Map(),
+): Promise<StartedNode> {
   const {
     machines,
     region,
@@ -61,7 +65,7 @@ export async function startNode(options: ResolvedNodeOptions, platform: Platform
     ...shared,
     codec: codecOf(options) as MessageCodec<unknown>,
     locality: { region, zone, machine },
-    machines: factoriesOf(machines),
+    machines: new Map([...factoriesOf(machines), ...partitionMachines]),
     electionTimeoutMs,
     healAfterMs,
     limits,

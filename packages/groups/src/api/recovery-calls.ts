@@ -3,6 +3,7 @@ import type { Consistency, StateMachine } from '@quorate/interface';
 import { errorOf } from '@quorate/member/assembly';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
+import { isPartitionMachineKey } from '../directory/partition-names.ts';
 import type { NodeContext } from '../node/node-context.ts';
 import { resolvePlacement } from '../placement/placement-rules.ts';
 import type { GroupBackup, GroupBackupInfo } from '../recovery/backups.ts';
@@ -109,7 +110,11 @@ export interface GroupRestore {
 /** Checks the arguments of a restore. Throws `E_USAGE` if they are invalid. */
 export function prepareGroupRestore(context: NodeContext, name: string, options: CreateGroupOptions): GroupRestore {
   checkCallOptions(options, 0);
-  const rules = { machine: { oneOf: [...context.options.machines.keys()] }, placement: anyValue, ...callRules };
+  const rules = {
+    machine: { oneOf: [...context.options.machines.keys()].filter((key) => !isPartitionMachineKey(key)) },
+    placement: anyValue,
+    ...callRules,
+  };
   const given = resolveOptions<CreateGroupOptions>(
     { of: 'restoreGroup', rules, defaults: { placement: undefined, ...callDefaults } },
     options,

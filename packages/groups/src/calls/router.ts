@@ -15,7 +15,8 @@ import { Retries } from './retries.ts';
 
 interface Call {
   readonly name: string;
-  readonly machine: string;
+  /** Undefined if any state machine will do. */
+  readonly machine: string | undefined;
   readonly operation: Operation;
   readonly bytes: Uint8Array;
   readonly deadlineMs: number;
@@ -63,7 +64,7 @@ export class Router {
   }
 
   /** Replicates a command in the group of this name, which must have this state machine. Do not modify `command` until `done` is called. */
-  submit(name: string, machine: string, command: Uint8Array, deadlineMs: number, done: Done): void {
+  submit(name: string, machine: Call['machine'], command: Uint8Array, deadlineMs: number, done: Done): void {
     this.begin(newCall(name, machine, 'command', command, deadlineMs, done, undefined));
   }
 
@@ -73,7 +74,7 @@ export class Router {
    */
   query(
     name: string,
-    machine: string,
+    machine: Call['machine'],
     request: Uint8Array,
     consistency: Consistency,
     deadlineMs: number,
@@ -81,6 +82,14 @@ export class Router {
     onLocal?: Call['onLocal'],
   ): void {
     this.begin(newCall(name, machine, consistency, request, deadlineMs, done, onLocal));
+  }
+
+  /** Returns a reachable node with a replica of a group, if possible the leader's. */
+  nodeFor(group: GroupRecord): NodeId | undefined {
+    const { network, self } = this.context;
+    const hosted = this.local.serving(group.id);
+    if (hosted === undefined) return this.targetsOf(group)[0];
+    return hosted.leaderNode !== undefined && network.isUp(hosted.leaderNode) ? hosted.leaderNode : self;
   }
 
   /** Refuses new calls, and calls `done` once those in flight have ended or the deadline has passed. */
@@ -128,7 +137,7 @@ export class Router {
     if (this.stopping?.isOver === true) return this.end(call, stopped());
     if (!replicas.isOpen) return this.retry(call, 'this node is starting');
     const group = directory.named(call.name);
-    if (group?.machine !== call.machine) return this.lookUp(call, group);
+    if (group === undefined || group.machine !== (call.machine ?? group.machine)) return this.lookUp(call, group);
     const hosted = this.local.serving(group.id);
     if (hosted === undefined) return this.forward(call, group);
     const { onLocal } = call;
@@ -163,7 +172,7 @@ export class Router {
     return this.context.directoryReplica.query(nothing, 'linearizable', call.deadlineMs, (error) => {
       call.isConfirmed = true;
       if (error === undefined) return this.attempt(call);
-      const text = `this node knows no group ${JSON.stringify(name)} of ${machine}, and cannot ask the directory: ${error.message}`;
+      const text = `this node knows no group ${JSON.stringify(name)}${machine === undefined ? '' : ` of ${machine}`}, and cannot ask the directory: ${error.message}`;
       return this.end(call, refused(error.code, text));
     });
   }
@@ -231,7 +240,7 @@ export class Router {
 
 function newCall(
   name: string,
-  machine: string,
+  machine: Call['machine'],
   operation: Operation,
   bytes: Uint8Array,
   deadlineMs: number,

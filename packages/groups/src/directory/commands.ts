@@ -2,13 +2,15 @@ import { decodeConfig, decodeText, encodeText } from '@quorate/interface';
 import type { Config, ConsensusErrorCode, MemberId } from '@quorate/interface';
 import type { GroupId, NodeId } from '../identifiers.ts';
 import type { Placement } from '../placement/placement.ts';
-import type { NodeRecord } from './records.ts';
+import type { NodeRecord, SpaceId, SpaceRecord } from './records.ts';
 
 // An entry of the directory's log is a JSON array of commands, and its reply an array of their results. The state machine's version is
 // the version of this format, and the limits below are part of it.
 
 /** The number of groups that a cluster can have. */
 export const maxGroups = 100_000;
+/** The number of spaces that a cluster can have. */
+export const maxSpaces = 10_000;
 /** The length limit of the names of groups, state machines and localities, in UTF-16 code units. */
 export const maxNameLength = 255;
 
@@ -18,11 +20,31 @@ interface NewGroup {
   readonly placement: Placement;
 }
 
+/** A change of a space. */
+export type SpaceCommand =
+  /** Adds a space with one partition. Unless it is `exclusive`, an existing space of the same kind is no error. */
+  | ({ readonly do: 'createSpace'; readonly exclusive: boolean } & Pick<SpaceRecord, 'name' | 'kind' | 'placement' | 'settings'>)
+  | {
+      readonly do: 'updateSpace';
+      readonly space: SpaceId;
+      readonly ifRevision?: number | undefined;
+      readonly placement?: Placement | undefined;
+      readonly settings?: string | undefined;
+    }
+  /** Lets each partition's leader drop its group once it remembers no transaction. `force` drops them all at once. */
+  | { readonly do: 'dropSpace'; readonly space: SpaceId; readonly force: boolean }
+  /** Adds an empty partition, to which `group` then hands its keys from `start` on. */
+  | { readonly do: 'split'; readonly space: SpaceId; readonly group: GroupId; readonly start: string }
+  /** Records that the new partition `group` owns its whole range. */
+  | { readonly do: 'endSplit'; readonly space: SpaceId; readonly group: GroupId };
+
 /** A change of the directory. Each checks its own precondition, because it may be applied late or without its predecessor. */
 export type Command =
+  | SpaceCommand
   /** Adds or updates a node, and abandons what its earlier incarnations were seeding. */
-  | ({ readonly do: 'announce' } & Omit<NodeRecord, 'isDraining'>)
+  | ({ readonly do: 'announce' } & Omit<NodeRecord, 'isDraining' | 'isFull'>)
   | { readonly do: 'drain'; readonly node: NodeId; readonly isDraining: boolean }
+  | { readonly do: 'fill'; readonly node: NodeId; readonly isFull: boolean }
   /** Forgets a node. Its replicas stay in their groups' records until moves have replaced them. */
   | { readonly do: 'remove'; readonly node: NodeId }
   | ({ readonly do: 'create' } & NewGroup)
@@ -103,7 +125,18 @@ const placement: Test = (value) =>
 const newGroup = { name: isName, machine: isName, placement };
 const planned = { group: isCount, revision: isCount };
 
-const shapes: Readonly<Record<Command['do'], Readonly<Record<string, Test>>>> = {
+type Shapes<Of extends Command> = Readonly<Record<Of['do'], Readonly<Record<string, Test>>>>;
+
+const spaceShapes: Shapes<SpaceCommand> = {
+  createSpace: { name: isName, kind: isName, placement, settings: isText, exclusive: isFlag },
+  updateSpace: { space: isCount, ifRevision: optional(isCount), placement: optional(placement), settings: optional(isText) },
+  dropSpace: { space: isCount, force: isFlag },
+  split: { space: isCount, group: isCount, start: isText },
+  endSplit: { space: isCount, group: isCount },
+};
+
+const shapes: Shapes<Command> = {
+  ...spaceShapes,
   announce: {
     id: isCount,
     name: isText,
@@ -114,6 +147,7 @@ const shapes: Readonly<Record<Command['do'], Readonly<Record<string, Test>>>> = 
     incarnation: isCount,
   },
   drain: { node: isCount, isDraining: isFlag },
+  fill: { node: isCount, isFull: isFlag },
   remove: { node: isCount },
   create: newGroup,
   place: { ...planned, nodes: isIds },
@@ -131,6 +165,10 @@ const shapes: Readonly<Record<Command['do'], Readonly<Record<string, Test>>>> = 
 export function isCommand(value: unknown): value is Command {
   const kind = (value as Partial<Command> | null)?.do;
   return typeof kind === 'string' && Object.hasOwn(shapes, kind) && matches(value, { do: isText, ...shapes[kind] });
+}
+
+export function isSpaceCommand(command: Command): command is SpaceCommand {
+  return Object.hasOwn(spaceShapes, command.do);
 }
 
 /** Encodes the commands of one entry, or their results. */

@@ -5,11 +5,11 @@ import { decodeList, encodeJson, isCommand } from './commands.ts';
 import type { Refusal } from './commands.ts';
 import { readSnapshot, restoreSnapshot } from './directory-snapshot.ts';
 import { DirectoryState } from './directory-state.ts';
-import type { DirectoryView, GroupRecord, NodeRecord } from './records.ts';
+import type { DirectoryView, GroupRecord, NodeRecord, PartitionRecord, SpaceId, SpaceRecord } from './records.ts';
 
 const malformed: Refusal = { code: 'E_USAGE', text: 'the directory does not know this command. Run one release on all nodes.' };
 
-/** The state machine of the directory group, which records the nodes, the groups, and where their replicas are. */
+/** The state machine of the directory group, which records the nodes, the spaces, the groups, and where their replicas are. */
 export class DirectoryMachine implements StateMachine, DirectoryView {
   readonly name: string = 'quorate-directory';
   readonly version: number = 1;
@@ -30,6 +30,18 @@ export class DirectoryMachine implements StateMachine, DirectoryView {
 
   get groups(): ReadonlyMap<GroupId, GroupRecord> {
     return this.state.groups;
+  }
+
+  get spaces(): ReadonlyMap<SpaceId, SpaceRecord> {
+    return this.state.spaces.byId;
+  }
+
+  spaceNamed(name: string): SpaceRecord | undefined {
+    return this.state.spaces.byName.get(name);
+  }
+
+  partitionsOf(space: SpaceId): PartitionRecord[] {
+    return this.state.spaces.partitionsOf(space);
   }
 
   named(name: string): GroupRecord | undefined {

@@ -3,13 +3,20 @@ import type { Config, MemberId, MemberInfo, SnapshotReader, SnapshotSink } from 
 import { parseReplicaUrl, replicaUrl } from '../identifiers.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
 import { DirectoryState } from './directory-state.ts';
-import type { GroupRecord, NodeRecord } from './records.ts';
+import type { GroupRecord, NodeRecord, SpaceRecord } from './records.ts';
 
-// A snapshot is a line of JSON for the counters and the nodes, and then one for each group. A value that many groups share is written
-// out once, wrapped in an array, and afterwards as its position among such values.
+// A snapshot is a line of JSON for the counters and the nodes, and then one for each space and each group. A value that many groups
+// share is written out once, wrapped in an array, and afterwards as its position among such values.
 
 type Shared = number | readonly [unknown];
-type Head = readonly [ordinal: number, lastGroup: GroupId, lastMember: MemberId, nodes: readonly NodeRecord[], groups: number];
+type Head = readonly [
+  ordinal: number,
+  lastGroup: GroupId,
+  lastMember: MemberId,
+  nodes: readonly NodeRecord[],
+  groups: number,
+  spaces?: number,
+];
 /** The details of a member that follow from its node and its role. */
 type Role = Omit<MemberInfo, 'id' | 'peerUrls'> & { readonly node: NodeId };
 type Genesis = readonly [id: number, voters: readonly MemberId[], learners: readonly MemberId[], members: readonly Pair[]];
@@ -22,13 +29,21 @@ type Line = readonly [
   settings: Shared,
   geneses: readonly Genesis[],
   replicas: readonly (readonly [...Pair, genesis: number])[],
-  move?: Pick<GroupRecord, 'goal' | 'origin'>,
+  rest?: Pick<GroupRecord, 'goal' | 'origin' | 'partition'>,
 ];
 
 /** Returns a reader of the state as it is now. */
 export function readSnapshot(state: DirectoryState): SnapshotReader {
-  const head: Head = [state.ordinal, state.lastGroup, state.lastMember, [...state.nodes.values()], state.groups.size];
-  const groups = [...state.groups.values()].values();
+  const spaces = state.spaces.byId;
+  const head: Head = [
+    state.ordinal,
+    state.lastGroup,
+    state.lastMember,
+    [...state.nodes.values()],
+    state.groups.size,
+    spaces.size,
+  ];
+  const records = [...spaces.values(), ...state.groups.values()].values();
   const positions = new Map<string, number>();
   const share = (value: unknown): Shared => {
     const key = JSON.stringify(value);
@@ -41,8 +56,8 @@ export function readSnapshot(state: DirectoryState): SnapshotReader {
     next(maxBytes) {
       if (rest.length === 0) {
         let text = '';
-        for (const group of groups) {
-          text += `${JSON.stringify(lineOf(group, share))}\n`;
+        for (const record of records) {
+          text += `${JSON.stringify('replicas' in record ? lineOf(record, share) : record)}\n`;
           if (text.length >= 16_384) break;
         }
         rest = encodeText(text);
@@ -56,7 +71,7 @@ export function readSnapshot(state: DirectoryState): SnapshotReader {
 }
 
 function lineOf(group: GroupRecord, share: (value: unknown) => Shared): Line {
-  const { id, name, revision, machine, placement, isPinned, seeding, replicas, goal, origin } = group;
+  const { id, name, revision, machine, placement, isPinned, seeding, replicas, goal, origin, partition } = group;
   const configs = [...new Set(replicas.flatMap(({ genesis }) => genesis ?? []))];
   const pairOf = (info: MemberInfo): Pair => [
     info.id,
@@ -70,11 +85,12 @@ function lineOf(group: GroupRecord, share: (value: unknown) => Shared): Line {
     configs.map((config) => [config.id, config.voters, config.learners, config.members.map(pairOf)] as const),
     replicas.map(({ member, node, genesis }) => [member, share(node), genesis ? configs.indexOf(genesis) : -1] as const),
   ] as const;
-  return goal === undefined || origin === undefined ? line : [...line, { goal, origin }];
+  if (goal === undefined && partition === undefined) return line;
+  return [...line, { ...(goal && origin && { goal, origin }), ...(partition && { partition }) }];
 }
 
 function groupOf(
-  [id, name, revision, settings, geneses, replicas, move]: Line,
+  [id, name, revision, settings, geneses, replicas, rest]: Line,
   resolve: (shared: Shared) => unknown,
 ): GroupRecord {
   const fields = resolve(settings) as Settings;
@@ -89,7 +105,7 @@ function groupOf(
     const genesis = configs[i];
     return { member, node: resolve(node) as NodeId, ...(genesis && { genesis }) };
   });
-  return { id, name, revision, ...fields, replicas: placed, ...move };
+  return { id, name, revision, ...fields, replicas: placed, ...rest };
 }
 
 /** Returns a sink that passes the state in a snapshot to `done`. It throws if the snapshot is malformed or incomplete. */
@@ -98,11 +114,13 @@ export function restoreSnapshot(done: (state: DirectoryState) => void): Snapshot
   const values: unknown[] = [];
   const resolve = (shared: Shared): unknown => values[typeof shared === 'number' ? shared : values.push(shared[0]) - 1];
   let groups: number | undefined;
+  let spaces = 0;
   let rest = new Uint8Array(0);
   const take = (line: unknown): void => {
+    if (state.spaces.byId.size < spaces) return state.spaces.put(line as SpaceRecord);
     if (groups !== undefined) return void state.put(groupOf(line as Line, resolve));
     let nodes: Head[3];
-    [state.ordinal, state.lastGroup, state.lastMember, nodes, groups] = line as Head;
+    [state.ordinal, state.lastGroup, state.lastMember, nodes, groups, spaces = 0] = line as Head;
     for (const node of nodes) state.nodes.set(node.id, node);
   };
   return {

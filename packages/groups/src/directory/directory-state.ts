@@ -1,25 +1,14 @@
 import type { Config, MemberId } from '@quorate/interface';
 import { replicaUrl } from '../identifiers.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
-import { maxGroups } from './commands.ts';
+import { isSpaceCommand, maxGroups } from './commands.ts';
 import type { Command, Refusal, Result } from './commands.ts';
+import { isPartitionName } from './partition-names.ts';
 import type { GroupRecord, NodeRecord, PlacedReplica } from './records.ts';
+import { noGroup, noNode, outdated, partitionOnly, tooManyGroups } from './refusals.ts';
+import { SpaceState } from './space-state.ts';
 
 type Of<Kind extends Command['do']> = Extract<Command, { readonly do: Kind }>;
-
-const noGroup: Refusal = {
-  code: 'E_NO_GROUP',
-  text: 'the group has been dropped or replaced. List the groups to see which exist.',
-};
-const noNode: Refusal = {
-  code: 'E_NOT_MEMBER',
-  text: 'the node has been removed or has not announced itself yet. List the nodes.',
-};
-const outdated: Refusal = {
-  code: 'E_CHANGE_IN_PROGRESS',
-  text: 'the group has changed meanwhile. List the groups, and try again.',
-};
-const full: Refusal = { code: 'E_TOO_LARGE', text: `a cluster has at most ${maxGroups} groups. Drop some first.` };
 
 /** The directory's replicated state, and the rules by which commands change it. */
 export class DirectoryState {
@@ -30,13 +19,16 @@ export class DirectoryState {
   readonly groups: Map<GroupId, GroupRecord> = new Map();
   /** Derived from `groups`. */
   readonly names: Map<string, GroupRecord> = new Map();
+  readonly spaces: SpaceState = new SpaceState(this);
   onChange: (group: GroupId | undefined) => void = () => {};
 
   apply(command: Command): Result {
+    if (isSpaceCommand(command)) return this.spaces.apply(command);
     if (command.do === 'announce') return this.announce(command);
+    if ('name' in command && isPartitionName(command.name)) return partitionOnly;
     if (command.do === 'create') return this.create(command);
     if (command.do === 'reserve') return this.reserve(command);
-    if (command.do === 'drain' || command.do === 'remove') return this.changeNode(command);
+    if (command.do === 'drain' || command.do === 'fill' || command.do === 'remove') return this.changeNode(command);
     const group = this.groups.get(command.group);
     if (group === undefined) return noGroup;
     if (command.do === 'activate') return this.activate(group, command);
@@ -46,6 +38,7 @@ export class DirectoryState {
       case 'place':
         return this.place(group, command);
       case 'setPlacement': {
+        if (group.partition !== undefined) return partitionOnly;
         const { isPinned: _, ...unpinned } = group;
         return this.revise({ ...unpinned, placement: command.placement });
       }
@@ -56,13 +49,16 @@ export class DirectoryState {
       case 'moved':
         return this.moved(group, command);
       default:
-        return this.drop(group);
+        return group.partition && this.spaces.byId.get(group.partition.space)?.isDropping !== true
+          ? partitionOnly
+          : this.drop(group);
     }
   }
 
   put(group: GroupRecord): GroupId {
     this.groups.set(group.id, group);
     if (group.seeding === undefined) this.names.set(group.name, group);
+    this.spaces.onPut(group);
     this.onChange(group.id);
     return group.id;
   }
@@ -71,7 +67,9 @@ export class DirectoryState {
     return this.put({ ...group, revision: group.revision + 1 });
   }
 
-  private drop({ id, name, seeding }: GroupRecord): GroupId {
+  drop(group: GroupRecord): GroupId {
+    const { id, name, seeding } = group;
+    this.spaces.onDrop(group);
     this.groups.delete(id);
     if (seeding === undefined) this.names.delete(name);
     this.onChange(id);
@@ -81,17 +79,20 @@ export class DirectoryState {
   private announce({ id, name, region, zone, machine, machines, incarnation }: Of<'announce'>): Result {
     const known = this.nodes.get(id);
     if (known !== undefined && known.incarnation > incarnation) return 0;
-    this.nodes.set(id, { id, name, region, zone, machine, machines, incarnation, isDraining: known?.isDraining ?? false });
+    this.nodes.set(id, { id, name, region, zone, machine, machines, incarnation, isDraining: false, ...marksOf(known) });
     this.abandonSeeding(id, incarnation);
     this.onChange(undefined);
     return 0;
   }
 
-  private changeNode(command: Of<'drain' | 'remove'>): Result {
+  private changeNode(command: Of<'drain' | 'fill' | 'remove'>): Result {
     const node = this.nodes.get(command.node);
     if (node === undefined) return command.do === 'remove' ? 0 : noNode;
     if (command.do === 'drain') this.nodes.set(node.id, { ...node, isDraining: command.isDraining });
-    else {
+    else if (command.do === 'fill') {
+      const { isFull: _, ...rest } = node;
+      this.nodes.set(node.id, command.isFull ? { ...rest, isFull: true } : rest);
+    } else {
       this.nodes.delete(node.id);
       this.abandonSeeding(node.id, Number.POSITIVE_INFINITY);
     }
@@ -107,14 +108,14 @@ export class DirectoryState {
   private create({ name, machine, placement }: Of<'create'>): Result {
     const existing = this.names.get(name);
     if (existing !== undefined) return existing.machine === machine ? existing.id : nameTaken(existing);
-    if (this.groups.size >= maxGroups) return full;
+    if (this.groups.size >= maxGroups) return tooManyGroups;
     return this.put({ id: ++this.lastGroup, name, machine, placement, revision: 0, replicas: [] });
   }
 
   private reserve({ name, machine, placement, node, incarnation }: Of<'reserve'>): Result {
     if (!this.nodes.has(node)) return noNode;
     if (incarnation < (this.nodes.get(node)?.incarnation ?? 0)) return outdated;
-    if (this.groups.size >= maxGroups) return full;
+    if (this.groups.size >= maxGroups) return tooManyGroups;
     const replicas = this.found([node]);
     return this.put({ id: ++this.lastGroup, name, machine, placement, revision: 0, replicas, seeding: { incarnation } });
   }
@@ -186,6 +187,11 @@ export class DirectoryState {
     if (isStale || replicas.length === 0 || replicas.length < voters.length) return outdated;
     return this.revise({ ...group, replicas });
   }
+}
+
+/** Returns the fields of a node that outlast its announcements. */
+function marksOf(node: NodeRecord | undefined): Partial<NodeRecord> {
+  return node === undefined ? {} : { isDraining: node.isDraining, ...(node.isFull && { isFull: true }) };
 }
 
 function nameTaken({ name, machine }: GroupRecord): Refusal {

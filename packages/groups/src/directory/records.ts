@@ -11,6 +11,8 @@ export interface NodeRecord extends Locality {
   /** The keys of the node's option `machines`. It gets replicas only of those. */
   readonly machines: readonly string[];
   readonly isDraining: boolean;
+  /** Present while the node's records exceed its quota. It then takes no new replicas, and its partitions do not grow. */
+  readonly isFull?: true;
   /** The incarnation that made the announcement. */
   readonly incarnation: number;
 }
@@ -52,6 +54,38 @@ export interface GroupRecord {
    * replica is neither created nor started from this record. `incarnation` is that of the node which writes it.
    */
   readonly seeding?: { readonly incarnation: number };
+  /** Present if the group is a partition of a space. */
+  readonly partition?: PartitionRange;
+}
+
+/** A space's id, which is the group id of its first partition. It is never reused. */
+export type SpaceId = number;
+
+/** The place of a partition in its space. Its range ends where the next one starts. */
+export interface PartitionRange {
+  readonly space: SpaceId;
+  /** The lowest key, with one character for each byte. It never changes. */
+  readonly start: string;
+  /** The partition that is still handing this range over. Calls go there until the split has ended. */
+  readonly splitFrom?: GroupId;
+}
+
+/** A group that is a partition of a space. */
+export type PartitionRecord = GroupRecord & { readonly partition: PartitionRange };
+
+/** An ordered map that is spread over groups. `@quorate/shards` gives it its meaning. */
+export interface SpaceRecord {
+  readonly id: SpaceId;
+  readonly name: string;
+  /** The key of its kind of record in the option `records`. */
+  readonly kind: string;
+  /** The placement of each of its partitions. */
+  readonly placement: Placement;
+  /** The program's own data about the space, as JSON. */
+  readonly settings: string;
+  /** Counts the updates of the placement and the settings, from 1. */
+  readonly revision: number;
+  readonly isDropping?: true;
 }
 
 /** A node's copy of the directory, as far as it has applied the log. */
@@ -60,6 +94,10 @@ export interface DirectoryView {
   readonly ordinal: number;
   readonly nodes: ReadonlyMap<NodeId, NodeRecord>;
   readonly groups: ReadonlyMap<GroupId, GroupRecord>;
+  readonly spaces: ReadonlyMap<SpaceId, SpaceRecord>;
+  spaceNamed(name: string): SpaceRecord | undefined;
+  /** Returns the partitions of a space, in no particular order. */
+  partitionsOf(space: SpaceId): PartitionRecord[];
   /** Returns the group that owns a name. */
   named(name: string): GroupRecord | undefined;
   /**

@@ -8,4 +8,6 @@ export interface NodeContext extends ControlContext {
   readonly router: Router;
   readonly admin: Admin;
   readonly recovery: GroupRecovery;
+  /** Adds a step that runs when the node begins to stop, while calls are still routed. Past the deadline it must call `done` at once. */
+  beforeStop(step: (deadlineMs: number, done: () => void) => void): void;
 }

@@ -49,6 +49,7 @@ class Runtime implements NodeRuntime {
   private controller: Controller | undefined;
   /** The background work that ends as soon as the node begins to stop. */
   private tasks: { stop(): void }[] = [];
+  private readonly stopSteps: Parameters<NodeContext['beforeStop']>[0][] = [];
 
   constructor(options: NodeRuntimeOptions) {
     const { storage, transport } = options;
@@ -106,7 +107,8 @@ class Runtime implements NodeRuntime {
     const replicas = new ReplicaSet(parts);
     const control = { ...parts, replicas, placementCounters: { moves: 0, canceledMoves: 0, transfers: 0 } };
     const managed = { ...control, router: new Router(control), admin: new Admin(control) };
-    const context = { ...managed, recovery: new GroupRecovery(managed) };
+    const beforeStop: NodeContext['beforeStop'] = (step) => void this.stopSteps.push(step);
+    const context = { ...managed, recovery: new GroupRecovery(managed), beforeStop };
     this.context = context;
     const problem = replicas.load();
     if (problem !== undefined) return problem;
@@ -160,13 +162,14 @@ class Runtime implements NodeRuntime {
     const { context } = this;
     if (context === undefined) return done();
     for (const task of this.tasks.splice(0)) task.stop();
+    const parts: ((next: () => void) => void)[] = [
+      (next) => context.router.stop(options.deadlineMs, next),
+      (next) => context.replicas.stop(options, next),
+      (next) => context.recovery.stop(next),
+    ];
     joinCallbacks(
-      [
-        (next) => context.router.stop(options.deadlineMs, next),
-        (next) => context.replicas.stop(options, next),
-        (next) => context.recovery.stop(next),
-      ],
-      done,
+      this.stopSteps.splice(0).map((step) => (next) => step(options.deadlineMs, next)),
+      () => joinCallbacks(parts, done),
     );
   }
 }

@@ -1,7 +1,7 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Consistency } from '@quorate/interface';
 import type { CapturedState } from '@quorate/replica';
-import { groupNamed, refusal } from '../admin/lookups.ts';
+import { plainGroupNamed, refusal } from '../admin/lookups.ts';
 import { catchUp } from '../directory/propose.ts';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
@@ -77,7 +77,7 @@ export class Backups {
   open(request: BackupRequest, deadlineMs: number, done: Opened, isConfirmed = false): void {
     const { context } = this;
     const { host, directoryReplica, electionTimeoutMs } = context;
-    const group = groupNamed(context, request.name);
+    const group = plainGroupNamed(context, request.name);
     if (this.isStopped) return done(stopped(), undefined);
     if (group instanceof ConsensusError && isConfirmed) return done(group, undefined);
     if (group instanceof ConsensusError)

@@ -2,7 +2,9 @@ import type { ConsensusError } from '@quorate/interface';
 import { refusal } from '../admin/lookups.ts';
 import type { Admin } from '../admin/admin.ts';
 import type { Until } from '../admin/waits.ts';
+import { isPartitionName } from '../directory/partition-names.ts';
 import { catchUp } from '../directory/propose.ts';
+import { partitionOnly } from '../directory/refusals.ts';
 import type { GroupRecord } from '../directory/records.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import { canHold } from '../placement/requirements.ts';
@@ -45,6 +47,7 @@ export class GroupRecovery {
     const timeoutMs = until.deadlineMs - host.monotonicMs();
     const objection = (): ConsensusError | undefined => {
       if (until.isCanceled?.() === true) return refusal('E_ABORTED', 'the caller stopped waiting.');
+      if (isPartitionName(group.name)) return refusal(partitionOnly.code, partitionOnly.text);
       if (directory.named(group.name) === undefined) return undefined;
       return refusal(
         'E_GROUP_EXISTS',

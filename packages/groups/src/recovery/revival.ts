@@ -1,7 +1,7 @@
 import { ConsensusError, isFailure } from '@quorate/interface';
 import type { Config, EntryBatch, MemberId } from '@quorate/interface';
 import type { CapturedState, CaptureDone } from '@quorate/replica';
-import { groupNamed, refusal } from '../admin/lookups.ts';
+import { plainGroupNamed, refusal } from '../admin/lookups.ts';
 import type { Until } from '../admin/waits.ts';
 import { catchUp } from '../directory/propose.ts';
 import type { GroupId } from '../identifiers.ts';
@@ -49,7 +49,7 @@ export class Revival {
     const { context } = this;
     const { directoryReplica, requests, host, electionTimeoutMs } = context;
     catchUp(directoryReplica, until.deadlineMs, (error) => {
-      const group = error === undefined ? groupNamed(context, name) : withoutDirectory(error);
+      const group = error === undefined ? plainGroupNamed(context, name) : withoutDirectory(error);
       if (group instanceof ConsensusError) return done(group, undefined);
       return takeCensus(context, group, true, (census) => {
         const now = host.monotonicMs();

@@ -1,0 +1,24 @@
+import type { GroupId } from '../identifiers.ts';
+
+// The groups of spaces have names and machine keys of their own, which no other group may take.
+
+const namePrefix = 'partition/';
+const machinePrefix = 'records/';
+
+/** Returns the name of a partition's group. */
+export function partitionName(group: GroupId): string {
+  return `${namePrefix}${group}`;
+}
+
+/** Returns the key of the state machine of the partitions that hold a kind of record. */
+export function partitionMachineKey(kind: string): string {
+  return `${machinePrefix}${kind}`;
+}
+
+export function isPartitionName(name: string): boolean {
+  return name.startsWith(namePrefix);
+}
+
+export function isPartitionMachineKey(machine: string): boolean {
+  return machine.startsWith(machinePrefix);
+}

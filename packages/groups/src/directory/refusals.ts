@@ -1,0 +1,23 @@
+import { maxGroups } from './commands.ts';
+import type { Refusal } from './commands.ts';
+
+export const noGroup: Refusal = {
+  code: 'E_NO_GROUP',
+  text: 'the group has been dropped or replaced. List the groups to see which exist.',
+};
+export const noNode: Refusal = {
+  code: 'E_NOT_MEMBER',
+  text: 'the node has been removed or has not announced itself yet. List the nodes.',
+};
+export const outdated: Refusal = {
+  code: 'E_CHANGE_IN_PROGRESS',
+  text: 'the group has changed meanwhile. List the groups, and try again.',
+};
+export const tooManyGroups: Refusal = {
+  code: 'E_TOO_LARGE',
+  text: `a cluster has at most ${maxGroups} groups. Drop some first.`,
+};
+export const partitionOnly: Refusal = {
+  code: 'E_USAGE',
+  text: 'groups named partition/… belong to spaces. They cannot be created, dropped, placed, backed up, restored or revived singly, because that would break transactions. Use the calls for spaces, or another name.',
+};

@@ -1,0 +1,131 @@
+import type { GroupId } from '../identifiers.ts';
+import { maxGroups, maxSpaces } from './commands.ts';
+import type { Refusal, Result, SpaceCommand } from './commands.ts';
+import { partitionMachineKey, partitionName } from './partition-names.ts';
+import type { GroupRecord, PartitionRecord, SpaceId, SpaceRecord } from './records.ts';
+import { outdated, tooManyGroups } from './refusals.ts';
+
+type Of<Kind extends SpaceCommand['do']> = Extract<SpaceCommand, { readonly do: Kind }>;
+
+/** The part of the directory's state that holds the groups of the spaces. */
+interface Groups {
+  readonly groups: ReadonlyMap<GroupId, GroupRecord>;
+  lastGroup: GroupId;
+  put(group: GroupRecord): GroupId;
+  drop(group: GroupRecord): GroupId;
+}
+
+const noSpace: Refusal = { code: 'E_NO_SPACE', text: 'the space has been dropped. Call listSpaces to see which exist.' };
+
+/** The spaces in the directory, and the rules by which commands change them. A space exists as long as it has a partition. */
+export class SpaceState {
+  readonly byId: Map<SpaceId, SpaceRecord> = new Map();
+  readonly byName: Map<string, SpaceRecord> = new Map();
+  /** Derived from the groups. */
+  private readonly partitions = new Map<SpaceId, Map<GroupId, PartitionRecord>>();
+  private readonly state: Groups;
+
+  constructor(state: Groups) {
+    this.state = state;
+  }
+
+  put(space: SpaceRecord): void {
+    this.byId.set(space.id, space);
+    this.byName.set(space.name, space);
+  }
+
+  /** Returns the partitions of a space, in no particular order. */
+  partitionsOf(space: SpaceId): PartitionRecord[] {
+    return [...(this.partitions.get(space)?.values() ?? [])];
+  }
+
+  onPut(group: GroupRecord): void {
+    if (group.partition === undefined) return;
+    const partitions = this.partitions.get(group.partition.space) ?? new Map<GroupId, PartitionRecord>();
+    this.partitions.set(group.partition.space, partitions.set(group.id, group as PartitionRecord));
+  }
+
+  onDrop({ id, partition }: GroupRecord): void {
+    const space = partition && this.byId.get(partition.space);
+    const partitions = space && this.partitions.get(space.id);
+    if (space === undefined || partitions?.delete(id) !== true || partitions.size > 0) return;
+    this.partitions.delete(space.id);
+    this.byId.delete(space.id);
+    this.byName.delete(space.name);
+  }
+
+  apply(command: SpaceCommand): Result {
+    if (command.do === 'createSpace') return this.create(command);
+    const space = this.byId.get(command.space);
+    if (space === undefined) return noSpace;
+    if (command.do === 'dropSpace') return this.drop(space, command);
+    if (space.isDropping === true) return noSpace;
+    if (command.do === 'updateSpace') return this.update(space, command);
+    return command.do === 'split' ? this.split(space, command) : this.endSplit(space, command);
+  }
+
+  private create({ name, kind, placement, settings, exclusive }: Of<'createSpace'>): Result {
+    const existing = this.byName.get(name);
+    const what = `the space ${JSON.stringify(name)}`;
+    if (existing?.isDropping === true)
+      return { code: 'E_CHANGE_IN_PROGRESS', text: `${what} is being dropped. Call dropSpace to wait for that, and try again.` };
+    if (existing?.kind === kind && !exclusive) return existing.id;
+    if (existing !== undefined) {
+      const text = `${what} exists, with the records ${JSON.stringify(existing.kind)}. Choose another name, or drop that space first.`;
+      return { code: 'E_SPACE_EXISTS', text };
+    }
+    if (this.byId.size >= maxSpaces)
+      return { code: 'E_TOO_LARGE', text: `a cluster has at most ${maxSpaces} spaces. Drop some first.` };
+    if (this.state.groups.size >= maxGroups) return tooManyGroups;
+    const space = { id: this.state.lastGroup + 1, name, kind, placement, settings, revision: 1 };
+    this.put(space);
+    return this.addPartition(space, { start: '' });
+  }
+
+  private addPartition({ id: space, kind, placement }: SpaceRecord, range: { start: string; splitFrom?: GroupId }): GroupId {
+    const id = ++this.state.lastGroup;
+    const group = { id, name: partitionName(id), machine: partitionMachineKey(kind), placement, revision: 0, replicas: [] };
+    return this.state.put({ ...group, partition: { space, ...range } });
+  }
+
+  private update(space: SpaceRecord, { ifRevision = space.revision, placement, settings }: Of<'updateSpace'>): Result {
+    if (ifRevision !== space.revision) {
+      const text = `the space has the revision ${space.revision}, not ${ifRevision}. Open it again, and repeat the update.`;
+      return { code: 'E_CONFLICT', text };
+    }
+    this.put({
+      ...space,
+      revision: ifRevision + 1,
+      placement: placement ?? space.placement,
+      settings: settings ?? space.settings,
+    });
+    if (placement !== undefined)
+      for (const { isPinned: _, ...group } of this.partitionsOf(space.id))
+        this.state.put({ ...group, placement, revision: group.revision + 1 });
+    return space.id;
+  }
+
+  private drop(space: SpaceRecord, { force }: Of<'dropSpace'>): Result {
+    this.put({ ...space, isDropping: true });
+    // A partition that was never placed has no transactions. Putting the others again tells their leaders to close them.
+    for (const group of this.partitionsOf(space.id))
+      if (force || group.replicas.length === 0) this.state.drop(group);
+      else this.state.put(group);
+    return space.id;
+  }
+
+  /** A partition takes part in one split at a time, and `start` must lie strictly inside its range. */
+  private split(space: SpaceRecord, { group, start }: Of<'split'>): Result {
+    const source = this.partitions.get(space.id)?.get(group)?.partition;
+    if (source === undefined || source.splitFrom !== undefined || start <= source.start) return outdated;
+    const isInTheWay = ({ partition }: PartitionRecord): boolean =>
+      partition.splitFrom === group || (partition.start > source.start && partition.start <= start);
+    if (this.partitionsOf(space.id).some(isInTheWay)) return outdated;
+    return this.state.groups.size >= maxGroups ? tooManyGroups : this.addPartition(space, { start, splitFrom: group });
+  }
+
+  private endSplit({ id: space }: SpaceRecord, { group: id }: Of<'endSplit'>): Result {
+    const group = this.partitions.get(space)?.get(id);
+    return group === undefined ? outdated : this.state.put({ ...group, partition: { space, start: group.partition.start } });
+  }
+}
