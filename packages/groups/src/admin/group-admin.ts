@@ -6,8 +6,8 @@ import type { GroupId } from '../identifiers.ts';
 import { joinCallbacks } from '../node/join-callbacks.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import type { Placement } from '../placement/placement.ts';
-import { votersProblem } from '../placement/placer/voters-problem.ts';
-import { placementProblem, unknownRegionProblem } from '../placement/requirements.ts';
+import { roomProblem, votersProblem } from '../placement/placer/voters-problem.ts';
+import { describeFull, placementProblem, unknownRegionProblem } from '../placement/requirements.ts';
 import { groupNamed, isUp, members, nodeNamed, nodesSeenBy, refusal } from './lookups.ts';
 import type { Finished, Until, Waits } from './waits.ts';
 
@@ -78,7 +78,7 @@ export class GroupAdmin {
 
   setPlacement(name: string, placement: Placement, until: Until, done: Finished): void {
     this.withGroup(name, until, done, ({ id, machine }) =>
-      this.whenPlaceable({ machine, placement }, until, done, () =>
+      this.whenMet({ machine, placement }, until, done, () =>
         this.submit({ do: 'setPlacement', group: id, placement }, until, done, () => done(undefined)),
       ),
     );
@@ -133,6 +133,7 @@ export class GroupAdmin {
     if (group.replicas.some(({ node }) => node === to))
       return refusal('E_USAGE', `${move.to} has a replica of this group already. Choose another node.`);
     if (!isUp(context, to)) return refusal('E_UNAVAILABLE', `${move.to} is down. Start it, or choose another node.`);
+    if (context.directory.nodes.get(to)?.isFull === true) return refusal('E_PLACEMENT', describeFull([{ name: move.to }]));
     const chosen = [...kept.map(({ node }) => node), to];
     const problem = votersProblem(group, chosen, nodesSeenBy(context), context.options.core.votersNeeded);
     if (problem !== undefined) return refusal('E_PLACEMENT', problem);
@@ -159,11 +160,24 @@ export class GroupAdmin {
     propose(this.context.directoryReplica, command, deadlineMs, (error) => (error === undefined ? next() : fail(error)));
   }
 
+  /** Calls `next` if a new group can be placed: the nodes can meet its placement, and do so without those that are full. */
+  whenPlaceable(group: Pick<GroupRecord, 'machine' | 'placement'>, until: Until, fail: Finished, next: () => void): void {
+    this.whenMet(group, until, fail, () => {
+      const problem = this.roomProblem(group);
+      if (problem === undefined) next();
+      else fail(refusal('E_PLACEMENT', problem));
+    });
+  }
+
+  private roomProblem(group: Pick<GroupRecord, 'machine' | 'placement'>): string | undefined {
+    return roomProblem(group, nodesSeenBy(this.context), this.context.options.core.votersNeeded);
+  }
+
   /**
    * Calls `next` if the nodes can meet a placement. Nodes that have never started are waited for: briefly if the others suffice, so that the
    * first groups are spread over all, and otherwise until the deadline.
    */
-  whenPlaceable(
+  private whenMet(
     { machine, placement }: Pick<GroupRecord, 'machine' | 'placement'>,
     until: Until,
     fail: Finished,
@@ -195,9 +209,10 @@ export class GroupAdmin {
     const { directory } = this.context;
     const obstacle = (): ConsensusError => {
       const down = nodesSeenBy(this.context).flatMap(({ name, liveness }) => (liveness === 'up' ? [] : name));
-      const why = down.length === 0 ? '' : `, because these nodes are down: ${down.join(', ')}`;
-      const text = `the group has been recorded but not placed yet${why}. It will be placed as soon as possible; call dropGroup to prevent that.`;
-      return new ConsensusError(down.length === 0 ? 'E_TIMEOUT' : 'E_PLACEMENT', text, 'unknown');
+      const group = directory.groups.get(id);
+      const cause = (group && this.roomProblem(group)) ?? (down.length > 0 && `these nodes are down: ${down.join(', ')}.`);
+      const text = `the group has been recorded but not placed yet${cause === false ? '.' : `, because ${cause}`} It will be placed as soon as possible; call dropGroup to prevent that.`;
+      return new ConsensusError(cause === false ? 'E_TIMEOUT' : 'E_PLACEMENT', text, 'unknown');
     };
     this.waits.add(
       until,

@@ -2,7 +2,7 @@ import { ConsensusError } from '@quorate/interface';
 import { propose } from '../directory/propose.ts';
 import type { NodeId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
-import { canHold, majority, placementProblem } from '../placement/requirements.ts';
+import { canHold, describeFull, majority, placementProblem } from '../placement/requirements.ts';
 import { isUp, members, nodeNamed, refusal, survey } from './lookups.ts';
 import type { Finished, Until, Waits } from './waits.ts';
 
@@ -26,7 +26,8 @@ export class NodeAdmin {
       const wasUndone = (): boolean => directory.nodes.get(node)?.isDraining === false;
       const obstacle = (): ConsensusError => {
         const text = `${name} still has ${this.loadOf(node)}. The drain continues in the background; call listGroups to see why, or undrain to end it.`;
-        return new ConsensusError('E_TIMEOUT', text, 'unknown');
+        const full = [...directory.nodes.values()].filter(({ isFull, isDraining }) => isFull === true && !isDraining);
+        return new ConsensusError('E_TIMEOUT', full.length === 0 ? text : `${text} ${describeFull(full)}`, 'unknown');
       };
       this.waits.add(
         until,

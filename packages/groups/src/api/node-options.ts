@@ -91,7 +91,6 @@ const rules = {
   machine: label,
   electionTimeoutMs: coreTime,
   healAfterMs: { wholeFrom: 1 },
-  limits: { options: nodeLimitRules },
   onEvent: { type: 'function' },
 } as const;
 
@@ -112,10 +111,11 @@ type AnyRules = OptionRules<Record<string, unknown>>;
  */
 export function resolveNodeOptions(given: object, more: AnyRules = { rules: {}, defaults: {} }): ResolvedNodeOptions {
   const shared = Object.entries(memberOptionRules.rules).filter(([name]) => sharedWithMembers.some((one) => one === name));
+  const limits = { options: nodeLimitRules((given as Partial<NodeOptions<Machines>> | undefined)?.limits) };
   const table = {
     of: 'openNode',
     error: (text: string) => new ConsensusError('E_USAGE', text, 'not-applied'),
-    rules: { ...Object.fromEntries(shared), ...rules, ...more.rules },
+    rules: { ...Object.fromEntries(shared), ...rules, limits, ...more.rules },
     defaults: { ...memberOptionRules.defaults, ...defaults, ...more.defaults },
   };
   const options = resolveOptions<Record<string, unknown>>(table, given) as unknown as ResolvedNodeOptions;

@@ -40,7 +40,7 @@ export class NodeRequests {
   }
 
   /**
-   * Sends a request once, with up to 1 MiB of `bytes`. It fails with `E_UNAVAILABLE` if the node is down, and with `E_LINK_LOST` or `E_TIMEOUT`
+   * Sends a request once, with up to 16 MiB of `bytes`. It fails with `E_UNAVAILABLE` if the node is down, and with `E_LINK_LOST` or `E_TIMEOUT`
    * if no reply arrives. A request to this node itself has no deadline but that of its handler. `done` is never called within this call.
    */
   ask<Reply>(

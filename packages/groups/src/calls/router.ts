@@ -1,6 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
 import type { ConsensusErrorCode, Consistency, StateMachine } from '@quorate/interface';
-import { defaultReplicaLimits } from '@quorate/replica';
 import type { Done } from '@quorate/replica';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
@@ -118,10 +117,10 @@ export class Router {
   }
 
   private refusal(bytes: number): ConsensusError | undefined {
-    const { commandBytes } = defaultReplicaLimits;
+    const { commandBytes } = this.context.options.limits;
     if (this.stopping !== undefined) return stopped();
     if (bytes > commandBytes)
-      return refused('E_TOO_LARGE', `the call has ${bytes} bytes, but the limit is ${commandBytes}. Split it.`);
+      return refused('E_TOO_LARGE', `the call has ${bytes} bytes, but limits.commandBytes is ${commandBytes}. Split it.`);
     return undefined;
   }
 

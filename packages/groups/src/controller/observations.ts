@@ -43,7 +43,7 @@ export class Observations {
   }
 
   /** Describes a group for the placer. A joiner whose move was given up is left out. */
-  groupOf({ id, machine, placement, replicas, goal, origin, isPinned }: GroupRecord): PlacerGroup {
+  groupOf({ id, machine, placement, replicas, goal, origin, isPinned, partition }: GroupRecord): PlacerGroup {
     const leader = replicas.find(({ node, member }) => this.states.get(node)?.leaders.has(member) === true);
     const placed = replicas.flatMap(({ node, member }): PlacerReplica | [] => {
       const [was, stays] = [origin?.includes(member) ?? true, goal?.includes(member) ?? true];
@@ -51,7 +51,7 @@ export class Observations {
       return was || stays ? { node, change: changeOf(was, stays), isFailed } : [];
     });
     const bytes = leader && this.states.get(leader.node)?.leaders.get(leader.member);
-    return { id, machine, placement, replicas: placed, leader: leader?.node, bytes, isPinned };
+    return { id, machine, placement, space: partition?.space, replicas: placed, leader: leader?.node, bytes, isPinned };
   }
 }
 

@@ -1,7 +1,14 @@
 import type { OptionRules } from '@quorate/interface';
+import { defaultReplicaLimits } from '@quorate/replica';
+import type { ReplicaLimits } from '@quorate/replica';
 
 /** The resource limits of a node. Each holds for all of its groups together, except the directory, which has a member's limits. */
 export interface NodeLimits {
+  /**
+   * The maximum size of a command or query of this node's callers, from 2 to 16 MiB. A larger one fails with `E_TOO_LARGE`. A node
+   * serves and replicates whatever another node has admitted, so nodes may differ in this limit. Default: 2 MiB.
+   */
+  readonly commandBytes: number;
   /**
    * The maximum total size of the commands in flight: those of this node's callers, and those that its leaders have accepted from
    * other nodes. A group is refused with `E_OVERLOADED` once it holds more than remains free, so a busy group leaves room for quiet
@@ -30,14 +37,26 @@ export interface NodeLimits {
    * group's own write rate is added, so that its new replica always catches up. Voters are never throttled. Default: 32 MiB.
    */
   readonly learnerBytesPerSecond: number;
-  /** The maximum size of the messages queued for one other node. Beyond it, the link with the most is closed. Default: 64 MiB. */
+  /**
+   * The maximum size of the messages queued for one other node, at least four times `commandBytes`. Beyond it, the link with the most is
+   * closed. Default: 64 MiB, or 16 times `commandBytes` if that is more.
+   */
   readonly peerQueueBytes: number;
 }
 
 const mib = 1024 * 1024;
+const maxCommandBytes = 16 * mib;
+
+/** The limits of a group's replica. It takes the largest command that any node may admit, and has a member's flow-control window. */
+export const hostedReplicaLimits: ReplicaLimits = {
+  ...defaultReplicaLimits,
+  commandBytes: maxCommandBytes,
+  heldBytes: defaultReplicaLimits.heldBytes + maxCommandBytes,
+};
 
 /** The default limits, which are documented on the fields of {@link NodeLimits}. */
 export const defaultNodeLimits: NodeLimits = {
+  commandBytes: 2 * mib,
   inFlightBytes: 128 * mib,
   pendingReads: 131_072,
   cachedBytes: 64 * mib,
@@ -50,18 +69,24 @@ export const defaultNodeLimits: NodeLimits = {
 
 const count = { wholeFrom: 1 };
 
-/** The rules for the option `limits` of a node. */
-export const nodeLimitRules: OptionRules<NodeLimits> = {
-  defaults: defaultNodeLimits,
-  rules: {
-    inFlightBytes: count,
-    pendingReads: count,
-    cachedBytes: { wholeFrom: 0 },
-    journalBytes: count,
-    snapshotsTaken: count,
-    snapshotsReceived: count,
-    learnerBytesPerSecond: count,
-    // A smaller queue could not hold the largest frame behind another one.
-    peerQueueBytes: { wholeFrom: 8 * mib },
-  },
-};
+/** Returns the rules for the option `limits` of a node, with the defaults that fit the given limits. */
+export function nodeLimitRules(given: Partial<NodeLimits> | undefined): OptionRules<NodeLimits> {
+  const asked = given?.commandBytes;
+  const commandBytes = Number.isInteger(asked) ? Math.min(Math.max(asked ?? 0, 2 * mib), maxCommandBytes) : 2 * mib;
+  return {
+    // Forwarded calls get a quarter of the queue, and one large call must leave room for others.
+    defaults: { ...defaultNodeLimits, peerQueueBytes: Math.max(defaultNodeLimits.peerQueueBytes, 16 * commandBytes) },
+    rules: {
+      commandBytes: { wholeFrom: 2 * mib, upTo: maxCommandBytes },
+      inFlightBytes: count,
+      pendingReads: count,
+      cachedBytes: { wholeFrom: 0 },
+      journalBytes: count,
+      snapshotsTaken: count,
+      snapshotsReceived: count,
+      learnerBytesPerSecond: count,
+      // A smaller queue could not hold the largest frame behind another one.
+      peerQueueBytes: { wholeFrom: 4 * commandBytes },
+    },
+  };
+}

@@ -1,6 +1,6 @@
 import type { Lane, LinkId, Transport } from '@quorate/interface';
 import type { NodeId } from '../identifiers.ts';
-import { packetBytes, SendQueues } from './send-queues.ts';
+import { packetBytes, SendQueues, unsentBytes } from './send-queues.ts';
 import type { Stream } from './send-queues.ts';
 import { firstLinkNumber, malformed, readPacket, recordKinds } from './wire-format.ts';
 import type { PacketSink } from './wire-format.ts';
@@ -62,6 +62,7 @@ export class NodeConnection implements PacketSink {
   private readonly pieces = new Map<number, Uint8Array[]>();
   private pieceBytes = 0;
   private lastNumber: number;
+  private largestFrameBytes = 0;
 
   constructor(owner: ConnectionOwner, ends: { readonly self: NodeId; readonly node: NodeId; readonly link: LinkId }) {
     this.owner = owner;
@@ -84,6 +85,11 @@ export class NodeConnection implements PacketSink {
     return this.isAdmitted && this.isPeerReady && !this.isOver;
   }
 
+  /** Two of the largest frames always fit. Otherwise a command that a node with higher limits has admitted could never be sent on. */
+  private get limitBytes(): number {
+    return Math.max(this.owner.peerQueueBytes, 2 * this.largestFrameBytes);
+  }
+
   nextNumber(): number {
     if (this.lastNumber + 2 > lastLinkNumber) this.close('the numbers for links are used up');
     return (this.lastNumber += 2);
@@ -100,12 +106,14 @@ export class NodeConnection implements PacketSink {
     if (this.isOver) return;
     this.queues.signal(kind, number, chunks);
     this.owner.queued(this);
-    if (this.exceeds(2 * this.owner.peerQueueBytes)) this.close(this.overflowReason());
+    if (this.exceeds(2 * this.limitBytes)) this.close(this.overflowReason());
   }
 
   /** Queues a frame of a link. Above the limit, the links with the largest queues end, which may include this one. */
   sendFrame(link: CarriedLink, lane: Lane, chunks: readonly Uint8Array[]): void {
+    const { queuedBytes } = link;
     this.queues.push(link, lane, chunks);
+    this.largestFrameBytes = Math.max(this.largestFrameBytes, link.queuedBytes - queuedBytes);
     if (2 * link.queuedBytes > this.owner.peerQueueBytes) this.aboveHalf.add(link);
     this.enforceLimit();
   }
@@ -122,9 +130,10 @@ export class NodeConnection implements PacketSink {
 
   private enforceLimit(): void {
     this.owner.queued(this);
-    while (this.exceeds(this.owner.peerQueueBytes)) {
+    while (this.exceeds(this.limitBytes)) {
       let largest: CarriedLink | undefined;
-      for (const link of this.links.values()) if (link.queuedBytes > (largest?.queuedBytes ?? 0)) largest = link;
+      // What has left does not count, or links with large frames could end each other in turn before any frame is complete.
+      for (const link of this.links.values()) if (unsentBytes(link) > (largest ? unsentBytes(largest) : 0)) largest = link;
       if (largest === undefined) return;
       largest.end(this.overflowReason(), recordKinds.close);
     }
@@ -139,7 +148,7 @@ export class NodeConnection implements PacketSink {
   }
 
   private overflowReason(): string {
-    return `E_OVERFLOW: ${this.queues.bytes} bytes are queued for a node (allowed ${this.owner.peerQueueBytes}). That node reads too slowly; the link is closed and will reconnect.`;
+    return `E_OVERFLOW: ${this.queues.bytes} bytes are queued for a node (allowed ${this.limitBytes}). That node reads too slowly; the link is closed and will reconnect.`;
   }
 
   /** Removes a link that has ended, with its queued frames and its pieces. */

@@ -34,6 +34,11 @@ interface Queue {
   tail: Item | undefined;
 }
 
+/** Returns a stream's `queuedBytes` without the pieces that have been sent. */
+export function unsentBytes({ queuedBytes, queues }: Stream): number {
+  return queues.reduce((bytes, queue) => bytes - (queue?.head?.sentBytes ?? 0), queuedBytes);
+}
+
 /** Everything that waits to be sent on one connection. Streams take turns, so that a busy one cannot delay the others for long. */
 export class SendQueues {
   /** The size of all queued records. */

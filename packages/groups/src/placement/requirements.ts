@@ -95,6 +95,12 @@ export function unknownRegionProblem({ regions = [] }: Placement, nodes: readonl
   return `no node is in ${quoted(unknown)}. The nodes are in ${regionsOf(nodes)}. Add a node there, or correct regions.`;
 }
 
+/** Says in two sentences that these nodes are full, and what to do about it. */
+export function describeFull(nodes: readonly { readonly name: string }[]): string {
+  const names = nodes.map(({ name }) => name).toSorted();
+  return `Full nodes take no new replicas: ${names.join(', ')}. Delete data, raise their quota, or add nodes.`;
+}
+
 function regionsOf(nodes: readonly Locality[]): string {
   return quoted([...new Set(nodes.map(({ region }) => region))].sort());
 }

@@ -75,13 +75,13 @@ export class GroupRecovery {
   /** The first replica is written here, and not even that one may be outside the group's regions. */
   private misplacement({ machine, placement }: NewGroup): ConsensusError | undefined {
     const { directory, self } = this.context;
-    const able = [...directory.nodes.values()].filter((node) => canHold(node, placement, machine));
+    const able = [...directory.nodes.values()].filter((node) => canHold(node, placement, machine) && node.isFull !== true);
     if (able.some(({ id }) => id === self)) return undefined;
     if (!directory.nodes.has(self)) return refusal('E_NOT_READY', 'this node has not announced itself yet. Try again.');
     const names = able.map(({ name }) => name).toSorted();
     return refusal(
       'E_PLACEMENT',
-      `this node is draining or outside the group's regions, so it cannot hold the first replica. Restore at one of ${names.join(', ')}.`,
+      `this node is draining, full or outside the group's regions, so it cannot hold the first replica. Restore at one of ${names.join(', ')}.`,
     );
   }
 }

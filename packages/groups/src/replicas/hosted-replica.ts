@@ -5,6 +5,7 @@ import { createReplica } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
 import { parseReplicaUrl, replicaUrl } from '../identifiers.ts';
 import type { NodeId } from '../identifiers.ts';
+import { hostedReplicaLimits } from '../limits/node-limits.ts';
 import type { HostingContext } from '../node/hosting-context.ts';
 import { machineFor } from './create-machine.ts';
 import type { ReplicaDescription } from './replica-description.ts';
@@ -130,6 +131,7 @@ export class HostedReplica {
       peerProgress: () => context.directoryReplica.hooks?.takePeerProgress?.() ?? [],
       graceMs: context.electionTimeoutMs,
       snapshotCount: options.snapshotCount,
+      limits: hostedReplicaLimits,
       shared: context.shared,
       onEvent: (event) => this.onEvent(event),
     };

@@ -9,6 +9,8 @@ test.each([
   [{ region: '' }, 'region is'],
   [{ state: counter }, 'unknown option state'],
   [{ limits: { inFlightBytes: 0 } }, 'inFlightBytes'],
+  [{ limits: { commandBytes: 2 ** 24 + 1 } }, 'commandBytes'],
+  [{ limits: { commandBytes: 2 ** 24, peerQueueBytes: 2 ** 25 } }, 'peerQueueBytes'],
   [{ storage: { open() {}, close() {} } }, 'createReplica'],
 ])('openNode refuses %j', async (options, text) => {
   await expect(TestCluster.start({ nodes: { n1: options as never } })).rejects.toMatchObject({

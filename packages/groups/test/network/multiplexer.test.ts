@@ -148,6 +148,29 @@ describe('queues', () => {
     expect([a.calls, quiet.calls, receiver.frames.length]).toEqual([['up 12', 'down 12 E_OVERFLOW', 'up 12'], ['up 22'], 2]);
   });
 
+  test('a frame that is larger than the limit arrives, and one that has partly left outlasts newer ones', () => {
+    const { world, one, two, a, b } = pair({ peerQueueBytes: 100_000 });
+    const [second, third] = [one.replica(2, both), one.replica(3, both), two.replica(2, both), two.replica(3, both)];
+    world.advance(10);
+    const frame = new Uint8Array(8 * packetBytes);
+    const flush = one.real.flush.bind(one.real);
+    one.real.flush = () => {
+      flush();
+      one.backlog = 2 ** 30;
+    };
+    a.send(12, frame);
+    world.advance(1);
+    expect([second.send(22, frame.subarray(1000)), third.send(32, frame.subarray(2000)), b.frames.length]).toEqual([
+      true,
+      true,
+      0,
+    ]);
+    one.real.flush = flush;
+    one.backlog = undefined;
+    world.advance(200);
+    expect([a.calls, b.frames.length, second.calls[1]]).toEqual([['up 12'], 1, 'down 22 E_OVERFLOW']);
+  });
+
   test('a message that is larger than the limit ends no link', () => {
     const { world, one, two, a, b } = pair({ peerQueueBytes: 100_000 });
     two.network.listen(channels.calls, (_from, bytes) => b.frames.push(bytes) > 0);

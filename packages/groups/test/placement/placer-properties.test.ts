@@ -4,7 +4,7 @@ import type { Placement } from '../../src/placement/placement.ts';
 import { healthJudge } from '../../src/placement/placer/health.ts';
 import type { PlacerGroup, PlacerNode, PlacerStep } from '../../src/placement/placer/view.ts';
 import { placementProblem } from '../../src/placement/requirements.ts';
-import { after, newGroups, nodesAt, settle, working } from './model.ts';
+import { after, groupOn, newGroups, nodesAt, nodesOf, settle, working } from './model.ts';
 
 // The oracles below try every loss and every set of nodes, and share no code with the placer.
 
@@ -13,7 +13,10 @@ const regions = fc.constantFrom('eu', 'us', 'ap');
 const mostly = <T>(usual: T, ...rare: T[]): fc.Arbitrary<T> => fc.constantFrom(usual, usual, usual, usual, usual, ...rare);
 const optional = <T>(value: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> => fc.option(value, { nil: undefined, freq: 2 });
 
-const clusters = (liveness: fc.Arbitrary<PlacerNode['liveness']>): fc.Arbitrary<PlacerNode[]> =>
+const clusters = (
+  liveness: fc.Arbitrary<PlacerNode['liveness']>,
+  isFull = fc.constant<boolean>(false),
+): fc.Arbitrary<PlacerNode[]> =>
   fc
     .array(
       fc.record({
@@ -22,6 +25,7 @@ const clusters = (liveness: fc.Arbitrary<PlacerNode['liveness']>): fc.Arbitrary<
         machine: fc.constantFrom('x', 'y'),
         machines: mostly(['room'], []),
         isDraining: mostly(false, true),
+        isFull,
         liveness,
       }),
       { minLength: 1, maxLength: 9, size: 'max' },
@@ -39,6 +43,7 @@ const groupLists: fc.Arbitrary<PlacerGroup[]> = fc
   .array(
     fc.record({
       placement: placements,
+      space: optional(fc.constantFrom(1, 2)),
       replicas: fc.uniqueArray(fc.record({ node: fc.integer({ min: 1, max: 7 }), isFailed: mostly(false, true) }), {
         maxLength: 5,
         selector: ({ node }) => node,
@@ -91,6 +96,8 @@ function checkStep(step: PlacerStep, before: PlacerGroup, nodes: readonly Placer
   expect(new Set(group.replicas.map(({ node }) => node)).size).toBe(size);
   expect(is.length).toBeGreaterThanOrEqual(quorum(size));
   if (step.type === 'transfer' || step.type === 'place') expect(is.map(({ id }) => id)).toContain(group.leader);
+  const added = step.type === 'move' ? step.added : step.type === 'place' ? step.nodes : [];
+  expect(nodes.filter(({ id, isFull }) => isFull === true && added.includes(id))).toEqual([]);
   if (step.type !== 'move') return;
   expect(was.length).toBeGreaterThanOrEqual(quorum(before.replicas.length));
   expect(is.filter((node) => step.added.includes(node.id) && isAllowed(node, group.placement))).toHaveLength(step.added.length);
@@ -100,7 +107,7 @@ function checkStep(step: PlacerStep, before: PlacerGroup, nodes: readonly Placer
 
 describe('from any state, the placer', () => {
   it('converges by steps that keep a quorum, the regions and what the group survives', () => {
-    const property = fc.property(clusters(mostly('up', 'down', 'dead')), groupLists, (nodes, groups) => {
+    const property = fc.property(clusters(mostly('up', 'down', 'dead'), mostly(false, true)), groupLists, (nodes, groups) => {
       const { steps } = settle({ nodes, groups }, (step, before) => checkStep(step, before, nodes));
       expect(settle({ nodes, groups }).steps).toEqual(steps);
     });
@@ -135,6 +142,19 @@ describe('from any state, the placer', () => {
   });
 });
 
+it('places a new group beside full nodes as well as without them, or not at all', () => {
+  const property = fc.property(clusters(fc.constant('up'), fc.boolean()), placements, (nodes, placement) => {
+    fc.pre(judge(placement, nodes, nodes).canBeMet);
+    const roomy = nodes.filter(({ isFull }) => isFull !== true);
+    const { meets, canBeMet } = judge(placement, nodes, roomy);
+    for (const group of settle({ nodes, groups: newGroups(1, placement) }).groups) {
+      expect(canBeMet ? meets(working(group, nodes)) : group.replicas.length === 0).toBe(true);
+      expect(healthJudge(nodes)(group).reason?.includes('Full nodes')).toBe(canBeMet ? undefined : true);
+    }
+  });
+  fc.assert(property, { numRuns: 50 });
+});
+
 it('refuses exactly the placements that no set of nodes meets', () => {
   const property = fc.property(clusters(mostly('up', 'dead')), placements, (nodes, placement) => {
     expect(placementProblem(placement, 'room', nodes) === undefined).toBe(judge(placement, nodes, nodes).canBeMet);
@@ -155,4 +175,31 @@ it('gives a new node its share of replicas and leaders within 10 %, and moves no
     expect(steps.filter(({ type }) => type === 'move').length).toBeLessThanOrEqual((3 * count) / nodes.length);
   });
   fc.assert(property, { numRuns: 5, examples: [[200, 3]] });
+});
+
+it('gives every node its share of each space and of all groups, also after nodes have joined', () => {
+  const sizes = fc.array(fc.integer({ min: 1, max: 60 }), { minLength: 2, maxLength: 4 });
+  const property = fc.property(sizes, fc.integer({ min: 3, max: 5 }), fc.integer({ min: 1, max: 3 }), (counts, old, added) => {
+    const all = nodesAt(...Array.from({ length: old + added }, () => 'eu'));
+    // The first groups have no space. Spaces grow in turns, which a placer that only counts totals would put on alternate nodes.
+    const turns = counts.flatMap((count, space) =>
+      Array.from({ length: count }, (_, turn) => ({ turn, space: space || undefined })),
+    );
+    let groups = turns
+      .toSorted((a, b) => a.turn - b.turn)
+      .map(({ space }, i): PlacerGroup => ({ ...groupOn([], {}, i + 1), space }));
+    for (const nodes of [all.slice(0, old), all]) {
+      ({ groups } = settle({ nodes, groups }));
+      for (let space = 0; space < counts.length; space++) {
+        const own = groups.filter((group) => space === 0 || group.space === space);
+        const spread = (has: (group: PlacerGroup, node: number) => boolean): number => {
+          const held = nodes.map(({ id }) => own.filter((group) => has(group, id)).length);
+          return Math.max(...held) * 0.96 - Math.min(...held);
+        };
+        expect(spread((group, node) => nodesOf(group).includes(node))).toBeLessThanOrEqual(2);
+        expect(spread((group, node) => group.leader === node)).toBeLessThanOrEqual(2);
+      }
+    }
+  });
+  fc.assert(property, { numRuns: 10 });
 });

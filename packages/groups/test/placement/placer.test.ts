@@ -115,6 +115,32 @@ describe('the placer', () => {
     expect(stepsFor(six, ...groups.map((group) => ({ ...group, isPinned: true })))).toEqual([]);
   });
 
+  it('places a partition on the nodes that have the least of its space, whatever else they hold', () => {
+    const others = [2, 3, 4].map((id) => ({ ...groupOn([4, 5, 6], {}, id), isPinned: true }));
+    const partitions = [
+      { ...groupOn([1, 2, 3]), space: 1 },
+      { ...groupOn([], {}, 5), space: 1 },
+    ];
+    expect(stepsFor(six, ...others, ...partitions)[0]).toMatchObject({ type: 'place', nodes: [5, 4, 6] });
+  });
+
+  it('leaves a full node its replicas and leaders, and names it where it is the obstacle', () => {
+    const full = changed(three, [3], { isFull: true });
+    expect(stepsFor(full, groupOn([3, 1, 2]))).toEqual([]);
+    expect(settled(full, groupOn([1, 2, 3], { leaderRegion: 'ap' })).leader).toBe(3);
+    expect(nodesOf(settled(full, { ...groupOn([1]), machine: undefined }))).toEqual([1, 2, 3]);
+
+    const group = groupOn([1, 2, 3]);
+    const dead = changed(changed(six, [3], { liveness: 'dead' }), [6], { isFull: true });
+    const healed = settled(dead, group);
+    expect(nodesOf(healed)).toEqual([1, 2, 4]);
+    expect(healthJudge(dead)(healed)).toEqual({ health: 'at-risk', reason: expect.stringContaining('no new replicas: n6.') });
+    expect(healthJudge(changed(changed(six, [3, 6], { liveness: 'dead' }), [5], { isFull: true }))(healed).reason).not.toContain(
+      'Full',
+    );
+    expect(stepsFor(changed(changed(six, [3], { isDraining: true }), [6], { isFull: true }), group)).toEqual([]);
+  });
+
   it.each([
     [['eu', 'us'], 1],
     [['eu', 'us', 'ap', 'eu'], 3],

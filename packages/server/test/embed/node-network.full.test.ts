@@ -73,6 +73,19 @@ test('groups run over TLS, a node with the wrong certificate gets no frame, and 
   expect(await added.node.group('g', machine).execute('', call)).toBe(4);
 });
 
+test('a command of the largest size crosses TCP, and is recovered from the journal', async () => {
+  const [n1 = '', n2 = ''] = await freeUrls(2);
+  const common = { members: { n1, n2 }, core: raft() };
+  const holder = { ...common, name: 'n1', region: 'eu', directory: join(folder, 'large') };
+  const before = await open(holder);
+  const { node } = await open({ ...common, core: raft(), name: 'n2', limits: { commandBytes: 2 ** 24 } });
+  const group = await node.createGroup('g', { ...machine, placement: { regions: ['eu'] }, ...call });
+  expect(await group.execute('x'.repeat(2 ** 24 - 2), call)).toBe(1);
+  await before.node.close();
+  const after = await open({ ...holder, core: raft() });
+  expect(await after.node.group('g', machine).execute('', call)).toBe(2);
+});
+
 test('a plain member and a node refuse each other, and say why', async () => {
   const [n1 = '', n2 = ''] = await freeUrls(2);
   const members = { n1, n2 };

@@ -1,3 +1,4 @@
+import { weightOf } from './load.ts';
 import { sharing } from './topology.ts';
 import type { Rule, Site, Topology, Voter } from './topology.ts';
 
@@ -64,7 +65,8 @@ export class Chooser {
    * Failure domains nest and the costs are convex in the number of voters in each, so the greedy choice is optimal. A present voter wins
    * every tie, so a group moves only to a strictly better set, and cannot oscillate.
    */
-  choose(present: readonly Voter[], leader: Site | undefined): Voter[] {
+  choose(present: readonly Voter[], leader: Site | undefined, space: number | undefined): Voter[] {
+    const weight = (site: Site | undefined): number => (site === undefined ? 0 : weightOf(site, space, 'replicas'));
     const chosen: Voter[] = [];
     const cheapestCopy = weights.copy - (this.rule.placement.leaderRegion === undefined ? 0 : weights.noLeaderRegion);
     while (chosen.length < this.size) {
@@ -72,7 +74,7 @@ export class Chooser {
       let lowest = Infinity;
       const consider = (site: Site, ownCost: number, voter: Voter | undefined): void => {
         const cost = ownCost + this.locationCost(chosen, site);
-        if (cost > lowest || (cost === lowest && site.replicas >= (best?.site.replicas ?? 0))) return;
+        if (cost > lowest || (cost === lowest && weight(site) >= weight(best?.site))) return;
         if (chosen.some((other) => other.site === site)) return;
         best = voter ?? { site, state: 'up' };
         lowest = cost;

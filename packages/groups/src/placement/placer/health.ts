@@ -1,7 +1,7 @@
-import { failureDomains, isInRegions, placementProblem } from '../requirements.ts';
+import { describeFull, failureDomains, isInRegions, placementProblem } from '../requirements.ts';
 import type { VotersNeeded } from '../requirements.ts';
 import { Topology } from './topology.ts';
-import type { Voter } from './topology.ts';
+import type { Rule, Voter } from './topology.ts';
 import type { PlacerGroup, PlacerNode } from './view.ts';
 
 /**
@@ -23,9 +23,7 @@ export interface HealthReport {
 /** Returns a function that judges groups on these nodes. Use one for all groups of a list, because it indexes the nodes. */
 export function healthJudge(nodes: readonly PlacerNode[], votersNeeded?: VotersNeeded): (group: PlacerGroup) => HealthReport {
   const topology = new Topology(nodes, votersNeeded);
-  return (group) => {
-    const rule = topology.ruleOf(group);
-    const voters = topology.votersOf(group, rule);
+  const judge = (group: PlacerGroup, rule: Rule, voters: readonly Voter[]): HealthReport => {
     if (voters.length === 0) {
       const problem =
         group.machine === undefined ? undefined : placementProblem(group.placement, group.machine, nodes, votersNeeded);
@@ -49,6 +47,14 @@ export function healthJudge(nodes: readonly PlacerNode[], votersNeeded?: VotersN
     const outside = voters.find(({ site }) => site.node !== undefined && !isInRegions(site.node, group.placement))?.site.node;
     if (outside === undefined) return { health: 'ok' };
     return { health: 'at-risk', reason: `the voter on ${outside.name} is in "${outside.region}", outside the group's regions.` };
+  };
+  return (group) => {
+    const rule = topology.ruleOf(group);
+    const voters = topology.votersOf(group, rule);
+    const report = judge(group, rule, voters);
+    const needsRoom = report.health === 'no-quorum' ? voters.length === 0 : report.health !== 'ok';
+    const full = needsRoom ? topology.fullObstacles(rule, voters).flatMap(({ node }) => node ?? []) : [];
+    return full.length === 0 ? report : { ...report, reason: `${report.reason} ${describeFull(full)}` };
   };
 }
 

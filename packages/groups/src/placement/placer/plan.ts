@@ -1,4 +1,6 @@
 import { Chooser } from './chooser.ts';
+import { addLoad, countOf, isUneven, levels, weightOf } from './load.ts';
+import type { Scope } from './load.ts';
 import { obtain, Topology } from './topology.ts';
 import type { Rule, Site, Voter } from './topology.ts';
 import type { PlacerGroup, PlacerStep, PlacerView } from './view.ts';
@@ -11,9 +13,6 @@ const placerLimits = { copies: 128, transfers: 128 } as const;
 
 /** Placing a group looks at every node, so a burst of new groups is spread over several runs. */
 const placementsPerRun = 2048;
-
-/** Nodes whose counts differ by no more than this share are balanced, so that groups do not move whenever some are created or dropped. */
-const tolerance = 0.04;
 
 /** A group that has a quorum, and no change in progress or planned. */
 interface Subject {
@@ -40,7 +39,9 @@ export function planSteps(view: PlacerView): PlacerStep[] {
 class Plan {
   readonly steps: PlacerStep[] = [];
   private readonly topology: Topology;
-  private readonly emptiest = new Map<Rule, readonly RegionLow[]>();
+  /** By rule, and by space or undefined for the totals. */
+  private readonly emptiest = new Map<Rule, Map<number | undefined, readonly RegionLow[]>>();
+  private readonly lacksRoom = new Map<Rule, boolean>();
   private isRepairWaiting = false;
 
   constructor({ nodes, groups, votersNeeded }: PlacerView) {
@@ -52,8 +53,8 @@ class Plan {
     const limit = this.steps.length + placementsPerRun;
     for (const group of groups) if (group.replicas.length === 0 && this.steps.length < limit) this.place(group);
     const movable = sound.filter((subject) => !this.returnLeader(subject) && subject.group.machine !== undefined);
-    const staying = this.isRepairWaiting ? movable : movable.filter((subject) => !this.balanceReplicas(subject));
-    for (const subject of staying) this.balanceLeader(subject);
+    const staying = this.isRepairWaiting ? movable : balance(movable, (subject, scope) => this.balanceReplicas(subject, scope));
+    balance(staying, (subject, scope) => this.balanceLeader(subject, scope));
   }
 
   /** Adds a group to its nodes' counters, and returns it if it can be changed. */
@@ -66,8 +67,8 @@ class Plan {
     const leader = voters.find(({ site, state }) => site.id === leaderNode && state === 'up')?.site;
     for (const { node, change } of group.machine === undefined ? [] : group.replicas) {
       const site = topology.site(node);
-      if (change !== 'leaving') site.replicas++;
-      if (change !== 'leaving' && site === leader) site.leaders++;
+      if (change !== 'leaving') addLoad(site, group.space, 'replicas', 1);
+      if (change !== 'leaving' && site === leader) addLoad(site, group.space, 'leaders', 1);
       // A group without a quorum copies nothing, and must not hold up the others.
       if (change === 'joining' && hasQuorum) site.copies += copyWeight(group);
     }
@@ -98,7 +99,7 @@ class Plan {
     return true;
   }
 
-  private betterVoters({ rule, voters, leader }: Subject): Voter[] | undefined {
+  private betterVoters({ group, rule, voters, leader }: Subject): Voter[] | undefined {
     const { topology } = this;
     const wanted = topology.wantedVoters(rule, voters);
     // A group grows only to an odd size, because one more voter than that makes it less available.
@@ -106,7 +107,7 @@ class Plan {
     for (const size of [...sizes, voters.length]) {
       const chooser = new Chooser(topology, rule, size);
       if (chooser.isFlawless(voters)) return undefined;
-      const goal = chooser.choose(voters, leader);
+      const goal = chooser.choose(voters, leader, group.space);
       if (goal.length < size || (size === voters.length && goal.every((voter) => voters.includes(voter)))) continue;
       if (size > voters.length && goal.some(({ state }) => state === 'lost')) continue;
       if (size < voters.length && goal.some(({ site, state }) => state !== 'up' || !rule.eligible.has(site))) continue;
@@ -119,45 +120,52 @@ class Plan {
   private place(group: PlacerGroup): void {
     const { topology } = this;
     const rule = topology.ruleOf(group);
+    // A new group waits for room rather than start with less than its placement asks for.
+    if (obtain(this.lacksRoom, rule, () => topology.fullObstacles(rule, []).length > 0)) return;
     const size = topology.wantedVoters(rule, []);
     // Unlike a move, a new group does not wait for its replicas, so it can include nodes that are not up if there are no others.
-    const absent = [...rule.eligible].filter(({ isUp }) => !isUp).map((site): Voter => ({ site, state: 'lost' }));
-    const voters = new Chooser(topology, rule, size).choose(absent, undefined);
-    const leader = bestLeader(rule, voters);
+    const absent = [...rule.eligible]
+      .filter((site) => !site.isUp && !rule.full.includes(site))
+      .map((site): Voter => ({ site, state: 'lost' }));
+    const voters = new Chooser(topology, rule, size).choose(absent, undefined, group.space);
+    const leader = bestLeader({ group, rule, voters });
     if (leader === undefined || voters.length < size || topology.spareVoters(voters) < 0) return;
-    leader.leaders++;
-    for (const { site } of voters) site.replicas++;
+    addLoad(leader, group.space, 'leaders', 1);
+    for (const { site } of voters) addLoad(site, group.space, 'replicas', 1);
     const others = voters.filter(({ site }) => site !== leader).map(({ site }) => site.id);
     this.steps.push({ type: 'place', group: group.id, nodes: [leader.id, ...others], leader: leader.id });
   }
 
   /** Moves the leader off a draining node, or to its region. Returns false if it is where it should be. */
   private returnLeader(subject: Subject): boolean {
-    const { rule, voters, leader } = subject;
-    const best = bestLeader(rule, voters);
+    const { rule, leader } = subject;
+    const best = bestLeader(subject);
     if (leader === undefined || best === undefined || leaderRank(rule, best) >= leaderRank(rule, leader)) return false;
     this.transfer(subject, leader, best);
     return true;
   }
 
-  /** Moves one replica to an emptier node that is located as well. Every such move lowers the sum of the squared counts, so they end. */
-  private balanceReplicas(subject: Subject): boolean {
+  /** Moves one replica to an emptier node that is located as well. */
+  private balanceReplicas(subject: Subject, scope: Scope): boolean {
     const { group, rule, voters, leader } = subject;
     if (group.isPinned === true || leader === undefined) return false;
     if (voters.some(({ site, state }) => state !== 'up' || !rule.eligible.has(site))) return false;
     const chooser = new Chooser(this.topology, rule, voters.length);
-    const lows = obtain(this.emptiest, rule, () => regionLows(rule));
+    const { space } = group;
+    const counted = scope === 'space' ? space : undefined;
+    const bySpace = obtain(this.emptiest, rule, () => new Map<number | undefined, readonly RegionLow[]>());
+    const lows = obtain(bySpace, counted, () => regionLows(rule, counted));
     let goal: Voter[] | undefined;
     let widestGap = 0;
     for (const from of voters) {
-      if (!lows.some(({ replicas }) => isUneven(from.site.replicas, replicas))) continue;
+      const held = countOf(from.site, counted, 'replicas');
+      if (!lows.some(({ replicas }) => isUneven(held, replicas))) continue;
       const others = voters.filter((voter) => voter !== from);
       const cost = chooser.locationCost(others, from.site);
-      if (!lows.some((low) => isUneven(from.site.replicas, low.replicas) && chooser.regionCost(others, low.site) <= cost))
-        continue;
+      if (!lows.some((low) => isUneven(held, low.replicas) && chooser.regionCost(others, low.site) <= cost)) continue;
       for (const site of rule.targets) {
-        const gap = from.site.replicas - site.replicas;
-        if (gap <= widestGap || !isUneven(from.site.replicas, site.replicas) || !hasRoom(site, group)) continue;
+        const gap = weightOf(from.site, space, 'replicas') - weightOf(site, space, 'replicas');
+        if (gap <= widestGap || !levels(from.site, site, space, 'replicas', scope) || !hasRoom(site, group)) continue;
         if (chooser.locationCost(others, site) > cost || others.some((voter) => voter.site === site)) continue;
         goal = [...others, { site, state: 'up' }];
         widestGap = gap;
@@ -166,11 +174,12 @@ class Plan {
     return goal !== undefined && this.move(subject, goal);
   }
 
-  private balanceLeader(subject: Subject): void {
-    const { rule, voters, leader } = subject;
-    const best = bestLeader(rule, voters);
-    if (leader !== undefined && best !== undefined && isUneven(leader.leaders, best.leaders))
-      this.transfer(subject, leader, best);
+  private balanceLeader(subject: Subject, scope: Scope): boolean {
+    const { group, leader } = subject;
+    const best = bestLeader(subject);
+    if (leader === undefined || best === undefined || !levels(leader, best, group.space, 'leaders', scope)) return false;
+    this.transfer(subject, leader, best);
+    return true;
   }
 
   /** Returns false if a node has no room for its copy yet. */
@@ -180,9 +189,9 @@ class Plan {
     if (group.machine !== undefined) {
       if (!added.every((site) => hasRoom(site, group))) return false;
       for (const site of added) site.copies += copyWeight(group);
-      for (const { site } of voters) site.replicas--;
-      for (const { site } of goal) site.replicas++;
-      if (leader !== undefined && !goal.some(({ site }) => site === leader)) leader.leaders--;
+      for (const { site } of voters) addLoad(site, group.space, 'replicas', -1);
+      for (const { site } of goal) addLoad(site, group.space, 'replicas', 1);
+      if (leader !== undefined && !goal.some(({ site }) => site === leader)) addLoad(leader, group.space, 'leaders', -1);
     }
     this.steps.push({ type: 'move', group: group.id, nodes: goal.map(({ site }) => site.id), added: added.map(({ id }) => id) });
     return true;
@@ -192,18 +201,26 @@ class Plan {
     if (to.transfers >= placerLimits.transfers) return;
     to.transfers++;
     if (group.machine !== undefined) {
-      from.leaders--;
-      to.leaders++;
+      addLoad(from, group.space, 'leaders', -1);
+      addLoad(to, group.space, 'leaders', 1);
     }
     this.steps.push({ type: 'transfer', group: group.id, to: to.id });
   }
 }
 
-function regionLows({ targets }: Rule): RegionLow[] {
+/** Tries a step for each partition within its space, and then for each remaining group. Returns the groups that took none. */
+function balance(subjects: readonly Subject[], step: (subject: Subject, scope: Scope) => boolean): Subject[] {
+  return subjects
+    .filter((subject) => subject.group.space === undefined || !step(subject, 'space'))
+    .filter((subject) => !step(subject, 'total'));
+}
+
+function regionLows({ targets }: Rule, space: number | undefined): RegionLow[] {
   const lows = new Map<number, RegionLow>();
-  for (const site of targets)
-    if (site.replicas < (lows.get(site.domains[2])?.replicas ?? Infinity))
-      lows.set(site.domains[2], { site, replicas: site.replicas });
+  for (const site of targets) {
+    const replicas = countOf(site, space, 'replicas');
+    if (replicas < (lows.get(site.domains[2])?.replicas ?? Infinity)) lows.set(site.domains[2], { site, replicas });
+  }
   return [...lows.values()];
 }
 
@@ -215,21 +232,18 @@ function hasRoom(site: Site, group: PlacerGroup): boolean {
   return site.copies + copyWeight(group) <= placerLimits.copies;
 }
 
-function isUneven(more: number, fewer: number): boolean {
-  return more - fewer > Math.max(1, more * tolerance);
-}
-
 /** A lower rank is a better place for the leader. */
 function leaderRank({ eligible, placement }: Rule, site: Site): number {
   return (eligible.has(site) ? 0 : 2) + (site.node?.region === placement.leaderRegion ? 0 : 1);
 }
 
-function bestLeader(rule: Rule, voters: readonly Voter[]): Site | undefined {
+function bestLeader({ group, rule, voters }: Omit<Subject, 'leader'>): Site | undefined {
+  const weight = (site: Site): number => weightOf(site, group.space, 'leaders');
   let best: Site | undefined;
   for (const { site, state } of voters)
     if (
       state === 'up' &&
-      (best === undefined || (leaderRank(rule, site) - leaderRank(rule, best) || site.leaders - best.leaders) < 0)
+      (best === undefined || (leaderRank(rule, site) - leaderRank(rule, best) || weight(site) - weight(best)) < 0)
     )
       best = site;
   return best;

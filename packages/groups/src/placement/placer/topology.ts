@@ -2,18 +2,17 @@ import type { NodeId } from '../../identifiers.ts';
 import type { Placement } from '../placement.ts';
 import { canHold, capacity, domainKey, failureDomains, isInRegions, majority, runs } from '../requirements.ts';
 import type { VotersNeeded } from '../requirements.ts';
+import type { Load } from './load.ts';
 import type { PlacerGroup, PlacerNode, PlacerReplica } from './view.ts';
 
 /** A node with the counters of one run of the placer. The counters include the changes in progress and the steps planned so far. */
-export interface Site {
+export interface Site extends Load {
   readonly id: NodeId;
   /** Undefined if the node has been removed. */
   readonly node: PlacerNode | undefined;
   readonly isUp: boolean;
   /** Numbers that identify the node's machine, zone and region. */
   readonly domains: readonly [number, number, number];
-  replicas: number;
-  leaders: number;
   copies: number;
   transfers: number;
 }
@@ -27,7 +26,9 @@ export interface Rule {
   readonly placement: Placement;
   /** The nodes that may hold such a group, up or not. */
   readonly eligible: ReadonlySet<Site>;
-  /** The eligible nodes that are up. */
+  /** The eligible nodes that take no new replicas. They count for the default size and level, so that those do not fall. */
+  readonly full: readonly Site[];
+  /** The eligible nodes that are up and not full. */
   readonly targets: readonly Site[];
   /** Returns what a group with this many voters must survive. */
   level(voters: number): Level;
@@ -98,6 +99,26 @@ export class Topology {
     return places >= 3 || this.votersNeeded(1) > 1 ? 3 : 1;
   }
 
+  /**
+   * Returns the full nodes if the group could meet more of its placement with them than without, and otherwise none. A group without
+   * voters is new, and may also be placed on nodes that are not up.
+   */
+  fullObstacles(rule: Rule, voters: readonly Voter[]): readonly Site[] {
+    const isUsable = (site: Site): boolean => site.isUp || voters.length === 0;
+    const closed = rule.full.filter((site) => isUsable(site) && !voters.some((one) => one.site === site && one.state === 'up'));
+    if (closed.length === 0) return closed;
+    const size = this.wantedVoters(rule, voters);
+    const kinds = failureDomains.slice(0, rule.level(size));
+    const merit = (sites: readonly Site[]): number => {
+      const nodes = sites.flatMap(({ node }) => node ?? []);
+      const places = [nodes.length, ...kinds.map((kind) => capacity(nodes, kind, size - this.votersNeeded(size)))];
+      const hasLeaderRegion = nodes.some(({ region }) => region === rule.placement.leaderRegion);
+      return places.reduce((sum, count) => sum + Math.min(size, count), Number(hasLeaderRegion));
+    };
+    const all = [...rule.eligible].filter(isUsable);
+    return merit(all.filter((site) => !closed.includes(site))) < merit(all) ? closed : [];
+  }
+
   /** Returns how many more voters can fail before the group loses its quorum. It is negative if it has none. */
   spareVoters(voters: readonly Voter[]): number {
     return voters.reduce((up, { state }) => (state === 'up' ? up + 1 : up), 0) - this.votersNeeded(voters.length);
@@ -114,7 +135,8 @@ export class Topology {
   }
 
   private add(id: NodeId, node: PlacerNode | undefined, domains: Site['domains']): Site {
-    const site = { id, node, isUp: node?.liveness === 'up', domains, replicas: 0, leaders: 0, copies: 0, transfers: 0 };
+    const counters = { replicas: 0, leaders: 0, spaces: new Map(), copies: 0, transfers: 0 };
+    const site = { id, node, isUp: node?.liveness === 'up', domains, ...counters };
     this.sites.set(id, site);
     return site;
   }
@@ -127,7 +149,9 @@ export class Topology {
       const nodes = eligible.flatMap(({ node }) => node ?? []);
       return failureDomains.findLastIndex((kind) => capacity(nodes, kind, voters - this.votersNeeded(voters)) >= voters) + 1;
     });
-    return { machine, placement, eligible: new Set(eligible), targets: eligible.filter(({ isUp }) => isUp), level };
+    const full = machine === undefined ? [] : eligible.filter(({ node }) => node?.isFull === true);
+    const targets = eligible.filter((site) => site.isUp && !full.includes(site));
+    return { machine, placement, eligible: new Set(eligible), full, targets, level };
   }
 }
 

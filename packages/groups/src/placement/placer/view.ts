@@ -8,6 +8,8 @@ export interface PlacerNode extends PlacementNode {
   readonly name: string;
   /** A node that is `down` keeps its replicas and gets no new ones. One that has been down for longer than `healAfterMs` is `dead`. */
   readonly liveness: 'up' | 'down' | 'dead';
+  /** A full node keeps its replicas and may lead, but gets no new ones, except of the directory. */
+  readonly isFull?: boolean | undefined;
 }
 
 /** A replica, as the placer sees it. */
@@ -26,6 +28,8 @@ export interface PlacerGroup {
   /** Undefined for the directory group, which any node can hold. It has up to five voters, and takes no part in balancing. */
   readonly machine: string | undefined;
   readonly placement: Placement;
+  /** The space of which the group is a partition. Replicas and leaders are levelled within each space first. */
+  readonly space?: number | undefined;
   /** Empty if the group has not been placed. */
   readonly replicas: readonly PlacerReplica[];
   readonly leader?: NodeId | undefined;

@@ -1,8 +1,19 @@
 import type { NodeId } from '../../identifiers.ts';
-import { failureDomains, runs } from '../requirements.ts';
+import { describeFull, failureDomains, runs } from '../requirements.ts';
 import type { VotersNeeded } from '../requirements.ts';
 import { Topology } from './topology.ts';
 import type { PlacerGroup, PlacerNode } from './view.ts';
+
+/** Returns why a new group would not be placed, if that is because nodes are full. */
+export function roomProblem(
+  group: Pick<PlacerGroup, 'machine' | 'placement'>,
+  nodes: readonly PlacerNode[],
+  votersNeeded?: VotersNeeded,
+): string | undefined {
+  const topology = new Topology(nodes, votersNeeded);
+  const full = topology.fullObstacles(topology.ruleOf(group), []).flatMap(({ node }) => node ?? []);
+  return full.length === 0 ? undefined : `the nodes that have room cannot meet the placement. ${describeFull(full)}`;
+}
 
 /** Returns why voters on the `chosen` nodes would not meet a group's placement, so that the placer would move them again. */
 export function votersProblem(
