@@ -135,7 +135,7 @@ export class DirectoryState {
 
   private accepts(id: NodeId, { machine }: GroupRecord): boolean {
     const node = this.nodes.get(id);
-    return node !== undefined && !node.isDraining && node.machines.includes(machine);
+    return node !== undefined && !node.isDraining && node.isFull !== true && node.machines.includes(machine);
   }
 
   private found(nodes: readonly NodeId[]): readonly PlacedReplica[] {
