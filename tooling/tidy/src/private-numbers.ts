@@ -7,6 +7,8 @@ const number = /(?<![\w#%/.-])(?:(?:[A-Z]|F-[A-Z])-?\d{1,2}[a-z]?|[Pp]rotocol fa
 const allowed: readonly RegExp[] = [
   // The golden scenarios, which docs/concepts/protocols.md lists.
   /^G(?:[1-9]|1[01])$/u,
+  // Adya's names of isolation anomalies, which packages/linearizability/README.md lists.
+  /^G(?:0|1[abc])$/u,
   // A JavaScript engine, a version of HdrHistogram's format, and percentiles.
   /^(?:V[28]|P[59]\d)$/u,
   // Sample values of keys in tests.

@@ -84,14 +84,14 @@ function violationOf(history: readonly ListTransaction[], edges: readonly Edge[]
     kind: count('realtime') > 0 ? `${kind}-realtime` : kind,
     transactions,
     cycle: edges.map((edge) => ({ type: edge.type, from: edge.from, to: edge.to, text: reasonFor(history, edge) })),
-    text: `Each of ${transactions.map((id) => `T${id}`).join(', ')} must come before the next, and the last before the first`,
+    text: `Each of ${transactions.map((id) => `t${id}`).join(', ')} must come before the next, and the last before the first`,
   };
 }
 
 function reasonFor(history: readonly ListTransaction[], { type, from, to, earlier, later }: Edge): string {
-  if (type === 'realtime') return `T${from} returned at ${history[from]?.return}, and T${to} was called at ${history[to]?.call}`;
-  if (type === 'wr') return `T${from} appended ${earlier?.value} to ${earlier?.key}, and T${to} read it`;
-  if (type === 'rw') return `T${from} read ${later?.key} without ${later?.value}, which T${to} appended`;
+  if (type === 'realtime') return `t${from} returned at ${history[from]?.return}, and t${to} was called at ${history[to]?.call}`;
+  if (type === 'wr') return `t${from} appended ${earlier?.value} to ${earlier?.key}, and t${to} read it`;
+  if (type === 'rw') return `t${from} read ${later?.key} without ${later?.value}, which t${to} appended`;
   const evidence = later?.position === Infinity ? 'was read without' : 'was read ahead of';
-  return `T${from}'s ${earlier?.value} in ${earlier?.key} ${evidence} T${to}'s ${later?.value}`;
+  return `t${from}'s ${earlier?.value} in ${earlier?.key} ${evidence} t${to}'s ${later?.value}`;
 }

@@ -53,7 +53,7 @@ export function findShortCycle(
 ): readonly Edge[] {
   const isInside = (edge: Edge): boolean => numberOf[edge.to] === numberOf[node] && types.includes(edge.type);
   let start = node;
-  while (graph.isJunction(start)) start = (graph.edges[start]?.find(isInside) as Edge).to;
+  while (graph.isJunction(start)) start = ((graph.edges[start] ?? []).find(isInside) as Edge).to;
   const first = shortestCycle(graph, start, isInside) as readonly Edge[];
   const starts = first.toSorted((a, b) => Number(b.type === 'rw') - Number(a.type === 'rw')).slice(0, maxStarts);
   const search = (allows: (edge: Edge, from: number) => boolean): readonly Edge[] | undefined =>
@@ -82,7 +82,7 @@ function shortestCycle(graph: DependencyGraph, start: number, allows: (edge: Edg
     const cycle: Edge[] = [];
     for (let edge = reachedBy.get(start); edge !== undefined; edge = reachedBy.get(edge.from)) {
       cycle.push(edge);
-      if (edge.from === start) return shorten(cycle.reverse());
+      if (edge.from === start) return shorten(cycle.toReversed());
     }
   }
   return undefined;

@@ -17,7 +17,7 @@ export interface ListDependency {
   readonly text: string;
 }
 
-/** A proof that a history is not strictly serializable. Texts call the transaction at position 7 of the history `T7`. */
+/** A proof that a history is not strictly serializable. Texts call the transaction at position 7 of the history `t7`. */
 export interface ListViolation {
   /** The anomaly, by Adya's name if it has one. A cycle with the suffix `-realtime` includes a `realtime` dependency. */
   readonly kind: ReadKind | CycleKind | `${CycleKind}-realtime`;
@@ -53,9 +53,9 @@ export function describeListViolation(history: readonly ListTransaction[], viola
   const { kind, transactions, cycle, text } = violation;
   return [
     `${kind}: ${titles[kind]}`,
-    ...transactions.map((id) => `  T${id}  ${describeTransaction(history[id] as ListTransaction)}`),
+    ...transactions.map((id) => `  t${id}  ${describeTransaction(history[id] as ListTransaction)}`),
     cycle.length === 0 ? `${text}.` : `${text}:`,
-    ...cycle.map((one) => `  T${one.from} before T${one.to} (${one.type}): ${one.text}.`),
+    ...cycle.map((one) => `  t${one.from} before t${one.to} (${one.type}): ${one.text}.`),
   ].join('\n');
 }
 

@@ -70,7 +70,7 @@ function addRead(
 ): ListViolation | undefined {
   const { key, appends, order, reads, witness } = list;
   const violation = (kind: ReadKind, text: string, other = reader): ListViolation => {
-    return { kind, transactions: [...new Set([other, reader])], cycle: [], text: `T${reader} read ${key} ${text}` };
+    return { kind, transactions: [...new Set([other, reader])], cycle: [], text: `t${reader} read ${key} ${text}` };
   };
   const length = values.length - own.length;
   if (own.some((value, i) => values[length + i] !== value))
@@ -87,20 +87,20 @@ function addRead(
     if (append === undefined) return violation('garbage', `with ${values[i]}, which no transaction appended to it`);
     const { value, writer, previous } = append;
     if (history[writer]?.outcome === 'failed')
-      return violation('G1a', `with ${value}, although its writer T${writer} failed`, writer);
+      return violation('G1a', `with ${value}, although its writer t${writer} failed`, writer);
     if (append.position < i || (writer === reader && own.includes(value)))
       return violation('duplicate', `with ${value} twice`, writer);
     if (writer === reader) return violation('internal', `with ${value} before it appended that value`);
     if (i < order.length)
       return violation(
         'incompatible-order',
-        `with ${value} at position ${i}, where T${witness} read ${order[i]?.value}`,
+        `with ${value} at position ${i}, where t${witness} read ${order[i]?.value}`,
         witness,
       );
     if (previous?.position === Infinity)
       return violation(
         'incompatible-order',
-        `with ${value} but not ${previous.value} before it, as T${writer} appended them`,
+        `with ${value} but not ${previous.value} before it, as t${writer} appended them`,
         writer,
       );
     append.position = order.push(append) - 1;
@@ -109,7 +109,7 @@ function addRead(
 
   const last = order[length - 1];
   if (last?.next !== undefined)
-    return violation('G1b', `up to ${last.value}, but T${last.writer} went on to append ${last.next.value}`, last.writer);
+    return violation('G1b', `up to ${last.value}, but t${last.writer} went on to append ${last.next.value}`, last.writer);
   if ((reads.get(reader) ?? length) !== length)
     return violation('internal', 'twice, and saw different appends of other transactions');
   reads.set(reader, length);

@@ -93,20 +93,20 @@ describe('describeListViolation', () => {
     const reader = { ...ok(1, 9, read('x', ...range(11).map((i) => i + 1)), read('y')), process: 4, note: 'node b' };
     expect(textOf([unknown(1, x(1), y(1), read('z')), ...between, reader])).toMatchInlineSnapshot(`
       "G-single: a read missed an earlier write
-        T11  1…9  process 4  ok  read x → [… 3 more, 4, 5, 6, 7, 8, 9, 10, 11], read y → []  (node b)
-        T0  1…  process 0  unknown  append x 1, append y 1, read z
-      Each of T11, T0 must come before the next, and the last before the first:
-        T11 before T0 (rw): T11 read y without 1, which T0 appended.
-        T0 before T11 (wr): T0 appended 1 to x, and T11 read it."
+        t11  1…9  process 4  ok  read x → [… 3 more, 4, 5, 6, 7, 8, 9, 10, 11], read y → []  (node b)
+        t0  1…  process 0  unknown  append x 1, append y 1, read z
+      Each of t11, t0 must come before the next, and the last before the first:
+        t11 before t0 (rw): t11 read y without 1, which t0 appended.
+        t0 before t11 (wr): t0 appended 1 to x, and t11 read it."
     `);
   });
 
   test('explains an impossible read', () => {
     expect(textOf([failed(1, 2, x(1)), ok(3, 4, read('x', 1))])).toMatchInlineSnapshot(`
       "G1a: aborted read
-        T0  1…2  process 0  failed  append x 1
-        T1  3…4  process 0  ok  read x → [1]
-      T1 read x with 1, although its writer T0 failed."
+        t0  1…2  process 0  failed  append x 1
+        t1  3…4  process 0  ok  read x → [1]
+      t1 read x with 1, although its writer t0 failed."
     `);
   });
 });

@@ -20,7 +20,7 @@ function isProof(history: History, order: readonly number[]): boolean {
   let state: ReturnType<typeof listsModel.step> = {};
   let latestCall = -Infinity;
   for (const id of order) {
-    const { call, return: returned, outcome, steps } = history[id] as ListTransaction;
+    const { call, return: returned, outcome, steps } = history[id];
     latestCall = Math.max(latestCall, call);
     state = listsModel.step(state, steps, outcome === 'ok' || undefined);
     if (state === undefined || returned < latestCall) return false;
