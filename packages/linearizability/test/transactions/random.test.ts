@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkListAppend, type ListDependency, type ListTransaction, type ListViolation } from '../../src/index.ts';
-import { listsModel, mutate, randomListHistory, randomRing, searchVerdict } from '../fixtures/list-histories.ts';
+import { at, listsModel, mutate, randomListHistory, randomRing, searchVerdict } from '../fixtures/list-histories.ts';
 import { Choices, choices } from '../fixtures/random-histories.ts';
 
 type History = readonly ListTransaction[];
@@ -20,7 +20,7 @@ function isProof(history: History, order: readonly number[]): boolean {
   let state: ReturnType<typeof listsModel.step> = {};
   let latestCall = -Infinity;
   for (const id of order) {
-    const { call, return: returned, outcome, steps } = history[id];
+    const { call, return: returned, outcome, steps } = at(history, id);
     latestCall = Math.max(latestCall, call);
     state = listsModel.step(state, steps, outcome === 'ok' || undefined);
     if (state === undefined || returned < latestCall) return false;
