@@ -102,6 +102,9 @@ catalogs:
     sherif:
       specifier: 1.13.0
       version: 1.13.0
+    sorted-btree:
+      specifier: 2.1.0
+      version: 2.1.0
     turbo:
       specifier: 2.11.11
       version: 2.11.11
@@ -909,6 +912,9 @@ importers:
       '@quorate/replica':
         specifier: workspace:^
         version: link:../replica
+      '@quorate/shards':
+        specifier: workspace:^
+        version: link:../shards
       '@quorate/storage-file':
         specifier: workspace:^
         version: link:../storage-file
@@ -935,6 +941,52 @@ importers:
       '@quorate/transport-zeromq':
         specifier: workspace:^
         version: link:../transport-zeromq
+
+  packages/shards:
+    dependencies:
+      '@quorate/groups':
+        specifier: workspace:^
+        version: link:../groups
+      '@quorate/interface':
+        specifier: workspace:^
+        version: link:../interface
+      '@quorate/member':
+        specifier: workspace:^
+        version: link:../member
+      '@quorate/replica':
+        specifier: workspace:^
+        version: link:../replica
+      sorted-btree:
+        specifier: 'catalog:'
+        version: 2.1.0
+    devDependencies:
+      '@quorate/multi-paxos':
+        specifier: workspace:^
+        version: link:../multi-paxos
+      '@quorate/raft':
+        specifier: workspace:^
+        version: link:../raft
+      '@quorate/simulator':
+        specifier: workspace:^
+        version: link:../simulator
+      '@quorate/storage-memory':
+        specifier: workspace:^
+        version: link:../storage-memory
+      '@quorate/transport-memory':
+        specifier: workspace:^
+        version: link:../transport-memory
+      '@quorate/zab':
+        specifier: workspace:^
+        version: link:../zab
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
 
   packages/simulator:
     dependencies:
@@ -4583,6 +4635,9 @@ packages:
   sonic-boom@4.2.1:
     resolution: {integrity: sha512-w6AxtubXa2wTXAUsZMMWERrsIRAdrK0Sc+FUytWvYAhBJLyuI4llrMIC1DtlNSdI99EI86KZum2MMq3EAZlF9Q==}
 
+  sorted-btree@2.1.0:
+    resolution: {integrity: sha512-AtYXy3lL+5jrATpbymC2bM8anN/3maLkmVCd94MzypnKjokfCid/zeS3rvXedv7W6ffSfqKIGdz3UaJPWRBZ0g==}
+
   source-map-js@1.2.4:
     resolution: {integrity: sha512-J7ZjMvHd9O1fcT/5V09QWaaSl2BbWx3F6O08spde82Namf9UB0GxRVIPiNbVsdKkoizHiSpTodo3vp2bAy91MA==}
     engines: {node: '>=6.0.0'}
@@ -7914,6 +7969,8 @@ snapshots:
   sonic-boom@4.2.1:
     dependencies:
       atomic-sleep: 1.0.0
+
+  sorted-btree@2.1.0: {}
 
   source-map-js@1.2.4: {}
 

@@ -51,6 +51,7 @@ catalog:
   protobufjs: 8.8.1
   publint: 0.3.25
   sherif: 1.13.0
+  sorted-btree: 2.1.0
   turbo: 2.11.11
   typedoc: 0.28.20
   typescript: 7.0.2

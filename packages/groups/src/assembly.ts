@@ -27,8 +27,8 @@ export type { DirectoryView, GroupRecord } from './directory/records.ts';
 export type { ReplicaDescription } from './replicas/replica-description.ts';
 
 // What `@quorate/shards` builds spaces from.
-export { untilOf } from './api/admin-calls.ts';
-export { checkNames, consistencyOf, deadlineOf } from './api/group.ts';
+export { anyValue, untilOf } from './api/admin-calls.ts';
+export { checkNames, consistencyOf } from './api/group.ts';
 export type { Until } from './admin/waits.ts';
 export { Alarm } from './controller/alarm.ts';
 export { isName } from './directory/commands.ts';

@@ -29,6 +29,7 @@ export type { NodeHost } from '@quorate/host/node';
 export { openNode } from './embed/open-node.ts';
 export type { GroupNode, NodeOptions } from './embed/open-node.ts';
 export type { Group, Machines, Placement, StateGroup } from '@quorate/groups';
+export type { ByteRecordKind, RecordKind, RecordKinds, Space, Step } from '@quorate/shards';
 
 // Running a service as a command.
 export { runService } from './service/run-service.ts';

@@ -15,6 +15,7 @@ const belowServer = [
   'runtime',
   'member',
   'groups',
+  'shards',
   'simulator',
   'conformance',
 ];
@@ -33,6 +34,10 @@ export const kinds: Readonly<Record<string, Kind>> = {
   // Of the adapters, a member uses only the codec and the failure detector. Its own tests check that.
   member: { runtime: ['interface', 'adapter', 'runtime'], development: ['conformance', 'core'] },
   groups: { runtime: ['interface', 'adapter', 'runtime', 'member'], development: ['conformance', 'core', 'simulator'] },
+  shards: {
+    runtime: ['interface', 'runtime', 'member', 'groups'],
+    development: ['adapter', 'core', 'simulator', 'linearizability'],
+  },
   simulator: { runtime: ['interface', 'runtime'], development: [] },
   conformance: { runtime: ['interface', 'linearizability', 'simulator'], development: [] },
   testing: { runtime: belowServer, development: [] },
@@ -60,6 +65,7 @@ const kindOfFolder: Readonly<Record<string, string>> = {
   'packages/host': 'adapter',
   'packages/member': 'member',
   'packages/groups': 'groups',
+  'packages/shards': 'shards',
   'packages/replica': 'runtime',
   'packages/client': 'runtime',
   'packages/simulator': 'simulator',
@@ -112,6 +118,7 @@ const promisingFolders: readonly string[] = [
   'packages/conformance/src/',
   'packages/groups/src/api/',
   'packages/member/src/',
+  'packages/shards/src/api/',
   'packages/testing/src/',
 ];
 

@@ -177,7 +177,7 @@ export class GroupAdmin {
    * Calls `next` if the nodes can meet a placement. Nodes that have never started are waited for: briefly if the others suffice, so that the
    * first groups are spread over all, and otherwise until the deadline.
    */
-  private whenMet(
+  whenMet(
     { machine, placement }: Pick<GroupRecord, 'machine' | 'placement'>,
     until: Until,
     fail: Finished,

@@ -123,13 +123,14 @@ export function groupHandle(
   } satisfies StateGroup<object, unknown, unknown>;
 }
 
+/** Returns the consistency that the options of a read ask for, and throws `E_USAGE` if it is none. */
 export function consistencyOf(options: GroupReadOptions | undefined): Consistency {
   const consistency: string = options?.consistency ?? 'linearizable';
   if (consistency === 'linearizable' || consistency === 'local') return consistency;
   throw argumentError(`the consistency of a read must be linearizable or local, got ${consistency}.`);
 }
 
-/** A misspelt option would otherwise be ignored without notice. */
+/** Throws `E_USAGE` for an unknown option. A misspelt one would otherwise be ignored without notice. */
 export function checkNames(options: object | undefined, allowed: readonly string[]): void {
   if (typeof options !== 'object') return;
   for (const name in options)

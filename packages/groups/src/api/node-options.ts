@@ -77,12 +77,13 @@ const label = {
 
 const rules = {
   machines: {
-    words: 'an object with 1 to 255 states or functions that create a state machine, such as { room }',
+    words: 'an object with up to 255 states or functions that create a state machine, such as { room }',
     accepts(value: unknown) {
-      const entries = typeof value === 'object' && !Array.isArray(value) ? Object.entries(value as object) : [];
+      if (typeof value !== 'object' || Array.isArray(value)) return false;
+      const entries = Object.entries(value as object);
       const isKind = ([key, kind]: [string, unknown]): boolean =>
         label.accepts(key) && ['function', 'object'].includes(typeof kind);
-      return entries.length > 0 && entries.length <= 255 && entries.every(isKind);
+      return entries.length <= 255 && entries.every(isKind);
     },
   },
   storage: { having: ['open', 'close', 'createReplica', 'storageOf'] },
@@ -119,6 +120,10 @@ export function resolveNodeOptions(given: object, more: AnyRules = { rules: {}, 
     defaults: { ...memberOptionRules.defaults, ...defaults, ...more.defaults },
   };
   const options = resolveOptions<Record<string, unknown>>(table, given) as unknown as ResolvedNodeOptions;
+  if (Object.keys({ ...options.machines, ...(options as { records?: object }).records }).length === 0)
+    throw table.error(
+      `openNode: the node has nothing to run. Pass machines, such as { room }${'records' in options ? ', or records' : ''}.`,
+    );
   for (const [key, state] of Object.entries(options.machines)) {
     if (isPartitionMachineKey(key)) throw table.error(`openNode: the key machines.${key} is reserved for spaces. Rename it.`);
     if (typeof state === 'function') continue;

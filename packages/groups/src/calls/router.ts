@@ -87,7 +87,7 @@ export class Router {
   nodeFor(group: GroupRecord): NodeId | undefined {
     const { network, self } = this.context;
     const hosted = this.local.serving(group.id);
-    if (hosted === undefined) return this.targetsOf(group)[0];
+    if (hosted === undefined) return this.targetsOf(group, false)[0];
     return hosted.leaderNode !== undefined && network.isUp(hosted.leaderNode) ? hosted.leaderNode : self;
   }
 
@@ -179,7 +179,7 @@ export class Router {
   private forward(call: Call, group: GroupRecord): void {
     const { host, self, replicas } = this.context;
     const own = group.replicas.some(({ node }) => node === self) ? replicas.wanted(group.id) : undefined;
-    const targets = this.targetsOf(group);
+    const targets = this.targetsOf(group, call.operation === 'local');
     // Each other node has been asked, and so starts its replica next. Asking again would only slow them down.
     if (own?.isComing === true && call.attempts >= targets.length)
       return this.retry(call, "this node's replica has not started yet");
@@ -201,11 +201,15 @@ export class Router {
     });
   }
 
-  /** Lists the reachable nodes with a replica: first the last known leader, then those in the leader's region, then those in this one. */
-  private targetsOf({ id, replicas, placement }: GroupRecord): readonly NodeId[] {
+  /**
+   * Lists the reachable nodes with a replica: first the last known leader, then those in the leader's region, then those in this one. For a
+   * local read, those in this region come first.
+   */
+  private targetsOf({ id, replicas, placement }: GroupRecord, isLocal: boolean): readonly NodeId[] {
     const { network, directory, options } = this.context;
     const rank = (node: NodeId): number => {
       const region = directory.nodes.get(node)?.region;
+      if (isLocal && region === options.locality.region) return -1;
       return [node === this.leaders.get(id), region === placement.leaderRegion, region === options.locality.region, true].indexOf(
         true,
       );

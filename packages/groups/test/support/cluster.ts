@@ -9,7 +9,7 @@ import { memoryMedium, memorySharedStorage } from '@quorate/storage-memory';
 import type { MemoryMedium } from '@quorate/storage-memory';
 import { zab } from '@quorate/zab';
 import { resolveNodeOptions, startNode } from '../../src/assembly.ts';
-import type { NodeContext } from '../../src/assembly.ts';
+import type { NodeContext, StartedNode } from '../../src/assembly.ts';
 import type { GroupNode, Machines, NodeEvent, NodeOptions } from '../../src/index.ts';
 
 export const protocols = Object.entries({ raft, 'multi-paxos': multiPaxos, zab }) as [string, () => CoreKind<unknown>][];
@@ -47,6 +47,8 @@ export interface ClusterOptions<Kinds extends Machines> {
   /** The options of all nodes. */
   readonly options?: Overrides;
   readonly seed?: number;
+  /** Starts a node from its options, for a package that builds on this one. */
+  readonly start?: (given: object) => Promise<StartedNode>;
 }
 
 const urlOf = (name: string): string => `sim://${name}`;
@@ -216,8 +218,8 @@ export class TestCluster<Kinds extends Machines = typeof defaultMachines> {
       ...machine.own,
       ...overrides,
     };
-    const { node, context } = await startNode(resolveNodeOptions(given));
-    const started = { name, node: node as unknown as GroupNode<Kinds>, context, events, failures };
+    const parts = await (this.#options.start?.(given) ?? startNode(resolveNodeOptions(given)));
+    const started = { name, ...parts, node: parts.node as unknown as GroupNode<Kinds>, events, failures };
     this.running.set(name, started);
     return started;
   }

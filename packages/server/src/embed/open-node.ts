@@ -3,6 +3,7 @@ import type { Writable } from 'node:stream';
 import type * as portable from '@quorate/groups';
 import { nodeHost } from '@quorate/host/node';
 import type { Host, SharedStorage } from '@quorate/interface';
+import type { RecordKinds, ShardNode, SpaceOptions } from '@quorate/shards';
 import type { BackupInfo } from '../backup/backup-format.ts';
 import type { VerifiedBackup } from '../backup/embedded-backups.ts';
 import { platformRules } from './member-options.ts';
@@ -11,9 +12,12 @@ import { peerPartsOf, storageWarning } from './member-parts.ts';
 
 type AsForMembers = 'core' | 'directory' | 'transport' | 'listenUrl' | 'peerTls' | 'peerCurve' | 'host';
 
-/** The options of {@link openNode}. Only `name`, `members` and `machines` are required. Those that a member has too mean the same here. */
-export interface NodeOptions<Kinds extends portable.Machines, M = never>
-  extends Omit<portable.NodeOptions<Kinds, M>, AsForMembers | 'storage'>, Pick<MemberOptions<M>, AsForMembers> {
+/** The options of {@link openNode}. Only `name`, `members`, and `machines` or `records` are required. Those that a member has too mean the same here. */
+export interface NodeOptions<Kinds extends portable.Machines, M = never, Records extends RecordKinds = RecordKinds>
+  extends
+    Omit<portable.NodeOptions<Kinds, M>, AsForMembers | 'storage' | 'machines'>,
+    SpaceOptions<Records, Kinds>,
+    Pick<MemberOptions<M>, AsForMembers> {
   /** Where the node keeps the data of all its groups. Default: files in `directory`. */
   readonly storage?: SharedStorage;
   /**
@@ -23,8 +27,11 @@ export interface NodeOptions<Kinds extends portable.Machines, M = never>
   readonly machine?: string;
 }
 
-/** A running node: the one of `@quorate/groups`, with backups. */
-export interface GroupNode<Kinds extends portable.Machines = portable.Machines> extends portable.GroupNode<Kinds> {
+/** A running node: the one of `@quorate/shards`, with backups of groups. */
+export interface GroupNode<
+  Kinds extends portable.Machines = portable.Machines,
+  Records extends RecordKinds = RecordKinds,
+> extends ShardNode<Records, Kinds> {
   /**
    * Writes a backup of one group to a new file, or to a stream that it then ends, while the group keeps running. This node needs no
    * replica of it. The file appears only once it is complete and synced, and has the format of a member's backup, so `verifyBackup` and
@@ -42,7 +49,7 @@ export interface GroupNode<Kinds extends portable.Machines = portable.Machines> 
 }
 
 /**
- * Opens a node, which runs the replicas of many groups: recovers its directory, connects to the other nodes, and starts its replicas.
+ * Opens a node, which runs the replicas of many groups and spaces: recovers its directory, connects to the other nodes, and starts its replicas.
  * Resolves without waiting for the others; calls wait until they can be served. Rejects with an error whose `code` names the cause, such as
  * `E_USAGE` for invalid options, `E_DATA_LOCKED` or `E_ADDRESS_IN_USE`.
  *
@@ -58,13 +65,13 @@ export interface GroupNode<Kinds extends portable.Machines = portable.Machines> 
  * await node.close();
  * ```
  */
-export async function openNode<Kinds extends portable.Machines, M = never>(
-  given: NodeOptions<Kinds, M>,
-): Promise<GroupNode<Kinds>> {
+export async function openNode<Kinds extends portable.Machines, M = never, Records extends RecordKinds = RecordKinds>(
+  given: NodeOptions<Kinds, M, Records>,
+): Promise<GroupNode<Kinds, Records>> {
   // Loaded on demand, so that a program with plain members starts no slower for it.
-  const { resolveNodeOptions, startNode } = await import('@quorate/groups/assembly');
+  const { resolveShardNodeOptions, startShardNode } = await import('@quorate/shards/assembly');
   const { backupGroup, restoreGroup } = await import('../backup/group-backups.ts');
-  const resolved = resolveNodeOptions(given, platformRules);
+  const resolved = resolveShardNodeOptions(given, platformRules);
   const {
     name,
     host = nodeHost(),
@@ -76,12 +83,12 @@ export async function openNode<Kinds extends portable.Machines, M = never>(
   const { limits: _, ...peerOptions } = resolved;
   const { core, transport, platform } = await peerPartsOf(peerOptions);
   const storage = optional.storage ?? (await filesIn(directory, host, (text) => optional.onEvent?.(storageWarning(text))));
-  const { node, context } = await startNode({ ...resolved, host, machine, core, transport, storage }, platform);
+  const { node, context } = await startShardNode({ ...resolved, host, machine, core, transport, storage }, platform);
   const backups: Pick<GroupNode, 'backupGroup' | 'restoreGroup'> = {
     backupGroup: (group, target, options) => backupGroup(context, group, target, options),
     restoreGroup: (group, path, options) => restoreGroup(context, group, path, options),
   };
-  return Object.assign(node, backups) as unknown as GroupNode<Kinds>;
+  return Object.assign(node, backups) as unknown as GroupNode<Kinds, Records>;
 }
 
 async function filesIn(directory: string, host: Host, report: (text: string) => void): Promise<SharedStorage> {

@@ -1,0 +1,76 @@
+import { checkCallOptions, resolveOptions } from '@quorate/interface';
+import type { GroupReadOptions } from '@quorate/groups';
+import { anyValue, consistencyOf } from '@quorate/groups/assembly';
+import { toPromise } from '@quorate/replica';
+import type { Page } from '../calls/reads.ts';
+import { endOfKeys, prefixEnd } from '../keys.ts';
+import type { Key } from '../keys.ts';
+import { recordUntil } from './steps.ts';
+import type { StepOwner } from './steps.ts';
+
+/** The options of a scan. `timeoutMs` is for each page. */
+export interface ScanOptions<RecordKey = string> extends GroupReadOptions {
+  /** The lowest key. To continue after a key, append a zero character or byte to it. Default: the first. */
+  readonly start?: RecordKey | undefined;
+  /** The key before which the range ends. Default: the range ends after the last. */
+  readonly end?: RecordKey | undefined;
+  /** Narrows the range to the keys that begin with this. */
+  readonly prefix?: RecordKey | undefined;
+  /** True to go from the highest key to the lowest. Default: false. */
+  readonly reverse?: boolean | undefined;
+  /** The maximum number of records. Default: no limit. */
+  readonly limit?: number | undefined;
+}
+
+/** A record that a scan has found. */
+export interface ScanEntry<RecordKey, Value> {
+  readonly key: RecordKey;
+  readonly record: Value;
+  readonly version: number;
+}
+
+const bounds = { start: anyValue, end: anyValue, prefix: anyValue };
+const rules = {
+  ...bounds,
+  reverse: { oneOf: [true, false] },
+  limit: { wholeFrom: 0 },
+  consistency: anyValue,
+  timeoutMs: anyValue,
+  signal: anyValue,
+};
+const defaults = Object.fromEntries(Object.keys(rules).map((name) => [name, undefined]));
+/** Pages begin small and double, because many scans stop early. */
+const [firstPageBytes, maxPageBytes] = [64 * 1024, 1024 * 1024];
+const maxPageEntries = 4096;
+
+export async function* scan(
+  { shards, id, encoding }: StepOwner,
+  given: ScanOptions<unknown> | undefined,
+): AsyncGenerator<ScanEntry<unknown, unknown>, void> {
+  checkCallOptions(given, 0);
+  const options = resolveOptions<ScanOptions<unknown>>({ of: 'scan', rules, defaults }, given);
+  const { reverse: isReverse = false } = options;
+  const isLocal = consistencyOf(options) === 'local';
+  const bound = (name: keyof typeof bounds, absent: Key): Key =>
+    options[name] === undefined ? absent : encoding.encodeKey(options[name], name, 1);
+  const [prefix, lowest, highest] = [bound('prefix', ''), bound('start', ''), bound('end', endOfKeys)];
+  let [start, end] = [lowest > prefix ? lowest : prefix, highest < prefixEnd(prefix) ? highest : prefixEnd(prefix)];
+  let left = options.limit ?? Number.POSITIVE_INFINITY;
+  for (let maxBytes = firstPageBytes; start < end && left > 0; maxBytes = Math.min(2 * maxBytes, maxPageBytes)) {
+    const query = {
+      start,
+      end,
+      isReverse,
+      isLocal,
+      maxBytes,
+      maxEntries: Math.min(left, maxPageEntries),
+      until: recordUntil(shards, options),
+    };
+    const { entries, next } = await toPromise<Page>((done) => shards.records.readPage(id, query, done), false, options);
+    for (const [key, { version, bytes }] of entries)
+      yield { key: encoding.decodeKey(key), record: encoding.decodeValue(bytes), version };
+    left -= entries.length;
+    if (isReverse) end = next;
+    else start = next;
+  }
+}

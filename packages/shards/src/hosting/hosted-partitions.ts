@@ -1,0 +1,163 @@
+import { ConsensusError } from '@quorate/interface';
+import { Alarm } from '@quorate/groups/assembly';
+import type { GroupId, HostedReplica } from '@quorate/groups/assembly';
+import { notApplied } from '../errors.ts';
+import { decodeQuery } from '../format/queries.ts';
+import type { Query } from '../format/queries.ts';
+import { encodeReply } from '../format/replies.ts';
+import { PartitionMachine } from '../partition/partition-machine.ts';
+import type { PartitionListener } from '../partition/partition-machine.ts';
+import type { WaitRequest } from '../routing/partition-client.ts';
+import type { RoutingContext } from '../routing/routing-context.ts';
+import { KeySample } from '../splits/key-sample.ts';
+import { RangeKeeper } from '../splits/range-keeper.ts';
+import { TransactionRecovery } from '../transactions/recovery.ts';
+import { KeyWaits } from './key-waits.ts';
+import { QuotaMonitor } from './quota-monitor.ts';
+
+/** A running replica of a partition, with the work that goes on beside its state machine. */
+export interface HostedPartition {
+  readonly hosted: HostedReplica;
+  readonly machine: PartitionMachine;
+  readonly waits: KeyWaits;
+  readonly recovery: TransactionRecovery;
+  readonly keeper: RangeKeeper;
+  readonly sample: KeySample;
+}
+
+/** The load of partitions is compared once in so many election timeouts. */
+const loadPeriod = 5;
+
+/** The partitions that have a running replica on this node. */
+export class HostedPartitions {
+  readonly running: Map<GroupId, HostedPartition> = new Map();
+  /** The number of queries that wait for a key here. */
+  waiting = 0;
+  private readonly context: RoutingContext;
+  private readonly quota: QuotaMonitor;
+  private readonly loadAlarm: Alarm;
+  private isStopped = false;
+
+  constructor(context: RoutingContext) {
+    const { replicas, directory, network, requests, host } = context.node;
+    this.context = context;
+    this.quota = new QuotaMonitor(context, () => this.bytes());
+    this.loadAlarm = new Alarm(host, () => this.compareLoad());
+    replicas.watch((hosted, { type }) => this.onReplica(hosted, type));
+    for (const hosted of replicas.all()) if (hosted.state === 'running') this.onReplica(hosted, 'started');
+    directory.watch((id) => {
+      this.quota.wake();
+      if (id === undefined) for (const { keeper } of this.running.values()) keeper.wake();
+      else for (const group of [id, directory.groups.get(id)?.partition?.splitFrom ?? 0]) this.running.get(group)?.keeper.wake();
+    });
+    network.watch((_node, isUp) => {
+      if (!isUp) for (const { recovery } of this.running.values()) recovery.wake(0);
+    });
+    requests.serve<WaitRequest, null>('partition-wait', (request, reply, _from, bytes) => this.wait(request, bytes, reply));
+  }
+
+  /** The size of the partitions here. */
+  bytes(): number {
+    let bytes = 0;
+    for (const { machine } of this.running.values()) bytes += machine.state.bytes;
+    return bytes;
+  }
+
+  stop(): void {
+    this.isStopped = true;
+    this.quota.stop();
+    this.loadAlarm.stop();
+    for (const group of this.running.keys()) this.remove(group);
+  }
+
+  private onReplica(hosted: HostedReplica, event: string): void {
+    const { group } = hosted.description;
+    if (event === 'started' && hosted.machine instanceof PartitionMachine && !this.isStopped) this.add(hosted, hosted.machine);
+    const partition = this.running.get(group);
+    if (partition?.hosted !== hosted) return;
+    if (event === 'stopped' || event === 'fatal') this.remove(group);
+    else if (event === 'role' || event === 'started') {
+      partition.keeper.wake();
+      partition.recovery.wake(0);
+    }
+  }
+
+  private add(hosted: HostedReplica, machine: PartitionMachine): void {
+    const { context } = this;
+    const { host, electionTimeoutMs } = context.node;
+    const partition: HostedPartition = {
+      hosted,
+      machine,
+      waits: new KeyWaits(host, machine, electionTimeoutMs / 20),
+      recovery: new TransactionRecovery(context, hosted, machine),
+      keeper: new RangeKeeper(context, hosted, machine),
+      sample: new KeySample(),
+    };
+    this.remove(hosted.description.group);
+    this.running.set(hosted.description.group, partition);
+    machine.listener = this.listenerOf(partition);
+  }
+
+  private listenerOf({ waits, recovery, keeper, sample }: HostedPartition): PartitionListener {
+    return (command, unlocked) => {
+      const changesRange = command === undefined || command.do === 'adopt' || command.do === 'release' || command.do === 'shut';
+      waits.onChange(changesRange ? undefined : unlocked);
+      if (command?.do === 'run' || command?.do === 'prepare') {
+        if (sample.commands === 0) this.loadAlarm.setIn(loadPeriod * this.context.node.electionTimeoutMs);
+        sample.add(command.steps[0]?.key ?? '');
+      }
+      if (changesRange || command.do === 'close') keeper.wake();
+      else keeper.onCommand();
+      recovery.wake();
+      this.quota.wake();
+    };
+  }
+
+  private remove(group: GroupId): void {
+    const partition = this.running.get(group);
+    if (partition === undefined) return;
+    this.running.delete(group);
+    partition.machine.listener = undefined;
+    for (const task of [partition.waits, partition.recovery, partition.keeper]) task.stop();
+    this.quota.wake();
+  }
+
+  private wait(
+    { group, ordinal, timeoutMs }: WaitRequest,
+    bytes: Uint8Array,
+    reply: (result: null | ConsensusError, bytes?: Uint8Array) => void,
+  ): void {
+    const { host, options, electionTimeoutMs } = this.context.node;
+    const waits = this.running.get(group)?.waits;
+    const query = queryIn(bytes);
+    if (query instanceof ConsensusError) return reply(query);
+    if (waits === undefined) return reply(notApplied('E_NOT_READY', 'this node has no running replica of the partition.'));
+    if (this.waiting >= options.limits.pendingReads)
+      return reply(notApplied('E_OVERLOADED', 'too many calls wait for keys here.'));
+    this.waiting += 1;
+    return waits.add(query, ordinal, host.monotonicMs() + Math.min(timeoutMs, electionTimeoutMs), (answer) => {
+      this.waiting -= 1;
+      reply(null, answer && encodeReply(answer));
+    });
+  }
+
+  /** Two halves of a partition have half of its commands each, so the threshold of two thirds ends the splitting. */
+  private compareLoad(): void {
+    const { node, options } = this.context;
+    const partitions = [...this.running.values()];
+    const total = partitions.reduce((sum, { sample }) => sum + sample.commands, 0);
+    const isBusy = total * 1000 >= options.splitCommandsPerSecond * loadPeriod * node.electionTimeoutMs;
+    for (const { sample, keeper, hosted } of partitions) {
+      keeper.hotKey = sample.endPeriod(isBusy && hosted.isLeader && 3 * sample.commands > 2 * total);
+      if (keeper.hotKey !== undefined) keeper.wake();
+    }
+  }
+}
+
+function queryIn(bytes: Uint8Array): Query | ConsensusError {
+  try {
+    return decodeQuery(bytes);
+  } catch (error) {
+    return notApplied('E_VERSION', `${(error as Error).message}.`);
+  }
+}

@@ -1,0 +1,55 @@
+import { Alarm, propose } from '@quorate/groups/assembly';
+import type { RoutingContext } from '../routing/routing-context.ts';
+
+/** A full node has room again at this share of its quota, so that it does not change back and forth with each write. */
+const resumeShare = 0.95;
+
+/** Tells the directory whether this node's partitions exceed its quota. Routers and the placer act on that. */
+export class QuotaMonitor {
+  private readonly context: RoutingContext;
+  private readonly bytes: () => number;
+  private readonly alarm: Alarm;
+  /** True while a check is scheduled or a report is in flight. */
+  private isBusy = false;
+
+  constructor(context: RoutingContext, bytes: () => number) {
+    this.context = context;
+    this.bytes = bytes;
+    this.alarm = new Alarm(context.node.host, () => this.check());
+    this.wake();
+  }
+
+  wake(): void {
+    if (this.isBusy) return;
+    this.isBusy = true;
+    this.alarm.setIn(this.context.node.electionTimeoutMs / 10);
+  }
+
+  stop(): void {
+    this.alarm.stop();
+  }
+
+  private check(): void {
+    const { node, options } = this.context;
+    const record = node.directory.nodes.get(node.self);
+    const bytes = this.bytes();
+    const isFull = bytes > options.quotaBytes * (record?.isFull === true ? resumeShare : 1);
+    this.isBusy = false;
+    if (record === undefined || isFull === (record.isFull ?? false)) return;
+    // The replicas of a node that is starting do not count yet.
+    if (!isFull && (!node.replicas.isOpen || [...node.replicas.all()].some(({ isComing }) => isComing))) return this.wake();
+    this.isBusy = true;
+    const deadlineMs = node.host.monotonicMs() + 4 * node.electionTimeoutMs;
+    propose(node.directoryReplica, { do: 'fill', node: node.self, isFull }, deadlineMs, (error) => {
+      const sizes = `${bytes} bytes of records, and a quota of ${options.quotaBytes}`;
+      if (error === undefined && isFull)
+        node.log(
+          'error',
+          `E_QUOTA: this node has ${sizes}. Its partitions refuse to grow. Delete records, add nodes, or raise quotaBytes.`,
+        );
+      else if (error === undefined) node.log('info', `this node has room again, with ${sizes}.`);
+      this.isBusy = false;
+      this.wake();
+    });
+  }
+}

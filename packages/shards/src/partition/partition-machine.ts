@@ -1,0 +1,196 @@
+import { crc32 } from '@quorate/interface';
+import type { ApplySink, SnapshotReader, SnapshotSink, Stamp, StateMachine } from '@quorate/interface';
+import type { NodeId } from '@quorate/groups/assembly';
+import { decodeLogEntry } from '../format/commands.ts';
+import type { Command, Slice, Work } from '../format/commands.ts';
+import { isUpTo, nameOf } from '../format/fields.ts';
+import type { Handover, TransactionId } from '../format/fields.ts';
+import { decodeQuery } from '../format/queries.ts';
+import type { Query } from '../format/queries.ts';
+import { encodeReply } from '../format/replies.ts';
+import type { Reply } from '../format/replies.ts';
+import type { Key } from '../keys.ts';
+import { answerQuery } from './answer-query.ts';
+import { evaluateSteps } from './evaluate-steps.ts';
+import { readSnapshot, restoreSnapshot } from './partition-snapshot.ts';
+import { PartitionState } from './partition-state.ts';
+import type { Write } from './partition-state.ts';
+import type { RecordFunction } from './record-function.ts';
+
+/**
+ * Is told of each command once it has been applied, and must not throw. `unlocked` are the keys that it has unlocked. The command is undefined
+ * if a snapshot has replaced the state.
+ */
+export type PartitionListener = (command: Command | undefined, unlocked: readonly Write[]) => void;
+
+const ok: Reply = { is: 'ok' };
+const none: readonly Write[] = [];
+
+/** The state machine of a partition: its records, its part in transactions, and the handover of its keys. */
+export class PartitionMachine implements StateMachine {
+  readonly name: string;
+  readonly version: number;
+  state: PartitionState = new PartitionState();
+  /** The version of the record function that all replicas support. */
+  activeVersion = 1;
+  listener: PartitionListener | undefined;
+  private readonly kind: RecordFunction;
+  private unlocked = none;
+
+  constructor(kind: RecordFunction) {
+    this.kind = kind;
+    this.name = kind.name;
+    this.version = kind.version;
+  }
+
+  apply(entry: Uint8Array, stamp: Stamp, out: ApplySink): void {
+    const { command, forget } = decodeLogEntry(entry);
+    this.state.ordinal = stamp.ordinal;
+    this.unlocked = none;
+    for (const id of forget) this.forget(id);
+    const reply = this.execute(command, stamp);
+    if (out.awaited) out.reply(encodeReply(reply));
+    this.listener?.(command, this.unlocked);
+  }
+
+  query(request: Uint8Array): Uint8Array {
+    return encodeReply(this.answer(decodeQuery(request)));
+  }
+
+  answer(query: Query): Reply {
+    return answerQuery(this.state, query, this.activeVersion);
+  }
+
+  versionActivated(version: number): void {
+    this.activeVersion = version;
+  }
+
+  snapshot(): SnapshotReader {
+    return { ...readSnapshot(this.state), version: this.activeVersion };
+  }
+
+  snapshotBytes(): number {
+    return this.state.storedBytes;
+  }
+
+  restore(): SnapshotSink {
+    return restoreSnapshot((state) => {
+      this.state = state;
+      this.listener?.(undefined, none);
+    });
+  }
+
+  stateHash(): number {
+    const reader = readSnapshot(this.state);
+    let hash = 0;
+    for (let chunk = reader.next(65_536); chunk !== undefined; chunk = reader.next(65_536)) hash = crc32(chunk, hash);
+    return hash;
+  }
+
+  private execute(command: Command, stamp: Stamp): Reply {
+    switch (command.do) {
+      case 'run':
+        return this.run(command, stamp);
+      case 'prepare':
+        return this.vote(command, stamp);
+      case 'ask':
+        return this.ask(command.id);
+      case 'commit':
+      case 'abort':
+        return this.finish(command.id, command.do === 'commit');
+      case 'forget':
+        if (this.forget(command.id)) raise(this.state.forgotten, command.id);
+        return ok;
+      case 'close':
+        return this.close(command);
+      case 'adopt':
+        return this.adopt(command);
+      case 'release':
+        return this.release(command.start, command.to);
+      default:
+        this.state.isShut ||= command.do === 'shut';
+        return ok;
+    }
+  }
+
+  private run(work: Work, stamp: Stamp): Reply {
+    const evaluation = evaluateSteps(this.state, this.kind, work, { stamp, isLocking: false });
+    if (evaluation.is !== 'evaluated') return evaluation;
+    this.state.write(evaluation.writes);
+    return { is: 'done', results: evaluation.results };
+  }
+
+  private vote(command: Extract<Command, { do: 'prepare' }>, stamp: Stamp): Reply {
+    const { state } = this;
+    const { id, participants } = command;
+    if (isUpTo(id, state.fences.get(id.router))) return { is: 'fenced' };
+    const evaluation = evaluateSteps(state, this.kind, command, { stamp, isLocking: true });
+    if (evaluation.is !== 'evaluated') return evaluation;
+    const { writes, results } = evaluation;
+    state.hold({ id, participants, results, writes });
+    return { is: 'prepared', results };
+  }
+
+  private ask(id: TransactionId): Reply {
+    const { transactions, fences, forgotten } = this.state;
+    const held = transactions.get(nameOf(id));
+    if (held !== undefined) return { is: held.writes === undefined ? 'committed' : 'prepared', results: held.results };
+    // The asker aborts the transaction now, so a prepare that is still on its way must fail.
+    raise(fences, id);
+    return { is: isUpTo(id, forgotten.get(id.router)) ? 'forgotten' : 'never' };
+  }
+
+  /** An abort of a committed transaction does nothing. It comes from somebody who has asked a participant that had forgotten the commit. */
+  private finish(id: TransactionId, isCommit: boolean): Reply {
+    const { state } = this;
+    const name = nameOf(id);
+    const held = state.transactions.get(name);
+    if (held?.writes === undefined) return ok;
+    for (const { key } of held.writes) state.locks.delete(key);
+    this.unlocked = held.writes;
+    if (isCommit) {
+      state.write(held.writes);
+      // Other participants may still ask, and would take `never` for an abort.
+      state.transactions.set(name, { ...held, writes: undefined });
+    } else state.transactions.delete(name);
+    return ok;
+  }
+
+  private forget(id: TransactionId): boolean {
+    const { transactions } = this.state;
+    const name = nameOf(id);
+    return transactions.get(name)?.writes === undefined && transactions.delete(name);
+  }
+
+  private close({ start, end, to }: Handover): Reply {
+    const { state } = this;
+    if (state.closing === undefined && end === state.end && state.start < start && start < end)
+      state.closing = { start, end, to };
+    return ok;
+  }
+
+  /** Replies with the partition's `start`, which tells the source how much it may release, whichever attempt has succeeded. */
+  private adopt({ start, end, entries, lastVersion, lastDeletion, kindVersion }: Slice): Reply {
+    const { state } = this;
+    if (state.isShut) return { is: 'shut' };
+    // Records that a newer version of the function has written must not meet an older one.
+    if ((!state.isOpen || end === state.start) && kindVersion <= this.activeVersion) {
+      if (!state.isOpen) state.end = end;
+      state.start = start;
+      state.lastVersion = Math.max(state.lastVersion, lastVersion);
+      state.lastDeletion = Math.max(state.lastDeletion, lastDeletion);
+      for (const [key, { version, bytes }] of entries) state.put(key, { version, bytes: new Uint8Array(bytes) });
+    }
+    return this.answer({ ask: 'status', isLocal: true });
+  }
+
+  private release(start: Key, to: number): Reply {
+    const { closing } = this.state;
+    if (closing?.to === to && closing.start <= start && start < closing.end) this.state.release(closing, start);
+    return ok;
+  }
+}
+
+function raise(marks: Map<NodeId, TransactionId>, id: TransactionId): void {
+  if (!isUpTo(id, marks.get(id.router))) marks.set(id.router, id);
+}

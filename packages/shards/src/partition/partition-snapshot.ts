@@ -1,0 +1,142 @@
+import type { SnapshotReader, SnapshotSink } from '@quorate/interface';
+import { ByteReader, ByteWriter, copyOf } from '../format/byte-streams.ts';
+import {
+  readEntry,
+  readHandover,
+  readId,
+  readNumber,
+  readResult,
+  writeEntry,
+  writeHandover,
+  writeId,
+  writeNumber,
+  writeResult,
+} from '../format/fields.ts';
+import type { StoredEntry } from '../format/fields.ts';
+import { PartitionState } from './partition-state.ts';
+import type { HeldTransaction, Write } from './partition-state.ts';
+
+// A snapshot is a sequence of blocks, each with its length in front (u32, little-endian) and its kind as the first field: the head, one block
+// for each transaction, blocks of records in the order of their keys, and the end. The head begins with the version of this format.
+
+const kinds = ['head', 'transaction', 'records', 'end'] as const;
+const formats = [1] as const;
+const blockBytes = 64 * 1024;
+
+/** Returns a reader of the state as it is now. */
+export function readSnapshot(state: PartitionState): SnapshotReader {
+  const blocks = blocksOf(headOf(state), [...state.transactions.values()], state.records.clone().entries());
+  let rest: Uint8Array = new Uint8Array(0);
+  return {
+    next(maxBytes) {
+      if (rest.length === 0) {
+        const block = blocks.next().value;
+        if (block === undefined) return undefined;
+        rest = new Uint8Array(4 + block.length);
+        new DataView(rest.buffer).setUint32(0, block.length, true);
+        rest.set(block, 4);
+      }
+      const chunk = rest.subarray(0, maxBytes);
+      rest = rest.subarray(chunk.length);
+      return chunk;
+    },
+    close() {},
+  };
+}
+
+function* blocksOf(
+  head: Uint8Array,
+  held: readonly HeldTransaction[],
+  records: Iterable<StoredEntry>,
+): Generator<Uint8Array, undefined> {
+  const out = new ByteWriter();
+  const begin = (kind: (typeof kinds)[number]): ByteWriter => out.number(kinds.indexOf(kind));
+  yield head;
+  for (const { id, participants, results, writes } of held) {
+    writeId(begin('transaction'), id).list(participants, writeNumber).list(results, writeResult);
+    yield out
+      .flag(writes !== undefined)
+      .list(writes ?? [], writeWrite)
+      .finish();
+  }
+  let [entries, bytes]: [StoredEntry[], number] = [[], 0];
+  for (const entry of records) {
+    entries.push(entry);
+    bytes += entry[0].length + entry[1].bytes.length + 8;
+    if (bytes < blockBytes) continue;
+    yield begin('records').list(entries, writeEntry).finish();
+    [entries, bytes] = [[], 0];
+  }
+  yield begin('records').list(entries, writeEntry).finish();
+  yield begin('end').finish();
+}
+
+function headOf(state: PartitionState): Uint8Array {
+  const out = new ByteWriter().number(kinds.indexOf('head')).number(formats.length - 1);
+  out.key(state.start).key(state.end).flag(state.isShut);
+  out.list(state.closing === undefined ? [] : [state.closing], writeHandover).list(state.handedOver, writeHandover);
+  out.number(state.ordinal).number(state.lastVersion).number(state.lastDeletion);
+  return out
+    .list([...state.fences.values()], writeId)
+    .list([...state.forgotten.values()], writeId)
+    .finish();
+}
+
+function readHead(from: ByteReader, state: PartitionState): void {
+  from.oneOf(formats);
+  [state.start, state.end, state.isShut] = [from.key(), from.key(), from.flag()];
+  [[state.closing], state.handedOver] = [from.list(readHandover), from.list(readHandover)];
+  [state.ordinal, state.lastVersion, state.lastDeletion] = [from.number(), from.number(), from.number()];
+  for (const marks of [state.fences, state.forgotten]) for (const id of from.list(readId)) marks.set(id.router, id);
+}
+
+function writeWrite(out: ByteWriter, { key, record }: Write): ByteWriter {
+  return out
+    .key(key)
+    .flag(record === null)
+    .bytes(record ?? undefined);
+}
+
+function readWrite(from: ByteReader): Write {
+  const [key, isDeleted, record] = [from.key(), from.flag(), copyOf(from.bytes())];
+  return { key, record: isDeleted ? null : record };
+}
+
+/** Adds a block to the state. Returns true if it was the last. */
+function readBlock(from: ByteReader, state: PartitionState): boolean {
+  const kind = from.oneOf(kinds);
+  if (kind === 'head') readHead(from, state);
+  else if (kind === 'records')
+    for (const [key, { version, bytes }] of from.list(readEntry)) state.put(key, { version, bytes: new Uint8Array(bytes) });
+  else if (kind === 'transaction') {
+    const fields = { id: readId(from), participants: from.list(readNumber), results: from.list(readResult) };
+    const [isPrepared, writes] = [from.flag(), from.list(readWrite)];
+    state.hold({ ...fields, writes: isPrepared ? writes : undefined });
+  }
+  return kind === 'end';
+}
+
+/** Returns a sink that passes the state in a snapshot to `done`. It throws if the snapshot is malformed, incomplete or of a newer format. */
+export function restoreSnapshot(done: (state: PartitionState) => void): SnapshotSink {
+  const state = new PartitionState();
+  const length = new Uint8Array(4);
+  let [target, filled, isComplete] = [length, 0, false];
+  return {
+    write(chunk) {
+      for (let offset = 0; offset < chunk.length;) {
+        const part = chunk.subarray(offset, offset + target.length - filled);
+        target.set(part, filled);
+        offset += part.length;
+        filled += part.length;
+        if (filled < target.length) return;
+        if (target !== length) isComplete = readBlock(new ByteReader(target), state);
+        target = target === length ? new Uint8Array(new DataView(length.buffer).getUint32(0, true)) : length;
+        filled = 0;
+      }
+    },
+    finish() {
+      if (!isComplete || filled > 0) throw new Error('the snapshot of a partition is incomplete');
+      done(state);
+    },
+  };
+}

@@ -1,0 +1,46 @@
+import { createMetrics } from '@quorate/member/assembly';
+import type { MetricSample } from '@quorate/member/assembly';
+import type { PartitionState } from './partition/partition-state.ts';
+import type { Shards } from './start-shards.ts';
+
+/** Returns a function that renders the metrics of a node's spaces, summed over its replicas. */
+export function shardMetrics({ partitions, counters, options, node }: Shards): () => string {
+  const metrics = createMetrics();
+  const sum = (of: (state: PartitionState) => number): number =>
+    [...partitions.running.values()].reduce((total, { machine }) => total + of(machine.state), 0);
+  metrics.collect(() => [
+    gauge('partitions', "This node's running replicas of partitions.", partitions.running.size),
+    gauge(
+      'records',
+      'The records in them.',
+      sum(({ records }) => records.size),
+    ),
+    gauge('record_bytes', 'Their size, as the quota counts it.', partitions.bytes()),
+    gauge('quota_bytes', "This node's quota.", options.quotaBytes),
+    gauge('is_full', 'Whether this node is above its quota.', Number(node.directory.nodes.get(node.self)?.isFull ?? false)),
+    gauge(
+      'locked_keys',
+      "The keys that transactions have locked in this node's replicas.",
+      sum(({ locks }) => locks.size),
+    ),
+    gauge('waiting_calls', 'The calls that wait here for a locked or moving key.', partitions.waiting),
+    counter('transaction_attempts', "Attempts at this node's transactions over several partitions.", counters.attempts),
+    counter('transaction_commits', 'Those of them that this node has seen commit.', counters.commits),
+    counter(
+      'conflicts',
+      "Attempts at this node's commands and transactions that met a locked or moving key.",
+      counters.conflicts,
+    ),
+    counter('transaction_recoveries', 'Transactions whose outcome this node has found out as a leader.', counters.recoveries),
+    counter('splits', 'Splits that this node has completed as a leader.', counters.splits),
+  ]);
+  return metrics.render;
+}
+
+function gauge(name: string, help: string, value: number): MetricSample {
+  return { kind: 'gauge', name: `quorate_node_${name}`, help, value };
+}
+
+function counter(name: string, help: string, value: number): MetricSample {
+  return { kind: 'counter', name: `quorate_node_${name}_total`, help, value };
+}

@@ -1,0 +1,35 @@
+import type { NodeContext } from '@quorate/groups/assembly';
+import { RecordCalls } from './calls/record-calls.ts';
+import { SpaceAdmin } from './calls/space-admin.ts';
+import { HostedPartitions } from './hosting/hosted-partitions.ts';
+import { PartitionClient } from './routing/partition-client.ts';
+import { RangeTable } from './routing/range-table.ts';
+import type { RoutingContext } from './routing/routing-context.ts';
+import type { ShardOptions } from './shard-options.ts';
+
+/** The spaces of a running node, with callbacks instead of promises. */
+export interface Shards extends RoutingContext {
+  readonly records: RecordCalls;
+  readonly admin: SpaceAdmin;
+  readonly partitions: HostedPartitions;
+}
+
+/** Adds spaces to a node that has begun, whose machines include a `PartitionMachine` for each kind of record. They stop with the node. */
+export function startShards(node: NodeContext, options: ShardOptions): Shards {
+  const counters = { attempts: 0, commits: 0, conflicts: 0, recoveries: 0, splits: 0 };
+  const context = { node, options, ranges: new RangeTable(node.directory), client: new PartitionClient(node), counters };
+  const shards = {
+    ...context,
+    records: new RecordCalls(context),
+    admin: new SpaceAdmin(context),
+    partitions: new HostedPartitions(context),
+  };
+  node.beforeStop((deadlineMs, done) =>
+    shards.records.stop(Math.min(deadlineMs, node.host.monotonicMs() + node.electionTimeoutMs), () => {
+      shards.client.stop();
+      shards.partitions.stop();
+      done();
+    }),
+  );
+  return shards;
+}

@@ -1,0 +1,136 @@
+import { at, ConsensusError } from '@quorate/interface';
+import type { GroupId, Until } from '@quorate/groups/assembly';
+import { finalError, gaveUp, stopped, withOutcome } from '../errors.ts';
+import type { Done } from '../errors.ts';
+import type { KeyStep, StepResult } from '../format/fields.ts';
+import type { Blocked, StepFailure } from '../format/replies.ts';
+import { compareKeys } from '../keys.ts';
+import type { Answer } from '../routing/partition-client.ts';
+import type { Part, SpaceKey } from '../routing/range-table.ts';
+import type { RoutingContext } from '../routing/routing-context.ts';
+import { Attempt, hasRun, isNo, isYes } from './attempt.ts';
+
+export type SpaceStep = KeyStep & SpaceKey;
+
+/** The results of all steps if the transaction is committed, and otherwise the steps that have failed. Both are in the caller's order. */
+export type TransactionOutcome = { readonly results: readonly StepResult[] } | { readonly failures: readonly StepFailure[] };
+
+/** Counts work that goes on after its call was answered. Returns the function that ends it. */
+export type Track = () => () => void;
+
+/** After so many conflicts, a transaction locks its partitions one after the other and waits. */
+const optimisticAttempts = 2;
+
+/** Runs the steps of one call atomically, and tries again after conflicts and splits. The steps must be on different keys. */
+export class Transaction {
+  private readonly context: RoutingContext;
+  private readonly steps: readonly SpaceStep[];
+  /** The positions of the steps, in the order of their spaces and keys. */
+  private readonly order: readonly number[];
+  private readonly until: Until;
+  /** Ends a little before the deadline. An attempt that the deadline cut off would have an unknown outcome. */
+  private readonly retryUntil: Until;
+  private readonly track: Track;
+  private readonly done: Done<TransactionOutcome>;
+  private conflicts = 0;
+
+  constructor(
+    context: RoutingContext,
+    steps: readonly SpaceStep[],
+    { until, track }: { until: Until; track: Track },
+    done: Done<TransactionOutcome>,
+  ) {
+    const { host, electionTimeoutMs } = context.node;
+    const reserveMs = Math.min(electionTimeoutMs / 2, (until.deadlineMs - host.monotonicMs()) / 10);
+    const compare = (a: SpaceStep, b: SpaceStep): number => a.space - b.space || compareKeys(a.key, b.key);
+    this.context = context;
+    this.steps = steps;
+    this.order = steps.length === 1 ? [0] : [...steps.keys()].toSorted((a, b) => compare(at(steps, a), at(steps, b)));
+    this.until = until;
+    this.retryUntil = { ...until, deadlineMs: until.deadlineMs - reserveMs };
+    this.track = track;
+    this.done = done;
+  }
+
+  start(): void {
+    const { context, until } = this;
+    const parts = context.ranges.divide(this.steps, this.order);
+    if (parts === undefined) return this.done(finalError('shut'));
+    const participants = parts.map(({ group, items }) => ({ group, steps: items, mayGrow: this.mayGrow(group) }));
+    if (parts.length === 1) {
+      const { group, steps, mayGrow } = at(participants, 0);
+      return context.client.submit(group, { do: 'run', steps, mayGrow }, until.deadlineMs, (answer) =>
+        answer.is === 'done' ? this.succeed(parts, [answer]) : this.fail(parts, [answer]),
+      );
+    }
+    return new Attempt(context, participants, {
+      until,
+      waitUntil: this.conflicts < optimisticAttempts ? undefined : this.retryUntil,
+      done: (answers) => (answers.every(isYes) ? this.succeed(parts, answers) : this.fail(parts, answers)),
+      finished: this.track(),
+    }).start();
+  }
+
+  /** A full node that is down does not count, because it could never report that it has room again. */
+  private mayGrow(group: GroupId): boolean {
+    const { directory, network, self } = this.context.node;
+    const replicas = directory.groups.get(group)?.replicas ?? [];
+    return !replicas.some(({ node }) => directory.nodes.get(node)?.isFull === true && (node === self || network.isUp(node)));
+  }
+
+  private succeed(parts: readonly Part<SpaceStep>[], answers: readonly { readonly results: readonly StepResult[] }[]): void {
+    const results: StepResult[] = [];
+    for (const [i, { positions }] of parts.entries())
+      for (const [k, position] of positions.entries()) results[position] = at(at(answers, i).results, k);
+    this.done(undefined, { results });
+  }
+
+  private fail(parts: readonly Part<SpaceStep>[], answers: readonly (Answer | undefined)[]): void {
+    const error = answers.find((answer) => answer?.is === 'error')?.error;
+    if (!answers.some(isNo) && this.steps.some(({ command }) => command !== undefined)) return this.done(error ?? forgotten());
+    // From here on the attempt has certainly changed nothing.
+    for (const is of ['shut', 'too-large'] as const)
+      if (answers.some((answer) => answer?.is === is)) return this.done(finalError(is));
+    if (answers.some((answer) => answer?.is === 'error' && (isNo(answer) || this.isLate())))
+      return this.done(withOutcome(error as ConsensusError, 'not-applied'));
+    const failures: StepFailure[] = [];
+    let blocked: { readonly group: GroupId; readonly answer: Blocked } | undefined;
+    for (const [i, { group, items, positions }] of parts.entries()) {
+      const answer = answers[i];
+      if (answer?.is === 'moved') this.context.ranges.learn(at(items, 0).space, group, answer);
+      else if (answer?.is === 'blocked') blocked ??= { group, answer };
+      else if (answer?.is === 'failed')
+        for (const one of answer.failures) failures.push({ ...one, step: at(positions, one.step) });
+    }
+    if (blocked !== undefined) return this.retryWhenFree(blocked.group, blocked.answer, parts.length > 1);
+    // A failure is reported only once every step has run. A step that has not run might be the token that shows a repetition.
+    if (!answers.every(hasRun)) return this.retry();
+    return failures.length === 0
+      ? this.done(finalError('full'))
+      : this.done(undefined, { failures: failures.toSorted((a, b) => a.step - b.step) });
+  }
+
+  private retryWhenFree(group: GroupId, blocked: Blocked, isLocking: boolean): void {
+    this.conflicts += 1;
+    this.context.counters.conflicts += 1;
+    this.context.client.wait(group, blocked, { ask: 'probe', isLocking, key: blocked.key }, this.retryUntil, (answer) =>
+      answer.is === 'error' ? this.done(answer.error) : this.retry(),
+    );
+  }
+
+  private retry(): void {
+    if (this.context.client.isStopped) this.done(stopped());
+    else if (this.isLate() || this.until.isCanceled?.() === true) this.done(gaveUp(this.until));
+    else this.start();
+  }
+
+  private isLate(): boolean {
+    return this.context.node.host.monotonicMs() >= this.retryUntil.deadlineMs;
+  }
+}
+
+function forgotten(): ConsensusError {
+  const text =
+    'the vote of a partition was lost, and the partitions have settled the transaction among themselves. It may have taken effect.';
+  return new ConsensusError('E_LINK_LOST', text, 'unknown');
+}
