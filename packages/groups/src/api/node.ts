@@ -49,7 +49,7 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
     if (typeof name !== 'string') throw argumentError(`the name of a group must be a string, got ${describeValue(name)}.`);
     if (!Object.hasOwn(machines, machine))
       throw argumentError(
-        `the option "machine" must be one of ${Object.keys(machines).join(', ')}, got ${typeof options?.machine === 'string' ? JSON.stringify(machine) : describeValue(options?.machine)}.`,
+        `the option "machine" must be one of ${Object.keys(machines).join(', ') || 'the keys of the option "machines"'}, got ${typeof options?.machine === 'string' ? JSON.stringify(machine) : describeValue(options?.machine)}.`,
       );
     return groupHandle(context, tasks, { name, machine, isPlain: typeof machines[machine] !== 'function' }) as never;
   };

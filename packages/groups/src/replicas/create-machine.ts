@@ -1,6 +1,7 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { Failure, StateMachine } from '@quorate/interface';
 import type { PlainMachine } from '@quorate/member/assembly';
+import { isPartitionMachineKey } from '../directory/partition-names.ts';
 import type { NodeRuntimeOptions } from '../node/runtime-options.ts';
 import type { ReplicaDescription } from './replica-description.ts';
 
@@ -12,12 +13,16 @@ export function createMachine(
   { name, machine }: Pick<ReplicaDescription, 'name' | 'machine'>,
 ): StateMachine | Failure {
   const factory = machines.get(machine);
-  if (factory === undefined)
+  if (factory === undefined) {
+    const [option, key] = isPartitionMachineKey(machine)
+      ? ['records', machine.slice(machine.indexOf('/') + 1)]
+      : ['machines', machine];
     return failure(
       'E_SERVICE',
-      `the group ${name} needs machines.${machine}, which this node lacks. Add it to the option "machines".`,
+      `the group ${name} needs ${option}.${key}, which this node lacks. Add it to the option "${option}".`,
       78,
     );
+  }
   try {
     const created = factory({ name }) as Partial<StateMachine> | undefined;
     if (typeof created?.apply === 'function' && typeof created.name === 'string' && Number.isSafeInteger(created.version))
@@ -38,6 +43,12 @@ export function machineFor(options: Options, description: ReplicaDescription): S
   if (isFailure(machine)) return machine;
   const written = description.stateMachine.name;
   if (machine.name === written || machine.adoptName?.(written) === true) return machine;
+  if (isPartitionMachineKey(description.machine))
+    return failure(
+      'E_SERVICE',
+      `the group ${description.name} holds ${written}, not ${machine.name}. Undo the change of the encoding. The data was not changed.`,
+      78,
+    );
   const what = `the group ${description.name} holds the state machine ${written}, but machines.${description.machine} is ${machine.name}`;
   return failure(
     'E_SERVICE',

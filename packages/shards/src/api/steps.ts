@@ -71,7 +71,9 @@ export class BoundStep implements SpaceStep {
 
   constructor(owner: StepOwner, key: unknown, command: Uint8Array | undefined, ifVersion: number | undefined) {
     if (ifVersion !== undefined && !(Number.isSafeInteger(ifVersion + 1) && ifVersion >= 0))
-      throw argumentError(`ifVersion must be the version from a read, or 0 for no record, got ${describeValue(ifVersion)}.`);
+      throw argumentError(
+        `ifVersion must be the version from a read, or 0 for no record, got ${typeof ifVersion === 'number' ? ifVersion : describeValue(ifVersion)}.`,
+      );
     this.owner = owner;
     this.space = owner.id;
     this.key = owner.encoding.encodeKey(key, 'the key');
