@@ -11,11 +11,6 @@ export function notApplied(code: ConsensusErrorCode, text: string): ConsensusErr
   return new ConsensusError(code, text, 'not-applied');
 }
 
-/** Returns an error with the same code and text, for a call whose outcome differs from that of the part which has failed. */
-export function withOutcome({ code, message }: ConsensusError, outcome: ConsensusError['outcome']): ConsensusError {
-  return new ConsensusError(code, message.slice(code.length + 2), outcome);
-}
-
 export function stopped(): ConsensusError {
   return notApplied('E_STOPPED', 'this node is closed or has failed. Call another node.');
 }

@@ -6,6 +6,7 @@ import { PartitionClient } from './routing/partition-client.ts';
 import { RangeTable } from './routing/range-table.ts';
 import type { RoutingContext } from './routing/routing-context.ts';
 import type { ShardOptions } from './shard-options.ts';
+import { serveVoting } from './transactions/recovery.ts';
 
 /** The spaces of a running node, with callbacks instead of promises. */
 export interface Shards extends RoutingContext {
@@ -16,8 +17,16 @@ export interface Shards extends RoutingContext {
 
 /** Adds spaces to a node that has begun, whose machines include a `PartitionMachine` for each kind of record. They stop with the node. */
 export function startShards(node: NodeContext, options: ShardOptions): Shards {
-  const counters = { attempts: 0, commits: 0, conflicts: 0, recoveries: 0, splits: 0 };
-  const context = { node, options, ranges: new RangeTable(node.directory), client: new PartitionClient(node), counters };
+  const counters = { ids: 0, attempts: 0, commits: 0, conflicts: 0, recoveries: 0, splits: 0 };
+  const context = {
+    node,
+    options,
+    ranges: new RangeTable(node.directory),
+    client: new PartitionClient(node),
+    counters,
+    voting: new Set<number>(),
+  };
+  serveVoting(context);
   const shards = {
     ...context,
     records: new RecordCalls(context),

@@ -11,6 +11,13 @@ const log = {
 };
 const large = { encoding: 'bytes', apply: () => ({ record: new Uint8Array(1024 * 1024) }) };
 
+const broken = {
+  apply: (_record, how) => {
+    if (how === 'rejects') return Promise.reject(new Error('late'));
+    throw how === 'throws an error' ? new Error('no') : Object.create(null);
+  },
+};
+
 let cluster, node, accounts, things;
 const run = (promise) => cluster.run(promise);
 const failure = (promise) =>
@@ -24,7 +31,7 @@ const failure = (promise) =>
 beforeAll(async () => {
   ({ cluster, node, accounts } = await startBank(12, {
     nodes: { n1: {} },
-    options: { records: { account, scripted, log, large } },
+    options: { records: { account, scripted, log, large, broken } },
   }));
   things = await run(node.createSpace('things', { records: 'scripted' }));
 });
@@ -121,6 +128,7 @@ test.each([
   ['a command that is no JSON', () => things.execute('a', { record: new Date(0) }), /E_USAGE.*Date/u],
   ['a misspelt option', () => things.execute('a', {}, { version: 1 }), /E_USAGE.*unknown option version/u],
   ['a negative version', () => things.execute('a', {}, { ifVersion: -1 }), /E_USAGE.*ifVersion/u],
+  ['a version of null', () => things.execute('a', {}, { ifVersion: null }), /E_USAGE.*ifVersion/u],
   ['a misspelt scan', () => all(things.scan({ from: 'a' })), /E_USAGE.*unknown option from/u],
   ['a key twice', () => node.transact([things.key('a'), things.step('a', {})]), /E_USAGE.*two steps have the key "a"/u],
   ['something that is no step', () => node.transact([{ key: 'a' }]), /E_USAGE.*step 0/u],
@@ -146,6 +154,12 @@ test.each([
 ])('%s is refused', async (_name, call, text) => {
   const { code, message } = await failure(call());
   expect(`${code} ${message}`).toMatch(text);
+});
+
+test.each(['rejects', 'throws an error', 'throws a bare object'])('a function that %s fails only its call', async (how) => {
+  const space = await run(node.createSpace('broken', { records: 'broken' }));
+  expect(await failure(space.execute('a', how))).toMatchObject({ code: 'E_STATE_MACHINE', outcome: 'not-applied' });
+  expect((await run(space.read('a'))).version).toBe(0);
 });
 
 test('small commands cannot write without bound', async () => {

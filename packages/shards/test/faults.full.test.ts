@@ -83,6 +83,94 @@ test('32 callers on two accounts all succeed, and reads are not starved', async 
   expect(await balances(cluster, spaces[0])).toEqual([100, 100, 100, 100, 100, 100]);
 });
 
+test('callers that lock their keys again at once starve nobody', async () => {
+  const { cluster, node, accounts, at } = await startBank(6);
+  const [rival, space] = [cluster.node('n2'), await at('n2')];
+  let isOver = false;
+  const loop = async (i: number) => {
+    await cluster.advance(i);
+    for (let amount = 1; !isOver; amount = -amount)
+      await rival.transact([space.step(keyAt(i), amount), space.step(keyAt(i + 3), -amount)]);
+  };
+  const loops = [0, 1, 2].map(loop);
+  await cluster.advance(20);
+  const options = { timeoutMs: 500 };
+  const calls = [
+    () => accounts.execute(keyAt(0), 0, options),
+    () =>
+      node.readTogether(
+        [0, 1, 2].map((i) => accounts.key(keyAt(i))),
+        options,
+      ),
+    () =>
+      node.transact(
+        [0, 1, 2].map((i) => accounts.step(keyAt(i), 0)),
+        options,
+      ),
+    () =>
+      node.transact(
+        [0, 1, 2, 3, 4, 5].map((i) => accounts.step(keyAt(i), 0)),
+        options,
+      ),
+  ];
+  const outcomes = [];
+  for (const call of calls) outcomes.push(await cluster.run(outcome(call())));
+  isOver = true;
+  await cluster.run(Promise.all(loops));
+  expect(outcomes).toEqual(['ok', 'ok', 'ok', 'ok']);
+});
+
+test('recovery leaves a slow transaction to its live router', async () => {
+  const { cluster, node, accounts } = await startBank(6);
+  const { shards, context } = cluster.get('n1');
+  const [{ id: first }] = await cluster.run(accounts.partitions());
+  const submit = shards.client.submit.bind(shards.client);
+  shards.client.submit = (group, command, ...rest) =>
+    void context.host.at(context.host.monotonicMs() + (group !== first && command.do === 'prepare' ? 2500 : 0), () =>
+      submit(group, command, ...rest),
+    );
+  expect(await cluster.run(node.transact([accounts.step(keyAt(0), -1), accounts.step(keyAt(5), 1)]))).toEqual([99, 101]);
+  expect(shards.counters.attempts).toBe(1);
+});
+
+test('transactions that wait for a dead partition do not hold up the recovery of others', async () => {
+  const { cluster, node, accounts, at } = await startBank(6, {
+    ...withRouter,
+    nodes: { ...withRouter.nodes, x: { region: 'x' } },
+    options: { healAfterMs: 1e6 },
+  });
+  const lost = await cluster.run(node.createSpace('lost', { records: 'scripted', placement: { regions: ['x'] } }));
+  const [router, remote] = [cluster.node('router'), await at('router')];
+  lose(cluster, 'n1', (command, group) => command.do === 'commit' && group === lost.info().id);
+  for (const i of [0, 5])
+    for (let n = 0; n < 260; n += 130)
+      await cluster.run(
+        Promise.all(
+          Array.from({ length: 130 }, (_, k) => node.transact([accounts.key(`${keyAt(i)}/${n + k}`), lost.key(`${i}/${n + k}`)])),
+        ),
+      );
+  cluster.crash('x');
+  await cluster.advance(6000);
+  lose(cluster, 'router', (command) => command.do === 'commit');
+  await cluster.run(router.transact([remote.step(keyAt(1), -1), remote.step(keyAt(4), 1)]));
+  cluster.crash('router');
+  expect(await balances(cluster, accounts, { timeoutMs: 2500 })).toEqual([100, 99, 100, 100, 101, 100]);
+});
+
+test('a caller that waits for a stuck key does not keep its other keys', async () => {
+  const { cluster, node, accounts } = await startBank(6, withRouter);
+  const far = await cluster.run(node.createSpace('far', { records: 'account', placement: { regions: ['far'] } }));
+  cluster.crash('router');
+  await cluster.run(outcome(node.transact([accounts.step(keyAt(5), -1), far.step('a', 1)])));
+  const waiting = outcome(node.transact([0, 4, 5].map((i) => accounts.step(keyAt(i), 1))));
+  await cluster.advance(2500);
+  const other = node.transact(
+    [0, 4].map((i) => accounts.step(keyAt(i), 1)),
+    { timeoutMs: 200 },
+  );
+  expect(await cluster.run(Promise.all([waiting, outcome(other)]))).toEqual(['E_CONFLICT not-applied', 'ok']);
+});
+
 test('a node that closes finishes its transactions first', async () => {
   const { cluster, accounts, at } = await startBank(6, withRouter);
   const [router, remote] = [cluster.node('router'), await at('router')];

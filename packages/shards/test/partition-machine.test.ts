@@ -49,6 +49,25 @@ describe('transactions', () => {
     expect([ask(3), ask(4)]).toEqual(['forgotten', 'never']);
   });
 
+  test('blocked commands with a claim get their keys in turn, and only locks must wait for them', () => {
+    const partition = new TestPartition();
+    const queue = (counter: number, ...steps) =>
+      partition.apply({ do: 'prepare', id: idOf(counter), claim: idOf(counter), participants: [1, 2], mayGrow: true, steps }).is;
+    const turns = () => [2, 3].map((counter) => partition.query({ ask: 'probe', key: 'a', claim: idOf(counter) }).is).join();
+    partition.prepare(idOf(1), put('a', 'x'));
+    expect([queue(2, put('a', 'x'), put('b', 'x')), queue(3, put('b', 'x')), queue(2, put('a', 'x'), put('b', 'x'))].join()).toBe(
+      'blocked,blocked,blocked',
+    );
+    partition.apply({ do: 'commit', id: idOf(1) });
+    expect([turns(), partition.prepare(idOf(4), put('a', 'x')).is, partition.run(put('b', 'y')).is]).toEqual([
+      'ok,blocked',
+      'blocked',
+      'done',
+    ]);
+    partition.apply({ do: 'withdraw', id: idOf(2) });
+    expect([queue(3, put('b', 'x')), partition.machine.state.reservations.all.size]).toEqual(['prepared', 0]);
+  });
+
   test('a full partition takes what does not grow it', () => {
     const partition = new TestPartition();
     partition.run(put('a', 'xx'), put('b', 'xx'));
@@ -183,6 +202,8 @@ describe('the stored formats', () => {
     { do: 'prepare', id: idOf(2), participants: [1, 2], mayGrow: true, steps: [put('d', '6')] },
     { do: 'commit', id: idOf(2) },
     { do: 'prepare', id: idOf(3), participants: [1, 2], mayGrow: true, steps: [put('a', ''), look('b'), put('e', '7')] },
+    { do: 'run', claim: idOf(5), mayGrow: true, steps: [put('a', '8'), put('f', '9')] },
+    { do: 'withdraw', id: idOf(6) },
     { do: 'ask', id: idOf(4) },
     { do: 'abort', id: idOf(4) },
     {
@@ -207,26 +228,28 @@ describe('the stored formats', () => {
   test('stay as they are', () => {
     expect(commands.map((command) => hex(encodeLogEntry({ command, forget: command.do === 'nothing' ? [idOf(9)] : [] }))))
       .toMatchInlineSnapshot(`
-      [
-        "0000010402610002310262010232026d000233027a000234",
-        "00000001027a0001",
-        "01000701010201ac0201010263000235",
-        "0300070101",
-        "0500070101",
-        "010007010202010201010264000236",
-        "0300070102",
-        "0100070103020102010302610001026200000265000237",
-        "0200070104",
-        "0400070104",
-        "0700010261010230010201020101",
-        "0600026d0009",
-        "0800027809",
-        "0900",
-        "0a01070109",
-      ]
-    `);
+        [
+          "000000010402610002310262010232026d000233027a000234",
+          "0000000001027a0001",
+          "01000701010201ac020001010263000235",
+          "0300070101",
+          "0500070101",
+          "01000701020201020001010264000236",
+          "0300070102",
+          "010007010302010200010302610001026200000265000237",
+          "000001070105010202610002380266000239",
+          "0b00070106",
+          "0200070104",
+          "0400070104",
+          "0700010261010230010201020101",
+          "0600026d0009",
+          "0800027809",
+          "0900",
+          "0a01070109",
+        ]
+      `);
     expect(hex(snapshot)).toMatchInlineSnapshot(
-      `"1c00000000000102780101026d027809010278000910040201070104010701010c0000000107010202010201000000001e0000000107010302010203010001023200000103026101000262000002650002371b00000002050261010231026201023202630302350264040236026d0102330100000003"`,
+      `"2700000000000102780101026d0278090102780009010701050202610266000a12040201070104010701010c0000000107010202010201000000001e0000000107010302010203010001023200000103026101000262000002650002371b00000002050261010231026201023202630302350264040236026d0102330100000003"`,
     );
   });
 

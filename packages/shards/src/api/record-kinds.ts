@@ -33,7 +33,8 @@ export interface RecordKind<Value, Command, Reply = unknown> {
   readonly version?: number;
   /**
    * Computes what a command does to a record, which is undefined if there is none. It must be a pure function: it runs on every replica, and
-   * again after each conflict. If it throws, nothing changes and the caller gets `E_STATE_MACHINE`.
+   * again after each conflict. If it throws, nothing changes and the caller gets `E_STATE_MACHINE`. Only a stack overflow stops
+   * the partition's replicas, because it may not happen on all of them: correct the function then, and restart the nodes.
    */
   apply(record: Value | undefined, command: Command, context: RecordContext): RecordResult<Value, Reply>;
 }
@@ -103,6 +104,8 @@ export function recordFunctionOf(name: string, kind: AnyKind): RecordFunction {
 /** A function that returns the record itself is the likely mistake, and would otherwise change nothing without notice. */
 function checked(result: unknown): RecordResult<unknown> {
   const advice = 'It must return an object with record, delete, reply or refuse, and must not be async';
+  // The caller gets the error below. Unhandled, a rejection would end every node's process, and again at each restart.
+  if (result instanceof Promise) result.catch(() => {});
   if (typeof result !== 'object' || result === null || Array.isArray(result) || isBytes(result) || 'then' in result)
     throw new TypeError(`apply returned ${describeValue(result)}. ${advice}`);
   for (const field in result) if (!fields.has(field)) throw new TypeError(`apply returned the field ${field}. ${advice}`);

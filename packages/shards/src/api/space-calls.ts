@@ -47,7 +47,7 @@ export interface SpaceCalls<Kinds extends RecordKinds = RecordKinds> {
   listSpaces(options?: CallOptions): Promise<SpaceInfo[]>;
   /**
    * Deletes a space with all its records, once the transactions in it have ended. `force` does not wait for that, and is for a space that has
-   * lost a partition for good: **a transaction that is under way may then be lost in the other spaces too**.
+   * lost a partition for good: **a transaction that is under way may then be lost, or applied only in part, in the other spaces**.
    */
   dropSpace(name: string, options?: CallOptions & { readonly force?: boolean }): Promise<void>;
   /**

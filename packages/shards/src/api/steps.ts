@@ -70,7 +70,7 @@ export class BoundStep implements SpaceStep {
   readonly ifVersion: number | undefined;
 
   constructor(owner: StepOwner, key: unknown, command: Uint8Array | undefined, ifVersion: number | undefined) {
-    if (ifVersion !== undefined && !(Number.isSafeInteger(ifVersion + 1) && ifVersion >= 0))
+    if (ifVersion !== undefined && !(Number.isSafeInteger(ifVersion) && ifVersion >= 0))
       throw argumentError(
         `ifVersion must be the version from a read, or 0 for no record, got ${typeof ifVersion === 'number' ? ifVersion : describeValue(ifVersion)}.`,
       );

@@ -27,7 +27,7 @@ export interface Reading {
 
 export type Page = Extract<Reply, { is: 'page' }>;
 
-/** Reads keys, with one query for each of their partitions. */
+/** Reads keys, with one query for each of their partitions. Passes on undefined if the keys in one of them are never all free. */
 export function readKeys(
   context: RoutingContext,
   keys: readonly SpaceKey[],
@@ -37,7 +37,7 @@ export function readKeys(
   const { ranges, client } = context;
   const results: StepResult[] = [];
   const marks: number[] = [];
-  let replies = 0;
+  let [replies, isBlocked] = [0, false];
   let error: ConsensusError | undefined;
   const read = (wanted: Iterable<number>, finished: () => void): void => {
     const parts = ranges.divide(keys, wanted);
@@ -49,7 +49,8 @@ export function readKeys(
           return read(positions, next);
         }
         replies += 1;
-        if (answer.is !== 'read') error ??= errorOf(answer);
+        if (answer.is === 'blocked') isBlocked = true;
+        else if (answer.is !== 'read') error ??= errorOf(answer);
         else
           for (const [i, result] of answer.results.entries()) {
             results[at(positions, i)] = result;
@@ -60,7 +61,9 @@ export function readKeys(
     });
     joinCallbacks(queries, finished);
   };
-  read(keys.keys(), () => (error === undefined ? done(undefined, { results, marks, isAtomic: replies === 1 }) : done(error)));
+  read(keys.keys(), () =>
+    error === undefined && !isBlocked ? done(undefined, { results, marks, isAtomic: replies === 1 }) : done(error),
+  );
 }
 
 /**

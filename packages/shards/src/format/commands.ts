@@ -2,6 +2,8 @@ import type { GroupId } from '@quorate/groups/assembly';
 import type { Key, KeyRange } from '../keys.ts';
 import { ByteReader, ByteWriter } from './byte-streams.ts';
 import {
+  readClaim,
+  writeClaim,
   readEntry,
   readHandover,
   readId,
@@ -20,6 +22,8 @@ export interface Work {
   readonly steps: readonly KeyStep[];
   /** False if a node of the partition is above its quota. The router decides that, so that all replicas agree. */
   readonly mayGrow: boolean;
+  /** The id under which the command reserves its keys if it is blocked. Without one it does not queue. */
+  readonly claim?: TransactionId | undefined;
 }
 
 /** Records that change hands, with what the new owner needs so that versions keep rising. */
@@ -42,6 +46,8 @@ export type Command =
   | { readonly do: 'commit' | 'abort'; readonly id: TransactionId }
   /** Forgets a commit without its router's knowledge. */
   | { readonly do: 'forget'; readonly id: TransactionId }
+  /** Gives up a reservation. */
+  | { readonly do: 'withdraw'; readonly id: TransactionId }
   /** Step 1 of a handover: closes the top of the partition's range. */
   | ({ readonly do: 'close' } & Handover)
   /** Step 2: extends the range of the new partition downwards. An empty slice of all keys opens the first partition of a space. */
@@ -61,14 +67,27 @@ export interface LogEntry {
 }
 
 /** A command's position here is its code, so new ones may only be appended. */
-const kinds = ['run', 'prepare', 'ask', 'commit', 'abort', 'forget', 'close', 'adopt', 'release', 'shut', 'nothing'] as const;
+const kinds = [
+  'run',
+  'prepare',
+  'ask',
+  'commit',
+  'abort',
+  'forget',
+  'close',
+  'adopt',
+  'release',
+  'shut',
+  'nothing',
+  'withdraw',
+] as const;
 const out = new ByteWriter();
 
 export function encodeLogEntry({ command, forget }: LogEntry): Uint8Array {
   out.number(kinds.indexOf(command.do)).list(forget, writeId);
   if ('id' in command) writeId(out, command.id);
   if (command.do === 'prepare') out.list(command.participants, writeNumber);
-  if ('steps' in command) out.flag(command.mayGrow).list(command.steps, writeStep);
+  if ('steps' in command) writeClaim(out, command.claim).flag(command.mayGrow).list(command.steps, writeStep);
   else if (command.do === 'close') writeHandover(out, command);
   else if (command.do === 'release') out.key(command.start).number(command.to);
   else if (command.do === 'adopt') {
@@ -88,12 +107,13 @@ export function decodeLogEntry(bytes: Uint8Array): LogEntry {
 function readCommand(kind: Command['do'], from: ByteReader): Command {
   switch (kind) {
     case 'run':
-      return { do: kind, mayGrow: from.flag(), steps: from.list(readStep) };
+      return { do: kind, claim: readClaim(from), mayGrow: from.flag(), steps: from.list(readStep) };
     case 'prepare':
       return {
         do: kind,
         id: readId(from),
         participants: from.list(readNumber),
+        claim: readClaim(from),
         mayGrow: from.flag(),
         steps: from.list(readStep),
       };

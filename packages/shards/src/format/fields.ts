@@ -59,6 +59,14 @@ export function readId(from: ByteReader): TransactionId {
   return { router: from.number(), incarnation: from.number(), counter: from.number() };
 }
 
+export function writeClaim(out: ByteWriter, claim: TransactionId | undefined): ByteWriter {
+  return claim === undefined ? out.flag(false) : writeId(out.flag(true), claim);
+}
+
+export function readClaim(from: ByteReader): TransactionId | undefined {
+  return from.flag() ? readId(from) : undefined;
+}
+
 export function writeNumber(out: ByteWriter, value: number): ByteWriter {
   return out.number(value);
 }

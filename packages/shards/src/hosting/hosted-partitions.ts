@@ -53,7 +53,7 @@ export class HostedPartitions {
     network.watch((_node, isUp) => {
       if (!isUp) for (const { recovery } of this.running.values()) recovery.wake(0);
     });
-    requests.serve<WaitRequest, null>('partition-wait', (request, reply, _from, bytes) => this.wait(request, bytes, reply));
+    requests.serve<WaitRequest, boolean>('partition-wait', (request, reply, _from, bytes) => this.wait(request, bytes, reply));
   }
 
   /** The size of the partitions here. */
@@ -84,11 +84,11 @@ export class HostedPartitions {
 
   private add(hosted: HostedReplica, machine: PartitionMachine): void {
     const { context } = this;
-    const { host, electionTimeoutMs } = context.node;
+    const { host } = context.node;
     const partition: HostedPartition = {
       hosted,
       machine,
-      waits: new KeyWaits(host, machine, electionTimeoutMs / 20),
+      waits: new KeyWaits(host, machine),
       recovery: new TransactionRecovery(context, hosted, machine),
       keeper: new RangeKeeper(context, hosted, machine),
       sample: new KeySample(),
@@ -99,9 +99,9 @@ export class HostedPartitions {
   }
 
   private listenerOf({ waits, recovery, keeper, sample }: HostedPartition): PartitionListener {
-    return (command, unlocked) => {
+    return (command, freed) => {
       const changesRange = command === undefined || command.do === 'adopt' || command.do === 'release' || command.do === 'shut';
-      waits.onChange(changesRange ? undefined : unlocked);
+      waits.onChange(changesRange ? undefined : freed);
       if (command?.do === 'run' || command?.do === 'prepare') {
         if (sample.commands === 0) this.loadAlarm.setIn(loadPeriod * this.context.node.electionTimeoutMs);
         sample.add(command.steps[0]?.key ?? '');
@@ -125,7 +125,7 @@ export class HostedPartitions {
   private wait(
     { group, ordinal, timeoutMs }: WaitRequest,
     bytes: Uint8Array,
-    reply: (result: null | ConsensusError, bytes?: Uint8Array) => void,
+    reply: (result: boolean | ConsensusError, bytes?: Uint8Array) => void,
   ): void {
     const { host, options, electionTimeoutMs } = this.context.node;
     const waits = this.running.get(group)?.waits;
@@ -135,9 +135,9 @@ export class HostedPartitions {
     if (this.waiting >= options.limits.pendingReads)
       return reply(notApplied('E_OVERLOADED', 'too many calls wait for keys here.'));
     this.waiting += 1;
-    return waits.add(query, ordinal, host.monotonicMs() + Math.min(timeoutMs, electionTimeoutMs), (answer) => {
+    return waits.add(query, ordinal, host.monotonicMs() + Math.min(timeoutMs, electionTimeoutMs), (answer, isStalled) => {
       this.waiting -= 1;
-      reply(null, answer && encodeReply(answer));
+      reply(isStalled, answer && encodeReply(answer));
     });
   }
 

@@ -1,4 +1,5 @@
-import type { StepResult, StoredEntry } from '../format/fields.ts';
+import { nameOf } from '../format/fields.ts';
+import type { StepResult, StoredEntry, TransactionId } from '../format/fields.ts';
 import type { PageQuery, Query } from '../format/queries.ts';
 import type { Reply } from '../format/replies.ts';
 import { successor } from '../keys.ts';
@@ -12,8 +13,14 @@ const absent: StepResult = { version: 0, bytes: undefined };
 export function answerQuery(state: PartitionState, query: Query, kindVersion: number): Reply {
   if (query.ask === 'get') return get(state, query.keys, query.isLocal);
   if (query.ask === 'page') return page(state, query);
-  if (query.ask === 'probe') return state.obstacle(query.key, query.isLocking ? 'lock' : 'write') ?? { is: 'ok' };
+  if (query.ask === 'probe') return probe(state, query.key, query.claim) ?? { is: 'ok' };
   return { is: 'status', start: state.start, bytes: state.bytes, records: state.records.size, kindVersion };
+}
+
+function probe(state: PartitionState, key: Key, claim: TransactionId | undefined): Reply | undefined {
+  if (claim === undefined) return state.obstacle(key, 'write');
+  const reservation = state.reservations.all.get(nameOf(claim));
+  return reservation && state.commandObstacle(reservation.keys, reservation.isLocking, claim);
 }
 
 function get(state: PartitionState, keys: readonly Key[], isLocal: boolean): Reply {

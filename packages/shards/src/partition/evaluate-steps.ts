@@ -1,8 +1,8 @@
-import { encodeText } from '@quorate/interface';
+import { describeValue, encodeText } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
 import type { Work } from '../format/commands.ts';
 import type { KeyStep, StepResult, StoredRecord } from '../format/fields.ts';
-import type { Obstacle, Reply, StepFailure } from '../format/replies.ts';
+import type { Reply, StepFailure } from '../format/replies.ts';
 import { maxRecordBytes, maxResultBytes, maxWrittenBytes } from '../limits.ts';
 import { sizeOf } from './partition-state.ts';
 import type { PartitionState, Write } from './partition-state.ts';
@@ -17,15 +17,13 @@ export interface Evaluation {
 
 type Failure = Pick<StepFailure, 'cause' | 'bytes'>;
 
-/** Runs steps on different keys without changing the state. Returns what they would do, or why they must not. */
+/** Runs steps on different, free keys without changing the state. Returns what they would do, or why they must not. */
 export function evaluateSteps(
   state: PartitionState,
   kind: RecordFunction,
   { steps, mayGrow }: Work,
-  { stamp, isLocking }: { readonly stamp: Stamp; readonly isLocking: boolean },
+  stamp: Stamp,
 ): Evaluation | Reply {
-  const obstacle = obstacleOf(state, steps, isLocking);
-  if (obstacle !== undefined) return obstacle;
   const writes: Write[] = [];
   const results: StepResult[] = [];
   const failures: StepFailure[] = [];
@@ -51,17 +49,6 @@ export function evaluateSteps(
   return growth > 0 && !mayGrow ? { is: 'full' } : { is: 'evaluated', writes, results };
 }
 
-/** Prefers a key that has moved to one that is blocked, because waiting would not help then. */
-function obstacleOf(state: PartitionState, steps: readonly KeyStep[], isLocking: boolean): Obstacle | undefined {
-  let blocked: Obstacle | undefined;
-  for (const { key } of steps) {
-    const obstacle = state.obstacle(key, isLocking ? 'lock' : 'write');
-    if (obstacle !== undefined && obstacle.is !== 'blocked') return obstacle;
-    blocked ??= obstacle;
-  }
-  return blocked;
-}
-
 function evaluate(kind: RecordFunction, step: KeyStep, stored: StoredRecord | undefined, stamp: Stamp): RecordChange | Failure {
   const { key, ifVersion, command } = step;
   if (ifVersion !== undefined && ifVersion !== (stored?.version ?? 0)) return { cause: 'version', bytes: undefined };
@@ -74,6 +61,12 @@ function evaluate(kind: RecordFunction, step: KeyStep, stored: StoredRecord | un
   } catch (error) {
     // Whether the stack overflows depends on the replica, so going on would let their states diverge.
     if (error instanceof RangeError && error.message.includes('call stack')) throw error;
-    return { cause: 'threw', bytes: encodeText(String(error)) };
+    return { cause: 'threw', bytes: encodeText(describe(error)) };
   }
+}
+
+/** `String` could throw for any other object, and so stop every replica. */
+function describe(thrown: unknown): string {
+  if (thrown instanceof Error) return `${thrown.name}: ${thrown.message}`.slice(0, 1000);
+  return typeof thrown === 'string' ? thrown.slice(0, 1000) : describeValue(thrown);
 }

@@ -14,17 +14,16 @@ import { answerQuery } from './answer-query.ts';
 import { evaluateSteps } from './evaluate-steps.ts';
 import { readSnapshot, restoreSnapshot } from './partition-snapshot.ts';
 import { PartitionState } from './partition-state.ts';
-import type { Write } from './partition-state.ts';
 import type { RecordFunction } from './record-function.ts';
 
 /**
- * Is told of each command once it has been applied, and must not throw. `unlocked` are the keys that it has unlocked. The command is undefined
+ * Is told of each command once it has been applied, and must not throw. `freed` are the keys whose lock or reservation it has ended. The command is undefined
  * if a snapshot has replaced the state.
  */
-export type PartitionListener = (command: Command | undefined, unlocked: readonly Write[]) => void;
+export type PartitionListener = (command: Command | undefined, freed: readonly Key[]) => void;
 
 const ok: Reply = { is: 'ok' };
-const none: readonly Write[] = [];
+const none: readonly Key[] = [];
 
 /** The state machine of a partition: its records, its part in transactions, and the handover of its keys. */
 export class PartitionMachine implements StateMachine {
@@ -35,7 +34,7 @@ export class PartitionMachine implements StateMachine {
   activeVersion = 1;
   listener: PartitionListener | undefined;
   private readonly kind: RecordFunction;
-  private unlocked = none;
+  private freed = none;
 
   constructor(kind: RecordFunction) {
     this.kind = kind;
@@ -46,11 +45,11 @@ export class PartitionMachine implements StateMachine {
   apply(entry: Uint8Array, stamp: Stamp, out: ApplySink): void {
     const { command, forget } = decodeLogEntry(entry);
     this.state.ordinal = stamp.ordinal;
-    this.unlocked = none;
+    this.freed = none;
     for (const id of forget) this.forget(id);
     const reply = this.execute(command, stamp);
     if (out.awaited) out.reply(encodeReply(reply));
-    this.listener?.(command, this.unlocked);
+    this.listener?.(command, this.freed);
   }
 
   query(request: Uint8Array): Uint8Array {
@@ -101,6 +100,8 @@ export class PartitionMachine implements StateMachine {
       case 'forget':
         if (this.forget(command.id)) raise(this.state.forgotten, command.id);
         return ok;
+      case 'withdraw':
+        return this.withdraw(command.id, ok);
       case 'close':
         return this.close(command);
       case 'adopt':
@@ -113,8 +114,24 @@ export class PartitionMachine implements StateMachine {
     }
   }
 
+  /** Returns why steps cannot run now. A command with a claim keeps its reservation exactly as long as it is blocked. */
+  private admit({ steps, claim }: Work, isLocking: boolean): Reply | undefined {
+    const { state } = this;
+    const keys = steps.map(({ key }) => key);
+    const obstacle = state.commandObstacle(keys, isLocking, claim);
+    if (claim === undefined) return obstacle;
+    if (obstacle?.is !== 'blocked') return this.withdraw(claim, obstacle);
+    state.reservations.add({ id: claim, keys, isLocking, renewed: state.ordinal });
+    return obstacle;
+  }
+
+  private withdraw<Result>(claim: TransactionId, result: Result): Result {
+    this.freed = this.state.reservations.remove(claim);
+    return result;
+  }
+
   private run(work: Work, stamp: Stamp): Reply {
-    const evaluation = evaluateSteps(this.state, this.kind, work, { stamp, isLocking: false });
+    const evaluation = this.admit(work, false) ?? evaluateSteps(this.state, this.kind, work, stamp);
     if (evaluation.is !== 'evaluated') return evaluation;
     this.state.write(evaluation.writes);
     return { is: 'done', results: evaluation.results };
@@ -123,8 +140,8 @@ export class PartitionMachine implements StateMachine {
   private vote(command: Extract<Command, { do: 'prepare' }>, stamp: Stamp): Reply {
     const { state } = this;
     const { id, participants } = command;
-    if (isUpTo(id, state.fences.get(id.router))) return { is: 'fenced' };
-    const evaluation = evaluateSteps(state, this.kind, command, { stamp, isLocking: true });
+    if (isUpTo(id, state.fences.get(id.router))) return this.withdraw(id, { is: 'fenced' });
+    const evaluation = this.admit(command, true) ?? evaluateSteps(state, this.kind, command, stamp);
     if (evaluation.is !== 'evaluated') return evaluation;
     const { writes, results } = evaluation;
     state.hold({ id, participants, results, writes });
@@ -147,7 +164,7 @@ export class PartitionMachine implements StateMachine {
     const held = state.transactions.get(name);
     if (held?.writes === undefined) return ok;
     for (const { key } of held.writes) state.locks.delete(key);
-    this.unlocked = held.writes;
+    this.freed = held.writes.map(({ key }) => key);
     if (isCommit) {
       state.write(held.writes);
       // Other participants may still ask, and would take `never` for an abort.

@@ -15,6 +15,7 @@ import {
 import type { StoredEntry } from '../format/fields.ts';
 import { PartitionState } from './partition-state.ts';
 import type { HeldTransaction, Write } from './partition-state.ts';
+import type { Reservation } from './reservations.ts';
 
 // A snapshot is a sequence of blocks, each with its length in front (u32, little-endian) and its kind as the first field: the head, one block
 // for each transaction, blocks of records in the order of their keys, and the end. The head begins with the version of this format.
@@ -75,6 +76,7 @@ function headOf(state: PartitionState): Uint8Array {
   const out = new ByteWriter().number(kinds.indexOf('head')).number(formats.length - 1);
   out.key(state.start).key(state.end).flag(state.isShut);
   out.list(state.closing === undefined ? [] : [state.closing], writeHandover).list(state.handedOver, writeHandover);
+  out.list([...state.reservations.all.values()], writeReservation);
   out.number(state.ordinal).number(state.lastVersion).number(state.lastDeletion);
   return out
     .list([...state.fences.values()], writeId)
@@ -86,8 +88,20 @@ function readHead(from: ByteReader, state: PartitionState): void {
   from.oneOf(formats);
   [state.start, state.end, state.isShut] = [from.key(), from.key(), from.flag()];
   [[state.closing], state.handedOver] = [from.list(readHandover), from.list(readHandover)];
+  for (const reservation of from.list(readReservation)) state.reservations.add(reservation);
   [state.ordinal, state.lastVersion, state.lastDeletion] = [from.number(), from.number(), from.number()];
   for (const marks of [state.fences, state.forgotten]) for (const id of from.list(readId)) marks.set(id.router, id);
+}
+
+function writeReservation(out: ByteWriter, { id, keys, isLocking, renewed }: Reservation): ByteWriter {
+  return writeId(out, id)
+    .list(keys, (_, key) => out.key(key))
+    .flag(isLocking)
+    .number(renewed);
+}
+
+function readReservation(from: ByteReader): Reservation {
+  return { id: readId(from), keys: from.list(() => from.key()), isLocking: from.flag(), renewed: from.number() };
 }
 
 function writeWrite(out: ByteWriter, { key, record }: Write): ByteWriter {

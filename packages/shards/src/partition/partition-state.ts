@@ -6,6 +6,7 @@ import type { Blocked, Obstacle } from '../format/replies.ts';
 import { covers, endOfKeys } from '../keys.ts';
 import type { Key } from '../keys.ts';
 import { recordOverheadBytes } from '../limits.ts';
+import { Reservations } from './reservations.ts';
 import { sortedMap } from './sorted-map.ts';
 import type { SortedMap } from './sorted-map.ts';
 
@@ -58,6 +59,7 @@ export class PartitionState {
   readonly transactions: Map<string, HeldTransaction> = new Map();
   /** Derived from the prepared transactions. The value is true if the transaction changes the record. */
   readonly locks: SortedMap<boolean> = sortedMap();
+  readonly reservations: Reservations = new Reservations();
   /** The newest transaction of each router that may no longer be prepared here, like all before it. */
   readonly fences: Map<NodeId, TransactionId> = new Map();
   /** The newest commit of each router that was forgotten without the router's knowledge. */
@@ -99,6 +101,20 @@ export class PartitionState {
     const isLocked = access === 'read' ? lock === true : lock !== undefined;
     const isClosed = key >= (access === 'lock' ? (this.closing?.start ?? this.end) : this.servedEnd);
     return isLocked || isClosed ? this.blocked(key) : undefined;
+  }
+
+  /**
+   * Returns why a command cannot use its keys now. Only one that locks them must wait for reservations, because any other keeps nobody waiting.
+   * A key that has moved is named before one that is blocked, because waiting would not help then.
+   */
+  commandObstacle(keys: readonly Key[], isLocking: boolean, claim: TransactionId | undefined): Obstacle | undefined {
+    let blocked: Obstacle | undefined;
+    for (const key of keys) {
+      const obstacle = this.obstacle(key, isLocking ? 'lock' : 'write');
+      if (obstacle !== undefined && obstacle.is !== 'blocked') return obstacle;
+      blocked ??= obstacle ?? (isLocking && this.reservations.isTaken(key, claim) ? this.blocked(key) : undefined);
+    }
+    return blocked;
   }
 
   blocked(key: Key): Blocked {

@@ -13,7 +13,7 @@ import type { Blocked, Reply } from '../format/replies.ts';
 /** The reply of a partition, or why there is none. A group that has been dropped replies `shut`. */
 export type Answer = Reply | { readonly is: 'error'; readonly error: ConsensusError };
 
-/** The body of the request `partition-wait`, whose bytes are a query. Its reply is the query's, in the bytes. */
+/** The body of the request `partition-wait`, whose bytes are a query. The reply is true if the key has stalled, and its bytes are the query's reply, if any. */
 export interface WaitRequest {
   readonly group: GroupId;
   /** The query must not be answered from a state before this command. */
@@ -55,13 +55,13 @@ export class PartitionClient {
     });
   }
 
-  /** Reads a partition, and waits while the query is blocked. */
-  read(group: GroupId, query: Query, until: Until, done: (answer: Exclude<Answer, Blocked>) => void): void {
+  /** Reads a partition, and waits while the query is blocked. A read of several keys waits only once, and may then answer `blocked`. */
+  read(group: GroupId, query: Query, until: Until, done: (answer: Answer) => void): void {
     const consistency = 'isLocal' in query && query.isLocal ? 'local' : 'linearizable';
     const take = (answer: Answer): void => {
       if (answer.is !== 'blocked') return done(answer);
       return this.wait(group, answer, query, until, (later) => {
-        if (later.is === 'blocked') this.read(group, query, until, done);
+        if (later.is === 'blocked' && (query.ask !== 'get' || query.keys.length === 1)) this.read(group, query, until, done);
         else done(later);
       });
     };
@@ -72,28 +72,32 @@ export class PartitionClient {
 
   /**
    * Lets a replica answer a query from the first state after `blocked` in which it can. If the blocked read was linearizable, so is this
-   * answer. After a while it answers `blocked` again, because that replica may be cut off. It fails only if the call must end.
+   * answer. After a while it answers `blocked` again, because that replica may be cut off. `isStalled` then says that the key has
+   * not been released once. It fails only if the call must end.
    */
-  wait(group: GroupId, blocked: Blocked, query: Query, until: Until, done: (answer: Answer) => void): void {
+  wait(group: GroupId, blocked: Blocked, query: Query, until: Until, done: (answer: Answer, isStalled: boolean) => void): void {
     const { host, requests, electionTimeoutMs } = this.node;
     const now = host.monotonicMs();
     const isOver = (): boolean => this.isStopped || until.isCanceled?.() === true || host.monotonicMs() + 1 >= until.deadlineMs;
-    const finish = (answer: Answer): void =>
-      done(answer.is === 'blocked' && isOver() ? { is: 'error', error: this.isStopped ? stopped() : gaveUp(until) } : answer);
+    const finish = (answer: Answer, isStalled = false): void =>
+      done(
+        answer.is === 'blocked' && isOver() ? { is: 'error', error: this.isStopped ? stopped() : gaveUp(until) } : answer,
+        isStalled,
+      );
     const pause = (): void => void host.at(Math.min(this.backoffEnd(), until.deadlineMs), () => finish(blocked));
     const target = this.nodeToWaitAt(group, query);
     if (isOver()) return finish(blocked);
     if (target === undefined) return pause();
-    const timeoutMs = Math.min(until.deadlineMs - now, electionTimeoutMs / 2);
+    const timeoutMs = Math.min(until.deadlineMs - now, electionTimeoutMs);
     const request: WaitRequest = { group, ordinal: blocked.ordinal, timeoutMs };
-    return requests.ask(
+    return requests.ask<boolean>(
       target,
       'partition-wait',
       request,
       Math.min(until.deadlineMs, now + timeoutMs + electionTimeoutMs),
-      (error, _body, bytes) => {
+      (error, isStalled, bytes) => {
         const answer = error === undefined && bytes.length > 0 ? answerOf(undefined, bytes) : blocked;
-        if (error === undefined) finish(answer);
+        if (error === undefined) finish(answer, isStalled);
         else pause();
       },
       encodeQuery(query),
@@ -119,7 +123,7 @@ export class PartitionClient {
       while (this.toForget.has(group)) this.submit(group, { do: 'nothing' }, deadlineMs, () => {});
   }
 
-  /** Those who want a lock all wait at the leader, so that they take turns. */
+  /** A command waits at the leader, which learns first that a key is free. */
   private nodeToWaitAt(id: GroupId, query: Query): number | undefined {
     const { directory, replicas, router, self } = this.node;
     if (query.ask !== 'probe' && replicas.of(id)?.staysVoter === true) return self;

@@ -1,11 +1,14 @@
 import type { NodeContext } from '@quorate/groups/assembly';
+import type { TransactionId } from '../format/fields.ts';
 import type { ShardOptions } from '../shard-options.ts';
 import type { PartitionClient } from './partition-client.ts';
 import type { RangeTable } from './range-table.ts';
 
 /** What this node has done since its process started. */
 export interface ShardCounters {
-  /** Attempts at transactions over several partitions. Each takes the next number as its id. */
+  /** The counter of the last transaction id. */
+  ids: number;
+  /** Attempts at transactions over several partitions. */
   attempts: number;
   commits: number;
   conflicts: number;
@@ -20,4 +23,10 @@ export interface RoutingContext {
   readonly ranges: RangeTable;
   readonly client: PartitionClient;
   readonly counters: ShardCounters;
+  /** The counters of this node's attempts that are collecting votes. */
+  readonly voting: Set<number>;
+}
+
+export function newId({ node, counters }: RoutingContext): TransactionId {
+  return { router: node.self, incarnation: node.incarnation, counter: ++counters.ids };
 }

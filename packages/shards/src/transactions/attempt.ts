@@ -3,8 +3,10 @@ import type { GroupId, Until } from '@quorate/groups/assembly';
 import type { Work } from '../format/commands.ts';
 import type { TransactionId } from '../format/fields.ts';
 import type { Answer } from '../routing/partition-client.ts';
+import { newId } from '../routing/routing-context.ts';
 import type { RoutingContext } from '../routing/routing-context.ts';
 import { commitEverywhere, finishDeadline } from './commit-everywhere.ts';
+import { takeTurn } from './take-turn.ts';
 
 /** The steps of a transaction in one partition. */
 export interface Participant extends Work {
@@ -58,9 +60,8 @@ export class Attempt {
 
   /** `participants` must be in the order of their keys. */
   constructor(context: RoutingContext, participants: readonly Participant[], options: AttemptOptions) {
-    const { node, counters } = context;
     this.context = context;
-    this.id = { router: node.self, incarnation: node.incarnation, counter: ++counters.attempts };
+    this.id = newId(context);
     this.participants = participants;
     this.groups = participants.map(({ group }) => group);
     this.options = options;
@@ -70,6 +71,8 @@ export class Attempt {
 
   start(): void {
     const { waitUntil } = this.options;
+    this.context.counters.attempts += 1;
+    this.context.voting.add(this.id.counter);
     if (waitUntil !== undefined) return this.prepareInOrder(0, waitUntil);
     for (const i of this.participants.keys())
       this.prepare(i, (answer) => {
@@ -78,7 +81,7 @@ export class Attempt {
       });
   }
 
-  /** Holds locks only on lower keys than the one that it waits for, so attempts cannot deadlock. */
+  /** Holds locks only in partitions before the one that it queues at, so attempts cannot deadlock. */
   private prepareInOrder(i: number, waitUntil: Until): void {
     const next = (answer: Answer): void => {
       this.take(i, answer);
@@ -86,15 +89,8 @@ export class Attempt {
       if (hasRun(answer) && i + 1 < this.participants.length) this.prepareInOrder(i + 1, waitUntil);
       else this.end();
     };
-    this.prepare(i, (answer) => {
-      if (answer.is !== 'blocked') return next(answer);
-      // The same id may be sent again, because this prepare has certainly left nothing behind.
-      const probe = { ask: 'probe', isLocking: true, key: answer.key } as const;
-      return this.context.client.wait(at(this.groups, i), answer, probe, waitUntil, (later) => {
-        if (later.is === 'ok' || later.is === 'blocked') this.prepareInOrder(i, waitUntil);
-        else next(later);
-      });
-    });
+    const turn = { group: at(this.groups, i), claim: this.id, waitUntil };
+    takeTurn(this.context, { ...turn, send: (done) => this.prepare(i, done) }, next);
   }
 
   private prepare(i: number, done: (answer: Answer) => void): void {
@@ -102,7 +98,8 @@ export class Attempt {
     const { client } = this.context;
     const { deadlineMs } = this.options.until;
     const { group, steps, mayGrow } = at(this.participants, i);
-    client.submit(group, { do: 'prepare', id, participants: groups, steps, mayGrow }, deadlineMs, (answer) => {
+    const claim = this.options.waitUntil && id;
+    client.submit(group, { do: 'prepare', id, participants: groups, steps, mayGrow, claim }, deadlineMs, (answer) => {
       if (answer.is !== 'error' || isNo(answer)) return done(answer);
       // A second prepare could run after the first was committed and forgotten. Asking settles the vote instead. A group that was dropped
       // meanwhile may have committed first.
@@ -125,6 +122,7 @@ export class Attempt {
 
   private end(): void {
     const { context, id, groups, answers } = this;
+    context.voting.delete(id.counter);
     if (answers.every(isYes)) {
       context.counters.commits += 1;
       this.unfinished += 1;

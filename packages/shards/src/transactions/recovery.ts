@@ -8,6 +8,22 @@ import type { RoutingContext } from '../routing/routing-context.ts';
 import { commitEverywhere, finishDeadline } from './commit-everywhere.ts';
 
 const maxAtOnce = 256;
+/** For so many election timeouts a leader leaves a transaction to a router that says it is still collecting votes. */
+const maxPatience = 8;
+
+/** What a leader knows about a transaction that it holds. */
+interface Sighting {
+  readonly sinceMs: number;
+  /** When its last recovery has ended, and infinity during one. */
+  triedMs: number | undefined;
+}
+
+/** Lets leaders ask this node whether one of its attempts is still collecting votes. */
+export function serveVoting({ node, voting }: RoutingContext): void {
+  node.requests.serve<TransactionId, boolean>('transaction-voting', ({ incarnation, counter }, reply) =>
+    reply(incarnation === node.incarnation && voting.has(counter)),
+  );
+}
 
 /**
  * Lets a partition's leader end the transactions whose router is gone or slow. The clock decides only when it asks. Any number of nodes may
@@ -18,9 +34,10 @@ export class TransactionRecovery {
   private readonly hosted: HostedReplica;
   private readonly machine: PartitionMachine;
   private readonly alarm: Alarm;
-  /** When this leader first saw each transaction. */
-  private seen = new Map<string, number>();
-  private readonly running = new Set<string>();
+  private sightings = new Map<string, Sighting>();
+  /** When this leader first saw each renewal of a reservation. */
+  private renewals = new Map<number, number>();
+  private running = 0;
 
   constructor(context: RoutingContext, hosted: HostedReplica, machine: PartitionMachine) {
     this.context = context;
@@ -29,9 +46,10 @@ export class TransactionRecovery {
     this.alarm = new Alarm(context.node.host, () => this.check());
   }
 
-  /** Looks at the transactions after a delay, if there are any. */
+  /** Looks at the transactions and reservations after a delay, if there are any. */
   wake(delayMs: number = this.context.node.electionTimeoutMs / 8): void {
-    if (this.hosted.isLeader && this.machine.state.transactions.size > 0) this.alarm.setIn(delayMs);
+    const { transactions, reservations } = this.machine.state;
+    if (this.hosted.isLeader && transactions.size + reservations.all.size > 0) this.alarm.setIn(delayMs);
   }
 
   stop(): void {
@@ -39,23 +57,66 @@ export class TransactionRecovery {
   }
 
   private check(): void {
-    const { host, electionTimeoutMs } = this.context.node;
-    const now = host.monotonicMs();
-    const { seen, running } = this;
-    this.seen = new Map();
+    const { sightings, renewals } = this;
+    const now = this.context.node.host.monotonicMs();
+    [this.sightings, this.renewals] = [new Map(), new Map()];
     if (!this.hosted.isLeader) return;
-    for (const [name, held] of this.machine.state.transactions) {
-      const sinceMs = seen.get(name) ?? now;
-      this.seen.set(name, sinceMs);
-      // A commit blocks nobody, so its router gets more time to have it forgotten.
-      const isDue = now - sinceMs >= (held.writes === undefined ? 4 : 1) * electionTimeoutMs || this.isRouterLost(held.id);
-      if (!isDue || running.has(name) || running.size >= maxAtOnce) continue;
-      running.add(name);
-      const done = (): void => void running.delete(name);
-      if (held.writes === undefined) this.commit(held, done);
-      else this.resolve(held, done);
-    }
+    this.recoverDue(sightings, now);
+    this.withdrawLapsed(renewals, now);
     this.wake();
+  }
+
+  /** Those that were never tried have room of their own, and the others take turns, so that a dead partition does not hold up the rest. */
+  private recoverDue(known: ReadonlyMap<string, Sighting>, now: number): void {
+    const { electionTimeoutMs } = this.context.node;
+    const due: (readonly [HeldTransaction, Sighting])[] = [];
+    for (const [name, held] of this.machine.state.transactions) {
+      const sighting = known.get(name) ?? { sinceMs: now, triedMs: undefined };
+      this.sightings.set(name, sighting);
+      // A commit blocks nobody, so its router gets more time to have it forgotten.
+      const isLate = now - sighting.sinceMs >= (held.writes === undefined ? 4 : 1) * electionTimeoutMs;
+      if ((sighting.triedMs ?? 0) <= now && (isLate || this.isRouterLost(held.id))) due.push([held, sighting]);
+    }
+    const rank = ([held, { triedMs }]: (typeof due)[number]): number => triedMs ?? (held.writes === undefined ? -1 : -2);
+    for (const [held, sighting] of due.toSorted((a, b) => rank(a) - rank(b))) {
+      if (this.running >= (sighting.triedMs === undefined && held.writes !== undefined ? 2 : 1) * maxAtOnce) return;
+      this.recover(held, sighting, now - sighting.sinceMs < maxPatience * electionTimeoutMs);
+    }
+  }
+
+  private recover(held: HeldTransaction, sighting: Sighting, isPatient: boolean): void {
+    const { host, requests, electionTimeoutMs } = this.context.node;
+    const done = (): void => {
+      this.running -= 1;
+      sighting.triedMs = host.monotonicMs();
+    };
+    this.running += 1;
+    sighting.triedMs = Number.POSITIVE_INFINITY;
+    if (held.writes === undefined) this.commit(held, done);
+    else if (!isPatient || this.isRouterLost(held.id)) this.resolve(held, done);
+    // Asking a participant that the router has not reached yet would abort the transaction.
+    else
+      requests.ask<boolean>(
+        held.id.router,
+        'transaction-voting',
+        held.id,
+        host.monotonicMs() + electionTimeoutMs / 2,
+        (_error, isVoting) => (isVoting === true ? done() : this.resolve(held, done)),
+      );
+  }
+
+  /** A caller that still waits renews its reservation after each election timeout. */
+  private withdrawLapsed(known: ReadonlyMap<number, number>, now: number): void {
+    const { node, client } = this.context;
+    for (const { id, renewed } of this.machine.state.reservations.all.values()) {
+      const sinceMs = known.get(renewed);
+      const isDue =
+        sinceMs === undefined
+          ? this.isRouterLost(id)
+          : now - sinceMs >= (this.isRouterLost(id) ? 0.25 : 2) * node.electionTimeoutMs;
+      this.renewals.set(renewed, isDue ? now : (sinceMs ?? now));
+      if (isDue) client.submit(this.hosted.description.group, { do: 'withdraw', id }, finishDeadline(this.context), () => {});
+    }
   }
 
   private isRouterLost({ router, incarnation }: TransactionId): boolean {

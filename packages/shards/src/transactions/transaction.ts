@@ -1,14 +1,17 @@
 import { at, ConsensusError } from '@quorate/interface';
 import type { GroupId, Until } from '@quorate/groups/assembly';
-import { finalError, gaveUp, stopped, withOutcome } from '../errors.ts';
+import { finalError, gaveUp, notApplied, stopped } from '../errors.ts';
 import type { Done } from '../errors.ts';
 import type { KeyStep, StepResult } from '../format/fields.ts';
 import type { Blocked, StepFailure } from '../format/replies.ts';
 import { compareKeys } from '../keys.ts';
 import type { Answer } from '../routing/partition-client.ts';
 import type { Part, SpaceKey } from '../routing/range-table.ts';
+import { newId } from '../routing/routing-context.ts';
 import type { RoutingContext } from '../routing/routing-context.ts';
 import { Attempt, hasRun, isNo, isYes } from './attempt.ts';
+import type { Participant } from './attempt.ts';
+import { takeTurn } from './take-turn.ts';
 
 export type SpaceStep = KeyStep & SpaceKey;
 
@@ -18,7 +21,7 @@ export type TransactionOutcome = { readonly results: readonly StepResult[] } | {
 /** Counts work that goes on after its call was answered. Returns the function that ends it. */
 export type Track = () => () => void;
 
-/** After so many conflicts, a transaction locks its partitions one after the other and waits. */
+/** After so many conflicts, a transaction queues at its partitions, one after the other. */
 const optimisticAttempts = 2;
 
 /** Runs the steps of one call atomically, and tries again after conflicts and splits. The steps must be on different keys. */
@@ -57,18 +60,26 @@ export class Transaction {
     const parts = context.ranges.divide(this.steps, this.order);
     if (parts === undefined) return this.done(finalError('shut'));
     const participants = parts.map(({ group, items }) => ({ group, steps: items, mayGrow: this.mayGrow(group) }));
-    if (parts.length === 1) {
-      const { group, steps, mayGrow } = at(participants, 0);
-      return context.client.submit(group, { do: 'run', steps, mayGrow }, until.deadlineMs, (answer) =>
+    const waitUntil = this.conflicts < optimisticAttempts ? undefined : this.retryUntil;
+    if (parts.length === 1)
+      return this.run(at(participants, 0), waitUntil, (answer) =>
         answer.is === 'done' ? this.succeed(parts, [answer]) : this.fail(parts, [answer]),
       );
-    }
     return new Attempt(context, participants, {
       until,
-      waitUntil: this.conflicts < optimisticAttempts ? undefined : this.retryUntil,
+      waitUntil,
       done: (answers) => (answers.every(isYes) ? this.succeed(parts, answers) : this.fail(parts, answers)),
       finished: this.track(),
     }).start();
+  }
+
+  private run({ group, steps, mayGrow }: Participant, waitUntil: Until | undefined, done: (answer: Answer) => void): void {
+    const { context, until } = this;
+    if (waitUntil === undefined) return context.client.submit(group, { do: 'run', steps, mayGrow }, until.deadlineMs, done);
+    const claim = newId(context);
+    const send = (next: typeof done): void =>
+      context.client.submit(group, { do: 'run', steps, mayGrow, claim }, until.deadlineMs, next);
+    return takeTurn(context, { group, claim, waitUntil, send }, done);
   }
 
   /** A full node that is down does not count, because it could never report that it has room again. */
@@ -86,13 +97,17 @@ export class Transaction {
   }
 
   private fail(parts: readonly Part<SpaceStep>[], answers: readonly (Answer | undefined)[]): void {
-    const error = answers.find((answer) => answer?.is === 'error')?.error;
+    const errors = answers.filter((answer) => answer?.is === 'error');
+    const error = (errors.find(isNo) ?? errors[0])?.error;
     if (!answers.some(isNo) && this.steps.some(({ command }) => command !== undefined)) return this.done(error ?? forgotten());
     // From here on the attempt has certainly changed nothing.
     for (const is of ['shut', 'too-large'] as const)
       if (answers.some((answer) => answer?.is === is)) return this.done(finalError(is));
-    if (answers.some((answer) => answer?.is === 'error' && (isNo(answer) || this.isLate())))
-      return this.done(withOutcome(error as ConsensusError, 'not-applied'));
+    if (error?.outcome === 'not-applied') return this.done(error);
+    if (error !== undefined && this.isLate())
+      return this.done(
+        notApplied('E_TIMEOUT', 'a partition did not answer in time. See its health in listGroups, and try again.'),
+      );
     const failures: StepFailure[] = [];
     let blocked: { readonly group: GroupId; readonly answer: Blocked } | undefined;
     for (const [i, { group, items, positions }] of parts.entries()) {
@@ -102,7 +117,7 @@ export class Transaction {
       else if (answer?.is === 'failed')
         for (const one of answer.failures) failures.push({ ...one, step: at(positions, one.step) });
     }
-    if (blocked !== undefined) return this.retryWhenFree(blocked.group, blocked.answer, parts.length > 1);
+    if (blocked !== undefined) return this.retryWhenFree(blocked.group, blocked.answer);
     // A failure is reported only once every step has run. A step that has not run might be the token that shows a repetition.
     if (!answers.every(hasRun)) return this.retry();
     return failures.length === 0
@@ -110,11 +125,14 @@ export class Transaction {
       : this.done(undefined, { failures: failures.toSorted((a, b) => a.step - b.step) });
   }
 
-  private retryWhenFree(group: GroupId, blocked: Blocked, isLocking: boolean): void {
+  private retryWhenFree(group: GroupId, blocked: Blocked): void {
+    const { client, counters } = this.context;
+    const probe = { ask: 'probe', key: blocked.key } as const;
+    const next = (answer: Answer): void => (answer.is === 'error' ? this.done(answer.error) : this.retry());
     this.conflicts += 1;
-    this.context.counters.conflicts += 1;
-    this.context.client.wait(group, blocked, { ask: 'probe', isLocking, key: blocked.key }, this.retryUntil, (answer) =>
-      answer.is === 'error' ? this.done(answer.error) : this.retry(),
+    counters.conflicts += 1;
+    client.wait(group, blocked, probe, this.retryUntil, (answer, isStalled) =>
+      answer.is === 'blocked' && isStalled ? client.read(group, probe, this.retryUntil, next) : next(answer),
     );
   }
 

@@ -40,7 +40,9 @@ export function isSettled(cluster: any): boolean {
   const [{ context, shards }] = cluster.running.values();
   const isSplit = [...context.directory.groups.values()].every(({ partition }: any) => partition?.splitFrom === undefined);
   const isSmall = ({ bytes, records }: any) => bytes <= shards.options.partitionBytes || records.size === 1;
-  return isSplit && states(cluster).every((state) => isSmall(state) && state.transactions.size === 0);
+  return (
+    isSplit && states(cluster).every((state) => isSmall(state) && state.transactions.size + state.reservations.all.size === 0)
+  );
 }
 
 /** Starts a cluster whose space `accounts` has so many accounts of 100, in partitions of at most four. */
