@@ -85,14 +85,11 @@ test('32 callers on two accounts all succeed, and reads are not starved', async 
 
 test('callers that lock their keys again at once starve nobody', async () => {
   const { cluster, node, accounts, at } = await startBank(6);
-  const [rival, space] = [cluster.node('n2'), await at('n2')];
-  let isOver = false;
-  const loop = async (i: number) => {
-    await cluster.advance(i);
-    for (let amount = 1; !isOver; amount = -amount)
-      await rival.transact([space.step(keyAt(i), amount), space.step(keyAt(i + 3), -amount)]);
-  };
-  const loops = [0, 1, 2].map(loop);
+  const [{ records }, space] = [cluster.get('n2').shards, await at('n2')];
+  // With callbacks, the next prepare follows the commit in the same turn.
+  const loop = (i: number): void =>
+    records.transact([space.step(keyAt(i), 0), space.step(keyAt(i + 3), 0)], { deadlineMs: Infinity }, () => loop(i));
+  for (const i of [0, 1, 2]) loop(i);
   await cluster.advance(20);
   const options = { timeoutMs: 500 };
   const calls = [
@@ -115,8 +112,6 @@ test('callers that lock their keys again at once starve nobody', async () => {
   ];
   const outcomes = [];
   for (const call of calls) outcomes.push(await cluster.run(outcome(call())));
-  isOver = true;
-  await cluster.run(Promise.all(loops));
   expect(outcomes).toEqual(['ok', 'ok', 'ok', 'ok']);
 });
 
