@@ -158,6 +158,9 @@ importers:
       lossless-json:
         specifier: 4.3.3
         version: 4.3.3
+      sorted-btree:
+        specifier: 2.1.0
+        version: 2.1.0
       yaml:
         specifier: 2.9.1
         version: 2.9.1

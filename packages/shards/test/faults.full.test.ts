@@ -157,6 +157,11 @@ test('a caller that waits for a stuck key does not keep its other keys', async (
   const far = await cluster.run(node.createSpace('far', { records: 'account', placement: { regions: ['far'] } }));
   cluster.crash('router');
   await cluster.run(outcome(node.transact([accounts.step(keyAt(5), -1), far.step('a', 1)])));
+  // The first two waits end at once, so that the caller goes on to queue.
+  const { client } = cluster.get('n1').shards;
+  const wait = client.wait.bind(client);
+  let skipped = 0;
+  client.wait = (...given) => (skipped++ < 2 ? given.at(-1)({ is: 'ok' }, false) : wait(...given));
   const waiting = outcome(node.transact([0, 4, 5].map((i) => accounts.step(keyAt(i), 1))));
   await cluster.advance(2500);
   const other = node.transact(
