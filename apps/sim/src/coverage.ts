@@ -1,6 +1,7 @@
 import type { MemberRecord, Observer, SimulationContext } from '@quorate/simulator';
-import { nodeMarks } from './nodes/node-marks.ts';
-import type { NodeMark } from './nodes/node-marks.ts';
+import { nodeMarks, shardMarks } from './nodes/node-marks.ts';
+import type { NodeMark, ShardMark } from './nodes/node-marks.ts';
+import { runsOnNodes } from './nodes/node-plan.ts';
 
 // These coverage points apply to every protocol. All names in this file are keys of JSON reports, so they must not change.
 const commonMarks = [
@@ -175,7 +176,8 @@ export type CoveragePoint =
   | LockMark
   | ZooKeeperMark
   | HealthMark
-  | NodeMark;
+  | NodeMark
+  | ShardMark;
 
 /** Counts a coverage point of the key-value workload. */
 export type CountKvMark = (mark: (typeof kvMarks)[number]) => void;
@@ -193,6 +195,7 @@ const workloadMarks: Readonly<Record<string, readonly CoveragePoint[]>> = {
   lock: [...lockMarks, ...zooKeeperMarks],
   health: healthMarks,
   groups: nodeMarks,
+  shards: shardMarks,
 };
 
 const ownMarks: Readonly<Record<string, readonly CoveragePoint[]>> = {
@@ -220,7 +223,9 @@ export function marksOf(protocol: string, workload: string | undefined, quiesces
     ...(workloadMarks[workload] ?? kvMarks),
     ...(quiesces ? quiesceMarks : []),
   ];
-  return workload === 'groups' ? all.filter((mark) => !plainOnlyMarks.has(mark)) : all;
+  const isMissing = (mark: CoveragePoint): boolean =>
+    plainOnlyMarks.has(mark) || (workload === 'shards' && mark.includes('older copy'));
+  return runsOnNodes(workload) ? all.filter((mark) => !isMissing(mark)) : all;
 }
 
 /** How often each coverage point was reached. */

@@ -15,6 +15,9 @@ import { encodeNoopTxn, encodeWholeRange } from './workloads/kv/kv-codec.ts';
 import { KvWorkload } from './workloads/kv/kv-workload.ts';
 import { LockWorkload } from './workloads/lock/lock-workload.ts';
 import { withRecovery } from './workloads/recovery/with-recovery.ts';
+import { shardPlan } from './workloads/shards/shard-plan.ts';
+import { ShardsWorkload } from './workloads/shards/shards-workload.ts';
+import type { ShardBugs } from './workloads/shards/shards-workload.ts';
 import type { CheckedWorkload } from './workloads/workload.ts';
 
 /** A replicated service as the simulation sees it: its state machine and its workload. */
@@ -82,7 +85,21 @@ export function groupsUnderTest(bugs: () => NodeBugs = () => ({})): ServiceUnder
   };
 }
 
-const services: readonly ServiceUnderTest[] = [kvUnderTest, lockUnderTest, healthUnderTest, groupsUnderTest()];
+/** Returns the service of spaces on whole nodes. */
+export function shardsUnderTest(bugs: ShardBugs = {}): ServiceUnderTest {
+  return {
+    ...groupsUnderTest(),
+    name: 'shards',
+    seconds: 4,
+    adaptPlan: shardPlan,
+    workload(scene, protocol) {
+      invariant(protocol !== undefined, 'nodes need a protocol');
+      return new ShardsWorkload(scene, protocol, bugs);
+    },
+  };
+}
+
+const services: readonly ServiceUnderTest[] = [kvUnderTest, lockUnderTest, healthUnderTest, groupsUnderTest(), shardsUnderTest()];
 
 /** The values of `--workload`, the default first. */
 export const serviceNames: readonly string[] = services.map(({ name }) => name);

@@ -1,5 +1,6 @@
 import { flagValues, parseSubcommand } from '@quorate/server/service';
 import type { FlagDefinition, FlagValue, Subcommand } from '@quorate/server/service';
+import { runsOnNodes } from '../nodes/node-plan.ts';
 import { serviceNamed } from '../services.ts';
 import { parseShard } from '../campaign/shard.ts';
 import { campaignFlags, highestSeed, mergeFlags, replayFlags, runFlags, shrinkFlags, viewFlags } from './flag-tables.ts';
@@ -143,7 +144,7 @@ function contradictions(name: CommandName, values: ReadonlyMap<string, FlagValue
     return ['E_FLAG_CONFLICT: --workload cannot be combined with --config, which has its own workload. Remove one of them.'];
   if (given.has('config') && given.has('quiesce'))
     return ['E_FLAG_CONFLICT: --quiesce cannot be combined with --config, which has its own plans. Remove one of them.'];
-  if (given.has('quiesce') && values.get('workload') === 'groups')
+  if (given.has('quiesce') && runsOnNodes(values.get('workload')))
     return ['E_FLAG_CONFLICT: --quiesce is for plain members, and the groups of nodes always quiesce. Remove it.'];
   if (given.has('shard') && parseShard(String(values.get('shard'))) === undefined)
     return [

@@ -19,14 +19,14 @@ const seconds: FlagDefinition = {
   default: '60',
   min: 1,
   max: 86_400,
-  help: 'length of the fault phase of each seed, in virtual seconds; recovery takes extra time. The workload groups has the default 8',
+  help: 'length of the fault phase of each seed, in virtual seconds; recovery takes extra time. The default is 8 for groups, and 4 for shards',
 };
 const workload: FlagDefinition = {
   name: 'workload',
   kind: 'choice',
   default: 'kv',
   choices: serviceNames,
-  help: 'the service that clients use: the key-value store, the lock service, the health-check service, or many groups on whole nodes',
+  help: 'the service that clients use: the key-value store, the lock service, the health-check service, many groups on whole nodes, or spaces with splits and transactions on them',
 };
 const quiesce: FlagDefinition = {
   name: 'quiesce',

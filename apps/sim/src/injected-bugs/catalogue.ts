@@ -10,6 +10,7 @@ import { lockModeBugs } from './lock-mode-bugs.ts';
 import { stoppedLeaderClock } from './stopped-leader-clock.ts';
 import { recoveryBugs } from './recovery-bugs.ts';
 import { scenarioBugs } from './scenario-bugs.ts';
+import { shardBugs } from './shard-bugs.ts';
 import { doubleVote, durableEarly, keptTail } from './storage-bugs.ts';
 import { incarnationsNotCompared, lostFrame, swappedFrames } from './transport-bugs.ts';
 import { znodeBugs } from './znode-bugs.ts';
@@ -40,6 +41,7 @@ export const injectedBugs: readonly InjectedBug[] = [
   ...recoveryBugs,
   ...healthBugs,
   ...groupBugs,
+  ...shardBugs,
 ];
 
 /** Returns the injected bugs that apply to a protocol and a workload. */

@@ -17,7 +17,7 @@ import { assembly } from '@quorate/testing/seeds';
 import type { CoverageCounts } from '../coverage.ts';
 import { decorateSend } from '../injected-bugs/decorate.ts';
 import type { ProtocolUnderTest } from '../protocols.ts';
-import type { NodeMark } from './node-marks.ts';
+import type { NodeMark, ShardMark } from './node-marks.ts';
 import { defaultNodes, regionOf } from './node-plan.ts';
 import { ReplicaLifetimes } from './replica-lifetimes.ts';
 
@@ -33,8 +33,14 @@ export interface NodeBugs {
 /** What runs on the nodes. */
 export interface NodeSetup {
   readonly protocol: ProtocolUnderTest;
-  /** Creates the state machine of a replica. Without a description nothing is applied to it, or its node's data directory is stale. */
-  readonly createMachine: (description?: ReplicaDescription) => StateMachine & { stateHash(): number };
+  /** The key of the only state machine that the nodes have. */
+  readonly machineKey: string;
+  readonly createMachine: () => StateMachine & { stateHash(): number };
+  /** Returns the state machine that a replica runs, given the one that its node has created. A stale data directory has no description. */
+  readonly watchMachine: (created: StateMachine, description: ReplicaDescription | undefined) => StateMachine;
+  /** True if no two commands of a group have the same bytes. */
+  readonly hasUniqueCommands: boolean;
+  readonly onBegin?: (node: RunningNode) => void;
   readonly bugs: NodeBugs;
 }
 
@@ -44,8 +50,8 @@ export interface RunningNode {
   readonly context: NodeContext;
 }
 
-/** The key of the only state machine that the nodes have. */
-export const machineKey = 'simulated';
+/** These errors mean a mistake of the caller or of the node, which no fault should cause. */
+export const unexpectedCodes: ReadonlySet<string> = new Set(['E_USAGE', 'E_TOO_LARGE']);
 
 /** Runs a whole node on each machine of a simulation. The simulation's own members and ledger are those of the directory group. */
 export class NodeCluster {
@@ -107,8 +113,8 @@ export class NodeCluster {
     return this.newest;
   }
 
-  count(mark: NodeMark): void {
-    this.marks[mark] = (this.marks[mark] ?? 0) + 1;
+  count(mark: NodeMark | ShardMark, times = 1): void {
+    this.marks[mark] = (this.marks[mark] ?? 0) + times;
   }
 
   /** Returns the index of the last entry that a revived group has taken from its predecessor's log, or 0. */
@@ -147,7 +153,10 @@ export class NodeCluster {
         begin: (replica) => {
           const begun = runtime.begin(replica);
           if (isFailure(begun)) this.scene.world.ledger.violate('clean-end', `node ${machine.id} did not begin: ${begun.text}`);
-          else if (machine.replica === replica) this.contexts.set(machine, begun);
+          else if (machine.replica === replica) {
+            this.contexts.set(machine, begun);
+            this.setup.onBegin?.({ machine, context: begun });
+          }
         },
         // A program can close a node only once it has opened.
         stop: (deadlineMs, done) => (this.contexts.has(machine) ? runtime.stop({ handOver: true, deadlineMs }, done) : done()),
@@ -161,7 +170,7 @@ export class NodeCluster {
     parts: MemberParts,
   ): NodeRuntimeOptions {
     invariant(transport !== undefined, "a node needs its machine's transport");
-    const { createMachine, bugs } = this.setup;
+    const { machineKey, createMachine, bugs } = this.setup;
     const { plan } = this.scene;
     const name = `n${machine.id}`;
     const storage = this.lifetimes.watch(machine, parts.storage as SharedStorage);
@@ -174,7 +183,7 @@ export class NodeCluster {
       host,
       transport,
       storage: bugs.storage?.(storage) ?? storage,
-      machines: new Map([[machineKey, () => createMachine()]]),
+      machines: new Map([[machineKey, createMachine]]),
       electionTimeoutMs: plan.electionTimeoutMs,
       healAfterMs: this.settings.healAfterMs,
       snapshotCount: plan.snapshotCount,
@@ -195,11 +204,11 @@ export class NodeCluster {
 
   private createReplica(machine: SimMember, options: ReplicaOptions<never>, description: ReplicaDescription): Replica {
     const { plan } = this.scene;
-    const { createMachine, bugs } = this.setup;
+    const { watchMachine, bugs } = this.setup;
     const { transport, self } = options;
     if (description.genesis.id > 0 && this.groups.get(description.group)?.machineOf(self) === undefined)
       this.count('replica joined a group');
-    const stateMachine = createMachine(machine.record.isCopy ? undefined : description);
+    const stateMachine = watchMachine(options.stateMachine, machine.record.isCopy ? undefined : description);
     const apply = stateMachine.apply.bind(stateMachine);
     stateMachine.apply = (...command) => {
       if (this.broken.has(self)) throw new Error('this state machine was broken by a fault');
@@ -248,13 +257,14 @@ export class NodeCluster {
   private groupOf({ group: id, member: first, genesis }: ReplicaDescription): SimGroup {
     const known = this.groups.get(id);
     if (known !== undefined) return known;
-    const { protocol } = this.setup;
+    const { protocol, hasUniqueCommands } = this.setup;
     const changesAtOnce = protocol.core(this.scene.plan).protocol !== 'raft';
     const group = new SimGroup(this.scene, {
       name: `g${id}`,
       genesis,
       seed: this.lifetimes.seeds.get(first),
       changesAtOnce,
+      isUnique: () => hasUniqueCommands,
       isBroken: (member) => this.broken.has(member),
     });
     for (const observer of protocol.groupInvariants?.(group, this.scene.plan) ?? []) group.ledger.add(observer);

@@ -32,3 +32,49 @@ export const nodeMarks = [
 
 /** A coverage point of a cluster of nodes. */
 export type NodeMark = (typeof nodeMarks)[number];
+
+const ownShardMarks = [
+  'space created',
+  'space dropped',
+  'transaction met a dropped space',
+  'partition split',
+  'slice handed over in two commands',
+  'slice adopted again',
+  'key had moved',
+  'read waited for a key',
+  'transaction over several partitions committed',
+  'transaction over two spaces committed',
+  'partitions locked in order',
+  'step refused',
+  'step found another version',
+  'record created again',
+  'recovery committed a transaction',
+  'recovery aborted a transaction',
+  'prepare fenced',
+  'router learned its lost vote',
+  'router found its transaction forgotten',
+  'readTogether took locks',
+  'snapshot with a prepared transaction restored',
+  'router stopped before its commit',
+  'leader stopped in a handover',
+] as const;
+
+/** A coverage point of spaces. */
+export type ShardMark = (typeof ownShardMarks)[number];
+
+const groupsOnly: ReadonlySet<NodeMark> = new Set<NodeMark>([
+  'group created',
+  'group dropped',
+  'group backed up',
+  'group restored',
+  'group revived',
+  'stale copy refused for writes of groups alone',
+  'call answered at a node without a replica',
+  'write acknowledged without a directory leader',
+]);
+
+/** The coverage points of nodes with spaces. */
+export const shardMarks: readonly (NodeMark | ShardMark)[] = [
+  ...nodeMarks.filter((mark) => !groupsOnly.has(mark)),
+  ...ownShardMarks,
+];

@@ -2,8 +2,8 @@ import { createRandomSource, drawKinds } from '@quorate/simulator';
 import type { Action, FaultKind, NodeAction, NodesPlan, Plan } from '@quorate/simulator';
 import { pick } from '../workloads/pick.ts';
 
-/** The kinds of `Plan.nodeActions`: first the faults, then the operator's calls. Only append, or every seed gets another plan. */
-const nodeActionKinds = [
+/** The kinds of `Plan.nodeActions` for groups: first the faults, then the operator's calls. A change gives every seed another plan. */
+const groupActionKinds = [
   'lose-region',
   'cut-off-region',
   'stop-directory',
@@ -19,12 +19,30 @@ const nodeActionKinds = [
   'revive-group',
 ] as const;
 
+/** The kinds that only nodes with spaces have. */
+const spaceActionKinds = [
+  'drop-space',
+  'delay-votes',
+  'delay-outcomes',
+  'delay-handovers',
+  'delay-reads',
+  'stop-router',
+  'stop-handover',
+] as const;
+
+const nodeActionKinds = [...groupActionKinds, ...spaceActionKinds];
+
 /** The kind of a {@link NodeAction}. */
-export type NodeActionKind = (typeof nodeActionKinds)[number];
+export type NodeActionKind = (typeof groupActionKinds)[number] | (typeof spaceActionKinds)[number];
 
 /** True for the kinds that this version knows. */
 export function isNodeActionKind(kind: string): kind is NodeActionKind {
   return nodeActionKinds.some((known) => known === kind);
+}
+
+/** True for the workloads whose members are whole nodes. */
+export function runsOnNodes(workload: unknown): boolean {
+  return workload === 'groups' || workload === 'shards';
 }
 
 /** The settings of a plan file that has none. */
@@ -94,7 +112,7 @@ export function nodePlan(plain: Plan): Plan {
 }
 
 function drawNodeActions(chaosMs: number, next: () => number): readonly NodeAction[] {
-  const kinds = nodeActionKinds.filter(() => next() < 0.5);
+  const kinds = groupActionKinds.filter(() => next() < 0.5);
   const meanPauseMs = pick([400, 800, 1600], next());
   const actions: NodeAction[] = [];
   for (let atMs = 800 + next() * meanPauseMs; atMs < chaosMs && kinds.length > 0; atMs += next() * 2 * meanPauseMs)

@@ -1,50 +1,46 @@
 import type { Placement } from '@quorate/groups';
 import type { GroupRecord, NodeContext } from '@quorate/groups/assembly';
-import { ConsensusError, isFailure } from '@quorate/interface';
-import type { Config, Failure, MemberId } from '@quorate/interface';
+import type { Config, ConsensusError, MemberId } from '@quorate/interface';
 import { drawKinds, peerUrl } from '@quorate/simulator';
 import type { NodeAction, SimMember } from '@quorate/simulator';
-import type { NodeMark } from './node-marks.ts';
+import type { NodeMark, ShardMark } from './node-marks.ts';
 import { pick } from '../workloads/pick.ts';
-import { machineKey } from './node-cluster.ts';
 import type { NodeCluster } from './node-cluster.ts';
 import { breakReplica, cutOffRegion, loseRegion, stopDirectory } from './node-faults.ts';
 import type { NodeActionKind } from './node-plan.ts';
 import { hasQuorum } from './unsettled.ts';
 
-type Random = () => number;
-type Finished = (error: ConsensusError | undefined) => void;
-type AdminCall = (context: NodeContext, until: { readonly deadlineMs: number }, done: Finished) => void;
+export type Random = () => number;
+export type Finished = (error: ConsensusError | undefined) => void;
+export type AdminCall = (context: NodeContext, until: { readonly deadlineMs: number }, done: Finished) => void;
 
-type Backup = Parameters<NodeContext['recovery']['restore']>[1];
+/** What the kinds of a plan's `nodeActions` do. */
+export type NodeActions = Readonly<
+  Partial<Record<NodeActionKind, (nodes: NodeCluster, action: NodeAction, next: Random) => void>>
+>;
 
 /** The time limit of a call, in election timeouts. */
-const callTimeouts = 8;
+export const callTimeouts = 8;
 
 /** How long the survivors of a group get to learn of its newest configuration. */
 const learningMs = 20_000;
 
 /** Carries out the plan's `nodeActions`, whatever else is going on, and repairs after the faults what a cluster cannot repair itself. */
-export class Operator {
-  /** The names of the groups, which need not exist at all times. */
-  readonly names: readonly string[];
-  private readonly nodes: NodeCluster;
+export abstract class Operator {
+  protected readonly nodes: NodeCluster;
   /** The spare machines that a call may have added. */
   private readonly taken = new Set<MemberId>();
-  /** The names whose groups a call may have dropped or replaced. */
-  private readonly removedNames = new Set<string>();
-  private readonly repairs: Random;
+  protected readonly repairs: Random;
+  protected isResting = false;
+  /** The actions that concern what the nodes hold. */
+  protected abstract readonly ownActions: NodeActions;
   /** The calls in flight, with the process that each was made in. */
   private readonly calls = new Set<{ readonly machine: SimMember; readonly lives: number }>();
-  private isResting = false;
   private repairsSinceMs: number | undefined;
-  /** Called when a backup begins. The function that it returns gets the state machine's snapshot, if the backup succeeds. */
-  onBackup: ((name: string, isLinearizable: boolean) => (state: Iterable<Uint8Array>) => void) | undefined;
 
   constructor(nodes: NodeCluster) {
-    const { plan, world } = nodes.scene;
+    const { world } = nodes.scene;
     this.nodes = nodes;
-    this.names = Array.from({ length: plan.workload.keys }, (_, i) => `list-${i}`);
     this.repairs = world.chance.stream(drawKinds.nodes, 1);
   }
 
@@ -58,17 +54,13 @@ export class Operator {
     return [cluster.configs.newest, ...cluster.configs.open].some((config) => !hasQuorum(config, isIntact));
   }
 
-  mayHaveRemoved(name: string): boolean {
-    return this.removedNames.has(name);
-  }
-
   begin(): void {
     const { plan, world, nemesis } = this.nodes.scene;
-    const next = world.chance.stream(drawKinds.nodes, 2);
-    for (const name of this.names) this.createSoon(name, next, 0);
+    const actions = { ...this.actions, ...this.ownActions };
+    this.createAll(world.chance.stream(drawKinds.nodes, 2));
     for (const action of plan.nodeActions ?? [])
       nemesis.later(action.atMs, () =>
-        this.actions[action.kind as NodeActionKind](this.nodes, action, world.chance.stream(drawKinds.nodeAction, action.id)),
+        actions[action.kind as NodeActionKind]?.(this.nodes, action, world.chance.stream(drawKinds.nodeAction, action.id)),
       );
   }
 
@@ -90,7 +82,19 @@ export class Operator {
     return undefined;
   }
 
-  private readonly actions: Readonly<Record<NodeActionKind, (nodes: NodeCluster, action: NodeAction, next: Random) => void>> = {
+  /** Creates what the clients call. */
+  protected abstract createAll(next: Random): void;
+
+  /** Deals with a group that has lost its majority for good. */
+  protected abstract majorityLost(name: string): void;
+
+  /** Chooses the node to replace. Only one is lost at a time, so that the directory usually keeps its quorum. */
+  protected nodeToLose(next: Random): SimMember {
+    const { present } = this.nodes.scene.cluster;
+    return present.find((other) => this.nodes.isLost(other)) ?? pick(present, next());
+  }
+
+  private readonly actions: NodeActions = {
     'lose-region': loseRegion,
     'cut-off-region': cutOffRegion,
     'stop-directory': stopDirectory,
@@ -98,48 +102,17 @@ export class Operator {
     'add-node': (_nodes, _action, next) => this.addNode(next),
     'drain-node': (_nodes, { forMs }, next) => this.drain(forMs, next),
     'replace-node': (nodes, { forMs }, next) => {
-      const { cluster, nemesis } = nodes.scene;
-      // Only one node is lost at a time, so that the directory usually keeps its quorum.
-      const machine = cluster.present.find((other) => nodes.isLost(other)) ?? pick(cluster.present, next());
+      const { nemesis } = nodes.scene;
+      const machine = this.nodeToLose(next);
       if (machine.record.isCopy) return;
       nemesis.supervisor.retired.add(machine.id);
       machine.kill(true);
       nemesis.later(forMs, () => this.replace(machine, next));
     },
-    'create-group': (_nodes, _action, next) => this.createSoon(pick(this.names, next()), next, 0),
-    'drop-group': (_nodes, { forMs }, next) => {
-      const name = pick(this.names, next());
-      this.drop(name, next);
-      this.createSoon(name, next, forMs / 2);
-    },
-    'move-group': (nodes, _action, next) => {
-      const name = pick(this.names, next());
-      const holders = nodes.directory?.named(name)?.replicas.map(({ node }) => node) ?? [];
-      const others = nodes.scene.cluster.present.filter(({ id }) => !holders.includes(id));
-      if (holders.length === 0 || others.length === 0) return;
-      const move = { from: `n${pick(holders, next())}`, to: `n${pick(others, next()).id}` };
-      this.call('move requested', next, ({ admin }, ...rest) => admin.groups.move(name, move, ...rest));
-    },
-    'set-placement': (_nodes, _action, next) => {
-      const [name, placement] = [pick(this.names, next()), this.drawPlacement(next)];
-      this.call('placement changed', next, ({ admin }, ...rest) => admin.groups.setPlacement(name, placement, ...rest));
-    },
-    'restore-group': (_nodes, _action, next) => this.restore(pick(this.names, next()), next),
-    'revive-group': (nodes, { forMs }, next) => {
-      const { cluster, nemesis, plan } = nodes.scene;
-      const name = pick(this.names, next());
-      const replicas = nodes.directory?.named(name)?.replicas ?? [];
-      const survivor = pick(replicas, next());
-      // The operator may be wrong to give up on the others: those whose nodes were only killed come back.
-      for (const { member, node } of replicas.filter((replica) => replica !== survivor))
-        if (next() < 0.6) nodes.broken.add(member);
-        else nemesis.supervisor.end(cluster.member(node), false, forMs);
-      nemesis.later(3 * plan.electionTimeoutMs, () => this.revive(name, next));
-    },
   };
 
   /** Makes a call at a random node. `then` is not called if that node's process ends first. */
-  private call(mark: NodeMark | undefined, next: Random, call: AdminCall, then?: Finished): void {
+  protected call(mark: NodeMark | ShardMark | undefined, next: Random, call: AdminCall, then?: Finished): void {
     const { nodes } = this;
     const { plan, world } = nodes.scene;
     const { machine, context } = pick(nodes.running, next()) ?? {};
@@ -165,52 +138,7 @@ export class Operator {
     );
   }
 
-  /** Creates a group, and tries again until it exists. */
-  private createSoon(name: string, next: Random, afterMs: number): void {
-    const { nemesis, plan } = this.nodes.scene;
-    nemesis.later(afterMs, () => {
-      if (this.nodes.directory?.named(name) !== undefined && afterMs > 0) return;
-      const group = { name, machine: machineKey, placement: this.drawPlacement(next) };
-      this.call('group created', next, ({ admin }, ...rest) => admin.groups.create(group, ...rest));
-      this.createSoon(name, next, plan.electionTimeoutMs);
-    });
-  }
-
-  private drop(name: string, next: Random, then?: Finished): void {
-    this.removedNames.add(name);
-    this.call('group dropped', next, ({ admin }, ...rest) => admin.groups.drop(name, ...rest), then);
-  }
-
-  /** Backs a group up, drops it, and restores it. */
-  private restore(name: string, next: Random): void {
-    const consistency = pick(['linearizable', 'local'] as const, next());
-    const group = { name, machine: machineKey, placement: this.drawPlacement(next) };
-    const check = this.onBackup?.(name, consistency === 'linearizable');
-    let backup: Backup | undefined;
-    const take: AdminCall = (context, { deadlineMs }, done) =>
-      readBackup(context, { name, consistency }, deadlineMs, (error, read) => {
-        backup = read;
-        if (read !== undefined) check?.(read.state);
-        done(error);
-      });
-    this.call('group backed up', next, take, () => {
-      const taken = backup;
-      if (taken === undefined || this.isResting) return;
-      this.drop(name, next, () =>
-        this.call('group restored', next, ({ recovery }, until, done) =>
-          recovery.restore(group, taken, until, (error) => done(errorOf(error))),
-        ),
-      );
-      this.createSoon(name, next, callTimeouts * this.nodes.scene.plan.electionTimeoutMs);
-    });
-  }
-
-  private revive(name: string, next: Random, then?: Finished): void {
-    this.removedNames.add(name);
-    this.call('group revived', next, ({ recovery }, ...rest) => recovery.revival.revive(name, undefined, ...rest), then);
-  }
-
-  private drawPlacement(next: Random): Placement {
+  protected drawPlacement(next: Random): Placement {
     const { nodes } = this;
     const region = (): string => nodes.regionOf(1 + Math.floor(next() * nodes.settings.regions));
     const leaderRegion = region();
@@ -220,6 +148,15 @@ export class Operator {
       ...(next() < 0.3 && { leaderRegion }),
       ...(next() < 0.2 && { regions: [...new Set([leaderRegion, region()])] }),
     };
+  }
+
+  protected move(name: string, next: Random): void {
+    const { nodes } = this;
+    const holders = nodes.directory?.named(name)?.replicas.map(({ node }) => node) ?? [];
+    const others = nodes.scene.cluster.present.filter(({ id }) => !holders.includes(id));
+    if (holders.length === 0 || others.length === 0) return;
+    const move = { from: `n${pick(holders, next())}`, to: `n${pick(others, next()).id}` };
+    this.call('move requested', next, ({ admin }, ...rest) => admin.groups.move(name, move, ...rest));
   }
 
   private addNode(next: Random): void {
@@ -302,34 +239,7 @@ export class Operator {
         ({ description, state, member }) => description.group === id && state === 'failed' && !nodes.broken.has(member),
       ),
     );
-    if (failed !== undefined) return void nodes.scene.nemesis.supervisor.end(failed.machine, false, 0);
-    return this.revive(name, this.repairs, (error) => {
-      if (error?.code === 'E_UNAVAILABLE' || error?.code === 'E_NOT_CAUGHT_UP') this.drop(name, this.repairs);
-    });
+    if (failed === undefined) this.majorityLost(name);
+    else nodes.scene.nemesis.supervisor.end(failed.machine, false, 0);
   }
-}
-
-function readBackup(
-  { recovery }: NodeContext,
-  request: Parameters<NodeContext['recovery']['backups']['open']>[0],
-  deadlineMs: number,
-  done: (error: ConsensusError | undefined, backup?: Backup) => void,
-): void {
-  recovery.backups.open(request, deadlineMs, (refusal, backup) => {
-    if (backup === undefined) return done(refusal);
-    const state: Uint8Array[] = [];
-    const take: Parameters<typeof backup.next>[0] = (error, chunk) => {
-      if (chunk === undefined) {
-        backup.close();
-        return error === undefined ? done(undefined, { info: backup.info, state }) : done(error);
-      }
-      state.push(chunk.slice());
-      return backup.next(take);
-    };
-    return backup.next(take);
-  });
-}
-
-function errorOf(error: ConsensusError | Failure | undefined): ConsensusError | undefined {
-  return isFailure(error) ? new ConsensusError('E_UNAVAILABLE', error.text, 'unknown') : error;
 }

@@ -10,6 +10,8 @@ export interface RecoveryClients {
   /** Writes to every group that has not taken a write since `sinceMs`, and returns a description of one of them. */
   unserved(sinceMs: number): string | undefined;
   readonly pending: number;
+  /** Returns the first thing that the spaces still have to do. Present if the groups are partitions. */
+  leftover?(): string | undefined;
 }
 
 /** The time limit of each step, in election timeouts. It covers several failed moves with their backoff. */
@@ -37,13 +39,19 @@ export class Recovery {
     for (const machine of cluster.members) nemesis.supervisor.startIn(machine, 0);
     this.clients.rest();
     if (nemesis.copies.isDivided) return world.runUntil(world.time.nowMs + 10 * plan.electionTimeoutMs) ? 'divided' : 'violation';
-    const isLive = this.settle() && this.serve() && this.fallSilent() && (plan.seed % 3 !== 0 || this.refuseStaleCopy());
+    const triesStaleCopy = plan.seed % 3 === 0 && this.clients.leftover === undefined;
+    const isLive = this.settle() && this.serve() && this.fallSilent() && (!triesStaleCopy || this.refuseStaleCopy());
     if (world.ledger.violations.length > 0) return 'violation';
     return isLive ? 'live' : 'halted';
   }
 
   private settle(): boolean {
-    return this.until('placements-met', () => this.operator.repair() ?? unsettled(this.nodes));
+    const unmet = (): string | undefined => this.operator.repair() ?? unsettled(this.nodes);
+    if (!this.until('placements-met', unmet)) return false;
+    return (
+      this.clients.leftover === undefined ||
+      this.until('spaces-settle', () => this.operator.repair() ?? this.clients.leftover?.() ?? unmet())
+    );
   }
 
   private serve(): boolean {
@@ -107,7 +115,7 @@ export class Recovery {
     return this.settle() && this.serve();
   }
 
-  /** Runs until `problem` returns undefined. Returns false after a violation, or if the directory has lost its majority for good. */
+  /** Runs until `problem` returns undefined. Returns false after a violation, or if the operator cannot restore a lost majority. */
   private until(invariant: InvariantName, problem: () => string | undefined): boolean {
     const { world, plan } = this.nodes.scene;
     const limitMs = stepTimeouts * plan.electionTimeoutMs;

@@ -62,7 +62,7 @@ function isEligible(nodes: NodeCluster, group: number, node: MemberId): boolean 
 }
 
 /** Judges a placement independently of the placer. Every node is a zone and a machine of its own, so only regions can be crowded. */
-function placementProblem(nodes: NodeCluster, { id, placement, replicas }: GroupRecord): string | undefined {
+function demandsOf(nodes: NodeCluster, { id, placement, replicas }: GroupRecord) {
   const { survive, leaderRegion } = placement;
   const eligible = [...(nodes.directory?.nodes.keys() ?? [])].filter((node) => isEligible(nodes, id, node));
   const wanted = placement.replicas ?? (survive !== undefined || eligible.length >= 3 || replicas.length > 1 ? 3 : 1);
@@ -72,7 +72,23 @@ function placementProblem(nodes: NodeCluster, { id, placement, replicas }: Group
     ).length;
   const canSurviveRegion = spread(eligible) >= wanted;
   const hasLeaderRegion = leaderRegion === undefined || eligible.some((node) => nodes.regionOf(node) === leaderRegion);
-  if (eligible.length < wanted || (survive === 'region' && !canSurviveRegion) || !hasLeaderRegion) return undefined;
+  const isMeetable = eligible.length >= wanted && (survive !== 'region' || canSurviveRegion) && hasLeaderRegion;
+  return { eligible, wanted, spread, canSurviveRegion, isMeetable };
+}
+
+/** True if the nodes can meet a group's placement. */
+export function isFeasible(nodes: NodeCluster, group: GroupRecord): boolean {
+  return demandsOf(nodes, group).isMeetable;
+}
+
+function placementProblem(nodes: NodeCluster, group: GroupRecord): string | undefined {
+  const {
+    id,
+    placement: { survive, leaderRegion },
+    replicas,
+  } = group;
+  const { eligible, wanted, spread, canSurviveRegion, isMeetable } = demandsOf(nodes, group);
+  if (!isMeetable) return undefined;
   const holders = [...new Set(replicas.map(({ node }) => node))];
   if (replicas.length !== wanted || holders.length !== wanted) return `does not have ${wanted} voters on as many nodes`;
   if (!holders.every((node) => eligible.includes(node))) return 'has a voter on a node that may not hold it';

@@ -7,6 +7,7 @@ import type { Totals } from '../campaign/totals.ts';
 import { marksOf } from '../coverage.ts';
 import type { CoverageCounts, CoveragePoint } from '../coverage.ts';
 import type { BugDetectionReport } from '../injected-bugs/detect.ts';
+import { runsOnNodes } from '../nodes/node-plan.ts';
 import { kvUnderTest } from '../services.ts';
 import type { SubjectNames } from '../subject.ts';
 import type { Checkout } from './checkout.ts';
@@ -23,10 +24,15 @@ const restrictions: readonly string[] = [
   'retries of commands without a session: only sessions guarantee that a retried command is applied once',
 ];
 
-/** These replace the restrictions on membership and sessions for the workload `groups`. */
+/** These replace the restrictions on membership and sessions for the workloads on nodes. */
 const nodeRestrictions: readonly string[] = [
   'forcing a new directory after it has lost its majority: such a run counts as halted',
   'overload, leader tasks, lease reads and links that are not ordered',
+];
+
+const shardRestrictions: readonly string[] = [
+  'a partition that has lost its majority for good: such a run counts as halted',
+  'stale data directories, quotas, splits by load, new versions of a record function, and dropping a space by force',
 ];
 
 /**
@@ -175,9 +181,9 @@ export function reportOf(totals: Totals, facts: RunFacts): Report {
 
 function restrictionsOf({ config, workload }: RunFacts): readonly string[] {
   if (config !== undefined) return restrictions.filter((text) => text !== fixedMembership);
-  return workload === 'groups'
-    ? [...restrictions.slice(0, restrictions.indexOf(fixedMembership)), ...nodeRestrictions]
-    : restrictions;
+  if (!runsOnNodes(workload)) return restrictions;
+  const own = workload === 'shards' ? shardRestrictions : [];
+  return [...restrictions.slice(0, restrictions.indexOf(fixedMembership)), ...nodeRestrictions, ...own];
 }
 
 /** Returns the exit code: 0 for a clean run, 130 for an interrupted one, and 1 otherwise. */

@@ -15,6 +15,7 @@ const runs = ['multi-paxos', 'raft', 'zab'].flatMap((protocol) => [
   `${protocol}-lock`,
   `${protocol}-health`,
   `${protocol}-groups`,
+  `${protocol}-shards`,
 ]);
 
 let folder = '';
@@ -41,14 +42,14 @@ describe('a campaign', () => {
     const { code, tasks, io } = await campaign('--seeds 3 --first-seed 7 --seconds 9');
     expect(code).toBe(0);
     for (const protocol of ['raft', 'multi-paxos', 'zab'])
-      for (const workload of ['kv', 'lock', 'health', 'groups']) {
+      for (const workload of ['kv', 'lock', 'health', 'groups', 'shards']) {
         const own = tasks.filter((task) => task.protocol === protocol && task.workload === workload);
         expect(own.map(({ seed, seconds }) => [seed, seconds])).toEqual([7, 8, 9].map((seed) => [seed, 9]));
       }
     expect(readdirSync(folder).toSorted()).toEqual(runs.flatMap((name) => [`${name}.json`, `${name}.txt`]).toSorted());
     const report = JSON.parse(readFileSync(join(folder, 'zab-lock.json'), 'utf8')) as Report;
     expect(report).toMatchObject({ verdict: 'clean', protocol: 'zab', workload: 'lock', seeds: { done: 3 } });
-    expect(io.out).toMatch(/\nclean; 36 seeds, 0 of them failed; 7200 operations checked\n$/u);
+    expect(io.out).toMatch(/\nclean; 45 seeds, 0 of them failed; 9000 operations checked\n$/u);
   });
 
   test('uses different seeds each day', async () => {
@@ -62,10 +63,10 @@ describe('a campaign', () => {
       seedAnswer(seed, { failures: seed === 8 && protocol === 'raft' ? [failure] : [] }),
     );
     expect(code).toBe(1);
-    expect(tasks).toHaveLength(36);
+    expect(tasks).toHaveLength(45);
     expect(io.out).toContain('raft-lock: VIOLATIONS: 1 of 3 seeds failed');
     expect(io.out).toContain('quorate-sim replay --protocol raft --workload lock --seed 8 --seconds 9\n');
-    expect(io.out).toMatch(/\nNOT CLEAN: 4 of 12 runs; 36 seeds, 4 of them failed; 7200 operations checked\n$/u);
+    expect(io.out).toMatch(/\nNOT CLEAN: 5 of 15 runs; 45 seeds, 5 of them failed; 9000 operations checked\n$/u);
   });
 
   test('reports the results so far and exits 130 when interrupted', async () => {

@@ -24,6 +24,8 @@ export interface GroupSetup {
   readonly seed?: JournalBatch | undefined;
   /** True if one log entry may replace all voters. */
   readonly changesAtOnce: boolean;
+  /** Returns true for a command whose bytes no other call sends, and which so must not be applied twice. Default: all commands. */
+  readonly isUnique?: (command: Uint8Array) => boolean;
   /** True if the member's state machine was made to throw, so that it may fail with `E_STATE_MACHINE`. */
   readonly isBroken: (member: MemberId) => boolean;
 }
@@ -40,7 +42,7 @@ const hashEvery = 8;
 
 /**
  * A consensus group whose members have no machines of their own, but run on those of the cluster. It has its own ledger, with the
- * invariants that hold under every protocol. All its commands must differ.
+ * invariants that hold under every protocol.
  */
 export class SimGroup {
   readonly ledger: Ledger;
@@ -51,7 +53,7 @@ export class SimGroup {
 
   constructor(scene: SimulationContext, setup: GroupSetup) {
     const { world, nemesis } = (this.scene = scene);
-    const { name, genesis, seed, changesAtOnce } = (this.setup = setup);
+    const { name, genesis, seed, changesAtOnce, isUnique = () => true } = (this.setup = setup);
     const ledger = (this.ledger = world.ledger.addGroup(name));
     this.configs = new ConfigHistory(ledger, genesis);
     if (seed !== undefined) {
@@ -69,7 +71,7 @@ export class SimGroup {
       },
     });
     ledger.add(failStop(ledger, (id, code) => nemesis.mayFail(this.machineOf(id)?.id ?? 0, code)));
-    const facts = { crc32: world.crc32, genesis, changesAtOnce, isUnique: () => true, hashEvery, hashOf };
+    const facts = { crc32: world.crc32, genesis, changesAtOnce, isUnique, hashEvery, hashOf };
     for (const observer of groupInvariants(ledger, facts)) ledger.add(observer);
     world.ledger.add({
       struck: () => this.noteDamage(),

@@ -59,6 +59,11 @@ export const invariantDescriptions = {
   'quiet-groups': 'An idle group quiesces, and then sends no frame and writes nothing.',
   'placements-met':
     'After the faults end, no move is left, every feasible placement is met, and nodes store only their own replicas.',
+  serializable: 'A single order of all transactions and reads of records, consistent with real time, explains every response.',
+  'one-owner': 'No two partitions serve the same key.',
+  'rising-versions': 'The versions of a key only rise, also across deletions and splits, and each names one value.',
+  'spaces-settle':
+    'After the faults end, no lock, remembered transaction or split is left, and the ranges tile each space as the directory says.',
   'primary-order': 'ZAB commits transactions in the order in which each leader proposed them, without gaps.',
   'history-first': 'A ZAB leader proposes nothing until a quorum has synchronised with its history.',
   'legal-messages': 'No ZAB member receives a message that is malformed or not allowed in its current phase.',

@@ -3,25 +3,22 @@ import type { Done } from '@quorate/replica';
 import { drawKinds } from '@quorate/simulator';
 import type { Assembly, Observer, SimulationContext, SimulationResult } from '@quorate/simulator';
 import type { CoverageCounts } from '../../coverage.ts';
-import { machineKey, NodeCluster } from '../../nodes/node-cluster.ts';
+import { NodeCluster, unexpectedCodes } from '../../nodes/node-cluster.ts';
 import type { NodeBugs, RunningNode } from '../../nodes/node-cluster.ts';
-import { Operator } from '../../nodes/operator.ts';
 import { Recovery } from '../../nodes/recovery.ts';
 import { describeGroup } from '../../nodes/unsettled.ts';
 import type { ProtocolUnderTest } from '../../protocols.ts';
 import { pick } from '../pick.ts';
 import type { CheckedWorkload, HistoryCheckResult, UnknownCall } from '../workload.ts';
+import { GroupOperator } from './group-operator.ts';
 import { ListHistories } from './list-histories.ts';
 import type { ListCall } from './list-histories.ts';
-import { appendCommand, decodeState, ListMachine } from './list-machine.ts';
+import { appendCommand, decodeState, ListMachine, machineKey } from './list-machine.ts';
 
 interface PendingCall extends ListCall {
   readonly node: RunningNode;
   readonly calledMs: number;
 }
-
-/** These errors mean a mistake of the caller or of the node, which no fault should cause. */
-const unexpectedCodes: ReadonlySet<string> = new Set(['E_USAGE', 'E_TOO_LARGE']);
 
 /** Programs on all nodes append numbers to the lists of groups and read them, in periods that leave each group time to quiesce. */
 export class GroupsWorkload implements CheckedWorkload {
@@ -30,7 +27,7 @@ export class GroupsWorkload implements CheckedWorkload {
   judgement: HistoryCheckResult | undefined;
   private readonly scene: SimulationContext;
   private readonly nodes: NodeCluster;
-  private readonly operator: Operator;
+  private readonly operator: GroupOperator;
   private readonly histories: ListHistories;
   private readonly next: () => number;
   private readonly calls = new Set<PendingCall>();
@@ -48,14 +45,17 @@ export class GroupsWorkload implements CheckedWorkload {
     this.nodes = new NodeCluster(scene, {
       protocol,
       bugs,
-      createMachine: (replica) =>
+      machineKey,
+      hasUniqueCommands: true,
+      createMachine: () => new ListMachine(0, () => undefined),
+      watchMachine: (_created, replica) =>
         new ListMachine(replica?.group ?? 0, (state, { value, index } = { value: 0, index: 0 }) => {
           if (replica !== undefined)
             histories.reached(replica.name, state, value || undefined, index <= this.nodes.inheritedTo(state.group));
         }),
     });
     this.assembly = this.nodes.assembly;
-    this.operator = new Operator(this.nodes);
+    this.operator = new GroupOperator(this.nodes);
     // A backup is a read.
     this.operator.onBackup = (name, isLinearizable) => {
       const call = histories.begin(name, undefined, isLinearizable);

@@ -11,6 +11,9 @@ export interface ListState {
 /** Called with each new state, and with the number that was appended unless the state comes from a snapshot. */
 export type ListWatcher = (state: ListState, appended?: { readonly value: number; readonly index: Index }) => void;
 
+/** The key of the only state machine that the nodes have. */
+export const machineKey = 'simulated';
+
 const stateBytes = 12;
 /** Snapshots are padded, so that they take several chunks under the small limits of a plan. */
 const snapshotBytes = 200;

@@ -1,0 +1,44 @@
+import type { Shards } from '@quorate/shards/assembly';
+import type { NodeCluster } from '../../nodes/node-cluster.ts';
+import type { ShardMark } from '../../nodes/node-marks.ts';
+import type { Answer, Command } from './call-faults.ts';
+
+/** Counts the rare paths of a node, from its calls to partitions. `isReading` knows the deadlines of the calls of `readTogether`. */
+export function countPaths(
+  nodes: NodeCluster,
+  { client, node, partitions }: Shards,
+  isReading: (deadlineMs: number) => boolean,
+): void {
+  const [submit, wait] = [client.submit.bind(client), client.wait.bind(client)];
+  /** This node's attempts in which a participant has prepared. */
+  const prepared = new Set<number>();
+  const marksOf = (command: Command, answer: Answer): Partial<Record<ShardMark, boolean>> => {
+    const isOwn = 'id' in command && command.id.router === node.self;
+    return {
+      'key had moved': answer.is === 'moved',
+      'slice adopted again': command.do === 'adopt' && answer.is === 'status' && answer.start < command.start,
+      'prepare fenced': answer.is === 'fenced',
+      'transaction met a dropped space': command.do === 'prepare' && answer.is === 'shut',
+      'recovery committed a transaction': command.do === 'commit' && !isOwn,
+      'recovery aborted a transaction': command.do === 'abort' && !isOwn,
+      'router learned its lost vote': command.do === 'ask' && isOwn && answer.is === 'committed',
+      'router found its transaction forgotten': isOwn && answer.is === 'forgotten',
+    };
+  };
+  client.submit = (group, command, deadlineMs, done) => {
+    if (command.do === 'prepare' && prepared.has(command.id.counter)) nodes.count('partitions locked in order');
+    if (command.do === 'prepare' && isReading(deadlineMs)) nodes.count('readTogether took locks');
+    const closing = command.do === 'release' ? partitions.running.get(group)?.machine.state.closing : undefined;
+    if (command.do === 'release' && command.start > (closing?.start ?? command.start))
+      nodes.count('slice handed over in two commands');
+    submit(group, command, deadlineMs, (answer) => {
+      for (const [mark, isReached] of Object.entries(marksOf(command, answer))) if (isReached) nodes.count(mark as ShardMark);
+      if (command.do === 'prepare' && answer.is === 'prepared') prepared.add(command.id.counter);
+      done(answer);
+    });
+  };
+  client.wait = (group, blocked, query, until, done) => {
+    if (query.ask !== 'probe') nodes.count('read waited for a key');
+    wait(group, blocked, query, until, done);
+  };
+}

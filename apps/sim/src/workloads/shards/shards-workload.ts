@@ -1,0 +1,222 @@
+import { partitionMachineKey } from '@quorate/groups/assembly';
+import type { NodeContext } from '@quorate/groups/assembly';
+import { invariant } from '@quorate/interface';
+import { PartitionMachine, startShards } from '@quorate/shards/assembly';
+import type { Shards } from '@quorate/shards/assembly';
+import { drawKinds } from '@quorate/simulator';
+import type { Assembly, Observer, SimulationContext, SimulationResult } from '@quorate/simulator';
+import type { CoverageCounts } from '../../coverage.ts';
+import { NodeCluster } from '../../nodes/node-cluster.ts';
+import type { RunningNode } from '../../nodes/node-cluster.ts';
+import { Recovery } from '../../nodes/recovery.ts';
+import type { ProtocolUnderTest } from '../../protocols.ts';
+import { pick } from '../pick.ts';
+import type { CheckedWorkload, HistoryCheckResult, UnknownCall } from '../workload.ts';
+import { CallFaults } from './call-faults.ts';
+import { drawCall, listsIn } from './draw-call.ts';
+import { KeySet, listRecords, recordKind } from './list-records.ts';
+import { PartitionChecks } from './partition-checks.ts';
+import { RecordClient } from './record-client.ts';
+import { RecordHistory } from './record-history.ts';
+import { countPaths } from './shard-coverage.ts';
+import { SpaceOperator } from './space-operator.ts';
+
+/** Decorators that inject known bugs into nodes with spaces. They change their argument. */
+export interface ShardBugs {
+  readonly machine?: (machine: PartitionMachine) => void;
+  readonly shards?: (shards: Shards) => void;
+}
+
+/** A partition holds four records. */
+const options = { partitionBytes: 1024, splitCommandsPerSecond: 10_000, quotaBytes: 2 ** 30 };
+
+/** Programs on all nodes append numbers to lists in two spaces and read them, while the set of keys grows and the partitions split. */
+export class ShardsWorkload implements CheckedWorkload {
+  readonly clients: readonly [] = [];
+  readonly assembly: Assembly;
+  judgement: HistoryCheckResult | undefined;
+  private readonly scene: SimulationContext;
+  private readonly nodes: NodeCluster;
+  private readonly operator: SpaceOperator;
+  private readonly faults: CallFaults;
+  private readonly keys: KeySet;
+  private readonly partitions: PartitionChecks;
+  private readonly history: RecordHistory;
+  private readonly next: () => number;
+  /** One for each process that has begun. */
+  private readonly programs = new Map<NodeContext, RecordClient>();
+  private lastValue = 0;
+  private nextGrowthMs = 0;
+  private phase: 'faults' | 'settling' | 'last writes' | 'last reads' = 'faults';
+
+  constructor(scene: SimulationContext, protocol: ProtocolUnderTest, bugs: ShardBugs) {
+    this.scene = scene;
+    this.next = scene.world.chance.stream(drawKinds.workload);
+    this.nodes = new NodeCluster(scene, {
+      protocol,
+      bugs: {},
+      machineKey: partitionMachineKey(recordKind),
+      hasUniqueCommands: false,
+      createMachine: () => new PartitionMachine(listRecords),
+      watchMachine: (machine, description) => {
+        invariant(machine instanceof PartitionMachine, 'every group must be a partition');
+        bugs.machine?.(machine);
+        if (description !== undefined) this.partitions.watch(machine, description);
+        return machine;
+      },
+      onBegin: (node) => this.start(node, bugs),
+    });
+    this.assembly = this.nodes.assembly;
+    this.keys = new KeySet(scene.plan.workload.keys);
+    this.partitions = new PartitionChecks(this.nodes, this.keys);
+    this.history = new RecordHistory(scene.world.ledger, this.keys, this.partitions);
+    this.faults = new CallFaults(this.nodes);
+    this.operator = new SpaceOperator(this.nodes, (context) => this.programAt(context).shards, this.faults.actions);
+  }
+
+  readonly observer: Observer = {
+    ended: ({ id }) => {
+      for (const program of this.programs.values()) if (program.node.machine.id === id) program.ended();
+    },
+  };
+
+  get pending(): number {
+    return [...this.programs.values()].reduce((sum, { pending }) => sum + pending.size, 0);
+  }
+
+  begin(): void {
+    this.operator.begin();
+    this.callLater();
+  }
+
+  rest(): void {
+    this.phase = 'settling';
+    this.faults.heal();
+  }
+
+  recover(): SimulationResult['ending'] {
+    return new Recovery(this.nodes, this.operator, this).run();
+  }
+
+  succeededSince(): number {
+    return this.history.transactions.filter(({ outcome }) => outcome === 'ok').length;
+  }
+
+  leftover(): string | undefined {
+    return this.pending > 0 ? `${this.pending} calls have not ended` : this.partitions.leftover(options.partitionBytes);
+  }
+
+  /** Appends to every list that exists, in two transactions that conflict, and then reads every key. All these calls must succeed. */
+  unserved(): string | undefined {
+    const { keys, nodes, partitions } = this;
+    if (this.phase === 'last reads') return undefined;
+    if (this.pending > 0) return `${this.pending} calls have not ended`;
+    const spaces = [...(nodes.directory?.spaces.keys() ?? [])];
+    const timeoutMs = 20 * this.scene.plan.electionTimeoutMs;
+    this.phase = this.phase === 'settling' ? 'last writes' : 'last reads';
+    const lists = spaces.flatMap((space) => keys.lists.flatMap((key) => (partitions.listOf(space, key) ? { space, key } : [])));
+    if (this.phase === 'last reads')
+      for (const space of spaces)
+        this.anyProgram()?.read(
+          keys.all.map((key) => ({ space, key })),
+          timeoutMs,
+        );
+    else if (lists.length > 0)
+      for (const chosen of [lists, lists.slice(0, 2)])
+        this.anyProgram()?.transact(
+          chosen.map((key) => ({ ...key, does: 'append' })),
+          timeoutMs,
+        );
+    return 'the last calls have not been made';
+  }
+
+  check(): void {
+    const { history, keys, nodes, partitions } = this;
+    for (const program of this.programs.values()) program.ended();
+    // A dropped space cannot be read, but its last state must fit the others: it has shared transactions with them.
+    for (const space of partitions.spaces)
+      if (nodes.directory?.spaces.has(space) === false && this.phase === 'last reads') {
+        const call = history.begin({ process: 0, note: 'the last state of a dropped space', appends: [] });
+        history.observed(
+          call,
+          keys.all.map((key) => ({ space, key, list: partitions.listOf(space, key) ?? [] })),
+        );
+      }
+    history.check();
+    for (const { unknown, shards } of this.programs.values()) {
+      nodes.count('partition split', shards.counters.splits);
+      nodes.count('transaction over several partitions committed', shards.counters.commits);
+      for (const { appends } of unknown)
+        if (appends.some(({ space, key, value }) => partitions.listOf(space, key)?.includes(value)))
+          nodes.count('call with an unknown outcome was applied');
+    }
+    this.judgement = { operations: this.succeededSince(), partitions: 1, unknownPartitions: 0 };
+  }
+
+  unknownCalls(): readonly UnknownCall[] {
+    return [...this.programs.values()].flatMap(({ unknown }) =>
+      unknown.map(({ process, appends, calledMs }) => {
+        const keys = appends.map(({ space, key }) => `${space}/${key}`);
+        return { process, calledMs, text: `appending ${appends[0]?.value} to ${keys.join(', ')}` };
+      }),
+    );
+  }
+
+  marks(): Partial<CoverageCounts> {
+    return this.nodes.marks;
+  }
+
+  private start(node: RunningNode, bugs: ShardBugs): void {
+    const { nodes, keys, history } = this;
+    const shards = startShards(node.context, options);
+    const mustSucceed = (): boolean => this.phase.startsWith('last');
+    const program = new RecordClient({ nodes, keys, history, nextValue: () => ++this.lastValue, mustSucceed }, node, shards);
+    countPaths(nodes, shards, (deadlineMs) => [...program.pending].some(({ readsUntilMs }) => readsUntilMs === deadlineMs));
+    this.faults.attach(node, shards);
+    bugs.shards?.(shards);
+    this.programs.set(node.context, program);
+  }
+
+  private programAt(context: NodeContext): RecordClient {
+    const program = this.programs.get(context);
+    invariant(program !== undefined, 'a node that has begun must have a program');
+    return program;
+  }
+
+  private anyProgram(): RecordClient | undefined {
+    const { running } = this.nodes;
+    return running.length === 0 ? undefined : this.programAt(pick(running, this.next()).context);
+  }
+
+  /** Appends to the lists that are due and do not exist yet, so that partitions split even if few other calls succeed. */
+  private createLists(used: number): void {
+    const { world, plan } = this.scene;
+    const program = world.time.nowMs < this.nextGrowthMs ? undefined : this.anyProgram();
+    if (program === undefined) return;
+    for (const { id: space, name } of program.node.context.directory.spaces.values()) {
+      const missing = listsIn(name, this.keys, used).filter((key) => this.partitions.listOf(space, key) === undefined);
+      if (missing.length === 0) continue;
+      this.nextGrowthMs = world.time.nowMs + plan.electionTimeoutMs;
+      program.transact(
+        missing.map((key) => ({ space, key, does: 'append' })),
+        2 * plan.electionTimeoutMs,
+      );
+    }
+  }
+
+  private callLater(): void {
+    const { world, plan } = this.scene;
+    const { keys, next } = this;
+    world.time.at(world.time.nowMs + (next() * 3000) / plan.workload.operationsPerSecond, () => {
+      if (this.phase !== 'faults') return;
+      const used = Math.min(keys.lists.length, 5 + Math.floor(((keys.lists.length - 3) * world.time.nowMs) / plan.chaosMs));
+      this.createLists(used);
+      for (let calls = pick([1, 1, 1, 3], next()); calls > 0; calls--) {
+        const program = this.anyProgram();
+        const timeoutMs = pick([0.05, 0.5, 3, 3, 6, 6, 6, 6], next()) * plan.electionTimeoutMs;
+        if (program !== undefined) drawCall(program, { keys, used, timeoutMs, next });
+      }
+      this.callLater();
+    });
+  }
+}
