@@ -21,6 +21,6 @@ test.each(protocols)(
     await cluster.until(() => isSettled(cluster));
     expect((await cluster.run(accounts.partitions())).length).toBeGreaterThanOrEqual(4);
     const entries = await cluster.run(all(accounts.scan()));
-    expect(entries.map(({ key, record }: any) => [key, record])).toEqual(keys.map((key, i) => [key, i < 4 ? 88 : 4]));
+    expect(entries.map(({ key, record }) => [key, record])).toEqual(keys.map((key, i) => [key, i < 4 ? 88 : 4]));
   },
 );

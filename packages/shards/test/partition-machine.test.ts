@@ -255,7 +255,7 @@ describe('the stored formats', () => {
 
   test('a snapshot restores every field', () => {
     const fieldsOf = ({ machine: { state } }: TestPartition) => ({
-      ...state,
+      ...Object.fromEntries(Object.entries(state)),
       records: state.records.toArray(),
       locks: state.locks.toArray(),
     });

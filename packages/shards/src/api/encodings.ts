@@ -22,13 +22,13 @@ function checkLength({ length }: { readonly length: number }, what: string, slac
 
 export const byteEncoding: Encoding = {
   encodeKey(key, what, slack = 0) {
-    checkBytes(key as Uint8Array, what);
+    checkBytes(key, what);
     checkLength(key as Uint8Array, what, slack);
     return keyOf(key as Uint8Array);
   },
   decodeKey: bytesOf,
   encodeCommand(command) {
-    checkBytes(command as Uint8Array, 'command');
+    checkBytes(command, 'command');
     return command as Uint8Array;
   },
   decodeValue: (bytes) => bytes,

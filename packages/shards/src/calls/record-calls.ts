@@ -89,7 +89,10 @@ export class RecordCalls {
     let bytes = 0;
     for (const { key, command } of steps) bytes += stepBytes + (key?.length ?? 0) + (command?.length ?? 0);
     const refusal = this.refusal(bytes);
-    if (refusal !== undefined) return void done(refusal);
+    if (refusal !== undefined) {
+      done(refusal);
+      return undefined;
+    }
     this.pendingBytes += callBytes + bytes;
     const untrack = this.track();
     return (error, result) => {

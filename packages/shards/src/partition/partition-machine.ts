@@ -126,7 +126,9 @@ export class PartitionMachine implements StateMachine {
   }
 
   private withdraw<Result>(claim: TransactionId, result: Result): Result {
-    this.freed = this.state.reservations.remove(claim);
+    const { state } = this;
+    // A key that stays locked is not freed. Its waiters would take that for progress, and never notice that it is stuck.
+    this.freed = state.reservations.remove(claim).filter((key) => state.obstacle(key, 'lock') === undefined);
     return result;
   }
 

@@ -25,7 +25,7 @@ export class TestPartition {
     if (isOpen) this.apply({ do: 'adopt', ...wholeSpace });
   }
 
-  apply(command, forget = []): any {
+  apply(command, forget = []) {
     let reply;
     const ordinal = this.machine.state.ordinal + 1;
     const sink = { awaited: true, reply: (bytes) => void (reply = bytes), emit() {} };
@@ -36,15 +36,15 @@ export class TestPartition {
     return decodeReply(reply);
   }
 
-  run(...steps): any {
+  run(...steps) {
     return this.apply({ do: 'run', steps, mayGrow: true });
   }
 
-  prepare(id, ...steps): any {
+  prepare(id, ...steps) {
     return this.apply({ do: 'prepare', id, participants: [1, 2], steps, mayGrow: true });
   }
 
-  query(query): any {
+  query(query) {
     return decodeReply(this.machine.query(encodeQuery(query)));
   }
 
