@@ -256,6 +256,9 @@ importers:
       '@quorate/server':
         specifier: workspace:^
         version: link:../../packages/server
+      '@quorate/shards':
+        specifier: workspace:^
+        version: link:../../packages/shards
       '@quorate/transport-tcp':
         specifier: workspace:^
         version: link:../../packages/transport-tcp
