@@ -54,8 +54,17 @@ export interface ByteRecordKind {
 
 /** The kinds of records that a node can hold, by name. Each is a {@link RecordKind} or a {@link ByteRecordKind}. */
 export type RecordKinds = Readonly<
-  Record<string, { readonly encoding?: string; readonly version?: number; readonly apply: (...given: never) => object }>
+  Record<
+    string,
+    (KindWithKeys<string> & { readonly encoding?: undefined }) | (KindWithKeys<Uint8Array> & { readonly encoding: string })
+  >
 >;
+
+/** Accepts any type of record and command, but gives `context` its type and checks the result. */
+interface KindWithKeys<RecordKey> {
+  readonly version?: number;
+  readonly apply: (record: never, command: never, context: RecordContext<RecordKey>) => RecordResult<unknown>;
+}
 
 type AnyKind = RecordKinds[string];
 
