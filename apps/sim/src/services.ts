@@ -90,7 +90,7 @@ export function shardsUnderTest(bugs: ShardBugs = {}): ServiceUnderTest {
   return {
     ...groupsUnderTest(),
     name: 'shards',
-    seconds: 4,
+    seconds: 3,
     adaptPlan: shardPlan,
     workload(scene, protocol) {
       invariant(protocol !== undefined, 'nodes need a protocol');

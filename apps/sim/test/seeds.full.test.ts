@@ -9,4 +9,5 @@ for (const protocol of protocolNames) {
   testSeedsOfCommit(run, { protocol, workload: 'lock', from: 0, to: 2 });
   testSeedsOfCommit(run, { protocol, workload: 'health', from: 1, to: 3 });
   testSeedsOfCommit(run, { protocol, workload: 'groups', from: 0, to: 2 });
+  testSeedsOfCommit(run, { protocol, workload: 'shards', from: 0, to: 1, seconds: 3 });
 }

@@ -19,7 +19,7 @@ const seconds: FlagDefinition = {
   default: '60',
   min: 1,
   max: 86_400,
-  help: 'length of the fault phase of each seed, in virtual seconds; recovery takes extra time. The default is 8 for groups, and 4 for shards',
+  help: 'length of the fault phase of each seed, in virtual seconds; recovery takes extra time. The default is 8 for groups, and 3 for shards',
 };
 const workload: FlagDefinition = {
   name: 'workload',

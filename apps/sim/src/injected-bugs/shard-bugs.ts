@@ -15,7 +15,7 @@ interface Adopting {
 
 /** Three nodes with short timeouts, and no faults other than one of these kinds every 400 ms. */
 function only(kinds: readonly NodeActionKind[], workload: Partial<Plan['workload']> = {}): InjectedBug['change'] {
-  const times = Array.from({ length: 8 }, (_, i) => 600 + 400 * i);
+  const times = Array.from({ length: 3 }, (_, i) => 400 + 400 * i);
   return (plan) =>
     baselinePlan(plan, {
       distancesMs: [],
@@ -26,8 +26,8 @@ function only(kinds: readonly NodeActionKind[], workload: Partial<Plan['workload
 }
 
 function shardBug(name: string, text: string, change: InjectedBug['change'], bugs: ShardBugs): InjectedBug {
-  const seeds = Array.from({ length: 20 }, (_, i) => i + 1);
-  return { name, text, seeds, seconds: 2, change, workload: 'shards', service: shardsUnderTest(bugs), plants: () => ({}) };
+  const seeds = Array.from({ length: 30 }, (_, i) => i + 1);
+  return { name, text, seeds, seconds: 1.6, change, workload: 'shards', service: shardsUnderTest(bugs), plants: () => ({}) };
 }
 
 function afterEachCommand(change: (machine: PartitionMachine) => void): ShardBugs {

@@ -12,7 +12,7 @@ const kinds: readonly NodeActionKind[] = [
 ];
 
 /** Faults begin once the spaces exist. */
-const calmMs = 1000;
+const calmMs = 800;
 
 /** Turns a plan for plain members into one for nodes with spaces. Runs are short, so its faults are shorter than those of groups. */
 export function shardPlan(plain: Plan): Plan {
@@ -28,7 +28,7 @@ export function shardPlan(plain: Plan): Plan {
     return { atMs: next() * chaosMs, kind: 'wall-jump', member: i + 1, peer: 1, forMs: 0, amount: (next() - 0.5) * 1e8 };
   });
   const chosen = kinds.filter(() => next() < 0.5);
-  const meanPauseMs = pick([300, 500, 1000], next());
+  const meanPauseMs = pick([200, 350, 700], next());
   const nodeActions: NodeAction[] = [];
   for (let atMs = calmMs + next() * meanPauseMs; atMs < chaosMs && chosen.length > 0; atMs += next() * 2 * meanPauseMs)
     nodeActions.push({ id: nodeActions.length, atMs, kind: pick(chosen, next()), forMs: 200 + next() * 1000 });
@@ -38,10 +38,14 @@ export function shardPlan(plain: Plan): Plan {
     ...plan,
     electionTimeoutMs: 300,
     heartbeatMs: 100,
-    snapshotCount: pick([10, 30, 30, 1000], next()),
+    snapshotCount: pick([10, 30, 1000], next()),
     distancesMs: (plan.distancesMs ?? []).map((row) => row.map((ms) => (ms * scale) / 2)),
     nodes: { regions, healAfterMs: 2 * healAfterMs * scale, quiesceAfterMs: quiesceAfterMs * scale },
-    workload: { clients: 1, operationsPerSecond: pick([10, 15, 25], next()), keys: pick([9, 12, 14], next()) },
+    workload: {
+      clients: 1,
+      operationsPerSecond: pick([10, 15, 20], next()),
+      keys: pick([7, 9, 12], next()) + Math.min(20, Math.floor(chaosMs / 3500)),
+    },
     enabled: [...new Set([...plan.enabled.filter((kind) => kind !== 'older-copy'), 'wall-jump' as const])],
     actions: [...plan.actions.filter(({ kind }) => kind !== 'older-copy').map(shortened), ...wallJumps].toSorted(
       (a, b) => a.atMs - b.atMs,
