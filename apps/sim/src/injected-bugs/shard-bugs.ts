@@ -15,19 +15,19 @@ interface Adopting {
 
 /** Three nodes with short timeouts, and no faults other than one of these kinds every 400 ms. */
 function only(kinds: readonly NodeActionKind[], workload: Partial<Plan['workload']> = {}): InjectedBug['change'] {
-  const times = Array.from({ length: 3 }, (_, i) => 400 + 400 * i);
+  const times = Array.from({ length: 4 }, (_, i) => 400 + 400 * i);
   return (plan) =>
     baselinePlan(plan, {
       distancesMs: [],
       nodes: { regions: 3, healAfterMs: 10_000, quiesceAfterMs: 300 },
-      workload: { clients: 1, operationsPerSecond: 40, keys: 7, ...workload },
+      workload: { clients: 1, operationsPerSecond: 30, keys: 7, ...workload },
       nodeActions: times.flatMap((atMs) => kinds.map((kind) => ({ id: 0, atMs, kind, forMs: 400 }))),
     });
 }
 
 function shardBug(name: string, text: string, change: InjectedBug['change'], bugs: ShardBugs): InjectedBug {
   const seeds = Array.from({ length: 30 }, (_, i) => i + 1);
-  return { name, text, seeds, seconds: 1.6, change, workload: 'shards', service: shardsUnderTest(bugs), plants: () => ({}) };
+  return { name, text, seeds, seconds: 2, change, workload: 'shards', service: shardsUnderTest(bugs), plants: () => ({}) };
 }
 
 function afterEachCommand(change: (machine: PartitionMachine) => void): ShardBugs {

@@ -70,10 +70,10 @@ const plainOnly: ReadonlySet<FaultKind> = new Set<FaultKind>([
 
 const spares = 3;
 
-/** Turns a plan for plain members into one for nodes. It keeps the disks, the event loop, the limits and most faults. */
-export function nodePlan(plain: Plan): Plan {
+/** Turns a plan for plain members into one for nodes. It keeps the disks, the event loop, the limits and most faults. The number of nodes is one of `counts`. */
+export function nodePlan(plain: Plan, counts: readonly number[] = [3, 3, 4, 4, 5, 6]): Plan {
   const next = createRandomSource(plain.seed).stream(drawKinds.nodes);
-  const count = pick([3, 3, 4, 4, 5, 6], next());
+  const count = pick(counts, next());
   const electionTimeoutMs = pick([300, 500, 700], next());
   const nodes = {
     regions: pick([1, 2, 3, 3, 3], next()),

@@ -75,8 +75,8 @@ export class CallFaults {
       if (this.stops(node, command)) return later(electionTimeoutMs / 10, () => submit(group, command, deadlineMs, done));
       if (!this.strikes(classes[command.do] ?? 'outcomes')) return submit(group, command, deadlineMs, done);
       // Recovery begins after one election timeout.
-      const delayMs = electionTimeoutMs * pick([0.1, 0.5, 1.5, 2], this.next());
-      const fault = pick(['late', 'late reply', 'lost reply', 'lost reply', 'late after an error'] as const, this.next());
+      const delayMs = electionTimeoutMs * pick([0.1, 0.5, 1.5, 1.5, 2], this.next());
+      const fault = pick(['late', 'late', 'late reply', 'lost reply', 'lost reply', 'late after an error'] as const, this.next());
       if (fault === 'late') return later(delayMs, () => submit(group, command, deadlineMs, done));
       if (fault !== 'late after an error')
         return submit(group, command, deadlineMs, (answer) => later(delayMs, () => done(fault === 'lost reply' ? lost : answer)));

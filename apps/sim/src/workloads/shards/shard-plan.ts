@@ -16,7 +16,8 @@ const calmMs = 800;
 
 /** Turns a plan for plain members into one for nodes with spaces. Runs are short, so its faults are shorter than those of groups. */
 export function shardPlan(plain: Plan): Plan {
-  const plan = nodePlan(plain);
+  // Six nodes cost four times as much as three, mostly for moving partitions.
+  const plan = nodePlan(plain, [3, 3, 3, 3, 3, 3, 4, 4, 4, 5, 6]);
   const { chaosMs, voters, learners } = plan;
   const next = createRandomSource(plain.seed).stream(drawKinds.nodes, 4);
   const shortened = (action: Action): Action => ({
