@@ -23,13 +23,13 @@ function checkLength({ length }: { readonly length: number }, what: string, slac
 export const byteEncoding: Encoding = {
   encodeKey(key, what, slack = 0) {
     checkBytes(key, what);
-    checkLength(key as Uint8Array, what, slack);
-    return keyOf(key as Uint8Array);
+    checkLength(key, what, slack);
+    return keyOf(key);
   },
   decodeKey: bytesOf,
   encodeCommand(command) {
     checkBytes(command, 'command');
-    return command as Uint8Array;
+    return command;
   },
   decodeValue: (bytes) => bytes,
 };
