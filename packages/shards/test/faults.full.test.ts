@@ -1,3 +1,4 @@
+import { ConsensusError } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
 import { account, all, isSettled, keyAt, protocols, startBank, startCluster, states } from './support/cluster.ts';
 
@@ -169,6 +170,20 @@ test('a caller that waits for a stuck key does not keep its other keys', async (
     { timeoutMs: 200 },
   );
   expect(await cluster.run(Promise.all([waiting, outcome(other)]))).toEqual(['E_CONFLICT not-applied', 'ok']);
+});
+
+test('a call outlasts a short overload, and fails within two election timeouts in a lasting one', async () => {
+  const { cluster, node, accounts } = await startBank(6, { nodes: { n1: {} } });
+  const { router } = cluster.get('n1').context;
+  const submit = router.submit.bind(router);
+  const overload = new ConsensusError('E_OVERLOADED', 'too many commands.', 'not-applied');
+  const transferDuring = (ms: number) => {
+    const endMs = cluster.nowMs + ms;
+    router.submit = (name, ...rest) =>
+      name === 'partition/1' && cluster.nowMs < endMs ? rest.at(-1)(overload) : submit(name, ...rest);
+    return cluster.run(outcome(node.transact([accounts.step(keyAt(0), -1), accounts.step(keyAt(5), 1)])));
+  };
+  expect([await transferDuring(900), await transferDuring(2100)]).toEqual(['ok', 'E_OVERLOADED not-applied']);
 });
 
 test('a node that closes finishes its transactions first', async () => {

@@ -63,6 +63,7 @@ export interface AdminCalls<Kinds extends Machines = Machines> {
 }
 
 const defaultTimeoutMs = 30_000;
+/** The rule for an option that is checked elsewhere. */
 export const anyValue: OptionTest = { words: 'any value', accepts: (): boolean => true };
 const text = { type: 'string' } as const;
 const urls = {

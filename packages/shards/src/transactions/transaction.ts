@@ -23,6 +23,11 @@ export type Track = () => () => void;
 
 /** After so many conflicts, a transaction queues at its partitions, one after the other. */
 const optimisticAttempts = 2;
+/**
+ * A call is repeated so often if a partition sheds it, with a backoff that doubles up to an election timeout. One slice of a split can fill a
+ * partition's queue for a moment, which must not fail its callers. Lasting overload still does.
+ */
+const maxOverloads = 6;
 
 /** Runs the steps of one call atomically, and tries again after conflicts and splits. The steps must be on different keys. */
 export class Transaction {
@@ -36,6 +41,7 @@ export class Transaction {
   private readonly track: Track;
   private readonly done: Done<TransactionOutcome>;
   private conflicts = 0;
+  private overloads = 0;
 
   constructor(
     context: RoutingContext,
@@ -103,7 +109,7 @@ export class Transaction {
     // From here on the attempt has certainly changed nothing.
     for (const is of ['shut', 'too-large'] as const)
       if (answers.some((answer) => answer?.is === is)) return this.done(finalError(is));
-    if (error?.outcome === 'not-applied') return this.done(error);
+    if (error?.outcome === 'not-applied') return error.code === 'E_OVERLOADED' ? this.backOff(error) : this.done(error);
     if (error !== undefined && this.isLate())
       return this.done(
         notApplied('E_TIMEOUT', 'a partition did not answer in time. See its health in listGroups, and try again.'),
@@ -123,6 +129,14 @@ export class Transaction {
     return failures.length === 0
       ? this.done(finalError('full'))
       : this.done(undefined, { failures: failures.toSorted((a, b) => a.step - b.step) });
+  }
+
+  private backOff(overload: ConsensusError): void {
+    const { host, electionTimeoutMs } = this.context.node;
+    this.overloads += 1;
+    const retryMs = host.monotonicMs() + (electionTimeoutMs * (0.5 + host.random() / 2)) / 2 ** (maxOverloads - this.overloads);
+    if (this.overloads > maxOverloads || retryMs >= this.retryUntil.deadlineMs) this.done(overload);
+    else host.at(retryMs, () => this.retry());
   }
 
   private retryWhenFree(group: GroupId, blocked: Blocked): void {
