@@ -207,6 +207,9 @@ importers:
       '@quorate/server':
         specifier: workspace:^
         version: link:../../packages/server
+      '@quorate/shards':
+        specifier: workspace:^
+        version: link:../../packages/shards
       '@quorate/simulator':
         specifier: workspace:^
         version: link:../../packages/simulator

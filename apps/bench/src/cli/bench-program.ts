@@ -3,7 +3,7 @@ import { calibrateCommand } from './calibrate-command.ts';
 import { parseCommandLine } from './command-line.ts';
 import { compareCommand } from './compare-command.ts';
 import { embeddedCommand } from './embedded-command.ts';
-import { groupsCommand } from './groups-command.ts';
+import { groupsCommand, shardsCommand } from './groups-command.ts';
 import { overloadCommand } from './overload-command.ts';
 import { reportCommand } from './report-command.ts';
 import { scorecardCommand } from './scorecard-command.ts';
@@ -28,6 +28,8 @@ export async function benchProgram(argv: readonly string[], io: CommandIo): Prom
         return await compareCommand(argv, line, io);
       case 'groups':
         return await groupsCommand(argv, line.values, io);
+      case 'shards':
+        return await shardsCommand(argv, line.values, io);
       case 'overload':
         return await overloadCommand(argv, line.values, io);
       case 'run':

@@ -8,6 +8,7 @@ import {
   overloadFlags,
   reportFlags,
   scorecardFlags,
+  shardsFlags,
   versusFlags,
 } from './flag-tables.ts';
 
@@ -21,7 +22,7 @@ const exits =
   'Exit codes: 0 success, 1 a measurement failed, 64 usage, 69 a program is missing, 70 internal error, 74 file error, 130 interrupted.';
 
 /** Commands of `quorate-bench`. */
-export type CommandName = 'calibrate' | 'compare' | 'versus' | 'groups' | 'overload' | 'report' | 'run' | 'merge';
+export type CommandName = 'calibrate' | 'compare' | 'versus' | 'groups' | 'shards' | 'overload' | 'report' | 'run' | 'merge';
 
 const commands: Readonly<Record<CommandName, Command>> = {
   calibrate: {
@@ -93,6 +94,18 @@ const commands: Readonly<Record<CommandName, Command>> = {
       'Example: quorate-bench groups --protocols raft --parts processes --groups 5000',
     ],
     presets: { quick: { groups: '100', 'busy-groups': '10', 'virtual-groups': '24', rounds: '3', 'slice-ms': '300' } },
+  },
+  shards: {
+    flags: shardsFlags,
+    description: 'compares the protocols with partitioned records and transactions',
+    notes: [
+      'Real processes show the CPU of writes and transfers, how long the death of a node stops them, and the memory of 3 and 6 nodes.',
+      'Virtual time shows latency between regions, conflicts, splits and the locks of a lost router. The default run takes minutes.',
+      exits.replace(', 69 a program is missing', ''),
+      '',
+      'Example: quorate-bench shards --json shards.json --html shards.html',
+    ],
+    presets: { quick: { partitions: '16', 'data-mib': '16', rounds: '3', 'slice-ms': '300' } },
   },
   overload: {
     flags: overloadFlags,

@@ -127,6 +127,7 @@ async function resultOf(
     ...(run.scorecard && { scorecard: run.scorecard }),
     ...(run.embedded && { embedded: run.embedded }),
     ...(run.manyGroups && { manyGroups: run.manyGroups }),
+    ...(run.shards && { shards: run.shards }),
     checkPerf,
     checkPerfRatios: checkPerfRatios(checkPerf),
     warnings,

@@ -6,6 +6,7 @@ import type { FailoverCell } from '../report/result/failover.ts';
 import type { Group } from '../report/result/group.ts';
 import type { LoadCurve } from '../report/result/load-curve.ts';
 import type { ManyGroups } from '../report/result/many-groups.ts';
+import type { ShardStudy } from '../report/result/shard-study.ts';
 import type { SimulatedSystems } from '../report/result/simulated-systems.ts';
 import type { CheckPerf } from '../report/result/check-perf.ts';
 import type { NotMeasured, Warning } from '../report/result/warning.ts';
@@ -32,6 +33,7 @@ export interface BenchRun {
   scorecard?: Scorecard;
   embedded?: EmbeddedComparison;
   manyGroups?: ManyGroups;
+  shards?: ShardStudy;
   readonly checkPerf: CheckPerf[];
   readonly warnings: Warning[];
   readonly notMeasured: NotMeasured[];

@@ -5,6 +5,7 @@ import type { Cell, ReportDocument, Section } from './document.ts';
 import { embeddedDocument } from './embedded-document.ts';
 import { listed } from './format.ts';
 import { groupsDocument } from './groups/groups-document.ts';
+import { shardsDocument } from './groups/shards-document.ts';
 import type { ReportSource } from './report-source.ts';
 import { answerId, answerSection } from './answer/answer-section.ts';
 import { scorecardDocument } from './scorecard/scorecard-document.ts';
@@ -56,9 +57,10 @@ export function reportDocument(source: ReportSource): ReportDocument {
   return { ...headline(source), sections: sections.flatMap((section) => section ?? []).map(withoutEmptyColumns) };
 }
 
-/** Returns the report of `groups`, `versus --all` or `versus --embedded`, which have layouts of their own. */
+/** Returns the report of `groups`, `shards`, `versus --all` or `versus --embedded`, which have layouts of their own. */
 function ownDocument(measured: BenchResult): ReportDocument | undefined {
   if (measured.manyGroups !== undefined) return groupsDocument(measured, measured.manyGroups);
+  if (measured.shards !== undefined) return shardsDocument(measured, measured.shards);
   if (measured.embedded !== undefined) return embeddedDocument(measured, measured.embedded);
   return measured.scorecard && scorecardDocument(measured, measured.scorecard);
 }

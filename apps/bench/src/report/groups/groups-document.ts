@@ -11,9 +11,33 @@ import { regionSection } from './region-section.ts';
 
 /** Builds the report of `quorate-bench groups`. */
 export function groupsDocument(result: BenchResult, study: ManyGroups): ReportDocument {
-  const names = [...new Set([...study.processes, ...study.regions].map(({ protocol }) => protocolName(protocol)))];
   const processes = study.processes.filter(({ idle }) => idle.length > 0);
-  const sentences = processes.length === 0 ? [] : warningsOf(result);
+  return studyDocument(result, study, {
+    subject: 'many groups',
+    subtitle: 'Each group has three replicas and a state that only counts its commands.',
+    processes: processes.length === 0 ? undefined : processSection({ ...study, processes }),
+    regions: study.regions.length === 0 ? undefined : regionSection(study),
+    method: methodOf(study),
+  });
+}
+
+type Facts = readonly { readonly name: string; readonly value: string }[];
+
+/** What the report of one study of nodes has of its own. */
+interface StudyParts extends Readonly<Record<'processes' | 'regions', Section | undefined>> {
+  readonly subject: string;
+  readonly subtitle: string;
+  readonly method: Facts;
+}
+
+/** Builds the report of a study of nodes from its sections, and adds the caveats and the machine. */
+export function studyDocument(
+  result: BenchResult,
+  study: Readonly<Record<'processes' | 'regions', readonly { readonly protocol: string }[]>>,
+  { subject, subtitle, processes, regions, method }: StudyParts,
+): ReportDocument {
+  const names = [...new Set([...study.processes, ...study.regions].map(({ protocol }) => protocolName(protocol)))];
+  const sentences = processes === undefined ? [] : warningsOf(result);
   const caveats: Section = {
     id: 'doubts',
     heading: 'Caveats',
@@ -22,17 +46,14 @@ export function groupsDocument(result: BenchResult, study: ManyGroups): ReportDo
   };
   const sections = [
     missingSection(result.notMeasured),
-    processes.length === 0 ? undefined : processSection({ ...study, processes }),
-    study.regions.length === 0 ? undefined : regionSection(study),
+    processes,
+    regions,
     sentences.length === 0 ? undefined : caveats,
-    methodSection(result, study),
+    methodSection(result, method),
     calibrationSection(result),
   ];
-  return {
-    title: `${names.length === 0 ? 'Nodes' : listed(names)} with many groups`,
-    subtitle: 'Each group has three replicas and a state that only counts its commands.',
-    sections: sections.flatMap((section) => section ?? []),
-  };
+  const title = `${names.length === 0 ? 'Nodes' : listed(names)} with ${subject}`;
+  return { title, subtitle, sections: sections.flatMap((section) => section ?? []) };
 }
 
 function warningsOf({ warnings, machine: { loadAverage, cores } }: BenchResult): readonly string[] {
@@ -40,8 +61,8 @@ function warningsOf({ warnings, machine: { loadAverage, cores } }: BenchResult):
   return [...warnings.map(({ text }) => text), ...(loadAverage > cores / 2 ? [busy] : [])];
 }
 
-function methodSection({ machine, commandLine, version, startedAt }: BenchResult, { plan }: ManyGroups): Section {
-  const items = [
+function methodOf({ plan }: ManyGroups): Facts {
+  return [
     {
       name: 'groups',
       value: `Commands of ${whole(plan.commandBytes)} bytes, an election timeout of 1 s, no TLS. Every group is written to once before it is measured.`,
@@ -60,6 +81,12 @@ function methodSection({ machine, commandLine, version, startedAt }: BenchResult
       value:
         'One trial. The groups are quiescent, and the node that leads the directory gets SIGKILL. The two others then write to every group, and repeat a write that fails.',
     },
+  ];
+}
+
+function methodSection({ machine, commandLine, version, startedAt }: BenchResult, method: Facts): Section {
+  const items = [
+    ...method,
     {
       name: 'machine',
       value: `${machine.cpuModel}, ${counted(machine.cores, 'core')}, ${byteSize(machine.memoryBytes)}, ${machine.system}, file system ${machine.fileSystem ?? 'unknown'}`,

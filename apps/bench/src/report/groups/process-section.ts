@@ -8,7 +8,7 @@ import { protocolName } from '../systems.ts';
 import { protocolBars } from './bars.ts';
 
 /** A quantity that is compared between nodes and plain members. */
-interface Quantity {
+export interface Quantity {
   readonly name: string;
   readonly of: (usage: Usage) => number;
   readonly format: (value: number) => string;
@@ -21,7 +21,7 @@ const coreShare: Quantity = {
   of: (usage) => usage.cpuSeconds / usage.seconds / 3,
   format: percentage,
 };
-const cpuPerWrite: Quantity = {
+export const cpuPerWrite: Quantity = {
   name: 'CPU per write',
   of: (usage) => (1000 * usage.cpuSeconds) / usage.writes,
   format: duration,

@@ -8,6 +8,7 @@ import type { LoadCurve } from './load-curve.ts';
 import type { SimulatedSystems } from './simulated-systems.ts';
 import type { Machine } from './machine.ts';
 import type { ManyGroups } from './many-groups.ts';
+import type { ShardStudy } from './shard-study.ts';
 import type { CheckPerf } from './check-perf.ts';
 import type { Scorecard } from './scorecard.ts';
 import type { SimulatedAnswers } from '../../studies/simulated/simulated-result.ts';
@@ -21,7 +22,7 @@ export const resultFormat = 'quorate-bench/1';
 /** Result of one run of `quorate-bench`, as plain JSON. Times are milliseconds unless a name says otherwise. */
 export interface BenchResult {
   readonly format: typeof resultFormat;
-  /** The kind of result. That of `groups` is `compare`. */
+  /** The kind of result. That of `groups` and `shards` is `compare`. */
   readonly command: 'calibrate' | 'compare' | 'versus';
   /** The version of `@quorate/bench` that produced the result. */
   readonly version: string;
@@ -56,6 +57,8 @@ export interface BenchResult {
   readonly embedded?: EmbeddedComparison;
   /** The measurements of `groups`. Absent for other commands. */
   readonly manyGroups?: ManyGroups;
+  /** The measurements of `shards`. Absent for other commands. */
+  readonly shards?: ShardStudy;
   /** Runs of `etcdctl check perf`; only `versus` has any. */
   readonly checkPerf: readonly CheckPerf[];
   /** The ratios between systems in the `checkPerf` runs: of puts per second, and of the members' CPU time per put. */

@@ -5,18 +5,20 @@ import { at } from '@quorate/interface';
 import type { Closable } from '../../measure/child-processes.ts';
 import { RequestChild } from '../../measure/child/request-child.ts';
 import type { Footprint, Outage, Usage } from '../../report/result/many-groups.ts';
+import type { Calls } from '../../report/result/shard-study.ts';
 import { freePorts } from '../../systems/processes/free-ports.ts';
 import type { HostPlan, HostRequests } from './host-requests.ts';
 import { outageOf } from './subjects.ts';
 
-type ClusterPlan = Pick<HostPlan, 'kind' | 'protocol' | 'groups' | 'commandBytes'>;
+type ClusterPlan = Pick<HostPlan, 'kind' | 'protocol' | 'groups' | 'commandBytes' | 'space'>;
 
-const positions = [0, 1, 2];
+type SpaceLoad = Pick<HostRequests['load']['plan'], 'isTransfer' | 'inFlight' | 'ms'>;
+
 /** How long a step may take before it counts as failed. */
 const withinMs = 120_000;
 const pollMs = 100;
 
-/** Three processes that run the same groups, either as three nodes or as three plain members for each group. */
+/** Three processes that run the same groups, either as nodes or as three plain members for each group; or the nodes of a space. */
 export class HostCluster implements Closable {
   readonly #plan: ClusterPlan;
   readonly #directory: string;
@@ -26,24 +28,32 @@ export class HostCluster implements Closable {
   constructor(plan: ClusterPlan, parent: string) {
     this.#plan = plan;
     this.#directory = mkdtempSync(join(parent, 'groups-'));
-    this.#hosts = positions.map(
-      (i) => new RequestChild({ module: 'studies/groups/host-process', name: `process ${i} of ${plan.kind}` }),
+    this.#hosts = Array.from(
+      { length: plan.space?.nodes ?? 3 },
+      (_, i) => new RequestChild({ module: 'studies/groups/host-process', name: `process ${i} of ${plan.kind}` }),
     );
   }
 
-  /** Opens the nodes or members, and resolves once every group has acknowledged a write. */
+  /** Opens the nodes or members, and resolves once every group has acknowledged a write. A space is left to `fill`. */
   async open(): Promise<void> {
     const lists = this.#plan.kind === 'nodes' ? 1 : this.#plan.groups;
-    const free = await freePorts(3 * lists);
-    const ports = Array.from({ length: lists }, (_, i) => free.slice(3 * i, 3 * i + 3));
+    const { length } = this.#hosts;
+    const free = await freePorts(length * lists);
+    const ports = Array.from({ length: lists }, (_, i) => free.slice(length * i, length * (i + 1)));
     await this.#askAll('open', (position) => ({
       ...this.#plan,
       position,
       ports,
       directory: join(this.#directory, `${position}`),
     }));
+    if (this.#plan.space !== undefined) return;
     await at(this.#hosts, 0).ask('create', null);
     await this.#writeToAll(this.#hosts);
+  }
+
+  /** Creates the space with its accounts, and resolves with the number of its partitions once they have stopped splitting. */
+  async fill(): Promise<number> {
+    return at(await this.#askAll('create', () => null), 0);
   }
 
   /** Measures `ms` without load. */
@@ -63,14 +73,26 @@ export class HostCluster implements Closable {
   }): Promise<Usage> {
     const leads = await this.#leads(groups);
     const seed = ++this.#loads;
-    const usage = await this.#measure(() =>
+    return this.#measureLoad(() =>
       this.#askAll('load', (position) => {
         const own = at(leads, position).groups;
-        return { groups: own, inFlight: Math.ceil((inFlight * own.length) / groups), ms, seed };
+        return { targets: own, inFlight: Math.ceil((inFlight * own.length) / groups), ms, seed };
       }),
     );
-    if (usage.writes === 0) throw new Error(`the ${this.#plan.kind} completed no write, and ${usage.failed} failed`);
-    return usage;
+  }
+
+  /** Measures `ms` of writes or transfers on random accounts, called in all processes alike. */
+  loadSpace(load: SpaceLoad): Promise<Usage> {
+    return this.#measureLoad(() => Promise.all(this.#callSpace(load)));
+  }
+
+  /** Kills the first node after a quarter of a load, and returns how the calls at the others fared. */
+  async killUnder(load: SpaceLoad): Promise<Calls> {
+    const [lost, ...others] = this.#callSpace(load);
+    const killing = pause(load.ms / 4).then(() => at(this.#hosts, 0).close());
+    const [all] = await Promise.all([Promise.all(others), killing, lost?.catch(() => undefined)]);
+    const sum = (what: keyof Calls): number => all.reduce((total, calls) => total + calls[what], 0);
+    return { succeeded: sum('succeeded'), failed: sum('failed'), longestMs: Math.max(...all.map(({ longestMs }) => longestMs)) };
   }
 
   async footprint(): Promise<Footprint> {
@@ -119,12 +141,23 @@ export class HostCluster implements Closable {
     throw new Error(`some groups of the ${this.#plan.kind} had no leader for ${withinMs / 1000} s`);
   }
 
+  #callSpace(load: SpaceLoad): Promise<Calls>[] {
+    const plan = { ...load, targets: this.#plan.space?.accounts ?? 0, inFlight: Math.ceil(load.inFlight / this.#hosts.length) };
+    return this.#hosts.map((host) => host.askWithin(withinMs, 'load', { ...plan, seed: ++this.#loads }));
+  }
+
+  async #measureLoad(run: () => Promise<unknown>): Promise<Usage> {
+    const usage = await this.#measure(run);
+    if (usage.writes === 0) throw new Error(`the ${this.#plan.kind} completed no write, and ${usage.failed} failed`);
+    return usage;
+  }
+
   async #measure(run: () => Promise<unknown>): Promise<Usage> {
     const before = await this.#askAll('usage', () => null);
     await run();
     const after = await this.#askAll('usage', () => null);
     const used = (what: keyof Usage): number => after.reduce((sum, one, i) => sum + one[what] - at(before, i)[what], 0);
-    const seconds = used('seconds') / positions.length;
+    const seconds = used('seconds') / this.#hosts.length;
     return { seconds, cpuSeconds: used('cpuSeconds'), syncs: used('syncs'), writes: used('writes'), failed: used('failed') };
   }
 

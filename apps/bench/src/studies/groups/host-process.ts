@@ -1,4 +1,4 @@
-// One process of `quorate-bench groups`, with the callers inside it. It uses the library as any program would.
+// One process of `quorate-bench groups` or `shards`, with the callers inside it. It uses the library as any program would.
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -10,19 +10,20 @@ import { nodeHost, openMember, openNode } from '@quorate/server';
 import { fileSharedStorage, fileStorage, nodeDisk } from '@quorate/storage-file';
 import { serveRequests } from '../../measure/child/serve-requests.ts';
 import { seededRandom } from '../../measure/statistics/random.ts';
+import { hostSpace } from '../shards/hosted-space.ts';
+import { keepCalling } from './keep-calling.ts';
 import { coreOf, counter } from './subjects.ts';
-import type { HostPlan, HostRequests } from './host-requests.ts';
-
-/** The groups of this process, whether they are a node's or plain members. */
-interface Hosted {
-  create(): Promise<unknown>;
-  write(group: number): Promise<unknown>;
-  leads(): Promise<HostRequests['leads']['answer']>;
-}
+import type { Hosted, HostPlan, HostRequests } from './host-requests.ts';
 
 const retryMs = 10;
 const createTimeoutMs = 120_000;
 const counts = { syncs: 0, writes: 0, failed: 0 };
+const clock = {
+  get nowMs(): number {
+    return performance.now();
+  },
+  pause,
+};
 let hosted: Hosted;
 
 function filesIn(directory: string, host: Host): { readonly directory: string; readonly disk: Disk; readonly host: Host } {
@@ -39,21 +40,27 @@ function membersAt(ports: readonly number[]): Record<string, string> {
   return Object.fromEntries(ports.map((port, i) => [`n${i}`, `tcp://127.0.0.1:${port}`]));
 }
 
-async function hostNode({ protocol, groups, position, ports, directory, commandBytes }: HostPlan): Promise<Hosted> {
+async function hostNode(plan: HostPlan): Promise<Hosted> {
+  const { protocol, groups, position, ports, directory, commandBytes, space } = plan;
   const [name, host, command] = [`n${position}`, nodeHost(), new Uint8Array(commandBytes)];
-  const node = await openNode({
+  const options = {
     name,
     machine: name,
     members: membersAt(at(ports, 0)),
     core: await coreOf(protocol),
-    machines: { counter },
     host,
     storage: fileSharedStorage(filesIn(directory, host)),
-  });
+  };
+  if (space !== undefined) return hostSpace(options, plan, space);
+  const node = await openNode({ ...options, machines: { counter } });
   const handles = Array.from({ length: groups }, (_, i) => node.group(`${i}`, { machine: 'counter' }));
   return {
-    create: () =>
-      Promise.all(handles.map((group) => node.createGroup(group.name, { machine: 'counter', timeoutMs: createTimeoutMs }))),
+    create: async () =>
+      (
+        await Promise.all(
+          handles.map(({ name: group }) => node.createGroup(group, { machine: 'counter', timeoutMs: createTimeoutMs })),
+        )
+      ).length,
     write: (group) => at(handles, group).execute(command),
     leads: async () => ({
       groups: (await node.listGroups()).filter(({ leader }) => leader === name).map((group) => Number(group.name)),
@@ -71,7 +78,7 @@ async function hostMembers({ protocol, position, ports, directory, commandBytes 
     }),
   );
   return {
-    create: () => Promise.resolve(),
+    create: () => Promise.resolve(members.length),
     write: (group) => at(members, group).execute(command),
     leads: () =>
       Promise.resolve({ groups: members.flatMap((member, i) => (member.status().ready ? [i] : [])), directory: false }),
@@ -90,28 +97,19 @@ async function writeOnce(group: number, deadlineMs: number): Promise<number> {
   }
 }
 
-async function keepWriting(next: () => number, run: { readonly isOver: boolean }): Promise<void> {
-  while (!run.isOver) {
-    try {
-      await hosted.write(next());
-      counts.writes += 1;
-    } catch {
-      counts.failed += 1;
-      await pause(retryMs);
-    }
-  }
-}
-
 serveRequests<HostRequests>({
   open: async (plan) => void (hosted = await (plan.kind === 'nodes' ? hostNode(plan) : hostMembers(plan))),
-  create: async () => void (await hosted.create()),
-  leads: () => hosted.leads(),
+  create: () => hosted.create(),
+  leads: () => hosted.leads?.() ?? { groups: [], directory: false },
   writeOnce: ({ groups, withinMs }) => Promise.all(groups.map((group) => writeOnce(group, performance.now() + withinMs))),
-  async load({ groups, inFlight, ms, seed }) {
-    const [random, run] = [seededRandom(seed), { isOver: false }];
-    const next = (): number => at(groups, Math.floor(random() * groups.length));
-    setTimeout(() => (run.isOver = true), ms);
-    await Promise.all(Array.from({ length: inFlight }, () => keepWriting(next, run)));
+  async load({ targets, isTransfer, inFlight, ms, seed }) {
+    const random = seededRandom(seed);
+    const next = (): number =>
+      typeof targets === 'number' ? Math.floor(random() * targets) : at(targets, Math.floor(random() * targets.length));
+    const calls = await keepCalling(clock, { callers: inFlight, ms }, () => hosted.write(next(), isTransfer));
+    counts.writes += calls.succeeded;
+    counts.failed += calls.failed;
+    return calls;
   },
   usage() {
     const { user, system } = process.cpuUsage();

@@ -44,13 +44,13 @@ export function measureProcesses(run: BenchRun, plan: ManyGroupsPlan, result: Gr
         footprints.oneGroup = await nodes.footprint();
         footprints.oneMember = await members.footprint();
         stage('writes into one group');
-        await alternate(run, { ...plan, groups: 1 }, { nodes, members }, result.single);
+        await loadInTurns(run, { ...plan, groups: 1 }, { nodes, members }, result.single);
       }),
     );
     stage(`writes into ${plan.busyGroups} groups`);
     await using('members', plan.busyGroups, async (members) => {
       footprints.manyMembers = await members.footprint();
-      await alternate(run, { ...plan, groups: plan.busyGroups }, { nodes: many, members }, result.busy);
+      await loadInTurns(run, { ...plan, groups: plan.busyGroups }, { nodes: many, members }, result.busy);
     });
     stage('killing a node');
     await pause(plan.settleMs);
@@ -59,15 +59,25 @@ export function measureProcesses(run: BenchRun, plan: ManyGroupsPlan, result: Gr
   });
 }
 
-/** Warms both clusters up, and then loads them in turns, in a new order in each round. */
-async function alternate({ settings }: BenchRun, plan: ManyGroupsPlan, clusters: Clusters, pairs: UsagePair[]): Promise<void> {
-  const { groups, inFlight, sliceMs: ms, rounds } = plan;
+function loadInTurns(run: BenchRun, plan: ManyGroupsPlan, { nodes, members }: Clusters, pairs: UsagePair[]): Promise<void> {
+  const { groups, inFlight } = plan;
+  const loadOf = (cluster: HostCluster) => (ms: number) => cluster.load({ groups, inFlight, ms });
+  return alternate(run, plan, { nodes: loadOf(nodes), members: loadOf(members) }, pairs);
+}
+
+/** Warms up with each load, and then runs them in turns, in a new order in each round. */
+export async function alternate<Name extends string>(
+  { settings }: BenchRun,
+  { sliceMs, rounds }: Pick<ManyGroupsPlan, 'sliceMs' | 'rounds'>,
+  loads: Readonly<Record<Name, (ms: number) => Promise<Usage>>>,
+  results: Readonly<Record<Name, Usage>>[],
+): Promise<void> {
   const random = seededRandom(settings.seed);
-  for (const cluster of Object.values(clusters)) await cluster.load({ groups, inFlight, ms: 3 * ms });
+  const names = Object.keys(loads) as Name[];
+  for (const name of names) await loads[name](3 * sliceMs);
   for (let round = 0; round < rounds; round++) {
-    const pair: Partial<Record<keyof UsagePair, Usage>> = {};
-    for (const kind of shuffled(['nodes', 'members'] as const, random))
-      pair[kind] = await clusters[kind].load({ groups, inFlight, ms });
-    pairs.push(pair as UsagePair);
+    const usages: Partial<Record<Name, Usage>> = {};
+    for (const name of shuffled(names, random)) usages[name] = await loads[name](sliceMs);
+    results.push(usages as Record<Name, Usage>);
   }
 }

@@ -5,31 +5,59 @@ import type { GroupsOnProcesses, ManyGroups, ManyGroupsPlan } from '../../report
 import { measureProcesses, processStages } from './measure-processes.ts';
 import { measureRegions } from './measure-regions.ts';
 import { coreOf } from './subjects.ts';
+import type { VirtualSetup } from './virtual-nodes.ts';
 
-/** What `quorate-bench groups` measures: `parts` lists `processes`, `regions` or both. */
-export interface GroupsChoice {
+/** What a study of nodes measures: `parts` lists `processes`, `regions` or both. */
+export interface Choice<Plan> {
   readonly protocols: readonly string[];
   readonly parts: readonly string[];
-  readonly plan: ManyGroupsPlan;
+  readonly plan: Plan;
 }
 
-/** Measures each protocol with many groups. A failure ends only that protocol's part, and what it has measured is kept. */
-export async function runGroups(run: BenchRun, { protocols, parts, plan }: GroupsChoice): Promise<void> {
-  const { progress, settings, children } = run;
+/** A part of a study: its stages for each protocol, and their estimated duration. */
+interface Part<Given> {
+  readonly stages: number;
+  readonly secondsEach: number;
+  measure(given: Given): Promise<void>;
+}
+
+/** Measures each protocol with many groups. */
+export function runGroups(run: BenchRun, choice: Choice<ManyGroupsPlan>): Promise<void> {
+  const { plan } = choice;
   const result: ManyGroups = { plan, processes: [], regions: [] };
   run.manyGroups = result;
-  const [real = [], virtual = []] = ['processes', 'regions'].map((part) => (parts.includes(part) ? protocols : []));
-  progress.expect(real.length * processStages, 4 + ((plan.rounds + 3) * plan.sliceMs) / 1000);
-  progress.expect(virtual.length, plan.virtualGroups / 15);
-  for (const protocol of real) {
+  const onProcesses = (protocol: string): Promise<void> => {
     const measured: GroupsOnProcesses = { protocol, footprints: {}, idle: [], single: [], busy: [] };
     result.processes.push(measured);
-    await attempt(run, `${protocol} with real processes`, () => measureProcesses(run, plan, measured));
-  }
+    return measureProcesses(run, plan, measured);
+  };
+  return runParts(
+    run,
+    choice,
+    { stages: processStages, secondsEach: 4 + ((plan.rounds + 3) * plan.sliceMs) / 1000, measure: onProcesses },
+    {
+      secondsEach: plan.virtualGroups / 15,
+      measure: async (setup) => void result.regions.push(await measureRegions(setup, plan)),
+    },
+  );
+}
+
+/** Runs the chosen parts for each protocol. A failure ends only that protocol's part, and what it has measured is kept. */
+export async function runParts(
+  run: BenchRun,
+  { protocols, parts }: Choice<unknown>,
+  processes: Part<string>,
+  regions: Omit<Part<VirtualSetup>, 'stages'>,
+): Promise<void> {
+  const { progress, settings, children } = run;
+  const [real = [], virtual = []] = ['processes', 'regions'].map((part) => (parts.includes(part) ? protocols : []));
+  progress.expect(real.length * processes.stages, processes.secondsEach);
+  progress.expect(virtual.length, regions.secondsEach);
+  for (const protocol of real) await attempt(run, `${protocol} with real processes`, () => processes.measure(protocol));
   for (const protocol of virtual) {
     progress.begin(`${protocol}: regions in virtual time`);
     const setup = { core: await coreOf(protocol), seed: settings.seed, isInterrupted: () => children.interrupted };
-    await attempt(run, `${protocol} in virtual time`, async () => void result.regions.push(await measureRegions(setup, plan)));
+    await attempt(run, `${protocol} in virtual time`, () => regions.measure(setup));
     progress.done();
   }
 }

@@ -1,18 +1,19 @@
 import { setImmediate } from 'node:timers/promises';
-import { openNode } from '@quorate/groups';
-import type { GroupNode, NodeOptions } from '@quorate/groups';
 import { crc32 } from '@quorate/interface';
 import type { CoreKind } from '@quorate/interface';
+import { openNode } from '@quorate/shards';
+import type { NodeOptions, ShardNode } from '@quorate/shards';
 import { createMachines } from '@quorate/simulator';
 import type { Distances, SimMachines } from '@quorate/simulator';
 import { memorySharedStorage } from '@quorate/storage-memory';
 import { Interrupted } from '../../measure/child-processes.ts';
+import { records } from '../shards/accounts.ts';
 import { counter } from './subjects.ts';
 
 const machines: { readonly counter: typeof counter } = { counter };
 
 /** A node of the study. */
-export type VirtualNode = GroupNode<typeof machines>;
+export type VirtualNode = ShardNode<typeof records, typeof machines>;
 
 /** What the nodes of one trial share. */
 export interface VirtualSetup {
@@ -41,7 +42,7 @@ export class VirtualNodes {
   }
 
   /** Opens the node with this number. The first three found the cluster, and any other joins it. */
-  open(number: number, own: Pick<NodeOptions<typeof machines>, 'region'> = {}): Promise<VirtualNode> {
+  open(number: number, own: Pick<NodeOptions<typeof records>, 'region' | 'partitionBytes'> = {}): Promise<VirtualNode> {
     const boot = this.#world.boot(number, (error) => this.#thrown.push(error));
     const { host } = boot;
     const [name, url] = [`n${number}`, `sim://n${number}`];
@@ -51,6 +52,7 @@ export class VirtualNodes {
       ...(name in founders ? { members: founders } : joining),
       ...own,
       machines,
+      records,
       core: this.#setup.core,
       host,
       transport: boot.transport(url),

@@ -1,0 +1,137 @@
+import { median } from '../../measure/statistics/median.ts';
+import { typicalRatio } from '../../measure/statistics/paired-ratio.ts';
+import { threeRegions } from '../../studies/simulated/regions.ts';
+import { columns, prose } from '../document.ts';
+import type { Block, ReportDocument, Section } from '../document.ts';
+import { byteSize, counted, duration, exactMs, figure, interval, listed, rate, whole } from '../format.ts';
+import type { BenchResult } from '../result/bench-result.ts';
+import type { Calls, ShardStudy } from '../result/shard-study.ts';
+import { protocolName } from '../systems.ts';
+import { studyDocument } from './groups-document.ts';
+import { cpuPerWrite } from './process-section.ts';
+
+/** Builds the report of `quorate-bench shards`. */
+export function shardsDocument(result: BenchResult, study: ShardStudy): ReportDocument {
+  const { plan, regions } = study;
+  const processes = study.processes.filter(({ rounds }) => rounds.length > 0);
+  return studyDocument(result, study, {
+    subject: 'partitions and transactions',
+    subtitle: 'Each partition has three replicas, and its records are accounts of plain data.',
+    processes: processes.length === 0 ? undefined : processSection({ ...study, processes }),
+    regions: regions.length === 0 ? undefined : regionSection(study),
+    method: [
+      {
+        name: 'processes',
+        value: 'One node in each, with synced files, an election timeout of 1 s, no TLS and no splits by load.',
+      },
+      {
+        name: 'load',
+        value: `${counted(plan.inFlight, 'call')} in flight on random accounts, in all processes alike. A write has 256 bytes.`,
+      },
+      {
+        name: 'rounds',
+        value: `${counted(plan.rounds, 'round')} of ${exactMs(plan.sliceMs)} after a warm-up, the loads in random order.`,
+      },
+    ],
+  });
+}
+
+function processSection({ plan, processes }: ShardStudy): Section {
+  const loads = [
+    ['single', 'write'],
+    ['spread', 'write'],
+    ['transfers', 'transfer'],
+  ] as const;
+  const blocks = [
+    ...table(
+      'CPU of all three processes',
+      ['call', '>partitions', '>CPU per call', '>ratio', '>range', '>calls', '>failed'],
+      processes,
+      ({ rounds, partitions = 0 }) =>
+        loads.map(([load, call]) => {
+          const usages = rounds.map((round) => round[load]);
+          const ratio = typicalRatio(rounds.map((round) => cpuPerWrite.of(round[load]) / cpuPerWrite.of(round.single)));
+          return [
+            call,
+            whole(load === 'single' ? 1 : partitions),
+            duration(median(usages.map(cpuPerWrite.of))),
+            ...(load === 'single' ? ['', ''] : [figure(ratio.median), interval(figure(ratio.low, 2), figure(ratio.high, 2))]),
+            rate(median(usages.map(({ writes, seconds }) => writes / seconds))),
+            whole(usages.reduce((sum, { failed }) => sum + failed, 0)),
+          ];
+        }),
+    ),
+    prose(
+      'Figures are medians of the rounds, and ratios are to a write into one partition. The range is a 95 % interval from six rounds on.',
+    ),
+    ...table('SIGKILL of a node during transfers, one trial', callColumns, processes, ({ kill }) =>
+      kill ? [callCells(kill)] : [],
+    ),
+    ...table(
+      `Heap and buffers of a node, with ${byteSize(plan.dataBytes)} in notes of 4 KiB`,
+      ['>nodes', '>empty', '>with the records', '>ratio to 3 nodes'],
+      processes,
+      ({ memory }) =>
+        memory.map(({ nodes, emptyBytes, bytes }) => [
+          whole(nodes),
+          byteSize(emptyBytes),
+          byteSize(bytes),
+          figure(bytes / (memory[0]?.bytes ?? bytes)),
+        ]),
+    ),
+  ];
+  return { id: 'processes', heading: 'Real processes', brief: true, blocks };
+}
+
+function regionSection({ plan, regions }: ShardStudy): Section {
+  const callers = counted(plan.virtualCallers, 'caller');
+  const compared = (ms: number, to: number): string[] => [exactMs(to, 0), exactMs(ms, 0), figure(ms / to)];
+  const blocks = [
+    prose(
+      `There is a node in each of ${listed(threeRegions.names)} (${threeRegions.source}), and each leads one of three spaces. The election timeout is 1 s.`,
+    ),
+    ...table(
+      'Latency over three partitions, without conflicts',
+      ['caller', '>slowest write', '>transact', '>ratio', '>slowest read', '>readTogether', '>ratio'],
+      regions,
+      ({ latencies }) =>
+        latencies.map((ms) => [ms.caller, ...compared(ms.transact, ms.write), ...compared(ms.readTogether, ms.read)]),
+    ),
+    ...table(
+      `Transfers between random accounts, with ${callers} that wait up to two minutes`,
+      ['>accounts', '>transfers', '>commands for each', ...callColumns],
+      regions,
+      ({ contention }) =>
+        contention.map((one) => [
+          whole(one.accounts),
+          `${figure(one.perSecond)}/s`,
+          figure(one.commands / one.succeeded),
+          ...callCells(one),
+        ]),
+    ),
+    ...table('Splits under writes, reads and transfers', ['>splits', ...callColumns], regions, ({ growth }) => [
+      [whole(growth.splits), ...callCells(growth)],
+    ]),
+    ...table("A transaction's router falls silent", ['>its locks are gone after'], regions, ({ orphanedMs }) => [
+      [duration(orphanedMs)],
+    ]),
+  ];
+  return { id: 'regions', heading: 'Across regions, in virtual time', brief: true, blocks };
+}
+
+const callColumns = ['>succeeded', '>failed', '>longest pause of a caller'];
+
+function callCells({ succeeded, failed, longestMs }: Calls): string[] {
+  return [whole(succeeded), whole(failed), duration(longestMs)];
+}
+
+/** Builds a table whose rows begin with their protocol, or none if it would be empty. */
+function table<T extends { readonly protocol: string }>(
+  caption: string,
+  names: readonly string[],
+  results: readonly T[],
+  rowsOf: (result: T) => readonly (readonly string[])[],
+): Block[] {
+  const rows = results.flatMap((result) => rowsOf(result).map((cells) => ({ cells: [protocolName(result.protocol), ...cells] })));
+  return rows.length === 0 ? [] : [{ kind: 'table', caption, columns: columns('protocol', ...names), rows }];
+}

@@ -1,0 +1,48 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { openNode } from '@quorate/server';
+import type { NodeOptions } from '@quorate/server';
+import type { Hosted, HostPlan, SpacePlan } from '../groups/host-requests.ts';
+import { keyOf, records } from './accounts.ts';
+import type { Accounts } from './accounts.ts';
+
+/** What an account counts towards the size of its partition besides its note, roughly. */
+const accountBytes = 230;
+const batchAccounts = 200;
+const patiently = { timeoutMs: 120_000 };
+
+/** Opens a node with one space, in which a write goes to an account, and a transfer to that and one in another partition. */
+export async function hostSpace(
+  options: Pick<NodeOptions<never>, 'name' | 'machine' | 'members' | 'core' | 'host' | 'storage'>,
+  { groups: partitions, position, commandBytes }: HostPlan,
+  { accounts: count, nodes }: SpacePlan,
+): Promise<Hosted> {
+  // Halving ends at the planned number of partitions, if that is a power of two.
+  const partitionBytes = Math.ceil((1.5 * count * (accountBytes + commandBytes)) / partitions);
+  const node = await openNode({ ...options, records, partitionBytes, splitCommandsPerSecond: Number.MAX_SAFE_INTEGER });
+  const change = { amount: 0, note: 'x'.repeat(commandBytes) };
+  let accounts: Accounts;
+  return {
+    async create() {
+      accounts = await node.createSpace('accounts', { records: 'account', ...patiently });
+      // Each batch is spread over all keys, so that early splits choose the same bounds as late ones would.
+      const batches = Math.ceil(count / batchAccounts);
+      for (let batch = position; batch < batches; batch += nodes) {
+        const numbers = Array.from({ length: batchAccounts }, (_, i) => batch + i * batches).filter((number) => number < count);
+        await node.transact(
+          numbers.map((number) => accounts.step(keyOf(number), change)),
+          patiently,
+        );
+      }
+      for (; ; await pause(100)) {
+        const all = await accounts.partitions();
+        const isSplit = all.every((one) => !one.isFilling && one.health === 'ok' && (one.bytes ?? Infinity) <= partitionBytes);
+        if (isSplit && all.reduce((sum, one) => sum + (one.records ?? 0), 0) === count) return all.length;
+      }
+    },
+    write(from, isTransfer = false) {
+      if (!isTransfer) return accounts.execute(keyOf(from), change);
+      const to = (from + Math.floor(count / 2)) % count;
+      return node.transact([accounts.step(keyOf(from), { amount: -1 }), accounts.step(keyOf(to), { amount: 1 })]);
+    },
+  };
+}
