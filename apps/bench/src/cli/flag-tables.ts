@@ -161,7 +161,7 @@ export const shardsFlags: readonly FlagDefinition[] = [
   list('protocols', protocolNames, 'protocols to compare'),
   list('parts', ['processes', 'regions'], 'processes: CPU, SIGKILL and memory, on this machine; regions: in virtual time'),
   integer('partitions', { default: 64, min: 4, max: 512 }, 'number of partitions; splits make about the nearest power of two'),
-  integer('data-mib', { default: 128, min: 16, max: 1024 }, 'size of the records whose memory is measured, in MiB'),
+  integer('data-mib', { default: 64, min: 16, max: 512 }, 'size of the records whose memory is measured, in MiB'),
   integer('rounds', { default: 6, min: 1, max: 1000 }, 'number of rounds; each round runs every load for one slice'),
   integer('slice-ms', { default: 600, min: 50, max: 10_000 }, 'milliseconds in a slice'),
   { ...inFlight, default: '256', help: 'calls in flight, over all real nodes' },

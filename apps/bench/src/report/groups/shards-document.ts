@@ -1,3 +1,4 @@
+import { at } from '@quorate/interface';
 import { median } from '../../measure/statistics/median.ts';
 import { typicalRatio } from '../../measure/statistics/paired-ratio.ts';
 import { threeRegions } from '../../studies/simulated/regions.ts';
@@ -69,14 +70,15 @@ function processSection({ plan, processes }: ShardStudy): Section {
     ),
     ...table(
       `Heap and buffers of a node, with ${byteSize(plan.dataBytes)} in notes of 4 KiB`,
-      ['>nodes', '>empty', '>with the records', '>ratio to 3 nodes'],
+      ['>nodes', '>empty', '>with the records', '>ratio to 3 nodes', '>of the difference'],
       processes,
       ({ memory }) =>
         memory.map(({ nodes, emptyBytes, bytes }) => [
           whole(nodes),
           byteSize(emptyBytes),
           byteSize(bytes),
-          figure(bytes / (memory[0]?.bytes ?? bytes)),
+          figure(bytes / at(memory, 0).bytes),
+          figure((bytes - emptyBytes) / (at(memory, 0).bytes - at(memory, 0).emptyBytes)),
         ]),
     ),
   ];

@@ -7,7 +7,7 @@ import type { Accounts } from './accounts.ts';
 
 /** What an account counts towards the size of its partition besides its note, roughly. */
 const accountBytes = 230;
-const batchAccounts = 200;
+const batchBytes = 2 ** 20;
 const patiently = { timeoutMs: 120_000 };
 
 /** Opens a node with one space, in which a write goes to an account, and a transfer to that and one in another partition. */
@@ -21,23 +21,25 @@ export async function hostSpace(
   const node = await openNode({ ...options, records, partitionBytes, splitCommandsPerSecond: Number.MAX_SAFE_INTEGER });
   const change = { amount: 0, note: 'x'.repeat(commandBytes) };
   let accounts: Accounts;
+  const whenSplit = async (leastRecords: number): Promise<number> => {
+    for (; ; await pause(100)) {
+      const all = await accounts.partitions();
+      const isSplit = all.every((one) => !one.isFilling && one.health === 'ok' && (one.bytes ?? Infinity) <= partitionBytes);
+      if (isSplit && all.reduce((sum, one) => sum + (one.records ?? 0), 0) >= leastRecords) return all.length;
+    }
+  };
   return {
     async create() {
       accounts = await node.createSpace('accounts', { records: 'account', ...patiently });
-      // Each batch is spread over all keys, so that early splits choose the same bounds as late ones would.
-      const batches = Math.ceil(count / batchAccounts);
+      // Each batch is spread over all keys, so that early splits choose the same bounds as late ones would, with less to copy.
+      const batches = Math.ceil((count * (accountBytes + commandBytes)) / batchBytes);
       for (let batch = position; batch < batches; batch += nodes) {
-        const numbers = Array.from({ length: batchAccounts }, (_, i) => batch + i * batches).filter((number) => number < count);
-        await node.transact(
-          numbers.map((number) => accounts.step(keyOf(number), change)),
-          patiently,
-        );
+        const steps = [];
+        for (let number = batch; number < count; number += batches) steps.push(accounts.step(keyOf(number), change));
+        await node.transact(steps, patiently);
+        await whenSplit(0);
       }
-      for (; ; await pause(100)) {
-        const all = await accounts.partitions();
-        const isSplit = all.every((one) => !one.isFilling && one.health === 'ok' && (one.bytes ?? Infinity) <= partitionBytes);
-        if (isSplit && all.reduce((sum, one) => sum + (one.records ?? 0), 0) === count) return all.length;
-      }
+      return whenSplit(count);
     },
     write(from, isTransfer = false) {
       if (!isTransfer) return accounts.execute(keyOf(from), change);

@@ -61,7 +61,7 @@ async function measureProcesses(run: BenchRun, plan: ShardPlan, result: ShardsOn
   for (const nodes of [3, 6]) {
     run.progress.begin(`${protocol}: memory of ${nodes} nodes`);
     const space = { accounts: Math.ceil(plan.dataBytes / noteBytes.memory), nodes };
-    await using({ groups: partitions, commandBytes: noteBytes.memory, space }, async (cluster) => {
+    await using({ groups: Math.min(partitions, 16), commandBytes: noteBytes.memory, space }, async (cluster) => {
       const empty = await cluster.footprint();
       await cluster.fill();
       await pause(plan.settleMs);
