@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
+import { ConsensusError } from '@quorate/interface';
 import { openNode } from '@quorate/server';
 import type { NodeOptions } from '@quorate/server';
 import type { Hosted, HostPlan, SpacePlan } from '../groups/host-requests.ts';
@@ -36,7 +37,7 @@ export async function hostSpace(
       for (let batch = position; batch < batches; batch += nodes) {
         const steps = [];
         for (let number = batch; number < count; number += batches) steps.push(accounts.step(keyOf(number), change));
-        await node.transact(steps, patiently);
+        await withBackoff(() => node.transact(steps, patiently));
         await whenSplit(0);
       }
       return whenSplit(count);
@@ -47,4 +48,13 @@ export async function hostSpace(
       return node.transact([accounts.step(keyOf(from), { amount: -1 }), accounts.step(keyOf(to), { amount: 1 })]);
     },
   };
+}
+
+async function withBackoff(call: () => Promise<unknown>): Promise<unknown> {
+  for (; ; await pause(100))
+    try {
+      return await call();
+    } catch (error) {
+      if (!(error instanceof ConsensusError && error.code === 'E_OVERLOADED')) throw error;
+    }
 }

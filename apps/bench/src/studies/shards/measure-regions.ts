@@ -11,8 +11,8 @@ import { keyOf, metricOf } from './accounts.ts';
 import type { Accounts, Bank } from './accounts.ts';
 
 const { names: regions, roundTripsMs } = threeRegions;
-/** Small enough for a few seconds of writes to cause splits. A third of 1 000 accounts without notes still fits. */
-const partitionBytes = 128 * 1024;
+/** The smallest size at which a split copies slices as large as those of the default. */
+const partitionBytes = 2 * 2 ** 20;
 const deposit = { amount: 1 };
 
 /** A node with its handles of three spaces, of which space i has its leader in region i. */
@@ -96,16 +96,17 @@ async function contend({ world, callers, load, pick }: Trial, accounts: number):
   return { ...calls, accounts, perSecond: (1000 * inTime) / load.ms, commands: commands() - before };
 }
 
-/** Writes, reads and transfers in the first space, which grows and splits meanwhile. Calls have the default timeout. */
+/** Overfills the first space with 1 MiB for each second of the load, and calls it while it splits. Calls have the default timeout. */
 async function grow({ world, callers, load, pick }: Trial): Promise<ShardsInRegions['growth']> {
-  const note = 'x'.repeat(1024);
-  // A split takes several round trips for each of its slices, so this load is longer and thinner.
-  const calls = await keepCalling(world, { callers: Math.ceil(load.callers / 4), ms: 3 * load.ms }, (caller) => {
+  const [first, change, count] = [at(callers, 0), { amount: 0, note: 'x'.repeat(2 ** 15) }, 32 * Math.ceil(load.ms / 1000)];
+  for (let from = 0; from < count; from += 32)
+    await first.node.transact(Array.from({ length: 32 }, (_, i) => at(first.spaces, 0).step(`${keyOf(from + i)} note`, change)));
+  const calls = await keepCalling(world, { callers: Math.ceil(load.callers / 4), ms: 2 * load.ms }, (caller) => {
     const { node, spaces } = at(callers, caller % 3);
-    const [space, account, kind] = [at(spaces, 0), pick(800), pick(3)];
-    if (kind === 0) return space.execute(keyOf(account), { amount: 0, note });
+    const [space, account, kind] = [at(spaces, 0), pick(count), pick(3)];
+    if (kind === 0) return space.execute(keyOf(account), deposit);
     if (kind === 1) return space.read(keyOf(account));
-    return node.transact([space.step(keyOf(account), { amount: -1 }), space.step(keyOf((account + 400) % 800), deposit)]);
+    return node.transact([space.step(keyOf(account), { amount: -1 }), space.step(keyOf((account + count / 2) % count), deposit)]);
   });
   return { ...calls, splits: callers.reduce((sum, { node }) => sum + metricOf(node, 'splits_total'), 0) };
 }
