@@ -2,6 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { ConsensusError } from '@quorate/interface';
 import { openNode } from '@quorate/server';
 import type { NodeOptions } from '@quorate/server';
+import type { Step } from '@quorate/shards';
 import type { Hosted, HostPlan, SpacePlan } from '../groups/host-requests.ts';
 import { keyOf, records } from './accounts.ts';
 import type { Accounts } from './accounts.ts';
@@ -35,7 +36,7 @@ export async function hostSpace(
       // Each batch is spread over all keys, so that early splits choose the same bounds as late ones would, with less to copy.
       const batches = Math.ceil((count * (accountBytes + commandBytes)) / batchBytes);
       for (let batch = position; batch < batches; batch += nodes) {
-        const steps = [];
+        const steps: Step[] = [];
         for (let number = batch; number < count; number += batches) steps.push(accounts.step(keyOf(number), change));
         await withBackoff(() => node.transact(steps, patiently));
         await whenSplit(0);
