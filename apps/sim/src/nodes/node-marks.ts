@@ -39,7 +39,7 @@ const ownShardMarks = [
   'transaction met a dropped space',
   'partition split',
   'slice handed over in two commands',
-  'slice adopted again',
+  'slice sent again',
   'key had moved',
   'read waited for a key',
   'transaction over several partitions committed',

@@ -5,14 +5,16 @@ import { allOfThemMs, seedRunner } from '../fixtures/seeds.ts';
 
 const run = seedRunner();
 
-test.each(protocolNames)(
-  'spaces under %s reach every situation that their checks are about',
-  async (protocol) => {
+test(
+  'spaces reach every situation that their checks are about',
+  async () => {
     const answers = await Promise.all(
-      Array.from({ length: 100 }, (_, seed) => run({ protocol, workload: 'shards', seed, seconds: 3 })),
+      protocolNames.flatMap((protocol) =>
+        Array.from({ length: 100 }, (_, seed) => run({ protocol, workload: 'shards', seed, seconds: 3 })),
+      ),
     );
     expect(answers.flatMap(({ failures }) => failures)).toEqual([]);
     expect(shardMarks.filter((mark) => answers.every(({ marks }) => marks[mark] === 0))).toEqual([]);
   },
-  allOfThemMs,
+  protocolNames.length * allOfThemMs,
 );

@@ -13,12 +13,12 @@ import type { ProtocolUnderTest } from '../../protocols.ts';
 import { pick } from '../pick.ts';
 import type { CheckedWorkload, HistoryCheckResult, UnknownCall } from '../workload.ts';
 import { CallFaults } from './call-faults.ts';
+import { countPaths } from './count-paths.ts';
 import { drawCall, listsIn } from './draw-call.ts';
 import { KeySet, listRecords, recordKind } from './list-records.ts';
 import { PartitionChecks } from './partition-checks.ts';
 import { RecordClient } from './record-client.ts';
 import { RecordHistory } from './record-history.ts';
-import { countPaths } from './shard-coverage.ts';
 import { SpaceOperator } from './space-operator.ts';
 
 /** Decorators that inject known bugs into nodes with spaces. They change their argument. */

@@ -12,11 +12,12 @@ export function countPaths(
   const [submit, wait] = [client.submit.bind(client), client.wait.bind(client)];
   /** This node's attempts in which a participant has prepared. */
   const prepared = new Set<number>();
+  /** The upper bound of the slice that this node has last sent to each partition. */
+  const sent = new Map<number, string>();
   const marksOf = (command: Command, answer: Answer): Partial<Record<ShardMark, boolean>> => {
     const isOwn = 'id' in command && command.id.router === node.self;
     return {
       'key had moved': answer.is === 'moved',
-      'slice adopted again': command.do === 'adopt' && answer.is === 'status' && answer.start < command.start,
       'prepare fenced': answer.is === 'fenced',
       'transaction met a dropped space': command.do === 'prepare' && answer.is === 'shut',
       'recovery committed a transaction': command.do === 'commit' && !isOwn,
@@ -28,6 +29,8 @@ export function countPaths(
   client.submit = (group, command, deadlineMs, done) => {
     if (command.do === 'prepare' && prepared.has(command.id.counter)) nodes.count('partitions locked in order');
     if (command.do === 'prepare' && isReading(deadlineMs)) nodes.count('readTogether took locks');
+    if (command.do === 'adopt' && sent.get(group) === command.end) nodes.count('slice sent again');
+    if (command.do === 'adopt') sent.set(group, command.end);
     const closing = command.do === 'release' ? partitions.running.get(group)?.machine.state.closing : undefined;
     if (command.do === 'release' && command.start > (closing?.start ?? command.start))
       nodes.count('slice handed over in two commands');
