@@ -156,6 +156,25 @@ test.each([
   expect(`${code} ${message}`).toMatch(text);
 });
 
+test('readTogether does not find two keys absent of which one always exists', async () => {
+  const other = await run(node.createSpace('other', { records: 'scripted' }));
+  const moveTo = (space) =>
+    node.transact([things, other].map((one) => one.step('ball', one === space ? { record: 1 } : { delete: true })));
+  const { client } = cluster.get('n1').shards;
+  const read = client.read.bind(client);
+  let [queue, reads] = [Promise.resolve(), 0];
+  // Just before each of the first four queries, the record moves to the other space.
+  client.read = (group, query, until, done) => {
+    const away = group === other.info().id ? things : other;
+    queue = queue
+      .then(() => reads++ < 4 && moveTo(away))
+      .then(() => new Promise((resolve) => read(group, query, until, resolve)).then(done));
+  };
+  const found = await run(node.readTogether([things.key('ball'), other.key('ball')]));
+  delete client.read;
+  expect(found.filter(({ version }) => version > 0)).toHaveLength(1);
+});
+
 test.each(['rejects', 'throws an error', 'throws a bare object'])('a function that %s fails only its call', async (how) => {
   const space = await run(node.createSpace('broken', { records: 'broken' }));
   expect(await failure(space.execute('a', how))).toMatchObject({ code: 'E_STATE_MACHINE', outcome: 'not-applied' });

@@ -124,6 +124,14 @@ describe('a handover', () => {
     expect(target.run(look('n'), look('z')).results.map(({ version }) => version)).toEqual([2, 3]);
   });
 
+  test('the new owner knows the last deletion', () => {
+    const { source, target } = closed();
+    source.run(put('z', ''));
+    source.apply({ do: 'commit', id: idOf(1) });
+    target.apply({ do: 'adopt', ...topSlice(source.machine, 'm', 1e6) });
+    expect(target.query({ ask: 'get', isLocal: false, keys: ['z'] }).lastDeletion).toBe(2);
+  });
+
   test('records of a newer version wait until the new owner has activated it', () => {
     const { source, target } = closed();
     source.machine.versionActivated(2);
