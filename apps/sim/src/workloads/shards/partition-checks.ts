@@ -19,6 +19,8 @@ interface Partition {
   /** The state machine of the first replica that has applied the newest command. */
   machine: PartitionMachine;
   ordinal: number;
+  /** The end of what it served after that command. */
+  servedEnd: string;
 }
 
 /**
@@ -90,7 +92,9 @@ export class PartitionChecks {
     // A group that the directory has dropped has been shut, and serves nothing.
     const space = this.partitions.get(group)?.space ?? this.nodes.directory?.groups.get(group)?.partition?.space;
     if (space === undefined) return;
-    this.partitions.set(group, { space, machine, ordinal: state.ordinal });
+    // The commit that ends the last lock of a closing slice changes records which the partition no longer serves afterwards.
+    const changedEnd = this.partitions.get(group)?.servedEnd ?? '';
+    this.partitions.set(group, { space, machine, ordinal: state.ordinal, servedEnd: state.servedEnd });
     for (const [id, other] of this.partitions) {
       const { start, end } = other.machine.state;
       if (id === group || other.space !== space || end <= state.start || state.end <= start) continue;
@@ -98,7 +102,7 @@ export class PartitionChecks {
       if (shared !== undefined) this.violate('one-owner', `g${group} and g${id} both serve the key ${shared}`);
     }
 
-    for (const key of this.keys.all) if (state.start <= key && key < state.servedEnd) this.note(space, group, key, state);
+    for (const key of this.keys.all) if (state.start <= key && (key < state.servedEnd || key < changedEnd)) this.note(space, group, key, state);
   }
 
   private note(space: SpaceId, group: GroupId, key: string, { records }: PartitionMachine['state']): void {
