@@ -145,7 +145,9 @@ test.each([
   ['an exclusive creation', () => node.createSpace('things', { records: 'scripted', exclusive: true }), /E_SPACE_EXISTS/u],
   ['opening as another kind', () => node.openSpace('things', { records: 'account' }), /E_USAGE.*has the records scripted/u],
   ['a missing space', () => node.openSpace('x', { records: 'account', consistency: 'local' }), /E_NO_SPACE/u],
-  ['an impossible placement', () => things.update({ placement: { replicas: 3 } }), /E_PLACEMENT/u],
+  ['an impossible placement', () => things.update({ placement: { replicas: 3 } }), /E_PLACEMENT.*the records "scripted"/u],
+  ['a revision among the changes', () => things.update({ settings: 1, ifRevision: 9 }), /E_USAGE.*unknown option ifRevision/u],
+  ['a scan after a key', () => all(things.scan({ after: 'a' })), /E_USAGE.*unknown option after.*start/u],
   ['large settings', () => things.update({ settings: 'x'.repeat(70_000) }), /E_TOO_LARGE.*settings/u],
   ['dropping a partition', () => node.dropGroup('partition/1'), /E_USAGE.*break transactions/u],
   ['reviving a partition', () => node.reviveGroup('partition/1'), /E_USAGE.*break transactions/u],
@@ -190,8 +192,8 @@ test('small commands cannot write without bound', async () => {
 test('settings change by revision, and a handle does not follow its name to a new space', async () => {
   const first = await run(node.createSpace('tables', { records: 'account', settings: { columns: ['a'] } }));
   await run(first.execute('a', 1));
-  await run(first.update({ settings: { columns: ['b'] }, ifRevision: 1 }));
-  expect((await failure(first.update({ settings: null, ifRevision: 1 }))).code).toBe('E_CONFLICT');
+  await run(first.update({ settings: { columns: ['b'] } }, { ifRevision: 1 }));
+  expect((await failure(first.update({ settings: null }, { ifRevision: 1 }))).code).toBe('E_CONFLICT');
   expect(first.info()).toMatchObject({ name: 'tables', records: 'account', settings: { columns: ['b'] }, revision: 2 });
   expect(await run(node.listSpaces())).toContain(first.info());
   await run(node.dropSpace('tables'));

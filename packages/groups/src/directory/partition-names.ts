@@ -22,3 +22,14 @@ export function isPartitionName(name: string): boolean {
 export function isPartitionMachineKey(machine: string): boolean {
   return machine.startsWith(machinePrefix);
 }
+
+/** Returns the option of a node that has a machine, and its key there. */
+export function optionOf(machine: string): readonly [option: 'machines' | 'records', key: string] {
+  return isPartitionMachineKey(machine) ? ['records', machine.slice(machinePrefix.length)] : ['machines', machine];
+}
+
+/** Names a machine for a message, as the program knows it. */
+export function describeMachine(machine: string): string {
+  const [option, key] = optionOf(machine);
+  return `${option === 'records' ? 'the records' : 'the machine'} "${key}"`;
+}

@@ -1,3 +1,4 @@
+import { describeMachine, optionOf } from '../directory/partition-names.ts';
 import type { FailureDomain, Locality, Placement } from './placement.ts';
 
 /** What decides whether a node can hold a group. */
@@ -59,16 +60,16 @@ export function placementProblem(
   const able = all.filter((node) => canHold(node, {}, machine));
   if (able.length === 0)
     return all.some((node) => runs(node, machine))
-      ? `every node with the machine "${machine}" is draining. Add a node that has it.`
-      : `no node has the machine "${machine}". Add it to the option machines of the nodes that should hold the group.`;
+      ? `every node with ${describeMachine(machine)} is draining. Add a node that has it.`
+      : `no node has ${describeMachine(machine)}. Add it to the option ${optionOf(machine)[0]} of the nodes that should hold the group.`;
   const eligible = able.filter((node) => isInRegions(node, placement));
-  const known = `The nodes that can hold the machine "${machine}" are in ${regionsOf(able)}`;
+  const known = `The nodes that can hold ${describeMachine(machine)} are in ${regionsOf(able)}`;
   if (eligible.length === 0) return `regions allows only ${quoted(regions ?? [])}. ${known}. Add a node, or change regions.`;
   if (leaderRegion !== undefined && !eligible.some(({ region }) => region === leaderRegion))
     return `leaderRegion is "${leaderRegion}". ${known}. Add a node in "${leaderRegion}", or change leaderRegion.`;
 
   const voters = placement.replicas ?? (survive !== undefined || eligible.length >= 3 ? 3 : 1);
-  const which = `with the machine "${machine}"${regions === undefined ? '' : ` in ${quoted(regions)}`}`;
+  const which = `with ${describeMachine(machine)}${regions === undefined ? '' : ` in ${quoted(regions)}`}`;
   const draining = all.filter((node) => node.isDraining && runs(node, machine) && isInRegions(node, placement)).length;
   const besides = draining === 0 ? '' : ` (not counting ${draining} draining)`;
   const spare = voters - votersNeeded(voters);

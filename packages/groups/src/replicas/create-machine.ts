@@ -1,7 +1,7 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { Failure, StateMachine } from '@quorate/interface';
 import type { PlainMachine } from '@quorate/member/assembly';
-import { isPartitionMachineKey } from '../directory/partition-names.ts';
+import { isPartitionMachineKey, optionOf } from '../directory/partition-names.ts';
 import type { NodeRuntimeOptions } from '../node/runtime-options.ts';
 import type { ReplicaDescription } from './replica-description.ts';
 
@@ -14,9 +14,7 @@ export function createMachine(
 ): StateMachine | Failure {
   const factory = machines.get(machine);
   if (factory === undefined) {
-    const [option, key] = isPartitionMachineKey(machine)
-      ? ['records', machine.slice(machine.indexOf('/') + 1)]
-      : ['machines', machine];
+    const [option, key] = optionOf(machine);
     return failure(
       'E_SERVICE',
       `the group ${name} needs ${option}.${key}, which this node lacks. Add it to the option "${option}".`,

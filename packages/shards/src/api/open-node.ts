@@ -66,8 +66,10 @@ const isTable = (value: unknown): value is object =>
 const rules = {
   ...shardOptionRules.rules,
   records: {
-    words: 'an object with up to 255 kinds of records, such as { account }, whose names have 1 to 240 characters',
-    accepts: (value: unknown) => isTable(value) && Object.keys(value).every((name) => isName(name) && name.length <= 240),
+    words: 'an object with up to 255 kinds of records, such as { account: { apply } }, whose names have 1 to 240 characters',
+    accepts: (value: unknown) =>
+      isTable(value) &&
+      Object.entries(value).every(([name, kind]) => isName(name) && name.length <= 240 && typeof kind === 'object'),
   },
 };
 const kindRules = {

@@ -1,10 +1,10 @@
-import { checkCallOptions, resolveOptions } from '@quorate/interface';
 import type { GroupReadOptions } from '@quorate/groups';
 import { anyValue, consistencyOf } from '@quorate/groups/assembly';
 import { toPromise } from '@quorate/replica';
 import type { Page } from '../calls/reads.ts';
 import { endOfKeys, prefixEnd } from '../keys.ts';
 import type { Key } from '../keys.ts';
+import { checkOptions } from './check-options.ts';
 import { recordUntil } from './steps.ts';
 import type { StepOwner } from './steps.ts';
 
@@ -12,7 +12,7 @@ import type { StepOwner } from './steps.ts';
 export interface ScanOptions<RecordKey = string> extends GroupReadOptions {
   /** The lowest key. To continue after a key, append a zero character or byte to it. Default: the first. */
   readonly start?: RecordKey | undefined;
-  /** The key before which the range ends. Default: the range ends after the last. */
+  /** The key before which the range ends. To continue a reverse scan, pass its last key. Default: the range ends after the last. */
   readonly end?: RecordKey | undefined;
   /** Narrows the range to the keys that begin with this. */
   readonly prefix?: RecordKey | undefined;
@@ -38,7 +38,6 @@ const rules = {
   timeoutMs: anyValue,
   signal: anyValue,
 };
-const defaults = Object.fromEntries(Object.keys(rules).map((name) => [name, undefined]));
 /** Pages begin small and double, because many scans stop early. */
 const [firstPageBytes, maxPageBytes] = [64 * 1024, 1024 * 1024];
 const maxPageEntries = 4096;
@@ -47,8 +46,7 @@ export async function* scan(
   { shards, id, encoding }: StepOwner,
   given: ScanOptions<unknown> | undefined,
 ): AsyncGenerator<ScanEntry<unknown, unknown>, void> {
-  checkCallOptions(given, 0);
-  const options = resolveOptions<ScanOptions<unknown>>({ of: 'scan', rules, defaults }, given);
+  const options = checkOptions('scan', rules, given);
   const { reverse: isReverse = false } = options;
   const isLocal = consistencyOf(options) === 'local';
   const bound = (name: keyof typeof bounds, absent: Key): Key =>

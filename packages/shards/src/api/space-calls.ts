@@ -1,4 +1,4 @@
-import { argumentError, checkCallOptions, describeValue, resolveOptions } from '@quorate/interface';
+import { argumentError, describeValue } from '@quorate/interface';
 import type { OptionRule } from '@quorate/interface';
 import type { GroupReadOptions, Placement } from '@quorate/groups';
 import { anyValue, consistencyOf, isName, resolvePlacement, untilOf } from '@quorate/groups/assembly';
@@ -7,6 +7,7 @@ import { toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
 import { finalError, notApplied } from '../errors.ts';
 import type { Shards } from '../start-shards.ts';
+import { checkOptions } from './check-options.ts';
 import { encodingOf } from './record-kinds.ts';
 import type { RecordKinds } from './record-kinds.ts';
 import { spaceHandle } from './space.ts';
@@ -117,16 +118,12 @@ export function spaceCalls(shards: Shards, kinds: RecordKinds): SpaceCalls {
   };
 }
 
-/** Checks the options of a call, of which only `records` is required. */
 function resolve<Options extends CallOptions>(
   of: string,
   own: Readonly<Record<string, OptionRule>>,
   given: Options | undefined,
 ): Options {
-  checkCallOptions(given, 0);
-  const rules = { ...own, timeoutMs: anyValue, signal: anyValue };
-  const defaults = Object.fromEntries(Object.keys(rules).flatMap((name) => (name === 'records' ? [] : [[name, undefined]])));
-  return resolveOptions<object>({ of, rules, defaults }, given) as Options;
+  return checkOptions(of, { ...own, timeoutMs: anyValue, signal: anyValue }, given);
 }
 
 function spaceName(name: unknown): string {

@@ -1,4 +1,3 @@
-import { checkCallOptions, resolveOptions } from '@quorate/interface';
 import type { GroupReadOptions, Placement } from '@quorate/groups';
 import { anyValue, checkNames, consistencyOf, resolvePlacement, untilOf } from '@quorate/groups/assembly';
 import { toPromise } from '@quorate/replica';
@@ -7,6 +6,7 @@ import type { PartitionReport } from '../calls/space-admin.ts';
 import { finalError } from '../errors.ts';
 import type { StepResult } from '../format/fields.ts';
 import { endOfKeys } from '../keys.ts';
+import { checkOptions } from './check-options.ts';
 import { scan } from './scan.ts';
 import type { ScanEntry, ScanOptions } from './scan.ts';
 import { encodeSettings, partitionInfosOf, spaceInfoOf } from './space-info.ts';
@@ -21,10 +21,14 @@ export interface StepOptions {
 }
 
 /** What `Space.update` changes. An absent field stays as it is. */
-export interface SpaceUpdate extends CallOptions {
+export interface SpaceUpdate {
   readonly placement?: Placement;
   /** Replaces the settings. */
   readonly settings?: unknown;
+}
+
+/** The options of `Space.update`. */
+export interface UpdateOptions extends CallOptions {
   /** The revision that the space must have. Otherwise the call rejects with `E_CONFLICT`. Default: any. */
   readonly ifRevision?: number;
 }
@@ -49,7 +53,7 @@ export interface Space<RecordKey = string, Value = unknown, Command = unknown, R
   /** Returns the space as this node's copy of the directory has it. Throws `E_NO_SPACE` once it is dropped. */
   info(): SpaceInfo;
   /** Changes the settings or the placement, and resolves without waiting for moves. It needs a quorum of the directory. */
-  update(change: SpaceUpdate): Promise<void>;
+  update(change: SpaceUpdate, options?: UpdateOptions): Promise<void>;
   /** Lists the partitions in the order of their keys. It needs no quorum. */
   partitions(options?: CallOptions): Promise<PartitionInfo<RecordKey>[]>;
   /**
@@ -75,14 +79,8 @@ type ReplyOf<Result> = Result extends { readonly refuse: object | string | numbe
 const stepOptions = ['ifVersion'];
 const executeOptions = [...callOptions, ...stepOptions];
 const readOptions = [...callOptions, 'consistency'];
-const updateRules = {
-  placement: anyValue,
-  settings: anyValue,
-  ifRevision: { wholeFrom: 1 },
-  timeoutMs: anyValue,
-  signal: anyValue,
-};
-const updateDefaults = Object.fromEntries(Object.keys(updateRules).map((name) => [name, undefined]));
+const changeRules = { placement: anyValue, settings: anyValue };
+const updateRules = { ifRevision: { wholeFrom: 1 }, timeoutMs: anyValue, signal: anyValue };
 
 /** Creates the handle of a space. It belongs to this one space, and not to a later one of the same name. */
 export function spaceHandle(owner: StepOwner): Space<unknown> {
@@ -116,15 +114,12 @@ export function spaceHandle(owner: StepOwner): Space<unknown> {
       if (record === undefined) throw finalError('shut');
       return spaceInfoOf(record);
     },
-    async update(change) {
-      checkCallOptions(change, 0);
-      const { placement, ifRevision } = resolveOptions<SpaceUpdate>(
-        { of: 'update', rules: updateRules, defaults: updateDefaults },
-        change,
-      );
-      const settings = change?.settings === undefined ? undefined : encodeSettings(change.settings);
-      const fields = { space: id, ifRevision, settings, placement: placement && resolvePlacement(placement) };
-      await toPromise<void>((done) => admin.update(fields, untilOf(node, change), done), true, change);
+    async update(change, options) {
+      const { placement, settings } = checkOptions('update', changeRules, change);
+      const { ifRevision } = checkOptions('update', updateRules, options);
+      const fields = { space: id, ifRevision, placement: placement && resolvePlacement(placement) };
+      const command = { ...fields, settings: settings === undefined ? undefined : encodeSettings(settings) };
+      await toPromise<void>((done) => admin.update(command, untilOf(node, options), done), true, options);
     },
     partitions: async (options) =>
       partitionInfosOf(

@@ -142,8 +142,10 @@ function checkSteps(shards: Shards, given: unknown): readonly BoundStep[] {
     throw notApplied('E_TOO_LARGE', `the call has ${given.length} steps, but the limit is ${maxSteps}. Split it.`);
   const keys = new Set<string>();
   return Array.from(given, (step: unknown, i) => {
-    if (!(step instanceof BoundStep) || step.owner.shards !== shards)
-      throw argumentError(`step ${i} must come from space.step or space.key of this node, got ${describeValue(step)}.`);
+    if (!(step instanceof BoundStep))
+      throw argumentError(`step ${i} must come from space.step or space.key, got ${describeValue(step)}.`);
+    if (step.owner.shards !== shards)
+      throw argumentError(`step ${i} is from another node's handle. Call openSpace at this node, and use that.`);
     if (keys.add(`${step.space}/${step.key}`).size === i)
       throw argumentError(`two steps have ${step.describe()}. Join them into one command.`);
     return step;
@@ -155,7 +157,7 @@ function errorOf(steps: readonly BoundStep[], failures: readonly StepFailure[]):
   for (const { step, cause, version, bytes } of failures) {
     const bound = at(steps, step);
     const text = (): string => decodeText(bytes ?? new Uint8Array(0))?.replace(/\.$/u, '') ?? '';
-    if (cause === 'threw') return notApplied('E_STATE_MACHINE', `the record function threw for ${bound.describe()}: ${text()}.`);
+    if (cause === 'threw') return notApplied('E_STATE_MACHINE', `the record function failed for ${bound.describe()}: ${text()}.`);
     if (cause === 'too-large')
       return notApplied(
         'E_TOO_LARGE',
@@ -168,7 +170,7 @@ function errorOf(steps: readonly BoundStep[], failures: readonly StepFailure[]):
   const why = typeof reason === 'string' ? `: ${reason.slice(0, 200).replace(/\.$/u, '')}` : '';
   const text =
     cause === 'version'
-      ? `${first.describe()} has the version ${version}, not ${first.ifVersion}. Read it again.`
+      ? `${first.describe()} has the version ${version}, not ${first.ifVersion}. Nothing was changed.`
       : `the command for ${first.describe()} was refused${why}.`;
   return Object.assign(notApplied('E_REFUSED', text), { refusals });
 }

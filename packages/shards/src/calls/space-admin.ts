@@ -54,7 +54,8 @@ export class SpaceAdmin {
     return catchUp(directoryReplica, deadlineMs, (error) => {
       const record = directory.spaceNamed(name);
       if (error === undefined && record !== undefined) done(undefined, record);
-      else done(error ?? notApplied('E_NO_SPACE', `there is no space ${JSON.stringify(name)}. Create it with createSpace.`));
+      else
+        done(error ?? notApplied('E_NO_SPACE', `there is no space ${JSON.stringify(name)}. Call listSpaces to see which exist.`));
     });
   }
 

@@ -45,7 +45,7 @@ export class QuotaMonitor {
       if (error === undefined && isFull)
         node.log(
           'error',
-          `E_QUOTA: this node has ${sizes}. Its partitions refuse to grow. Delete records, add nodes, or raise quotaBytes.`,
+          `E_QUOTA: the node ${node.options.name} has ${sizes}. Its partitions refuse to grow. Delete records, add nodes, or raise quotaBytes.`,
         );
       else if (error === undefined) node.log('info', `this node has room again, with ${sizes}.`);
       this.isBusy = false;

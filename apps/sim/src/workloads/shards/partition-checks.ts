@@ -102,7 +102,8 @@ export class PartitionChecks {
       if (shared !== undefined) this.violate('one-owner', `g${group} and g${id} both serve the key ${shared}`);
     }
 
-    for (const key of this.keys.all) if (state.start <= key && (key < state.servedEnd || key < changedEnd)) this.note(space, group, key, state);
+    for (const key of this.keys.all)
+      if (state.start <= key && (key < state.servedEnd || key < changedEnd)) this.note(space, group, key, state);
   }
 
   private note(space: SpaceId, group: GroupId, key: string, { records }: PartitionMachine['state']): void {

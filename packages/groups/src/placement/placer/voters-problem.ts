@@ -1,3 +1,4 @@
+import { describeMachine } from '../../directory/partition-names.ts';
 import type { NodeId } from '../../identifiers.ts';
 import { describeFull, failureDomains, runs } from '../requirements.ts';
 import type { VotersNeeded } from '../requirements.ts';
@@ -30,7 +31,8 @@ export function votersProblem(
     const { node } = site;
     if (node === undefined) return 'one of the nodes is not in the cluster. List the nodes, and choose among them.';
     if (node.isDraining) return `${node.name} is draining. Choose another node.`;
-    if (!runs(node, group.machine)) return `${node.name} does not have the machine "${group.machine}". Choose another node.`;
+    if (!runs(node, group.machine))
+      return `${node.name} does not have ${describeMachine(group.machine ?? '')}. Choose another node.`;
     return `${node.name} is in "${node.region}", outside the group's regions. ${advice}`;
   }
   const wanted = topology.wantedVoters(rule, []);
