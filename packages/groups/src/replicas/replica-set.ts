@@ -70,9 +70,12 @@ export class ReplicaSet {
     for (const one of hosted) this.startIfComplete(one);
   }
 
-  /** Returns the running replica of a group. */
+  /** Returns the running replica of a group. If one that had failed runs again beside its replacement, it prefers the leader, then a voter. */
   of(group: GroupId): HostedReplica | undefined {
-    return this.byGroup.get(group)?.find(isRunning);
+    const all = this.byGroup.get(group);
+    if (all === undefined || all.length === 1) return all?.find(isRunning);
+    const running = all.filter(isRunning);
+    return running.find(({ isLeader }) => isLeader) ?? running.find(({ staysVoter }) => staysVoter) ?? running[0];
   }
 
   /** Returns the newest replica of a group, whatever its state. If it is waiting to start, it starts next. */

@@ -3,7 +3,7 @@ import { addLoad, countOf, isUneven, levels, weightOf } from './load.ts';
 import type { Scope } from './load.ts';
 import { obtain, Topology } from './topology.ts';
 import type { Rule, Site, Voter } from './topology.ts';
-import type { PlacerGroup, PlacerStep, PlacerView } from './view.ts';
+import type { PlacerGroup, PlacerReplica, PlacerStep, PlacerView } from './view.ts';
 
 /**
  * What may be in progress towards one node. A copy counts once, and once more for each MiB, up to half of the limit: so a node receives
@@ -78,7 +78,16 @@ class Plan {
       return group.transferTo === undefined && group.isBackingOff !== true ? { group, rule, voters, leader } : undefined;
     const goal = group.replicas.filter(({ change }) => change !== 'leaving');
     const lost = goal.filter((replica) => topology.voterOf(replica, rule).state === 'lost');
-    if (lost.some(({ change }) => change === 'joining') || goal.length - lost.length < topology.votersNeeded(goal.length))
+    // A failed replica may run again after a restart. It has no link to its replacement on the same node, which then cannot hear a quorum
+    // if another voter is lost.
+    const isReplacedHere = ({ node }: PlacerReplica): boolean => goal.some((one) => one.node === node);
+    const hasRecovered = group.replicas.some(
+      (one) => one.change === 'leaving' && isReplacedHere(one) && topology.voterOf(one, rule).state === 'up',
+    );
+    if (
+      lost.some(({ change }) => change === 'joining' || hasRecovered) ||
+      goal.length - lost.length < topology.votersNeeded(goal.length)
+    )
       this.steps.push({ type: 'cancel', group: group.id });
     return undefined;
   }
