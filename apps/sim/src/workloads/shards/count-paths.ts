@@ -31,7 +31,7 @@ export function countPaths(
     if (command.do === 'prepare' && isReading(deadlineMs)) nodes.count('readTogether took locks');
     if (command.do === 'adopt' && sent.get(group) === command.end) nodes.count('slice sent again');
     if (command.do === 'adopt') sent.set(group, command.end);
-    const closing = command.do === 'release' ? partitions.running.get(group)?.machine.state.closing : undefined;
+    const closing = command.do === 'release' ? partitions.of(group)?.machine.state.closing : undefined;
     if (command.do === 'release' && command.start > (closing?.start ?? command.start))
       nodes.count('slice handed over in two commands');
     submit(group, command, deadlineMs, (answer) => {

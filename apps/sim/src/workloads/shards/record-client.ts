@@ -160,7 +160,9 @@ export class RecordClient {
     const isRead = !call.note.startsWith('transact');
     if (unexpectedCodes.has(code) || (code === 'E_NO_SPACE' && !mayBeDropped) || (isRead && outcome !== 'not-applied'))
       this.violate(call, `it failed with the outcome ${outcome}: ${message}`);
-    else if (mustSucceed()) nodes.scene.world.ledger.violate('progress', `${call.note} failed after the faults: ${message}`);
+    // Even now the placer moves leaders and the network loses packets, which can leave a command in doubt. The workload then repeats it.
+    else if (mustSucceed() && outcome !== 'unknown')
+      nodes.scene.world.ledger.violate('progress', `${call.note} failed after the faults: ${message}`);
     if (outcome === 'unknown') return this.lost(call, code);
     nodes.count('call failed as not applied');
     return history.failed(call, 'failed', code);

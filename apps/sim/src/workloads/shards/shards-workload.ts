@@ -48,6 +48,8 @@ export class ShardsWorkload implements CheckedWorkload {
   private lastValue = 0;
   private nextGrowthMs = 0;
   private phase: 'faults' | 'settling' | 'last writes' | 'last reads' = 'faults';
+  /** The number of calls with an unknown outcome when the last writes began. */
+  private unknownBefore = 0;
 
   constructor(scene: SimulationContext, protocol: ProtocolUnderTest, bugs: ShardBugs) {
     this.scene = scene;
@@ -106,14 +108,16 @@ export class ShardsWorkload implements CheckedWorkload {
     return this.pending > 0 ? `${this.pending} calls have not ended` : this.partitions.leftover(options.partitionBytes);
   }
 
-  /** Appends to every list that exists, in two transactions that conflict, and then reads every key. All these calls must succeed. */
+  /** Appends to every list that exists, in two transactions that conflict, and then reads every key. All these calls must succeed, but writes in doubt are repeated. */
   unserved(): string | undefined {
     const { keys, nodes, partitions } = this;
     if (this.phase === 'last reads') return undefined;
     if (this.pending > 0) return `${this.pending} calls have not ended`;
     const spaces = [...(nodes.directory?.spaces.keys() ?? [])];
     const timeoutMs = 20 * this.scene.plan.electionTimeoutMs;
-    this.phase = this.phase === 'settling' ? 'last writes' : 'last reads';
+    const unknown = [...this.programs.values()].reduce((sum, program) => sum + program.unknown.length, 0);
+    this.phase = this.phase === 'settling' || unknown > this.unknownBefore ? 'last writes' : 'last reads';
+    this.unknownBefore = unknown;
     const lists = spaces.flatMap((space) => keys.lists.flatMap((key) => (partitions.listOf(space, key) ? { space, key } : [])));
     if (this.phase === 'last reads')
       for (const space of spaces)
