@@ -186,6 +186,15 @@ test('a call outlasts a short overload, and fails within two election timeouts i
   expect([await transferDuring(900), await transferDuring(2100)]).toEqual(['ok', 'E_OVERLOADED not-applied']);
 });
 
+test('a router asks for a vote whose reply never comes', async () => {
+  const { cluster, node, accounts } = await startBank(6, { nodes: { n1: {} } });
+  const { client } = cluster.get('n1').shards;
+  const submit = client.submit.bind(client);
+  client.submit = (group, command, deadlineMs, done) =>
+    submit(group, command, deadlineMs, group === 1 && command.do === 'prepare' ? () => {} : done);
+  expect(await cluster.run(node.transact([accounts.step(keyAt(0), -1), accounts.step(keyAt(5), 1)]))).toEqual([99, 101]);
+});
+
 test('a node that closes finishes its transactions first', async () => {
   const { cluster, accounts, at } = await startBank(6, withRouter);
   const [router, remote] = [cluster.node('router'), await at('router')];

@@ -128,7 +128,7 @@ export function spaceHandle(owner: StepOwner): Space<unknown> {
       ),
     ledRanges: () =>
       node.directory.partitionsOf(id).flatMap((group) => {
-        const { hosted, machine } = shards.partitions.running.get(group.id) ?? {};
+        const { hosted, machine } = shards.partitions.of(group.id) ?? {};
         if (hosted?.isLeader !== true || machine?.state.isOpen !== true) return [];
         const { start, end } = machine.state;
         return { start: encoding.decodeKey(start), ...(end !== endOfKeys && { end: encoding.decodeKey(end) }) };

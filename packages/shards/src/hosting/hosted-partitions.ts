@@ -30,7 +30,8 @@ const loadPeriod = 5;
 
 /** The partitions that have a running replica on this node. */
 export class HostedPartitions {
-  readonly running: Map<GroupId, HostedPartition> = new Map();
+  /** By replica, because a node has two of one group while a failed one, which runs again, is being replaced. */
+  readonly running: Map<HostedReplica, HostedPartition> = new Map();
   /** The number of queries that wait for a key here. */
   waiting = 0;
   private readonly context: RoutingContext;
@@ -48,12 +49,18 @@ export class HostedPartitions {
     directory.watch((id) => {
       this.quota.wake();
       if (id === undefined) for (const { keeper } of this.running.values()) keeper.wake();
-      else for (const group of [id, directory.groups.get(id)?.partition?.splitFrom ?? 0]) this.running.get(group)?.keeper.wake();
+      else for (const group of [id, directory.groups.get(id)?.partition?.splitFrom ?? 0]) this.of(group)?.keeper.wake();
     });
     network.watch((_node, isUp) => {
       if (!isUp) for (const { recovery } of this.running.values()) recovery.wake(0);
     });
     requests.serve<WaitRequest, boolean>('partition-wait', (request, reply, _from, bytes) => this.wait(request, bytes, reply));
+  }
+
+  /** Returns this node's replica of a partition. */
+  of(group: GroupId): HostedPartition | undefined {
+    const hosted = this.context.node.replicas.of(group);
+    return hosted && this.running.get(hosted);
   }
 
   /** The size of the partitions here. */
@@ -67,15 +74,14 @@ export class HostedPartitions {
     this.isStopped = true;
     this.quota.stop();
     this.loadAlarm.stop();
-    for (const group of this.running.keys()) this.remove(group);
+    for (const hosted of this.running.keys()) this.remove(hosted);
   }
 
   private onReplica(hosted: HostedReplica, event: string): void {
-    const { group } = hosted.description;
     if (event === 'started' && hosted.machine instanceof PartitionMachine && !this.isStopped) this.add(hosted, hosted.machine);
-    const partition = this.running.get(group);
-    if (partition?.hosted !== hosted) return;
-    if (event === 'stopped' || event === 'fatal') this.remove(group);
+    const partition = this.running.get(hosted);
+    if (partition === undefined) return;
+    if (event === 'stopped' || event === 'fatal') this.remove(hosted);
     else if (event === 'role' || event === 'started') {
       partition.keeper.wake();
       partition.recovery.wake(0);
@@ -93,8 +99,7 @@ export class HostedPartitions {
       keeper: new RangeKeeper(context, hosted, machine),
       sample: new KeySample(),
     };
-    this.remove(hosted.description.group);
-    this.running.set(hosted.description.group, partition);
+    this.running.set(hosted, partition);
     machine.listener = this.listenerOf(partition);
   }
 
@@ -113,10 +118,10 @@ export class HostedPartitions {
     };
   }
 
-  private remove(group: GroupId): void {
-    const partition = this.running.get(group);
+  private remove(hosted: HostedReplica): void {
+    const partition = this.running.get(hosted);
     if (partition === undefined) return;
-    this.running.delete(group);
+    this.running.delete(hosted);
     partition.machine.listener = undefined;
     for (const task of [partition.waits, partition.recovery, partition.keeper]) task.stop();
     this.quota.wake();
@@ -128,7 +133,7 @@ export class HostedPartitions {
     reply: (result: boolean | ConsensusError, bytes?: Uint8Array) => void,
   ): void {
     const { host, options, electionTimeoutMs } = this.context.node;
-    const waits = this.running.get(group)?.waits;
+    const waits = this.of(group)?.waits;
     const query = queryIn(bytes);
     if (query instanceof ConsensusError) return reply(query);
     if (waits === undefined) return reply(notApplied('E_NOT_READY', 'this node has no running replica of the partition.'));

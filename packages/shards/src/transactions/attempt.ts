@@ -8,6 +8,9 @@ import type { RoutingContext } from '../routing/routing-context.ts';
 import { commitEverywhere, finishDeadline } from './commit-everywhere.ts';
 import { takeTurn } from './take-turn.ts';
 
+/** After so many election timeouts without a vote, the router asks for it. */
+const overdueTimeouts = 3;
+
 /** The steps of a transaction in one partition. */
 export interface Participant extends Work {
   readonly group: GroupId;
@@ -99,13 +102,29 @@ export class Attempt {
     const { deadlineMs } = this.options.until;
     const { group, steps, mayGrow } = at(this.participants, i);
     const claim = this.options.waitUntil && id;
+    const { host, electionTimeoutMs } = this.context.node;
+    let isSettled = false;
+    const settle = (answer: Answer): void => {
+      if (isSettled) return;
+      isSettled = true;
+      overdue.cancel();
+      done(answer);
+    };
+    // A second prepare could run after the first was committed and forgotten. Asking settles the vote instead. A group that was dropped
+    // meanwhile may have committed first.
+    const ask = (otherwise: Answer | undefined): void =>
+      client.insist(group, { do: 'ask', id }, deadlineMs, (state) => {
+        const vote = state.is === 'error' || state.is === 'shut' ? otherwise : state;
+        if (vote !== undefined) settle(vote);
+      });
+    // A replica that receives its own command inside a snapshot gets no reply, and would wait until the deadline.
+    const overdue = host.at(host.monotonicMs() + overdueTimeouts * electionTimeoutMs, () => ask(undefined));
     client.submit(group, { do: 'prepare', id, participants: groups, steps, mayGrow, claim }, deadlineMs, (answer) => {
-      if (answer.is !== 'error' || isNo(answer)) return done(answer);
-      // A second prepare could run after the first was committed and forgotten. Asking settles the vote instead. A group that was dropped
-      // meanwhile may have committed first.
-      return client.insist(group, { do: 'ask', id }, deadlineMs, (state) =>
-        done(state.is === 'error' || state.is === 'shut' ? answer : state),
-      );
+      if (answer.is !== 'error' || isNo(answer)) settle(answer);
+      else if (!isSettled) {
+        overdue.cancel();
+        ask(answer);
+      }
     });
   }
 
