@@ -93,6 +93,13 @@ describe('the placer', () => {
     expect(stepsFor(changed(six, [6], { liveness: 'dead' }), group)).toEqual([{ type: 'cancel', group: 1 }]);
   });
 
+  it('cancels the replacement of a replica that runs again on the same node, once another voter is lost', () => {
+    const replicas = [{ node: 1 }, { node: 2 }, { node: 3, change: 'leaving' }, { node: 3, change: 'joining' }] as const;
+    const group = { ...groupOn([1]), replicas };
+    expect(stepsFor(three, group)).toEqual([]);
+    expect(stepsFor(changed(three, [2], { liveness: 'dead' }), group)).toEqual([{ type: 'cancel', group: 1 }]);
+  });
+
   it('does nothing to a group without a quorum', () => {
     const nodes = changed(six, [2, 3], { liveness: 'dead' });
     expect(stepsFor(nodes, groupOn([1, 2, 3]))).toEqual([]);
