@@ -24,9 +24,15 @@ catalogs:
     '@seriousme/openapi-schema-validator':
       specifier: 2.11.0
       version: 2.11.0
+    '@types/aws4':
+      specifier: 1.11.6
+      version: 1.11.6
     '@types/better-sqlite3':
       specifier: 9.6.0
       version: 9.6.0
+    '@types/big.js':
+      specifier: 7.0.0
+      version: 7.0.0
     '@types/dns-packet':
       specifier: 5.6.5
       version: 5.6.5
@@ -36,9 +42,15 @@ catalogs:
     ajv:
       specifier: 8.20.0
       version: 8.20.0
+    aws4:
+      specifier: 1.13.2
+      version: 1.13.2
     better-sqlite3:
       specifier: 12.11.1
       version: 12.11.1
+    big.js:
+      specifier: 7.0.1
+      version: 7.0.1
     dclint:
       specifier: 3.1.0
       version: 3.1.0
@@ -140,6 +152,12 @@ importers:
       '@noble/hashes':
         specifier: 2.5.1
         version: 2.5.1
+      aws4:
+        specifier: 1.13.2
+        version: 1.13.2
+      big.js:
+        specifier: 7.0.1
+        version: 7.0.1
       dns-packet:
         specifier: 5.6.1
         version: 5.6.1
@@ -556,6 +574,52 @@ importers:
       '@quorate/zab':
         specifier: workspace:^
         version: link:../../packages/zab
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+
+  apps/table:
+    dependencies:
+      '@noble/hashes':
+        specifier: 'catalog:'
+        version: 2.5.1
+      '@quorate/groups':
+        specifier: workspace:^
+        version: link:../../packages/groups
+      '@quorate/interface':
+        specifier: workspace:^
+        version: link:../../packages/interface
+      '@quorate/server':
+        specifier: workspace:^
+        version: link:../../packages/server
+      '@quorate/shards':
+        specifier: workspace:^
+        version: link:../../packages/shards
+      aws4:
+        specifier: 'catalog:'
+        version: 1.13.2
+      big.js:
+        specifier: 'catalog:'
+        version: 7.0.1
+    devDependencies:
+      '@quorate/chromium':
+        specifier: workspace:^
+        version: link:../../tests/support/chromium
+      '@quorate/processes':
+        specifier: workspace:^
+        version: link:../../tests/support/processes
+      '@types/aws4':
+        specifier: 'catalog:'
+        version: 1.11.6
+      '@types/big.js':
+        specifier: 'catalog:'
+        version: 7.0.0
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -1274,6 +1338,9 @@ importers:
       '@quorate/storage-memory':
         specifier: workspace:^
         version: link:../../packages/storage-memory
+      '@quorate/table':
+        specifier: workspace:^
+        version: link:../../apps/table
       '@quorate/transport-memory':
         specifier: workspace:^
         version: link:../../packages/transport-memory
@@ -1319,6 +1386,9 @@ importers:
       '@quorate/server':
         specifier: workspace:^
         version: link:../../packages/server
+      '@quorate/table':
+        specifier: workspace:^
+        version: link:../../apps/table
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -2680,8 +2750,14 @@ packages:
   '@tybys/wasm-util@0.10.5':
     resolution: {integrity: sha512-dOGOPxlaNV+G046mZzN+9C0dAcQZeSKcXiVaM0TYy/LM4ttTmgSBDxYfovcYI8Em3+eAbiAYpvWLOv8+ZVRJKA==}
 
+  '@types/aws4@1.11.6':
+    resolution: {integrity: sha512-5CnVUkHNyLGpD9AnOcK66YyP0qvIh6nhJJoeK8zSl5YKikUcUbdB7SlHevUYVqicgeh6j5AJa1qa/h08dSZHoA==}
+
   '@types/better-sqlite3@9.6.0':
     resolution: {integrity: sha512-ZEEwBSgMu7GYJOynoagg5X9JbxfL6dTJDsgViJIqh67jV44kyOr9RXfmFjLK5rzC4MWssP06t9hu/JwGDnUbCg==}
+
+  '@types/big.js@7.0.0':
+    resolution: {integrity: sha512-WfAGp7IbJvyB8EmWK4tJD24rJRAL6uVbw3LV/hJntFNam+os9KWKj0PzXo8rRRpjupYK8U0M8FoBB8dBhWF2dg==}
 
   '@types/chai@5.2.3':
     resolution: {integrity: sha512-Mw558oeA9fFbv65/y4mHtXDs9bPnFMZAL/jxdPFUpOHHIXX91mcgEHbS5Lahr+pwZFR8A7GQleRWeI6cGFC2UA==}
@@ -3104,6 +3180,9 @@ packages:
   better-sqlite3@12.11.1:
     resolution: {integrity: sha512-dq9AtApgg5PGFtBzPFSBl3HZQjHok5gaQCM6zh2Yk0aSmDCs1CbnVI8/HgASQkNKsWFpseIO9beg5xxpYhbIfA==}
     engines: {node: 20.x || 22.x || 23.x || 24.x || 25.x || 26.x}
+
+  big.js@7.0.1:
+    resolution: {integrity: sha512-iFgV784tD8kq4ccF1xtNMZnXeZzVuXWWM+ERFzKQjv+A5G9HC8CY3DuV45vgzFFcW+u2tIvmF95+AzWgs6BjCg==}
 
   bignumber.js@9.3.1:
     resolution: {integrity: sha512-Ko0uX15oIUS7wJ3Rb30Fs6SkVbLmPBAKdlm7q9+ak9bbIeFf0MwuBsQV6z7+X768/cHsfg+WlysDWJcmthjsjQ==}
@@ -5919,9 +5998,15 @@ snapshots:
       tslib: 2.9.1
     optional: true
 
+  '@types/aws4@1.11.6':
+    dependencies:
+      '@types/node': 20.19.43
+
   '@types/better-sqlite3@9.6.0':
     dependencies:
       '@types/node': 20.19.43
+
+  '@types/big.js@7.0.0': {}
 
   '@types/chai@5.2.3':
     dependencies:
@@ -6345,6 +6430,8 @@ snapshots:
     dependencies:
       bindings: 1.5.0
       prebuild-install: 7.1.3
+
+  big.js@7.0.1: {}
 
   bignumber.js@9.3.1: {}
 

@@ -25,11 +25,15 @@ catalog:
   '@noble/hashes': 2.5.1
   '@node-rs/crc32': 1.10.8
   '@seriousme/openapi-schema-validator': 2.11.0
+  '@types/aws4': 1.11.6
   '@types/better-sqlite3': 9.6.0
+  '@types/big.js': 7.0.0
   '@types/dns-packet': 5.6.5
   '@types/node': 20.19.43
   ajv: 8.20.0
+  aws4: 1.13.2
   better-sqlite3: 12.11.1
+  big.js: 7.0.1
   dclint: 3.1.0
   dns-packet: 5.6.1
   dockerfile-utils: 0.16.3
@@ -70,6 +74,7 @@ publicHoistPattern:
   - '@quorate/lock'
   - '@quorate/server'
   - '@quorate/sim'
+  - '@quorate/table'
   - '@types/node'
   - fast-check
   - knip

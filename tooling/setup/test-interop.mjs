@@ -24,7 +24,7 @@ await runMain(async () => {
   const installed = [];
   for (const { client } of runs) installed.push(await installClient(client));
   if (installsOnly) return installed.includes(undefined) ? 1 : 0;
-  await compile(await prepare(), ['apps/health', 'apps/kv', 'apps/lock']);
+  await compile(await prepare(), ['apps/health', 'apps/kv', 'apps/lock', 'apps/table']);
   say('running clients');
   const results = [];
   // Two at a time, because they spend much of their time waiting for leases and elections.

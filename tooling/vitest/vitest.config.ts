@@ -4,7 +4,7 @@ import { defineConfig, mergeConfig, type ViteUserConfig } from 'vitest/config';
 import { root, workspaceFolders } from '../setup/repository.mjs';
 import { testSettings } from './test-settings.ts';
 
-const services = ['apps/health', 'apps/kv', 'apps/lock', 'packages/server'];
+const services = ['apps/health', 'apps/kv', 'apps/lock', 'apps/table', 'packages/server'];
 const integration = ['apps/bench', 'apps/examples', 'tests/browser', 'tests/integration', 'tests/interop', 'tests/runtimes'];
 
 // All tests of the repository, in one run. `npm test -- --filter` passes the chosen packages in QUORATE_TEST_FOLDERS.

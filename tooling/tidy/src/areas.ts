@@ -75,6 +75,7 @@ const kindOfFolder: Readonly<Record<string, string>> = {
   'apps/health': 'service',
   'apps/kv': 'service',
   'apps/lock': 'service',
+  'apps/table': 'service',
   'apps/playground': 'playground',
   'apps/sim': 'tool',
   'apps/bench': 'tool',

@@ -1,0 +1,49 @@
+import type { Space } from '@quorate/shards';
+import type { ScalarType } from '../values/value.ts';
+
+export interface KeyAttribute {
+  readonly name: string;
+  readonly type: ScalarType;
+}
+
+/** The partition key, and the sort key if there is one. */
+export type KeySchema = readonly [KeyAttribute] | readonly [KeyAttribute, KeyAttribute];
+
+/** It is stored and reported, but limits nothing. */
+export interface Throughput {
+  readonly read: number;
+  readonly write: number;
+}
+
+export interface IndexDefinition {
+  readonly name: string;
+  readonly isGlobal: boolean;
+  readonly keys: KeySchema;
+  readonly projection: 'ALL' | 'KEYS_ONLY' | 'INCLUDE';
+  /** The attributes besides the keys that the projection `INCLUDE` has. */
+  readonly included?: readonly string[];
+  readonly throughput?: Throughput;
+}
+
+/** A table, as the settings of its space store it. `keys` and `indexes` never change; an index's position is part of its entries' keys. */
+export interface TableDefinition {
+  readonly format: 1;
+  /** The `TableId`, a UUID. */
+  readonly id: string;
+  readonly createdMs: number;
+  readonly keys: KeySchema;
+  readonly indexes: readonly IndexDefinition[];
+  /** Absent if the billing mode is `PAY_PER_REQUEST`. */
+  readonly throughput?: Throughput;
+  readonly isProtected: boolean;
+  /** The attribute that holds an item's time of expiry. Absent if expiry is off. */
+  readonly expiryAttribute?: string;
+  readonly tags: readonly (readonly [key: string, value: string])[];
+}
+
+/** An open table. Its space has the table's name. */
+export interface Table {
+  readonly name: string;
+  readonly space: Space<Uint8Array, Uint8Array, Uint8Array, Uint8Array | undefined>;
+  readonly definition: TableDefinition;
+}
