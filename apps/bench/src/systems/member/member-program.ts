@@ -9,6 +9,7 @@ import { FinalReply, reportFatal, serveRequests } from '../../measure/child/serv
 import { Fault, errorText } from '../../measure/faults.ts';
 import { serviceOf } from '../../measure/workload/workload.ts';
 import type { MemberReport, MemberRequests, MemberStart } from './member-requests.ts';
+import { withoutDuties } from './without-duties.ts';
 
 // The process of one member of `compare`. It runs the workload's service, with the parts of the system.
 
@@ -39,8 +40,7 @@ async function runMember(start: MemberStart): Promise<number> {
     createStateMachine: (context) => {
       const machine = service.createStateMachine(context);
       step = 'opening the storage and the transport';
-      if (start.isQuiet) Reflect.set(machine, 'duties', undefined);
-      return machine;
+      return start.isQuiet ? withoutDuties(machine) : machine;
     },
     openDoors: async (context) => {
       const listeners = start.isQuiet ? [] : await service.openDoors(context);
