@@ -168,9 +168,12 @@ test('readTogether does not find two keys absent of which one always exists', as
   // Just before each of the first four queries, the record moves to the other space.
   client.read = (group, query, until, done) => {
     const away = group === other.info().id ? things : other;
-    queue = queue
-      .then(() => reads++ < 4 && moveTo(away))
-      .then(() => new Promise((resolve) => read(group, query, until, resolve)).then(done));
+    const before = queue;
+    queue = (async () => {
+      await before;
+      if (reads++ < 4) await moveTo(away);
+      done(await new Promise((resolve) => read(group, query, until, resolve)));
+    })();
   };
   const found = await run(node.readTogether([things.key('ball'), other.key('ball')]));
   delete client.read;

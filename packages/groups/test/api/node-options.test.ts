@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { counter, TestCluster } from '../support/cluster.ts';
 
 test.each([
-  [{ machines: {} }, '1 to 255 states'],
+  [{ machines: {} }, 'nothing to run'],
   [{ machines: { room: { name: 'room', initial: {} } } }, 'machines.room'],
   [{ machines: { room: { name: 'room', apply() {}, snapshot() {} } } }, 'each group needs its own'],
   [{ machines: { room: null } }, 'machines.room'],
