@@ -1,0 +1,92 @@
+import { ConsensusError } from '@quorate/interface';
+import type { Host } from '@quorate/interface';
+import type { TableNode } from './context.ts';
+import { ApiError, invalid } from './errors.ts';
+import { Expiry } from './expiry.ts';
+import { batchGetItem, batchWriteItem } from './items/batches.ts';
+import { getItem } from './items/get-item.ts';
+import type { ItemContext } from './items/item-context.ts';
+import { query, scan } from './items/query-and-scan.ts';
+import { deleteItem, putItem, updateItem } from './items/single-writes.ts';
+import { transactGetItems, transactWriteItems } from './items/transactions.ts';
+import { checkRequest, isOperation } from './requests/check-request.ts';
+import type { Operation, Requests } from './requests/check-request.ts';
+import { Catalog } from './storage/catalog.ts';
+import { Writer } from './storage/writer.ts';
+import { tableCalls } from './tables/table-calls.ts';
+
+export interface TableApiOptions {
+  readonly node: TableNode;
+  readonly host: Host;
+  /** Receives errors that are defects of the service. */
+  readonly onError: (error: unknown) => void;
+}
+
+/** DynamoDB's API on one node, without HTTP. */
+export interface TableApi {
+  /** Runs an operation such as `PutItem` on the parsed body of a request. Rejects only with an `ApiError`. */
+  call(operation: string, json: unknown): Promise<object>;
+  readonly catalog: Catalog;
+  /** The number of items that this node has deleted because they expired. */
+  readonly expiredItems: number;
+  /** Ends the background work. */
+  stop(): Promise<void>;
+}
+
+const calls: { readonly [Op in Operation]: (context: ItemContext, request: Requests[Op]) => Promise<object> } = {
+  ...tableCalls,
+  GetItem: getItem,
+  PutItem: putItem,
+  UpdateItem: updateItem,
+  DeleteItem: deleteItem,
+  Query: query,
+  Scan: scan,
+  BatchGetItem: batchGetItem,
+  BatchWriteItem: batchWriteItem,
+  TransactGetItems: transactGetItems,
+  TransactWriteItems: transactWriteItems,
+};
+
+export function startTableApi({ node, host, onError }: TableApiOptions): TableApi {
+  const context = { node, host, catalog: new Catalog(node), writer: new Writer(node, host) };
+  const expiry = new Expiry(context, onError);
+  const run = <Op extends Operation>(operation: Op, json: unknown): Promise<object> =>
+    calls[operation](context, checkRequest(operation, json));
+  return {
+    async call(operation, json) {
+      if (!isOperation(operation))
+        throw new ApiError('UnknownOperationException', `quorate-table does not support the operation ${operation.slice(0, 64)}`);
+      try {
+        return await run(operation, json);
+      } catch (error) {
+        const known = apiErrorOf(error);
+        if (known === undefined) onError(error);
+        throw known ?? new ApiError('InternalServerError', 'The call failed unexpectedly. See the log of the node.');
+      }
+    },
+    catalog: context.catalog,
+    get expiredItems() {
+      return expiry.expiredItems;
+    },
+    stop: () => expiry.stop(),
+  };
+}
+
+/** The library's messages advise its programmers, so clients get their own. Returns undefined for a defect. */
+function apiErrorOf(error: unknown): ApiError | undefined {
+  if (error instanceof ApiError) return error;
+  if (!(error instanceof ConsensusError) || error.code === 'E_USAGE' || error.code === 'E_STATE_MACHINE') return undefined;
+  const { code, outcome } = error;
+  if (outcome === 'unknown') return new ApiError('InternalServerError', `The call may or may not have taken effect (${code}).`);
+  if (code === 'E_NO_SPACE') return new ApiError('ResourceNotFoundException', 'Requested resource not found');
+  if (code === 'E_OVERLOADED')
+    return new ApiError('ThrottlingException', 'The node or the item is overloaded. Try again after a pause.');
+  if (code === 'E_QUOTA')
+    return new ApiError('LimitExceededException', 'A node is full. Delete items, add nodes, or raise --quota-backend-bytes.');
+  if (code === 'E_TOO_LARGE')
+    return invalid('The items of the call and their index entries exceed 16 MB. Use fewer items in one transaction.');
+  return new ApiError(
+    'ServiceUnavailable',
+    `No quorum answered in time, or the item stayed locked (${code}). Nothing was changed.`,
+  );
+}

@@ -1,0 +1,109 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { at, encodeText } from '@quorate/interface';
+import { ApiError, invalid } from '../errors.ts';
+import { parseExpressions } from '../expressions/parse-expressions.ts';
+import type { Requests } from '../requests/check-request.ts';
+import type { Change, Rejection } from '../storage/change.ts';
+import { sizeOf } from '../storage/commands.ts';
+import { itemSize } from '../values/size.ts';
+import { Capacity } from './capacity.ts';
+import { collectionMetrics } from './collection-metrics.ts';
+import { checkedKey, projected } from './get-item.ts';
+import type { ItemContext } from './item-context.ts';
+import { changeOf, hasDuplicates, writeOf } from './prepare-write.ts';
+import { conditionFailed, conflictText, isConflict, wantedOf } from './single-writes.ts';
+
+type Action = Requests['TransactWriteItems']['TransactItems'][number];
+type ActionFields = NonNullable<Action[keyof Action]>;
+
+const maxTransactionBytes = 4 * 1024 * 1024;
+const tooLarge = 'Transaction request cannot be larger than 4 MB';
+const duplicates = 'Transaction request cannot include multiple operations on one item';
+
+export function transactWriteItems({ catalog, writer }: ItemContext, request: Requests['TransactWriteItems']): Promise<object> {
+  const actions = request.TransactItems.map(actionOf);
+  let bytes = 0;
+  for (const { change, fields } of actions) bytes += itemSize(change.item) + itemSize(fields.ExpressionAttributeValues ?? {});
+  if (bytes > maxTransactionBytes) throw invalid(tooLarge);
+  const text = request.ClientRequestToken;
+  const token = text === undefined ? undefined : { text, hash: hashOf(request.TransactItems) };
+  const names = actions.map(({ fields }) => fields.TableName);
+  return catalog.using(names, async (tables) => {
+    const capacity = new Capacity(request, 'Write');
+    const writes = actions.map(({ change, fields }, i) => writeOf(change, at(tables, i), wantedOf(fields, capacity)));
+    if (hasDuplicates(writes)) throw invalid(duplicates);
+    const metrics = request.ReturnItemCollectionMetrics === 'SIZE' ? await collectionMetrics(writes) : undefined;
+    const outcome = await writer.write(writes, token).catch(conflictAsCancellation(writes.length));
+    if (outcome.is === 'rejected') throw canceled(outcome.rejections.map(reasonOf));
+    if (outcome.is === 'other-request')
+      throw new ApiError('IdempotentParameterMismatchException', 'The request token was already used with different parameters');
+    if (outcome.is === 'written') {
+      for (const [i, written] of outcome.results.entries()) capacity.write(at(tables, i), written);
+      return { ItemCollectionMetrics: metrics, ...capacity.ofTables() };
+    }
+    // DynamoDB charges a repetition as a read.
+    const reads = new Capacity(request, 'Read');
+    for (const { table, item } of writes) reads.read(table, itemSize(item), true);
+    return { ...reads.ofTables() };
+  });
+}
+
+export function transactGetItems({ catalog, node }: ItemContext, request: Requests['TransactGetItems']): Promise<object> {
+  const gets = request.TransactItems.map(({ Get }) => ({ fields: Get, projection: parseExpressions(Get).projection }));
+  const names = gets.map(({ fields }) => fields.TableName);
+  return catalog.using(names, async (tables) => {
+    const reads = gets.map(({ fields }, i) => ({ table: at(tables, i), key: checkedKey(at(tables, i), fields.Key) }));
+    if (hasDuplicates(reads)) throw invalid(duplicates);
+    const keys = reads.map(({ table, key }) => table.space.key(key));
+    const found = await node.readTogether(keys).catch(conflictAsCancellation(keys.length));
+    if (found.reduce((sum, { record }) => sum + sizeOf(record), 0) > maxTransactionBytes) throw invalid(tooLarge);
+    const capacity = new Capacity(request, 'Read');
+    for (const [i, { record }] of found.entries()) capacity.read(at(tables, i), sizeOf(record), true);
+    const Responses = found.map(({ record }, i) => ({ Item: record && projected(record, at(gets, i).projection) }));
+    return { Responses, ...capacity.ofTables() };
+  });
+}
+
+function actionOf({ Put, Update, Delete, ConditionCheck }: Action): { change: Change; fields: ActionFields } {
+  if (Put !== undefined) return { change: changeOf('put', Put.Item, Put), fields: Put };
+  if (Update !== undefined) return { change: changeOf('update', Update.Key, Update), fields: Update };
+  const fields = (Delete ?? ConditionCheck) as NonNullable<typeof Delete>;
+  return { change: changeOf(Delete === undefined ? 'check' : 'delete', fields.Key, fields), fields };
+}
+
+/** Hashes the actions with their fields sorted, because a client may serialise a repetition in another order. The hash is stored. */
+function hashOf(actions: readonly Action[]): Uint8Array {
+  const sorted = (_name: string, value: unknown): unknown =>
+    typeof value === 'object' && value !== null && !Array.isArray(value)
+      ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
+      : value;
+  return sha256(encodeText(JSON.stringify(actions, sorted))).subarray(0, 16);
+}
+
+interface CancellationReason {
+  readonly Code: string;
+  readonly Message?: string;
+  readonly Item?: object | undefined;
+}
+
+function reasonOf(rejection: Rejection | undefined): CancellationReason {
+  if (rejection === undefined) return { Code: 'None' };
+  return rejection.code === 'ValidationError'
+    ? { Code: rejection.code, Message: rejection.message }
+    : { Code: rejection.code, Message: conditionFailed, Item: rejection.item };
+}
+
+function canceled(reasons: readonly CancellationReason[]): ApiError {
+  const codes = reasons.map(({ Code }) => Code).join(', ');
+  const message = `Transaction cancelled, please refer cancellation reasons for specific reasons [${codes}]`;
+  // The model of this one error spells the field with a capital letter.
+  return new ApiError('TransactionCanceledException', message, { Message: message, CancellationReasons: reasons });
+}
+
+/** A transaction does not learn which of its items was contended, so all get the reason. */
+function conflictAsCancellation(count: number): (error: unknown) => never {
+  return (error) => {
+    if (!isConflict(error)) throw error;
+    throw canceled(Array.from({ length: count }, () => ({ Code: 'TransactionConflict', Message: conflictText })));
+  };
+}

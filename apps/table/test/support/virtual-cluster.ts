@@ -1,0 +1,30 @@
+import { onTestFinished } from 'vitest';
+import { startCluster } from '../../../../packages/shards/test/support/cluster.ts';
+import { startTableApi } from '../../src/api.ts';
+import { commandBytes, recordKinds } from '../../src/storage/record-kinds.ts';
+
+export { isSettled, protocols } from '../../../../packages/shards/test/support/cluster.ts';
+
+/** Starts the API on nodes in virtual time. It takes the options of `TestCluster`. An unexpected error of the API fails the test. */
+export async function startTables({ options = {}, ...rest } = {}) {
+  const limits = { commandBytes, peerQueueBytes: 4 * commandBytes };
+  const cluster = await startCluster({ ...rest, options: { records: recordKinds, machines: {}, limits, ...options } });
+  const apis = new WeakMap();
+  const defects = [];
+  onTestFinished(() => {
+    if (defects.length > 0) throw defects[0];
+  });
+  /** Returns the API of a node. That of a restarted node starts with its first use. */
+  const api = (name = [...cluster.running.keys()][0]) => {
+    const { node, context } = cluster.get(name);
+    if (!apis.has(node)) apis.set(node, startTableApi({ node, host: context.host, onError: (error) => defects.push(error) }));
+    return apis.get(node);
+  };
+  for (const name of cluster.running.keys()) api(name);
+  const overTheWire = (value) => JSON.parse(JSON.stringify(value));
+  /** Starts a call, which proceeds only while the cluster runs. */
+  const send = async (operation: string, json: unknown, name?: string) =>
+    overTheWire(await api(name).call(operation, overTheWire(json)));
+  const call = (operation: string, json: unknown, name?: string) => cluster.run(send(operation, json, name));
+  return { cluster, api, send, call };
+}
