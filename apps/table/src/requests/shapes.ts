@@ -79,13 +79,13 @@ export function choice<const T extends string>(...values: readonly T[]): Shape<T
   };
 }
 
-/** The members of a list that is too long are not looked at. */
-export function list<T>(member: Shape<T>, bounds: Bounds = {}): Shape<readonly T[]> {
+/** The members of a list that is too long are not looked at. No valid request comes near the default for `max`. */
+export function list<T>(member: Shape<T>, { min = 0, max = 1000 }: Bounds = {}): Shape<readonly T[]> {
   return (json, findings) => {
     if (!Array.isArray(json))
       throw malformed(typeof json === 'object' ? 'Start of structure or map found where not expected' : 'Unexpected field type');
-    checkBounds(json, 'length', json.length, bounds, findings);
-    if (json.length > (bounds.max ?? Infinity)) return [];
+    checkBounds(json, 'length', json.length, { min, max }, findings);
+    if (json.length > max) return [];
     return json.map((element: unknown, i) => findings.at({ member: i + 1 }, member, element));
   };
 }
@@ -125,7 +125,8 @@ export function oneOf<T>(fields: Fields<Partial<T>>, message: string): Shape<One
 }
 
 function isEmpty(json: unknown): boolean {
-  return typeof json === 'string' ? json === '' : typeof json === 'object' && Object.keys(json as object).length === 0;
+  if (typeof json === 'string' || Array.isArray(json)) return json.length === 0;
+  return typeof json === 'object' && Object.keys(json as object).length === 0;
 }
 
 /** A parameter of DynamoDB that this service lacks. It is refused by name, unless its value asks for nothing. */

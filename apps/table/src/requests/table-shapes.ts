@@ -81,6 +81,16 @@ const indexUpdate = struct<{ Update?: Parts.IndexThroughput }>(
   { Create: fixedIndexes, Delete: fixedIndexes },
 );
 
+const updateTable = struct<Parts.TableRequests['UpdateTable']>(
+  { ...settings, GlobalSecondaryIndexUpdates: list(indexUpdate) },
+  {
+    ...refusedSettings,
+    ReplicaUpdates: unsupported(placeByTags),
+    GlobalTableWitnessUpdates: unsupported(placeByTags),
+    MultiRegionConsistency: unsupported(placeByTags),
+  },
+);
+
 /** In most calls about tables, DynamoDB has its own messages for a name that is missing or of the wrong length. */
 function named<T extends Parts.Named>(shape: Shape<T>): Shape<T> {
   return (json, findings) => {
@@ -90,6 +100,16 @@ function named<T extends Parts.Named>(shape: Shape<T>): Shape<T> {
     if (name.length >= 3 && name.length <= 255) return request;
     throw invalid('TableName must be at least 3 characters long and at most 255 characters long');
   };
+}
+
+/** It looks at the JSON, because a parameter that is accepted and dropped counts too. */
+function changing<T>(shape: Shape<T>): Shape<T> {
+  const message =
+    'At least one of ProvisionedThroughput, BillingMode, UpdateStreamEnabled, GlobalSecondaryIndexUpdates or SSESpecification or ReplicaUpdates is required';
+  const isChange = ([name, value]: [string, unknown]): boolean =>
+    name !== 'TableName' && name !== 'AttributeDefinitions' && value !== null && !(Array.isArray(value) && value.length === 0);
+  return (json, findings) =>
+    withRule(shape, () => (Object.entries(asObject(json)).some(isChange) ? undefined : message))(json, findings);
 }
 
 const onlyName = named(struct<Parts.Named>({ TableName }));
@@ -113,17 +133,7 @@ export const tableShapes: { readonly [Op in keyof Parts.TableRequests]: Shape<Pa
       },
     ),
   ),
-  UpdateTable: named(
-    struct<Parts.TableRequests['UpdateTable']>(
-      { ...settings, GlobalSecondaryIndexUpdates: list(indexUpdate) },
-      {
-        ...refusedSettings,
-        ReplicaUpdates: unsupported(placeByTags),
-        GlobalTableWitnessUpdates: unsupported(placeByTags),
-        MultiRegionConsistency: unsupported(placeByTags),
-      },
-    ),
-  ),
+  UpdateTable: named(changing(updateTable)),
   DescribeTable: onlyName,
   DeleteTable: onlyName,
   ListTables: struct({ Limit: integer({ min: 1, max: 100 }), ExclusiveStartTableName: plainName }),

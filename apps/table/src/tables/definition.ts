@@ -36,6 +36,8 @@ export interface TableDefinition {
   /** Absent if the billing mode is `PAY_PER_REQUEST`. */
   readonly throughput?: Throughput;
   readonly isProtected: boolean;
+  /** It is stored and reported, but has no effect. Absent unless a request has set it. */
+  readonly tableClass?: string;
   /** The attribute that holds an item's time of expiry. Absent if expiry is off. */
   readonly expiryAttribute?: string;
   readonly tags: readonly (readonly [key: string, value: string])[];
