@@ -1,10 +1,10 @@
 /**
  * Items as bytes. The format is stored, so a change needs a new version. Counts and lengths are unsigned LEB128.
  *
- *     item       version, itemSize, attributes
- *     attributes count, and for each its name as a scalar and its value
- *     value      a tag, and then a scalar (S, N, B), one or more scalars (sets), a count and values (L), attributes (M), or nothing
- *     scalar     2 × length, plus 1 if another element of the set follows; then the bytes
+ *     item     version, itemSize, count, values
+ *     value    16 × the length of its name (0 in a list) plus its tag; the name; then a scalar (S, N, B), one or more scalars (sets), a
+ *              count and values (L, M), or nothing
+ *     scalar   2 × length, plus 1 if another element of the set follows; then the bytes
  *
  * A number's bytes are its exponent plus 130 and its digits in pairs, with 128 added to the first pair if it is negative. Zero has no bytes.
  */
@@ -19,10 +19,10 @@ const version = 1;
 const tags = { S: 0, N: 1, B: 2, false: 3, true: 4, NULL: 5, L: 6, M: 7, SS: 8, NS: 9, BS: 10 } as const;
 
 /**
- * No part of an item takes more than twice its size, except for the header, and 2 bytes for each of the 128 top-level names of one byte.
+ * No part of an item takes more than twice its size, except for the header, and a byte for each of the 128 top-level names of one byte.
  * So the largest item fits into a record, which its JSON would not.
  */
-const maxExtraBytes = 272;
+const maxExtraBytes = 144;
 /** Up to this length, a loop over ASCII characters is faster than a call of the encoder or decoder. */
 const maxShortText = 12;
 
@@ -31,7 +31,7 @@ const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const scratch = new Uint8Array(65_536);
 const pairTexts = Array.from({ length: 100 }, (_, pair) => String(pair).padStart(2, '0'));
 
-/** Encodes a canonical item in at most 2 × `itemSize` + 272 bytes. */
+/** Encodes a canonical item in at most 2 × `itemSize` + 144 bytes. */
 export function encodeItem(item: Item): Uint8Array {
   const size = itemSize(item);
   const capacity = 2 * size + maxExtraBytes;
@@ -77,33 +77,32 @@ class Writer {
   attributes(item: Item): void {
     const names = Object.keys(item);
     this.count(names.length);
-    for (const name of names) {
-      this.#text(name, 0);
-      this.#value(item[name] as Value);
-    }
+    for (const name of names) this.#value(name, item[name] as Value);
   }
 
-  #value(value: Value): void {
-    if ('S' in value) this.#tag(tags.S).#text(value.S, 0);
-    else if ('N' in value) this.#tag(tags.N).#number(value.N, 0);
-    else if ('B' in value) this.#tag(tags.B).#binary(value.B, 0);
-    else if ('BOOL' in value) this.#tag(value.BOOL ? tags.true : tags.false);
-    else if ('NULL' in value) this.#tag(tags.NULL);
-    else if ('M' in value) this.#tag(tags.M).attributes(value.M);
-    else if ('L' in value) this.#tag(tags.L).#list(value.L);
-    else if ('SS' in value) this.#tag(tags.SS).#set('S', value.SS);
-    else if ('NS' in value) this.#tag(tags.NS).#set('N', value.NS);
-    else this.#tag(tags.BS).#set('B', value.BS);
+  #value(name: string, value: Value): void {
+    if ('S' in value) this.#begin(name, tags.S).#text(value.S, 0);
+    else if ('N' in value) this.#begin(name, tags.N).#number(value.N, 0);
+    else if ('B' in value) this.#begin(name, tags.B).#binary(value.B, 0);
+    else if ('BOOL' in value) this.#begin(name, value.BOOL ? tags.true : tags.false);
+    else if ('NULL' in value) this.#begin(name, tags.NULL);
+    else if ('M' in value) this.#begin(name, tags.M).attributes(value.M);
+    else if ('L' in value) this.#begin(name, tags.L).#list(value.L);
+    else if ('SS' in value) this.#begin(name, tags.SS).#set('S', value.SS);
+    else if ('NS' in value) this.#begin(name, tags.NS).#set('N', value.NS);
+    else this.#begin(name, tags.BS).#set('B', value.BS);
   }
 
-  #tag(tag: number): this {
-    this.#bytes[this.#at++] = tag;
+  #begin(name: string, tag: number): this {
+    const length = utf8Length(name);
+    this.count(16 * length + tag);
+    this.#utf8(name, length);
     return this;
   }
 
   #list(elements: readonly Value[]): void {
     this.count(elements.length);
-    for (const element of elements) this.#value(element);
+    for (const element of elements) this.#value('', element);
   }
 
   #set(type: ScalarType, elements: readonly string[]): void {
@@ -119,6 +118,10 @@ class Writer {
   #text(text: string, more: number): void {
     const length = utf8Length(text);
     this.count(2 * length + more);
+    this.#utf8(text, length);
+  }
+
+  #utf8(text: string, length: number): void {
     if (length === text.length && length <= maxShortText)
       for (let i = 0; i < length; i++) this.#bytes[this.#at + i] = text.charCodeAt(i);
     else encoder.encodeInto(text, this.#bytes.subarray(this.#at));
@@ -161,12 +164,14 @@ class Reader {
 
   attributes(): Item {
     const item = newItem();
-    for (let left = this.#count(); left > 0; left--) item[this.#text()] = this.#value();
+    for (let left = this.#count(); left > 0; left--) {
+      const header = this.#count();
+      item[this.#utf8(this.#skip(header >>> 4))] = this.#value(header & 15);
+    }
     return item;
   }
 
-  #value(): Value {
-    const tag = this.#byte();
+  #value(tag: number): Value {
     if (tag === tags.S) return { S: this.#text() };
     if (tag === tags.N) return { N: this.#number() };
     if (tag === tags.B) return { B: this.#binary() };
@@ -182,7 +187,7 @@ class Reader {
 
   #list(): Value[] {
     const elements: Value[] = [];
-    for (let left = this.#count(); left > 0; left--) elements.push(this.#value());
+    for (let left = this.#count(); left > 0; left--) elements.push(this.#value(this.#byte()));
     return elements;
   }
 
@@ -194,7 +199,11 @@ class Reader {
   }
 
   #text(): string {
-    const start = this.#skipScalar();
+    return this.#utf8(this.#skipScalar());
+  }
+
+  /** Decodes the bytes from `start` to the current position. */
+  #utf8(start: number): string {
     if (this.#at - start <= maxShortText) {
       let text = '';
       let i = start;
@@ -224,9 +233,13 @@ class Reader {
   /** Moves past a scalar, and returns where its bytes begin. */
   #skipScalar(): number {
     const header = this.#count();
-    const start = this.#at;
     this.#hasMore = (header & 1) === 1;
-    this.#at += header >>> 1;
+    return this.#skip(header >>> 1);
+  }
+
+  #skip(length: number): number {
+    const start = this.#at;
+    this.#at += length;
     if (this.#at > this.#bytes.length) throw cutShort();
     return start;
   }

@@ -1,4 +1,4 @@
-import Big from 'big.js';
+import { Big } from 'big.js';
 import { excerpt } from './text.ts';
 import { invalid } from '../errors.ts';
 
