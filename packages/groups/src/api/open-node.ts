@@ -2,9 +2,11 @@ import { isFailure } from '@quorate/interface';
 import type { Failure, MessageCodec } from '@quorate/interface';
 import { codecOf, emitWarning, errorOf, peerUrlOf, startMember, throwLater, urlRulesOf } from '@quorate/member/assembly';
 import type { Platform } from '@quorate/member/assembly';
+import type { Replica } from '@quorate/replica';
 import type { NodeContext } from '../node/node-context.ts';
 import type { MachineFactory, NodeEvent } from '../node/runtime-options.ts';
 import { createNodeRuntime } from '../node/node-runtime.ts';
+import type { DirectoryParts } from '../node/node-runtime.ts';
 import { GroupTasks } from './group-tasks.ts';
 import { nodeOf } from './node.ts';
 import type { GroupNode } from './node.ts';
@@ -43,10 +45,15 @@ export interface StartedNode {
   readonly context: NodeContext;
 }
 
+interface NodePlatform extends Platform {
+  /** Starts the directory's replica for a service, whose flags replace the options of a member. The advice in events then names flags. */
+  readonly startDirectory?: (parts: DirectoryParts) => Promise<Replica>;
+}
+
 /** Implements `openNode` for options that have been validated. No handle of a group can reach one of the `partitionMachines`. */
 export async function startNode(
   options: ResolvedNodeOptions,
-  platform: Platform = {},
+  platform: NodePlatform = {},
   partitionMachines: ReadonlyMap<string, MachineFactory> = new Map(),
 ): Promise<StartedNode> {
   const {
@@ -57,7 +64,7 @@ export async function startNode(
     electionTimeoutMs,
     healAfterMs,
     limits,
-    onEvent: _onEvent,
+    onEvent = warnOfErrors,
     ...shared
   } = options;
   const started: { tasks?: GroupTasks } = {};
@@ -69,20 +76,21 @@ export async function startNode(
     electionTimeoutMs,
     healAfterMs,
     limits,
-    onEvent: eventHandlerOf(options),
+    onEvent: platform.startDirectory === undefined ? eventHandlerOf(onEvent) : onEvent,
   });
   const onFailure = (failure: Failure): void => {
     started.tasks?.close();
     (options.onFailure ?? ((failed) => throwLater(options.host, failed)))(translated(failure));
   };
-  const { replica } = await startMember(
-    { ...shared, ...runtime.directoryParts, compareStatesEvery: 0, onFailure },
-    platform,
-  ).catch((error: unknown) => {
-    if (error instanceof Error) error.message = inNodeTerms(error.message);
-    throw error;
-  });
-  const context = runtime.begin(replica);
+  const startAsMember = (parts: DirectoryParts): Promise<Replica> =>
+    startMember({ ...shared, ...parts, compareStatesEvery: 0, onFailure }, platform).then(
+      ({ replica }) => replica,
+      (error: unknown) => {
+        if (error instanceof Error) error.message = inNodeTerms(error.message);
+        throw error;
+      },
+    );
+  const context = runtime.begin(await (platform.startDirectory ?? startAsMember)(runtime.directoryParts));
   if (isFailure(context)) {
     await new Promise((resolve) => runtime.stop({ handOver: false, deadlineMs: 0 }, resolve));
     throw errorOf(context);
@@ -98,7 +106,7 @@ function translated(failure: Failure): Failure {
 }
 
 /** Passes events to the program, with advice that names the calls of a node. An exception there must not reach the node's own code. */
-function eventHandlerOf({ onEvent = warnOfErrors }: ResolvedNodeOptions): (event: NodeEvent) => void {
+function eventHandlerOf(onEvent: (event: NodeEvent) => void): (event: NodeEvent) => void {
   return (event) => {
     try {
       if (event.type === 'log') onEvent({ ...event, text: inNodeTerms(event.text) });

@@ -46,7 +46,7 @@ export function builtInRoutes(context: ServiceContext, options: ServiceApiOption
     health: health(),
     ...options.status?.(),
   });
-  const table: readonly (readonly [method: string, path: string, level: BuiltInRoute['level'], serve: Serve])[] = [
+  const probes: readonly (readonly [method: string, path: string, level: BuiltInRoute['level'], serve: Serve])[] = [
     ['GET', '/livez', 'open', (response) => sendJson(response, 200, { live: true })],
     ['GET', '/livez/serializable_read', 'open', (response) => member.liveness(response)],
     ['GET', '/readyz', 'open', (response, query) => member.readiness(response, skipsQuorum(query))],
@@ -55,16 +55,18 @@ export function builtInRoutes(context: ServiceContext, options: ServiceApiOption
     ['GET', '/health', 'open', (response, query) => member.health(response, query.get('serializable') === 'true')],
     ['GET', '/version', 'open', (response) => sendJson(response, 200, { service: replica.status().machine.service, version })],
     ['GET', '/metrics', 'open', (response) => sendBody(response, 200, metricsHeaders, metrics.render())],
+  ];
+  const ofMember: typeof probes = [
     ['GET', '/status.json', 'client', (response) => sendJson(response, 200, status())],
     ['GET', '/v1/members', 'client', (response) => member.listMembers(response)],
     ['POST', '/v1/members', 'privileged', (response) => addMember(member, response.req, response)],
     ['DELETE', '/v1/members/{id}', 'privileged', (response, _query, id) => member.removeMember(response, id)],
     ['POST', '/v1/members/{id}/promote', 'privileged', (response, _query, id) => member.promoteMember(response, id)],
     ['GET', '/v1/backup', 'privileged', (response, query) => backup(member, response, query)],
-    ...[...page].map(([path, send]) => ['GET', path, 'open', send] as const),
   ];
+  const files = [...page].map(([path, send]) => ['GET', path, 'open', send] as const);
   const paths = new Map<string, Map<string, BuiltInRoute>>();
-  for (const [method, path, level, serve] of table) {
+  for (const [method, path, level, serve] of [...probes, ...(options.monitoringOnly === true ? [] : ofMember), ...files]) {
     const routes = paths.get(path) ?? new Map<string, BuiltInRoute>();
     paths.set(path, routes.set(method, { level, serve }));
     if (method === 'GET') routes.set('HEAD', { level, serve });

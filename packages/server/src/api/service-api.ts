@@ -3,14 +3,14 @@ import type { TLSSocket } from 'node:tls';
 import { isLoopback } from '@quorate/member/assembly';
 import { sendError } from '../http/bodies.ts';
 import { httpError } from '../http/http-error.ts';
-import { openHttpListener, type HttpLimits, type HttpListener } from '../http/http-listener.ts';
+import { openHttpListener, type HttpLimits, type HttpListener, type HttpListenerOptions } from '../http/http-listener.ts';
 import type { HttpResponse } from '../http/http-messages.ts';
 import { isCrossSiteRequest, type HttpTarget } from '../http/http-request-filter.ts';
 import type { ServiceContext } from '../service/service-definition.ts';
 import { builtInRoutes, type PathRoutes } from './built-in-routes.ts';
 
 /** The options of {@link openServiceApi}. */
-export interface ServiceApiOptions extends HttpLimits {
+export interface ServiceApiOptions extends HttpLimits, Pick<HttpListenerOptions, 'reject'> {
   /** The `http` and `https` URLs to listen on, such as `flags.listenClientUrls`. */
   readonly listenUrls: readonly string[];
   /** The version that `/version` reports. */
@@ -23,6 +23,8 @@ export interface ServiceApiOptions extends HttpLimits {
    * loopback, a verified client certificate or `--insecure`.
    */
   readonly deny?: (level: 'client' | 'privileged', request: IncomingMessage) => string | undefined;
+  /** If true, `/status.json`, `/v1/members` and `/v1/backup` are left to `serve`, as a service that runs on a node needs. Default false. */
+  readonly monitoringOnly?: boolean;
   /** Returns the service's own fields of `/status.json`. Default: none. */
   readonly status?: () => object;
   /** The files of a status page, from `statusPageFiles`. Default: no page. */
@@ -66,15 +68,16 @@ export async function openServiceApi(context: ServiceContext, options: ServiceAp
   const { flags, host, logger } = context;
   const { deny = (level, request) => (level === 'client' || flags.insecure || isTrusted(request) ? undefined : anonymous) } =
     options;
+  const { reject = sendError } = options;
   const paths = builtInRoutes(context, options);
   let isStopping = false;
 
   const handle = (request: IncomingMessage, response: ServerResponse, target: HttpTarget, serve = options.serve): void => {
     const { routes, id } = find(paths, target.path);
     if (target.only === 'preflight') return preflight(request, response, routes);
-    if (isCrossSiteRequest(request, response)) return sendError(response, crossSite);
+    if (isCrossSiteRequest(request, response)) return reject(response, crossSite, target);
     const route = routes?.get(request.method ?? '');
-    if (isStopping && route?.level !== 'open') return sendError(response, stopping);
+    if (isStopping && route?.level !== 'open') return reject(response, stopping, target);
     // Pages of the allowed origins may read the service's own headers.
     if (response.hasHeader('Access-Control-Allow-Origin')) response.setHeader('Access-Control-Expose-Headers', '*');
     if (routes === undefined) return serve(request, response, target);

@@ -1,7 +1,7 @@
 import { protobufCodec } from '@quorate/codec-protobuf';
 import { nodeHost } from '@quorate/host/node';
 import { failure } from '@quorate/interface';
-import type { CoreKind, Failure, Host, MessageCodec, Storage, Transport } from '@quorate/interface';
+import type { CoreKind, Failure, Host, MessageCodec, SharedStorage, Storage, Transport } from '@quorate/interface';
 import type { LinkBounds } from '@quorate/replica';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { CurveOptions, MemberFlags } from '../flags/member-flags.ts';
@@ -108,6 +108,16 @@ export async function loadStorage(
   const { fileStorage, nodeDisk } = await import('@quorate/storage-file');
   const { directory, host, report, onSync } = options;
   return fileStorage({ directory, disk: nodeDisk({ report, crc32: host.crc32 }), host, report, ...(onSync && { onSync }) });
+}
+
+/** Creates the storage of a node, which all its replicas share. */
+export async function loadSharedStorage(
+  kind: 'file' | 'memory',
+  { directory, host, report }: { readonly directory: string; readonly host: Host; readonly report: (text: string) => void },
+): Promise<SharedStorage> {
+  if (kind === 'memory') return (await import('@quorate/storage-memory')).memorySharedStorage({ host });
+  const { fileSharedStorage, nodeDisk } = await import('@quorate/storage-file');
+  return fileSharedStorage({ directory, disk: nodeDisk({ report, crc32: host.crc32 }), host, report });
 }
 
 function erased<M>(core: CoreKind<M>): CoreKind<never> {

@@ -2,10 +2,11 @@ import { hostname } from 'node:os';
 import type { Writable } from 'node:stream';
 import type * as portable from '@quorate/groups';
 import { nodeHost } from '@quorate/host/node';
-import type { Host, SharedStorage } from '@quorate/interface';
+import type { SharedStorage } from '@quorate/interface';
 import type { RecordKinds, ShardNode, SpaceOptions } from '@quorate/shards';
 import type { BackupInfo } from '../backup/backup-format.ts';
 import type { VerifiedBackup } from '../backup/embedded-backups.ts';
+import { loadSharedStorage } from '../bootstrap/load-parts.ts';
 import { platformRules } from './member-options.ts';
 import type { MemberOptions } from './member-options.ts';
 import { peerPartsOf, storageWarning } from './member-parts.ts';
@@ -82,16 +83,12 @@ export async function openNode<Kinds extends portable.Machines, M = never, Recor
   // A node's limits do not change the size of frames.
   const { limits: _, ...peerOptions } = resolved;
   const { core, transport, platform } = await peerPartsOf(peerOptions);
-  const storage = optional.storage ?? (await filesIn(directory, host, (text) => optional.onEvent?.(storageWarning(text))));
+  const report = (text: string): void => optional.onEvent?.(storageWarning(text));
+  const storage = optional.storage ?? (await loadSharedStorage('file', { directory, host, report }));
   const { node, context } = await startShardNode({ ...resolved, host, machine, core, transport, storage }, platform);
   const backups: Pick<GroupNode, 'backupGroup' | 'restoreGroup'> = {
     backupGroup: (group, target, options) => backupGroup(context, group, target, options),
     restoreGroup: (group, path, options) => restoreGroup(context, group, path, options),
   };
   return Object.assign(node, backups) as unknown as GroupNode<Kinds, Records>;
-}
-
-async function filesIn(directory: string, host: Host, report: (text: string) => void): Promise<SharedStorage> {
-  const { fileSharedStorage, nodeDisk } = await import('@quorate/storage-file');
-  return fileSharedStorage({ directory, disk: nodeDisk({ report, crc32: host.crc32 }), host, report });
 }

@@ -42,6 +42,11 @@ export function memberFlagTable(defaults: ServiceDefaults, names: AvailableNames
     list('initial-advertise-peer-urls', '', 'URLs at which other members reach this one; --listen-peer-urls if not set'),
     ...clusterFlags,
     ...tuningFlags,
+    integer(
+      'max-request-bytes',
+      { default: defaults.maxRequestBytes ?? 1_572_864, min: 1024, max: 33_554_432 },
+      'maximum size of a client request, in bytes',
+    ),
     ...logFlags,
     ...(defaults.nativeClients === false ? [] : [nativeFlag]),
     {
@@ -134,7 +139,6 @@ const tuningFlags: readonly FlagDefinition[] = [
     { default: 10_000, min: 1, max: 1_000_000_000 },
     'number of log entries after which a snapshot is due; it is due earlier after 64 MiB of journal',
   ),
-  integer('max-request-bytes', { default: 1_572_864, min: 1024, max: 33_554_432 }, 'maximum size of a client request, in bytes'),
 ];
 
 const logFlags: readonly FlagDefinition[] = [

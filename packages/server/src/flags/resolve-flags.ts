@@ -10,6 +10,7 @@ import type { GivenFlags } from '../cli/parse-flags.ts';
 import { configProblem } from '../cli/problem.ts';
 import type { Problem } from '../cli/problem.ts';
 import { readSecurity } from './security-flags.ts';
+import type { ClientRules } from './security-flags.ts';
 import { httpsPeerUrlsIn, readListenerUrls, withEtcdSchemes } from './url-flags.ts';
 import type { ListenerUrls } from './url-flags.ts';
 
@@ -21,19 +22,16 @@ export interface ResolvedFlags {
 }
 
 /** The definitions that the flags are checked against. */
-export interface FlagSchema {
+export interface FlagSchema extends ClientRules {
   readonly table: readonly FlagDefinition[];
   /** The flags of the service itself. */
   readonly extra: readonly FlagDefinition[];
   readonly clientSchemes: readonly string[];
-  readonly readOnlySchemes?: readonly string[];
 }
 
 /** Validates the given flags and converts them into a member's settings. All problems are reported together. */
-export function resolveFlags(
-  given: GivenFlags,
-  { table, extra, clientSchemes, readOnlySchemes = [] }: FlagSchema,
-): ResolvedFlags {
+export function resolveFlags(given: GivenFlags, schema: FlagSchema): ResolvedFlags {
+  const { table, extra, clientSchemes } = schema;
   const { values, problems: wrong } = flagValues([...table, ...extra], given);
   const problems: Problem[] = [...given.problems, ...wrong];
   const warnings: string[] = [...given.warnings];
@@ -81,7 +79,7 @@ export function resolveFlags(
   checkName(name, problems);
   checkTiming(flags, problems);
   checkLease(flags, problems);
-  const { warnings: exposed, ...tls } = readSecurity(values, listenerUrls, readOnlySchemes, problems);
+  const { warnings: exposed, ...tls } = readSecurity(values, listenerUrls, schema, problems);
   checkIds(flags, problems);
   warnings.push(...exposed);
   // A member that joins need not list all others.

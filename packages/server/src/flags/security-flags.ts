@@ -5,10 +5,14 @@ import { isLoopback, isSecure } from '@quorate/member/assembly';
 import type { MemberUrl } from '@quorate/member/assembly';
 import { configProblem } from '../cli/problem.ts';
 import type { Problem } from '../cli/problem.ts';
+import type { ServiceDefaults } from '../service/service-definition.ts';
 import { readTlsFlags } from './tls-flags.ts';
 import type { ListenerUrls } from './url-flags.ts';
 
 type Values = ReadonlyMap<string, FlagValue>;
+
+/** What a service says about the protection of its client URLs. */
+export type ClientRules = Pick<ServiceDefaults, 'readOnlySchemes' | 'signingKeysFlag'>;
 
 /** The encryption settings of a member's listeners. A field is undefined if that encryption is off. */
 export interface Security {
@@ -25,7 +29,7 @@ export interface Security {
 export function readSecurity(
   values: Values,
   listenerUrls: ListenerUrls,
-  readOnlySchemes: readonly string[],
+  { readOnlySchemes = [], signingKeysFlag }: ClientRules,
   problems: Problem[],
 ): Security {
   const refuse = (text: string): void => void problems.push(configProblem('E_TLS', text));
@@ -44,13 +48,18 @@ export function readSecurity(
     refuse('no listener uses --cert-file. Use an https URL for clients, or another scheme with TLS.');
 
   const secure = (peerTls ?? peerCurve) === undefined ? secureForClients : [...secureForClients, ...listenerUrls.listenPeer];
+  const unsigned = signingKeysFlag === undefined ? forClients : [];
   const open = beyondLoopback(
-    [...forClients, ...listenerUrls.listenPeer, ...listenerUrls.listenNative].filter((url) => !secure.includes(url)),
+    [...unsigned, ...listenerUrls.listenPeer, ...listenerUrls.listenNative].filter((url) => !secure.includes(url)),
   );
   const anonymous = clientTls?.trustedCaFile === undefined ? beyondLoopback(secureForClients) : [];
-  const warnings = anonymous.map(
-    (href) => `${href} is encrypted, but open to everyone who can reach it, because --trusted-ca-file is not set`,
-  );
+  const plain = beyondLoopback(forClients.filter((url) => !withTls.includes(url)));
+  const warnings =
+    signingKeysFlag === undefined
+      ? anonymous.map(
+          (href) => `${href} is encrypted, but open to everyone who can reach it, because --trusted-ca-file is not set`,
+        )
+      : checkSigning(values, signingKeysFlag, { plain, anonymous }, problems);
   for (const href of beyondLoopback(readOnly))
     warnings.push(`${href} answers everyone who can reach it, because its protocol has neither TLS nor a login`);
   for (const href of open) {
@@ -59,6 +68,25 @@ export function readSecurity(
     else problems.push(configProblem('E_INSECURE', text));
   }
   return { clientTls, peerTls, peerCurve, warnings: [...ignored, ...warnings] };
+}
+
+/** Checks the client URLs beyond loopback that have no TLS (`plain`) or no client certificates (`anonymous`). Returns warnings. */
+function checkSigning(
+  values: Values,
+  keysFlag: string,
+  { plain, anonymous }: Readonly<Record<'plain' | 'anonymous', readonly string[]>>,
+  problems: Problem[],
+): string[] {
+  if (values.get(keysFlag) !== '')
+    return plain.map((href) => `${href} has no TLS: whoever sees its traffic can read it, and can repeat signed requests`);
+  const open = [...plain, ...anonymous];
+  if (values.get('insecure') === true) return open.map((href) => `${href} is open to everyone who can reach it (--insecure)`);
+  const advice = `Set --${keysFlag}, use https with --trusted-ca-file, listen on loopback, or pass --insecure.`;
+  for (const href of open)
+    problems.push(
+      configProblem('E_INSECURE', `${href} can be reached from other machines, and does not authenticate clients. ${advice}`),
+    );
+  return [];
 }
 
 function beyondLoopback(urls: readonly MemberUrl[]): readonly string[] {

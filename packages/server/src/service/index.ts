@@ -6,10 +6,11 @@
  */
 
 // Defining and running a service.
-export { runService } from './run-service.ts';
+export { runService, runNodeService } from './run-service.ts';
 export type { ServiceProcess } from './run-service.ts';
 export type {
   ServiceDefinition,
+  NodeServiceDefinition,
   ServiceDefaults,
   ServiceParts,
   ServiceContext,

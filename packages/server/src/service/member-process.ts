@@ -1,16 +1,17 @@
 import { constants } from 'node:os';
 import { failure, isFailure } from '@quorate/interface';
+import type { NodeEvent } from '@quorate/groups';
 import type { Failure, MemberId, Storage, Transport } from '@quorate/interface';
 import { clientLinkBounds, linkBounds, memberName } from '@quorate/replica';
-import type { Replica, ReplicaEvent, ReplicaLimits } from '@quorate/replica';
+import type { Replica, ReplicaLimits, ReplicaOptions } from '@quorate/replica';
 import { createMetrics, assembleMember, forceNewCluster, resolveIdentity } from '@quorate/member/assembly';
-import type { AssembledMember, IdentityRequest, MemberIdentity } from '@quorate/member/assembly';
+import type { IdentityRequest, MemberIdentity } from '@quorate/member/assembly';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { loadProtocol, loadStorage, loadTransport } from '../bootstrap/load-parts.ts';
 import type { ProtocolParts, TransportOptions } from '../bootstrap/load-parts.ts';
 import { tuneHeapHeadroom } from './heap-headroom.ts';
 import { healthOf } from '../observability/health.ts';
-import { listenProblem } from '../http/listen-problem.ts';
+import { logEvent } from '../observability/log-event.ts';
 import type { Logger } from '../observability/logger.ts';
 import { memberLimits } from './member-limits.ts';
 import { processMemory } from './process-memory.ts';
@@ -21,14 +22,17 @@ import { nodeHost } from '@quorate/host/node';
 import type { NodeHost } from '@quorate/host/node';
 import { watchProcess } from './process-events.ts';
 import { notifySystemd } from './notify-systemd.ts';
+import type { Running, StartedReplica } from './running.ts';
 import type {
   ServiceListener,
   Health,
+  NodeServiceDefinition,
   ServiceContext,
   ServiceDefinition,
   ServiceParts,
   StateMachineContext,
 } from './service-definition.ts';
+import { failureOf, must } from './start-failures.ts';
 import { waitForHealth } from './wait-for-health.ts';
 
 /** The outputs of a running member. */
@@ -45,6 +49,14 @@ interface Network {
   readonly clientTransport?: Transport;
 }
 
+type ReplicaParts = ProtocolParts & Partial<Network> & Pick<ReplicaOptions<never>, 'host' | 'transport' | 'storage' | 'onEvent'>;
+
+/** The part of a definition that concerns the replicated state. */
+type StateDefinition = Pick<
+  ServiceDefinition,
+  'createStateMachine' | 'createClientGuard' | 'observeSyncs' | 'notifyFollowersFirst'
+>;
+
 type LoadTransport = (options: TransportOptions) => Promise<Transport | Failure>;
 
 /**
@@ -54,9 +66,9 @@ type LoadTransport = (options: TransportOptions) => Promise<Transport | Failure>
 const stopMs = 8000;
 const closeListenersMs = 2000;
 
-/** Assembles a member from its flags, runs it until a signal or a failure, and resolves with the exit code. */
+/** Assembles a member or a node from its flags, runs it until a signal or a failure, and resolves with the exit code. */
 export async function runMember(
-  definition: ServiceDefinition,
+  definition: ServiceDefinition | NodeServiceDefinition,
   flags: MemberFlags,
   output: MemberOutput,
   parts: ServiceParts,
@@ -76,20 +88,26 @@ export async function runMember(
 
 class MemberProcess {
   readonly exit: Promise<number>;
-  readonly #definition: ServiceDefinition;
+  readonly #definition: ServiceDefinition | NodeServiceDefinition;
   readonly #flags: MemberFlags;
   readonly #output: MemberOutput;
   readonly #parts: ServiceParts;
   readonly #host: NodeHost = nodeHost();
   #finish: (code: number) => void = () => undefined;
   #replica: Replica | undefined;
+  #running: Running | undefined;
   #onSync: ((durationMs: number) => void) | undefined;
   #listeners: readonly ServiceListener[] = [];
   #ready = false;
   #stopping = false;
   #finished = false;
 
-  constructor(definition: ServiceDefinition, flags: MemberFlags, output: MemberOutput, parts: ServiceParts) {
+  constructor(
+    definition: ServiceDefinition | NodeServiceDefinition,
+    flags: MemberFlags,
+    output: MemberOutput,
+    parts: ServiceParts,
+  ) {
     this.#parts = parts;
     this.#definition = definition;
     this.#flags = flags;
@@ -133,36 +151,17 @@ class MemberProcess {
   }
 
   async #start(): Promise<void> {
-    const parts = await (this.#parts.protocol?.() ?? loadProtocol(this.#flags.protocol, this.#flags));
-    if (isFailure(parts)) return this.fail(parts);
-    const network = await this.#loadNetwork();
-    if (isFailure(network)) return this.fail(network);
-    const request = identityRequestOf(
-      this.#flags,
-      await this.#loadStorage(),
-      this.#host,
-      this.#output.logger,
-      this.#loadPeerTransport,
-    );
-    const identity = await this.#resolveIdentity(request, parts);
-    if (isFailure(identity)) return this.fail(identity);
-    const context = this.#stateContext(identity);
-    const member = this.#assemble(context, identity, request, { ...parts, ...network });
-    const { replica } = member;
-    this.#replica = replica;
-    let started: Replica | undefined;
-    tuneHeapHeadroom(() => started);
-    const failed = await member.start(() => {
-      this.#logStarted(replica);
-      started = replica;
-    });
-    if (failed !== undefined) return this.fail(failed);
-    context.metrics.collect(processSamples(this.#host));
-    context.metrics.collect(memberSamples(replica));
-    const service: ServiceContext = { ...context, replica, host: this.#host, health: () => this.#health(service) };
-    if (!this.#stopping) this.#listeners = await this.#definition.openDoors(service);
+    const definition = this.#definition;
+    const protocol = must(await (this.#parts.protocol?.() ?? loadProtocol(this.#flags.protocol, this.#flags)));
+    const running = await ('nodeOptions' in definition
+      ? this.#startNode(definition, protocol)
+      : this.#startMember(definition, protocol));
+    this.#running = running;
+    const { context, replica } = running;
+    const service: ServiceContext = { ...context, replica, host: this.#host, health: () => this.#health(service, running) };
+    if (!this.#stopping) this.#listeners = await running.openDoors(service);
     if (!this.#stopping)
-      this.#listeners = [...this.#listeners, await openMetricsListener(service, this.#listeners, this.#definition.version)];
+      this.#listeners = [...this.#listeners, await openMetricsListener(service, this.#listeners, definition.version)];
     this.#ready = true;
     if (this.#stopping) void this.#stopGracefully();
     else {
@@ -173,11 +172,72 @@ class MemberProcess {
     }
   }
 
-  #health(service: ServiceContext): Health {
+  async #startMember(definition: ServiceDefinition, protocol: ProtocolParts): Promise<Running> {
+    const flags = this.#flags;
+    const network = await this.#loadNetwork(memberLimits(flags, definition.largestRequestBytes?.(flags) ?? 0, processMemory()));
+    const storage = await this.#loadStorage(definition);
+    const { context, replica } = await this.#startReplica(definition, {
+      ...protocol,
+      ...network,
+      storage,
+      host: this.#host,
+      onEvent: this.#event,
+    });
+    context.metrics.collect(memberSamples(replica));
+    return {
+      context,
+      replica,
+      minVersionInForce: definition.minVersionInForce,
+      notReadyReason: (service) => definition.notReadyReason?.(service),
+      openDoors: (service) => definition.openDoors(service),
+      stop: (deadlineMs) => new Promise((resolve) => replica.stop({ handOver: true, deadlineMs }, resolve)),
+    };
+  }
+
+  async #startNode(definition: NodeServiceDefinition, protocol: ProtocolParts): Promise<Running> {
+    // Loaded on demand, so that a member starts no slower for it.
+    const { startServiceNode } = await import('./service-node.ts');
+    const { transport } = await this.#loadNetwork({});
+    const parts = { ...protocol, transport, host: this.#host, onEvent: this.#event };
+    return startServiceNode(definition, this.#flags, parts, ({ stateMachine, ...directory }) =>
+      this.#startReplica({ createStateMachine: () => stateMachine }, { ...parts, ...directory }),
+    );
+  }
+
+  /** Starts a member's replica, or that of a node's directory. */
+  async #startReplica(state: StateDefinition, { storage, ...parts }: ReplicaParts): Promise<StartedReplica> {
+    const flags = this.#flags;
+    const request = identityRequestOf(flags, storage, this.#host, this.#output.logger, this.#loadPeerTransport);
+    const identity = must(await this.#resolveIdentity(state, request, parts));
+    const context = this.#stateContext(identity);
+    this.#onSync = state.observeSyncs?.(context);
+    const member = assembleMember(identity, request, flags, {
+      ...parts,
+      stateMachine: state.createStateMachine(context),
+      clientGuard: parts.clientTransport && state.createClientGuard?.(context),
+      service: this.#definition.name,
+      graceMs: flags.electionTimeoutMs,
+      snapshotCount: flags.snapshotCount,
+      notifyFollowersFirst: state.notifyFollowersFirst ?? false,
+    });
+    const { replica } = member;
+    this.#replica = replica;
+    let started: Replica | undefined;
+    tuneHeapHeadroom(() => started);
+    const failed = await member.start(() => {
+      this.#logStarted(replica);
+      started = replica;
+    });
+    must(failed);
+    context.metrics.collect(processSamples(this.#host));
+    return { context, replica };
+  }
+
+  #health(service: ServiceContext, running: Running): Health {
     return healthOf(service.replica, this.#nameOf, {
       listeners: this.#stopping ? 'stopping' : this.#ready ? 'open' : 'starting',
-      minVersionInForce: this.#definition.minVersionInForce,
-      notReadyReason: () => this.#definition.notReadyReason?.(service),
+      minVersionInForce: running.minVersionInForce,
+      notReadyReason: () => running.notReadyReason(service),
     });
   }
 
@@ -212,7 +272,11 @@ class MemberProcess {
     };
   }
 
-  async #resolveIdentity(request: IdentityRequest, { core }: ProtocolParts): Promise<MemberIdentity | Failure> {
+  async #resolveIdentity(
+    state: StateDefinition,
+    request: IdentityRequest,
+    { core }: ProtocolParts,
+  ): Promise<MemberIdentity | Failure> {
     const flags = this.#flags;
     const identity = await resolveIdentity({ ...request, protocol: core.protocol });
     if (isFailure(identity) || flags.forceNewCluster !== true) return identity;
@@ -221,100 +285,39 @@ class MemberProcess {
     const unusable = flags.clientTls && (await loadTransport('tcp', { listen: [], tls: flags.clientTls, ...linkBounds({}) }));
     if (isFailure(unusable)) return unusable;
     const { name: service, defaults } = this.#definition;
-    const stateMachine = this.#definition.createStateMachine(this.#stateContext(identity));
+    const stateMachine = state.createStateMachine(this.#stateContext(identity));
     const forClients = defaults.clientDoor === false ? [] : flags.listenClientUrls;
     const listen = [...flags.listenPeerUrls, ...flags.listenNativeUrls, ...forClients, ...flags.listenApiUrls];
     return forceNewCluster(identity, request, { core, service, stateMachine, listen });
   }
 
-  #loadStorage(): Promise<Storage> {
+  #loadStorage(state: StateDefinition): Promise<Storage> {
     const { storage, dataDir: directory } = this.#flags;
     const report = (text: string): void => this.#output.logger.warn(text);
     // The service's observer is attached later, because it needs the member's identity, which is read from this storage.
-    const onSync =
-      this.#definition.observeSyncs === undefined ? undefined : (durationMs: number): void => this.#onSync?.(durationMs);
+    const onSync = state.observeSyncs === undefined ? undefined : (durationMs: number): void => this.#onSync?.(durationMs);
     return this.#parts.storage?.(directory, this.#host) ?? loadStorage(storage, { directory, host: this.#host, report, onSync });
   }
 
   readonly #loadPeerTransport: LoadTransport = (options) =>
     this.#parts.transport?.(options.listen, this.#host) ?? loadTransport(this.#flags.transport, options);
 
-  async #loadNetwork(): Promise<Network | Failure> {
+  async #loadNetwork(limits: Partial<ReplicaLimits>): Promise<Network> {
     const flags = this.#flags;
-    const limits = memberLimits(flags, this.#definition.largestRequestBytes?.(flags) ?? 0, processMemory());
-    const bounds = linkBounds(limits);
-    const forPeers = { listen: flags.listenPeerUrls, tls: flags.peerTls, curve: flags.peerCurve, ...bounds };
-    const transport = await this.#loadPeerTransport(forPeers);
-    if (isFailure(transport)) return transport;
+    const forPeers = { listen: flags.listenPeerUrls, tls: flags.peerTls, curve: flags.peerCurve, ...linkBounds(limits) };
+    const transport = must(await this.#loadPeerTransport(forPeers));
     const native = flags.listenNativeUrls;
     const forClients = { listen: native, tls: flags.clientTls, ...clientLinkBounds(limits) };
-    const clientTransport = native.length === 0 ? undefined : await loadTransport('tcp', forClients);
-    if (isFailure(clientTransport)) return clientTransport;
-    return { limits, transport, ...(clientTransport === undefined ? {} : { clientTransport }) };
+    return { limits, transport, ...(native.length > 0 && { clientTransport: must(await loadTransport('tcp', forClients)) }) };
   }
 
-  #assemble(
-    context: StateMachineContext,
-    identity: MemberIdentity,
-    request: IdentityRequest,
-    parts: ProtocolParts & Network,
-  ): AssembledMember {
-    const { flags } = context;
-    this.#onSync = this.#definition.observeSyncs?.(context);
-    return assembleMember(identity, request, flags, {
-      host: this.#host,
-      ...parts,
-      stateMachine: this.#definition.createStateMachine(context),
-      clientGuard: parts.clientTransport && this.#definition.createClientGuard?.(context),
-      service: this.#definition.name,
-      graceMs: flags.electionTimeoutMs,
-      snapshotCount: flags.snapshotCount,
-      notifyFollowersFirst: this.#definition.notifyFollowersFirst ?? false,
-      onEvent: (event) => this.#event(event),
-    });
-  }
-
-  #event(event: ReplicaEvent): void {
-    const { logger } = this.#output;
-    switch (event.type) {
-      case 'fatal':
-        // A removed member's state is still valid, and it may yet have to answer the request that removed it, so its listeners
-        // close gracefully.
-        if (event.failure.code === 'E_REMOVED') void this.#closeListeners().then(() => this.fail(event.failure));
-        else this.fail(event.failure);
-        break;
-      case 'log':
-        logger[event.level](event.text, event.peer === undefined ? {} : { member: this.#nameOf(event.peer) });
-        break;
-      case 'link':
-        logger.info(`link ${event.stage}`, { member: this.#nameOf(event.peer), link: event.link, reason: event.reason });
-        break;
-      case 'role': {
-        const { role, epoch, leader, ready, settled } = event.role;
-        logger.info('role', {
-          role,
-          epoch: epoch.round,
-          leader: leader === undefined ? 'none' : this.#nameOf(leader),
-          ready,
-          settled,
-        });
-        break;
-      }
-      case 'snapshot':
-        logger.info('snapshot', { stage: event.stage, index: event.meta.index, bytes: event.meta.bytes });
-        break;
-      case 'config':
-        logger.info('configuration', {
-          stage: event.stage,
-          id: event.config.id,
-          index: event.index,
-          voters: (event.config.next ?? event.config).voters.map(this.#nameOf).join(','),
-        });
-        break;
-      default:
-        break;
-    }
-  }
+  readonly #event = (event: NodeEvent): void => {
+    if (event.type !== 'fatal' || event.group !== undefined) logEvent(this.#output.logger, event, this.#nameOf);
+    // A removed member's state is still valid, and it may yet have to answer the request that removed it, so its listeners close
+    // gracefully.
+    else if (event.failure.code === 'E_REMOVED') void this.#closeListeners().then(() => this.fail(event.failure));
+    else this.fail(event.failure);
+  };
 
   readonly #nameOf = (id: MemberId): string =>
     this.#replica === undefined ? id.toString(16) : memberName(this.#replica.status().config, id);
@@ -362,13 +365,11 @@ class MemberProcess {
     const deadlineMs = this.#host.monotonicMs() + stopMs;
     // The listeners close first, so that requests in flight are answered while this member is still the leader.
     await this.#closeListeners();
-    const replica = this.#replica;
-    if (replica === undefined || this.#finished) return this.#end(0);
-    replica.stop({ handOver: true, deadlineMs }, (failed) => {
-      if (failed !== undefined) return this.fail(failed);
-      this.#output.logger.info('stopped');
-      this.#end(0);
-    });
+    if (this.#running === undefined || this.#finished) return this.#end(0);
+    const failed = await this.#running.stop(deadlineMs);
+    if (failed !== undefined) return this.fail(failed);
+    this.#output.logger.info('stopped');
+    this.#end(0);
   }
 }
 
@@ -392,16 +393,4 @@ function identityRequestOf(
     joinTransport: flags.initialClusterState === 'existing' ? () => load(forPeers) : undefined,
     report: (text) => logger.warn(text),
   };
-}
-
-/**
- * Converts an error during startup into a failure with an exit code. A system error comes from a listener, most often because its
- * address is in use.
- */
-function failureOf(error: unknown): Failure {
-  if (isFailure(error)) return error;
-  const { code = '', syscall, stack, message } = error as Partial<NodeJS.ErrnoException>;
-  if (syscall === undefined) return failure('E_INTERNAL', stack ?? String(error), 70);
-  const [name, advice] = listenProblem(code);
-  return failure(name, `cannot listen for clients (${message}). ${advice}.`, 78);
 }

@@ -15,7 +15,10 @@ import { runSubcommand, usagesOf } from '../offline/run-command.ts';
 import type { OfflineCommand } from '../offline/run-command.ts';
 import { versionLine } from '../cli/subcommands.ts';
 import type { Problem } from '../cli/problem.ts';
-import type { ServiceDefinition, ServiceParts } from './service-definition.ts';
+import type { Machines } from '@quorate/groups';
+import type { RecordKinds } from '@quorate/shards';
+import { nodeFlagTable, refuseMemberFlags } from '../flags/node-flag-table.ts';
+import type { NodeServiceDefinition, ServiceDefinition, ServiceParts } from './service-definition.ts';
 
 /** The arguments, environment and output streams of a service. Each defaults to that of the process. */
 export interface ServiceProcess {
@@ -39,23 +42,46 @@ export interface ServiceProcess {
  * ```
  */
 export async function runService(definition: ServiceDefinition, io: ServiceProcess = {}): Promise<number> {
-  checkDefinition(definition);
+  checkDefinition(definition, 'runService', 'createStateMachine');
+  return run(definition, backupCommands(definition, io.env ?? process.env), io);
+}
+
+/**
+ * Works like {@link runService} for a service that runs on a node. It has a member's flags, except for `--standbys` and
+ * `--listen-native-urls`, and no subcommands for backups.
+ */
+export async function runNodeService<Records extends RecordKinds, Kinds extends Machines = Machines>(
+  definition: NodeServiceDefinition<Records, Kinds>,
+  io: Omit<ServiceProcess, 'parts'> = {},
+): Promise<number> {
+  checkDefinition(definition, 'runNodeService', 'nodeOptions');
+  return run(definition, definition.commands ?? {}, io);
+}
+
+async function run(
+  definition: ServiceDefinition | NodeServiceDefinition,
+  commands: Readonly<Record<string, OfflineCommand>>,
+  io: ServiceProcess,
+): Promise<number> {
   const { argv = process.argv.slice(2), env = process.env } = io;
-  const commands = backupCommands(definition, env);
+  const isNode = 'nodeOptions' in definition;
   const subcommand = runSubcommand(definition, commands, argv, io);
   if (subcommand !== undefined) return subcommand;
   const stdout = io.stdout ?? ((text): void => void process.stdout.write(text));
   const stderr = io.stderr ?? ((text): void => void process.stderr.write(text));
   const table = memberFlagTable(definition.defaults, { protocols: protocolNames, transports: transportNames });
   const extra = definition.extraFlags ?? [];
-  const given = gatherFlags([...table, ...extra], { argv, env }, definition.importer);
-  const answer = answerOf(given, withUsages(definition, usagesOf(commands)), [...table, ...extra]);
+  const given = gatherFlags([...table, ...extra], { argv, env }, isNode ? undefined : definition.importer);
+  const answer = answerOf(given, withUsages(definition, usagesOf(commands)), [
+    ...(isNode ? nodeFlagTable(table) : table),
+    ...extra,
+  ]);
   if (answer !== undefined) {
     stdout(answer);
     return 0;
   }
   const resolved = resolveStart(given, { ...definition.defaults, table, extra });
-  const problems = [...resolved.problems];
+  const problems = [...(isNode ? refuseMemberFlags(given) : []), ...resolved.problems];
   definition.checkFlags?.(resolved.flags, problems);
   const refuseAll = (all: readonly Problem[]): number =>
     refuse(
@@ -88,36 +114,38 @@ export function runProgram(
 }
 
 // Only the required fields are checked, because a definition may carry additional ones.
-function checkDefinition(definition: Partial<ServiceDefinition> | undefined): void {
-  const { name, version, description, defaults, createStateMachine, openDoors } = definition ?? {};
+function checkDefinition(definition: object | undefined, of: string, factory: 'createStateMachine' | 'nodeOptions'): void {
+  const { name, version, description, defaults, [factory]: create, openDoors } = (definition ?? {}) as Record<string, unknown>;
   const text = { type: 'string' } as const;
-  const run = { type: 'function' } as const;
+  const callable = { type: 'function' } as const;
   const isObject = (value: unknown): boolean => typeof value === 'object';
   resolveOptions(
     {
-      of: 'runService',
+      of,
       defaults: { version: undefined, description: undefined },
       rules: {
         name: text,
         version: text,
         description: text,
         defaults: { words: 'an object', accepts: isObject },
-        createStateMachine: run,
-        openDoors: run,
+        [factory]: callable,
+        openDoors: callable,
       },
     },
-    { name, version, description, defaults, createStateMachine, openDoors },
+    { name, version, description, defaults, [factory]: create, openDoors },
   );
 }
 
+type ProgramTexts = Pick<ServiceDefinition, 'name' | 'version' | 'description' | 'otherUsages' | 'importer'>;
+
 /** Adds the usage lines of the built-in subcommands, except those for which the service has its own line. */
-function withUsages(definition: ServiceDefinition, usages: readonly string[]): ServiceDefinition {
+function withUsages(definition: ProgramTexts, usages: readonly string[]): ProgramTexts {
   const own = definition.otherUsages ?? [];
   const others = usages.filter((usage) => !own.some((line) => line.split(' ')[0] === usage.split(' ')[0]));
   return { ...definition, otherUsages: [...others, ...own] };
 }
 
-function answerOf(given: GivenFlags, definition: ServiceDefinition, table: readonly FlagDefinition[]): string | undefined {
+function answerOf(given: GivenFlags, definition: ProgramTexts, table: readonly FlagDefinition[]): string | undefined {
   if (given.asked === 'help')
     return flagHelp({ notes: [...(definition.importer?.notes ?? []), ...memberNotes], ...definition }, table);
   return given.asked === 'version' ? versionLine(definition) : undefined;

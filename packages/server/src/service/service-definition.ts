@@ -1,12 +1,15 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Config, CoreKind, Host, MemberId, MessageCodec, StateMachine, Storage, Transport } from '@quorate/interface';
 import type { ClientGuard, Replica } from '@quorate/replica';
+import type { Machines } from '@quorate/groups';
+import type { NodeOptions, RecordKinds, ShardNode } from '@quorate/shards';
 import type { BackupDefinition } from '../backup/backup-definition.ts';
 import type { FlagDefinition } from '../cli/flag-table.ts';
 import type { HttpTarget } from '../http/http-request-filter.ts';
 import type { Logger } from '../observability/logger.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
 import type { Metrics } from '@quorate/member/assembly';
+import type { OfflineCommand } from '../offline/run-command.ts';
 import type { Problem } from '../cli/problem.ts';
 import type { SettingsImporter } from '../cli/settings-importer.ts';
 
@@ -65,6 +68,24 @@ export interface ServiceDefinition {
   observeSyncs?(context: StateMachineContext): (durationMs: number) => void;
 }
 
+/** A service that runs on a node, and so keeps its data in many groups or in spaces. */
+export interface NodeServiceDefinition<Records extends RecordKinds = RecordKinds, Kinds extends Machines = Machines> extends Pick<
+  ServiceDefinition,
+  'name' | 'version' | 'description' | 'otherUsages' | 'defaults' | 'extraFlags' | 'checkFlags'
+> {
+  /** Subcommands that the program runs instead of a node. Default: none. */
+  readonly commands?: Readonly<Record<string, OfflineCommand>>;
+  /** Returns the options of `openNode` for which a member has no flags. `machine` defaults to the node's name. */
+  nodeOptions(flags: MemberFlags): Pick<NodeOptions<Records, Kinds>, OwnNodeOptions>;
+  /**
+   * Opens the service's client listeners, once the node has recovered its directory. A rejection stops the node. The context's `replica` is
+   * the directory's: read its status, but change the cluster only through `node`.
+   */
+  openDoors(context: ServiceContext & { readonly node: ShardNode<Records, Kinds> }): Promise<readonly ServiceListener[]>;
+}
+
+type OwnNodeOptions = 'records' | 'machines' | 'region' | 'zone' | 'machine' | 'limits' | 'partitionBytes' | 'quotaBytes';
+
 /** Creates a member's replaceable parts. A function that throws or rejects stops the member with `E_INTERNAL`. */
 export interface ServiceParts {
   /** Replaces `--protocol`. */
@@ -99,6 +120,13 @@ export interface ServiceDefaults {
   readonly listenApiUrls?: string;
   /** The default of `--cors`; none if absent. */
   readonly cors?: string;
+  /** The default of `--max-request-bytes`; 1.5 MiB if absent. */
+  readonly maxRequestBytes?: number;
+  /**
+   * The name of the service's own flag with which clients must sign their requests. If that flag is set, client URLs beyond loopback need no
+   * TLS; otherwise they need client certificates or `--insecure`. Default: there is no such flag, and TLS is enough.
+   */
+  readonly signingKeysFlag?: string;
 }
 
 /** The id and name of this member. */

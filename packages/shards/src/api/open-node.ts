@@ -3,7 +3,6 @@ import type { OptionRules } from '@quorate/interface';
 import type * as groups from '@quorate/groups';
 import { isName, partitionMachineKey, resolveNodeOptions, startNode } from '@quorate/groups/assembly';
 import type { ResolvedNodeOptions, StartedNode } from '@quorate/groups/assembly';
-import type { Platform } from '@quorate/member/assembly';
 import { notApplied } from '../errors.ts';
 import { PartitionMachine } from '../partition/partition-machine.ts';
 import { shardMetrics } from '../shard-metrics.ts';
@@ -95,7 +94,7 @@ export function resolveShardNodeOptions(
 /** Implements `openNode` for options that have been validated. */
 export async function startShardNode(
   { records, partitionBytes, splitCommandsPerSecond, quotaBytes, ...options }: ResolvedShardNodeOptions,
-  platform?: Platform,
+  platform?: Parameters<typeof startNode>[1],
 ): Promise<StartedNode & { readonly node: ShardNode; readonly shards: Shards }> {
   const machines = Object.entries(records).map(([name, kind]) => {
     const recordFunction = recordFunctionOf(name, kind);

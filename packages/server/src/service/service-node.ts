@@ -1,0 +1,70 @@
+import type { NodeEvent } from '@quorate/groups';
+import type { DirectoryParts } from '@quorate/groups/assembly';
+import { failure, invariant } from '@quorate/interface';
+import type { ExitCode, Failure, Host, Transport } from '@quorate/interface';
+import { resolveShardNodeOptions, startShardNode } from '@quorate/shards/assembly';
+import { loadSharedStorage } from '../bootstrap/load-parts.ts';
+import type { ProtocolParts } from '../bootstrap/load-parts.ts';
+import type { MemberFlags } from '../flags/member-flags.ts';
+import type { Running, StartedReplica } from './running.ts';
+import type { NodeServiceDefinition } from './service-definition.ts';
+import { failureOf, must } from './start-failures.ts';
+
+interface NodeParts extends ProtocolParts {
+  readonly transport: Transport;
+  readonly host: Host;
+  readonly onEvent: (event: NodeEvent) => void;
+}
+
+/** Starts the node of a service. `startDirectory` starts the directory's replica as it would a member's, so that the flags mean the same. */
+export async function startServiceNode(
+  definition: NodeServiceDefinition,
+  flags: MemberFlags,
+  parts: NodeParts,
+  startDirectory: (parts: DirectoryParts) => Promise<StartedReplica>,
+): Promise<Running> {
+  const { name, electionTimeoutMs, healAfterMs, snapshotCount } = flags;
+  const report = (text: string): void => parts.onEvent({ type: 'log', level: 'warn', text, peer: undefined });
+  const options = resolveShardNodeOptions({
+    ...definition.nodeOptions(flags),
+    ...parts,
+    name,
+    members: { [name]: flags.initialAdvertisePeerUrls[0] },
+    storage: await loadSharedStorage(flags.storage, { directory: flags.dataDir, host: parts.host, report }),
+    electionTimeoutMs,
+    healAfterMs,
+    snapshotCount,
+  });
+  let directory: StartedReplica | undefined;
+  const { node, context } = await startShardNode(options, {
+    // As with members, it is the added node that checks the protection of its own address.
+    urlRules: { allowsOtherSchemes: false, missingSecurity: undefined },
+    startDirectory: async (own) => (directory = await startDirectory(own)).replica,
+  }).catch((error: unknown) => must<never>(nodeFailure(error, 78)));
+  invariant(directory !== undefined, 'a node starts its directory');
+  const { metrics } = directory.context;
+  let hasStarted = false;
+  return {
+    replica: directory.replica,
+    context: { ...directory.context, metrics: { ...metrics, render: () => metrics.render() + node.metrics() } },
+    notReadyReason() {
+      // Replicas that start later, for a split or a move, do not make the node unready.
+      const { replicas, self } = context;
+      hasStarted ||=
+        replicas.isOpen && context.directory.nodes.has(self) && ![...replicas.all()].some(({ isComing }) => isComing);
+      return hasStarted ? undefined : 'REPLICAS STARTING';
+    },
+    openDoors: (service) => definition.openDoors({ ...service, node }),
+    stop: () =>
+      node.close().then(
+        () => undefined,
+        (error: unknown) => nodeFailure(error, 74),
+      ),
+  };
+}
+
+/** Converts an error of the node's own, such as `E_SERVICE` for a stored group of an unknown kind. */
+function nodeFailure(error: unknown, exit: ExitCode): Failure {
+  const { code, message } = error as NodeJS.ErrnoException;
+  return code?.startsWith('E_') === true ? failure(code, message.replace(`${code}: `, ''), exit) : failureOf(error);
+}
