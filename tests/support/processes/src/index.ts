@@ -40,6 +40,8 @@ export { createAuthority } from './authority.ts';
 export type { Authority, IssuedFiles } from './authority.ts';
 export { startHealthCluster } from './health-cluster.ts';
 export type { HealthCluster, HealthClusterOptions, HealthMember } from './health-cluster.ts';
+export { startTableCluster } from './table-cluster.ts';
+export type { TableCluster, TableClusterNode, TableClusterOptions } from './table-cluster.ts';
 export { callRedis, hasRedis, startRedis } from './redis-server.ts';
 export type { RedisOptions, RedisServer, RedisValue } from './redis-server.ts';
 export { startRedisGroup, startRedisWriter } from './redis-group.ts';

@@ -1,0 +1,51 @@
+import { openServiceApi } from '@quorate/server/service';
+import type { ServiceListener } from '@quorate/server/service';
+import { startTableApi } from '../api.ts';
+import { ApiError } from '../errors.ts';
+import { watchAccessKeys } from './access/access-keys.ts';
+import { verifySignature } from './access/verify-signature.ts';
+import { apiRoute } from './api-route.ts';
+import { sendApiError, sendHttpError } from './responses.ts';
+import { clusterRoutes } from './routes/cluster-routes.ts';
+import type { Authenticate, ServerContext } from './server-context.ts';
+import { settingsOf } from './table-flags.ts';
+
+/** Long enough for a batch of 16 MiB over a link of 5 Mbit/s. */
+const requestArrivesMs = 30_000;
+
+/** Starts the API on a node, and opens the client port. */
+export async function openListener(context: ServerContext, version: string): Promise<ServiceListener> {
+  const { node, host, logger, flags, metrics } = context;
+  const { keysFile } = settingsOf(flags);
+  const keys = keysFile === '' ? undefined : watchAccessKeys(keysFile, context);
+  const authenticate: Authenticate = (request, target, body) =>
+    keys && verifySignature({ request, target, body }, keys.secretOf, host.wallMs());
+  const onError = (error: unknown): void =>
+    logger.error('E_INTERNAL: a request has failed', { cause: error instanceof Error ? error.stack : String(error) });
+  const api = startTableApi({ node, host, onError });
+  const help = 'Items that this node has deleted because their time to live had passed.';
+  metrics.collect(() => [{ kind: 'counter', name: 'quorate_table_expired_items_total', help, value: api.expiredItems }]);
+
+  const serveApi = apiRoute(context, { call: (operation, json) => api.call(operation, json), authenticate, onError });
+  const serveCluster = clusterRoutes(context, { authenticate, onError });
+  const listener = await openServiceApi(context, {
+    listenUrls: flags.listenClientUrls,
+    version,
+    requestArrivesMs,
+    monitoringOnly: true,
+    serve: (request, response, target) =>
+      (request.method === 'POST' && target.path === '/' ? serveApi : serveCluster)(request, response, target),
+    reject(response, error) {
+      const type = error.status === 503 ? 'ServiceUnavailable' : 'AccessDeniedException';
+      if (response.req.headers['x-amz-target'] === undefined) sendHttpError(response, error);
+      else sendApiError(response, new ApiError(type, error.message));
+    },
+  });
+  return {
+    ...listener,
+    async close(deadlineMs) {
+      await Promise.all([listener.close(deadlineMs), api.stop().catch(onError)]);
+      keys?.stop();
+    },
+  };
+}

@@ -1,0 +1,86 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { readBody, statusPageFiles } from '@quorate/server/service';
+import type { HttpTarget, ServiceApiOptions } from '@quorate/server/service';
+import { sendHttpError, sendJson } from '../responses.ts';
+import type { Authenticate, ServerContext } from '../server-context.ts';
+import { addMember, changeOptions, listMembers, nameOf } from './members.ts';
+import { RouteError, routeErrorOf } from './route-errors.ts';
+import { gatherStatus, listPartitions } from './tables.ts';
+
+type Answer = (given: { readonly id: string; readonly query: URLSearchParams; readonly body: Buffer }) => Promise<object>;
+
+const memberPath = /^\/v1\/members\/([^/]+)/u;
+const maxBodyBytes = 16_384;
+/** Each read asks every node, and needs no signature. Changes are counted apart, so that reads cannot crowd them out. */
+const maxInFlight = 32;
+
+/** Returns the handler of the status page and of the routes that show and change the cluster. Only changes need a signature. */
+export function clusterRoutes(
+  context: ServerContext,
+  { authenticate, onError }: { readonly authenticate: Authenticate; readonly onError: (error: unknown) => void },
+): ServiceApiOptions['serve'] {
+  const page = statusPageFiles(new URL('../../../bin/status-page/', import.meta.url), ['page.mjs', 'table.css']);
+  const routes = routesOf(context);
+  const inFlight = { reads: 0, changes: 0 };
+
+  const answer = async (
+    request: IncomingMessage,
+    response: ServerResponse,
+    target: HttpTarget,
+    body: Buffer | undefined,
+  ): Promise<object> => {
+    const methods = routes.get(target.path.replace(memberPath, '/v1/members/ID'));
+    if (methods === undefined)
+      throw new RouteError(404, 'E_ROUTE', 'no route matches this path. Use POST / for the API, or GET / for the status page.');
+    const method = request.method === 'HEAD' ? 'GET' : (request.method ?? '');
+    const route = methods[method];
+    if (route === undefined) {
+      const allowed = Object.keys(methods).join(', ');
+      response.setHeader('Allow', allowed);
+      throw new RouteError(405, 'E_METHOD', `this path does not support this method. Use ${allowed}.`);
+    }
+    if (body === undefined)
+      throw new RouteError(413, 'E_TOO_LARGE', `the request body is larger than ${maxBodyBytes} bytes. Send a smaller one.`);
+    const kind = method === 'GET' ? 'reads' : 'changes';
+    if (kind === 'changes') authenticate(request, target, body);
+    if (inFlight[kind] >= maxInFlight)
+      throw new RouteError(429, 'E_OVERLOADED', `this node is already answering ${maxInFlight} such requests. Try again later.`);
+    inFlight[kind]++;
+    return route({ id: memberPath.exec(target.path)?.[1] ?? '', query: new URLSearchParams(target.query), body }).finally(
+      () => inFlight[kind]--,
+    );
+  };
+
+  return (request, response, target) => {
+    const sendFile = page.get(target.path);
+    if (sendFile !== undefined && (request.method === 'GET' || request.method === 'HEAD')) return sendFile(response);
+    return readBody(request, response, maxBodyBytes, (body) => {
+      answer(request, response, target, body).then(
+        (result) => sendJson(response, 200, result),
+        (error: unknown) => {
+          const known = routeErrorOf(error);
+          if (known === undefined) onError(error);
+          sendHttpError(
+            response,
+            known ?? { status: 500, code: 'E_INTERNAL', message: "E_INTERNAL: see this node's log.", outcome: 'unknown' },
+          );
+        },
+      );
+    });
+  };
+}
+
+function routesOf(context: ServerContext): ReadonlyMap<string, Readonly<Record<string, Answer>>> {
+  const { node } = context;
+  const members = (): Promise<object> => listMembers(context);
+  const remove: Answer = ({ id, query }) =>
+    node.removeNode(nameOf(context, id), { ...changeOptions, force: query.get('force') === 'true' }).then(members);
+  return new Map<string, Record<string, Answer>>([
+    ['/status.json', { GET: () => gatherStatus(context) }],
+    ['/v1/partitions', { GET: ({ query }) => listPartitions(context, query.get('table') ?? '') }],
+    ['/v1/members', { GET: members, POST: ({ body }) => addMember(context, body).then(members) }],
+    ['/v1/members/ID', { DELETE: remove }],
+    ['/v1/members/ID/drain', { POST: ({ id }) => node.drain(nameOf(context, id), changeOptions).then(members) }],
+    ['/v1/members/ID/undrain', { POST: ({ id }) => node.undrain(nameOf(context, id), changeOptions).then(members) }],
+  ]);
+}

@@ -1,0 +1,73 @@
+import type { FlagDefinition, MemberFlags, Problem } from '@quorate/server/service';
+import { readAccessKeys } from './access/access-keys.ts';
+
+const mib = 2 ** 20;
+const maxPlaceLength = 255;
+
+export const keysFlag = 'access-keys-file';
+
+export const tableFlags: readonly FlagDefinition[] = [
+  {
+    name: 'region',
+    kind: 'text',
+    default: 'default',
+    help: 'region of this node; unrelated to the region that clients sign with',
+  },
+  { name: 'zone', kind: 'text', default: 'default', help: 'zone of this node within its region' },
+  {
+    name: 'machine',
+    kind: 'text',
+    default: '',
+    help: 'machine of this node, the same for nodes that fail together; --name if not set',
+  },
+  {
+    name: 'partition-bytes',
+    kind: 'integer',
+    default: `${64 * mib}`,
+    min: 65_536,
+    max: Number.MAX_SAFE_INTEGER,
+    help: 'size in bytes above which a partition is split; the same on all nodes',
+  },
+  {
+    name: 'quota-backend-bytes',
+    kind: 'integer',
+    default: `${2048 * mib}`,
+    min: 1,
+    max: Number.MAX_SAFE_INTEGER,
+    help: "size in bytes of this node's partitions above which they refuse to grow; all of it is kept in memory",
+  },
+  {
+    name: keysFlag,
+    kind: 'text',
+    default: '',
+    placeholder: 'FILE',
+    help: 'a line ID SECRET for each access key; requests must then be signed with one of them; reloaded when it changes',
+  },
+];
+
+interface Settings {
+  readonly place: { readonly region: string; readonly zone: string; readonly machine: string };
+  readonly sizes: { readonly partitionBytes: number; readonly quotaBytes: number };
+  /** Empty if requests need no signature. */
+  readonly keysFile: string;
+}
+
+/** Returns the values of the service's own flags. */
+export function settingsOf({ name, extra }: MemberFlags): Settings {
+  const text = (flag: string): string => String(extra.get(flag));
+  return {
+    place: { region: text('region') || 'default', zone: text('zone') || 'default', machine: text('machine') || name },
+    sizes: { partitionBytes: Number(extra.get('partition-bytes')), quotaBytes: Number(extra.get('quota-backend-bytes')) },
+    keysFile: text(keysFlag),
+  };
+}
+
+/** Checks the service's own flags, before the node creates anything. */
+export function checkFlags(flags: MemberFlags, problems: Problem[]): void {
+  const { place, keysFile } = settingsOf(flags);
+  const refuse = (text: string): void => void problems.push({ code: 'E_FLAG_VALUE', text, exit: 78 });
+  for (const [flag, value] of Object.entries(place))
+    if (value.length > maxPlaceLength) refuse(`--${flag} has ${value.length} characters. Use at most ${maxPlaceLength}.`);
+  const keys = keysFile === '' ? undefined : readAccessKeys(keysFile);
+  if (typeof keys === 'string') refuse(keys);
+}

@@ -1,0 +1,39 @@
+import { readFileSync } from 'node:fs';
+import type { NodeServiceDefinition } from '@quorate/server/service';
+import { commandBytes, recordKinds } from '../storage/record-kinds.ts';
+import { openListener } from './open-listener.ts';
+import { checkFlags, keysFlag, settingsOf, tableFlags } from './table-flags.ts';
+
+/**
+ * Defines the table service. By default it is one node that serves DynamoDB's API on `http://127.0.0.1:8000`.
+ *
+ * @example
+ * ```ts
+ * import { runNodeService } from '@quorate/server/service';
+ * import { tableService } from '@quorate/table';
+ *
+ * process.exit(await runNodeService(tableService()));
+ * ```
+ */
+export function tableService(): NodeServiceDefinition<typeof recordKinds> {
+  const { version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as { version: string };
+  return {
+    name: 'quorate-table',
+    version,
+    description: "A node of a table service with DynamoDB's API, transactions across partitions, and placement by region.",
+    defaults: {
+      listenClientUrls: 'http://127.0.0.1:8000',
+      listenPeerUrls: 'tcp://127.0.0.1:8100',
+      clientSchemes: ['http', 'https'],
+      maxRequestBytes: 16 * 2 ** 20,
+      signingKeysFlag: keysFlag,
+    },
+    extraFlags: tableFlags,
+    checkFlags,
+    nodeOptions(flags) {
+      const { place, sizes } = settingsOf(flags);
+      return { ...place, ...sizes, records: recordKinds, limits: { commandBytes } };
+    },
+    openDoors: async (context) => [await openListener(context, version)],
+  };
+}
