@@ -13,13 +13,11 @@ function isInvalid(error: unknown): error is ApiError {
 /** Attribute values by name. `explain` words the error for the parameter that holds them. */
 function attributes(explain: (error: ApiError, json: unknown) => ApiError): Shape<Item> {
   return (json, findings) => {
-    // Only the first bad value is reported, so the others need not be checked.
-    if (!findings.isClean) return newItem();
     try {
       return checkItem(json);
     } catch (error) {
       if (!isInvalid(error)) throw error;
-      findings.defer(explain(error, json));
+      if (findings.isClean) findings.defer(explain(error, json));
       return newItem();
     }
   };
