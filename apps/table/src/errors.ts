@@ -1,8 +1,30 @@
 const dynamodb = 'com.amazonaws.dynamodb.v20120810';
 const service = 'com.amazon.coral.service';
 
+/** The name of an error of DynamoDB's API. */
+export type ErrorType =
+  | 'ValidationException'
+  | 'SerializationException'
+  | 'UnknownOperationException'
+  | 'MissingAuthenticationTokenException'
+  | 'IncompleteSignatureException'
+  | 'InvalidSignatureException'
+  | 'UnrecognizedClientException'
+  | 'AccessDeniedException'
+  | 'ThrottlingException'
+  | 'ConditionalCheckFailedException'
+  | 'IdempotentParameterMismatchException'
+  | 'LimitExceededException'
+  | 'ResourceInUseException'
+  | 'ResourceNotFoundException'
+  | 'TableNotFoundException'
+  | 'TransactionCanceledException'
+  | 'TransactionConflictException'
+  | 'InternalServerError'
+  | 'ServiceUnavailable';
+
 /** Each error's namespace in `__type`, and its HTTP status. */
-const errorTypes = {
+const errorTypes: Readonly<Record<ErrorType, readonly [namespace: string, status: number]>> = {
   ValidationException: ['com.amazon.coral.validate', 400],
   SerializationException: [service, 400],
   UnknownOperationException: [service, 400],
@@ -22,10 +44,7 @@ const errorTypes = {
   TransactionConflictException: [dynamodb, 400],
   InternalServerError: [dynamodb, 500],
   ServiceUnavailable: [dynamodb, 503],
-} as const;
-
-/** The name of an error of DynamoDB's API. */
-export type ErrorType = keyof typeof errorTypes;
+};
 
 /** An error that is sent to the client. Its type and message follow DynamoDB's, because clients branch on them. */
 export class ApiError extends Error {
