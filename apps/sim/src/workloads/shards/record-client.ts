@@ -160,7 +160,8 @@ export class RecordClient {
     const isRead = !call.note.startsWith('transact');
     if (unexpectedCodes.has(code) || (code === 'E_NO_SPACE' && !mayBeDropped) || (isRead && outcome !== 'not-applied'))
       this.violate(call, `it failed with the outcome ${outcome}: ${message}`);
-    // Even now the placer moves leaders and the network loses packets, which can leave a command in doubt. The workload then repeats it.
+    // Even now the placer moves leaders, and jitter has no bound. If the former leader's refusal comes too late, the command is in doubt, and
+    // the workload repeats it.
     else if (mustSucceed() && outcome !== 'unknown')
       nodes.scene.world.ledger.violate('progress', `${call.note} failed after the faults: ${message}`);
     if (outcome === 'unknown') return this.lost(call, code);
