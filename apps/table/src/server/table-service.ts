@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { NodeServiceDefinition } from '@quorate/server/service';
 import { commandBytes, recordKinds } from '../storage/record-kinds.ts';
+import { transferCommands } from '../transfer/commands.ts';
 import { openListener } from './open-listener.ts';
 import { checkFlags, keysFlag, settingsOf, tableFlags } from './table-flags.ts';
 
@@ -28,6 +29,7 @@ export function tableService(): NodeServiceDefinition<typeof recordKinds> {
       maxRequestBytes: 16 * 2 ** 20,
       signingKeysFlag: keysFlag,
     },
+    commands: transferCommands,
     extraFlags: tableFlags,
     checkFlags,
     nodeOptions(flags) {

@@ -1,0 +1,89 @@
+import { rmSync } from 'node:fs';
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { createGzip } from 'node:zlib';
+import { CommandError, onTerminationSignal, readCommandFlags, withNewFile } from '@quorate/server/service';
+import { consistencyNote, exportFlags } from './commands.ts';
+import { fetchDefinition } from './saved-definition.ts';
+import { openClient, openProgress, pathsOf } from './settings.ts';
+import type { TableClient } from './table-client.ts';
+
+type Chunks = AsyncIterable<Uint8Array>;
+
+export async function exportTable(table: string, argv: readonly string[], print: (line: string) => void): Promise<void> {
+  const flags = readCommandFlags(exportFlags, argv);
+  const { file, definition } = pathsOf(flags);
+  const isConsistent = flags.get('serializable') !== true;
+  if (!isConsistent && flags.get('definition') !== '')
+    throw new CommandError(
+      'E_FLAG_CONFLICT',
+      'the definition cannot be read without a quorum. Remove --definition or --serializable.',
+      64,
+    );
+  if (file !== undefined && file === definition)
+    throw new CommandError('E_FLAG_CONFLICT', '--file and --definition must differ.', 64);
+  const client = await openClient(flags);
+  const saved = isConsistent ? await fetchDefinition(client, table) : undefined;
+  if (isConsistent && saved === undefined)
+    throw new CommandError('E_SERVICE', `there is no table ${table}. Check its name and --endpoints.`, 74);
+  const progress = openProgress();
+  let count = 0;
+
+  async function* lines(): Chunks {
+    for await (const items of scan(client, table, isConsistent)) {
+      count += items.length;
+      progress.update(() => `Exported so far: ${count}`);
+      yield Buffer.from(items.map((Item) => `${JSON.stringify({ Item })}\n`).join(''));
+    }
+    if (saved !== undefined && (await fetchDefinition(client, table))?.Table.TableId !== saved.Table.TableId)
+      throw new CommandError('E_SERVICE', `the table ${table} was deleted during the export. Export it again.`, 74);
+  }
+
+  const isCompressed = flags.get('gzip') === true || file?.endsWith('.gz') === true;
+  const writeItems = (): Promise<void> =>
+    withOutput(file, (write) =>
+      isCompressed ? pipeline(Readable.from(lines(), { highWaterMark: 1 }), createGzip(), write) : write(lines()),
+    );
+  const definitionFile = saved && definition;
+  try {
+    if (definitionFile === undefined) await writeItems();
+    else
+      await withNewFile(definitionFile, (save) =>
+        writeItems().then(() => save([Buffer.from(`${JSON.stringify(saved, null, 2)}\n`)])),
+      );
+  } finally {
+    progress.clear();
+  }
+  const say = file === undefined ? (line: string): void => progress.note(line) : print;
+  say(
+    `Exported ${table} to ${file ?? 'stdout'} (items: ${count})${definitionFile === undefined ? '' : `, and its definition to ${definitionFile}`}.`,
+  );
+  say(isConsistent ? consistencyNote : 'The items come from replicas that may be stale, so recent writes may be missing.');
+}
+
+/** A page begins after the last key of the one before, whatever node serves it and however the table has split meanwhile. */
+async function* scan(client: TableClient, TableName: string, ConsistentRead: boolean): AsyncIterable<readonly object[]> {
+  let ExclusiveStartKey: object | undefined;
+  do {
+    const page = await client.call<{ Items: object[]; LastEvaluatedKey?: object }>('Scan', {
+      TableName,
+      ConsistentRead,
+      ExclusiveStartKey,
+    });
+    yield page.Items;
+    ExclusiveStartKey = page.LastEvaluatedKey;
+  } while (ExclusiveStartKey !== undefined);
+}
+
+/** Calls `fill` with a function that writes to stdout, or to a file that appears only when it is complete. */
+function withOutput(file: string | undefined, fill: (write: (chunks: Chunks) => Promise<void>) => Promise<void>): Promise<void> {
+  if (file === undefined) return fill((chunks) => pipeline(chunks, process.stdout, { end: false }));
+  return withNewFile(file, (save, partial) => {
+    const stopListening = onTerminationSignal((signal) => {
+      rmSync(partial, { force: true });
+      stopListening();
+      process.kill(process.pid, signal);
+    });
+    return fill(save).finally(stopListening);
+  });
+}

@@ -1,0 +1,56 @@
+import { CommandError, ProgressDisplay, readSourceAccess } from '@quorate/server/service';
+import type { FlagValues } from '@quorate/server/service';
+import { readAccessKeys } from '../server/access/access-keys.ts';
+import { TableClient } from './table-client.ts';
+import type { ClientOptions } from './table-client.ts';
+
+type Flags = FlagValues['values'];
+
+/** Returns `--file` and `--definition`. The first is undefined for stdin or stdout. */
+export function pathsOf(flags: Flags): { readonly file: string | undefined; readonly definition: string | undefined } {
+  const given = (name: string): string | undefined =>
+    ['', '-'].includes(String(flags.get(name))) ? undefined : String(flags.get(name));
+  const file = given('file');
+  return { file, definition: given('definition') ?? (file && `${file.replace(/[/\\]+$/u, '')}.table.json`) };
+}
+
+export function openProgress(): ProgressDisplay {
+  const isTerminal = process.stderr.isTTY;
+  const stderr = (text: string): void => void process.stderr.write(text);
+  return new ProgressDisplay({ stderr, isTerminal, nowMs: () => performance.now(), intervalMs: isTerminal ? 200 : 10_000 });
+}
+
+export async function openClient(flags: Flags): Promise<TableClient> {
+  const { secureContext, hasCertificates } = await readSourceAccess(flags);
+  const given = flags.get('endpoints') as readonly string[];
+  const endpoints = (given.length > 0 ? given : ['']).map((text) => endpointOf(text, hasCertificates));
+  return new TableClient({
+    endpoints,
+    secureContext,
+    credentials: credentialsOf(flags),
+    patienceMs: Number(flags.get('patience')),
+  });
+}
+
+/** Errors never quote the entry, because it may contain a password. */
+function endpointOf(text: string, hasCertificates: boolean): URL {
+  const url = URL.parse(text.includes('://') ? text : `${hasCertificates ? 'https' : 'http'}://${text}`);
+  if (url === null || !/^https?:$/u.test(url.protocol) || url.username !== '' || url.password !== '')
+    throw new CommandError('E_URL', '--endpoints must list client URLs of nodes, such as http://127.0.0.1:8000.', 64);
+  if (hasCertificates && url.protocol === 'http:')
+    throw new CommandError(
+      'E_FLAG_CONFLICT',
+      'TLS certificates are given, but --endpoints has an http:// URL. Use https://.',
+      64,
+    );
+  return url;
+}
+
+function credentialsOf(flags: Flags): ClientOptions['credentials'] {
+  const path = String(flags.get('access-keys-file'));
+  const keys = path === '' ? [] : readAccessKeys(path);
+  if (typeof keys === 'string') throw new CommandError('E_FLAG_VALUE', keys, 78);
+  const [[id, secret] = [process.env['AWS_ACCESS_KEY_ID'], process.env['AWS_SECRET_ACCESS_KEY']]] = keys;
+  // A node without access keys takes any signature.
+  return { accessKeyId: id || 'none', secretAccessKey: secret || 'none' };
+}
