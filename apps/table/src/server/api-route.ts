@@ -11,12 +11,12 @@ interface ApiRouteParts {
   readonly call: (operation: string, json: unknown) => Promise<object>;
   readonly authenticate: Authenticate;
   readonly onError: (error: unknown) => void;
+  readonly maxInFlight?: { readonly requests: number; readonly bytes: number };
 }
 
 const targetPrefix = 'DynamoDB_20120810.';
-const maxRequestsInFlight = 4096;
 /** A request takes several times its size in memory: as JSON, as items and as commands. */
-const maxBytesInFlight = 64 * 2 ** 20;
+const defaultMaxInFlight = { requests: 4096, bytes: 64 * 2 ** 20 };
 const durationBounds = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 
 const throttled = new ApiError('ThrottlingException', 'This node has too many requests in flight. Try again after a pause');
@@ -25,7 +25,7 @@ const noTarget = new ApiError('UnknownOperationException', `The header X-Amz-Tar
 /** Returns the handler of `POST /`, which speaks DynamoDB's wire format. */
 export function apiRoute(
   { host, metrics, flags }: Pick<ServiceContext, 'host' | 'metrics'> & { readonly flags: { readonly maxRequestBytes: number } },
-  { call, authenticate, onError }: ApiRouteParts,
+  { call, authenticate, onError, maxInFlight = defaultMaxInFlight }: ApiRouteParts,
 ): ServiceApiOptions['serve'] {
   const rejections = new DelayedRejections(host);
   const record = requestMetrics(metrics);
@@ -43,7 +43,7 @@ export function apiRoute(
     authenticate(request, target, body);
     if (operation === '') throw noTarget;
     const bytes = body.length;
-    if (inFlight.requests >= maxRequestsInFlight || inFlight.bytes + bytes > maxBytesInFlight) throw throttled;
+    if (inFlight.requests >= maxInFlight.requests || inFlight.bytes + bytes > maxInFlight.bytes) throw throttled;
     inFlight.requests++;
     inFlight.bytes += bytes;
     try {

@@ -19,7 +19,7 @@ export function clusterRoutes(
   context: ServerContext,
   { authenticate, onError }: { readonly authenticate: Authenticate; readonly onError: (error: unknown) => void },
 ): ServiceApiOptions['serve'] {
-  const page = statusPageFiles(new URL('../../../bin/status-page/', import.meta.url), ['page.mjs', 'table.css']);
+  const page = statusPageFiles(new URL('../../../bin/status-page/', import.meta.url), ['page.mjs', 'lists.mjs', 'table.css']);
   const routes = routesOf(context);
   const inFlight = { reads: 0, changes: 0 };
 
