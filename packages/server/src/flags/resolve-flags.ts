@@ -27,6 +27,8 @@ export interface FlagSchema extends ClientRules {
   /** The flags of the service itself. */
   readonly extra: readonly FlagDefinition[];
   readonly clientSchemes: readonly string[];
+  /** True for a node, whose groups choose an odd number of voters by themselves. */
+  readonly isNode?: boolean;
 }
 
 /** Validates the given flags and converts them into a member's settings. All problems are reported together. */
@@ -83,7 +85,8 @@ export function resolveFlags(given: GivenFlags, schema: FlagSchema): ResolvedFla
   checkIds(flags, problems);
   warnings.push(...exposed);
   // A member that joins need not list all others.
-  if (initialCluster.length % 2 === 0 && flags.initialClusterState === 'new') {
+  const isEven = schema.isNode === true ? initialCluster.length === 2 : initialCluster.length % 2 === 0;
+  if (isEven && flags.initialClusterState === 'new') {
     warnings.push(
       `a cluster of ${initialCluster.length} members tolerates no more failures than one of ${initialCluster.length - 1}; use an odd number`,
     );

@@ -80,7 +80,7 @@ async function run(
     stdout(answer);
     return 0;
   }
-  const resolved = resolveStart(given, { ...definition.defaults, table, extra });
+  const resolved = resolveStart(given, { ...definition.defaults, table, extra, isNode });
   const problems = [...(isNode ? refuseMemberFlags(given) : []), ...resolved.problems];
   definition.checkFlags?.(resolved.flags, problems);
   const refuseAll = (all: readonly Problem[]): number =>

@@ -18,6 +18,21 @@ test('beyond loopback a read-only scheme gives a warning, and others need --inse
   });
 });
 
+test('with a flag for signing keys, client URLs beyond loopback need keys or --insecure, and peer URLs still need TLS', () => {
+  const service = {
+    defaults: { ...defaults, signingKeysFlag: 'keys' },
+    extraFlags: [{ name: 'keys', kind: 'text', default: '', help: '' } as const],
+  };
+  const withFlags = (...more: string[]) =>
+    firstStartFlags(service, { argv: ['--listen-client-urls=http://10.0.0.1:8500', ...more], env: {} });
+  expect(withFlags().problems).toMatchObject([{ code: 'E_INSECURE', text: expect.stringContaining('Set --keys') }]);
+  expect(withFlags('--insecure')).toMatchObject({ problems: [], warnings: [expect.stringContaining('open to everyone')] });
+  expect(withFlags('--keys=file')).toMatchObject({ problems: [], warnings: [expect.stringContaining('has no TLS')] });
+  expect(withFlags('--keys=file', '--listen-peer-urls=tcp://10.0.0.1:8300').problems).toMatchObject([
+    { code: 'E_INSECURE', text: expect.stringMatching(/^tcp:/u) },
+  ]);
+});
+
 test('rediss needs a certificate', () => {
   expect(resolve('--listen-client-urls=rediss://127.0.0.1:26379').problems).toMatchObject([{ code: 'E_TLS' }]);
 });
