@@ -10,7 +10,7 @@ import { concat, uint32 } from './bytes.ts';
 //   index entry  1 + position  hash, partition key and sort key of the index; then the item's key
 //   token        0xfe          the token in UTF-8
 //
-// The hash is the CRC-32 of the encoded partition key. It spreads rising keys over the partitions, and makes a segment of a scan one range.
+// The hash is that of the encoded partition key. It spreads rising keys over the partitions, and makes a segment of a scan one range.
 
 /** The keys from `start` up to, but not including, `end`. */
 export interface KeyRange {
@@ -30,7 +30,15 @@ export function sectionOf(table: TableDefinition, index: IndexDefinition | undef
 /** Returns what all keys with this partition key begin with. */
 export function collectionPrefix(section: number, partitionKey: Value): Uint8Array {
   const encoded = encodeKeyValue(partitionKey);
-  return concat(Uint8Array.of(section), uint32(crc32(encoded, 0)), encoded);
+  return concat(Uint8Array.of(section), uint32(hashOf(encoded)), encoded);
+}
+
+/** A CRC is linear, so similar keys would cluster. The finaliser of MurmurHash3 mixes its bits. */
+function hashOf(bytes: Uint8Array): number {
+  let hash = crc32(bytes, 0);
+  hash = Math.imul(hash ^ (hash >>> 16), 0x85_eb_ca_6b);
+  hash = Math.imul(hash ^ (hash >>> 13), 0xc2_b2_ae_35);
+  return (hash ^ (hash >>> 16)) >>> 0;
 }
 
 /** The item must have the attributes of the schema. */
