@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import type { NodeServiceDefinition } from '@quorate/server/service';
 import { commandBytes, recordKinds } from '../storage/record-kinds.ts';
 import { transferCommands } from '../transfer/commands.ts';
-import { transferCommands } from '../transfer/commands.ts';
 import { openListener } from './open-listener.ts';
 import { checkFlags, keysFlag, settingsOf, tableFlags } from './table-flags.ts';
 
@@ -30,7 +29,6 @@ export function tableService(): NodeServiceDefinition<typeof recordKinds> {
       maxRequestBytes: 16 * 2 ** 20,
       signingKeysFlag: keysFlag,
     },
-    commands: transferCommands,
     commands: transferCommands,
     extraFlags: tableFlags,
     checkFlags,

@@ -5,7 +5,7 @@ import { sendHttpError, sendJson } from '../responses.ts';
 import type { Authenticate, ServerContext } from '../server-context.ts';
 import { addMember, changeOptions, listMembers, nameOf } from './members.ts';
 import { RouteError, routeErrorOf } from './route-errors.ts';
-import { gatherStatus, listPartitions } from './tables.ts';
+import { dropPartitions, gatherStatus, listPartitions } from './tables.ts';
 
 type Answer = (given: { readonly id: string; readonly query: URLSearchParams; readonly body: Buffer }) => Promise<object>;
 
@@ -77,7 +77,13 @@ function routesOf(context: ServerContext): ReadonlyMap<string, Readonly<Record<s
     node.removeNode(nameOf(context, id), { ...changeOptions, force: query.get('force') === 'true' }).then(members);
   return new Map<string, Record<string, Answer>>([
     ['/status.json', { GET: () => gatherStatus(context) }],
-    ['/v1/partitions', { GET: ({ query }) => listPartitions(context, query.get('table') ?? '') }],
+    [
+      '/v1/partitions',
+      {
+        GET: ({ query }) => listPartitions(context, query.get('table') ?? ''),
+        DELETE: ({ query }) => dropPartitions(context, query.get('table') ?? ''),
+      },
+    ],
     ['/v1/members', { GET: members, POST: ({ body }) => addMember(context, body).then(members) }],
     ['/v1/members/ID', { DELETE: remove }],
     ['/v1/members/ID/drain', { POST: ({ id }) => node.drain(nameOf(context, id), changeOptions).then(members) }],

@@ -9,9 +9,11 @@ export const changeOptions: { readonly timeoutMs: number } = { timeoutMs: 30_000
 export async function listMembers({ node, replica }: ServerContext): Promise<{ configId: number; members: object[] }> {
   const nodes = await node.listNodes();
   const { config } = replica.status();
-  const members = nodes.map(({ machines: _, ...info }) => ({
+  const members = nodes.map((info) => ({
     id: config.members.find(({ name }) => name === info.name)?.id.toString(16),
     ...info,
+    // The kinds of groups are the same on all nodes, and would be mistaken for the node's machine.
+    machines: undefined,
     learner: info.directoryRole === 'learner',
   }));
   return { configId: config.id, members };

@@ -27,6 +27,19 @@ export async function listPartitions({ node }: ServerContext, table: string): Pr
   return { partitions };
 }
 
+/**
+ * Ends a `DeleteTable` that waits for a partition which is lost for good. Transactions that were under way in the table may then be applied only
+ * in part in other tables.
+ */
+export async function dropPartitions({ node }: Pick<ServerContext, 'node'>, table: string): Promise<object> {
+  const options = { timeoutMs: 5000 };
+  const ifUnchanged = (await node.listSpaces(options)).find(({ name, isDropping }) => name === table && isDropping);
+  if (ifUnchanged === undefined)
+    throw new RouteError(404, 'E_NO_SPACE', `no table ${JSON.stringify(table)} is being deleted. Call DeleteTable first.`);
+  await node.dropSpace(table, { ...options, force: true, ifUnchanged });
+  return { partitions: [] };
+}
+
 /** Gathers what the status page shows, except for the partitions. Of many tables it lists those in the worst health. */
 export async function gatherStatus(context: ServerContext): Promise<object> {
   const { node, replica, host, health } = context;
