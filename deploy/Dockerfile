@@ -15,6 +15,6 @@ ENV PATH=/opt/quorate/bin:$PATH QUORATE_DATA_DIR=/var/lib/quorate/data
 # The user is numeric, because Kubernetes cannot verify runAsNonRoot for a user name.
 USER 1000:1000
 VOLUME /var/lib/quorate
-EXPOSE 2379 2380 2281 2888 8500 8300
+EXPOSE 2379 2380 2281 2888 8500 8300 8000 8100
 ENTRYPOINT ["/opt/quorate/entrypoint.sh"]
 CMD ["kv"]

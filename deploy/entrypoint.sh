@@ -1,15 +1,15 @@
 #!/bin/sh
-# Usage: entrypoint.sh [kv|lock|health] [flags], or entrypoint.sh bench|sim COMMAND [flags]
+# Usage: entrypoint.sh [kv|lock|health|table] [flags], or entrypoint.sh bench|sim COMMAND [flags]
 # Derives the per-member settings, so that all containers can share one configuration. Explicit flags and variables take precedence.
 set -euf
 
 service=kv
 case ${1-} in
-  kv | lock | health) service=$1 && shift ;;
+  kv | lock | health | table) service=$1 && shift ;;
   bench | sim) tool=$1 && shift && exec "quorate-$tool" "$@" ;;
   '' | -*) ;;
   *)
-    echo "E_ARGUMENT: there is no service \"$1\". Write kv, lock or health (or the tool bench or sim), then the flags." >&2
+    echo "E_ARGUMENT: there is no service \"$1\". Write kv, lock, health or table (or the tool bench or sim), then the flags." >&2
     exit 64
     ;;
 esac
@@ -38,6 +38,7 @@ case $service in
   kv) client_port=${CLIENT_PORT:-2379} ;;
   lock) client_port=${CLIENT_PORT:-2281} ;;
   health) client_port=${CLIENT_PORT:-8500} ;;
+  table) client_port=${CLIENT_PORT:-8000} ;;
 esac
 listen_host=${LISTEN_HOST:-0.0.0.0}
 scheme=http${certificate:+s}

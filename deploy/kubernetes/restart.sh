@@ -1,13 +1,14 @@
 #!/bin/sh
-# Usage: restart.sh [NAMESPACE]
+# Usage: restart.sh [NAMESPACE [STATEFULSET]]
 # Replaces the pods one at a time, so that they get the current image and settings. It uses evictions, which the disruption budget
 # refuses if they would lose the majority. The script then waits and retries.
 set -eu
 
 namespace=${1:-default}
+name_label=app.kubernetes.io/name=${2:-quorate}
 pause=${PAUSE_SECONDS:-5}
 pods() {
-  kubectl --namespace "$namespace" get pods --selector app.kubernetes.io/name=quorate --output \
+  kubectl --namespace "$namespace" get pods --selector "$name_label" --output \
     'jsonpath={range .items[*]}{.status.conditions[?(@.type=="Ready")].status}:{.metadata.name}:{.metadata.uid}{"\n"}{end}'
 }
 

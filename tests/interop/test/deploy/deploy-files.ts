@@ -14,11 +14,11 @@ export type Variables = Readonly<Record<string, string>>;
 export const pathOf = (file: string): string => fileURLToPath(new URL(`../../../../${file}`, import.meta.url));
 export const textOf = (file: string): string => readFileSync(pathOf(file), 'utf8');
 
-export const manifests = ['members', 'network', 'jobs/bench', 'jobs/simulator']
+export const manifests = ['members', 'network', 'table/nodes', 'table/network', 'jobs/bench', 'jobs/simulator']
   .flatMap((name) => [...parseAllDocuments(textOf(`deploy/kubernetes/${name}.yaml`))])
   .map((document) => document.toJS() as { apiVersion: string; kind: string });
-export const statefulSet = manifests.find(({ kind }) => kind === 'StatefulSet') as IStatefulSet;
-export const configMap = manifests.find(({ kind }) => kind === 'ConfigMap') as IConfigMap;
+export const [statefulSet, tableSet] = manifests.filter(({ kind }) => kind === 'StatefulSet') as [IStatefulSet, IStatefulSet];
+export const [configMap, tableConfig] = manifests.filter(({ kind }) => kind === 'ConfigMap') as [IConfigMap, IConfigMap];
 
 export const compose = parse(textOf('deploy/compose.yaml'), { merge: true }) as {
   services: Record<string, { hostname: string; environment: Variables; healthcheck: { test: string[] } }>;
@@ -40,7 +40,7 @@ export function scratch(parent = tmpdir()): string {
 /** Returns a PATH that has the commands, as the image does. */
 export function imagePath(): string {
   const folder = scratch();
-  for (const name of ['kv', 'lock', 'bench', 'sim']) {
+  for (const name of ['kv', 'lock', 'health', 'table', 'bench', 'sim']) {
     const program = pathOf(`apps/${name}/bin/quorate-${name}.mjs`);
     writeFileSync(join(folder, `quorate-${name}`), `#!/bin/sh\nexec "${process.execPath}" "${program}" "$@"\n`, { mode: 0o755 });
   }

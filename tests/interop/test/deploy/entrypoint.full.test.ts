@@ -1,8 +1,21 @@
 import { spawnSync, spawn } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createAuthority, freePorts } from '@quorate/processes';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { compose, configMap, imagePath, pathOf, run, scratch, statefulSet, textOf, type Variables } from './deploy-files.ts';
+import {
+  compose,
+  configMap,
+  imagePath,
+  pathOf,
+  run,
+  scratch,
+  statefulSet,
+  tableConfig,
+  tableSet,
+  textOf,
+  type Variables,
+} from './deploy-files.ts';
 
 const waitOptions = { timeout: 15_000, interval: 25 };
 
@@ -109,6 +122,33 @@ describe.skipIf(process.platform === 'win32' /* needs sh */)('the entry script',
     await answers(await enter({}, 'health', `--listen-peer-urls=tcp://127.0.0.1:${port}`), '/v1/agent/self');
   });
 
+  test('gives each pod of the table service its place, and refuses a pod that has none', async () => {
+    const keys = join(scratch(), 'keys');
+    writeFileSync(keys, 'id secret');
+    const settings = { ...onLoopback(tableConfig.data ?? {}, await freePorts(3)), QUORATE_ACCESS_KEYS_FILE: keys };
+    const { containers: [container] = [], topologySpreadConstraints } = tableSet.spec?.template.spec ?? {};
+    const zoneLabel = topologySpreadConstraints?.[0]?.topologyKey;
+    const pod = (position: number, zone: string): Promise<Container> => {
+      const fields: Variables = {
+        "metadata.labels['topology.kubernetes.io/region']": 'eu',
+        [`metadata.labels['${zoneLabel}']`]: zone,
+        'spec.nodeName': `host-${position}`,
+      };
+      const valueOf = (variable: string): string =>
+        fields[container?.env?.find(({ name }) => name === variable)?.valueFrom?.fieldRef?.fieldPath ?? ''] ?? '';
+      const words = (container?.args ?? []).map((word) =>
+        word.replace(/\$\((\w+)\)/u, (_, variable: string) => valueOf(variable)),
+      );
+      return enter({ ...settings, HOSTNAME: `quorate-table-${position}` }, ...words);
+    };
+    const pods = await Promise.all([pod(0, 'a'), pod(1, 'b'), pod(2, 'c')]);
+    for (const one of pods) await answers(one, container?.readinessProbe?.httpGet?.path);
+    const members = ['a', 'b', 'c'].map((zone, i) => ({ name: `quorate-table-${i}`, region: 'eu', zone, machine: `host-${i}` }));
+    expect(await (await fetch(`${pods[0].url}/v1/members`)).json()).toMatchObject({ members });
+    const unplaced = await pod(0, '');
+    expect([await unplaced.ended, unplaced.output()]).toEqual([64, expect.stringContaining('--zone needs a value')]);
+  });
+
   test('serves https with a certificate, and does not name a single member after its host', async () => {
     const { certFile, keyFile } = createAuthority(scratch(), 'clients')('alone');
     const [port] = await freePorts(1);
@@ -119,7 +159,7 @@ describe.skipIf(process.platform === 'win32' /* needs sh */)('the entry script',
 
   test('refuses an unknown service, and a host that is no member', async () => {
     const unknown = await enter({}, 'store');
-    expect([await unknown.ended, unknown.output()]).toEqual([64, expect.stringContaining('Write kv, lock or health')]);
+    expect([await unknown.ended, unknown.output()]).toEqual([64, expect.stringContaining('Write kv, lock, health or table')]);
     const nonMember = await enter({ ...onLoopback(configMap.data ?? {}, await freePorts(3)), HOSTNAME: 'quorate-3' });
     expect([await nonMember.ended, nonMember.output()]).toEqual([78, expect.stringContaining('no member called quorate-3')]);
   });

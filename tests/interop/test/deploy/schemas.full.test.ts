@@ -5,7 +5,19 @@ import { DCLinter } from 'dclint';
 import { validate } from 'dockerfile-utils';
 import type { IService } from 'kubernetes-models/v1/Service';
 import { expect, test } from 'vitest';
-import { configMap, dashboard, lacks, manifests, pathOf, run, scratch, statefulSet, textOf } from './deploy-files.ts';
+import {
+  configMap,
+  dashboard,
+  lacks,
+  manifests,
+  pathOf,
+  run,
+  scratch,
+  statefulSet,
+  tableConfig,
+  tableSet,
+  textOf,
+} from './deploy-files.ts';
 
 test('the Dockerfile is valid, and starts the entry script', () => {
   const text = textOf('deploy/Dockerfile');
@@ -44,8 +56,10 @@ test('the dashboard defines the variables that it uses', () => {
   expect(new Set(text.match(/(?<=\$\{?)[a-z]\w*/gu))).toEqual(new Set(defined));
 });
 
-test('pods start and find each other before any of them is ready', () => {
-  const { metadata, spec } = statefulSet;
+test.each([
+  ['store', statefulSet, configMap, 2380],
+  ['table service', tableSet, tableConfig, 8100],
+])('pods of the %s start and find each other before any of them is ready', (_name, { metadata, spec }, { data }, port) => {
   const services = manifests.filter(({ kind }) => kind === 'Service') as IService[];
   const peers = services.find((service) => service.metadata?.name === spec?.serviceName);
   expect(peers?.spec).toMatchObject({
@@ -55,9 +69,7 @@ test('pods start and find each other before any of them is ready', () => {
   });
   expect(spec?.podManagementPolicy).toBe('Parallel');
   const pods = Array.from({ length: spec?.replicas ?? 0 }, (_, position) => `${metadata?.name}-${position}`);
-  expect(configMap.data?.['QUORATE_INITIAL_CLUSTER']).toBe(
-    pods.map((pod) => `${pod}=tcp://${pod}.${spec?.serviceName}:2380`).join(),
-  );
+  expect(data?.['QUORATE_INITIAL_CLUSTER']).toBe(pods.map((pod) => `${pod}=tcp://${pod}.${spec?.serviceName}:${port}`).join());
 });
 
 test.skipIf(lacks('systemd-analyze') /* needs systemd */)('systemd finds no problem in the unit', () => {
@@ -70,7 +82,7 @@ test.skipIf(lacks('systemd-analyze') /* needs systemd */)('systemd finds no prob
 test('every variable in the files is a flag', () => {
   const helpOf = (service: string): string =>
     run(process.execPath, pathOf(`apps/${service}/bin/quorate-${service}.mjs`), '--help').output;
-  const output = helpOf('kv') + helpOf('lock');
+  const output = helpOf('kv') + helpOf('lock') + helpOf('table');
   const files = readdirSync(pathOf('deploy'), { recursive: true, encoding: 'utf8' }).map((file) => `deploy/${file}`);
   const text = files
     .filter((file) => statSync(pathOf(file)).isFile())
