@@ -194,13 +194,16 @@ test('small commands cannot write without bound', async () => {
 
 test('settings change by revision, and a handle does not follow its name to a new space', async () => {
   const first = await run(node.createSpace('tables', { records: 'account', settings: { columns: ['a'] } }));
+  const created = first.info();
   await run(first.execute('a', 1));
   await run(first.update({ settings: { columns: ['b'] } }, { ifRevision: 1 }));
   expect((await failure(first.update({ settings: null }, { ifRevision: 1 }))).code).toBe('E_CONFLICT');
   expect(first.info()).toMatchObject({ name: 'tables', records: 'account', settings: { columns: ['b'] }, revision: 2 });
   expect(await run(node.listSpaces())).toContain(first.info());
-  await run(node.dropSpace('tables'));
+  expect((await failure(node.dropSpace('tables', { ifUnchanged: created }))).code).toBe('E_CONFLICT');
+  await run(node.dropSpace('tables', { ifUnchanged: first.info() }));
   const second = await run(node.createSpace('tables', { records: 'account', exclusive: true }));
+  expect((await failure(node.dropSpace('tables', { ifUnchanged: created }))).code).toBe('E_CONFLICT');
   expect([(await run(second.read('a'))).version, (await failure(first.execute('a', 1))).code]).toEqual([0, 'E_NO_SPACE']);
 });
 

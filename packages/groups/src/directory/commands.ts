@@ -32,7 +32,7 @@ export type SpaceCommand =
       readonly settings?: string | undefined;
     }
   /** Lets each partition's leader drop its group once it remembers no transaction. `force` drops them all at once. */
-  | { readonly do: 'dropSpace'; readonly space: SpaceId; readonly force: boolean }
+  | { readonly do: 'dropSpace'; readonly space: SpaceId; readonly force: boolean; readonly ifRevision?: number | undefined }
   /** Adds an empty partition, to which `group` then hands its keys from `start` on. */
   | { readonly do: 'split'; readonly space: SpaceId; readonly group: GroupId; readonly start: string }
   /** Records that the new partition `group` owns its whole range. */
@@ -130,7 +130,7 @@ type Shapes<Of extends Command> = Readonly<Record<Of['do'], Readonly<Record<stri
 const spaceShapes: Shapes<SpaceCommand> = {
   createSpace: { name: isName, kind: isName, placement, settings: isText, exclusive: isFlag },
   updateSpace: { space: isCount, ifRevision: optional(isCount), placement: optional(placement), settings: optional(isText) },
-  dropSpace: { space: isCount, force: isFlag },
+  dropSpace: { space: isCount, force: isFlag, ifRevision: optional(isCount) },
   split: { space: isCount, group: isCount, start: isText },
   endSplit: { space: isCount, group: isCount },
 };

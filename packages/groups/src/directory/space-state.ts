@@ -58,8 +58,12 @@ export class SpaceState {
     if (command.do === 'createSpace') return this.create(command);
     const space = this.byId.get(command.space);
     if (space === undefined) return noSpace;
+    if (command.do !== 'dropSpace' && space.isDropping === true) return noSpace;
+    if ('ifRevision' in command && (command.ifRevision ?? space.revision) !== space.revision) {
+      const text = `the space has the revision ${space.revision}, not ${command.ifRevision}. Read its info again, and repeat the call.`;
+      return { code: 'E_CONFLICT', text };
+    }
     if (command.do === 'dropSpace') return this.drop(space, command);
-    if (space.isDropping === true) return noSpace;
     if (command.do === 'updateSpace') return this.update(space, command);
     return command.do === 'split' ? this.split(space, command) : this.endSplit(space, command);
   }
@@ -88,14 +92,10 @@ export class SpaceState {
     return this.state.put({ ...group, partition: { space, ...range } });
   }
 
-  private update(space: SpaceRecord, { ifRevision = space.revision, placement, settings }: Of<'updateSpace'>): Result {
-    if (ifRevision !== space.revision) {
-      const text = `the space has the revision ${space.revision}, not ${ifRevision}. Open it again, and repeat the update.`;
-      return { code: 'E_CONFLICT', text };
-    }
+  private update(space: SpaceRecord, { placement, settings }: Of<'updateSpace'>): Result {
     this.put({
       ...space,
-      revision: ifRevision + 1,
+      revision: space.revision + 1,
       placement: placement ?? space.placement,
       settings: settings ?? space.settings,
     });

@@ -48,9 +48,10 @@ export interface SpaceCalls<Kinds extends RecordKinds = RecordKinds> {
   listSpaces(options?: CallOptions): Promise<SpaceInfo[]>;
   /**
    * Deletes a space with all its records, once the transactions in it have ended. `force` does not wait for that, and is for a space that has
-   * lost a partition for good: **a transaction that is under way may then be lost, or applied only in part, in the other spaces**.
+   * lost a partition for good: **a transaction that is under way may then be lost, or applied only in part, in the other spaces**. With
+   * `ifUnchanged`, a result of `space.info()`, it rejects with `E_CONFLICT` if the space has been updated or replaced since.
    */
-  dropSpace(name: string, options?: CallOptions & { readonly force?: boolean }): Promise<void>;
+  dropSpace(name: string, options?: CallOptions & { readonly force?: boolean; readonly ifUnchanged?: SpaceInfo }): Promise<void>;
   /**
    * Runs up to 10 000 steps on different keys, in any spaces, atomically and strictly serialisably, and resolves with their results. It tries
    * again after conflicts until its timeout (default 5 000 ms), and then rejects with `E_CONFLICT`. Rejects with `E_REFUSED` if a step is
@@ -66,6 +67,11 @@ export interface SpaceCalls<Kinds extends RecordKinds = RecordKinds> {
 }
 
 const flag = { oneOf: [true, false] };
+const info = {
+  words: 'a result of space.info()',
+  accepts: (given: unknown) =>
+    [(given as SpaceInfo | null)?.id, (given as SpaceInfo | null)?.revision].every(Number.isSafeInteger),
+};
 
 export function spaceCalls(shards: Shards, kinds: RecordKinds): SpaceCalls {
   const { node, admin } = shards;
@@ -106,9 +112,10 @@ export function spaceCalls(shards: Shards, kinds: RecordKinds): SpaceCalls {
     listSpaces: async (options) =>
       (await toPromise<SpaceRecord[]>((done) => admin.list(untilOf(node, options), done), false, options)).map(spaceInfoOf),
     async dropSpace(name, given) {
-      const options = resolve('dropSpace', { force: flag }, given);
+      const options = resolve('dropSpace', { force: flag, ifUnchanged: info }, given);
+      const { force = false, ifUnchanged } = options;
       await toPromise<void>(
-        (done) => admin.drop(spaceName(name), { ...untilOf(node, options), force: options.force === true }, done),
+        (done) => admin.drop(spaceName(name), { ...untilOf(node, options), force, ifUnchanged }, done),
         true,
         options,
       );

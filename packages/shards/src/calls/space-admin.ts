@@ -8,6 +8,11 @@ import type { Reply } from '../format/replies.ts';
 import { compareKeys } from '../keys.ts';
 import type { RoutingContext } from '../routing/routing-context.ts';
 
+interface DropCondition {
+  readonly force: boolean;
+  readonly ifUnchanged?: Pick<SpaceRecord, 'id' | 'revision'> | undefined;
+}
+
 type Fields<Kind extends DirectoryCommand['do']> = Omit<Extract<DirectoryCommand, { do: Kind }>, 'do'>;
 
 /** What the directory, the nodes and one replica say about a partition. */
@@ -80,14 +85,18 @@ export class SpaceAdmin {
     else admin.groups.whenMet({ machine: partitionMachineKey(kind), placement }, until, done, submit);
   }
 
-  drop(name: string, until: Until & { readonly force: boolean }, done: Done<void>): void {
+  drop(name: string, until: Until & DropCondition, done: Done<void>): void {
     const { directory, directoryReplica, admin } = this.context.node;
     const text =
       'the space is still being dropped, which goes on in the background. It waits for a partition without a quorum (see listGroups): its own, or one that shares a transaction. If that is lost for good, drop its space with force.';
     const obstacle = (): ConsensusError => new ConsensusError('E_TIMEOUT', text, 'unknown');
     this.find(name, false, until, (missing, record) => {
       if (record === undefined) return done(missing);
-      return propose(directoryReplica, { do: 'dropSpace', space: record.id, force: until.force }, until.deadlineMs, (error) => {
+      const { force, ifUnchanged } = until;
+      if (ifUnchanged !== undefined && ifUnchanged.id !== record.id)
+        return done(notApplied('E_CONFLICT', 'another space has this name now. Open it, and decide again.'));
+      const command = { do: 'dropSpace', space: record.id, force, ifRevision: ifUnchanged?.revision } as const;
+      return propose(directoryReplica, command, until.deadlineMs, (error) => {
         if (error !== undefined && error.code !== 'E_NO_SPACE') done(error);
         else admin.waits.add(until, () => (directory.spaces.has(record.id) ? obstacle : undefined), done);
       });
