@@ -9,7 +9,7 @@ import { billingOf, checkBillingUpdate, withBilling } from './billing.ts';
 import type { TableDefinition } from './definition.ts';
 import { describeTable, measure, noItems } from './describe-table.ts';
 import { schemaOf } from './schema.ts';
-import { changeTable, createTableSpace, dropTableSpace } from './table-spaces.ts';
+import { changeTable, createTableSpace, dropTable } from './table-spaces.ts';
 import { withTags } from './tags.ts';
 
 type Call<Request> = (context: CallContext, request: Request) => Promise<object>;
@@ -80,13 +80,8 @@ export const tableCalls: { readonly [Op in keyof TableRequests]: Call<TableReque
   }),
 
   DeleteTable: ifMissing(noTable, async (context, { TableName }) => {
-    const table = await context.catalog.open(TableName, 'linearizable');
-    if (table.definition.isProtected)
-      throw invalid(
-        'Resource cannot be deleted as it is currently protected against deletion. Disable deletion protection first.',
-      );
-    await dropTableSpace(context, table);
-    return { TableDescription: describeTable(TableName, table.definition, 'DELETING', noItems) };
+    const definition = await dropTable(context, TableName);
+    return { TableDescription: describeTable(TableName, definition, 'DELETING', noItems) };
   }),
 
   UpdateTimeToLive: ifMissing<TableRequests['UpdateTimeToLive']>(

@@ -70,13 +70,23 @@ export async function changeTable(
   throw inUse(`Other calls keep changing the table ${name}. Try again.`);
 }
 
-/** Resolves once the table is gone, or after the timeout if only the removal of its partitions is still going on. */
-export async function dropTableSpace({ node, catalog }: CallContext, { name, space }: Table): Promise<void> {
+/**
+ * Deletes a table unless it is protected. Resolves once it is gone, or after the timeout if only the removal of its partitions is still going
+ * on.
+ */
+export async function dropTable({ node, catalog }: CallContext, name: string): Promise<TableDefinition> {
+  const { space } = await catalog.open(name, 'linearizable');
+  const ifUnchanged = space.info();
+  const definition = ifUnchanged.settings as TableDefinition;
+  if (definition.isProtected)
+    throw invalid('Resource cannot be deleted as it is currently protected against deletion. Disable deletion protection first.');
   try {
-    await node.dropSpace(name, { timeoutMs: callTimeoutMs });
+    await node.dropSpace(name, { ifUnchanged, timeoutMs: callTimeoutMs });
   } catch (error) {
+    if (hasCode(error, 'E_CONFLICT')) throw inUse(`Another call has just changed the table ${name}. Try again.`);
     if (!hasCode(error, 'E_TIMEOUT') || !space.info().isDropping) throw error;
   } finally {
     catalog.forget(name);
   }
+  return definition;
 }

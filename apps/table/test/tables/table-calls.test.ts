@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { dropPartitions } from '../../src/server/routes/tables.ts';
 import { startTables } from '../support/virtual-cluster.ts';
 
 const TableName = 'things';
@@ -188,4 +189,27 @@ test('without a quorum, calls about tables give up after 5 s', async () => {
   const results = await cluster.run(Promise.allSettled(operations.map((operation) => send(operation, request, 'n1'))));
   expect(results.map(({ reason }) => reason?.type)).toEqual(operations.map(() => 'ServiceUnavailable'));
   expect(cluster.nowMs - startMs).toBeLessThan(5100);
+});
+
+test('a table that is protected at the last moment is not deleted', async () => {
+  const { cluster, call, send } = await startTables();
+  await call('CreateTable', plain);
+  const node = cluster.node('n1');
+  const drop = node.dropSpace.bind(node);
+  node.dropSpace = (...given) =>
+    send('UpdateTable', { TableName, DeletionProtectionEnabled: true }, 'n2').then(() => drop(...given));
+  await expect(call('DeleteTable', { TableName })).rejects.toMatchObject(error('ResourceInUseException'));
+  expect(await call('ListTables', {})).toEqual({ TableNames: [TableName] });
+});
+
+test('the operator frees the name of a deleted table whose partition is lost', async () => {
+  const { cluster, call } = await startTables({ nodes: regions });
+  await call('CreateTable', { ...plain, Tags: tagsOf({ 'quorate:regions': 'r3' }) });
+  cluster.crash('n3');
+  const force = () => cluster.run(dropPartitions({ node: cluster.node('n1') }, TableName));
+  await expect(force()).rejects.toThrow('Call DeleteTable first');
+  await call('DeleteTable', { TableName });
+  await expect(call('CreateTable', plain)).rejects.toMatchObject(error('ResourceInUseException', 'being deleted'));
+  await force();
+  expect((await call('CreateTable', plain)).TableDescription.TableStatus).toBe('ACTIVE');
 });
