@@ -82,7 +82,7 @@ test('a data directory serves only the service and the protocol that created it'
   const [store, table] = await Promise.all([startAlone('kv', 'http', ofStore), startAlone('table', 'http', ofTable)]);
   await Promise.all([store.stop(), table.stop()]);
   const refusal = (text: RegExp) => ({ code: 78, stderr: expect.stringMatching(text) });
-  await expect(run('table', ...store.flags)).rejects.toMatchObject(refusal(/^E_/u));
-  await expect(run('kv', ...table.flags)).rejects.toMatchObject(refusal(/^E_/u));
+  await expect(run('table', ...store.flags)).rejects.toMatchObject(refusal(/^E_DATA_KIND/u));
+  await expect(run('kv', ...table.flags)).rejects.toMatchObject(refusal(/^E_DATA_KIND/u));
   await expect(run('table', ...table.flags, '--protocol=zab')).rejects.toMatchObject(refusal(/--protocol/u));
 });

@@ -24,10 +24,7 @@ const terms: readonly (readonly [program: RegExp, operator: string])[] = [
     'ask again to keep waiting, see /v1/partitions for the reason, or POST to /v1/members/ID/undrain',
   ],
   [/Call listNodes/u, 'GET /v1/members'],
-  [
-    /pass \{ force: true \}.*/u,
-    'add ?force=true. The tables of those partitions can then only be read with eventual consistency.',
-  ],
+  [/pass \{ force: true \}.*/u, 'add ?force=true. Those partitions then refuse writes and consistent reads for good.'],
 ];
 
 /** Converts what a route has thrown. Returns undefined for an error that nobody expected. */
