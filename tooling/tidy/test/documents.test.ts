@@ -90,9 +90,10 @@ describe('generated sections', () => {
       'quorate-kv backup': '  --user NAME      see --name',
       'quorate-lock': '  --name TEXT  n1  the name\n  --cors a|b    * for all',
       'quorate-health': '  --name TEXT  n1  the name',
+      'quorate-table': '  --zone TEXT  a  the zone',
     };
     const lines = flagReference((command) => helps[command] ?? '').split('\n');
-    expect(lines.filter((line) => /^(?:#|\|`)/u.test(line))).toEqual([
+    expect(lines.filter((line) => /^(?:#|\|`|Of )/u.test(line))).toEqual([
       '## All services',
       '|`--name TEXT`|`n1`|the name|',
       '## quorate-kv',
@@ -102,6 +103,9 @@ describe('generated sections', () => {
       '## quorate-lock',
       '|`--cors a\\|b`||\\* for all|',
       '## quorate-health',
+      '## quorate-table',
+      '|`--zone TEXT`|`a`|the zone|',
+      'Of the flags of all services, it lacks `--name TEXT`.',
       '## quorate-sim',
       '## quorate-bench',
     ]);

@@ -11,7 +11,7 @@ export const root: string = fileURLToPath(new URL('../../../../', import.meta.ur
 
 /** The ports in the manual. Each is replaced by a free one. */
 const documentedPorts = [2378, 2379, 2380, 22_379, 22_380, 32_379, 32_380, 2181, 2281, 2888].concat([
-  8300, 8301, 8302, 8303, 8500, 8501, 8502, 8503, 8600, 26_379, 26_380, 26_381,
+  8300, 8301, 8302, 8303, 8500, 8501, 8502, 8503, 8600, 26_379, 26_380, 26_381, 7001, 7002, 7003, 8000, 8001, 8002, 8003, 8100,
 ]);
 
 /** Makes the programs' default ports explicit, so that they are replaced too, and runs the built programs without npx. */
@@ -24,6 +24,7 @@ npx() (
       QUORATE_LISTEN_API_URLS=http://127.0.0.1:2281 ;;
     quorate-health) export QUORATE_LISTEN_PEER_URLS=tcp://127.0.0.1:8300 \\
       QUORATE_LISTEN_CLIENT_URLS=http://127.0.0.1:8500,dns://127.0.0.1:8600,redis://127.0.0.1:26379 ;;
+    quorate-table) export QUORATE_LISTEN_CLIENT_URLS=http://127.0.0.1:8000 QUORATE_LISTEN_PEER_URLS=tcp://127.0.0.1:8100 ;;
   esac
   exec node "apps/\${1#quorate-}/bin/$1.mjs" "\${@:2}"
 )

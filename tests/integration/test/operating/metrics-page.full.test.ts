@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import { type MemberCluster, startCluster, startHealthCluster } from '@quorate/processes';
+import { type MemberCluster, startCluster, startHealthCluster, startTableCluster } from '@quorate/processes';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
 
 const root = new URL('../../../../', import.meta.url);
@@ -26,6 +26,15 @@ async function servedByHealth(): Promise<readonly string[]> {
   return namesAt(health.members.map(({ url }) => url));
 }
 
+async function servedByTable(): Promise<readonly string[]> {
+  const table = await startTableCluster({ size: 1 });
+  onTestFinished(() => table.close());
+  const urls = table.nodes.map(({ url }) => url);
+  // The metrics of requests and errors appear only after the first of each.
+  await Promise.all(urls.map((url) => fetch(url, { method: 'POST' })));
+  return (await namesAt(urls)).filter((name) => !name.startsWith('quorate_node_'));
+}
+
 async function namesAt(urls: readonly string[]): Promise<readonly string[]> {
   const text = (await Promise.all(urls.map(async (url) => (await fetch(`${url}/metrics`)).text()))).join('\n');
   return [...text.matchAll(/^# TYPE (\S+)/gmu)].map(([, name = '']) => name);
@@ -37,6 +46,11 @@ test('the page on metrics has those that members serve, and no other', async () 
   const documented = new Set<string>(
     [...page.matchAll(/`((?:quorate(?!_node_)|process|nodejs|etcd|grpc_server)_[a-z_]+)`/gu)].map(([, name = '']) => name),
   );
-  const names = new Set([...(await served('kv')), ...(await served('lock')), ...(await servedByHealth())]);
+  const names = new Set([
+    ...(await served('kv')),
+    ...(await served('lock')),
+    ...(await servedByHealth()),
+    ...(await servedByTable()),
+  ]);
   expect([...documented].toSorted()).toEqual([...names].toSorted());
 });

@@ -13,6 +13,8 @@ export interface EtcdFlag {
 type Row = readonly [flag: string, defaultValue: string, meaning: string];
 
 const services = ['quorate-kv', 'quorate-lock', 'quorate-health'];
+/** They have most of the shared flags. Their sections name the exceptions. */
+const nodeServices = ['quorate-table'];
 const tools = ['quorate-sim', 'quorate-bench'];
 
 /** The heading of the flags that all services define identically. */
@@ -23,10 +25,13 @@ export function flagReference(helpOf: HelpOf): string {
   const [first = [], ...others] = services.map((service) => rowsOf(helpOf(service)));
   const shared = first.filter((row) => others.every((rows) => rows.some((other) => other.join() === row.join())));
   const sections = [section(`## ${sharedFlagsHeading}`, shared)];
-  for (const program of [...services, ...tools]) {
+  for (const program of [...services, ...nodeServices, ...tools]) {
     const help = helpOf(program);
     const own = rowsOf(help).filter((row) => !shared.some((other) => other.join() === row.join()));
     sections.push(section(`## ${program}`, own));
+    const lacking = shared.filter(([flag]) => !rowsOf(help).some(([other]) => other === flag));
+    if (nodeServices.includes(program) && lacking.length > 0)
+      sections.push(`Of the flags of all services, it lacks ${lacking.map(([flag]) => `\`${flag}\``).join(', ')}.`);
     for (const [command] of help.matchAll(new RegExp(`(?<=^ +)${program} [a-z]+(?= )`, 'gmu')))
       sections.push(section(`### ${command}`, rowsOf(helpOf(command))));
   }

@@ -8,7 +8,7 @@ const shown = /(?<=^```sh\n)[\s\S]*?(?=^```$)|`[^`\n]+`/gmu;
 /** The flags that every command has. */
 const common = ['help', 'version'];
 const flagPage = 'docs/reference/flags.md';
-const services = new Set(['kv', 'lock', 'health']);
+const services = new Set(['kv', 'lock', 'health', 'table']);
 
 /** The names that commands in documents may use. */
 interface Known {
