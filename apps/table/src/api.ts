@@ -50,14 +50,13 @@ const calls: { readonly [Op in Operation]: (context: ItemContext, request: Reque
 export function startTableApi({ node, host, onError }: TableApiOptions): TableApi {
   const context = { node, host, catalog: new Catalog(node), writer: new Writer(node, host) };
   const expiry = new Expiry(context, onError);
-  const run = <Op extends Operation>(operation: Op, json: unknown): Promise<object> =>
-    calls[operation](context, checkRequest(operation, json));
+  const run = <Op extends Operation>(operation: Op, request: Requests[Op]): Promise<object> => calls[operation](context, request);
   return {
     async call(operation, json) {
       if (!isOperation(operation))
         throw new ApiError('UnknownOperationException', `quorate-table does not support the operation ${operation.slice(0, 64)}`);
       try {
-        return await run(operation, json);
+        return await run(operation, checkRequest(operation, json));
       } catch (error) {
         const known = apiErrorOf(error);
         if (known === undefined) onError(error);

@@ -14,7 +14,7 @@ test('the leaders of all partitions delete expired items with their index entrie
   for (const [pk, until] of Object.entries(times))
     await call('PutItem', { TableName, Item: item({ pk, sk: 0, owner: 'ann', until }) });
   await cluster.until(() => isSettled(cluster));
-  const keys = async (more) => (await allItems(call, 'Scan', { TableName, ...more })).map(({ pk }) => pk.S).toSorted();
+  const keys = async (more) => (await allItems(call, 'Scan', { TableName, ...more })).map(({ pk }) => String(pk.S)).toSorted();
   await cluster.advance(11_000);
   expect(await keys({})).toHaveLength(24);
   await call('UpdateTimeToLive', enable);

@@ -55,7 +55,7 @@ export function batchWriteItem({ catalog, writer }: ItemContext, request: Reques
       return {
         name,
         given,
-        change: put === undefined ? changeOf('delete', remove?.Key as Item, {}) : changeOf('put', put.Item, {}),
+        change: put === undefined ? changeOf('delete', remove.Key, {}) : changeOf('put', put.Item, {}),
       };
     }),
   );

@@ -1,4 +1,4 @@
-import type { Written } from '../storage/writer.ts';
+import type { Written } from '../storage/plans.ts';
 import type { IndexDefinition, Table } from '../tables/definition.ts';
 
 interface CapacityRequest {

@@ -1,7 +1,7 @@
 import { mapKey } from '../storage/bytes.ts';
 import { pick } from '../storage/indexes.ts';
 import { collectionPrefix } from '../storage/keys.ts';
-import type { Write } from '../storage/writer.ts';
+import type { Write } from '../storage/plans.ts';
 import type { Table } from '../tables/definition.ts';
 import type { Value } from '../values/value.ts';
 

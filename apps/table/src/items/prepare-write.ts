@@ -6,7 +6,7 @@ import { mapKey } from '../storage/bytes.ts';
 import type { Change } from '../storage/change.ts';
 import { checkItemKeys, checkKey } from '../storage/check-keys.ts';
 import { itemKey } from '../storage/keys.ts';
-import type { Write } from '../storage/writer.ts';
+import type { Write } from '../storage/plans.ts';
 import type { Table } from '../tables/definition.ts';
 import { itemSize, maxItemBytes } from '../values/size.ts';
 import type { Item } from '../values/value.ts';

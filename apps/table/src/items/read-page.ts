@@ -35,6 +35,8 @@ export interface Page {
 interface Row {
   readonly key: Uint8Array;
   readonly record: Uint8Array;
+  /** The record of an index entry's item, if it was fetched and exists. */
+  readonly fetched?: Uint8Array | undefined;
 }
 
 const maxPageBytes = 1024 * 1024;
@@ -46,11 +48,11 @@ const slice = { items: 256, bytes: 128 * 1024 };
 export async function readPage(host: Host, query: PageQuery): Promise<Page> {
   const { table, index, start, end, reverse, limit, consistency, filter } = query;
   const page: Page = { items: [], scanned: 0, bytes: 0, fetched: [], lastKey: undefined };
-  const rows = table.space.scan({ start, end, reverse, limit, consistency });
+  const rows: AsyncIterable<Row> = table.space.scan({ start, end, reverse, limit, consistency });
   let [total, yieldAt] = [0, slice.bytes];
   for await (const row of query.fetchesItems ? withItems(query, rows) : rows) {
     const entry = decodeItem(row.record);
-    const fetched = 'fetched' in row ? (row.fetched as Uint8Array | undefined) : undefined;
+    const { fetched } = row;
     const item = query.fetchesItems ? currentItem(query, row.key, fetched) : entry;
     if (item !== undefined && (filter === undefined || matches(filter, item))) page.items.push(item);
     if (query.fetchesItems) page.fetched.push(sizeOf(fetched));
@@ -71,8 +73,8 @@ export async function readPage(host: Host, query: PageQuery): Promise<Page> {
 async function* withItems(
   { table: { space, definition }, consistency }: PageQuery,
   rows: AsyncIterable<Row>,
-): AsyncGenerator<Row & { fetched: Uint8Array | undefined }> {
-  const fetch = async (row: Row): Promise<Row & { fetched: Uint8Array | undefined }> => {
+): AsyncGenerator<Row> {
+  const fetch = async (row: Row): Promise<Row> => {
     const { record } = await space.read(itemKey(definition, decodeItem(row.record)), { consistency });
     return { ...row, fetched: record };
   };

@@ -5,6 +5,7 @@ import { parseExpressions } from '../expressions/parse-expressions.ts';
 import type { Requests } from '../requests/check-request.ts';
 import type { Change, Rejection } from '../storage/change.ts';
 import { sizeOf } from '../storage/commands.ts';
+import { checkTransactionSize } from '../storage/plans.ts';
 import { itemSize } from '../values/size.ts';
 import { Capacity } from './capacity.ts';
 import { collectionMetrics } from './collection-metrics.ts';
@@ -16,15 +17,13 @@ import { conditionFailed, conflictText, isConflict, wantedOf } from './single-wr
 type Action = Requests['TransactWriteItems']['TransactItems'][number];
 type ActionFields = NonNullable<Action[keyof Action]>;
 
-const maxTransactionBytes = 4 * 1024 * 1024;
-const tooLarge = 'Transaction request cannot be larger than 4 MB';
 const duplicates = 'Transaction request cannot include multiple operations on one item';
 
 export function transactWriteItems({ catalog, writer }: ItemContext, request: Requests['TransactWriteItems']): Promise<object> {
   const actions = request.TransactItems.map(actionOf);
   let bytes = 0;
   for (const { change, fields } of actions) bytes += itemSize(change.item) + itemSize(fields.ExpressionAttributeValues ?? {});
-  if (bytes > maxTransactionBytes) throw invalid(tooLarge);
+  checkTransactionSize(bytes);
   const text = request.ClientRequestToken;
   const token = text === undefined ? undefined : { text, hash: hashOf(request.TransactItems) };
   const names = actions.map(({ fields }) => fields.TableName);
@@ -56,7 +55,7 @@ export function transactGetItems({ catalog, node }: ItemContext, request: Reques
     if (hasDuplicates(reads)) throw invalid(duplicates);
     const keys = reads.map(({ table, key }) => table.space.key(key));
     const found = await node.readTogether(keys).catch(conflictAsCancellation(keys.length));
-    if (found.reduce((sum, { record }) => sum + sizeOf(record), 0) > maxTransactionBytes) throw invalid(tooLarge);
+    checkTransactionSize(found.reduce((sum, { record }) => sum + sizeOf(record), 0));
     const capacity = new Capacity(request, 'Read');
     for (const [i, { record }] of found.entries()) capacity.read(at(tables, i), sizeOf(record), true);
     const Responses = found.map(({ record }, i) => ({ Item: record && projected(record, at(gets, i).projection) }));
@@ -67,7 +66,7 @@ export function transactGetItems({ catalog, node }: ItemContext, request: Reques
 function actionOf({ Put, Update, Delete, ConditionCheck }: Action): { change: Change; fields: ActionFields } {
   if (Put !== undefined) return { change: changeOf('put', Put.Item, Put), fields: Put };
   if (Update !== undefined) return { change: changeOf('update', Update.Key, Update), fields: Update };
-  const fields = (Delete ?? ConditionCheck) as NonNullable<typeof Delete>;
+  const fields = Delete ?? ConditionCheck;
   return { change: changeOf(Delete === undefined ? 'check' : 'delete', fields.Key, fields), fields };
 }
 

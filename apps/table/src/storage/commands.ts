@@ -1,6 +1,7 @@
 import { decodeText, encodeText } from '@quorate/interface';
 import { decodeExpressions, encodeExpressions } from '../expressions/expression-codec.ts';
 import { decodeItem, encodeItem, storedItemSize } from '../values/item-codec.ts';
+import { newItem } from '../values/value.ts';
 import { concat, noBytes, uint32, uint32At } from './bytes.ts';
 import type { Change, Rejection } from './change.ts';
 
@@ -8,7 +9,7 @@ import type { Change, Rejection } from './change.ts';
 //
 //   store    the record
 //   remove   nothing
-//   change   action, `Wanted` bits, length of the expressions (4 bytes), expressions, item
+//   change   action, `Wanted` bits, largest old item to look at (4 bytes), length of the expressions (4 bytes), expressions, item
 //   reject   the reason to refuse with
 //   token    the hash of the request
 
@@ -18,6 +19,7 @@ export const Opcode = { store: 1, remove: 2, change: 3, reject: 4, token: 5 } as
 export const Wanted = { sizes: 1, oldItem: 2, newItem: 4, rejectedItem: 8 } as const;
 
 const actions = ['put', 'update', 'delete', 'check'] as const;
+const undecoded = newItem();
 const removeCommand = Uint8Array.of(Opcode.remove);
 
 /** Returns the command that stores a record without looking at the old one, or removes it. */
@@ -25,21 +27,24 @@ export function encodeStore(record: Uint8Array | undefined): Uint8Array {
   return record === undefined ? removeCommand : concat(Uint8Array.of(Opcode.store), record);
 }
 
-export function encodeChange({ action, item, condition, update }: Change, wanted: number): Uint8Array {
+/** If the change depends on an old item that is larger than `maxOldSize`, the partition refuses it without decoding the item. */
+export function encodeChange({ action, item, condition, update }: Change, wanted: number, maxOldSize: number): Uint8Array {
   const isPlain = condition === undefined && update === undefined;
   if (isPlain && wanted === 0 && (action === 'put' || action === 'delete'))
     return encodeStore(action === 'put' ? encodeItem(item) : undefined);
   const expressions = isPlain ? noBytes : encodeExpressions({ ...(condition && { condition }), ...(update && { update }) });
   const head = Uint8Array.of(Opcode.change, actions.indexOf(action), wanted);
-  return concat(head, uint32(expressions.length), expressions, encodeItem(item));
+  return concat(head, uint32(maxOldSize), uint32(expressions.length), expressions, encodeItem(item));
 }
 
-export function decodeChange(command: Uint8Array): { change: Change; wanted: number; itemBytes: Uint8Array } {
-  const end = 7 + uint32At(command, 3);
+export function decodeChange(command: Uint8Array): { change: Change; wanted: number; maxOldSize: number; itemBytes: Uint8Array } {
+  const end = 11 + uint32At(command, 7);
   const itemBytes = command.subarray(end);
-  const { condition, update } = end === 7 ? {} : decodeExpressions(command.subarray(7, end));
+  const { condition, update } = end === 11 ? {} : decodeExpressions(command.subarray(11, end));
   const action = actions[command[1] as number] as Change['action'];
-  return { change: { action, item: decodeItem(itemBytes), condition, update }, wanted: command[2] as number, itemBytes };
+  // Only an update looks into its item. A put stores the bytes as they are.
+  const change = { action, item: action === 'update' ? decodeItem(itemBytes) : undecoded, condition, update };
+  return { change, wanted: command[2] as number, maxOldSize: uint32At(command, 3), itemBytes };
 }
 
 /** An item before and after a change. The sizes are 0 if there is none; the records are present only if they were wanted. */
@@ -72,7 +77,7 @@ export function decodeReply(reply: Uint8Array | undefined): ChangeReply {
 }
 
 /** The first byte of the reason with which a command is refused. */
-export const Reason = { condition: 1, invalid: 2, repeated: 3, otherRequest: 4 } as const;
+export const Reason = { condition: 1, invalid: 2, repeated: 3, otherRequest: 4, large: 5 } as const;
 
 export function encodeRejection(rejection: Rejection, wanted: number): Uint8Array {
   if (rejection.code === 'ValidationError') return concat(Uint8Array.of(Reason.invalid), encodeText(rejection.message));

@@ -39,18 +39,22 @@ export interface Stored {
   readonly record: Uint8Array;
 }
 
-/** Returns what must change in the indexes when an item changes. */
-export function entryChanges(table: TableDefinition, before: Stored | undefined, after: Stored | undefined): EntryChange[] {
-  const changes: EntryChange[] = [];
-  for (const index of table.indexes) {
-    const [old, next] = [before && entryOf(table, index, before), after && entryOf(table, index, after)];
-    const isInPlace = old !== undefined && next !== undefined && compareBytes(old.key, next.key) === 0;
-    if (isInPlace && compareBytes(old.record, next.record) === 0) continue;
-    if (old !== undefined && !isInPlace) changes.push({ index, key: old.key, record: undefined, size: sizeOf(old.record) });
-    if (next !== undefined)
-      changes.push({ index, ...next, size: Math.max(sizeOf(next.record), isInPlace ? sizeOf(old.record) : 0) });
+/** Returns what must change in an index when an item changes. */
+export function entryChanges(
+  table: TableDefinition,
+  index: IndexDefinition,
+  before: Stored | undefined,
+  after: Stored | undefined,
+): EntryChange[] {
+  const [old, next] = [before && entryOf(table, index, before), after && entryOf(table, index, after)];
+  if (old !== undefined && next !== undefined && compareBytes(old.key, next.key) === 0) {
+    const size = Math.max(sizeOf(old.record), sizeOf(next.record));
+    return compareBytes(old.record, next.record) === 0 ? [] : [{ index, ...next, size }];
   }
-  return changes;
+  return [
+    ...(old === undefined ? [] : [{ index, key: old.key, record: undefined, size: sizeOf(old.record) }]),
+    ...(next === undefined ? [] : [{ index, ...next, size: sizeOf(next.record) }]),
+  ];
 }
 
 function entryOf(

@@ -1,7 +1,7 @@
 import type { ByteRecordKind, RecordResult } from '@quorate/shards';
 import { decodeItem, encodeItem } from '../values/item-codec.ts';
 import { evaluate } from './change.ts';
-import { decodeChange, encodeRejection, encodeReply, Opcode } from './commands.ts';
+import { decodeChange, encodeRejection, encodeReply, Opcode, Reason, sizeOf } from './commands.ts';
 import { useToken } from './tokens.ts';
 
 type Result = RecordResult<Uint8Array, Uint8Array, Uint8Array>;
@@ -34,8 +34,9 @@ export const recordKinds: { readonly item: ByteRecordKind } = {
 };
 
 function applyChange(before: Uint8Array | undefined, command: Uint8Array): Result {
-  const { change, wanted, itemBytes } = decodeChange(command);
+  const { change, wanted, maxOldSize, itemBytes } = decodeChange(command);
   const needsOld = change.condition !== undefined || change.action === 'update';
+  if (needsOld && sizeOf(before) > maxOldSize) return { refuse: Uint8Array.of(Reason.large) };
   const result = evaluate(change, needsOld && before !== undefined ? decodeItem(before) : undefined);
   if (result.code !== undefined) return { refuse: encodeRejection(result, wanted) };
   if (change.action === 'check') return { reply: wanted === 0 ? undefined : encodeReply(before, before, wanted) };

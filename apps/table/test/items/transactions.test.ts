@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { Opcode } from '../../src/storage/commands.ts';
 import { allItems, errorOf, indexedTable, item, plainTable } from '../support/tables.ts';
 import { startTables } from '../support/virtual-cluster.ts';
 
@@ -76,6 +77,28 @@ test('a transaction of 4 MB commits with its index entries, and a larger one is 
   expect(
     await allItems(call, 'Scan', { TableName: 'indexed', IndexName: 'byRank', ConsistentRead: true, ProjectionExpression: 'sk' }),
   ).toHaveLength(10);
+});
+
+test('a partition does not decode the large items of a transaction, and 4 MB of them is the limit', async () => {
+  const { call, cluster, totals } = await start({ nodes: { n1: {} } });
+  const names = Array.from({ length: 11 }, (_, i) => `k${i}`);
+  for (const pk of names) await call('PutItem', { TableName: 'plain', Item: item({ pk, sk: 0, big: 'x'.repeat(400_000) }) });
+  const node = cluster.node('n1');
+  const transact = node.transact.bind(node);
+  const commits = [];
+  node.transact = (steps, options) =>
+    transact(steps, options).finally(() => commits.push(steps.map(({ command }) => command?.[0])));
+  const check = (ConditionExpression) => ({ ConditionCheck: { TableName: 'plain', Key: keyOf('k1'), ConditionExpression } });
+  await call('TransactWriteItems', { TransactItems: [add('plain', 'k0', 1), check('attribute_exists(big)')] });
+  expect(commits).toEqual([
+    [Opcode.change, Opcode.change],
+    [Opcode.store, undefined],
+  ]);
+  const failing = { TransactItems: [add('plain', 'k0', 1), check('attribute_exists(n)')] };
+  expect((await errorOf(call('TransactWriteItems', failing))).message).toContain('[None, ConditionalCheckFailed]');
+  const all = { TransactItems: names.map((pk) => add('plain', pk, 1)) };
+  expect((await errorOf(call('TransactWriteItems', all))).message).toContain('4 MB');
+  expect(await totals(['plain', 'k0'])).toEqual([1]);
 });
 
 test('a batch returns what a table without a quorum has not processed', async () => {

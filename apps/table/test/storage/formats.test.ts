@@ -26,9 +26,9 @@ test('the keys of items, index entries and tokens', () => {
 test('commands and their results', () => {
   const { condition } = parseExpressions({ ConditionExpression: 'attribute_not_exists(pk)' });
   const commands = [
-    encodeChange({ action: 'put', item, condition }, Wanted.sizes),
-    encodeChange({ action: 'put', item, condition }, 0),
-    encodeChange({ action: 'delete', item }, 0),
+    encodeChange({ action: 'put', item, condition }, Wanted.sizes, 100),
+    encodeChange({ action: 'put', item, condition }, 0, 100),
+    encodeChange({ action: 'delete', item }, 0, 100),
     concat(Uint8Array.of(Opcode.token), Uint8Array.of(7, 7)),
   ];
   let record;
@@ -39,8 +39,8 @@ test('commands and their results', () => {
   });
   expect(lines).toMatchInlineSnapshot(`
     [
-      "030001000000130107011201000100000107011663010004706b010f0320706b026121736b04820a506f776e657206616e6e: record 010f0320706b026121736b04820a506f776e657206616e6e, reply 000000000000000f00000000, refuse undefined",
-      "030000000000130107011201000100000107011663010004706b010f0320706b026121736b04820a506f776e657206616e6e: record 010f0320706b026121736b04820a506f776e657206616e6e, reply undefined, refuse 01",
+      "03000100000064000000130107011201000100000107011663010004706b010f0320706b026121736b04820a506f776e657206616e6e: record 010f0320706b026121736b04820a506f776e657206616e6e, reply 000000000000000f00000000, refuse undefined",
+      "03000000000064000000130107011201000100000107011663010004706b010f0320706b026121736b04820a506f776e657206616e6e: record 010f0320706b026121736b04820a506f776e657206616e6e, reply undefined, refuse 01",
       "02: record undefined, reply undefined, refuse undefined",
       "050707: record 01c9c3800707, reply undefined, refuse undefined",
     ]

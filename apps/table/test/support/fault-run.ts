@@ -159,7 +159,7 @@ async function checkEnd(call, { broken, receipts }) {
     ['byOwner', ['owner', 'rank'], ['note']],
     ['owners', ['owner'], []],
     ['byRank', ['rank'], ['note']],
-  ]) {
+  ] as const) {
     const shown = ['pk', 'sk', ...keys, ...more];
     const implied = indexed.filter((one) => keys.every((name) => name in one));
     if (text(await scan('indexed', { IndexName }), shown) !== text(implied, shown)) broken.add('indexes');
