@@ -31,7 +31,9 @@ export function applyUpdate(update: Update, item: Item): Item {
     if (action.clause === 'ADD') value = counted(add(old, action.value));
     else if (action.clause === 'DELETE') value = old && withoutElements(old, action.value);
     if (value !== undefined && action.path.length - 1 + valueDepth(value) > maxDepth) {
-      throw invalid('Nesting Levels have exceeded supported limits');
+      throw invalid(
+        'Nesting Levels have exceeded supported limits: Attributes in the item have nested levels beyond supported limit',
+      );
     }
     addPath(changes, action.path, value);
   }

@@ -5,11 +5,10 @@
 import { base64Length, bytesOfBase64 } from '../values/base64.ts';
 import { compareValues, valuesEqual } from '../values/compare.ts';
 import { typeOf, type Value } from '../values/value.ts';
+import type { Search } from './substrings.ts';
 
 /** A multiple of 4, so that a piece of base64 is base64. */
 const pieceLength = 1024;
-/** The native search takes the product of both lengths at worst, and is only safe for short texts. */
-const maxNativeSearch = 16;
 
 /** Results live as long as their values, which are never modified. */
 function memoized<T>(compute: (value: Value) => T): (value: Value) => T {
@@ -103,28 +102,16 @@ export function beginsWith(value: Value, prefix: Value): boolean {
   return 'B' in value && 'B' in prefix && charactersOf(value).slice(0, base64Length(prefix.B)) === charactersOf(prefix);
 }
 
-/** Tells whether a string or a binary value has a part, or a set or a list an element. */
-export function contains(whole: Value, part: Value): boolean {
-  if ('L' in whole) return membersOf(whole).has(textOf(part));
-  if ('S' in part) return 'S' in whole ? includes(whole.S, part.S) : 'SS' in whole && membersOf(whole).has(part.S);
-  if ('N' in part) return 'NS' in whole && membersOf(whole).has(part.N);
-  if (!('B' in part)) return false;
-  return 'B' in whole ? includes(charactersOf(whole), charactersOf(part)) : 'BS' in whole && membersOf(whole).has(part.B);
+/** Returns what `contains` searches for, if both operands are strings or both binary. */
+export function searchOf(whole: Value, part: Value): Search | undefined {
+  if ('S' in whole && 'S' in part) return [whole.S, part.S];
+  return 'B' in whole && 'B' in part ? [charactersOf(whole), charactersOf(part)] : undefined;
 }
 
-/** Searches in linear time, by the algorithm of Knuth, Morris and Pratt, from where the native search finds the part's beginning. */
-function includes(text: string, part: string): boolean {
-  if (part.length > text.length) return false;
-  const start = text.indexOf(part.slice(0, maxNativeSearch));
-  if (start < 0 || part.length <= maxNativeSearch) return start >= 0;
-  const borders = new Int32Array(part.length);
-  const extend = (matched: number, code: number): number => {
-    let length = matched;
-    while (length > 0 && part.charCodeAt(length) !== code) length = borders[length - 1] ?? 0;
-    return part.charCodeAt(length) === code ? length + 1 : 0;
-  };
-  for (let i = 1; i < part.length; i++) borders[i] = extend(borders[i - 1] ?? 0, part.charCodeAt(i));
-  let matched = 0;
-  for (let i = start; i < text.length && matched < part.length; i++) matched = extend(matched, text.charCodeAt(i));
-  return matched === part.length;
+/** Tells whether a value is a set or a list with this element. */
+export function hasElement(whole: Value, element: Value): boolean {
+  if ('L' in whole) return membersOf(whole).has(textOf(element));
+  if ('SS' in whole) return 'S' in element && membersOf(whole).has(element.S);
+  if ('NS' in whole) return 'N' in element && membersOf(whole).has(element.N);
+  return 'BS' in whole && 'B' in element && membersOf(whole).has(element.B);
 }
