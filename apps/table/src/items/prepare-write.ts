@@ -11,10 +11,12 @@ import type { Table } from '../tables/definition.ts';
 import { itemSize, maxItemBytes } from '../values/size.ts';
 import type { Item } from '../values/value.ts';
 
+const operations = { put: 'PutItem', update: 'UpdateItem', delete: 'DeleteItem', check: 'ConditionCheck' };
+
 /** Makes the checks of a write that need no table. `item` is the item of a put, and otherwise the key. */
 export function changeOf(action: Change['action'], item: Item, fields: ExpressionFields): Change {
   if (action === 'put' && itemSize(item) > maxItemBytes) throw invalid('Item size has exceeded the maximum allowed size');
-  const { condition, update } = parseExpressions(fields);
+  const { condition, update } = parseExpressions(fields, operations[action]);
   return { action, item, condition, update };
 }
 

@@ -27,7 +27,7 @@ interface Source extends KeyRange {
 export function query(context: ItemContext, request: Requests['Query']): Promise<object> {
   if (request.KeyConditionExpression === undefined)
     throw invalid('Either the KeyConditions or KeyConditionExpression parameter must be specified in the request.');
-  const expressions = parseExpressions(request);
+  const expressions = parseExpressions(request, 'Query');
   checkSelect(request, 'Querying');
   return usingTable(context, request.TableName, (table) => {
     const index = indexOf(table, request);
@@ -50,7 +50,7 @@ export function query(context: ItemContext, request: Requests['Query']): Promise
 export function scan(context: ItemContext, request: Requests['Scan']): Promise<object> {
   const { Segment: segment, TotalSegments: total } = request;
   checkSegment(segment, total);
-  const expressions = parseExpressions(request);
+  const expressions = parseExpressions(request, 'Scan');
   checkSelect(request, 'Scanning');
   return usingTable(context, request.TableName, (table) => {
     const index = indexOf(table, request);

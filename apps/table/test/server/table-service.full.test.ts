@@ -42,7 +42,7 @@ test('nodes run Multi-Paxos over ZeroMQ, and keep their items when all are kille
   expect(await clientOf(nodes[2].url).count('notes')).toBe(5);
 });
 
-test('nodes run ZAB over TLS; the last one is unhealthy, and a forced cluster lets it be read', async () => {
+test('nodes run ZAB over TLS; the last one is unhealthy, and a forced cluster takes new tables', async () => {
   const { certFile, keyFile, trustedCaFile } = createAuthority(scratch(), 'peers')('node');
   const flags = ['--peer-cert-file', certFile, '--peer-key-file', keyFile, '--peer-trusted-ca-file', trustedCaFile];
   const [last, ...others] = await start({ protocol: 'zab', flags });
@@ -58,8 +58,12 @@ test('nodes run ZAB over TLS; the last one is unhealthy, and a forced cluster le
   expect(await last.end('SIGTERM')).toBe('exit code 0');
   await last.restart(['--force-new-cluster']);
   expect(await client.call('ListTables', {})).toEqual({ TableNames: ['notes'] });
-  // A replica without a quorum applies only the entries that it had recorded as committed, so the last items may be missing.
-  expect(await client.count('notes', false)).toBeLessThanOrEqual(5);
+  // The old partition has no majority, so the way on is a new table, which may have the old name.
+  await client.call('DeleteTable', { TableName: 'notes' });
+  expect(await send(`${last.url}/v1/partitions?table=notes`, { method: 'DELETE' })).toMatchObject({ status: 200 });
+  await client.create('notes');
+  await client.fill('notes', 2);
+  expect(await client.count('notes', true)).toBe(2);
 });
 
 test('https asks for a client certificate, without which it may not listen beyond loopback', async () => {
