@@ -1,5 +1,5 @@
 import { rmSync } from 'node:fs';
-import { Readable } from 'node:stream';
+import { pipeline as connect, Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { CommandError, onTerminationSignal, readCommandFlags, withNewFile } from '@quorate/server/service';
@@ -40,10 +40,7 @@ export async function exportTable(table: string, argv: readonly string[], print:
   }
 
   const isCompressed = flags.get('gzip') === true || file?.endsWith('.gz') === true;
-  const writeItems = (): Promise<void> =>
-    withOutput(file, (write) =>
-      isCompressed ? pipeline(Readable.from(lines(), { highWaterMark: 1 }), createGzip(), write) : write(lines()),
-    );
+  const writeItems = (): Promise<void> => writeOutput(file, isCompressed ? gzipped(lines()) : lines());
   const definitionFile = saved && definition;
   try {
     if (definitionFile === undefined) await writeItems();
@@ -75,15 +72,20 @@ async function* scan(client: TableClient, TableName: string, ConsistentRead: boo
   } while (ExclusiveStartKey !== undefined);
 }
 
-/** Calls `fill` with a function that writes to stdout, or to a file that appears only when it is complete. */
-function withOutput(file: string | undefined, fill: (write: (chunks: Chunks) => Promise<void>) => Promise<void>): Promise<void> {
-  if (file === undefined) return fill((chunks) => pipeline(chunks, process.stdout, { end: false }));
+async function* gzipped(chunks: Chunks): Chunks {
+  // The pipeline destroys its last stream with any error, so the reader gets it and the callback has nothing to do.
+  yield* connect(Readable.from(chunks, { highWaterMark: 1 }), createGzip(), () => undefined);
+}
+
+/** Writes to stdout, or to a file that appears only when it is complete. */
+function writeOutput(file: string | undefined, chunks: Chunks): Promise<void> {
+  if (file === undefined) return pipeline(chunks, process.stdout, { end: false });
   return withNewFile(file, (save, partial) => {
     const stopListening = onTerminationSignal((signal) => {
       rmSync(partial, { force: true });
       stopListening();
       process.kill(process.pid, signal);
     });
-    return fill(save).finally(stopListening);
+    return save(chunks).finally(stopListening);
   });
 }
