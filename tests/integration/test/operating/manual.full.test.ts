@@ -47,6 +47,14 @@ const walkthroughs: Readonly<Record<string, Walkthrough>> = {
     expect(await run('curl -s http://127.0.0.1:8503/v1/kv/elected?raw')).toContain('yes');
   },
 
+  async 'docs/guides/table.md'({ start, run, stopAll }, next) {
+    await start(next(), ready);
+    await stopAll();
+    await start(next(), /(?:is ready.*){3}/su);
+    const target = 'X-Amz-Target: DynamoDB_20120810.ListTables';
+    expect(await run(`curl -s -H '${target}' -d '{}' http://127.0.0.1:8003`)).toContain('{"TableNames":[]}');
+  },
+
   async 'docs/operating/running.md'({ start, run }, next) {
     await start(next(), /(?:is ready.*){3}/su);
     await run('etcdctl put elected yes');
