@@ -3,6 +3,7 @@ import type { Replica, ReplicaEvent } from '@quorate/replica';
 import type { NodeId } from '../identifiers.ts';
 import { DirectoryTransport } from './directory-transport.ts';
 import type { ConnectionListener } from './directory-transport.ts';
+import { Loopback } from './loopback.ts';
 import { NodeConnection } from './node-connection.ts';
 import type { ConnectionOwner } from './node-connection.ts';
 import { NodeDetector } from './node-detector.ts';
@@ -55,6 +56,7 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
   private readonly receivers = new Map<number, (from: NodeId, bytes: Uint8Array) => boolean>();
   private readonly watchers = new Set<(node: NodeId, isUp: boolean) => void>();
   private directory: Replica | undefined;
+  private loopback: Loopback | undefined;
   /** The directory's links that came up before `begin`. */
   private readonly earlyLinks: LinkId[] = [];
   private lastLinkId = 0;
@@ -92,7 +94,7 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
   }
 
   send(node: NodeId, channel: Channel, lane: Lane, chunks: readonly Uint8Array[]): boolean {
-    const connection = this.nodes.get(node)?.connection;
+    const connection = this.isUp(node) ? this.node(node).connection : undefined;
     return connection?.isUp === true && connection.sendMessage(channel, lane, chunks);
   }
 
@@ -128,7 +130,9 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
 
   node(id: NodeId): RemoteNode {
     let node = this.nodes.get(id);
-    if (node === undefined) this.nodes.set(id, (node = new RemoteNode(id)));
+    if (node !== undefined) return node;
+    this.nodes.set(id, (node = new RemoteNode(id)));
+    if (id === this.directoryTransport.members.handlers?.self) this.loopback = new Loopback(this, this.host, node);
     return node;
   }
 
@@ -176,7 +180,7 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
     // A node that has restarted leads no group, even if it came back before a dial could fail.
     if (node.helloIncarnation !== (node.incarnation ?? node.helloIncarnation)) node.becameUnreachable();
     node.incarnation = node.helloIncarnation;
-    node.connection = new NodeConnection(this, { self, node: id, link });
+    node.connection = new NodeConnection(this, this.transport, { node: id, link, hasEvenNumbers: self < id });
     this.connections.set(link, node.connection);
     this.detector.expect(node.connection);
     this.directoryTransport.members.want(id, id);
@@ -219,6 +223,7 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
     this.isClosed = true;
     this.flush();
     for (const connection of this.connections.values()) connection.isOver = true;
+    this.loopback?.stop();
     this.retry?.cancel();
     this.detector.stop();
     this.schedule.stop();

@@ -2,7 +2,7 @@ import type { Lane, LinkId, Transport } from '@quorate/interface';
 import type { NodeId } from '../identifiers.ts';
 import { packetBytes, SendQueues, unsentBytes } from './send-queues.ts';
 import type { Stream } from './send-queues.ts';
-import { firstLinkNumber, malformed, readPacket, recordKinds } from './wire-format.ts';
+import { firstLinkNumber, joinChunks, malformed, readPacket, recordKinds } from './wire-format.ts';
 import type { PacketSink } from './wire-format.ts';
 
 /** How much may wait in the real transport. The rest waits here, where the streams take turns. */
@@ -21,9 +21,11 @@ export interface CarriedLink extends Stream {
   drained(): void;
 }
 
+/** What carries a connection's packets. */
+export type PacketTransport = Pick<Transport, 'send' | 'flush' | 'queuedBytes' | 'closeLink'>;
+
 /** What a connection needs from the multiplexer. The methods that return a boolean return false for malformed input. */
 export interface ConnectionOwner {
-  readonly transport: Transport;
   /** The most that may be queued for one node. */
   readonly peerQueueBytes: number;
   /** Returns how far this node's journal is durable. */
@@ -56,6 +58,7 @@ export class NodeConnection implements PacketSink {
   /** The number of beat intervals since the directory's link ended. Undefined while it is up, and before it first is. */
   beatsWithoutDirectory: number | undefined;
   private readonly owner: ConnectionOwner;
+  private readonly transport: PacketTransport;
   private readonly channels = new Map<number, Stream>();
   private readonly aboveHalf = new Set<CarriedLink>();
   /** The pieces of incomplete frames, by stream and lane. */
@@ -64,18 +67,23 @@ export class NodeConnection implements PacketSink {
   private lastNumber: number;
   private largestFrameBytes = 0;
 
-  constructor(owner: ConnectionOwner, ends: { readonly self: NodeId; readonly node: NodeId; readonly link: LinkId }) {
+  constructor(
+    owner: ConnectionOwner,
+    transport: PacketTransport,
+    ends: { readonly node: NodeId; readonly link: LinkId; readonly hasEvenNumbers: boolean },
+  ) {
     this.owner = owner;
+    this.transport = transport;
     this.node = ends.node;
     this.link = ends.link;
-    // The node with the lower id gives its links even numbers, and the other one odd numbers.
-    this.lastNumber = firstLinkNumber - (ends.self < ends.node ? 2 : 1);
+    // One end gives its links even numbers, and the other one odd numbers.
+    this.lastNumber = firstLinkNumber - (ends.hasEvenNumbers ? 2 : 1);
     this.queues = new SendQueues({
       sequence: () => owner.sequence(),
       send: (chunks) => {
         this.hasSent = true;
         // One lane keeps all records in order. If the link has closed, its `linkDown` follows.
-        if (!this.isOver && !owner.transport.send(this.link, 'log', chunks)) this.isOver = true;
+        if (!this.isOver && !transport.send(this.link, 'log', chunks)) this.isOver = true;
       },
     });
   }
@@ -99,7 +107,7 @@ export class NodeConnection implements PacketSink {
   close(reason: string): void {
     if (this.isOver) return;
     this.isOver = true;
-    this.owner.transport.closeLink(this.link, reason);
+    this.transport.closeLink(this.link, reason);
   }
 
   signal(kind: number, number: number, chunks: readonly Uint8Array[] = []): void {
@@ -161,7 +169,8 @@ export class NodeConnection implements PacketSink {
 
   /** Writes as much as the real transport has room for. Returns true if nothing is left. */
   flush(): boolean {
-    const { transport, peerQueueBytes } = this.owner;
+    const { transport } = this;
+    const { peerQueueBytes } = this.owner;
     while (this.queues.bytes > 0 && !this.isOver) {
       const room = windowBytes - transport.queuedBytes(this.link);
       if (room <= 0) break;
@@ -174,9 +183,9 @@ export class NodeConnection implements PacketSink {
 
   /** Sends an empty packet, unless others are waiting to be sent. */
   beat(): void {
-    if (this.queues.bytes > 0 || this.owner.transport.queuedBytes(this.link) >= windowBytes) return;
+    if (this.queues.bytes > 0 || this.transport.queuedBytes(this.link) >= windowBytes) return;
     this.queues.send(windowBytes);
-    this.owner.transport.flush();
+    this.transport.flush();
   }
 
   /** Handles a packet. Returns the reason to end the connection, if there is one. */
@@ -217,7 +226,7 @@ export class NodeConnection implements PacketSink {
       return undefined;
     }
     const earlier = this.pieces.size === 0 ? undefined : this.takePieces(key);
-    const frame = earlier === undefined ? detached(kind, payload) : join([...earlier, payload]);
+    const frame = earlier === undefined ? detached(kind, payload) : joinChunks([...earlier, payload]);
     return (link === undefined ? this.isUp && this.owner.message(this, number, frame) : link.frame(frame))
       ? undefined
       : malformed;
@@ -240,10 +249,4 @@ const maxPieceBytes = 256 * 1_048_576;
  */
 function detached(kind: number, frame: Uint8Array): Uint8Array {
   return kind !== recordKinds.data && 4 * frame.length < frame.buffer.byteLength ? new Uint8Array(frame) : frame;
-}
-
-function join(pieces: readonly Uint8Array[]): Uint8Array {
-  const frame = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
-  for (const [i, piece] of pieces.entries()) frame.set(piece, i * packetBytes);
-  return frame;
 }

@@ -111,3 +111,14 @@ function getUint(bytes: Uint8Array, at: number, size: number): number {
   for (let i = at + size - 1; i >= at; i--) value = value * 256 + (bytes[i] as number);
   return value;
 }
+
+/** Copies chunks into one array. */
+export function joinChunks(chunks: readonly Uint8Array[]): Uint8Array {
+  const joined = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
+  let offset = 0;
+  for (const chunk of chunks) {
+    joined.set(chunk, offset);
+    offset += chunk.length;
+  }
+  return joined;
+}
