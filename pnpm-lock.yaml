@@ -586,9 +586,6 @@ importers:
 
   apps/table:
     dependencies:
-      '@noble/hashes':
-        specifier: 'catalog:'
-        version: 2.5.1
       '@quorate/groups':
         specifier: workspace:^
         version: link:../../packages/groups

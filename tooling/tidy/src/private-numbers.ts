@@ -9,8 +9,8 @@ const allowed: readonly RegExp[] = [
   /^G(?:[1-9]|1[01])$/u,
   // Adya's names of isolation anomalies, which packages/linearizability/README.md lists.
   /^G(?:0|1[abc])$/u,
-  // A JavaScript engine, a version of HdrHistogram's format, and percentiles.
-  /^(?:V[28]|P[59]\d)$/u,
+  // A JavaScript engine, a version of HdrHistogram's format, percentiles, and Amazon's object store.
+  /^(?:V[28]|P[59]\d|S3)$/u,
   // Sample values of keys in tests.
   /^[AB]\d$/u,
 ];

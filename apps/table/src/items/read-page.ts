@@ -1,5 +1,5 @@
 import type { Host } from '@quorate/interface';
-import { matches } from '../expressions/evaluate-condition.ts';
+import { matches } from '../expressions/matches.ts';
 import type { Condition } from '../expressions/syntax.ts';
 import { compareBytes } from '../storage/bytes.ts';
 import { sizeOf } from '../storage/commands.ts';

@@ -1,5 +1,5 @@
-import { sha256 } from '@noble/hashes/sha2.js';
-import { at, encodeText } from '@quorate/interface';
+import { createHash } from 'node:crypto';
+import { at } from '@quorate/interface';
 import { ApiError, invalid } from '../errors.ts';
 import { parseExpressions } from '../expressions/parse-expressions.ts';
 import type { Requests } from '../requests/check-request.ts';
@@ -76,7 +76,7 @@ function hashOf(actions: readonly Action[]): Uint8Array {
     typeof value === 'object' && value !== null && !Array.isArray(value)
       ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
       : value;
-  return sha256(encodeText(JSON.stringify(actions, sorted))).subarray(0, 16);
+  return createHash('sha256').update(JSON.stringify(actions, sorted)).digest().subarray(0, 16);
 }
 
 interface CancellationReason {

@@ -1,6 +1,6 @@
 import { ApiError } from '../errors.ts';
 import { applyUpdate } from '../expressions/apply-update.ts';
-import { matches } from '../expressions/evaluate-condition.ts';
+import { matches } from '../expressions/matches.ts';
 import type { Condition, Update } from '../expressions/syntax.ts';
 import type { Item } from '../values/value.ts';
 

@@ -80,7 +80,7 @@ export class BatchWriter {
       RequestItems = UnprocessedItems;
     } while (await backOff());
     throw new CommandError(
-      'E_SERVICE',
+      'E_TABLE',
       "the cluster keeps leaving items unprocessed. Check the nodes' health, or lower --concurrency.",
       74,
     );

@@ -25,7 +25,7 @@ export async function exportTable(table: string, argv: readonly string[], print:
   const client = await openClient(flags);
   const saved = isConsistent ? await fetchDefinition(client, table) : undefined;
   if (isConsistent && saved === undefined)
-    throw new CommandError('E_SERVICE', `there is no table ${table}. Check its name and --endpoints.`, 74);
+    throw new CommandError('E_TABLE', `there is no table ${table}. Check its name and --endpoints.`, 74);
   const progress = openProgress();
   let count = 0;
 
@@ -36,7 +36,7 @@ export async function exportTable(table: string, argv: readonly string[], print:
       yield Buffer.from(items.map((Item) => `${JSON.stringify({ Item })}\n`).join(''));
     }
     if (saved !== undefined && (await fetchDefinition(client, table))?.Table.TableId !== saved.Table.TableId)
-      throw new CommandError('E_SERVICE', `the table ${table} was deleted during the export. Export it again.`, 74);
+      throw new CommandError('E_TABLE', `the table ${table} was deleted during the export. Export it again.`, 74);
   }
 
   const isCompressed = flags.get('gzip') === true || file?.endsWith('.gz') === true;

@@ -45,7 +45,7 @@ export async function importTable(table: string, argv: readonly string[], print:
   } catch (error) {
     const { count, place } = writer.done;
     const known = place === undefined ? 'Nothing is imported' : `Everything up to ${place} is imported (items: ${count})`;
-    const isUncertain = error instanceof CommandError && error.code.startsWith('E_SERVICE');
+    const isUncertain = error instanceof CommandError && error.code.startsWith('E_TABLE');
     (error as Error).message +=
       `\n${known}${isUncertain ? ', except perhaps some of the next lines' : ''}. It is safe to repeat the import.`;
     throw error;
@@ -65,7 +65,7 @@ async function prepareTable(
   const existing = await fetchDefinition(client, table);
   if (existing === undefined) {
     if (saved === undefined)
-      throw new CommandError('E_SERVICE', `there is no table ${table}. Create it, or give --definition.`, 74);
+      throw new CommandError('E_TABLE', `there is no table ${table}. Create it, or give --definition.`, 74);
     await createTable(client, saved, table);
     print(`Created the table ${table}.`);
     return saved;

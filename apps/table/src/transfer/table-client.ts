@@ -30,7 +30,7 @@ export class RefusedCall extends CommandError {
       ? ' Give a valid key with --access-keys-file, or in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.'
       : '';
     super(
-      isDenied ? 'E_SERVICE_DENIED' : 'E_SERVICE',
+      isDenied ? 'E_TABLE_DENIED' : 'E_TABLE',
       `${operation} failed with ${type}: ${message.replace(/\.?$/u, '.')}${advice}`,
       isDenied ? 78 : 74,
     );
@@ -48,7 +48,7 @@ export class TableClient {
     this.#options = options;
   }
 
-  /** Resolves with the response. Rejects with a {@link RefusedCall}, or with `E_SERVICE` once the patience has run out. */
+  /** Resolves with the response. Rejects with a {@link RefusedCall}, or with `E_TABLE` once the patience has run out. */
   async call<Response>(operation: string, request: object): Promise<Response> {
     const { endpoints } = this.#options;
     const body = JSON.stringify(request);
@@ -69,7 +69,7 @@ export class TableClient {
       const found = [...problems].map((entry) => entry.join(': ')).join('; ');
       const advice =
         'Check that the cluster has a quorum and that --endpoints lists client URLs. For TLS, check --cacert, --cert and --key.';
-      throw new CommandError('E_SERVICE', `no node could answer ${operation} (${found}). ${advice}`, 74);
+      throw new CommandError('E_TABLE', `no node could answer ${operation} (${found}). ${advice}`, 74);
     }
   }
 

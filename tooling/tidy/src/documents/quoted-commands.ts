@@ -44,7 +44,8 @@ function problemsOf(command: string, { scripts, paths, flags }: Known): readonly
   const [, program] = /(?:^|\s)node ([\w.-]+\/[\w./-]+\.mjs)/u.exec(command) ?? [];
   if (program !== undefined && !paths.has(program)) problems.push(`there is no ${program}`);
   const [, app] = /quorate-([a-z]+)(?:\.mjs)?(?=\s|$)/u.exec(command) ?? [];
-  if (app === undefined) return problems;
+  // For kubectl, such a word is the name of an object.
+  if (app === undefined || /^\s*kubectl create /u.test(command)) return problems;
   const own = flags.get(app);
   if (own === undefined) problems.push(`there is no command quorate-${app}`);
   for (const [, flag = ''] of command.matchAll(/\s--([a-z][a-z\d-]*)/gu))

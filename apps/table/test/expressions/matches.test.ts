@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { areEqual } from '../../src/expressions/comparisons.ts';
-import { matches } from '../../src/expressions/evaluate-condition.ts';
+import { matches } from '../../src/expressions/matches.ts';
 import { newSearcher } from '../../src/expressions/substrings.ts';
 import { checkItem } from '../../src/values/check-value.ts';
 import { valuesEqual } from '../../src/values/compare.ts';
