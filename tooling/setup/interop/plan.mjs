@@ -2,13 +2,13 @@ import { parseArgs } from 'node:util';
 import { Problem } from '../problem.mjs';
 
 export const protocols = ['raft', 'multi-paxos', 'zab'];
-export const services = ['kv', 'lock', 'health'];
+export const services = ['kv', 'lock', 'health', 'table'];
 const http2Servers = ['own', 'node'];
 
 /**
  * What can be run. `service`: 'kv' unless given. `needs`: names in software.mjs. `quick`: its protocols under --quick. The tests of a
- * client are in tests/interop/test/clients/{etcd,zookeeper,health}/NAME.interop.ts, or under the names of its `files`. Those with `tests`
- * need a real etcd or ZooKeeper and choose their protocols themselves.
+ * client are in tests/interop/test/clients/{etcd,zookeeper,health,dynamodb}/NAME.interop.ts, or under the names of its `files`. Those with
+ * `tests` need a real etcd or ZooKeeper and choose their protocols themselves.
  */
 export const clients = [
   { name: 'etcdctl', title: 'etcdctl', needs: ['etcdctl'], quick: protocols, files: ['etcdctl', 'etcdctl-secured'] },
@@ -48,6 +48,13 @@ export const clients = [
   { name: 'node-redis', service: 'health', title: 'npm `redis` (node-redis)', needs: ['redis', 'nodeRedis'], quick: [] },
   { name: 'redis-py', service: 'health', title: 'Python `redis` (redis-py)', needs: ['redis', 'redisPy'], quick: [] },
   { name: 'go-redis', service: 'health', title: 'Go `go-redis`', needs: ['redis', 'goRedis'], quick: [] },
+  { name: 'aws-sdk', service: 'table', title: 'AWS SDK for JavaScript', needs: ['awsSdk'], quick: ['raft'] },
+  { name: 'transfers', service: 'table', needs: ['awsSdk'], quick: [] },
+  { name: 'electrodb', service: 'table', title: 'npm `electrodb`', needs: ['electroDb'], quick: [] },
+  { name: 'boto3', service: 'table', title: 'Python `boto3`', needs: ['boto3'], quick: [] },
+  { name: 'pynamodb', service: 'table', title: 'Python `pynamodb`', needs: ['boto3'], quick: [] },
+  { name: 'aws-cli', service: 'table', title: 'AWS CLI', needs: ['awsCli'], quick: [] },
+  { name: 'dynalite', service: 'table', needs: ['dynalite'], quick: [] },
   { name: 'oracle', needs: ['etcdctl', 'etcd'], quick: protocols, tests: { folder: 'tests/interop', pattern: 'test/oracle/' } },
   {
     name: 'migration',

@@ -22,7 +22,12 @@ function count(tests) {
 }
 
 /** The title of the first column, by which the table of a service is found. */
-const firstColumns = { kv: 'Client of etcd', lock: 'Client of ZooKeeper', health: 'Client of Consul or Sentinel' };
+const firstColumns = {
+  kv: 'Client of etcd',
+  lock: 'Client of ZooKeeper',
+  health: 'Client of Consul or Sentinel',
+  table: 'Client of DynamoDB',
+};
 
 /** A page with the table of one service's clients replaced, in the layout of the formatter. */
 export function withTable(page, service, results) {

@@ -37,14 +37,17 @@ export async function runClient(planned, paths) {
 
 /** The test files of a client. vitest matches substrings of paths, so each filter includes the folder and the suffix. */
 export function testFiles({ name, service = 'kv', files = [name] }) {
-  const folder = { kv: 'etcd', lock: 'zookeeper', health: 'health' }[service];
+  const folder = { kv: 'etcd', lock: 'zookeeper', health: 'health', table: 'dynamodb' }[service];
   return files.map((file) => `test/clients/${folder}/${file}.interop.ts`);
 }
 
 /** The environment of a client's tests, which the members that they start inherit. */
 export function testEnvironment({ client, protocols, http2Server, quick }, paths) {
-  // Members, etcd's programs, Consul's clients and Patroni read variables as settings. Those of a real installation must not reach the tests.
-  const env = Object.fromEntries(Object.entries(process.env).filter(([key]) => !/^(QUORATE_|ETCD|CONSUL_|PATRONI|PG)/.test(key)));
+  // Members, etcd's programs, Patroni and the clients of Consul and AWS read variables as settings. Those of a real installation must
+  // not reach the tests.
+  const env = Object.fromEntries(
+    Object.entries(process.env).filter(([key]) => !/^(QUORATE_|ETCD|CONSUL_|PATRONI|PG|AWS_|BOTO_|PYNAMODB_)/.test(key)),
+  );
   if (http2Server !== undefined && serviceOf(client) === 'kv') env.QUORATE_HTTP2_SERVER = http2Server;
   if (client.tests === undefined) return { ...env, INTEROP_PLAN: JSON.stringify({ protocols, paths, databaseUser }) };
   if (!quick) env.QUORATE_TEST_PROTOCOLS = 'all';

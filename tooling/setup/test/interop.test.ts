@@ -28,7 +28,7 @@ test('--service chooses the clients and the table of one service', () => {
   expect(() => planned('--service lock --clients go')).toThrow('no client of lock called "go"');
   expect(() => planned('--service queue')).toThrow('no service called "queue"');
   expect(readPlan(['--service', 'kv', '--update-table']).tables).toEqual(['kv']);
-  expect(readPlan(['--update-table']).tables).toEqual(['kv', 'lock', 'health']);
+  expect(readPlan(['--update-table']).tables).toEqual(['kv', 'lock', 'health', 'table']);
   expect(readPlan(['--service', 'kv']).tables).toEqual([]);
   expect(() => planned('--service kv --update-table --protocols zab')).toThrow('needs all results');
 });
@@ -39,6 +39,15 @@ test('--http2-server reaches the members of the store, and no others', () => {
   expect(servers('--clients go,kazoo,oracle --http2-server node')).toEqual(['node', undefined, 'node']);
   expect(servers('--clients go')).toEqual([undefined]);
   expect(() => servers('--http2-server nginx')).toThrow('no HTTP/2 server called "nginx"');
+});
+
+test("a user's AWS credentials and endpoints do not reach the clients", ({ onTestFinished }) => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const names = ['AWS_PROFILE', 'AWS_ENDPOINT_URL', 'AWS_SESSION_TOKEN', 'BOTO_CONFIG', 'PYNAMODB_CONFIG'];
+  for (const name of names) vi.stubEnv(name, 'of the user');
+  const inherited = readPlan(['--service=table']).runs.flatMap((run) => Object.keys(testEnvironment(run, {}) as object));
+  expect(inherited).toContain('INTEROP_PLAN');
+  expect(inherited.filter((name) => names.includes(name))).toEqual([]);
 });
 
 test('each file of tests is run by exactly one client', () => {

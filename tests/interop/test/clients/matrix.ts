@@ -31,9 +31,11 @@ type HealthSoftware =
   | 'redisPy'
   | 'goRedis';
 
+type TableSoftware = 'awsSdk' | 'electroDb' | 'dynalite' | 'boto3' | 'awsCli';
+
 interface Plan {
   readonly protocols: readonly string[];
-  readonly paths: Readonly<Record<Software | LockSoftware | HealthSoftware, string>>;
+  readonly paths: Readonly<Record<Software | LockSoftware | HealthSoftware | TableSoftware, string>>;
   /** The user to run PostgreSQL as. Empty if it can run as the user of this process. */
   readonly databaseUser: { readonly uid?: number; readonly gid?: number };
 }
@@ -80,5 +82,10 @@ export function noteVersion({ task }: Pick<TestContext, 'task'>, text: string): 
 
 /** Records how long something took. `npm run test:interop` prints it below the client's line. */
 export function noteDuration({ task }: Pick<TestContext, 'task'>, what: string, ms: number): void {
-  Object.assign(task.meta, { figure: `${what} took ${(ms / 1000).toFixed(1)} s` });
+  noteFigure({ task }, `${what} took ${(ms / 1000).toFixed(1)} s`);
+}
+
+/** Records a line that `npm run test:interop` prints below the client's line. */
+export function noteFigure({ task }: Pick<TestContext, 'task'>, figure: string): void {
+  Object.assign(task.meta, { figure });
 }
