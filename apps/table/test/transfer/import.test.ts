@@ -119,7 +119,7 @@ function saveExport(
   { save, directory },
   id: string,
   files: string[],
-  { data = `${id}/data`, summary = {}, claimed = undefined } = {},
+  { data = `${id}/data`, summary = {}, claimed }: { data?: string; summary?: object; claimed?: number } = {},
 ): string {
   for (const folder of [id, data]) mkdirSync(join(directory, folder), { recursive: true });
   const entries = files.map((text, i) => {
