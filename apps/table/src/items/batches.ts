@@ -2,7 +2,9 @@ import { at, ConsensusError } from '@quorate/interface';
 import { invalid } from '../errors.ts';
 import { parseExpressions } from '../expressions/parse-expressions.ts';
 import type { Requests } from '../requests/check-request.ts';
+import { checkKey } from '../storage/check-keys.ts';
 import { sizeOf } from '../storage/commands.ts';
+import { keyNames, pick } from '../storage/indexes.ts';
 import type { Item } from '../values/value.ts';
 import { nextTurn } from '../waits.ts';
 import { Capacity } from './capacity.ts';
@@ -62,7 +64,12 @@ export function batchWriteItem({ catalog, writer }: ItemContext, request: Reques
   const names = parts.map(({ name }) => name);
   return catalog.using(names, async (tables) => {
     const capacity = new Capacity(request);
-    const writes = parts.map(({ change }, i) => writeOf(change, at(tables, i), wantedOf({}, capacity)));
+    const writes = parts.map(({ change }, i) => {
+      const table = at(tables, i);
+      // Unlike PutItem, DynamoDB's batch does not say which key of an item is wrong.
+      checkKey(table.definition, pick(change.item, keyNames(table.definition)));
+      return writeOf(change, table, wantedOf({}, capacity));
+    });
     if (hasDuplicates(writes)) throw invalid(duplicates);
     const metrics = request.ReturnItemCollectionMetrics === 'SIZE' ? await collectionMetrics(writes) : undefined;
     const results = await sideBySide(writes.map((write) => writeOne(writer, write)));

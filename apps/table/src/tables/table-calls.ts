@@ -27,7 +27,7 @@ function noTable({ TableName }: { TableName: string }): ApiError {
 }
 
 function noResource({ ResourceArn }: { ResourceArn: string }): ApiError {
-  return noTable({ TableName: nameInArn(ResourceArn) });
+  return new ApiError('ResourceNotFoundException', `Requested resource not found: ResourceArn: ${ResourceArn} not found`);
 }
 
 function randomUuid(host: Host): string {

@@ -79,6 +79,7 @@ test.each([
   ['PutItem', { Item: item({ ...Key, owner: '' }) }, 'IndexName: byOwner, IndexKey: owner'],
   ['PutItem', { Item: item({ ...Key, big: 'x'.repeat(409_600) }) }, 'Item size has exceeded'],
   ['PutItem', { Item: Key, ReturnValues: 'ALL_NEW' }, 'ReturnValues can only be ALL_OLD or NONE'],
+  ['BatchWriteItem', { RequestItems: { indexed: [{ PutRequest: { Item: item({ pk: 'a' }) } }] } }, 'does not match the schema'],
   ['GetItem', { Key: item({ ...Key, more: 1 }) }, 'does not match the schema'],
   ['DeleteItem', { Key: item({ pk: 'a' }) }, 'does not match the schema'],
   ['UpdateItem', { Key, UpdateExpression: 'REMOVE sk' }, 'Cannot update attribute sk'],

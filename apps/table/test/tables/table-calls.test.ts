@@ -83,8 +83,10 @@ test('tables are listed in pages, and a deleted one is missing for every call', 
   const request = { ...expiry(true), ResourceArn, Tags: tagsOf({ a: 'b' }), TagKeys: ['a'] };
   const operations =
     'DescribeTable UpdateTable DeleteTable UpdateTimeToLive DescribeTimeToLive TagResource UntagResource ListTagsOfResource';
-  for (const operation of operations.split(' '))
-    await expect(call(operation, request)).rejects.toMatchObject(error('ResourceNotFoundException', 'Table: things not found'));
+  for (const operation of operations.split(' ')) {
+    const missing = operation.endsWith('Resource') ? `ResourceArn: ${ResourceArn}` : 'Table: things';
+    await expect(call(operation, request)).rejects.toMatchObject(error('ResourceNotFoundException', `${missing} not found`));
+  }
   await expect(call('DescribeContinuousBackups', request)).rejects.toMatchObject(error('TableNotFoundException'));
   await call('CreateTable', plain, 'n3');
   expect((await call('DescribeTable', { TableName })).Table.ItemCount).toBe(0);
