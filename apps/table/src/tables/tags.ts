@@ -62,13 +62,15 @@ export function placementOf(tags: Tags): Placement {
   return placement;
 }
 
-/** Words the library's `E_PLACEMENT` for someone who has tags and flags, not options. */
 export function unmetPlacement(message: string): ApiError {
-  const problem = message
-    .replace(/^E_PLACEMENT: /, '')
+  return invalid(`The nodes cannot meet the placement of the table: ${inTermsOfTags(message.replace(/^E_PLACEMENT: /, ''))}`);
+}
+
+/** Words the library's `E_PLACEMENT` for someone who has tags and flags, not options. */
+export function inTermsOfTags(message: string): string {
+  return message
     .replaceAll('leaderRegion', 'quorate:leader-region')
     .replaceAll(/(?<=lower |Raise |omit |set |change |correct |^)(replicas|survive|regions)\b/g, 'quorate:$1')
     .replaceAll(/the option (\w+) of openNode/g, 'the flag --$1')
     .replaceAll('the records "item"', 'tables');
-  return invalid(`The nodes cannot meet the placement of the table: ${problem}`);
 }

@@ -55,7 +55,11 @@ export async function exportTable(table: string, argv: readonly string[], print:
   say(
     `Exported ${table} to ${file ?? 'stdout'} (items: ${count})${definitionFile === undefined ? '' : `, and its definition to ${definitionFile}`}.`,
   );
-  say(isConsistent ? consistencyNote : 'The items come from replicas that may be stale, so recent writes may be missing.');
+  say(
+    isConsistent
+      ? consistencyNote
+      : 'The items come from replicas that may be stale, so recent writes may be missing. No definition is saved: create the table before you import them.',
+  );
 }
 
 /** A page begins after the last key of the one before, whatever node serves it and however the table has split meanwhile. */

@@ -66,7 +66,11 @@ async function prepareTable(
   if (existing === undefined) {
     if (saved === undefined)
       throw new CommandError('E_TABLE', `there is no table ${table}. Create it, or give --definition.`, 74);
-    await createTable(client, saved, table);
+    await createTable(client, saved, table).catch((error: unknown) => {
+      if (error instanceof CommandError && error.message.includes('quorate:'))
+        error.message += ' The tags are in the file of --definition.';
+      throw error;
+    });
     print(`Created the table ${table}.`);
     return saved;
   }
@@ -84,7 +88,10 @@ async function* writesOf({ name, open, itemCount }: Source, schema: TableDefinit
     try {
       yield { ...writeOf(json, schema), bytes, place: `${name}, line ${line}` };
     } catch (error) {
-      throw error instanceof ApiError ? badLine(name, line, error.message) : error;
+      if (!(error instanceof ApiError)) throw error;
+      const advice =
+        error.type === 'SerializationException' ? '. Each value must name its type, as in {"S":"a"} or {"N":"1"}' : '';
+      throw badLine(name, line, error.message + advice);
     }
     count++;
   }

@@ -68,7 +68,7 @@ export class TableClient {
       if (attempts < endpoints.length || (this.#wasAnswered && (await backOff()))) continue;
       const found = [...problems].map((entry) => entry.join(': ')).join('; ');
       const advice =
-        'Check that the cluster has a quorum and that --endpoints lists client URLs. For TLS, check --cacert, --cert and --key.';
+        'Check that --endpoints lists client URLs, and for TLS --cacert, --cert and --key. Without a quorum, only an export with --serializable works.';
       throw new CommandError('E_TABLE', `no node could answer ${operation} (${found}). ${advice}`, 74);
     }
   }

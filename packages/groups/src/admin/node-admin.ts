@@ -1,5 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import { propose } from '../directory/propose.ts';
+import type { GroupRecord } from '../directory/records.ts';
 import type { NodeId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import { canHold, describeFull, majority, placementProblem } from '../placement/requirements.ts';
@@ -117,10 +118,16 @@ export class NodeAdmin {
     if (lost.length === 0) return undefined;
     const names = lost
       .slice(0, 3)
-      .map(({ name }) => JSON.stringify(name))
+      .map((group) => this.describe(group))
       .join(', ');
     const more = lost.length > 3 ? ` and ${lost.length - 3} more` : '';
     return `these groups would never have a quorum again: ${names}${more}. Start and drain the node. If its data is lost, pass { force: true }, and then revive, restore or drop those groups.`;
+  }
+
+  /** A partition's own name does not tell an operator what it holds. */
+  private describe({ name, partition }: GroupRecord): string {
+    const space = partition && this.context.directory.spaces.get(partition.space);
+    return JSON.stringify(name) + (space === undefined ? '' : ` of the space ${JSON.stringify(space.name)}`);
   }
 
   private drainProblem(id: NodeId): string | undefined {
@@ -128,13 +135,14 @@ export class NodeAdmin {
     const nodes = [...directory.nodes.values()].map((node) => (node.id === id ? { ...node, isDraining: true } : node));
     if (!nodes.some((node) => canHold(node, {}, undefined))) return 'no other node could hold the directory. Add a node first.';
     const checked = new Set<string>();
-    for (const { name, machine, placement, replicas, goal } of directory.groups.values()) {
+    for (const group of directory.groups.values()) {
+      const { machine, placement, replicas, goal } = group;
       if (!replicas.some(({ node }) => node === id)) continue;
       // A drain must not cost a group its redundancy merely because its placement leaves the number of replicas open.
       const asked = { replicas: (goal ?? replicas).length >= 3 ? 3 : 1, ...placement } as const;
       const key = JSON.stringify([machine, asked]);
       const problem = checked.has(key) ? undefined : placementProblem(asked, machine, nodes, options.core.votersNeeded);
-      if (problem !== undefined) return `for the group ${JSON.stringify(name)}, ${problem}`;
+      if (problem !== undefined) return `for the group ${this.describe(group)}, ${problem}`;
       checked.add(key);
     }
     return undefined;

@@ -79,10 +79,13 @@ export function placementProblem(
   const missing = survive === undefined ? 0 : voters - capacity(eligible, survive, spare);
   if (survive !== undefined && missing > 0) {
     const narrower = failureDomains.findLast((kind) => capacity(eligible, kind, spare) >= voters);
+    const weaker = narrower === undefined ? 'omit survive' : `set survive to "${narrower}"`;
+    // With too few nodes, a weaker placement alone would be refused too.
+    const lower = eligible.length < voters && placement.replicas !== undefined ? 'lower replicas and ' : '';
     return (
       `to survive the loss of a ${survive}, ${voters} voters need at least ${Math.ceil(voters / spare)} ${survive}s with at most ${spare} in each. ` +
       `The cluster has ${count(eligible.length, 'node')} ${which}${besides}, in ${count(capacity(eligible, survive, 1), survive)}. ` +
-      `Add ${count(missing, 'node')} in other ${survive}s (the option ${survive} of openNode), or ${narrower === undefined ? 'omit survive' : `set survive to "${narrower}"`}.`
+      `Add ${count(missing, 'node')} in other ${survive}s (the option ${survive} of openNode), or ${lower}${weaker}.`
     );
   }
   if (eligible.length >= voters) return undefined;

@@ -15,7 +15,7 @@ export function readAccessKeys(path: string): ReadonlyMap<string, string> | stri
     if (/^\s*(?:#|$)/u.test(line)) continue;
     const [, id, secret] = /^\s*([\w.@+-]{1,128})\s+([!-~]+)\s*$/u.exec(line) ?? [];
     if (id === undefined || secret === undefined)
-      return refuse(`has no id of letters and digits with one secret in line ${i + 1}`);
+      return refuse(`is malformed in line ${i + 1}: an id has only letters, digits and _.@+-, and nothing follows the secret`);
     if (keys.has(id)) return refuse(`repeats an id in line ${i + 1}`);
     keys.set(id, secret);
   }

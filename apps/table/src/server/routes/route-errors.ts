@@ -2,6 +2,7 @@ import { ConsensusError } from '@quorate/interface';
 import { httpErrorOf } from '@quorate/server/service';
 import type { HttpError } from '@quorate/server/service';
 import { ApiError } from '../../errors.ts';
+import { inTermsOfTags } from '../../tables/tags.ts';
 
 /** The refusal of a request to one of the cluster's routes. It had no effect. */
 export class RouteError extends Error implements HttpError {
@@ -23,6 +24,7 @@ const terms: readonly (readonly [program: RegExp, operator: string])[] = [
     /call listGroups to see why, or undrain/u,
     'ask again to keep waiting, see /v1/partitions for the reason, or POST to /v1/members/ID/undrain',
   ],
+  [/ of the space /gu, ' of the table '],
   [/Call listNodes/u, 'GET /v1/members'],
   [/pass \{ force: true \}.*/u, 'add ?force=true. Those partitions then refuse writes and consistent reads for good.'],
 ];
@@ -38,6 +40,7 @@ export function routeErrorOf(error: unknown): HttpError | undefined {
     );
   if (!(error instanceof ConsensusError)) return undefined;
   const { status, ...fields } = httpErrorOf(error);
-  const message = terms.reduce((text, [program, operator]) => text.replace(program, operator), error.message);
+  const given = error.code === 'E_PLACEMENT' ? inTermsOfTags(error.message) : error.message;
+  const message = terms.reduce((text, [program, operator]) => text.replace(program, operator), given);
   return { ...fields, message, status: ['E_USAGE', 'E_PLACEMENT', 'E_ABORTED'].includes(error.code) ? 409 : status };
 }

@@ -92,7 +92,10 @@ test('a node is replaced: its successor joins, and it is drained and removed', a
   const change = (method: string, path: string, body?: object) =>
     send(`${first.url}/v1/members${path}`, { method, key, ...(body && { body }) });
   await expect.poll(async () => (await partitionsOf(first.url, 'notes')).length, polling).toBeGreaterThan(1);
-  expect(await change('POST', '/n3/drain')).toMatchObject({ status: 409, body: { code: 'E_PLACEMENT' } });
+  expect(await change('POST', '/n3/drain')).toMatchObject({
+    status: 409,
+    body: { code: 'E_PLACEMENT', message: expect.stringMatching(/of the table "notes".* nodes with tables.*quorate:/u) },
+  });
   expect(await change('POST', '', { name: 'n4', peerUrls: [], learner: true })).toMatchObject({ status: 400 });
   const added = await cluster.join(async (node) => expect(await change('POST', '', node)).toMatchObject({ status: 200 }));
   const members = (await change('GET', '')).body['members'] as { id: string; name: string; zone: string }[];
