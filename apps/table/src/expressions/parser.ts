@@ -2,7 +2,7 @@ import type { Value } from '../values/value.ts';
 import { checkActionValue, checkCall, checkIsCondition, checkPathsApart } from './check-operands.ts';
 import type { Placeholders } from './placeholders.ts';
 import { type Field, Problems } from './problems.ts';
-import { isReserved } from './is-reserved.ts';
+import { isReserved } from './reserved.ts';
 import {
   type Action,
   type Call,
