@@ -12,6 +12,7 @@ import { freePorts, startTableCluster } from '@quorate/processes';
 const [dynalitePath, protocol = 'raft'] = process.argv.slice(2);
 if (dynalitePath === undefined) throw new Error("Pass the path of dynalite's cli.js.");
 const rounds = 5;
+const warmUpRounds = 3;
 const roundMs = 3000;
 const inFlight = 64;
 const keysPerConnection = 16;
@@ -152,8 +153,9 @@ try {
   for (const [title, workload] of Object.entries(workloads))
     for (const [name, system] of systems)
       if (system === ours || !title.startsWith('transaction')) series.set(`${name} ${title}`, { system, workload, results: [] });
-  // The first round warms up.
-  for (const { system, workload } of series.values()) await measure(system, workload);
+  // The nodes take tens of thousands of calls to reach their speed.
+  for (let round = 0; round < warmUpRounds; round++)
+    for (const { system, workload } of series.values()) await measure(system, workload);
   for (let round = 0; round < rounds; round++)
     for (const { system, workload, results } of series.values()) results.push(await measure(system, workload));
   report(series);
