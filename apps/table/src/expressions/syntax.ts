@@ -40,8 +40,8 @@ export type KeyCondition = readonly {
   readonly values: readonly Value[];
 }[];
 
-/** Returns the paths that a condition reads, in the order in which they were written. */
-export function pathsOfCondition(condition: Condition): Path[] {
+/** Returns the paths that a condition or one of its operands reads, in the order in which they were written. */
+export function pathsOfCondition(condition: Operand): Path[] {
   const paths: Path[] = [];
   const visit = (operand: Operand): void => {
     if (operand.kind === 'path') paths.push(operand.path);
@@ -54,4 +54,9 @@ export function pathsOfCondition(condition: Condition): Path[] {
 /** Returns the targets of all actions. */
 export function updatedPaths(update: Update): Path[] {
   return update.map((action) => action.path);
+}
+
+/** Returns the paths that an update changes or reads. */
+export function pathsOfUpdate(update: Update): Path[] {
+  return update.flatMap((action) => [action.path, ...(action.clause === 'SET' ? pathsOfCondition(action.operand) : [])]);
 }

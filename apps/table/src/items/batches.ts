@@ -26,7 +26,12 @@ export function batchGetItem({ catalog, host }: ItemContext, request: Requests['
   }));
   return catalog.using([...request.RequestItems.keys()], async (tables) => {
     const reads = parts.flatMap((part, i) =>
-      part.fields.Keys.map((given) => ({ ...part, given, table: at(tables, i), key: checkedKey(at(tables, i), given) })),
+      part.fields.Keys.map((given) => ({
+        ...part,
+        given,
+        table: at(tables, i),
+        key: checkedKey(at(tables, i), given, part.projection),
+      })),
     );
     if (hasDuplicates(reads)) throw invalid(duplicates);
     const results = await sideBySide(reads.map(({ table, key, fields }) => table.space.read(key, consistencyOf(fields))));

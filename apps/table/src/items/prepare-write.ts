@@ -1,10 +1,10 @@
 import { invalid, invalidParameter } from '../errors.ts';
 import { parseExpressions } from '../expressions/parse-expressions.ts';
 import type { ExpressionFields } from '../expressions/parse-expressions.ts';
-import { updatedPaths } from '../expressions/syntax.ts';
+import { pathsOfUpdate, updatedPaths } from '../expressions/syntax.ts';
 import { mapKey } from '../storage/bytes.ts';
 import type { Change } from '../storage/change.ts';
-import { checkItemKeys, checkKey } from '../storage/check-keys.ts';
+import { checkItemKeys, checkKey, checkKeyPaths } from '../storage/check-keys.ts';
 import { itemKey } from '../storage/keys.ts';
 import type { Write } from '../storage/plans.ts';
 import type { Table } from '../tables/definition.ts';
@@ -28,6 +28,7 @@ export function writeOf({ action, item, condition, update }: Change, table: Tabl
   for (const [name] of update === undefined ? [] : updatedPaths(update))
     if (definition.keys.some((key) => key.name === name))
       throw invalidParameter(`Cannot update attribute ${name}. This attribute is part of the key`);
+  checkKeyPaths(definition, update && pathsOfUpdate(update));
   return { action, item, condition, update, table, key: itemKey(definition, item), wanted };
 }
 

@@ -5,6 +5,7 @@ import { project } from '../expressions/project.ts';
 import { pathsOfCondition } from '../expressions/syntax.ts';
 import type { Path } from '../expressions/syntax.ts';
 import type { Requests } from '../requests/check-request.ts';
+import { checkKeyPaths } from '../storage/check-keys.ts';
 import { pick, projectedNames } from '../storage/indexes.ts';
 import { keyAfter, sectionOf, segmentRange } from '../storage/keys.ts';
 import type { KeyRange } from '../storage/keys.ts';
@@ -37,6 +38,7 @@ export function query(context: ItemContext, request: Requests['Query']): Promise
       throw invalid('The provided starting key is outside query boundaries based on provided conditions');
     if (after !== undefined && !isWithin(range, after))
       throw invalid('The provided starting key does not match the range key predicate');
+    checkKeyPaths(table.definition, expressions.projection);
     const filtered = namesOf(expressions.filter && pathsOfCondition(expressions.filter));
     const key = (index ?? table.definition).keys.find(({ name }) => filtered.includes(name));
     if (key !== undefined)
@@ -60,6 +62,7 @@ export function scan(context: ItemContext, request: Requests['Scan']): Promise<o
       throw invalid(
         `The provided starting key is invalid: Invalid ExclusiveStartKey. Please use ExclusiveStartKey with correct Segment. TotalSegments: ${total} Segment: ${segment}`,
       );
+    checkKeyPaths(table.definition, expressions.projection);
     return answer(context, request, expressions, {
       table,
       index,
@@ -130,6 +133,7 @@ async function answer({ host }: ItemContext, request: Request, expressions: Expr
   const { filter, projection } = expressions;
   const held = index && projectedNames(table.definition, index);
   const fetchesItems = index !== undefined && held !== undefined && needsItems(index, held, request, expressions);
+  checkKeyPaths(table.definition, filter && pathsOfCondition(filter));
   const page = await readPage(host, { ...source, ...consistencyOf(request), limit: request.Limit, filter, fetchesItems });
   const isConsistent = request.ConsistentRead === true;
   const capacity = new Capacity(request).read(table, page.bytes, isConsistent, index);

@@ -51,7 +51,10 @@ export function transactGetItems({ catalog, node }: ItemContext, request: Reques
   const gets = request.TransactItems.map(({ Get }) => ({ fields: Get, projection: parseExpressions(Get).projection }));
   const names = gets.map(({ fields }) => fields.TableName);
   return catalog.using(names, async (tables) => {
-    const reads = gets.map(({ fields }, i) => ({ table: at(tables, i), key: checkedKey(at(tables, i), fields.Key) }));
+    const reads = gets.map(({ fields, projection }, i) => ({
+      table: at(tables, i),
+      key: checkedKey(at(tables, i), fields.Key, projection),
+    }));
     if (hasDuplicates(reads)) throw invalid(duplicates);
     const keys = reads.map(({ table, key }) => table.space.key(key));
     const found = await node.readTogether(keys).catch(conflictAsCancellation(keys.length));

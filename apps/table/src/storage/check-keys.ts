@@ -1,4 +1,5 @@
 import { invalid, invalidParameter } from '../errors.ts';
+import type { Path } from '../expressions/syntax.ts';
 import type { KeyAttribute, KeySchema, TableDefinition } from '../tables/definition.ts';
 import { valueSize } from '../values/size.ts';
 import { typeOf } from '../values/value.ts';
@@ -54,6 +55,18 @@ export function checkIndexKeys({ indexes }: TableDefinition, item: Item): void {
           `Size limit exceeded for Index Key ${name} Actual Size: ${size} bytes Max Size: ${limit} bytes IndexName: ${index.name}`,
         );
     }
+}
+
+/** Refuses a path that leads into a key of the table or of an index. DynamoDB checks projections, filters and updates. */
+export function checkKeyPaths({ keys, indexes }: TableDefinition, paths: readonly Path[] | undefined): void {
+  if (paths === undefined) return;
+  const nested = new Set(paths.filter((path) => path.length > 1).map(([name]) => name));
+  const key = [...keys, ...indexes.flatMap((index) => index.keys)].find(({ name }) => nested.has(name));
+  if (key === undefined) return;
+  const kind = keys.includes(key) ? 'Key' : 'IndexKey';
+  throw invalid(
+    `Key attributes must be scalars; list random access '[]' and map lookup '.' are not allowed: ${kind}: ${key.name}`,
+  );
 }
 
 export function checkKeyValues(keys: KeySchema, item: Item): void {

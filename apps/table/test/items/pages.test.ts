@@ -132,6 +132,36 @@ test.each([
   expect((await errorOf(call('Query', { ...valid, ...request }))).message).toContain(text);
 });
 
+test('a path into a key of the table or of an index is refused, and one into another attribute is not', async () => {
+  const { call } = await start(indexedTable(), []);
+  const Key = item({ pk: 'a', sk: 1 });
+  const query = { KeyConditionExpression: 'pk = :p', ExpressionAttributeValues: item({ ':p': 'a' }) };
+  const messages = async (name: string, step: string) => {
+    const ExpressionAttributeNames = { '#a': name };
+    const projected = { ExpressionAttributeNames, ProjectionExpression: `#a${step}` };
+    const filtered = { ExpressionAttributeNames, FilterExpression: `attribute_exists(#a${step})` };
+    const update = {
+      UpdateExpression: `SET seen = if_not_exists(#a${step}, :p)`,
+      ExpressionAttributeValues: item({ ':p': 'a' }),
+    };
+    const calls = [
+      ['UpdateItem', { Key, ExpressionAttributeNames, ...update }],
+      ['GetItem', { Key, ...projected }],
+      ['BatchGetItem', { RequestItems: { indexed: { Keys: [Key], ...projected } } }],
+      ['TransactGetItems', { TransactItems: [{ Get: { TableName: 'indexed', Key, ...projected } }] }],
+      ['Query', { ...query, ...projected }],
+      ['Scan', projected],
+      ['Scan', filtered],
+    ] as const;
+    const found = new Set();
+    for (const [operation, request] of calls) found.add((await errorOf(call(operation, request)))?.message);
+    return [...found];
+  };
+  expect(await messages('sk', '.x')).toEqual([expect.stringMatching(/^Key attributes must be scalars.*: Key: sk$/)]);
+  expect(await messages('owner', '[0]')).toEqual([expect.stringMatching(/^Key attributes must be scalars.*: IndexKey: owner$/)]);
+  expect(await messages('note', '.x')).toEqual([undefined]);
+});
+
 test('the number of items is exact for a small table, and estimated for a large one', async () => {
   const { call } = await start(
     plainTable(),

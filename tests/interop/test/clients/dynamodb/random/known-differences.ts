@@ -107,11 +107,9 @@ export const knownDifferences: readonly KnownDifference[] = [
     covers: ({ operation, ours, theirs }) =>
       ours.status === 400 &&
       /^BatchGetItem .* contains duplicates$|^UpdateItem .* Type mismatch for Index Key/.test(`${operation} ${theirs.message}`) &&
-      /^Requested resource not found|^Invalid ProjectionExpression|^The provided expression refers/.test(ours.message ?? ''),
-  },
-  {
-    reason: 'A path into a key attribute finds nothing. Here the service is the lax one: DynamoDB refuses it too',
-    covers: ({ theirs }) => theirs.message?.startsWith('Key attributes must be scalars') === true,
+      /^Requested resource not found|^Invalid ProjectionExpression|^The provided expression refers|^Key attributes must/.test(
+        ours.message ?? '',
+      ),
   },
   {
     reason: 'Only strings, numbers and binary values have an order',
