@@ -7,6 +7,7 @@ import type { Item, Value } from '../values/value.ts';
 
 const maxKeyBytes = [2048, 1024] as const;
 const notValid = 'One or more parameter values are not valid.';
+const isNested = (path: Path): boolean => path.length > 1;
 
 /** True if the item has exactly these attributes, with their types. */
 export function hasExactly(key: Item, attributes: readonly KeyAttribute[]): boolean {
@@ -59,8 +60,8 @@ export function checkIndexKeys({ indexes }: TableDefinition, item: Item): void {
 
 /** Refuses a path that leads into a key of the table or of an index. DynamoDB checks projections, filters and updates. */
 export function checkKeyPaths({ keys, indexes }: TableDefinition, paths: readonly Path[] | undefined): void {
-  if (paths === undefined) return;
-  const nested = new Set(paths.filter((path) => path.length > 1).map(([name]) => name));
+  if (paths?.some(isNested) !== true) return;
+  const nested = new Set(paths.filter(isNested).map(([name]) => name));
   const key = [...keys, ...indexes.flatMap((index) => index.keys)].find(({ name }) => nested.has(name));
   if (key === undefined) return;
   const kind = keys.includes(key) ? 'Key' : 'IndexKey';

@@ -107,9 +107,7 @@ export const knownDifferences: readonly KnownDifference[] = [
     covers: ({ operation, ours, theirs }) =>
       ours.status === 400 &&
       /^BatchGetItem .* contains duplicates$|^UpdateItem .* Type mismatch for Index Key/.test(`${operation} ${theirs.message}`) &&
-      /^Requested resource not found|^Invalid ProjectionExpression|^The provided expression refers|^Key attributes must/.test(
-        ours.message ?? '',
-      ),
+      /^Requested resource not found|^Invalid ProjectionExpression|^The provided expression refers/.test(ours.message ?? ''),
   },
   {
     reason: 'Only strings, numbers and binary values have an order',
