@@ -26,7 +26,7 @@ function entryPoints() {
   const entries = workspaceFolders().flatMap((folder) => {
     const manifest = readJson(`${folder}/package.json`);
     return Object.entries(manifest.private === true ? {} : manifest.exports)
-      .filter(([, target]) => typeof target === 'object')
+      .filter(([subpath, target]) => typeof target === 'object' && subpath !== './internal')
       .map(([subpath, target]) => [join(root, folder, target['@quorate/source']), manifest.name + subpath.slice(1)]);
   });
   // TypeDoc documents a name at the first entry point that exports it. In reverse order, subpaths come before their package's root.

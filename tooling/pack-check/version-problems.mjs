@@ -19,7 +19,7 @@ export function versionProblems(before, after, changelog) {
     if (version !== old && !changelog(folder).includes(`\n## ${version}\n`))
       problems.push(`${folder}/CHANGELOG.md says nothing about ${version}`);
     for (const [name, range] of Object.entries({ ...manifest.dependencies, ...manifest.optionalDependencies }))
-      if (after.some((one) => one.manifest.name === name) && range !== 'workspace:^')
+      if (after.some((one) => one.manifest.name === name) && !/^workspace:[*^]$/.test(range))
         problems.push(`${folder} now asks for ${name} ${range} instead of workspace:^`);
   }
   return problems;

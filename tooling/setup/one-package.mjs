@@ -37,7 +37,7 @@ export function exportsOf(tree, folders) {
     const manifest = readManifest(join(tree, folder));
     const name = partName(manifest);
     for (const [subpath, target] of Object.entries(manifest.exports)) {
-      if (typeof target === 'string') continue;
+      if (typeof target === 'string' || subpath === './internal') continue;
       const inside = (file) => `./dist/${name}/${file.slice(2)}`;
       result[`./${name}${subpath.slice(1)}`] = { types: inside(target.types), default: inside(target.default) };
     }

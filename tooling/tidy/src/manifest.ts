@@ -47,11 +47,11 @@ export function publicPackages(files: readonly SourceFile[]): readonly Workspace
   return workspacePackages(files).filter(({ manifest }) => manifest.private !== true);
 }
 
-/** The entries of a package: the full name of each subpath, and its source file. */
+/** The public entries of a package: the full name of each subpath, and its source file. */
 export function entriesOf({ folder, manifest }: WorkspacePackage): readonly { readonly title: string; readonly path: string }[] {
   const entries: { title: string; path: string }[] = [];
   for (const [subpath, target] of Object.entries(manifest.exports ?? {})) {
-    if (typeof target !== 'object' || target === null) continue;
+    if (typeof target !== 'object' || target === null || subpath === './internal') continue;
     const source = (target as Record<string, unknown>)['@quorate/source'];
     if (typeof source === 'string')
       entries.push({ title: `${manifest.name}${subpath.slice(1)}`, path: `${folder}/${source.slice(2)}` });

@@ -19,18 +19,21 @@ export function packageShape(files: readonly SourceFile[]): readonly Finding[] {
 
 /**
  * Checks that private packages have the version 0.0.0, and that dependencies are given as `workspace:^` or
- * `catalog:`.
+ * `catalog:`. A public package pins those whose `internal` entry point it imports, because any release may change that entry point.
  */
 export function packageVersions(files: readonly SourceFile[]): readonly Finding[] {
   const findings: Finding[] = [];
-  for (const { file, manifest } of workspacePackages(files)) {
+  for (const { folder, file, manifest } of workspacePackages(files)) {
+    const sources = manifest.private === true ? [] : files.filter(({ path }) => path.startsWith(`${folder}/src/`));
+    const rangeOf = (name: string): string =>
+      sources.some(({ text }) => text.includes(`'${name}/internal'`)) ? 'workspace:*' : 'workspace:^';
     const report = (message: string): void => void findings.push({ path: file.path, line: 1, message });
     if (manifest.private === true && manifest.version !== '0.0.0')
       report(`version ${manifest.version}: write 0.0.0; a private package is never released`);
     if (manifest.peerDependencies !== undefined)
       report('peerDependencies: use dependencies; below 1.0 a peer turns every minor into a major');
     for (const [name, range] of Object.entries({ ...manifest.dependencies, ...manifest.devDependencies })) {
-      const wanted = name.startsWith('@quorate/') ? 'workspace:^' : 'catalog:';
+      const wanted = name.startsWith('@quorate/') ? rangeOf(name) : 'catalog:';
       if (range !== wanted) report(`"${name}": "${range}": write "${wanted}"`);
     }
   }

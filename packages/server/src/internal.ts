@@ -1,0 +1,1 @@
+// Shared with the other packages of Quorate. Not for users: any release may change these names.
