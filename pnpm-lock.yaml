@@ -111,6 +111,9 @@ catalogs:
     publint:
       specifier: 0.3.25
       version: 0.3.25
+    rolldown:
+      specifier: 1.2.19
+      version: 1.2.19
     sherif:
       specifier: 1.13.0
       version: 1.13.0
@@ -1577,6 +1580,10 @@ importers:
         version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
 
   tooling/setup:
+    dependencies:
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
     devDependencies:
       '@types/node':
         specifier: 'catalog:'

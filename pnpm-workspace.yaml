@@ -54,6 +54,7 @@ catalog:
   playwright-core: 1.65.1
   protobufjs: 8.8.1
   publint: 0.3.25
+  rolldown: 1.2.19
   sherif: 1.13.0
   sorted-btree: 2.1.0
   turbo: 2.11.11

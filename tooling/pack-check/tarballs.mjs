@@ -18,7 +18,7 @@ export async function packAll(stage, tarballs, packages = publicPackages(stage))
 /** Combines the packages of a stage into the root's package, and packs it. Returns the problem, if there is one. */
 export async function packBundle(stage, tarballs) {
   const folders = publicPackages(stage).map(({ folder }) => folder);
-  assemble(stage, folders);
+  await assemble(stage, folders);
   toPublishedForm(stage, '.');
   return pack(stage, tarballs, []);
 }

@@ -1,5 +1,6 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { bundleCommand } from './bundle-command.mjs';
 
 /**
  * Combines the built packages of a tree into the package `quorate` in `dist/`. Each package keeps its own folder with its programs and
@@ -8,7 +9,7 @@ import { dirname, join, relative } from 'node:path';
  * @param {string} tree
  * @param {readonly string[]} folders the packages, such as `packages/raft`
  */
-export function assemble(tree, folders) {
+export async function assemble(tree, folders) {
   const dist = join(tree, 'dist');
   const parts = folders.map((folder) => ({ folder, manifest: readManifest(join(tree, folder)) }));
   const files = new Map(parts.flatMap(({ manifest }) => entries(manifest).map(([name, file]) => [name, join(dist, file)])));
@@ -23,6 +24,7 @@ export function assemble(tree, folders) {
         cpSync(join(tree, folder, part), join(directory, part), { recursive: true, filter: isForUsers });
     for (const file of textsBelow(directory)) writeFileSync(file, linked(readFileSync(file, 'utf8'), file, files));
   }
+  for (const { manifest } of parts) await bundleCommand(join(dist, partName(manifest)), { isAssembled: true });
 }
 
 /**

@@ -16,6 +16,6 @@ await runMain(async () => {
   const folders = workspaceFolders().filter((folder) => readJson(folder, 'package.json').private !== true);
   await compile(await prepare(), folders);
   linkCommands(root, readJson('package.json').bin);
-  assemble(root, folders);
+  await assemble(root, folders);
   return 0;
 });

@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSyn
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import process from 'node:process';
+import { bundleCommand } from './bundle-command.mjs';
 import { checkNode } from './node-version.mjs';
 import { linkCommands } from './own-commands.mjs';
 import { environmentWithPnpm, explainFetch, pinnedVersion, runPnpm } from './pnpm.mjs';
@@ -47,6 +48,7 @@ export async function build(env, args = []) {
 /** Builds some folders and what they import with one run of the compiler. Where turbo has nothing cached, that is much faster. */
 export async function compile(env, folders) {
   checkBuilt(await during('building', () => runPnpm(['exec', 'tsc', '-b', ...folders], { cwd: root, env, capture: true })));
+  await Promise.all(folders.map((folder) => bundleCommand(join(root, folder))));
   for (const cwd of folders.map((folder) => join(root, folder)).filter((folder) => existsSync(join(folder, 'vite.config.ts'))))
     checkBuilt(await during('building the page', () => runPnpm(['exec', 'vite', 'build'], { cwd, env, capture: true })));
 }

@@ -8,4 +8,6 @@ if (!existsSync(main)) {
   );
   process.exit(78);
 }
-(await import(main.href)).main();
+// A package that is published alone has no bundle, so that patches of its dependencies reach the command.
+const bundle = new URL('../dist/bundle/main.js', import.meta.url);
+(await import((existsSync(bundle) ? bundle : main).href)).main();

@@ -8,6 +8,8 @@ if (!existsSync(main)) {
   );
   process.exit(78);
 }
+// A package that is published alone has no bundle, so that patches of its dependencies reach the command.
+const bundle = new URL('../dist/bundle/main.js', import.meta.url);
 // Node opens all files of an import graph at once. Importing it in parts keeps startup within a low limit on open files.
-for (const part of ['store/index.js', 'api/etcd-service.js']) await import(new URL(part, main).href);
-(await import(main.href)).main();
+if (!existsSync(bundle)) for (const part of ['store/index.js', 'api/etcd-service.js']) await import(new URL(part, main).href);
+(await import((existsSync(bundle) ? bundle : main).href)).main();

@@ -2,7 +2,7 @@ import { publicPackages, type WorkspacePackage, workspacePackages } from './mani
 import type { Finding, SourceFile } from './source-file.ts';
 
 const sourceScripts: Readonly<Record<string, RegExp>> = {
-  build: /^tsc -b(?: && vite build)?$/,
+  build: /^tsc -b(?: && vite build| && node \.\.\/\.\.\/tooling\/setup\/bundle\.mjs \.)?$/,
   prepack: /^node \.\.\/\.\.\/tooling\/tidy\/clean-build\.mjs$/,
 };
 

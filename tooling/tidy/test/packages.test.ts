@@ -56,6 +56,13 @@ test.each([
   expect(complaints(packageVersions, manifest('packages/interface'), manifest('packages/raft', changes)).join()).toContain(word);
 });
 
+test('a package pins the one whose internal entry point it imports', () => {
+  const source = file('packages/raft/src/raft.ts', "import { a } from '@quorate/interface/internal';");
+  const asking = (range: string) => manifest('packages/raft', { dependencies: { '@quorate/interface': range } });
+  expect(complaints(packageVersions, source, asking('workspace:^')).join()).toContain('write "workspace:*"');
+  expect(complaints(packageVersions, source, asking('workspace:*'))).toEqual([]);
+});
+
 test('each public package has its own version', () => {
   expect(complaints(packageVersions, manifest('packages/interface'), manifest('packages/raft', { version: '0.2.0' }))).toEqual(
     [],

@@ -1,0 +1,71 @@
+import { existsSync, mkdirSync, readFileSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
+import { isAbsolute, join, relative } from 'node:path';
+
+/**
+ * Bundles the compiled command of a package, with the workspace packages that it imports, into `dist/bundle`. Loading their hundreds
+ * of modules one by one is half the cost of starting a member. Does nothing for a package without a command.
+ *
+ * The bundle refers to pages, workers and third-party packages where they are, so it works only within the tree that it was made in.
+ *
+ * @param {string} folder
+ * @param {{ isAssembled?: boolean }} options `isAssembled`: the folder is part of the package `quorate`, which imports its parts by
+ *   relative paths and depends on all third-party packages itself
+ */
+export async function bundleCommand(folder, { isAssembled = false } = {}) {
+  if (!existsSync(join(folder, 'dist', 'main.js'))) return;
+  // This module is loaded before the dependencies are installed.
+  const { build } = await import('rolldown');
+  const cwd = realpathSync(folder);
+  const dir = join(cwd, 'dist', 'bundle');
+  const { output } = await build({
+    cwd,
+    input: './dist/main.js',
+    platform: 'node',
+    tsconfig: false,
+    checks: { pluginTimings: false, ineffectiveDynamicImport: false },
+    makeAbsoluteExternalsRelative: false,
+    plugins: [externalThirdParty(dir, isAssembled), originalLocations(dir)],
+    write: false,
+    // Without minifying, stack traces have the names of the functions, and each module begins with its path.
+    output: { dir, minify: false, comments: false, sourcemap: !isAssembled, sourcemapExcludeSources: true },
+  });
+  replaceFiles(dir, new Map(output.map(({ fileName, code, source }) => [fileName, code ?? source])));
+}
+
+/** Leaves third-party packages out. In the workspace only the importing package can find them by name, so they get a path. */
+function externalThirdParty(dir, isAssembled) {
+  const handler = async function (name, importer) {
+    if (isAbsolute(name)) return null;
+    if (isAssembled || isBuiltin(name)) return { id: name, external: true };
+    const found = await this.resolve(name, importer);
+    return { id: found === null ? name : relativeUrl(dir, found.id), external: true };
+  };
+  return { name: 'external-third-party', resolveId: { filter: { id: { exclude: /^(?:\.|@quorate\/)/u } }, handler } };
+}
+
+/** Gives each module the `import.meta.url` of its compiled file, and its source map. */
+function originalLocations(dir) {
+  const handler = (file) => {
+    const url = `new URL(${JSON.stringify(relativeUrl(dir, file))}, import.meta.url).href`;
+    return {
+      code: readFileSync(file, 'utf8').replaceAll('import.meta.url', url),
+      map: existsSync(`${file}.map`) ? readFileSync(`${file}.map`, 'utf8') : undefined,
+    };
+  };
+  return { name: 'original-locations', load: { filter: { id: /[\\/]dist[\\/].+\.js$/u }, handler } };
+}
+
+function relativeUrl(dir, file) {
+  return encodeURI(relative(dir, file).replaceAll('\\', '/'));
+}
+
+/** Writes only the files that differ, because another test run may be starting members from this folder. */
+function replaceFiles(dir, files) {
+  mkdirSync(dir, { recursive: true });
+  for (const [name, text] of files) {
+    const path = join(dir, name);
+    if (!existsSync(path) || readFileSync(path, 'utf8') !== text) writeFileSync(path, text);
+  }
+  for (const name of readdirSync(dir)) if (!files.has(name)) rmSync(join(dir, name));
+}
