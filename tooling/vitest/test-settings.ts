@@ -14,6 +14,9 @@ const suffixes: Readonly<Record<string, string>> = {
 /** The modules that Node loads itself: see native-sources.ts. */
 const sources = /\/(?:packages|apps|tests\/support|tests|tooling)\/[^/]+\/src\/.+\.ts$/u;
 
+/** How long a test waits for a condition by default. A busy machine exceeds Vitest's own default of one second. */
+export const waitTimeoutMs = 30_000;
+
 /**
  * The settings of every test run, for the tests in `folders`. Tests run against the sources: the `@quorate/source` condition replaces
  * dist, so that a stale build never hides a change.
@@ -22,19 +25,20 @@ export function testSettings(mode: string, folders: readonly string[]): ViteUser
   const suffix = suffixes[mode];
   if (suffix === undefined) throw new Error(`--mode ${mode} is unknown: use one of ${Object.keys(suffixes).join(', ')}`);
   const conditions = ['@quorate/source'];
+  const timeoutMs = mode === 'test' ? 60_000 : 180_000;
   return {
     resolve: { conditions },
     ssr: { resolve: { conditions, externalConditions: conditions } },
     test: {
       include: folders.map((folder) => `${folder}/test/**/*.${suffix}`),
       exclude: mode === 'test' ? ['**/*.full.test.ts'] : [],
-      setupFiles: ['native-sources.ts', 'package-folder.ts', 'property-seed.ts'].map((name) =>
+      setupFiles: ['native-sources.ts', 'package-folder.ts', 'property-seed.ts', 'wait-timeout.ts'].map((name) =>
         fileURLToPath(new URL(name, import.meta.url)),
       ),
       server: { deps: { external: [sources] } },
-      testTimeout: 60_000,
-      hookTimeout: 60_000,
-      ...(mode === 'interop' && { expect: { poll: { timeout: 30_000, interval: 100 } } }),
+      testTimeout: timeoutMs,
+      hookTimeout: timeoutMs,
+      expect: { poll: { timeout: waitTimeoutMs, interval: mode === 'interop' ? 100 : 50 } },
       // All files of a worker share the loaded modules, because loading takes most of the time of small tests.
       isolate: false,
       retry: 0,

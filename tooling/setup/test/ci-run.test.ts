@@ -14,6 +14,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { checks } from '../testing/run-checks.mjs';
 
 const scripts = fileURLToPath(new URL('../../../.ci', import.meta.url));
 /** The system programs that the scripts need. The package manager is not among them, so that nothing is installed. */
@@ -57,15 +58,15 @@ function run(seconds = 0): Promise<readonly [number, string | undefined]> {
 test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
   'counts the tests, the checks, and what earlier releases promised where that lies beside the checkout',
   async () => {
-    // The quick tests, both phases of the full ones, the clients, and the checks.
-    expect(await run()).toEqual([0, '14 passed, 0 failed']);
+    // The quick tests, both phases of the full ones, the clients, and both sets of checks.
+    expect(await run()).toEqual([0, '16 passed, 0 failed']);
     says('shared/compat/run.sh', '28 held, 0 broken');
-    expect(await run()).toEqual([0, '42 passed, 0 failed']);
+    expect(await run()).toEqual([0, '44 passed, 0 failed']);
     says('shared/compat/run.sh', '27 held, 1 broken', 1);
-    expect(await run()).toEqual([1, '41 passed, 1 failed']);
+    expect(await run()).toEqual([1, '43 passed, 1 failed']);
     // A missing last line counts as one failure.
     says('shared/compat/run.sh', 'etcdctl is missing', 1);
-    expect(await run()).toEqual([1, '14 passed, 1 failed']);
+    expect(await run()).toEqual([1, '16 passed, 1 failed']);
   },
 );
 
@@ -78,7 +79,7 @@ test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
     writeFileSync(join(folder, 'bin/node'), `#!/usr/bin/env bash\n${slowly}\n${note}\n`);
     await run();
     const calls = readFileSync(join(folder, 'calls'), 'utf8').split('\n');
-    expect(calls.slice(1, 6)).toEqual([
+    expect(calls.slice(2, 7)).toEqual([
       '--phase=long',
       '--install-only',
       'apps/examples/sqlite-storage/build-addon.mjs',
@@ -103,10 +104,12 @@ test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
       'run test:full --silent -- --phase=timed',
       'run test:interop --silent -- --quick',
       'test --silent',
-      'tooling/setup/check.mjs',
+      'tooling/setup/check.mjs format lint typecheck knip sherif',
+      'tooling/setup/check.mjs tidy pack-check',
       'tooling/setup/test-interop.mjs --quick --install-only',
     ];
     expect([await callsAfter(0), await callsAfter(10_000)]).toEqual([all, all]);
+    expect(all.join(' ').split(' ')).toEqual(expect.arrayContaining(checks.map(({ name }) => name)));
   },
 );
 
@@ -114,11 +117,19 @@ test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
   'fails if a command is ended by its timeout, a program is missing, or the history is',
   async () => {
     says('shared/compat/run.sh', '28 held, 0 broken', 124);
-    expect(await run()).toEqual([1, '42 passed, 1 failed']);
+    expect(await run()).toEqual([1, '44 passed, 1 failed']);
     rmSync(join(folder, 'bin/promtool'));
     expect(await run()).toEqual([1, '0 passed, 1 failed']);
     says('bin/promtool', '');
     says('bin/git', '', 1);
     expect(await run()).toEqual([1, '0 passed, 1 failed']);
+  },
+);
+
+test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
+  'ends before the tests if formatting, lint or types fail',
+  async () => {
+    says('bin/node', '4 passed, 1 failed', 1);
+    expect(await run()).toEqual([1, '4 passed, 1 failed']);
   },
 );

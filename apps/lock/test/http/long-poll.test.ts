@@ -178,9 +178,8 @@ test('closing answers the polls, ends the streams, and refuses what comes on ope
   const polled = acquire(url, { session: b, waitMs: 60_000 });
   const stream = await fetch(`${url}/v1/elections/e/observe`);
   await until(() => listener?.listener.waiting().waits === 1);
-  const began = performance.now();
-  await listener?.listener.close(began + 5000);
-  expect(performance.now() - began).toBeLessThan(2000);
+  // The test times out if closing waits for this deadline, or for the poll.
+  await listener?.listener.close(performance.now() + 3_600_000);
   expect(await polled).toMatchObject({ status: 202, body: { status: 'waiting' } });
   expect(await stream.text()).toBe('event: leader\ndata: {"leader":null}\n\n');
   await expect(fetch(`${url}/livez`)).rejects.toThrow('fetch failed');

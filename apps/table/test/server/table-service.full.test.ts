@@ -14,7 +14,7 @@ const run = (app: string, ...words: string[]) =>
   promisify(execFile)(process.execPath, [programOf(app), ...words], { timeout: 20_000 });
 
 async function start(options: TableClusterOptions) {
-  const cluster = await startTableCluster({ ...options, flags: ['--election-timeout=400', ...(options.flags ?? [])] });
+  const cluster = await startTableCluster(options);
   onTestFinished(() => cluster.close());
   return cluster.nodes as [TableClusterNode, TableClusterNode, TableClusterNode];
 }
@@ -86,7 +86,7 @@ test('a data directory serves only the service and the protocol that created it'
   const [store, table] = await Promise.all([startAlone('kv', 'http', ofStore), startAlone('table', 'http', ofTable)]);
   await Promise.all([store.stop(), table.stop()]);
   const refusal = (text: RegExp) => ({ code: 78, stderr: expect.stringMatching(text) });
-  await expect(run('table', ...store.flags)).rejects.toMatchObject(refusal(/^E_DATA_KIND/u));
-  await expect(run('kv', ...table.flags)).rejects.toMatchObject(refusal(/^E_DATA_KIND/u));
+  await expect(run('table', ...store.flags)).rejects.toMatchObject(refusal(/^E_DATA_KIND/mu));
+  await expect(run('kv', ...table.flags)).rejects.toMatchObject(refusal(/^E_DATA_KIND/mu));
   await expect(run('table', ...table.flags, '--protocol=zab')).rejects.toMatchObject(refusal(/--protocol/u));
 });

@@ -22,71 +22,68 @@ function start(words: string[], env = {}) {
 }
 
 async function startNodes(protocol: string, size: number, flags: string[]) {
-  const cluster = await startTableCluster({ protocol, size, flags: ['--election-timeout=400', ...flags] });
+  const cluster = await startTableCluster({ protocol, size, flags });
   onTestFinished(() => cluster.close());
   return cluster.nodes;
 }
 
-test(
-  'a table is exported while it is written, splits and loses a node, and imported into a cluster of another protocol',
-  { timeout: 120_000 },
-  async () => {
-    const folder = scratch();
-    const [keys, definition] = [join(folder, 'keys'), join(folder, 'definition')];
-    writeFileSync(keys, `${key.accessKeyId} ${key.secretAccessKey}\n`);
-    const access = `--access-keys-file=${keys}`;
-    const [nodes, [target]] = await Promise.all([
-      startNodes('raft', 3, [access, '--partition-bytes=1000000']),
-      startNodes('zab', 1, [access]),
-    ]);
-    const endpoints = `--endpoints=${nodes.map(({ url }) => url).join(',')}`;
-    const source = clientOf(nodes[2].url, key);
-    const put = (Item: object) => source.call('PutItem', { TableName: 'notes', Item });
-    await source.create('notes');
-    const withoutKey = start(['export', 'notes', endpoints]);
-    const untouched = Array.from({ length: 150 }, (_, i) => itemOf(`old-${i}`));
-    await Promise.all([...untouched, itemOf('hot')].map(put));
-    expect(await withoutKey.ended).toEqual({ code: 78, stderr: expect.stringContaining('--access-keys-file') });
+test('a table is exported while it is written, splits and loses a node, and imported into a cluster of another protocol', async () => {
+  const folder = scratch();
+  const [keys, definition] = [join(folder, 'keys'), join(folder, 'definition')];
+  writeFileSync(keys, `${key.accessKeyId} ${key.secretAccessKey}\n`);
+  const access = `--access-keys-file=${keys}`;
+  const [nodes, [target]] = await Promise.all([
+    startNodes('raft', 3, [access, '--partition-bytes=1000000']),
+    startNodes('zab', 1, [access]),
+  ]);
+  const endpoints = `--endpoints=${nodes.map(({ url }) => url).join(',')}`;
+  const source = clientOf(nodes[2].url, key);
+  const put = (Item: object) => source.call('PutItem', { TableName: 'notes', Item });
+  await source.create('notes');
+  const withoutKey = start(['export', 'notes', endpoints]);
+  const untouched = Array.from({ length: 150 }, (_, i) => itemOf(`old-${i}`));
+  // On a busy machine, a burst of all items would exceed the time limit of a call.
+  for (const item of [...untouched, itemOf('hot')]) await put(item);
+  expect(await withoutKey.ended).toEqual({ code: 78, stderr: expect.stringContaining('--access-keys-file') });
 
-    // While nothing reads its output, the export waits after its first pages.
-    const exporter = start(['export', 'notes', '--definition', definition, endpoints, access]);
-    await once(exporter.child.stdout, 'readable');
-    const partitions = async (): Promise<number> => (await partitionsOf(nodes[2].url, 'notes')).length;
-    const before = await partitions();
-    const written = [itemOf('hot')];
-    const write = async (): Promise<void> => {
-      const some = [itemOf('hot', written.length), ...[1, 2, 3, 4].map((i) => itemOf(`new-${written.length + i}`))];
-      written.push(...some);
-      await Promise.all(some.map(put));
-    };
-    await expect.poll(() => write().then(partitions), { ...polling, interval: 1 }).toBeGreaterThan(before);
-    await nodes[0].end('SIGKILL');
-    const output = text(exporter.child.stdout);
-    while (exporter.child.exitCode === null) await expect.poll(() => write().then(() => true), polling).toBe(true);
-    expect(await exporter.ended).toEqual({ code: 0, stderr: expect.stringContaining('no snapshot across items') });
+  // While nothing reads its output, the export waits after its first pages.
+  const exporter = start(['export', 'notes', '--definition', definition, endpoints, access]);
+  await once(exporter.child.stdout, 'readable');
+  const partitions = async (): Promise<number> => (await partitionsOf(nodes[2].url, 'notes')).length;
+  const before = await partitions();
+  const written = [itemOf('hot')];
+  const write = async (): Promise<void> => {
+    const some = [itemOf('hot', written.length), ...[1, 2, 3, 4].map((i) => itemOf(`new-${written.length + i}`))];
+    written.push(...some);
+    await Promise.all(some.map(put));
+  };
+  await expect.poll(() => write().then(partitions), { ...polling, interval: 1 }).toBeGreaterThan(before);
+  await nodes[0].end('SIGKILL');
+  const output = text(exporter.child.stdout);
+  while (exporter.child.exitCode === null) await expect.poll(() => write().then(() => true), polling).toBe(true);
+  expect(await exporter.ended).toEqual({ code: 0, stderr: expect.stringContaining('no snapshot across items') });
 
-    const lines = (await output).trim().split('\n');
-    const exported = lines.map((line) => JSON.parse(line).Item).toSorted(byId);
-    const ids = exported.map(({ id }) => id.S);
-    expect(ids).toEqual([...new Set(ids)]);
-    expect(ids).toContain('hot');
-    expect(exported.filter(({ id }) => id.S.startsWith('old-'))).toEqual(untouched.toSorted(byId));
-    expect(written).toEqual(expect.arrayContaining(exported.filter(({ id }) => !id.S.startsWith('old-'))));
+  const lines = (await output).trim().split('\n');
+  const exported = lines.map((line) => JSON.parse(line).Item).toSorted(byId);
+  const ids = exported.map(({ id }) => id.S);
+  expect(ids).toEqual([...new Set(ids)]);
+  expect(ids).toContain('hot');
+  expect(exported.filter(({ id }) => id.S.startsWith('old-'))).toEqual(untouched.toSorted(byId));
+  expect(written).toEqual(expect.arrayContaining(exported.filter(({ id }) => !id.S.startsWith('old-'))));
 
-    const env = { AWS_ACCESS_KEY_ID: key.accessKeyId, AWS_SECRET_ACCESS_KEY: key.secretAccessKey };
-    const importer = start(['import', 'copy', '--definition', definition, '--endpoints', target.url], env);
-    importer.child.stdin.end(gzipSync(await output));
-    expect(await importer.ended).toEqual({ code: 0, stderr: '' });
-    const copied = [];
-    let page;
-    do {
-      page = await clientOf(target.url, key).call('Scan', {
-        TableName: 'copy',
-        ConsistentRead: true,
-        ExclusiveStartKey: page?.LastEvaluatedKey,
-      });
-      copied.push(...page.Items);
-    } while (page.LastEvaluatedKey !== undefined);
-    expect(copied.toSorted(byId)).toEqual(exported);
-  },
-);
+  const env = { AWS_ACCESS_KEY_ID: key.accessKeyId, AWS_SECRET_ACCESS_KEY: key.secretAccessKey };
+  const importer = start(['import', 'copy', '--definition', definition, '--endpoints', target.url], env);
+  importer.child.stdin.end(gzipSync(await output));
+  expect(await importer.ended).toEqual({ code: 0, stderr: '' });
+  const copied = [];
+  let page;
+  do {
+    page = await clientOf(target.url, key).call('Scan', {
+      TableName: 'copy',
+      ConsistentRead: true,
+      ExclusiveStartKey: page?.LastEvaluatedKey,
+    });
+    copied.push(...page.Items);
+  } while (page.LastEvaluatedKey !== undefined);
+  expect(copied.toSorted(byId)).toEqual(exported);
+});
