@@ -20,6 +20,7 @@ import { DataOwner } from './apply/data-owner.ts';
 import { envelopeKinds } from './apply/envelope.ts';
 import { Forwarding } from './commands/forwarding.ts';
 import { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
+import { JournalWriter } from './journal-writer.ts';
 import { Links } from './peers/links.ts';
 import { Member } from './member.ts';
 import { JoinRequests } from './membership/join-requests.ts';
@@ -86,7 +87,7 @@ export class MemberRuntime<M> implements Replica {
     const receive = (link: LinkId, frame: Uint8Array): void => turn.receive(link, frame);
     const listenToJournal = (): void => turn.listenToJournal();
     // Spreads come last. Otherwise V8 gives each of these objects its own hidden class, which is slow with many members in a process.
-    const shared = { member, tracker, links, apply, snapshots, clientServer };
+    const shared = { member, tracker, writer: new JournalWriter(member, tracker), links, apply, snapshots, clientServer };
     const membership = new Membership({ member, roster: member.roster, tracker, links, apply, reads });
     const joins = new JoinRequests({ member, links, membership });
     const startup = new Startup({ admission, owner, joins, listenToJournal, receive, ...shared });
@@ -103,7 +104,7 @@ export class MemberRuntime<M> implements Replica {
     snapshots.onRestored = () => {
       this.captures.replacements += 1;
       tenures.restored();
-      proposals.lost();
+      proposals.lost((done) => reads.confirm(done));
     };
     this.member = member;
     this.apply = apply;
@@ -172,7 +173,7 @@ export class MemberRuntime<M> implements Replica {
         pull.linkDown(link);
         forwarding.linkDown(link);
         proposals.inDoubt.linkDown(link);
-        if (peer === member.role?.leader) proposals.lost();
+        if (peer === member.role?.leader) proposals.lost((done) => this.reads.confirm(done));
       },
     };
   }

@@ -2,7 +2,7 @@ import type { Failure, MemberId } from '@quorate/interface';
 import type { Apply } from './apply/apply.ts';
 import type { NativeClientServer } from './clients/native-client-server.ts';
 import type { Forwarding } from './commands/forwarding.ts';
-import type { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
+import type { JournalWriter } from './journal-writer.ts';
 import type { Links } from './peers/links.ts';
 import type { Member } from './member.ts';
 import type { Membership } from './membership/membership.ts';
@@ -17,7 +17,7 @@ import type { TenureManager } from './commands/tenure-manager.ts';
 /** The components of the member that `Shutdown` uses. */
 export interface ShutdownParts<M> {
   readonly member: Member<M>;
-  readonly tracker: IncarnationTracker<M>;
+  readonly writer: JournalWriter<M>;
   readonly links: Links<M>;
   readonly apply: Apply<M>;
   readonly forwarding: Forwarding<M>;
@@ -124,7 +124,7 @@ export class Shutdown<M> {
   }
 
   private close(): void {
-    const { member, tracker, proposals, tenures, reads, snapshots, pull, clientServer, links, startup } = this.parts;
+    const { member, writer, apply, proposals, tenures, reads, snapshots, pull, clientServer, links, startup } = this.parts;
     const { transport, clientTransport, storage } = member.options;
     tenures.end();
     proposals.refusals.giveUpAll('this member stopped');
@@ -134,8 +134,7 @@ export class Shutdown<M> {
     links.flush();
     snapshots.abandon();
     pull.cancel();
-    const finalBatch = tracker.finalBatch();
-    if (finalBatch !== undefined) storage.journal.append(finalBatch);
+    writer.finish(apply.applied);
     member.closing = true;
     member.share?.close();
     const closeStorage = (): void => storage.close((problem) => this.finish(problem));

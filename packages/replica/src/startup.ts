@@ -6,6 +6,7 @@ import type { NativeClientServer } from './clients/native-client-server.ts';
 import type { DataOwner } from './apply/data-owner.ts';
 import { versionedDiskId } from './versions/disk-version.ts';
 import type { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
+import type { JournalWriter } from './journal-writer.ts';
 import type { Links } from './peers/links.ts';
 import type { JoinRequests } from './membership/join-requests.ts';
 import { MemberStop } from './member-stop.ts';
@@ -19,6 +20,7 @@ export interface StartupParts<M> {
   readonly admission: PeerAdmission<M>;
   readonly owner: DataOwner<M>;
   readonly tracker: IncarnationTracker<M>;
+  readonly writer: JournalWriter<M>;
   readonly links: Links<M>;
   readonly joins: JoinRequests<M>;
   readonly apply: Apply<M>;
@@ -86,6 +88,7 @@ export class Startup<M> {
     const { member, owner, tracker } = this.parts;
     if (isFailure(result)) throw new MemberStop(result);
     this.recovered = result;
+    this.parts.writer.begin(result.commit);
     this.storedTo = Math.max(result.commit, result.runs.at(-1)?.to ?? 0);
     const list = (): void => member.options.storage.snapshots.list((metas) => member.post(() => this.listed(result, metas)));
     owner.examine(result, () => tracker.begin(result.commit, list));

@@ -1,4 +1,4 @@
-import { failure, invariant, isFailure, payloadBytes } from '@quorate/interface';
+import { failure, isFailure, payloadBytes } from '@quorate/interface';
 import type { Effects, Failure, LinkId, RoleChange, WriteNumber } from '@quorate/interface';
 import type { Apply } from './apply/apply.ts';
 import { CatchUp } from './reads/catch-up.ts';
@@ -6,7 +6,7 @@ import type { NativeClientServer } from './clients/native-client-server.ts';
 import type { ClusterClock } from './commands/cluster-clock.ts';
 import type { LearnerThrottle } from './snapshots/learner-throttle.ts';
 import { sendCoreMessages } from './peers/core-sends.ts';
-import type { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
+import type { JournalWriter } from './journal-writer.ts';
 import type { Links } from './peers/links.ts';
 import { MemberStop } from './member-stop.ts';
 import type { Member } from './member.ts';
@@ -26,7 +26,7 @@ import { TurnTimer } from './turn-timer.ts';
 export interface TurnParts<M> {
   readonly member: Member<M>;
   readonly membership: Membership<M>;
-  readonly tracker: IncarnationTracker<M>;
+  readonly writer: JournalWriter<M>;
   readonly links: Links<M>;
   readonly apply: Apply<M>;
   readonly clock: ClusterClock;
@@ -82,8 +82,6 @@ export class Turn<M> {
    */
   private inbox: (Uint8Array | (() => void))[] = [];
   private from: LinkId[] = [];
-  private lastWrite: WriteNumber = 0;
-  private durable: WriteNumber = 0;
   /** The latest write that was reported to the core as durable. */
   private reportedDurable: WriteNumber = 0;
   private coreDeadlineMs = Number.POSITIVE_INFINITY;
@@ -109,7 +107,7 @@ export class Turn<M> {
   listenToJournal(): void {
     const { journal } = this.parts.member.options.storage;
     journal.onDurable = (write) => {
-      this.durable = write;
+      this.parts.writer.noteDurable(write);
       if (!this.running) this.request();
     };
     journal.onFailure = (problem) => {
@@ -174,6 +172,7 @@ export class Turn<M> {
     reads.answer();
     clientServer?.flush();
     links.flush();
+    this.storeCommit(now);
     // Background work runs after all latency-sensitive work.
     const backgroundMs = Math.min(
       Math.max(member.now() - this.backgroundEndedMs, minBackgroundMs),
@@ -195,6 +194,7 @@ export class Turn<M> {
         proposals.nextDeadlineMs(now),
         reads.nextDeadlineMs(now),
         versions.deadlineMs,
+        this.parts.writer.deadlineMs,
         pull.nextDeadlineMs(),
         this.parts.throttle.nextDeadlineMs(),
         links.nextDeadlineMs(),
@@ -206,6 +206,14 @@ export class Turn<M> {
       ),
       now,
     );
+  }
+
+  private storeCommit(now: number): void {
+    const { member, writer, apply } = this.parts;
+    writer.proceed(now, apply.applied);
+    if (this.journalFailure !== undefined) throw new MemberStop(this.journalFailure);
+    // A synchronous flush may also have completed writes of the core.
+    if (writer.durable !== this.reportedDurable) member.request();
   }
 
   /** Lets the state machine do background work, such as freeing memory, between commands. */
@@ -268,13 +276,11 @@ export class Turn<M> {
 
   /** Carries out the core's effects. They are valid only until its next step, so nothing here may call `step`. */
   private performEffects(effects: Effects<M>): void {
-    const { member, tracker, links, apply, proposals, reads, snapshots } = this.parts;
+    const { member, writer, links, apply, proposals, reads, snapshots } = this.parts;
     if (effects.diverged !== undefined) throw new MemberStop(diverged(effects.diverged));
     const { write } = effects;
     if (write !== undefined) {
-      const number = member.options.storage.journal.append(tracker.attachProgress(write));
-      invariant(number === this.lastWrite + 1, 'journal batches must be numbered consecutively');
-      this.lastWrite = number;
+      const number = writer.append(write);
       if (write.snapshotMark !== undefined) snapshots.marked(write.snapshotMark, number);
     }
     sendCoreMessages(this.parts, effects);
@@ -289,10 +295,10 @@ export class Turn<M> {
     links.watch.setQuiescent(effects.quiescent === true);
     if (effects.role !== undefined) this.roleChanged(effects.role);
     if (effects.config !== undefined) this.parts.membership.reached(effects.config);
-    if (effects.config?.stage === 'committed') snapshots.configCommitted(effects.config.config, effects.config.index);
+    if (effects.config?.stage === 'committed') writer.configCommitted(effects.config.index);
     for (const order of effects.snapshots) this.orderSnapshot(order);
     if (effects.trace.length > 0) member.emit({ type: 'trace', events: [...effects.trace] });
-    apply.commit(effects.commit.index, effects.commit.gate, this.durable);
+    apply.commit(effects.commit.index, effects.commit.gate, writer.durable);
     this.coreDeadlineMs = effects.nextDeadline;
     // Send before syncing, so that the followers write in parallel with this member's disk.
     links.flush();
@@ -305,13 +311,14 @@ export class Turn<M> {
    * the frames that the core sends in response.
    */
   private reportDurable(): void {
-    if (this.durable === this.reportedDurable) return;
+    const { durable } = this.parts.writer;
+    if (durable === this.reportedDurable) return;
     const { member, links, apply, snapshots } = this.parts;
-    this.reportedDurable = this.durable;
-    links.release(this.durable);
-    apply.release(this.durable);
-    snapshots.release(this.durable);
-    member.step({ type: 'persisted', write: this.durable });
+    this.reportedDurable = durable;
+    links.release(durable);
+    apply.release(durable);
+    snapshots.release(durable);
+    member.step({ type: 'persisted', write: durable });
   }
 
   private fetch(wanted: Effects<M>['fetches'][number], spent: (bytes: number) => void): void {

@@ -33,7 +33,7 @@ export class InDoubtCommands<M> {
    * Marks every command that has been passed to a leader as in doubt. `confirm` must call back once all entries that an earlier
    * leader may have committed are applied.
    */
-  begin(confirm: ((done: () => void) => void) | undefined): void {
+  begin(confirm: (done: () => void) => void): void {
     const { waiters } = this;
     for (let sequence = waiters.lowest; sequence < waiters.next; sequence++) {
       const slot = sequence & waiters.mask;
@@ -45,7 +45,7 @@ export class InDoubtCommands<M> {
     this.isClear = false;
     const count = ++this.count;
     if (!this.open) return;
-    confirm?.(() => {
+    confirm(() => {
       if (count !== this.count) return;
       this.isClear = true;
       this.update(this.member.now());

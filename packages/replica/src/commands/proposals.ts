@@ -402,7 +402,7 @@ export class Proposals<M> {
    * are retried, because the session table deduplicates them. All other in-flight commands are now in doubt. For `confirm`, see
    * `InDoubtCommands.begin`.
    */
-  lost(confirm?: (done: () => void) => void): void {
+  lost(confirm: (done: () => void) => void): void {
     const { waiters } = this;
     for (let sequence = waiters.lowest; sequence < waiters.next; sequence++) {
       const slot = sequence & waiters.mask;

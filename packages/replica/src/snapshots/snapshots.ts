@@ -1,5 +1,5 @@
 import { isChanged, isFailure } from '@quorate/interface';
-import type { Config, Failure, Index, SnapshotMeta, SnapshotWriter, WriteNumber } from '@quorate/interface';
+import type { Failure, Index, SnapshotMeta, SnapshotWriter, WriteNumber } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
 import type { GuardedReader } from '../apply/guarded-machine.ts';
 import type { Member } from '../member.ts';
@@ -62,9 +62,6 @@ export class Snapshots<M> {
   private count = 0;
   /** The first index of the last journal read that failed, or 0 once a snapshot was begun to cover it. */
   private unreadable: Index = 0;
-  /** The number of voters in the last committed configuration, and the index of one that has added voters, until a snapshot covers it. */
-  private voters = 0;
-  private grownAt: Index = 0;
 
   constructor(member: Member<M>, apply: Apply<M>) {
     this.member = member;
@@ -108,17 +105,6 @@ export class Snapshots<M> {
     this.unreadable = index;
   }
 
-  /**
-   * Makes a node's replica take a snapshot when its group has grown, which stores that the change is committed. An idle group would
-   * otherwise never store that, and after a restart ZAB would need a quorum of the former voters, who may be just one.
-   */
-  configCommitted({ voters }: Config, index: Index): void {
-    const { share, options } = this.member;
-    if (share === undefined) return;
-    if (voters.length > (this.voters || options.genesis.voters.length)) this.grownAt = index;
-    this.voters = voters.length;
-  }
-
   /** Returns the time at which the next slice of the snapshot in progress may be read. */
   nextDeadlineMs(): number {
     const { taking } = this;
@@ -131,7 +117,6 @@ export class Snapshots<M> {
     if (entries <= 0 || this.restoring !== undefined || this.marks.length > 0 || member.state !== 'running') return false;
     if (apply.midCommand) return false;
     if (this.unreadable > (this.current?.index ?? 0) && this.unreadable <= apply.applied) return true;
-    if (this.grownAt > this.lastIndex && this.grownAt <= apply.applied) return true;
     const { storage, stateMachine } = member.options;
     const journalBytes = storage.journal.grownBytes();
     const snapshotBytes = Math.min(this.current?.bytes ?? 0, stateMachine.snapshotBytes?.() ?? Infinity);
