@@ -48,3 +48,6 @@ export { startRedisGroup, startRedisWriter } from './redis-group.ts';
 export type { RedisGroup, RedisGroupOptions, RedisWriter } from './redis-group.ts';
 export { hasNamespaces, openHosts } from './network-hosts.ts';
 export type { NetworkHosts } from './network-hosts.ts';
+export { createCluster } from '@quorate/bench/internal';
+export type { LaunchedCluster, LaunchedMember, LaunchOptions, ServiceProgram } from '@quorate/bench/internal';
+export { serviceProgram } from './service-programs.ts';

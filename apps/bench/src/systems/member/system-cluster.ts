@@ -9,7 +9,8 @@ import { parseMetrics } from '../cluster/metrics-page.ts';
 import { countersOf, leadershipOf } from '../cluster/quorate-cluster.ts';
 import type { MemberPage, MemberTiming } from '../cluster/quorate-cluster.ts';
 import type { Leadership, MemberCounters, RunningCluster, Supervisor } from '../cluster/running-cluster.ts';
-import { planCluster } from '../processes/member-cluster.ts';
+import { planCluster } from '../processes/launcher.ts';
+import { launchOf } from '../processes/member-cluster.ts';
 import { memberFlags } from '../processes/member-process.ts';
 import type { ClusterPlan, MemberPlan } from '../processes/member-process.ts';
 import type { MemberReport, MemberRequests } from './member-requests.ts';
@@ -32,7 +33,7 @@ export async function startSystem(options: SystemClusterOptions): Promise<Runnin
   const directory = await mkdtemp(join(options.directory, 'quorate-cluster-'));
   const extraFlags = [`--election-timeout=${timing.electionTimeoutMs}`, `--heartbeat-interval=${timing.heartbeatMs}`];
   const kind = { ...description.builtIn, service: system.service ?? 'kv', native: true } as const;
-  const plan = await planCluster(directory, { program: '', size: system.members, ...kind, extraFlags });
+  const plan = await planCluster(directory, ...launchOf({ program: '', size: system.members, ...kind, extraFlags }));
   return new SystemCluster(options, plan, directory);
 }
 

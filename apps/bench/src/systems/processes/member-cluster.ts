@@ -1,9 +1,6 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { connectEtcd, type EtcdConnection } from './etcd-connection.ts';
-import { freePorts } from './free-ports.ts';
-import { type ClusterPlan, type MemberProcess, startMember } from './member-process.ts';
+import { createCluster, healthyWithinMs, type LaunchOptions, type ServiceProgram } from './launcher.ts';
+import type { ClusterPlan, MemberProcess } from './member-process.ts';
 
 /** Options of {@link startCluster}. The cluster uses free loopback ports and a temporary data directory. */
 export interface MemberClusterOptions {
@@ -44,9 +41,6 @@ export interface MemberCluster {
   close(options?: { readonly keep?: boolean }): Promise<void>;
 }
 
-const healthyWithinMs = 60_000;
-const stopWithinMs = 5_000;
-
 /**
  * Starts a cluster, by default with Raft, TCP and file storage. It does not wait for the members: call `untilHealthy`, which
  * rejects if a member exits or is not healthy within 60 s.
@@ -63,10 +57,10 @@ const stopWithinMs = 5_000;
  * ```
  */
 export async function startCluster(options: MemberClusterOptions): Promise<MemberCluster> {
-  const directory = await mkdtemp(join(options.parent ?? tmpdir(), 'quorate-cluster-'));
-  const plan = await planCluster(directory, options);
-  const processes = plan.members.map((member) => startMember(plan, member));
-  const endpoints = plan.members.map(({ clientPort }) => `http://127.0.0.1:${clientPort}`);
+  const cluster = await createCluster(...launchOf(options));
+  const { plan, directory, members } = cluster;
+  const processes = members.map((member) => member.start());
+  const endpoints = members.map(({ url }) => url);
   const connections = endpoints.map((url) => connectEtcd(url));
   return {
     plan,
@@ -81,41 +75,27 @@ export async function startCluster(options: MemberClusterOptions): Promise<Membe
       await Promise.all(processes.map((member) => member.untilHealthy(healthyWithinMs)));
     },
     async restart(position) {
-      const started = startMember(plan, present(plan.members[position]));
+      const started = present(members[position]).start();
       processes[position] = started;
       await started.untilHealthy(healthyWithinMs);
     },
-    end(position, signal) {
-      const member = present(processes[position]);
-      member.kill(signal);
-      return member.ended;
-    },
+    end: (position, signal) => present(members[position]).end(signal),
     leaderPlace: () => leaderPlace(connections),
     async close({ keep = false } = {}) {
       for (const connection of connections) connection.close();
-      await endAll(processes);
-      if (!keep) await rm(directory, { recursive: true, force: true });
+      await cluster.close({ signal: 'SIGTERM', keep });
     },
   };
 }
 
-/** Chooses the members' names, ports and directories. */
-export async function planCluster(directory: string, options: MemberClusterOptions): Promise<ClusterPlan> {
-  const { program, size, protocol = 'raft', transport = 'tcp', storage = 'file', native = false, extraFlags = [] } = options;
-  const ports = await freePorts(size * 4);
-  const members = Array.from({ length: size }, (_, position) => {
-    const name = `n${position + 1}`;
-    const [clientPort = 0, peerPort = 0, nativePort = 0, zooKeeperPort = 0] = ports.slice(position * 4);
-    return {
-      name,
-      clientPort,
-      peerPort,
-      nativePort: native ? nativePort : undefined,
-      zooKeeperPort: options.service === 'lock' ? zooKeeperPort : undefined,
-      directory: join(directory, `${name}.quorate`),
-    };
-  });
-  return { program, members, protocol, transport, storage, extraFlags };
+/** Translates the options into the launcher's arguments. */
+export function launchOf(options: MemberClusterOptions): [ServiceProgram, LaunchOptions] {
+  const { program, service, native = false, extraFlags = [] } = options;
+  const listeners = [...(native ? ['native'] : []), ...(service === 'lock' ? ['zk'] : [])];
+  return [
+    { program, listeners },
+    { ...options, flags: extraFlags, directorySuffix: '.quorate' },
+  ];
 }
 
 async function leaderPlace(connections: readonly EtcdConnection[]): Promise<number> {
@@ -124,15 +104,6 @@ async function leaderPlace(connections: readonly EtcdConnection[]): Promise<numb
     if (leader !== 0n && leader === memberId) return position;
   }
   throw new Error('no member reports itself as the leader');
-}
-
-async function endAll(processes: readonly MemberProcess[]): Promise<void> {
-  for (const member of processes) member.kill('SIGTERM');
-  const timeoutTimer = setTimeout(() => {
-    for (const member of processes) member.kill('SIGKILL');
-  }, stopWithinMs);
-  await Promise.all(processes.map((member) => member.ended));
-  clearTimeout(timeoutTimer);
 }
 
 function present<T>(value: T | undefined): T {

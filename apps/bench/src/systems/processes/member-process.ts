@@ -47,7 +47,12 @@ const pollMs = 25;
 
 /** Starts one member. Its output is appended to `NAME.log` next to its data directory. */
 export function startMember(cluster: ClusterPlan, plan: MemberPlan): MemberProcess {
-  const child = spawn(process.execPath, [cluster.program, ...memberFlags(cluster, plan)], { stdio: ['ignore', 'pipe', 'pipe'] });
+  return spawnMember([process.execPath, cluster.program, ...memberFlags(cluster, plan)], plan);
+}
+
+/** Works like {@link startMember}, with a given command line. */
+export function spawnMember([command = '', ...words]: readonly string[], plan: MemberPlan): MemberProcess {
+  const child = spawn(command, words, { stdio: ['ignore', 'pipe', 'pipe'] });
   const log = createWriteStream(join(plan.directory, '..', `${plan.name}.log`), { flags: 'a' });
   let tail = '';
   const keep = (chunk: Buffer): void => {

@@ -1,10 +1,6 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { rmSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { connectEtcd, freePorts } from '@quorate/processes';
+import { connectEtcd, createCluster } from '@quorate/processes';
 import { timeoutMs } from './client.mjs';
 import { cpuUsOf, mebibytesOf } from '../process-usage.mjs';
 
@@ -16,64 +12,58 @@ export class Cluster {
   #system;
   #command;
   #peerScheme;
-  #directory = mkdtempSync(join(tmpdir(), 'quorate-versus-'));
+  #cluster;
   #remove = () => {
     for (const { child } of this.members) child.kill('SIGKILL');
-    rmSync(this.#directory, { recursive: true, force: true, maxRetries: 3 });
+    rmSync(this.#cluster.directory, { recursive: true, force: true, maxRetries: 3 });
   };
 
   constructor(system, command, peerScheme) {
     this.#system = system;
     this.#command = command;
     this.#peerScheme = peerScheme;
-    process.once('exit', this.#remove);
   }
 
   async start() {
-    const ports = await freePorts(6);
-    this.members = [0, 1, 2].map((position) => {
-      const url = `http://127.0.0.1:${ports[position]}`;
-      return {
-        system: this.#system,
-        name: `n${position + 1}`,
-        url,
-        peer: `${this.#peerScheme}://127.0.0.1:${ports[position + 3]}`,
-        connection: connectEtcd(url),
-      };
-    });
+    this.#cluster = await createCluster({ program: '', command: (cluster, plan) => this.#commandOf(cluster, plan) });
+    process.once('exit', this.#remove);
+    this.members = this.#cluster.members.map((member) =>
+      Object.assign(member, { system: this.#system, connection: connectEtcd(member.url) }),
+    );
     await Promise.all(this.members.map((member) => this.launch(member, 'any')));
+  }
+
+  #commandOf({ members }, plan) {
+    const url = `http://127.0.0.1:${plan.clientPort}`;
+    const peer = ({ peerPort }) => `${this.#peerScheme}://127.0.0.1:${peerPort}`;
+    const flags = {
+      name: plan.name,
+      'data-dir': plan.directory,
+      'listen-client-urls': url,
+      'advertise-client-urls': url,
+      'listen-peer-urls': peer(plan),
+      'initial-advertise-peer-urls': peer(plan),
+      'initial-cluster': members.map((member) => `${member.name}=${peer(member)}`).join(','),
+    };
+    return [...this.#command, ...Object.entries(flags).flatMap(([name, value]) => [`--${name}`, value])];
   }
 
   /** Starts a member, and resolves with the value of `key` as soon as it serves a linearizable read. */
   async launch(member, key) {
-    const flags = {
-      name: member.name,
-      'data-dir': join(this.#directory, member.name),
-      'listen-client-urls': member.url,
-      'advertise-client-urls': member.url,
-      'listen-peer-urls': member.peer,
-      'initial-advertise-peer-urls': member.peer,
-      'initial-cluster': this.members.map(({ name, peer }) => `${name}=${peer}`).join(','),
-    };
-    const [program, ...words] = [...this.#command, ...Object.entries(flags).flatMap(([name, value]) => [`--${name}`, value])];
-    member.child = spawn(program, words, { stdio: ['ignore', 'ignore', 'pipe'] });
-    member.ended = once(member.child, 'close');
-    let logTail = '';
-    member.child.stderr.on('data', (chunk) => (logTail = (logTail + chunk).slice(-2000)));
+    member.child = member.start();
     for (const deadlineMs = performance.now() + timeoutMs; ; await pause(pollMs)) {
       try {
         return await member.connection.get(key, { serializable: false, timeoutMs });
       } catch (cause) {
-        if (member.child.exitCode !== null || performance.now() > deadlineMs)
-          throw new Error(`${member.name} does not answer: ${logTail}`, { cause });
+        if (member.child.hasEnded() || performance.now() > deadlineMs)
+          throw new Error(`${member.name} does not answer: ${member.child.lastWords()}`, { cause });
       }
     }
   }
 
   async stop(member, signal) {
     member.connection.close();
-    member.child.kill(signal);
-    await member.ended;
+    await member.end(signal);
   }
 
   /** Returns the members with the leader first, after each has applied all committed entries. */
@@ -103,7 +93,7 @@ export class Cluster {
   async close() {
     await Promise.all(this.members.map((member) => this.stop(member, 'SIGKILL')));
     process.off('exit', this.#remove);
-    this.#remove();
+    await this.#cluster?.close();
   }
 }
 
