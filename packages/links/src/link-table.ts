@@ -13,6 +13,7 @@ import { Connection, superseded, type ConnectionOwner } from './connection.ts';
 import { PeerDialler, type DiallerOwner } from './peer-dialler.ts';
 import { frameKinds } from './frame-kinds.ts';
 import type { LinkHost } from './link-host.ts';
+import { frameSizeProblem } from './frame-size.ts';
 import type { LinkOptions } from './link-options.ts';
 import { parseTcpUrl } from './tcp-address.ts';
 import { createWarningLog, type WarningLog } from './warning-log.ts';
@@ -97,7 +98,10 @@ export class LinkTable implements ConnectionOwner, DiallerOwner, ConnectionAccep
     if (connection === undefined) return false;
     let length = 0;
     for (const chunk of chunks) length += chunk.length;
-    invariant(length > 0 && length <= this.options.maxFrameBytes, 'a frame is empty or larger than maxFrameBytes');
+    invariant(length > 0, 'a frame is empty');
+    const most = this.options.maxFrameBytes;
+    // The limit may have been lowered since the entry was written, which is no reason to stop the member.
+    if (length > most) connection.end(frameSizeProblem(length, { most, linked: true }), { ...bye, report: true });
     const queued = connection.send(lane, chunks, length);
     if (queued) this.dirty.add(connection);
     else this.settleSoon();

@@ -20,7 +20,10 @@ export interface ReplicaLimits {
    * average at most 2 KiB. Choose more than the commit latency and less than the clients' timeout. Default: 500.
    */
   readonly waitMs: number;
-  /** The maximum size of a command. For a larger one, `submit` fails with `E_TOO_LARGE`. Default: 2 MiB. */
+  /**
+   * The maximum size of a command of this member's callers. For a larger one, `submit` fails with `E_TOO_LARGE`. Whatever its own
+   * limit, a member replicates every command of up to 64 MiB that another member or an earlier run has admitted. Default: 2 MiB.
+   */
   readonly commandBytes: number;
   /** The maximum payload of one frame of forwarded commands. A larger command is sent in a frame of its own. Default: 1 MiB. */
   readonly forwardBytes: number;
@@ -95,6 +98,8 @@ type GivenLimits = (Partial<Omit<ReplicaLimits, 'core'>> & { readonly core?: Par
 const mib = 1024 * 1024;
 /** The default payload size of one frame, unless a single command is larger. */
 const chunkBytes = mib;
+/** Every member carries frames of this size, because the log may hold commands that were admitted under a higher limit. */
+const peerFrameBytes = 65 * mib;
 /** The default for limits that count commands. */
 const commands = 65_536;
 export const defaultLearnerBytesPerSecond: number = 16 * mib;
@@ -153,14 +158,19 @@ export const defaultReplicaLimits: ReplicaLimits = derivedLimits();
 
 /**
  * Returns the sizes that the transport between members must support under these limits. A link's queue must hold a window of
- * forwarded commands and a window of entries, each plus one frame, and the snapshot chunks in flight.
+ * forwarded commands and a window of entries, each plus one frame, and the snapshot chunks in flight. A frame has room for a
+ * command of 64 MiB even if `commandBytes` is lower.
  */
 export function linkBounds(given?: GivenLimits): LinkBounds {
+  return boundsOf(given, peerFrameBytes);
+}
+
+function boundsOf(given: GivenLimits, minFrameBytes: number): LinkBounds {
   const fitting = derivedLimits(given);
   const { commandBytes, core, snapshotReads } = fitting;
   const snapshotChunkBytes = larger(fitting.snapshotChunkBytes, given?.snapshotChunkBytes);
   const chunks = [given?.forwardBytes, given?.core?.messageBytes, snapshotChunkBytes];
-  const maxFrameBytes = frameOf(chunks.reduce<number>(larger, commandBytes));
+  const maxFrameBytes = Math.max(minFrameBytes, frameOf(chunks.reduce<number>(larger, commandBytes)));
   const snapshots = larger(snapshotReads, given?.snapshotReads) * snapshotChunkBytes;
   return { maxFrameBytes, queueBytes: 2 * (core.windowBytes + maxFrameBytes) + snapshots };
 }
@@ -170,7 +180,7 @@ export function linkBounds(given?: GivenLimits): LinkBounds {
  * response while the client is still reading the previous one.
  */
 export function clientLinkBounds(given?: GivenLimits): LinkBounds {
-  const { maxFrameBytes, queueBytes } = linkBounds(given);
+  const { maxFrameBytes, queueBytes } = boundsOf(given, 0);
   const answerBytes = larger(derivedLimits(given).clientBytes, given?.clientBytes) + chunkBytes;
   return { maxFrameBytes: larger(maxFrameBytes, answerBytes), queueBytes: larger(queueBytes, 2 * answerBytes) };
 }

@@ -166,12 +166,11 @@ export class Forwarding<M> {
     this.refusing.delete(link);
   }
 
-  /** Validates a forwarded batch. Returns false if it is malformed. */
+  /** Validates a forwarded batch. Returns false if it is malformed. The sender has applied its own size limit, which may differ. */
   check(peer: MemberId, message: Forward, raw: Uint8Array): boolean {
-    const bound = this.member.options.limits.commandBytes + 128;
     let start = 0;
     for (const length of message.lengths) {
-      if (length > bound || start + length > raw.length) return false;
+      if (start + length > raw.length) return false;
       const { reader } = this;
       if (reader.read(raw.subarray(start, start + length)) !== 'ok' || reader.origin !== peer) return false;
       // A deposed leader's own commands must not enter the log through the current leader.

@@ -249,8 +249,10 @@ export class Links<M> {
     if (state === undefined) return;
     if (!state.up) {
       if (this.handshakes.take(link, bytes)) return;
-      state.heldBytes += bytes.length;
-      if (state.heldBytes > this.member.options.limits.heldBytes)
+      const { heldBytes } = this.member.options.limits;
+      // One frame above the limit is not counted, because its entry may have been admitted under higher limits.
+      if (bytes.length <= heldBytes || state.held.some(({ length }) => length > heldBytes)) state.heldBytes += bytes.length;
+      if (state.heldBytes > heldBytes)
         this.end(
           link,
           'E_OVERLOADED: too many messages arrived before the handshake was complete. The link is closed and will reconnect.',

@@ -53,6 +53,8 @@ export class Outbox {
     }
     let bytes = 0;
     for (const chunk of chunks) bytes += chunk.length;
+    // One frame above the bound is not counted. Otherwise an entry that was admitted under higher limits could never be sent.
+    if (bytes > this.boundBytes && !queue.items.some((item) => item?.bytes === 0)) bytes = 0;
     queue.items.push({ gate, chunks, bytes });
     queue.bytes += bytes;
     if (this.gatedBytes(link) > this.boundBytes) this.links.overflow(link);
