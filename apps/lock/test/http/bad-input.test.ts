@@ -1,5 +1,5 @@
 import { lockReplyCodec } from '@quorate/codec-protobuf/lock';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { refusalCodes } from '../../src/machine/refusal.ts';
 import { ask } from '../fixtures/checked-fetch.ts';
 import { sendRaw } from '../fixtures/raw-http.ts';
@@ -87,12 +87,15 @@ describe('is answered with the right status', () => {
   });
 
   test('408: headers or a body that do not arrive', async () => {
-    const began = performance.now();
+    // A listener with the default limit gets its request first, and must still be waiting afterwards.
+    const patient = await openTestListeners(1);
+    onTestFinished(() => patient.close());
+    const waiting = sendRaw(patient.urls[0], ['GET /livez HTTP/1.1\r\nHost:']);
     const slow = ['POST /v1/sessions HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 20\r\n\r\n{'];
     const [body, headers] = await Promise.all([sendRaw(url, slow), sendRaw(url, ['GET /livez HTTP/1.1\r\nHost:'])]);
     expect(body).toMatch(/^HTTP\/1.1 408 [^]*E_SLOW.*Send its headers and body without pausing/u);
     expect(headers).toMatch(/^HTTP\/1.1 408 [^]*E_SLOW/u);
-    expect(performance.now() - began).toBeLessThan(5000);
+    expect(await Promise.race([waiting, Promise.resolve('still waiting')])).toBe('still waiting');
     const atOnce = `${slow.join('').replace('Host:', 'Connection: close\r\nHost:')}${'"ttlMs":5000}'.padEnd(19)}`;
     expect(await sendRaw(url, [atOnce])).toMatch(/^HTTP\/1.1 201 /u);
   });

@@ -31,6 +31,16 @@ function writeSnapshot(snapshots: SnapshotStore, done: (result: unknown) => void
   });
 }
 
+it("a replica's first snapshot survives a power failure", () => {
+  const { disk, storage } = started();
+  addReplica(disk, storage, 7);
+  now(disk, (done) => writeSnapshot(storage.storageOf(7).snapshots, done));
+  disk.crash('power');
+  const restarted = simNode(disk, [], 65_536);
+  openNode(disk, restarted);
+  expect(now(disk, (done) => restarted.storageOf(7).snapshots.list(done))).toMatchObject([{ index: 5 }]);
+});
+
 describe('a data directory of the other kind', () => {
   const plain = (disk: SimDisk): Storage => fileStorage({ directory: 'data', disk, host: simHost(disk), segmentBytes: 4_096 });
 
