@@ -26,6 +26,14 @@ jobs:
       - run: node apps/sim/bin/quorate-sim.mjs campaign --seeds "$SEEDS" --out campaign
         env:
           SEEDS: ${{ inputs.seeds || '200' }}
+      - name: Heavy workloads
+        if: always()
+        run: |
+          for protocol in raft multi-paxos zab; do
+            for workload in groups-heavy shards-heavy; do
+              node apps/sim/bin/quorate-sim.mjs run --protocol $protocol --workload $workload --first-seed "$(date +%s)" --seeds 20 --trace-dir campaign
+            done
+          done
       - run: npm run test:nightly
         if: always()
       - uses: actions/upload-artifact@v4

@@ -1,5 +1,6 @@
 import type { MemberRecord, Observer, SimulationContext } from '@quorate/simulator';
-import { nodeMarks, shardMarks } from './nodes/node-marks.ts';
+import { baseWorkload } from './nodes/heavy-plan.ts';
+import { nodeMarks, releaseMarks, shardMarks } from './nodes/node-marks.ts';
 import type { NodeMark, ShardMark } from './nodes/node-marks.ts';
 import { runsOnNodes } from './nodes/node-plan.ts';
 
@@ -196,6 +197,8 @@ const workloadMarks: Readonly<Record<string, readonly CoveragePoint[]>> = {
   health: healthMarks,
   groups: nodeMarks,
   shards: shardMarks,
+  'groups-heavy': [...nodeMarks, ...releaseMarks],
+  'shards-heavy': [...shardMarks, ...releaseMarks],
 };
 
 const ownMarks: Readonly<Record<string, readonly CoveragePoint[]>> = {
@@ -224,7 +227,7 @@ export function marksOf(protocol: string, workload: string | undefined, quiesces
     ...(quiesces ? quiesceMarks : []),
   ];
   const isMissing = (mark: CoveragePoint): boolean =>
-    plainOnlyMarks.has(mark) || (workload === 'shards' && mark.includes('older copy'));
+    plainOnlyMarks.has(mark) || (baseWorkload(workload) === 'shards' && mark.includes('older copy'));
   return runsOnNodes(workload) ? all.filter((mark) => !isMissing(mark)) : all;
 }
 

@@ -3,6 +3,7 @@ import { kvStateMachine, Method } from '@quorate/kv/state-machine';
 import { lockCommands, lockStateMachine } from '@quorate/lock/state-machine';
 import type { Plan, SimulationContext } from '@quorate/simulator';
 import type { SimulatedService } from '@quorate/testing/seeds';
+import { heavyPlan } from './nodes/heavy-plan.ts';
 import type { NodeBugs } from './nodes/node-cluster.ts';
 import { nodePlan } from './nodes/node-plan.ts';
 import type { ProtocolUnderTest } from './protocols.ts';
@@ -101,12 +102,21 @@ export function shardsUnderTest(bugs: ShardBugs = {}): ServiceUnderTest {
 
 const services: readonly ServiceUnderTest[] = [kvUnderTest, lockUnderTest, healthUnderTest, groupsUnderTest(), shardsUnderTest()];
 
-/** The values of `--workload`, the default first. */
+/** These check ten times as many calls in a seed, during rolling upgrades and rollbacks. */
+const heavyServices: readonly ServiceUnderTest[] = [
+  { ...groupsUnderTest(), name: 'groups-heavy', seconds: 15, adaptPlan: (plan) => heavyPlan(nodePlan(plan), 8) },
+  { ...shardsUnderTest(), name: 'shards-heavy', seconds: 15, adaptPlan: (plan) => heavyPlan(shardPlan(plan), 6) },
+];
+
+/** The workloads of a campaign, the default first. */
 export const serviceNames: readonly string[] = services.map(({ name }) => name);
+
+/** The values of `--workload`. */
+export const workloadNames: readonly string[] = [...serviceNames, ...heavyServices.map(({ name }) => name)];
 
 /** Returns the service with this name (see {@link serviceNames}), or undefined if there is none. */
 export function serviceNamed(name: string): ServiceUnderTest | undefined {
-  return services.find((service) => service.name === name);
+  return [...services, ...heavyServices].find((service) => service.name === name);
 }
 
 /** Returns the prefix for a run's file names. It includes the service unless that is the default one. */

@@ -12,5 +12,8 @@ for (const protocol of protocolNames) {
   testFixedSeeds(run, { protocol, workload: 'shards', from: 0, to: 1, seconds: 3 });
 }
 
+testFixedSeeds(run, { protocol: 'zab', workload: 'groups-heavy', from: 0, to: 1, seconds: 15 });
+testFixedSeeds(run, { protocol: 'raft', workload: 'shards-heavy', from: 0, to: 1, seconds: 15 });
+
 // seeds.nightly.ts runs them at their full length.
 testFailedSeeds(run, 8);

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import type { FlagDefinition } from '@quorate/server/service';
 import { protocolNames } from '../protocols.ts';
-import { serviceNames } from '../services.ts';
+import { workloadNames } from '../services.ts';
 
 /** The highest seed. Larger integers cannot be represented exactly. */
 export const highestSeed: number = Number.MAX_SAFE_INTEGER;
@@ -19,14 +19,14 @@ const seconds: FlagDefinition = {
   default: '60',
   min: 1,
   max: 86_400,
-  help: 'length of the fault phase of each seed, in virtual seconds; recovery takes extra time. The default is 8 for groups, and 3 for shards',
+  help: 'length of the fault phase of each seed, in virtual seconds; recovery takes extra time. The default is 8 for groups, 3 for shards, and 15 for the heavy workloads',
 };
 const workload: FlagDefinition = {
   name: 'workload',
   kind: 'choice',
   default: 'kv',
-  choices: serviceNames,
-  help: 'the service that clients use: the key-value store, the lock service, the health-check service, many groups on whole nodes, or spaces with splits and transactions on them',
+  choices: workloadNames,
+  help: 'the service that clients use: the key-value store, the lock service, the health-check service, many groups on whole nodes, or spaces with splits and transactions on them. The heavy ones check ten times as many calls, during rolling upgrades and rollbacks',
 };
 const quiesce: FlagDefinition = {
   name: 'quiesce',

@@ -1,3 +1,4 @@
+import { baseWorkload } from '../nodes/heavy-plan.ts';
 import { kvUnderTest } from '../services.ts';
 import { commitGate, hastyRead, sendGates } from './core-bugs.ts';
 import { groupBugs } from './group-bugs.ts';
@@ -47,7 +48,8 @@ export const injectedBugs: readonly InjectedBug[] = [
 /** Returns the injected bugs that apply to a protocol and a workload. */
 export function injectedBugsFor(protocol: string, workload: string): readonly InjectedBug[] {
   return injectedBugs.filter(
-    ({ workload: affected = kvUnderTest.name, harmlessUnder = [] }) => affected === workload && !harmlessUnder.includes(protocol),
+    ({ workload: affected = kvUnderTest.name, harmlessUnder = [] }) =>
+      affected === baseWorkload(workload) && !harmlessUnder.includes(protocol),
   );
 }
 

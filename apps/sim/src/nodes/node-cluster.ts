@@ -19,6 +19,7 @@ import { decorateSend } from '../injected-bugs/decorate.ts';
 import type { ProtocolUnderTest } from '../protocols.ts';
 import type { NodeMark, ShardMark } from './node-marks.ts';
 import { defaultNodes, regionOf } from './node-plan.ts';
+import { Releases } from './releases.ts';
 import { ReplicaLifetimes } from './replica-lifetimes.ts';
 
 /** Decorators that inject known bugs into nodes. */
@@ -35,7 +36,7 @@ export interface NodeSetup {
   readonly protocol: ProtocolUnderTest;
   /** The key of the only state machine that the nodes have. */
   readonly machineKey: string;
-  readonly createMachine: () => StateMachine & { stateHash(): number };
+  readonly createMachine: (version: number) => StateMachine & { stateHash(): number };
   /** Returns the state machine that a replica runs, given the one that its node has created. A stale data directory has no description. */
   readonly watchMachine: (created: StateMachine, description: ReplicaDescription | undefined) => StateMachine;
   /** True if no two commands of a group have the same bytes. */
@@ -60,6 +61,7 @@ export class NodeCluster {
   readonly groups: Map<GroupId, SimGroup> = new Map();
   /** The members whose state machines throw at every command. */
   readonly broken: Set<MemberId> = new Set();
+  readonly releases: Releases = new Releases(this);
   readonly marks: Partial<CoverageCounts> = {};
   /** The newest frame or write of any group but the directory. */
   lastActivity: { readonly atMs: number; readonly member: MemberId; readonly what: string } | undefined;
@@ -77,7 +79,7 @@ export class NodeCluster {
     this.settings = plan.nodes ?? defaultNodes;
     this.lifetimes = new ReplicaLifetimes(this);
     this.plain = assembly(setup.protocol, plan, {
-      stateMachine: setup.createMachine,
+      stateMachine: () => setup.createMachine(1),
       storage: ({ disk, host, report }) =>
         fileSharedStorage({ directory: 'data', disk, host, segmentBytes: plan.segmentBytes, report }),
     });
@@ -174,6 +176,7 @@ export class NodeCluster {
     const { plan } = this.scene;
     const name = `n${machine.id}`;
     const storage = this.lifetimes.watch(machine, parts.storage as SharedStorage);
+    const version = this.releases.start(machine.id);
     const isTight = plan.limits.core !== undefined;
     return {
       name,
@@ -183,7 +186,7 @@ export class NodeCluster {
       host,
       transport,
       storage: bugs.storage?.(storage) ?? storage,
-      machines: new Map([[machineKey, createMachine]]),
+      machines: new Map([[machineKey, () => createMachine(version)]]),
       electionTimeoutMs: plan.electionTimeoutMs,
       healAfterMs: this.settings.healAfterMs,
       snapshotCount: plan.snapshotCount,
@@ -212,6 +215,7 @@ export class NodeCluster {
     const apply = stateMachine.apply.bind(stateMachine);
     stateMachine.apply = (...command) => {
       if (this.broken.has(self)) throw new Error('this state machine was broken by a fault');
+      if (!machine.record.isCopy) this.releases.activated(description.group, command[1].version ?? 1);
       apply(...command);
     };
     const send: typeof transport.send = (...frame) => {
@@ -259,13 +263,14 @@ export class NodeCluster {
     if (known !== undefined) return known;
     const { protocol, hasUniqueCommands } = this.setup;
     const changesAtOnce = protocol.core(this.scene.plan).protocol !== 'raft';
-    const group = new SimGroup(this.scene, {
+    const group: SimGroup = new SimGroup(this.scene, {
       name: `g${id}`,
       genesis,
       seed: this.lifetimes.seeds.get(first),
       changesAtOnce,
       isUnique: () => hasUniqueCommands,
       isBroken: (member) => this.broken.has(member),
+      isOutdated: (member) => this.releases.excuse(group.machineOf(member)?.id ?? 0),
     });
     for (const observer of protocol.groupInvariants?.(group, this.scene.plan) ?? []) group.ledger.add(observer);
     group.ledger.add({

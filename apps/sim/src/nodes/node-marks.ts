@@ -30,8 +30,11 @@ export const nodeMarks = [
   'write acknowledged without a directory leader',
 ] as const;
 
+/** The coverage points that the heavy workloads add. */
+export const releaseMarks = ['node upgraded', 'node rolled back', 'group activated a version'] as const;
+
 /** A coverage point of a cluster of nodes. */
-export type NodeMark = (typeof nodeMarks)[number];
+export type NodeMark = (typeof nodeMarks)[number] | (typeof releaseMarks)[number];
 
 const ownShardMarks = [
   'space created',

@@ -1,6 +1,7 @@
 import { createRandomSource, drawKinds } from '@quorate/simulator';
 import type { Action, FaultKind, NodeAction, NodesPlan, Plan } from '@quorate/simulator';
 import { pick } from '../workloads/pick.ts';
+import { baseWorkload } from './heavy-plan.ts';
 
 /** The kinds of `Plan.nodeActions` for groups: first the faults, then the operator's calls. A change gives every seed another plan. */
 const groupActionKinds = [
@@ -30,10 +31,16 @@ const spaceActionKinds = [
   'stop-handover',
 ] as const;
 
-const nodeActionKinds = [...groupActionKinds, ...spaceActionKinds];
+/** The kinds that only the heavy workloads have. */
+const releaseActionKinds = ['upgrade', 'upgrade-and-roll-back'] as const;
+
+const nodeActionKinds = [...groupActionKinds, ...spaceActionKinds, ...releaseActionKinds];
 
 /** The kind of a {@link NodeAction}. */
-export type NodeActionKind = (typeof groupActionKinds)[number] | (typeof spaceActionKinds)[number];
+export type NodeActionKind =
+  | (typeof groupActionKinds)[number]
+  | (typeof spaceActionKinds)[number]
+  | (typeof releaseActionKinds)[number];
 
 /** True for the kinds that this version knows. */
 export function isNodeActionKind(kind: string): kind is NodeActionKind {
@@ -42,7 +49,7 @@ export function isNodeActionKind(kind: string): kind is NodeActionKind {
 
 /** True for the workloads whose members are whole nodes. */
 export function runsOnNodes(workload: unknown): boolean {
-  return workload === 'groups' || workload === 'shards';
+  return typeof workload === 'string' && ['groups', 'shards'].includes(baseWorkload(workload));
 }
 
 /** The settings of a plan file that has none. */

@@ -74,6 +74,7 @@ export abstract class Operator {
     const { cluster, nemesis } = nodes.scene;
     for (const call of this.calls) if (!call.machine.isUp || call.machine.record.lives !== call.lives) this.calls.delete(call);
     if (this.calls.size > 0) return 'a call of the operator has not ended';
+    if (nodes.releases.finish()) return 'nodes are being upgraded';
     for (const machine of cluster.members) if (machine.isUp && nodes.isLost(machine)) nemesis.supervisor.retire(machine);
     const lost = cluster.present.find((machine) => nodes.isLost(machine));
     const stuck = [...(nodes.directory?.groups.values() ?? [])].find((group) => this.lacksQuorum(group));
@@ -99,6 +100,8 @@ export abstract class Operator {
     'cut-off-region': cutOffRegion,
     'stop-directory': stopDirectory,
     'break-replica': breakReplica,
+    upgrade: ({ releases }, action, next) => releases.roll(action, next),
+    'upgrade-and-roll-back': ({ releases }, action, next) => releases.roll(action, next),
     'add-node': (_nodes, _action, next) => this.addNode(next),
     'drain-node': (_nodes, { forMs }, next) => this.drain(forMs, next),
     'replace-node': (nodes, { forMs }, next) => {

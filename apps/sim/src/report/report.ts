@@ -7,6 +7,7 @@ import type { Totals } from '../campaign/totals.ts';
 import { marksOf } from '../coverage.ts';
 import type { CoverageCounts, CoveragePoint } from '../coverage.ts';
 import type { BugDetectionReport } from '../injected-bugs/detect.ts';
+import { baseWorkload } from '../nodes/heavy-plan.ts';
 import { runsOnNodes } from '../nodes/node-plan.ts';
 import { kvUnderTest } from '../services.ts';
 import type { SubjectNames } from '../subject.ts';
@@ -32,7 +33,7 @@ const nodeRestrictions: readonly string[] = [
 
 const shardRestrictions: readonly string[] = [
   'a partition that has lost its majority for good: such a run counts as halted',
-  'stale data directories, quotas, splits by load, new versions of a record function, and dropping a space by force',
+  'stale data directories, quotas, splits by load, new versions of a record function (except in shards-heavy), and dropping a space by force',
 ];
 
 /**
@@ -182,7 +183,7 @@ export function reportOf(totals: Totals, facts: RunFacts): Report {
 function restrictionsOf({ config, workload }: RunFacts): readonly string[] {
   if (config !== undefined) return restrictions.filter((text) => text !== fixedMembership);
   if (!runsOnNodes(workload)) return restrictions;
-  const own = workload === 'shards' ? shardRestrictions : [];
+  const own = baseWorkload(workload) === 'shards' ? shardRestrictions : [];
   return [...restrictions.slice(0, restrictions.indexOf(fixedMembership)), ...nodeRestrictions, ...own];
 }
 

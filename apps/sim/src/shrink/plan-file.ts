@@ -3,7 +3,7 @@ import { readJsonFile } from '@quorate/server/service';
 import type { Plan } from '@quorate/simulator';
 import type { Config } from '../config.ts';
 import { protocolNames } from '../protocols.ts';
-import { serviceNames } from '../services.ts';
+import { workloadNames } from '../services.ts';
 import { isRecord, shapedPlan } from './plan-shape.ts';
 
 /** A plan in a file, with the facts about its failure. */
@@ -47,7 +47,7 @@ export function readPlanFile(path: string, config?: Config): ReadPlan | { readon
     return { problem: `E_PLAN_FORMAT: ${path} ${advice}.`, exit: 65 };
   }
   const protocols = config?.fuzzer.protocols.map(({ name }) => name) ?? protocolNames;
-  const workloads = config === undefined ? serviceNames : [config.fuzzer.name];
+  const workloads = config === undefined ? workloadNames : [config.fuzzer.name];
   if (protocol === undefined || !protocols.includes(protocol))
     return wrong(`protocol is ${JSON.stringify(protocol)}, but must be one of ${protocols.join(', ')}`);
   if (workload === undefined || !workloads.includes(workload))

@@ -28,6 +28,8 @@ export interface GroupSetup {
   readonly isUnique?: (command: Uint8Array) => boolean;
   /** True if the member's state machine was made to throw, so that it may fail with `E_STATE_MACHINE`. */
   readonly isBroken: (member: MemberId) => boolean;
+  /** Called when a member fails with `E_VERSION`. Returns true if its machine runs an old release. Default: false. */
+  readonly isOutdated?: (member: MemberId) => boolean;
 }
 
 /** The newest start of a member. */
@@ -122,7 +124,9 @@ export class SimGroup {
 
   private event(ledger: Ledger, record: MemberRecord, event: ReplicaEvent): void {
     const text = event.type === 'fatal' ? event.failure.code : event.type === 'log' ? event.text : '';
-    if (!(text.startsWith('E_STATE_MACHINE') && this.setup.isBroken(record.id))) ledger.event(record, event);
+    const isBroken = text.startsWith('E_STATE_MACHINE') && this.setup.isBroken(record.id);
+    const isOutdated = text.startsWith('E_VERSION') && this.setup.isOutdated?.(record.id) === true;
+    if (!isBroken && !isOutdated) ledger.event(record, event);
     if (record.alive && (event.type === 'fatal' || event.type === 'stopped')) ledger.ended(record, { how: 'stopped' });
   }
 

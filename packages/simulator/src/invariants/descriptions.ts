@@ -56,6 +56,7 @@ export const invariantDescriptions = {
   'writes-kept':
     'A group keeps every acknowledged write until it is dropped, and a restored or revived one starts with its source.',
   'true-outcomes': 'A call to a group that failed as not applied never is applied, and only expected errors occur.',
+  'common-version': 'A group runs a version of its state machine only after the nodes of all its replicas have had it.',
   'quiet-groups': 'An idle group quiesces, and then sends no frame and writes nothing.',
   'placements-met':
     'After the faults end, no move is left, every feasible placement is met, and nodes store only their own replicas.',

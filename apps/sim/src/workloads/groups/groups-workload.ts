@@ -47,12 +47,16 @@ export class GroupsWorkload implements CheckedWorkload {
       bugs,
       machineKey,
       hasUniqueCommands: true,
-      createMachine: () => new ListMachine(0, () => undefined),
-      watchMachine: (_created, replica) =>
-        new ListMachine(replica?.group ?? 0, (state, { value, index } = { value: 0, index: 0 }) => {
-          if (replica !== undefined)
-            histories.reached(replica.name, state, value || undefined, index <= this.nodes.inheritedTo(state.group));
-        }),
+      createMachine: (version) => new ListMachine(0, () => undefined, version),
+      watchMachine: ({ version }, replica) =>
+        new ListMachine(
+          replica?.group ?? 0,
+          (state, { value, index } = { value: 0, index: 0 }) => {
+            if (replica !== undefined)
+              histories.reached(replica.name, state, value || undefined, index <= this.nodes.inheritedTo(state.group));
+          },
+          version,
+        ),
     });
     this.assembly = this.nodes.assembly;
     this.operator = new GroupOperator(this.nodes);

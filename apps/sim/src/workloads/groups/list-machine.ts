@@ -34,19 +34,21 @@ export function decodeState(bytes: Uint8Array): ListState {
 /** A list to which commands append numbers. It knows its group's id, so that a reply shows which of the groups of a name gave it. */
 export class ListMachine implements StateMachine {
   readonly name: string = 'list';
-  readonly version: number = 1;
+  readonly version: number;
   private state: ListState;
   private readonly watcher: ListWatcher;
 
-  constructor(group: GroupId, watcher: ListWatcher) {
+  constructor(group: GroupId, watcher: ListWatcher, version = 1) {
+    this.version = version;
     this.state = { group, length: 0, hash: 0 };
     this.watcher = watcher;
   }
 
-  apply(command: Uint8Array, { index }: Stamp, out: ApplySink): void {
+  apply(command: Uint8Array, { index, version = 1 }: Stamp, out: ApplySink): void {
     const value = new DataView(command.buffer, command.byteOffset).getUint32(0);
     const { group, length, hash } = this.state;
-    const mixed = Math.imul(hash ^ value, 0x9e37_79b1);
+    // The hash depends on the version, so replicas that disagree on it diverge.
+    const mixed = Math.imul(hash ^ value ^ ((version - 1) << 24), 0x9e37_79b1);
     this.state = { group, length: length + 1, hash: (mixed ^ (mixed >>> 15)) >>> 0 };
     this.watcher(this.state, { value, index });
     out.reply(this.query());
@@ -60,9 +62,10 @@ export class ListMachine implements StateMachine {
     return this.state.hash;
   }
 
-  snapshot(): SnapshotReader {
+  snapshot(version = 1): SnapshotReader {
     let rest = this.encode(snapshotBytes);
     return {
+      version,
       next(maxBytes) {
         const chunk = rest.subarray(0, maxBytes);
         rest = rest.subarray(maxBytes);

@@ -59,7 +59,7 @@ export class ShardsWorkload implements CheckedWorkload {
       bugs: {},
       machineKey: partitionMachineKey(recordKind),
       hasUniqueCommands: false,
-      createMachine: () => new PartitionMachine(listRecords),
+      createMachine: (version) => new PartitionMachine({ ...listRecords, version }),
       watchMachine: (machine, description) => {
         invariant(machine instanceof PartitionMachine, 'every group must be a partition');
         bugs.machine?.(machine);
