@@ -16,21 +16,24 @@ const logins = new WeakMap<Socket, { readonly header: string | undefined; readon
 
 const crossSite: Denial = {
   code: 'E_PERMISSION',
-  text: "a cross-origin page may not use the login that the browser has stored. Add the page's origin to --cors.",
+  text: "a page of another origin may not send this request. Add the page's origin to --cors.",
 };
 
 /**
- * Authenticates a request and checks its route's access level, before the body is read. Returns false if it has sent an error
+ * Checks a request's login, its route's access level and its origin, before the body is read. Returns false if it has sent an error
  * response.
  */
 export function admit(api: LockApi, call: Call): boolean {
-  const { authenticator } = api.options;
-  if (authenticator === undefined || call.route.access === 'open') return true;
-  call.caller = callerOf(api, authenticator, call);
-  const denial = call.caller === undefined ? wrongPassword : authenticator.policy.denial(call.route.access, call.caller);
-  const refusal = denial ?? (isCrossSiteRequest(call.request, call.response) ? crossSite : undefined);
+  const refusal = loginDenial(api, call) ?? (isCrossSiteRequest(call.request, call.response) ? crossSite : undefined);
   if (refusal !== undefined) deny(call, refusal);
   return refusal === undefined;
+}
+
+function loginDenial(api: LockApi, call: Call): Denial | undefined {
+  const { authenticator } = api.options;
+  if (authenticator === undefined || call.route.access === 'open') return undefined;
+  call.caller = callerOf(api, authenticator, call);
+  return call.caller === undefined ? wrongPassword : authenticator.policy.denial(call.route.access, call.caller);
 }
 
 /** Runs the route's handler, unless the request names a session that belongs to another client. */
