@@ -16,7 +16,7 @@ const requestArrivesMs = 30_000;
 /** Starts the API on a node, and opens the client port. */
 export async function openListener(context: ServerContext, version: string): Promise<ServiceListener> {
   const { node, host, logger, flags, metrics } = context;
-  const { keysFile } = settingsOf(flags);
+  const { keysFile, isStatusSigned } = settingsOf(flags);
   const keys = keysFile === '' ? undefined : watchAccessKeys(keysFile, context);
   const authenticate: Authenticate = (request, target, body) =>
     keys && verifySignature({ request, target, body }, keys.secretOf, host.wallMs());
@@ -27,7 +27,7 @@ export async function openListener(context: ServerContext, version: string): Pro
   metrics.collect(() => [{ kind: 'counter', name: 'quorate_table_expired_items_total', help, value: api.expiredItems }]);
 
   const serveApi = apiRoute(context, { call: (operation, json) => api.call(operation, json), authenticate, onError });
-  const serveCluster = clusterRoutes(context, { authenticate, onError });
+  const serveCluster = clusterRoutes(context, { authenticate, isStatusSigned, onError });
   const listener = await openServiceApi(context, {
     listenUrls: flags.listenClientUrls,
     version,

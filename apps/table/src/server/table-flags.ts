@@ -5,6 +5,7 @@ const mib = 2 ** 20;
 const maxPlaceLength = 255;
 
 export const keysFlag = 'access-keys-file';
+const signedStatusFlag = 'require-signed-status';
 
 export const tableFlags: readonly FlagDefinition[] = [
   {
@@ -43,6 +44,12 @@ export const tableFlags: readonly FlagDefinition[] = [
     placeholder: 'FILE',
     help: 'a line ID SECRET for each access key; requests must then be signed with one of them; reloaded when it changes',
   },
+  {
+    name: signedStatusFlag,
+    kind: 'switch',
+    default: 'false',
+    help: 'require a signature also to read /status.json, /v1/members and /v1/partitions; the status page then shows no data',
+  },
 ];
 
 interface Settings {
@@ -50,6 +57,7 @@ interface Settings {
   readonly sizes: { readonly partitionBytes: number; readonly quotaBytes: number };
   /** Empty if requests need no signature. */
   readonly keysFile: string;
+  readonly isStatusSigned: boolean;
 }
 
 /** Returns the values of the service's own flags. */
@@ -59,15 +67,17 @@ export function settingsOf({ name, extra }: MemberFlags): Settings {
     place: { region: text('region') || 'default', zone: text('zone') || 'default', machine: text('machine') || name },
     sizes: { partitionBytes: Number(extra.get('partition-bytes')), quotaBytes: Number(extra.get('quota-backend-bytes')) },
     keysFile: text(keysFlag),
+    isStatusSigned: extra.get(signedStatusFlag) === true,
   };
 }
 
 /** Checks the service's own flags, before the node creates anything. */
 export function checkFlags(flags: MemberFlags, problems: Problem[]): void {
-  const { place, keysFile } = settingsOf(flags);
+  const { place, keysFile, isStatusSigned } = settingsOf(flags);
   const refuse = (text: string): void => void problems.push({ code: 'E_FLAG_VALUE', text, exit: 78 });
   for (const [flag, value] of Object.entries(place))
     if (value.length > maxPlaceLength) refuse(`--${flag} has ${value.length} characters. Use at most ${maxPlaceLength}.`);
+  if (isStatusSigned && keysFile === '') refuse(`--${signedStatusFlag} needs access keys. Set --${keysFlag}.`);
   const keys = keysFile === '' ? undefined : readAccessKeys(keysFile);
   if (typeof keys === 'string') refuse(keys);
 }

@@ -9,15 +9,22 @@ import { dropPartitions, gatherStatus, listPartitions } from './tables.ts';
 
 type Answer = (given: { readonly id: string; readonly query: URLSearchParams; readonly body: Buffer }) => Promise<object>;
 
+interface RouteOptions {
+  readonly authenticate: Authenticate;
+  /** If false, only changes need a signature. */
+  readonly isStatusSigned: boolean;
+  readonly onError: (error: unknown) => void;
+}
+
 const memberPath = /^\/v1\/members\/([^/]+)/u;
 const maxBodyBytes = 16_384;
-/** Each read asks every node, and needs no signature. Changes are counted apart, so that reads cannot crowd them out. */
+/** Each read asks every node, and may need no signature. Changes are counted apart, so that reads cannot crowd them out. */
 const maxInFlight = 32;
 
-/** Returns the handler of the status page and of the routes that show and change the cluster. Only changes need a signature. */
+/** Returns the handler of the status page and of the routes that show and change the cluster. */
 export function clusterRoutes(
   context: ServerContext,
-  { authenticate, onError }: { readonly authenticate: Authenticate; readonly onError: (error: unknown) => void },
+  { authenticate, isStatusSigned, onError }: RouteOptions,
 ): ServiceApiOptions['serve'] {
   const page = statusPageFiles(new URL('../../../bin/status-page/', import.meta.url), ['page.mjs', 'lists.mjs', 'table.css']);
   const routes = routesOf(context);
@@ -42,7 +49,7 @@ export function clusterRoutes(
     if (body === undefined)
       throw new RouteError(413, 'E_TOO_LARGE', `the request body is larger than ${maxBodyBytes} bytes. Send a smaller one.`);
     const kind = method === 'GET' ? 'reads' : 'changes';
-    if (kind === 'changes') authenticate(request, target, body);
+    if (kind === 'changes' || isStatusSigned) authenticate(request, target, body);
     if (inFlight[kind] >= maxInFlight)
       throw new RouteError(429, 'E_OVERLOADED', `this node is already answering ${maxInFlight} such requests. Try again later.`);
     inFlight[kind]++;
