@@ -596,7 +596,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/interface
       '@quorate/server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/server
       '@quorate/shards':
         specifier: workspace:^

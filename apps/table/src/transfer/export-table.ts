@@ -1,8 +1,8 @@
-import { rmSync } from 'node:fs';
 import { pipeline as connect, Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
-import { CommandError, onTerminationSignal, readCommandFlags, withNewFile } from '@quorate/server/service';
+import { deferSignals } from '@quorate/server/internal';
+import { CommandError, readCommandFlags, withNewFile } from '@quorate/server/service';
 import { consistencyNote, exportFlags } from './commands.ts';
 import { fetchDefinition } from './saved-definition.ts';
 import { openClient, openProgress, pathsOf } from './settings.ts';
@@ -40,14 +40,9 @@ export async function exportTable(table: string, argv: readonly string[], print:
   }
 
   const isCompressed = flags.get('gzip') === true || file?.endsWith('.gz') === true;
-  const writeItems = (): Promise<void> => writeOutput(file, isCompressed ? gzipped(lines()) : lines());
   const definitionFile = saved && definition;
   try {
-    if (definitionFile === undefined) await writeItems();
-    else
-      await withNewFile(definitionFile, (save) =>
-        writeItems().then(() => save([Buffer.from(`${JSON.stringify(saved, null, 2)}\n`)])),
-      );
+    await writeOutput(file, isCompressed ? gzipped(lines()) : lines(), definitionFile, saved);
   } finally {
     progress.clear();
   }
@@ -81,15 +76,28 @@ async function* gzipped(chunks: Chunks): Chunks {
   yield* connect(Readable.from(chunks, { highWaterMark: 1 }), createGzip(), () => undefined);
 }
 
-/** Writes to stdout, or to a file that appears only when it is complete. */
-function writeOutput(file: string | undefined, chunks: Chunks): Promise<void> {
-  if (file === undefined) return pipeline(chunks, process.stdout, { end: false });
-  return withNewFile(file, (save, partial) => {
-    const stopListening = onTerminationSignal((signal) => {
-      rmSync(partial, { force: true });
-      stopListening();
-      process.kill(process.pid, signal);
-    });
-    return save(chunks).finally(stopListening);
-  });
+/** Writes the items to stdout or to a file. That file and the definition's appear together, and only when both are complete. */
+async function writeOutput(
+  file: string | undefined,
+  chunks: Chunks,
+  definitionFile: string | undefined,
+  definition: object | undefined,
+): Promise<void> {
+  let release: (() => unknown) | undefined;
+  const writeItems = (): Promise<void> =>
+    file === undefined
+      ? pipeline(chunks, process.stdout, { end: false })
+      : withNewFile(file, async (save) => {
+          await save(chunks);
+          release = deferSignals('the export');
+        });
+  try {
+    if (definitionFile === undefined) await writeItems();
+    else
+      await withNewFile(definitionFile, (save) =>
+        save([Buffer.from(`${JSON.stringify(definition, null, 2)}\n`)]).then(writeItems),
+      );
+  } finally {
+    release?.();
+  }
 }

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { deferSignals, endBy, onInterruption } from '@quorate/server/internal';
 import { CommandError, readCommandFlags } from '@quorate/server/service';
 import { ApiError, invalid } from '../errors.ts';
 import { checkItemKeys, checkKey } from '../storage/check-keys.ts';
@@ -31,6 +32,7 @@ export async function importTable(table: string, argv: readonly string[], print:
   const schema = schemaOf(createRequestOf(target, table)) as TableDefinition;
   const writer = new BatchWriter(client, table, Number(flags.get('concurrency')));
   const progress = openProgress();
+  const cancel = onInterruption(() => progress.note(`Interrupted. ${importedSoFar(writer, true)}`));
   try {
     try {
       for (const source of sources)
@@ -43,16 +45,19 @@ export async function importTable(table: string, argv: readonly string[], print:
       await writer.flush();
     }
   } catch (error) {
-    const { count, place } = writer.done;
-    const known = place === undefined ? 'Nothing is imported' : `Everything up to ${place} is imported (items: ${count})`;
     const isUncertain = error instanceof CommandError && error.code.startsWith('E_TABLE');
-    (error as Error).message +=
-      `\n${known}${isUncertain ? ', except perhaps some of the next lines' : ''}. It is safe to repeat the import.`;
+    (error as Error).message += `\n${importedSoFar(writer, isUncertain)}`;
     throw error;
   } finally {
+    cancel();
     progress.clear();
   }
   print(`Imported ${file ?? 'stdin'} into ${table} (items: ${writer.done.count}).`);
+}
+
+function importedSoFar({ done: { count, place } }: BatchWriter, isUncertain: boolean): string {
+  const known = place === undefined ? 'Nothing is imported' : `Everything up to ${place} is imported (items: ${count})`;
+  return `${known}${isUncertain ? ', except perhaps some of the next lines' : ''}. It is safe to repeat the import.`;
 }
 
 /** Creates the table if it is missing, and returns its definition. */
@@ -66,13 +71,17 @@ async function prepareTable(
   if (existing === undefined) {
     if (saved === undefined)
       throw new CommandError('E_TABLE', `there is no table ${table}. Create it, or give --definition.`, 74);
+    // A repeated import would keep a table whose expiry was not turned on yet.
+    const release = deferSignals('the creation of the table');
     await createTable(client, saved, table).catch((error: unknown) => {
+      release();
       if (error instanceof CommandError && error.message.includes('quorate:'))
         error.message += ' The tags are in the file of --definition.';
       throw error;
     });
     print(`Created the table ${table}.`);
-    return saved;
+    const signal = release();
+    return signal === undefined ? saved : endBy(signal);
   }
   // Turning expiry on could delete items that the table already has.
   const expiry = saved && expiryAttributeOf(saved);

@@ -1,12 +1,13 @@
 import { randomBytes } from 'node:crypto';
-import { accessSync, constants, existsSync, promises as files, renameSync, rmSync } from 'node:fs';
+import { accessSync, constants, existsSync, promises as files, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { CommandError } from './command-error.ts';
+import { onInterruption } from './interruption.ts';
 
 /**
  * Atomically creates a file that only its owner can read. Each call of `save` replaces the content of the temporary file
  * `partial`, which is renamed to `path` once `fill` succeeds. If `path` exists or its directory is not writable, it rejects
- * before calling `fill`.
+ * before calling `fill`. The temporary file is removed after a failure, and if a signal or `process.exit` ends the process.
  */
 export async function withNewFile<T>(
   path: string,
@@ -15,17 +16,22 @@ export async function withNewFile<T>(
   refuseExisting(path);
   accessSync(dirname(path), constants.W_OK);
   const partial = `${path}.${randomBytes(4).toString('hex')}.part`;
+  const remove = (): void => rmSync(partial, { force: true });
+  const cancel = onInterruption(remove);
   try {
-    const result = await fill((chunks) => {
-      rmSync(partial, { force: true });
-      return files.writeFile(partial, chunks, { flag: 'wx', mode: 0o600, flush: true });
+    const result = await fill(async (chunks) => {
+      remove();
+      // Created synchronously, or a worker thread could create the file just after a signal has removed it.
+      writeFileSync(partial, '', { flag: 'wx', mode: 0o600 });
+      await files.writeFile(partial, chunks, { flag: 'r+', flush: true });
     }, partial);
     refuseExisting(path);
     renameSync(partial, path);
     await syncDirectory(dirname(path));
     return result;
   } finally {
-    rmSync(partial, { force: true });
+    cancel();
+    remove();
   }
 }
 

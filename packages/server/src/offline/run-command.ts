@@ -1,6 +1,7 @@
 import { flagHelp } from '../cli/flag-help.ts';
 import type { FlagDefinition } from '../cli/flag-table.ts';
 import { findSubcommand, versionLine } from '../cli/subcommands.ts';
+import { keepHangupIgnored } from '../service/hangup.ts';
 import { CommandError, fileError, isCommandError } from './command-error.ts';
 
 /** A subcommand that a service's program runs instead of a member: `PROGRAM NAME PATH [flags]`. */
@@ -57,6 +58,7 @@ async function runCommand(name: string, command: OfflineCommand, argv: readonly 
     if (argv.includes('--help') || argv.includes('-h')) stdout(flagHelp({ name: usage, description, notes }, flags));
     else if (/^(?:-|$)/u.test(path)) throw new CommandError('E_ARGUMENT', `${argument} is missing. Usage: ${usage} [flags]`, 64);
     else {
+      keepHangupIgnored();
       const run = await load();
       await run(path, rest, (line) => stdout(`${line}\n`));
     }
