@@ -6,6 +6,7 @@ import type { Replica, ReplicaOptions } from '@quorate/replica';
 import { persistIdentity, persistNewIdentity } from './member-identity.ts';
 import type { IdentityRequest, MemberIdentity } from './member-identity.ts';
 import { newDiskId, newIncarnationId } from './member-ids.ts';
+import { restoredMembersCheck } from './restored-members.ts';
 
 /** The default is long enough for a machine to reboot without being replaced. */
 export const defaultHealAfterMs = 300_000;
@@ -53,8 +54,14 @@ export function assembleMember<M>(
   return {
     replica,
     async start(onStarted) {
+      const checkMembers = await restoredMembersCheck(request);
       const failed = await new Promise<Failure | undefined>((resolve) => replica.start(resolve));
       if (failed === undefined) {
+        const refusal = checkMembers(replica.status().config);
+        if (refusal !== undefined)
+          return new Promise((resolve) =>
+            replica.stop({ handOver: false, deadlineMs: 0 }, (problem) => resolve(problem ?? refusal)),
+          );
         onStarted?.();
         await persistIdentity(request, identity, settings.forceNewCluster);
       } else await persistNewIdentity(request, identity, diskId);
