@@ -223,7 +223,10 @@ export interface ApplySink {
  * fire.
  */
 export interface Tenure {
-  /** The ordinal of the marker entry that began this tenure. Each later tenure has a higher number. */
+  /**
+   * A fencing token: each later tenure has a higher number. It is the ordinal of the marker entry that began this tenure, plus an
+   * offset after a restore or a forced new cluster.
+   */
   readonly number: number;
   /** Returns the leader's monotonic time, in milliseconds. */
   readonly now: () => number;

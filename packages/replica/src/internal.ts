@@ -1,1 +1,2 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
+export { counterAfterRecovery } from './apply/fencing-tokens.ts';

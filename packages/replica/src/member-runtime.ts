@@ -355,6 +355,7 @@ export class MemberRuntime<M> implements Replica {
       ordinal: apply.midCommand ? apply.ordinal - 1 : apply.ordinal,
       clusterMs: apply.clusterMs,
       tenure: apply.tenure,
+      ...(apply.tokens.offset > 0 && { tokenOffset: apply.tokens.offset }),
       machine: {
         service: member.options.service,
         name: member.options.stateMachine.name,

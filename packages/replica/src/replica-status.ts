@@ -48,6 +48,8 @@ export interface ReplicaStatus {
    * yet.
    */
   readonly tenure: number;
+  /** What is added to `tenure` to give its fencing token. Absent until tokens have jumped after a recovery. */
+  readonly tokenOffset?: number;
   /** This member's state machine, and the version of it that is active in the cluster. */
   readonly machine: MachineInfo;
   /**

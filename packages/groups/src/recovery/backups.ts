@@ -14,6 +14,8 @@ export interface GroupBackupInfo extends Pick<CapturedState, 'version' | 'versio
   readonly stateMachine: string;
   readonly clusterId: string;
   readonly wallMs: number;
+  /** How far fencing tokens had jumped in earlier recoveries. Absent if they had not. */
+  readonly tokenOffset?: number;
 }
 
 /** A point-in-time view of a group's state, which some node retains until `close`. */
@@ -160,10 +162,18 @@ export class Backups {
       const id = ++this.lastId;
       this.keep(id, { reader, state, timer: undefined });
       const { version, versionInForce, ordinal, clusterMs } = state;
+      const { tokenOffset } = replica.status();
       const owner = { stateMachine: machine.name, clusterId: `${clusterId}/${group}`, wallMs: host.wallMs() };
       return reply({
         key: [incarnation, id],
-        info: { ...owner, version, versionInForce, ordinal, clusterMs } satisfies GroupBackupInfo,
+        info: {
+          ...owner,
+          version,
+          versionInForce,
+          ordinal,
+          clusterMs,
+          ...(tokenOffset !== undefined && { tokenOffset }),
+        } satisfies GroupBackupInfo,
       });
     });
   }

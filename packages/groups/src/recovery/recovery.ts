@@ -43,7 +43,7 @@ export class GroupRecovery {
     done: Seeded,
   ): void {
     const { directory, directoryReplica, admin, host } = this.context;
-    const { version, versionInForce, ordinal, clusterMs, wallMs } = backup.info;
+    const { version, versionInForce, ordinal, clusterMs, tokenOffset, wallMs } = backup.info;
     const timeoutMs = until.deadlineMs - host.monotonicMs();
     const objection = (): ConsensusError | undefined => {
       if (until.isCanceled?.() === true) return refusal('E_ABORTED', 'the caller stopped waiting.');
@@ -54,7 +54,7 @@ export class GroupRecovery {
         `the group ${JSON.stringify(group.name)} exists, and a restore never overwrites data. Choose another name, or drop that group first.`,
       );
     };
-    const initial = { version, versionInForce, ordinal, clusterMs, state: backup.state };
+    const initial = { version, versionInForce, ordinal, clusterMs, tokenOffset, state: backup.state };
     catchUp(directoryReplica, until.deadlineMs, (error) => {
       const problem = error ?? objection();
       if (problem !== undefined) return done(problem);

@@ -111,7 +111,7 @@ export class Revival {
     const { name, machine, placement } = group;
     const captured: CaptureDone = (error, state) => {
       if (state === undefined) return reply(error ?? replaced());
-      const { tenure, core, leader: lastLeader } = replica.status();
+      const { tenure, tokenOffset, core, leader: lastLeader } = replica.status();
       const { version, versionInForce, ordinal, clusterMs } = state;
       const finish = (result: RevivedGroup | ConsensusError): void => {
         state.close();
@@ -126,7 +126,7 @@ export class Revival {
       };
       return readLogAfter(hosted, state.index, (entries) => {
         if (entries instanceof ConsensusError) return finish(entries);
-        const initial = { version, versionInForce, ordinal, clusterMs, tenure, entries, state: chunksOf(state) };
+        const initial = { version, versionInForce, ordinal, clusterMs, tenure, tokenOffset, entries, state: chunksOf(state) };
         const recovery = { cause: 'force', wallMs: host.wallMs() } as const;
         return this.seeding.run(
           { group: { name, machine, placement }, initial, recovery, replaces: id, timeoutMs, objection },

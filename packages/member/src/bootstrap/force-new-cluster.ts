@@ -55,7 +55,7 @@ export async function forceNewCluster(
     newDiskId: newDiskId(host),
     machine: { service, name: stateMachine.name },
   };
-  const options = { ...identity, clusterId, recovery: command && { ...command, wallMs } };
+  const options = { ...identity, clusterId, wallMs, recovery: command && { ...command, wallMs } };
   const result = await withOpenStorage(storage, expected, async () => {
     const problem = await new Promise<Failure | undefined>((resolve) => forceStorage(storage, options, resolve));
     return problem ?? setMark(storage, 'forced', true);

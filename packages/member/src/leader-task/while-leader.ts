@@ -9,8 +9,8 @@ export interface Leadership {
   /** Aborted when this member may no longer lead, when it is closed, and when the task is stopped. */
   readonly signal: AbortSignal;
   /**
-   * A fencing token, which is higher in each later tenure of any member. It equals `Tenure.number`. After a restore or
-   * `forceNewCluster`, the tokens of the lost part of the log may be issued again.
+   * A fencing token, which is higher in each later tenure of any member. It equals `Tenure.number`. After a restore,
+   * `forceNewCluster` or a revival it jumps to the clock in microseconds, so store it in 64 bits.
    */
   readonly token: number;
 }

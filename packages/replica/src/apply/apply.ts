@@ -3,6 +3,8 @@ import type { EntryBatch, Failure, Index, Stamp, WriteNumber } from '@quorate/in
 import { EntryCursor } from './entry-cursor.ts';
 import { EntryFetcher, fetchBytes } from './entry-fetcher.ts';
 import { envelopeKinds, EnvelopeReader } from './envelope.ts';
+import { initialTokens, tokensAfter } from './fencing-tokens.ts';
+import type { TokenState } from './fencing-tokens.ts';
 import { upgradeAdvice } from './machine-problems.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
@@ -37,6 +39,7 @@ export class Apply<M> {
   wallMs = 0;
   /** The ordinal of the latest `beginTenure` command, or 0 if there was none. */
   tenure = 0;
+  tokens: TokenState = initialTokens;
   readonly sessions: SessionTable = new SessionTable();
   readonly listeners: Set<EventListener> = new Set();
   /** True while a snapshot is about to replace the state, so that no entries may be applied. */
@@ -239,6 +242,8 @@ export class Apply<M> {
       this.applyInSession(sequence);
     } else if (reader.kind === envelopeKinds.beginTenure) {
       this.tenure = this.ordinal;
+      const position = { index: this.applied + 1, ordinal: this.ordinal, wallMs: this.wallMs };
+      this.tokens = tokensAfter(this.tokens, reader.command(), position);
       this.onTenure();
       if (sequence !== 0) this.answer(sequence, noReply);
     } else if (reader.kind === envelopeKinds.useVersion) {
@@ -375,6 +380,7 @@ export class Apply<M> {
     this.clusterMs = state.clusterMs;
     this.wallMs = state.wallMs;
     this.tenure = state.tenure;
+    this.tokens = state.tokens ?? initialTokens;
     this.member.versionInForce = state.version;
     this.sessions.replace(state.sessions);
     this.fetched = [];

@@ -12,7 +12,7 @@ import {
   placeEntries,
 } from '@quorate/interface';
 import type { Config, EntryBatch, Failure, JournalBatch, MemberId, Recovered, Storage } from '@quorate/interface';
-import { appendDurably, recoveryEntries } from './recovery-entries.ts';
+import { appendDurably, recoveryEntries, tokenJumpEntry } from './recovery-entries.ts';
 import type { StampedRecovery } from './recovery-entries.ts';
 
 /** Describes the surviving member for {@link forceStorage}. */
@@ -24,6 +24,8 @@ export interface ForceOptions {
   /** The id of the new cluster. */
   readonly clusterId: string;
   readonly recovery?: StampedRecovery | undefined;
+  /** The time of the recovery. If it is given, fencing tokens jump above those of the lost cluster. Default: they do not. */
+  readonly wallMs?: number;
 }
 
 /**
@@ -62,7 +64,7 @@ export function forceStorage(storage: Storage, options: ForceOptions, done: (fai
  */
 function singleMemberBatch(
   { commit, snapshot, runs, tail, configs }: Recovered,
-  { self, name, peerUrls, genesis, recovery }: ForceOptions,
+  { self, name, peerUrls, genesis, recovery, wallMs }: ForceOptions,
 ): JournalBatch | undefined {
   const epoch = runs.at(-1)?.epoch ?? snapshot?.epoch;
   if (epoch === undefined) return undefined;
@@ -77,6 +79,7 @@ function singleMemberBatch(
     entries.push(batch);
     next += batch.count;
   }
+  if (wallMs !== undefined) entries.push(tokenJumpEntry(wallMs, next++, epoch));
   const known = [genesis, ...(snapshot?.configs ?? []), ...configs.map((batch) => decodeConfig(payloadOf(batch, lastOf(batch))))];
   const id = 1 + Math.max(1, ...known.map((config) => config?.id ?? 0));
   const lone = encodeConfig({ id, voters: [self], learners: [], members: [{ id: self, name, peerUrls, diskId: '' }] });

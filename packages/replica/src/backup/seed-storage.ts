@@ -1,7 +1,7 @@
 import { failure, isFailure, placeEntries } from '@quorate/interface';
 import type { Config, CoreKind, Crc32, EntryBatch, Failure, MachineName, MemberId } from '@quorate/interface';
 import type { SnapshotMeta, SnapshotWriter, Storage } from '@quorate/interface';
-import { firstSnapshot } from '../snapshots/first-snapshot.ts';
+import { seedSnapshot } from '../snapshots/first-snapshot.ts';
 import { initialSnapshotMark } from './initial-snapshot-mark.ts';
 import { appendDurably, recoveryEntries } from './recovery-entries.ts';
 import type { StampedRecovery } from './recovery-entries.ts';
@@ -23,6 +23,8 @@ export interface InitialState {
   readonly entries?: readonly EntryBatch[];
   /** The tenure in which the state was captured, without which the leader's commands in `entries` would be skipped. Default: 0. */
   readonly tenure?: number;
+  /** The `tokenOffset` in the old cluster's status, with which fencing tokens rise even if the clock is behind. Default: 0. */
+  readonly tokenOffset?: number | undefined;
   /** A command to apply after `entries`, and before any other. Default: none. */
   readonly recovery?: StampedRecovery | undefined;
 }
@@ -46,21 +48,23 @@ export function seedStorage(storage: Storage, options: SeedOptions, done: (failu
   const { machine, version, versionInForce = version, ordinal = 0, clusterMs = 0 } = seed;
   const { base, hardState } = initialSnapshotMark(core, genesis);
   const meta = { ...base, id: `seed-m${self}`, ordinal, stateMachine: machine.name, version, bytes: 0 };
+  const entries: EntryBatch[] = [];
+  let commit = base.index;
+  for (const batch of [...(seed.entries ?? []), ...recoveryEntries(seed.recovery, 0, base.epoch)]) {
+    if (batch.kind !== 'command') continue;
+    entries.push(placeEntries(batch, commit + 1, base.epoch, 'command'));
+    commit += batch.count;
+  }
+  const tokens = { offset: seed.tokenOffset ?? 0, jumpFrom: commit + 1 };
+  const inherited = { version: versionInForce, ordinal, clusterMs, tenure: seed.tenure ?? 0, tokens };
   const mark = (snapshotMark: SnapshotMeta | Failure): void => {
     if (isFailure(snapshotMark)) return done(snapshotMark);
-    const entries: EntryBatch[] = [];
-    let commit = base.index;
-    for (const batch of [...(seed.entries ?? []), ...recoveryEntries(seed.recovery, 0, base.epoch)]) {
-      if (batch.kind !== 'command') continue;
-      entries.push(placeEntries(batch, commit + 1, base.epoch, 'command'));
-      commit += batch.count;
-    }
     const batch = { snapshotMark, entries, hardState, commit, compactBelow: base.index + 1 };
     storage.journal.open((found) => (isFailure(found) ? done(found) : appendDurably(storage.journal, batch, done)));
   };
   storage.snapshots.writer(meta, false, (writer) => {
     if (isFailure(writer)) done(writer);
-    else writeAll(writer, firstSnapshot(versionInForce, seed.state, crc32, ordinal, clusterMs, seed.tenure), crc32, mark);
+    else writeAll(writer, seedSnapshot(inherited, seed.state, crc32), crc32, mark);
   });
 }
 

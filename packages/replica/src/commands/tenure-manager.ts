@@ -2,11 +2,10 @@ import { checkBytes, checkCallback, checkMilliseconds } from '@quorate/interface
 import type { ConsensusError, Tenure } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
+import { tenureBody } from '../apply/fencing-tokens.ts';
 import type { Member } from '../member.ts';
 import type { Proposals } from './proposals.ts';
 import type { ReplySink } from './waiters.ts';
-
-const nothing = new Uint8Array(0);
 
 /** Discards the replies to commands of leader tasks. The state machine sees those commands when it applies them. */
 const ignoreReplies: ReplySink = { answer: () => {} };
@@ -14,6 +13,8 @@ const ignoreReplies: ReplySink = { answer: () => {} };
 /** The tenure in which this leader is currently running leader tasks. */
 interface RunningTenure {
   readonly number: number;
+  /** The number that leader tasks see. It is above `number` after a recovery. */
+  readonly token: number;
   /** Ends the tenure, so that its `propose` and its timers do nothing from now on. */
   stop(): void;
 }
@@ -55,7 +56,7 @@ export class TenureManager<M> implements ReplySink {
   /** Adds a leader task besides those of the state machine (see `ReplicaHooks.onTenure`). */
   listen(listener: (tenure: number | undefined) => void): () => void {
     this.listeners.add(listener);
-    if (this.running !== undefined) listener(this.running.number);
+    if (this.running !== undefined) listener(this.running.token);
     else if (this.isSettled && !this.wanted) this.begin();
     return () => void this.listeners.delete(listener);
   }
@@ -90,7 +91,7 @@ export class TenureManager<M> implements ReplySink {
     this.attempt += 1;
     proposals.submit({
       kind: envelopeKinds.beginTenure,
-      command: nothing,
+      command: tenureBody(this.apply.tokens),
       position: undefined,
       deadlineMs: member.now() + member.options.limits.requestTimeoutMs,
       receiver: this,
@@ -124,11 +125,12 @@ export class TenureManager<M> implements ReplySink {
   private start(): void {
     const { member, proposals } = this;
     const { host, limits } = member.options;
-    const { tenure: number } = this.apply;
+    const { tenure: number, tokens } = this.apply;
+    const token = number + tokens.offset;
     const timers = new Set<{ cancel(): void }>();
     let over = false;
     const tenure: Tenure = {
-      number,
+      number: token,
       now: () => member.now(),
       propose(command) {
         checkBytes(command, 'command');
@@ -165,8 +167,8 @@ export class TenureManager<M> implements ReplySink {
       over = true;
       for (const timer of timers) timer.cancel();
     };
-    this.running = { number, stop };
-    for (const listener of this.listeners) listener(number);
+    this.running = { number, token, stop };
+    for (const listener of this.listeners) listener(token);
     if (!member.machine.duties(tenure)) stop();
   }
 

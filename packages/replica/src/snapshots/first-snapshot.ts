@@ -1,11 +1,12 @@
 import type { Crc32 } from '@quorate/interface';
 import { encodeReplicaState, snapshotTrailerBytes } from './snapshot-format.ts';
+import type { ReplicaState } from './snapshot-format.ts';
 
 /**
  * Yields the bytes of the snapshot that a new cluster starts from: the replica's header, the state machine's `state`, and the
  * checksum. `version` becomes the active state machine version. The snapshot has no sessions.
  */
-export function* firstSnapshot(
+export function firstSnapshot(
   version: number,
   state: Iterable<Uint8Array>,
   crc32: Crc32,
@@ -13,9 +14,18 @@ export function* firstSnapshot(
   clusterMs = 0,
   tenure = 0,
 ): Generator<Uint8Array, void> {
+  return seedSnapshot({ ordinal, clusterMs, tenure, version }, state, crc32);
+}
+
+/** Like {@link firstSnapshot}, with all that a new cluster can inherit. */
+export function* seedSnapshot(
+  inherited: Omit<ReplicaState, 'wallMs' | 'sessions'>,
+  state: Iterable<Uint8Array>,
+  crc32: Crc32,
+): Generator<Uint8Array, void> {
   // A `wallMs` of 0 means that no command was applied yet, so the members treat the cluster as new and may activate their own
   // version (see `VersionNegotiator`).
-  const head = encodeReplicaState({ ordinal, clusterMs, wallMs: 0, tenure, version, sessions: [] });
+  const head = encodeReplicaState({ ...inherited, wallMs: 0, sessions: [] });
   let checksum = crc32(head, 0);
   yield head;
   for (const chunk of state) {

@@ -1,5 +1,6 @@
 import { invariant, joinCrc32 } from '@quorate/interface';
 import type { Crc32 } from '@quorate/interface';
+import type { TokenState } from '../apply/fencing-tokens.ts';
 import { sessionLimits } from '../apply/session-table.ts';
 import type { Session } from '../apply/session-table.ts';
 
@@ -12,6 +13,7 @@ export interface ReplicaState {
   /** The active state machine version. */
   readonly version: number;
   readonly sessions: Iterable<Session>;
+  readonly tokens?: TokenState;
 }
 
 /**
@@ -34,7 +36,7 @@ export const snapshotTrailerBytes = 4;
 
 /** Encodes the snapshot's header and the replica's section. */
 export function encodeReplicaState(state: ReplicaState): Uint8Array {
-  const sessions = [...state.sessions];
+  const sessions = [...tokenRecords(state.tokens), ...state.sessions];
   const format = state.version > 1 ? 3 : state.tenure === 0 ? 1 : 2;
   let bytes = 28 + tailBytes(format);
   for (const { results } of sessions) {
@@ -57,6 +59,15 @@ export function encodeReplicaState(state: ReplicaState): Uint8Array {
   at += tailBytes(format);
   invariant(at === out.length, 'the encoded section must have the computed length');
   return out;
+}
+
+/**
+ * A recovered cluster stores its token state in the layout of a session, so that older releases can still read its snapshots. No
+ * client has the id 0, and the record counts as used before all others, so those releases evict it first and the rest as usual.
+ */
+function tokenRecords(tokens: TokenState | undefined): Session[] {
+  if (tokens === undefined || (tokens.offset === 0 && tokens.jumpFrom === 0)) return [];
+  return [{ id: 0, last: tokens.offset, usedMs: -tokens.jumpFrom, bytes: 0, results: new Map() }];
 }
 
 /** Returns the number of bytes that follow the sessions in this format. */
@@ -88,6 +99,7 @@ export interface RestoredState {
   readonly tenure: number;
   readonly version: number;
   readonly sessions: readonly Session[];
+  readonly tokens?: TokenState;
 }
 
 /** Decodes a snapshot as its chunks arrive. */
@@ -194,6 +206,7 @@ function decodeSection(bytes: Uint8Array, format: number): RestoredState | undef
     sessions.push(session);
   }
   if (at + tailBytes(format) !== bytes.length) return undefined;
+  const record = sessions[0]?.id === 0 ? sessions.shift() : undefined;
   return {
     ordinal: view.getFloat64(0, true),
     clusterMs: view.getFloat64(8, true),
@@ -201,6 +214,7 @@ function decodeSection(bytes: Uint8Array, format: number): RestoredState | undef
     tenure: format > 1 ? view.getFloat64(at, true) : 0,
     version: format > 2 ? view.getFloat64(at + 8, true) : 1,
     sessions,
+    ...(record && { tokens: { offset: record.last, jumpFrom: -record.usedMs } }),
   };
 }
 

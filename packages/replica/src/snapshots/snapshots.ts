@@ -156,6 +156,7 @@ export class Snapshots<M> {
       clusterMs: apply.clusterMs,
       wallMs: apply.wallMs,
       tenure: apply.tenure,
+      tokens: apply.tokens,
       version: member.versionInForce,
       sessions: apply.sessions.list(),
     });

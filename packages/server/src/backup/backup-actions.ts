@@ -54,11 +54,18 @@ export async function backup({ service, path, argv, flags, print }: Call): Promi
 async function backupOfDirectory(service: ServiceDefinition, directory: string): Promise<Iterable<Uint8Array>> {
   const { machine } = readerOf(service);
   const look = ({ clusterId, status }: ExaminedDirectory): Iterable<Uint8Array> => {
-    const { ordinal, clusterMs } = status;
+    const { ordinal, clusterMs, tokenOffset } = status;
     const { versionInForce } = status.machine;
     const reader = machine.snapshot(versionInForce);
     const owner = { service: service.name, stateMachine: machine.name, clusterId, wallMs: Date.now() };
-    const info = { ...owner, version: reader.version ?? machine.version, versionInForce, ordinal, clusterMs };
+    const info = {
+      ...owner,
+      version: reader.version ?? machine.version,
+      versionInForce,
+      ordinal,
+      clusterMs,
+      ...(tokenOffset !== undefined && { tokenOffset }),
+    };
     return encodeBackup(info, snapshotChunks(reader), service.backup?.format);
   };
   // The whole log is applied, because the commit index on disk lags behind the acknowledged writes, even after a graceful

@@ -28,6 +28,8 @@ export interface BackupInfo {
   /** The number of commands that had been applied to the state. */
   readonly ordinal: number;
   readonly clusterMs: number;
+  /** How far fencing tokens had jumped in earlier recoveries. Absent if they had not. */
+  readonly tokenOffset?: number;
 }
 
 /** The header format of backup files, for a service that defines its own. */
@@ -56,6 +58,7 @@ export const commonFormat: BackupFormat = {
       versionInForce: number('versionInForce'),
       ordinal: number('ordinal'),
       clusterMs: number('clusterMs'),
+      ...('tokenOffset' in head && { tokenOffset: number('tokenOffset') }),
     };
   },
 };

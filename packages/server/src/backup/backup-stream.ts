@@ -50,10 +50,18 @@ export async function openBackup(
       throw argumentError('this replica does not support backups. Pass one that createReplica returned.');
     replica.capture(consistency, performance.now() + timeoutMs, (error, found) => (found ? resolve(found) : reject(error)));
   });
-  const { machine, identity } = replica.status();
+  const { machine, identity, tokenOffset } = replica.status();
   const { version, versionInForce, ordinal, clusterMs } = state;
   const owner = { service: machine.service, stateMachine: machine.name, clusterId: identity?.clusterId ?? '' };
-  const info = { ...owner, wallMs: Date.now(), version, versionInForce, ordinal, clusterMs };
+  const info = {
+    ...owner,
+    wallMs: Date.now(),
+    version,
+    versionInForce,
+    ordinal,
+    clusterMs,
+    ...(tokenOffset !== undefined && { tokenOffset }),
+  };
   return {
     info,
     close: () => state.close(),

@@ -18,6 +18,7 @@ export function seedOf(service: string, { machine, info, sha256, state, recovere
     state: state(),
     ordinal,
     clusterMs,
+    tokenOffset: info.tokenOffset,
     recovery: recovery && { ...recovery, wallMs },
     fingerprint: `${sha256}${change ?? ''}`,
   };
