@@ -38,7 +38,7 @@ export function healthStateMachine(): HealthStateMachine {
   };
   const machine: HealthStateMachine = {
     name: 'quorate-health',
-    version: 1,
+    version: 2,
     get state() {
       return state;
     },
@@ -56,8 +56,8 @@ export function healthStateMachine(): HealthStateMachine {
       tenure = next;
       restartTasks();
     },
-    recoveryCommand: () => ({ command: encodeJson({ op: 'recover' }), version: 1 }),
-    snapshot: () => readSnapshot(state),
+    recoveryCommand: () => ({ command: encodeJson({ op: 'recover' }), version: 2 }),
+    snapshot: (version = 2) => ({ ...readSnapshot(state), version }),
     snapshotBytes: () => state.budget.bytes,
     restore: () =>
       restoreSnapshot((restored) => {

@@ -48,6 +48,7 @@ export class Transaction {
       case 'lock':
         if (this.#step.state.sessions.table.get(session) === undefined) return 'invalid-session';
         if ((entry?.session ?? session) !== session || this.#keys.isDelayed(key, this.#step.stamp.clusterMs)) return 'held';
+        if (this.#step.state.timeline.delaysLocks(this.#step.stamp.clusterMs)) return 'held';
         return this.#write(operation, entry, session);
       case 'unlock':
         return entry?.session === session ? this.#write(operation, entry, undefined) : 'not-held';
@@ -89,7 +90,8 @@ export class Transaction {
     if (before?.value === value && before.flags === flags && before.session === session)
       return this.#give({ ...before, value: '' });
     const { ordinal } = this.#step.stamp;
-    const lockIndex = (before?.lockIndex ?? 0) + (session !== undefined && session !== before?.session ? 1 : 0);
+    let lockIndex = before?.lockIndex ?? 0;
+    if (session !== undefined && session !== before?.session) lockIndex = this.#step.state.timeline.nextLockIndex(lockIndex);
     const entry = { key, value, flags, lockIndex, session, createIndex: before?.createIndex ?? ordinal, modifyIndex: ordinal };
     if (!this.#keys.table.fits(entry)) return 'full';
     if (!this.#before.has(key)) this.#before.set(key, before);

@@ -1,11 +1,10 @@
 import type { Stamp } from '@quorate/interface';
+import { counterAfterRecovery } from '@quorate/replica/internal';
 import type { HealthState } from '../health-state.ts';
 import type { Table } from '../table.ts';
 
-/** More indexes than a cluster issues in a millisecond. At this rate they stay below the ceiling until the year 2250. */
-const indexesPerMs = 1000;
-/** Keeps a wrong clock from exhausting the safe integers. */
-const ceiling = 2 ** 53 - 2 ** 47;
+/** Consul's default lock-delay. It stands in for that of the sessions which only the lost cluster knew. */
+const lostLockDelayMs = 15_000;
 
 interface Jump {
   /** Added to the ordinal of each command. */
@@ -13,6 +12,10 @@ interface Jump {
   /** The lost cluster may have issued the indexes from this one up to `lostUntil`, which is absent until the jump is made. */
   readonly lostFrom: number;
   readonly lostUntil?: number;
+  /** The wall-clock time at which the state was saved. Absent in a recovery of version 1, which leaves locks as they are. */
+  readonly savedAtMs?: number | undefined;
+  /** The cluster time from which locks are granted again. */
+  readonly locksFromMs?: number;
 }
 
 /**
@@ -28,11 +31,13 @@ export class Timeline {
   }
 
   /** Must be called before each command. Returns true if it is the first one after a restore. */
-  jumpIfScheduled({ ordinal, wallMs }: Stamp): boolean {
+  jumpIfScheduled({ ordinal, wallMs, clusterMs }: Stamp): boolean {
     const jump = this.#table.get('');
     if (jump === undefined || jump.lostUntil !== undefined) return false;
-    const lostUntil = Math.max(Math.min(Math.floor(wallMs) * indexesPerMs, ceiling), ordinal + jump.offset);
-    this.#table.set({ ...jump, offset: lostUntil - ordinal, lostUntil });
+    const isVersion1 = jump.savedAtMs === undefined;
+    const lostUntil = counterAfterRecovery(ordinal + jump.offset, wallMs, isVersion1 ? 0 : undefined);
+    const locks = isVersion1 ? {} : { locksFromMs: clusterMs + lostLockDelayMs };
+    this.#table.set({ ...jump, offset: lostUntil - ordinal, lostUntil, ...locks });
     return true;
   }
 
@@ -42,8 +47,25 @@ export class Timeline {
   }
 
   /** Makes indexes jump at the next command. `lostFrom` is the first index that the state does not contain. */
-  scheduleJump(lostFrom: number): void {
-    this.#table.set({ offset: this.indexOf(0), lostFrom });
+  scheduleJump(lostFrom: number, savedAtMs: number | undefined): void {
+    this.#table.set({ offset: this.indexOf(0), lostFrom, savedAtMs });
+  }
+
+  /** True while a client of the lost cluster may still count on a lock that this state does not show. */
+  delaysLocks(clusterMs: number): boolean {
+    return clusterMs < (this.#table.get('')?.locksFromMs ?? -Infinity);
+  }
+
+  /** Returns the `LockIndex` that follows `last`. It is above all that the lost cluster may have issued for any key. */
+  nextLockIndex(last: number): number {
+    const { savedAtMs, lostUntil = 0 } = this.#table.get('') ?? {};
+    return Math.max(last, savedAtMs === undefined ? 0 : lostUntil) + 1;
+  }
+
+  /** Returns the wall-clock time of the backup if the write with this index was restored from one, and otherwise undefined. */
+  savedAtMs(index: number): number | undefined {
+    const jump = this.#table.get('');
+    return jump && index < jump.lostFrom ? jump.savedAtMs : undefined;
   }
 
   /** True if a client that knows this index may have seen writes that the last restore has lost. */
