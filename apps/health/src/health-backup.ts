@@ -18,13 +18,22 @@ export const healthBackup: BackupDefinition<HealthStateMachine> = {
   }),
   download: httpBackupDownload({
     defaultEndpoint: 'http://127.0.0.1:8500',
-    flags: [{ ...tokenFileFlag, help: "a file whose first token is one of the members' tokens" }],
+    flags: [
+      { ...tokenFileFlag, help: "a file whose first token is one of the members' tokens" },
+      {
+        name: 'password-file',
+        kind: 'text',
+        default: '',
+        placeholder: 'FILE',
+        help: "a file with the members' requirepass, which they ask for if they have no tokens",
+      },
+    ],
     headers(flags) {
       const file = readTokens(String(flags.get(tokenFileFlag.name)));
       if ('bad' in file) throw new CommandError('E_TOKEN_FILE', file.bad, 78);
-      return file.tokens[0] === undefined ? {} : { authorization: `Bearer ${file.tokens[0]}` };
+      return file.tokens[0] === undefined ? {} : { 'x-consul-token': file.tokens[0] };
     },
     deniedAdvice:
-      "Give --token-file if the member has one. Otherwise give --cert and --key, or run this on the member's machine.",
+      "Give --token-file if the member has one, or else --password-file if it has a requirepass. Otherwise give --cert and --key, or run this on the member's machine.",
   }),
 };

@@ -39,6 +39,13 @@ export class Access {
     return "send a token of the member's --token-file as X-Consul-Token, or as a bearer token.";
   }
 
+  /** Like {@link Access.httpDenial}, for a backup. It holds the Redis passwords, so `requirepass` protects it if no token does. */
+  backupDenial(socket: Socket, token: string | undefined, password: string | undefined = token): string | undefined {
+    if (this.#password === undefined || this.#tokens.length > 0) return this.httpDenial('privileged', socket, token);
+    if (password !== undefined && this.logsIn(password)) return undefined;
+    return "send the requirepass of the member's --sentinel-config as a bearer token, or as the password of a Basic login.";
+  }
+
   /** True if Sentinel's port has a secret with which a client can log in. */
   get hasLogin(): boolean {
     return this.#password !== undefined || this.#tokens.length > 0;

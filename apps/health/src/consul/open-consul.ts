@@ -2,7 +2,7 @@ import { openServiceApi, statusPageFiles, type ServiceListener } from '@quorate/
 import { urlsWith, type RunningMember } from '../running-member.ts';
 import { summaryOf } from '../status/summary.ts';
 import { ConsulApi } from './consul-api.ts';
-import { tokenOf } from './request/token.ts';
+import { passwordOf, tokenOf } from './request/token.ts';
 
 // `bin/` is shipped unchanged, even in the package `quorate`, which has no `src/`.
 const pageFolder = new URL('../../bin/status-page/', import.meta.url);
@@ -17,7 +17,14 @@ export async function openConsul(running: RunningMember): Promise<ServiceListene
     // Twice the limit on blocking queries, so that they leave room for other requests.
     maxConnections: 20_000,
     serve: (request, response, target) => api.serve(request, response, target),
-    deny: (level, request) => access.httpDenial(level, request.socket, tokenOf(request)),
+    deny(level, request) {
+      const { method, socket } = request;
+      // A backup is the only privileged read, however its path is spelt.
+      const isBackup = level === 'privileged' && (method === 'GET' || method === 'HEAD');
+      return isBackup
+        ? access.backupDenial(socket, tokenOf(request), passwordOf(request))
+        : access.httpDenial(level, socket, tokenOf(request));
+    },
     status: () => summaryOf(running),
     page: statusPageFiles(pageFolder, ['health.css', 'page.mjs', 'lists.mjs']),
     onClose: () => api.reads.stop(),

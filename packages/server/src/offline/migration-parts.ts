@@ -35,7 +35,8 @@ export async function readSourceAccess(flags: FlagValues['values']): Promise<Sou
       '--user takes only a name, because other users can see the command line. Use --password-file.',
       64,
     );
-  needBoth('user', 'password-file');
+  // A service without users has only the flag for the password.
+  if (flags.has('user')) needBoth('user', 'password-file');
   needBoth('cert', 'key');
   const password = read('password-file')?.replace(/^\uFEFF|\r?\n$/gu, '');
   const login = password === undefined ? undefined : { name, password };
