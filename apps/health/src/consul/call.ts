@@ -9,6 +9,7 @@ import type { RunningMember } from '../running-member.ts';
 import { HttpError, httpErrorOf } from './http-error.ts';
 import type { BlockingReads } from './reads/blocking-reads.ts';
 import type { ReadResult, Watch } from './reads/read.ts';
+import { parseDuration } from './request/duration.ts';
 import { Fields, parseJson } from './request/fields.ts';
 import { tokenOf } from './request/token.ts';
 
@@ -16,6 +17,8 @@ import { tokenOf } from './request/token.ts';
 export interface CallContext {
   readonly running: Pick<RunningMember, 'member' | 'agent' | 'access' | 'datacenter' | 'version'>;
   readonly reads: BlockingReads;
+  /** What {@link Call.logIgnored} has logged. */
+  readonly ignored: Set<string>;
 }
 
 /** These commands may be applied twice, so one that may have been lost with its leader is submitted again. */
@@ -46,6 +49,20 @@ export class Call {
   /** True if the call has been answered, or its client has left. */
   get isOver(): boolean {
     return this.response.headersSent || this.response.destroyed;
+  }
+
+  /** True if the call may be answered from this member's state. The age of that is unknown, so `max_stale` rules it out. */
+  get isStale(): boolean {
+    const maxStaleMs = parseDuration(this.query.get('max_stale') || '0');
+    if (maxStaleMs === undefined) throw new HttpError(400, 'Invalid max_stale value: use a duration, such as "5s".');
+    return this.query.has('stale') && maxStaleMs <= 0;
+  }
+
+  /** Logs once for each member that an input has no effect. `what` must not be a text that the client chose. */
+  logIgnored(what: string): void {
+    if (this.#context.ignored.has(what)) return;
+    this.#context.ignored.add(what);
+    this.member.logger.warn(`${what} of Consul's API is ignored`);
   }
 
   /** Returns the fields of the JSON body. Throws a 400 if it is not an object. */

@@ -3,7 +3,7 @@ import { readBody, type HttpTarget } from '@quorate/server/service';
 import { Call, type CallContext } from './call.ts';
 import { HttpError } from './http-error.ts';
 import { BlockingReads } from './reads/blocking-reads.ts';
-import { refuseUnsupported, unknownPath } from './request/unsupported.ts';
+import { ignoredParameters, refuseUnsupported, unknownPath } from './request/unsupported.ts';
 import type { Route } from './route.ts';
 import { routes } from './routes/index.ts';
 
@@ -14,6 +14,7 @@ const maxBodyBytes = 512 * 1024;
 export class ConsulApi {
   readonly running: CallContext['running'];
   readonly reads: BlockingReads;
+  readonly ignored: Set<string> = new Set();
 
   constructor(running: CallContext['running']) {
     this.running = running;
@@ -27,6 +28,7 @@ export class ConsulApi {
       const route = findRoute(request.method === 'HEAD' ? 'GET' : request.method, path, response);
       call.require('client');
       refuseUnsupported(call.query, request.headers, this.running.datacenter);
+      for (const name of ignoredParameters) if (call.query.has(name)) call.logIgnored(`the parameter "${name}"`);
       call.rest = decodePath(path.slice(route.path.length));
       if (route.method !== 'PUT') return route.serve(call);
       readBody(request, response, maxBodyBytes, (body) => {

@@ -16,6 +16,8 @@ const checkOptions = 'TCPUseTLS SuccessBeforePassing FailuresBeforeWarning Failu
 const serviceOptions = 'Kind Connect Proxy ProxyDestination TaggedAddresses SocketPath Ports Namespace Partition'.split(' ');
 const checkFields = [
   ...otherKinds,
+  ...checkOptions,
+  ...'Method Header Body TLSServerName TLSSkipVerify DisableRedirects'.split(' '),
   ...'CheckID Name Notes Timeout TTL HTTP TCP Interval Status DeregisterCriticalServiceAfter'.split(' '),
 ];
 
@@ -38,10 +40,7 @@ export function readService(fields: Fields): { service: ServiceDefinition; check
     weights: readWeights(fields.object('Weights')),
     enableTagOverride: fields.boolean('EnableTagOverride') ?? false,
   };
-  // Clients send an empty object for "no check".
-  const given = [fields.object('Check') ?? [], fields.objects('Checks') ?? []]
-    .flat()
-    .filter((check) => checkFields.some((field) => !isZero(check.get(field))));
+  const given = checksIn(fields);
   if (given.length > limits.checks) refuse(`A registration may have at most ${limits.checks} checks.`);
   const checks = given.map((check, i) =>
     checkOf(check, {
@@ -59,6 +58,18 @@ export function readCheck(fields: Fields): CheckDefinition {
   const name = nameIn(fields, 'Name') ?? refuse('Missing check name');
   const id = nameIn(fields, 'ID') ?? nameIn(fields, 'CheckID') ?? name;
   return checkOf(fields, { id, name, serviceId: nameIn(fields, 'ServiceID') ?? '' });
+}
+
+/** Returns the fields of a registration that Consul would use, but that change no status and no address. */
+export function ignoredFields(fields: Fields, checks: readonly Fields[] = []): string[] {
+  return ['Locality', 'Token', 'OutputMaxSize'].filter((name) => [fields, ...checks].some((one) => !isZero(one.get(name))));
+}
+
+/** Returns the checks in the body of `agent/service/register`. Clients send an empty object for "no check". */
+export function checksIn(fields: Fields): Fields[] {
+  return [fields.object('Check') ?? [], fields.objects('Checks') ?? []]
+    .flat()
+    .filter((check) => checkFields.some((field) => !isZero(check.get(field))));
 }
 
 /** Returns the status with this name, or throws a 400. */
@@ -153,7 +164,8 @@ function nameIn(fields: Fields, field: string): string | undefined {
   return text !== undefined && text.length > limits.name ? refuse(`${field} must have at most ${limits.name} characters.`) : text;
 }
 
-function refuseFields(fields: Fields, names: readonly string[], advice: string): void {
+/** Throws a 400 that names the first of these fields that is set. */
+export function refuseFields(fields: Fields, names: readonly string[], advice: string): void {
   const name = names.find((one) => !isZero(fields.get(one)));
   if (name !== undefined) refuse(`quorate-health does not support the field "${name}". ${advice}`);
 }

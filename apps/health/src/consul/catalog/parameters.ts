@@ -7,7 +7,7 @@ export function restOf({ rest }: Call, what: string): string {
   return rest;
 }
 
-/** True if the query has this flag, unless its value is one of Go's spellings of false. */
+/** True if the query has this flag, unless its value is a spelling of false. */
 export function isOn({ query }: Call, name: string): boolean {
-  return !/^(?:false|f|0)$/iu.test(query.get(name) ?? 'false');
+  return !/^(?:false|f|0|no|off)$/iu.test(query.get(name) ?? 'false');
 }

@@ -69,7 +69,7 @@ export class BlockingReads {
         evaluate,
         watch,
         index,
-        isStale: call.query.has('stale'),
+        isStale: call.isStale,
         timer,
         check: () => this.#check(waiter),
       };

@@ -6,6 +6,9 @@ const parameters = new Set(
   'filter node-meta ns partition ap peer sameness-group merge-central-config segment wan hash'.split(' '),
 );
 
+/** Parameters that change only the order, the layout or the speed of an answer in Consul. */
+export const ignoredParameters: readonly string[] = ['near', 'cached', 'pretty'];
+
 /** Parts of Consul's API, by the start of their paths after `/v1/`. */
 const features: readonly (readonly [RegExp, string])[] = [
   [/^acl\b/u, 'ACLs (use --token-file or client certificates)'],
@@ -31,7 +34,7 @@ export function refuseUnsupported(query: URLSearchParams, headers: IncomingHttpH
     // `consul members` asks for all segments, and there is only one.
     if (value === '' || (name === 'segment' && value === '_all')) continue;
     if (parameters.has(name)) throw new HttpError(400, `quorate-health does not support the parameter "${name}". Leave it out.`);
-    if (name === 'dc' && value !== datacenter) throw new HttpError(500, 'No path to datacenter');
+    if ((name === 'dc' || name === 'datacenter') && value !== datacenter) throw new HttpError(500, 'No path to datacenter');
   }
   for (const name of ['x-consul-namespace', 'x-consul-partition'])
     if (headers[name]) throw new HttpError(400, `quorate-health does not support the header ${name}. Leave it out.`);

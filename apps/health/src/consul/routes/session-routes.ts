@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Session, Sessions, SessionSettings } from '../../machine/sessions/sessions.ts';
 import type { Call } from '../call.ts';
+import { refuseFields } from '../catalog/definitions.ts';
 import { HttpError, stateIsFull } from '../http-error.ts';
 import { jsonList } from '../reads/read.ts';
 import { parseDuration } from '../request/duration.ts';
@@ -48,6 +49,8 @@ function create(call: Call): void {
 }
 
 function settingsOf(fields: Fields, ownNode: string): SessionSettings {
+  const serviceChecks = fields.objects('ServiceChecks') ?? [];
+  for (const one of [fields, ...serviceChecks]) refuseFields(one, ['Namespace', 'Partition'], 'Leave it out.');
   const behavior = fields.text('Behavior') || 'release';
   if (behavior !== 'release' && behavior !== 'delete')
     throw new HttpError(500, `Invalid Behavior setting '${behavior}'. Use release or delete.`);
@@ -68,7 +71,7 @@ function settingsOf(fields: Fields, ownNode: string): SessionSettings {
     ttl,
     ttlMs,
     nodeChecks: given.length === 0 ? ['serfHealth'] : [...new Set(given.flat())],
-    serviceChecks: fields.objects('ServiceChecks')?.map((check) => check.text('ID') ?? '') ?? [],
+    serviceChecks: serviceChecks.map((check) => check.text('ID') ?? ''),
   };
 }
 
