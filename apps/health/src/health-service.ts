@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { invariant } from '@quorate/interface';
 import type { ServiceContext, ServiceDefinition } from '@quorate/server/service';
 import { startAgent, type Agent } from './agent/start-agent.ts';
+import { DeadlineFile } from './checks/deadline-file.ts';
 import { probe } from './checks/probe.ts';
 import { openConsul } from './consul/open-consul.ts';
 import { openDns } from './dns/open-dns.ts';
@@ -12,6 +13,9 @@ import type { RunningMember } from './running-member.ts';
 import { openSentinel, type SentinelListener } from './sentinel/open-sentinel.ts';
 import { healthFlags, readSettings, type Settings } from './settings.ts';
 import { healthSamples } from './status/health-samples.ts';
+
+/** The listeners open after this time in any case, so that an operator can reach a member that cannot write. */
+const maxVerifyMs = 5000;
 
 /**
  * Defines the health-check service. By default it serves Consul's API on `http://127.0.0.1:8500`, DNS on port 8600, and Sentinel's
@@ -53,6 +57,7 @@ export function healthService(): ServiceDefinition {
       invariant(machine !== undefined && settings !== undefined, 'the listeners are opened last');
       const running = runningMember(context, machine, { ...settings, version });
       agent = running.agent;
+      await verifyIfAlone(running);
       sentinel = await openSentinel(running);
       context.metrics.collect(() => healthSamples(running.member.machine.state));
       return [{ close: async () => running.agent.stop() }, await openConsul(running), await openDns(running), sentinel];
@@ -67,5 +72,23 @@ function runningMember(
 ): RunningMember {
   const { self, replica, host, logger, flags } = context;
   const member = { self, clientUrls: flags.advertiseClientUrls, machine, replica, host, logger };
-  return { ...settings, context, member, agent: startAgent(member, probe, dialRedis) };
+  const deadlines = flags.storage === 'file' ? new DeadlineFile(flags.dataDir, (text) => logger.warn(text)) : undefined;
+  const agent = startAgent(member, probe, dialRedis, deadlines);
+  const stop = (): void => {
+    agent.stop();
+    deadlines?.close();
+  };
+  return { ...settings, context, member, agent: { ...agent, stop } };
+}
+
+/** Nobody marks a cluster's only member as failed while it is down, so its services are offered as soon as it listens. */
+async function verifyIfAlone({ member: { replica, host }, agent }: RunningMember): Promise<void> {
+  if (replica.status().config.members.length > 1) return;
+  await new Promise<void>((resolve) => {
+    const timer = host.at(host.monotonicMs() + maxVerifyMs, resolve);
+    agent.checks.whenVerified(() => {
+      timer.cancel();
+      resolve();
+    });
+  });
 }

@@ -1,5 +1,6 @@
 import { startChecks, type ChecksAgent, type Prober } from './catalog/start-checks.ts';
 import { startNode, type NodeAgent } from './catalog/start-node.ts';
+import type { TtlDeadlines } from './catalog/ttl-deadlines.ts';
 import type { Member } from './member.ts';
 import type { Dial } from './redis/dial.ts';
 import { startRedisMonitor, type RedisMonitor } from './redis/redis-monitor.ts';
@@ -13,8 +14,12 @@ export interface Agent {
   stop(): void;
 }
 
-/** Starts the agent of a running member. It reaches other machines only through `prober` and `dial`. */
-export function startAgent(member: Member, prober: Prober, dial: Dial): Agent {
-  const parts = { node: startNode(member), checks: startChecks(member, prober), redis: startRedisMonitor(member, dial) };
+/**
+ * Starts the agent of a running member. It reaches other machines only through `prober` and `dial`. Without `deadlines`, each TTL
+ * starts again.
+ */
+export function startAgent(member: Member, prober: Prober, dial: Dial, deadlines?: TtlDeadlines): Agent {
+  const checks = startChecks(member, prober, deadlines);
+  const parts = { node: startNode(member, checks), checks, redis: startRedisMonitor(member, dial) };
   return { ...parts, stop: () => Object.values(parts).forEach((part) => part.stop()) };
 }

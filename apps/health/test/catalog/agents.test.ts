@@ -34,7 +34,14 @@ function scriptedMember() {
   };
   const members = [1, 2].map((id) => ({ id, name: `n${id}`, peerUrls: [] }));
   const status = () => ({ config: { members }, core: { detail: { peers: [{ id: 2, heardAt: world.heardAt }] } } });
-  const member = { self: { id: 1, name: 'n1' }, clientUrls: [], machine, host, replica: { submit, status } } as unknown as Member;
+  const query = (...call: readonly unknown[]): void => (call.at(-1) as () => void)();
+  const member = {
+    self: { id: 1, name: 'n1' },
+    clientUrls: [],
+    machine,
+    host,
+    replica: { submit, query, status },
+  } as unknown as Member;
   const start = () =>
     startChecks(member, (_, done) => {
       const probe = { done, isOpen: true };
@@ -98,9 +105,9 @@ describe('the checks of a member', () => {
     expect([statusOf('tcp'), probes[1]?.isOpen]).toEqual(['passing', false]);
   });
 
-  it('spreads probes after a start, keeps at most 256 open, and leaves nothing behind when it stops', () => {
+  it('spreads the probes of critical checks after a start, keeps at most 256 open, and leaves nothing behind when it stops', () => {
     const { probes, timers, start, advance, register } = scriptedMember();
-    for (let i = 0; i < 400; i++) register(check(`c${i}`, { source: { ...tcp, timeoutMs: 60_000 } }));
+    for (let i = 0; i < 400; i++) register(check(`c${i}`, { status: 'critical', source: { ...tcp, timeoutMs: 60_000 } }));
     const checks = start();
     advance(1000);
     expect(probes.length).toBeGreaterThan(30);
@@ -132,7 +139,7 @@ describe('the checks of a member', () => {
 it('a leader that has stalled hears its peers before it judges them', () => {
   const { member, machine, apply, world, advance } = scriptedMember();
   apply({ op: 'announceNode', node: { name: 'n2', memberId: 2, clusterId: '', clientUrls: [], peerUrls: [] } });
-  startNode(member);
+  startNode(member, { whenVerified: (done) => done() });
   machine.duties?.({
     number: 1,
     now: () => world.nowMs,

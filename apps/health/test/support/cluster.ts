@@ -10,6 +10,7 @@ import { zab } from '@quorate/zab';
 import { onTestFinished } from 'vitest';
 import { Access } from '../../src/access/access.ts';
 import type { Prober } from '../../src/agent/catalog/start-checks.ts';
+import type { TtlDeadline, TtlDeadlines } from '../../src/agent/catalog/ttl-deadlines.ts';
 import { submit, type Member } from '../../src/agent/member.ts';
 import type { Dial } from '../../src/agent/redis/dial.ts';
 import { startAgent, type Agent } from '../../src/agent/start-agent.ts';
@@ -63,6 +64,10 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
 /** A cluster in which time passes only during a call. What a member throws is thrown by that call. */
 export class Cluster {
   readonly names: readonly string[];
+  /** The stored TTL deadlines, by member and check. */
+  readonly deadlines: Map<string, Map<string, TtlDeadline>> = new Map();
+  /** What the members' agents and listeners have logged as warnings. */
+  readonly warnings: string[] = [];
   readonly #options: ClusterOptions;
   readonly #machines: SimMachines = createMachines(1, crc32);
   readonly #running = new Map<string, { readonly boot: SimBoot; readonly member: TestMember }>();
@@ -152,17 +157,33 @@ export class Cluster {
     while ((replica = await Promise.race([opening, setImmediate(undefined)])) === undefined) this.advance(5);
     const self = { id: replica.status().identity?.member ?? 0, name };
     const clientUrls = [`http://127.0.0.${name.slice(1)}:8500`, `redis://127.0.0.${name.slice(1)}:26379`];
-    const member = this.#complete({ self, clientUrls, machine, replica, host, logger: { info() {}, warn() {} } });
+    const logger = { info() {}, warn: (text: string) => void this.warnings.push(text) };
+    const member = this.#complete(
+      { self, clientUrls, machine, replica, host, logger },
+      this.#deadlinesOf(name, () => host.wallMs()),
+    );
     this.#running.set(name, { boot, member });
     return member;
   }
 
-  #complete(member: Member & { readonly replica: Replica }): TestMember {
+  #deadlinesOf(name: string, wallMs: () => number): TtlDeadlines {
+    const stored = this.deadlines.get(name) ?? new Map<string, TtlDeadline>();
+    this.deadlines.set(name, stored);
+    const set = (deadline: TtlDeadline): void => void stored.set(deadline.id, deadline);
+    const replace = (all: readonly TtlDeadline[]): void => {
+      stored.clear();
+      all.forEach(set);
+    };
+    return { wallMs, get: (id) => stored.get(id), delete: (id) => void stored.delete(id), set, replace };
+  }
+
+  #complete(member: Member & { readonly replica: Replica }, deadlines: TtlDeadlines): TestMember {
     const { tokens = [], prober, dial } = this.#options;
     const agent = startAgent(
       member,
       prober?.(member) ?? (() => () => undefined),
       dial?.(member) ?? (() => ({ send() {}, close() {} })),
+      deadlines,
     );
     const access = new Access({ tokens, password: undefined, insecure: false });
     const api = new ConsulApi({ member, agent, access, datacenter: 'dc1', version: '0.0.0' });

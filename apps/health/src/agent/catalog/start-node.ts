@@ -3,6 +3,7 @@ import { serfHealth } from '../../machine/catalog/records.ts';
 import type { Command } from '../../machine/commands.ts';
 import { encodeJson } from '../../machine/json.ts';
 import { submit, type Member } from '../member.ts';
+import type { ChecksAgent } from './start-checks.ts';
 
 /** Keeps this member's node in the catalog and, while the member leads, judges the other nodes. */
 export interface NodeAgent {
@@ -18,13 +19,14 @@ const confirmingPolls = 4;
 
 /**
  * Announces this member, and does so again whenever it finds its node missing or failed. So only the leader calls a node failed, and
- * only a command of the node itself, which proves that it is heard, makes it pass again.
+ * only a command of the node itself, which proves that it is heard, makes it pass again. That brings back the node's services,
+ * so the first announcement waits until their checks are verified.
  */
-export function startNode(member: Member): NodeAgent {
+export function startNode(member: Member, checks: Pick<ChecksAgent, 'whenVerified'>): NodeAgent {
   const { self, machine, replica, host } = member;
   let isAnnounced = false;
   let isAnnouncing = false;
-  let timer: { cancel(): void };
+  let timer: { cancel(): void } | undefined;
   const isListed = (): boolean =>
     isAnnounced && machine.state.catalog.node(self.name)?.memberId === self.id && machine.state.catalog.isAlive(self.name);
   const announce = (): void => {
@@ -51,12 +53,12 @@ export function startNode(member: Member): NodeAgent {
     timer = host.at(host.monotonicMs() + pollMs, poll);
     announce();
   };
-  poll();
+  checks.whenVerified(poll);
   const stopJudging = machine.whileLeader((tenure) => judgeNodes(member, tenure));
   return {
     notReadyReason: () => (isListed() ? undefined : `NODE NOT REGISTERED: its ${serfHealth} check is not passing yet`),
     stop() {
-      timer.cancel();
+      timer?.cancel();
       stopJudging();
     },
   };
