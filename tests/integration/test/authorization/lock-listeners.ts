@@ -52,7 +52,7 @@ export class LockService {
 }
 
 /** The client's side of DIGEST-MD5 (RFC 2831). */
-async function passSasl(link: ZooKeeperLink, user: CallerName, encoding: 'latin1' | 'utf8'): Promise<void> {
+export async function passSasl(link: ZooKeeperLink, user: CallerName, encoding: 'latin1' | 'utf8'): Promise<void> {
   const challenge = Buffer.from((await link.call({ op: 'sasl', token: new Uint8Array(0) })).data ?? []).toString();
   const nonce = /nonce="([^"]*)"/u.exec(challenge)?.[1] ?? '';
   const md5 = (): ReturnType<typeof createHash> => createHash('md5');
