@@ -10,6 +10,7 @@ import { readCommandFlags, readRestoreFlags } from '../offline/command-flags.ts'
 import { examineDirectory } from '../offline/examine-directory.ts';
 import type { ExaminedDirectory } from '../offline/examine-directory.ts';
 import { firstStartFlags } from '../flags/first-start-flags.ts';
+import { deferSignals } from '../offline/interruption.ts';
 import { withNewFile } from '../offline/new-file.ts';
 import { seedDirectory } from '../offline/seed-directory.ts';
 import type { FlagSources } from '../cli/parse-flags.ts';
@@ -79,7 +80,9 @@ export async function restore({ service, path, argv, env, flags: more, print }: 
   await withBackup(path, readerOf(service, flags), async (loaded) => {
     const plan = service.backup?.restore?.(loaded, flags);
     const seed = { ...seedOf(service.name, loaded), ...plan?.seed };
-    const { name, clusterId, protocol } = orThrow(await seedDirectory(flags, seed, print));
+    // A storage has no call that undoes a restore, and the slow part, checking the backup, is over.
+    const release = deferSignals('the restore');
+    const { name, clusterId, protocol } = orThrow(await seedDirectory(flags, seed, print).finally(release));
     const where = `${flags.dataDir}: ${name} of cluster ${clusterId} (${protocol})`;
     const usual = [`Restored ${path} into ${where}.`, 'Start the members once all are restored with this cluster id.'];
     for (const line of plan?.messages?.(where) ?? usual) print(line);
