@@ -89,6 +89,11 @@ export interface ReplicaOptions<M> {
    */
   readonly peerProgress?: (() => readonly IncarnationProgress[]) | undefined;
   /**
+   * Returns the highest state machine version that this leader may activate, for a caller that knows about members which are not
+   * connected or not added yet. While it returns undefined, a new cluster holds back its commands and asks again. Default: no limit.
+   */
+  readonly versionLimit?: ((isLinked: (member: MemberId) => boolean) => number | undefined) | undefined;
+  /**
    * How long a starting member waits for peers that may know that its data directory is stale. It stops waiting once all peers
    * have connected. Choose about an election timeout. Default: 1 000 ms.
    */
@@ -224,6 +229,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     service: '',
     newLifeId: undefined,
     peerProgress: undefined,
+    versionLimit: undefined,
     peerUrls: undefined,
     addresses: undefined,
     healing: undefined,
@@ -268,6 +274,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     newDiskId: text,
     newLifeId: countOrNone,
     peerProgress: { type: 'function' },
+    versionLimit: { type: 'function' },
     graceMs: { from: 0, upTo: 3_600_000 },
     snapshotCount: count,
     compareStatesEvery: countOrNone,

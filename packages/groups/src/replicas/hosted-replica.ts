@@ -10,6 +10,8 @@ import type { HostingContext } from '../node/hosting-context.ts';
 import { machineFor } from './create-machine.ts';
 import type { ReplicaDescription } from './replica-description.ts';
 import { replicaStorage } from './replica-storage.ts';
+import { VersionLimit } from './version-limit.ts';
+import type { LocalReplicas } from './version-limit.ts';
 
 /** An event of a replica, or the end of its start. A start that fails is reported as `fatal`. */
 export type HostedEvent = ReplicaEvent | { readonly type: 'started' };
@@ -38,13 +40,15 @@ export class HostedReplica {
   /** True if the group is new, and the placer has chosen this replica to lead it. */
   isFirstLeader = false;
   private readonly context: HostingContext;
+  private readonly versionLimit: VersionLimit;
   private readonly notify: (hosted: HostedReplica, event: HostedEvent) => void;
 
-  constructor(context: HostingContext, description: ReplicaDescription, notify: HostedReplica['notify']) {
+  constructor(context: HostingContext, description: ReplicaDescription, notify: HostedReplica['notify'], all: LocalReplicas) {
     this.context = context;
     this.description = description;
     this.member = description.member;
     this.notify = notify;
+    this.versionLimit = new VersionLimit(context, description, all);
   }
 
   /** True until the replica's start is over, for better or worse. */
@@ -129,6 +133,7 @@ export class HostedReplica {
       newMemberId: idInUrl,
       newDiskId: 'node',
       peerProgress: () => context.directoryReplica.hooks?.takePeerProgress?.() ?? [],
+      versionLimit: (isLinked) => this.versionLimit.get(isLinked),
       graceMs: context.electionTimeoutMs,
       snapshotCount: options.snapshotCount,
       limits: hostedReplicaLimits,

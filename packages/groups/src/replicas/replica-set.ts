@@ -132,7 +132,7 @@ export class ReplicaSet {
   }
 
   private add(description: HostedReplica['description']): HostedReplica {
-    const hosted = new HostedReplica(this.context, description, this.notify);
+    const hosted = new HostedReplica(this.context, description, this.notify, () => this.all());
     this.byGroup.set(description.group, [...(this.byGroup.get(description.group) ?? []), hosted]);
     return hosted;
   }
@@ -188,6 +188,10 @@ export class ReplicaSet {
     created: (hosted: HostedReplica, finish: () => void) => void,
   ): void {
     const { options, storage, directory } = this.context;
+    invariant(
+      this.byGroup.get(id)?.some(({ member }) => member === replica.member) !== true,
+      'a replica must be created once, or it would forget its votes',
+    );
     const machine = createMachine(options, { name, machine: key });
     const stateMachine = isFailure(machine) ? { name: '', version: 0 } : { name: machine.name, version: machine.version };
     const hosted = this.add({ ...replica, group: id, name, machine: key, stateMachine, isSeeded: seeding !== undefined });
@@ -210,6 +214,7 @@ export class ReplicaSet {
   private drop(hosted: HostedReplica): void {
     const { storage, directory } = this.context;
     const { group, name } = hosted.description;
+    invariant(directory.ordinal >= storage.ordinal, 'an outdated directory must not delete a replica');
     const forget = (problem?: Failure): void => {
       if (problem !== undefined) this.context.log('error', `${problem.code}: cannot delete a replica: ${problem.text}`, name);
       const others = this.byGroup.get(group)?.filter((other) => other !== hosted) ?? [];

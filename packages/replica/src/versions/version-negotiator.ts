@@ -29,7 +29,7 @@ export interface VersionParts<M> {
  * which the known members' data directories were created. Those members include a quorum, because they have elected the leader.
  */
 export class VersionNegotiator<M> {
-  /** The time at which to retry a proposal that the core has rejected, or Infinity if there is none. */
+  /** The time at which to retry a proposal that the core has rejected or that is undecided, or Infinity if there is none. */
   deadlineMs: number = Number.POSITIVE_INFINITY;
   private readonly parts: VersionParts<M>;
   /** The proposal in flight. It is applied unless the core rejects it or the role changes. */
@@ -72,7 +72,8 @@ export class VersionNegotiator<M> {
       this.proposed = undefined;
     }
     const version = this.dueVersion();
-    if (version === undefined || member.role?.settled !== true) return;
+    if (version === 'undecided') this.deadlineMs = Math.min(this.deadlineMs, now + member.options.limits.retryMs);
+    if (typeof version !== 'number' || member.role?.settled !== true) return;
     if (this.proposed?.role === member.role && this.proposed.version > member.versionInForce) return;
     this.proposed = { version, role: member.role };
     proposals.proposeVersion(version, () => (this.deadlineMs = member.now() + member.options.limits.retryMs));
@@ -87,11 +88,15 @@ export class VersionNegotiator<M> {
   /**
    * Returns the version that this member should activate. Returns undefined if there is none, or this member is not the leader.
    */
-  private dueVersion(): number | undefined {
-    const { member } = this.parts;
+  private dueVersion(): number | 'undecided' | undefined {
+    const { member, links } = this.parts;
     if (member.options.stateMachine.version <= member.versionInForce || !member.leading) return undefined;
     const version = Math.max(this.commonVersion(), this.initialVersion());
-    return version > member.versionInForce ? version : undefined;
+    if (version <= member.versionInForce) return undefined;
+    const { versionLimit } = member.options;
+    const limit = versionLimit === undefined ? version : versionLimit((peer) => links.linkOf(peer) !== undefined);
+    if (limit === undefined) return 'undecided';
+    return limit > member.versionInForce ? Math.min(version, limit) : undefined;
   }
 
   status(): Pick<ReplicaStatus, 'behind'> {

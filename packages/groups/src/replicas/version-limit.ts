@@ -1,0 +1,76 @@
+import type { MemberId } from '@quorate/interface';
+import type { Replica } from '@quorate/replica';
+import type { GroupRecord } from '../directory/records.ts';
+import type { NodeId } from '../identifiers.ts';
+import type { HostingContext } from '../node/hosting-context.ts';
+import { canHold } from '../placement/requirements.ts';
+import type { ReplicaDescription } from './replica-description.ts';
+
+/** Lists all replicas of this node. */
+export type LocalReplicas = () => Iterable<{ readonly description: ReplicaDescription; readonly replica: Replica | undefined }>;
+
+/** For so many election timeouts a new group waits for the replicas of nodes that are up. */
+const waitTimeouts = 2;
+
+/**
+ * Keeps a group from activating a version of its state machine that one of its nodes may lack. A new cluster of members assumes that those
+ * it has not met run the same program. A group cannot, because it may be created, split off or restored during a rolling upgrade.
+ */
+export class VersionLimit {
+  private readonly context: HostingContext;
+  private readonly description: ReplicaDescription;
+  private readonly localReplicas: LocalReplicas;
+  private waitUntilMs: number | undefined;
+  /** An estimate looks at all replicas of this node, which is too much for every turn. */
+  private estimated: { readonly version: number; readonly nodes: string; readonly untilMs: number } | undefined;
+
+  constructor(context: HostingContext, description: ReplicaDescription, localReplicas: LocalReplicas) {
+    this.context = context;
+    this.description = description;
+    this.localReplicas = localReplicas;
+  }
+
+  /** Implements the replica's option `versionLimit`. */
+  get(isLinked: (member: MemberId) => boolean): number | undefined {
+    const { directory, network, host, electionTimeoutMs } = this.context;
+    const group = directory.groups.get(this.description.group);
+    const unheard = group === undefined ? [] : this.unheardNodes(group, isLinked);
+    if (group !== undefined && unheard.length === 0) return Number.POSITIVE_INFINITY;
+    const now = host.monotonicMs();
+    this.waitUntilMs ??= now + waitTimeouts * electionTimeoutMs;
+    if (group === undefined) return now < this.waitUntilMs ? undefined : 1;
+    if (now < this.waitUntilMs && unheard.some((node) => network.isUp(node))) return undefined;
+    const nodes = unheard.join();
+    if (this.estimated?.nodes !== nodes || now >= this.estimated.untilMs) {
+      const version = Math.min(...unheard.map((node) => this.estimate(group, node)));
+      this.estimated = { version, nodes, untilMs: now + electionTimeoutMs };
+    }
+    return this.estimated.version;
+  }
+
+  /** Returns the nodes that have not told their version, but have a replica or may get one when a restored or revived group grows. */
+  private unheardNodes({ replicas, placement, machine }: GroupRecord, isLinked: (member: MemberId) => boolean): NodeId[] {
+    const { directory, self } = this.context;
+    const unlinked = replicas.filter(({ member, node }) => node !== self && !isLinked(member)).map(({ node }) => node);
+    if (!this.description.isSeeded || replicas.length > 1 || placement.replicas === 1) return unlinked;
+    const others = [...directory.nodes.values()].filter((node) => node.id !== self && canHold(node, placement, machine));
+    // A group grows only to an odd size.
+    return others.length < 2 ? [] : others.map(({ id }) => id);
+  }
+
+  /** Infers a node's version from the groups of the same kind that are in use here. */
+  private estimate({ machine, partition }: GroupRecord, node: NodeId): number {
+    let [shared, lowest] = [0, Number.POSITIVE_INFINITY];
+    for (const { description, replica } of this.localReplicas()) {
+      const status = description.machine === machine ? replica?.status() : undefined;
+      if (status === undefined || status.ordinal === 0) continue;
+      const { versionInForce } = status.machine;
+      const there = this.context.directory.groups.get(description.group)?.replicas.find((one) => one.node === node);
+      if (there !== undefined && status.config.voters.includes(there.member)) shared = Math.max(shared, versionInForce);
+      lowest = Math.min(lowest, versionInForce);
+    }
+    if (shared > 0) return shared;
+    // A group that takes over existing data risks nothing. The first group of a kind must be able to start without a node.
+    return this.description.isSeeded || partition?.splitFrom !== undefined ? 1 : lowest;
+  }
+}

@@ -1,0 +1,50 @@
+import { describe, expect, test } from 'vitest';
+import { backUp, grown, notes, read, restore, write } from '../recovery/notes.ts';
+import { protocols, TestCluster } from '../support/cluster.ts';
+
+const upgraded = { machines: { notes: () => ({ ...notes(), version: 2 }) } };
+const nodes = { n1: upgraded, n2: upgraded, n3: {} };
+
+function versionOf(cluster, name: string): number {
+  const { replicas, directory } = cluster.get('n1').context;
+  return replicas.of(directory.named(name).id).replica.status().machine.versionInForce;
+}
+
+async function create(cluster, name: string): Promise<number> {
+  await cluster.run(cluster.node('n1').createGroup(name, { machine: 'notes' }));
+  await write(cluster, 'n1', 'a', name);
+  await read(cluster, 'n1', name);
+  return versionOf(cluster, name);
+}
+
+describe.each(protocols)('%s', (_name, core) => {
+  test('a new group keeps the version of a node that is slow or down, until that node is upgraded', async () => {
+    const cluster = await TestCluster.start({ core, machines: { notes }, nodes });
+    const { storage, host } = cluster.get('n3').context;
+    const createReplica = storage.createReplica.bind(storage);
+    storage.createReplica = (...given) => void host.at(host.monotonicMs() + 1700, () => createReplica(...given));
+    expect(await create(cluster, 'slow')).toBe(1);
+    await cluster.close('n3');
+    expect(await create(cluster, 'down')).toBe(1);
+    await cluster.restart('n3', upgraded);
+    await cluster.until(() => versionOf(cluster, 'slow') === 2 && versionOf(cluster, 'down') === 2);
+  });
+
+  test('outside an upgrade, new groups start in the installed version although a node is down', async () => {
+    const cluster = await TestCluster.start({ core, ...upgraded });
+    await cluster.until(() => cluster.get('n1').context.directory.nodes.size === 3);
+    await cluster.close('n3');
+    expect([await create(cluster, 'first'), await create(cluster, 'second')]).toEqual([2, 2]);
+  });
+
+  test('a group that is restored at an upgraded node can grow onto the others', async () => {
+    const cluster = await TestCluster.start({ core, machines: { notes }, nodes });
+    await create(cluster, 'g');
+    const backup = await backUp(cluster, 'n1');
+    await cluster.run(restore(cluster, 'n1', 'copy', backup));
+    await cluster.run(restore(cluster, 'n1', 'single', backup, { placement: { replicas: 1 } }));
+    await grown(cluster, 'n1', 'copy', 3);
+    expect([await read(cluster, 'n3', 'copy'), versionOf(cluster, 'copy')]).toEqual(['a,(restore)', 1]);
+    await cluster.until(() => versionOf(cluster, 'single') === 2);
+  });
+});
