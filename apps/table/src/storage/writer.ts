@@ -1,4 +1,4 @@
-import { at, ConsensusError } from '@quorate/interface';
+import { at, ConsensusError, invariant } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
 import { isRefused } from '@quorate/shards';
 import type { Refusal } from '@quorate/shards';
@@ -76,6 +76,10 @@ export class Writer {
     token: Token | undefined,
     deadlineMs: number,
   ): Promise<Outcome | Obstacle> {
+    invariant(
+      plans.every((plan, i) => !isIndexed(at(writes, i)) || (plan.written ?? plan.rejection) !== undefined),
+      'a write to a table with indexes must be planned from a version of its item',
+    );
     const { rejection } = at(plans, 0);
     if (rejection !== undefined && plans.length === 1 && token === undefined)
       return { is: 'rejected', rejections: [decodeRejection(rejection)] };
@@ -93,13 +97,13 @@ export class Writer {
       );
       return { is: 'written', results };
     } catch (error) {
-      if (isRefused(error)) return outcomeOf(error.refusals, writes.length);
+      if (isRefused(error)) return outcomeOf(error.refusals, writes);
       throw error;
     }
   }
 }
 
-function outcomeOf(refusals: readonly Refusal[], writeCount: number): Outcome | Obstacle {
+function outcomeOf(refusals: readonly Refusal[], writes: readonly Write[]): Outcome | Obstacle {
   const reasons = refusals.flatMap(({ step, cause, reason }) =>
     cause === 'version' ? [] : { step, bytes: reason as Uint8Array },
   );
@@ -107,8 +111,15 @@ function outcomeOf(refusals: readonly Refusal[], writeCount: number): Outcome | 
   if (has(Reason.repeated)) return { is: 'repeated' };
   if (has(Reason.otherRequest)) return { is: 'other-request' };
   if (has(Reason.large)) return 'large';
-  if (reasons.length === 0) return 'changed';
-  const rejections = Array.from<Rejection | undefined>({ length: writeCount });
+  // The reason of an item that has changed since it was read is unknown, unless its write cannot be rejected.
+  const mayReject = ({ condition, action }: Write): boolean => condition !== undefined || action === 'update';
+  if (reasons.length === 0 || refusals.some(({ step, cause }) => cause === 'version' && mayReject(at(writes, step))))
+    return 'changed';
+  invariant(
+    reasons.every(({ step }) => step < writes.length),
+    'the entry of an index must never refuse a write',
+  );
+  const rejections = Array.from<Rejection | undefined>({ length: writes.length });
   for (const { step, bytes } of reasons) rejections[step] = decodeRejection(bytes);
   return { is: 'rejected', rejections };
 }

@@ -7,7 +7,7 @@ import type { PageQuery } from '../format/queries.ts';
 import { commandHeadroom } from '../limits.ts';
 import type { SpaceKey } from '../routing/range-table.ts';
 import type { RoutingContext } from '../routing/routing-context.ts';
-import { Transaction } from '../transactions/transaction.ts';
+import { readLocked, Transaction } from '../transactions/transaction.ts';
 import type { SpaceStep, Track, TransactionOutcome } from '../transactions/transaction.ts';
 import { readKeys, readPage, readTwice } from './reads.ts';
 import type { Page, ReadSettings } from './reads.ts';
@@ -46,10 +46,7 @@ export class RecordCalls {
     if (admitted === undefined) return;
     readTwice(context, keys, until, (error, results) => {
       if (error !== undefined || results !== undefined) return admitted(error, results);
-      const steps = keys.map(({ space, key }) => ({ space, key, ifVersion: undefined, command: undefined }));
-      return new Transaction(context, steps, { until, track }, (failed, outcome) =>
-        admitted(failed, outcome && 'results' in outcome ? outcome.results : undefined),
-      ).start();
+      return readLocked(context, keys, { until, track }, admitted);
     });
   }
 

@@ -1,5 +1,6 @@
 import { at, ConsensusError } from '@quorate/interface';
 import type { GroupId, Until } from '@quorate/groups/assembly';
+import { readTwice } from '../calls/reads.ts';
 import { finalError, gaveUp, notApplied, stopped } from '../errors.ts';
 import type { Done } from '../errors.ts';
 import type { KeyStep, StepResult } from '../format/fields.ts';
@@ -11,6 +12,8 @@ import { newId } from '../routing/routing-context.ts';
 import type { RoutingContext } from '../routing/routing-context.ts';
 import { Attempt, hasRun, isNo, isYes } from './attempt.ts';
 import type { Participant } from './attempt.ts';
+import { confirmRefusals } from './confirm-refusals.ts';
+import type { Evaluations } from './confirm-refusals.ts';
 import { takeTurn } from './take-turn.ts';
 
 export type SpaceStep = KeyStep & SpaceKey;
@@ -126,9 +129,36 @@ export class Transaction {
     if (blocked !== undefined) return this.retryWhenFree(blocked.group, blocked.answer);
     // A failure is reported only once every step has run. A step that has not run might be the token that shows a repetition.
     if (!answers.every(hasRun)) return this.retry();
-    return failures.length === 0
-      ? this.done(finalError('full'))
-      : this.done(undefined, { failures: failures.toSorted((a, b) => a.step - b.step) });
+    if (failures.length === 0) return this.done(finalError('full'));
+    // These two causes become an error about one step, which says nothing about the others.
+    if (parts.length === 1 || failures.some(({ cause }) => cause === 'threw' || cause === 'too-large'))
+      return this.refuse(failures);
+    const known = new Map<number, StepResult>(failures.map((failure) => [failure.step, failure]));
+    for (const [i, answer] of answers.entries())
+      if (isYes(answer)) for (const [k, position] of at(parts, i).positions.entries()) known.set(position, at(answer.results, k));
+    return this.confirm(failures, known);
+  }
+
+  /** Reports the refusals as they are at one moment, or starts over if there are none at that moment. */
+  private confirm(voted: readonly StepFailure[], known: Evaluations): void {
+    const { context, steps, until, track } = this;
+    // A dry run follows the release of the read's locks at once, so that even a busy key has not changed in between.
+    const lock = (): void => this.retry(() => readLocked(context, steps, { until, track }, check));
+    const check: Done<readonly StepResult[]> = (error, snapshot) => {
+      if (error?.code === 'E_TOO_LARGE') return this.refuse(voted);
+      if (error !== undefined) return error.code === 'E_OVERLOADED' ? this.backOff(error) : this.done(error);
+      if (snapshot === undefined) return lock();
+      return confirmRefusals(context, steps, { snapshot, known, deadlineMs: until.deadlineMs }, (failures) => {
+        if (failures === undefined) lock();
+        else if (failures.length === 0) this.retry();
+        else this.refuse(failures);
+      });
+    };
+    readTwice(context, steps, until, check);
+  }
+
+  private refuse(failures: readonly StepFailure[]): void {
+    this.done(undefined, { failures: failures.toSorted((a, b) => a.step - b.step) });
   }
 
   private backOff(overload: ConsensusError): void {
@@ -150,15 +180,28 @@ export class Transaction {
     );
   }
 
-  private retry(): void {
+  private retry(again = (): void => this.start()): void {
     if (this.context.client.isStopped) this.done(stopped());
     else if (this.isLate() || this.until.isCanceled?.() === true) this.done(gaveUp(this.until));
-    else this.start();
+    else again();
   }
 
   private isLate(): boolean {
     return this.context.node.host.monotonicMs() >= this.retryUntil.deadlineMs;
   }
+}
+
+/** Reads keys at one moment by locking them, for keys that keep changing. */
+export function readLocked(
+  context: RoutingContext,
+  keys: readonly SpaceKey[],
+  options: { until: Until; track: Track },
+  done: Done<readonly StepResult[]>,
+): void {
+  const steps = keys.map(({ space, key }) => ({ space, key, ifVersion: undefined, command: undefined }));
+  new Transaction(context, steps, options, (error, outcome) =>
+    done(error, outcome && 'results' in outcome ? outcome.results : undefined),
+  ).start();
 }
 
 function forgotten(): ConsensusError {
