@@ -1,3 +1,4 @@
+import { invariant } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
 import type { Step, Versioned } from '@quorate/shards';
 import { invalid } from '../errors.ts';
@@ -81,6 +82,7 @@ async function planHere(
   { record: oldRecord, version: ifVersion }: Versioned<Uint8Array>,
 ): Promise<Plan> {
   const { space, definition } = write.table;
+  invariant((oldRecord === undefined) === (ifVersion === 0), 'exactly the absent items must have the version 0');
   const oldSize = sizeOf(oldRecord);
   if (oldSize > largeItemBytes) await nextTurn(host);
   const before = oldRecord && { record: oldRecord, item: decodeItem(oldRecord) };
@@ -102,6 +104,10 @@ async function planHere(
     if (oldSize + newSize > largeItemBytes) await nextTurn(host);
     entries.push(...entryChanges(definition, index, before, after));
   }
+  invariant(
+    entries.every(({ key }) => key[0] !== write.key[0]),
+    'the entry of an index, which is written without a version check, must lie outside the section of the items',
+  );
   return {
     steps: [
       isCheck ? space.key(write.key, { ifVersion }) : space.step(write.key, encodeStore(newRecord), { ifVersion }),

@@ -3,6 +3,7 @@ import { replicaUrl } from '../identifiers.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
 import { isSpaceCommand, maxGroups } from './commands.ts';
 import type { Command, Refusal, Result } from './commands.ts';
+import { assertGroupChange } from './group-invariants.ts';
 import { isPartitionName } from './partition-names.ts';
 import type { GroupRecord, NodeRecord, PlacedReplica } from './records.ts';
 import { noGroup, noNode, outdated, partitionOnly, tooManyGroups } from './refusals.ts';
@@ -56,6 +57,7 @@ export class DirectoryState {
   }
 
   put(group: GroupRecord): GroupId {
+    assertGroupChange(this, group);
     this.groups.set(group.id, group);
     if (group.seeding === undefined) this.names.set(group.name, group);
     this.spaces.onPut(group);

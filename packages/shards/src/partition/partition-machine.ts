@@ -1,4 +1,4 @@
-import { crc32 } from '@quorate/interface';
+import { crc32, invariant } from '@quorate/interface';
 import type { ApplySink, SnapshotReader, SnapshotSink, Stamp, StateMachine } from '@quorate/interface';
 import type { NodeId } from '@quorate/groups/assembly';
 import { decodeLogEntry } from '../format/commands.ts';
@@ -47,7 +47,11 @@ export class PartitionMachine implements StateMachine {
     this.state.ordinal = stamp.ordinal;
     this.freed = none;
     for (const id of forget) this.forget(id);
+    const { state } = this;
+    const { start, end, lastVersion, lastDeletion } = state;
     const reply = this.execute(command, stamp);
+    invariant(state.start <= start && state.end <= end, "a partition's bounds must never rise");
+    invariant(state.lastVersion >= lastVersion && state.lastDeletion >= lastDeletion, "a partition's versions must never fall");
     if (out.awaited) out.reply(encodeReply(reply));
     this.listener?.(command, this.freed);
   }
@@ -165,7 +169,10 @@ export class PartitionMachine implements StateMachine {
     const name = nameOf(id);
     const held = state.transactions.get(name);
     if (held?.writes === undefined) return ok;
-    for (const { key } of held.writes) state.locks.delete(key);
+    for (const { key } of held.writes) {
+      const wasLocked = state.locks.delete(key);
+      invariant(wasLocked, 'a prepared transaction must keep its locks until it ends');
+    }
     this.freed = held.writes.map(({ key }) => key);
     if (isCommit) {
       state.write(held.writes);
@@ -194,6 +201,10 @@ export class PartitionMachine implements StateMachine {
     if (state.isShut) return { is: 'shut' };
     // Records that a newer version of the function has written must not meet an older one.
     if ((!state.isOpen || end === state.start) && kindVersion <= this.activeVersion) {
+      invariant(
+        entries.every(([key]) => start <= key && key < end),
+        'a slice must hold only records of its range',
+      );
       if (!state.isOpen) state.end = end;
       state.start = start;
       state.lastVersion = Math.max(state.lastVersion, lastVersion);

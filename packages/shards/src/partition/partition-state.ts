@@ -1,4 +1,4 @@
-import { at } from '@quorate/interface';
+import { at, invariant } from '@quorate/interface';
 import type { GroupId, NodeId } from '@quorate/groups/assembly';
 import { nameOf } from '../format/fields.ts';
 import type { Handover, StepResult, StoredRecord, TransactionId } from '../format/fields.ts';
@@ -122,6 +122,7 @@ export class PartitionState {
   }
 
   put(key: Key, record: StoredRecord): void {
+    invariant(record.version <= this.lastVersion, 'the next version must be above that of every record');
     this.bytes += sizeOf(key, record.bytes) - sizeOf(key, this.records.get(key)?.bytes);
     this.records.set(key, record);
   }
@@ -129,7 +130,11 @@ export class PartitionState {
   /** Remembers a transaction, and locks its keys if it is prepared. */
   hold(held: HeldTransaction): void {
     this.transactions.set(nameOf(held.id), held);
-    for (const { key, record } of held.writes ?? []) this.locks.set(key, record !== undefined);
+    for (const { key, record } of held.writes ?? []) {
+      invariant(covers(this, key, false), 'a partition must lock only keys that it owns');
+      const wasFree = this.locks.set(key, record !== undefined);
+      invariant(wasFree, 'a key must be locked by one transaction at a time');
+    }
   }
 
   /** Applies the writes of a transaction, which all get one version. */
@@ -137,6 +142,8 @@ export class PartitionState {
     const version = this.lastVersion + 1;
     for (const { key, record } of writes) {
       if (record === undefined) continue;
+      invariant(covers(this, key, false), 'a partition must write only keys that it owns');
+      invariant(!this.locks.has(key), 'a locked key must not be written');
       this.lastVersion = version;
       if (record === null) {
         this.bytes -= sizeOf(key, this.records.get(key)?.bytes);
@@ -149,6 +156,7 @@ export class PartitionState {
   /** Gives up the keys from `start` on, which the closing slice's new owner has adopted. */
   release({ to, start: lowest }: Handover, start: Key): void {
     const { records, handedOver, end } = this;
+    invariant(this.servedEnd <= start && start < end, 'only closed keys without locks must be released');
     records.forRange(start, end, false, (key, { bytes }) => void (this.bytes -= sizeOf(key, bytes)));
     records.deleteRange(start, end, false);
     const isContinued = handedOver.at(-1)?.to === to;

@@ -1,4 +1,4 @@
-import { at } from '@quorate/interface';
+import { at, invariant } from '@quorate/interface';
 import type { GroupId, Until } from '@quorate/groups/assembly';
 import type { Work } from '../format/commands.ts';
 import type { TransactionId } from '../format/fields.ts';
@@ -129,6 +129,7 @@ export class Attempt {
   }
 
   private take(i: number, answer: Answer): void {
+    invariant(this.answers[i] === undefined, 'a participant must vote once');
     this.answers[i] = answer;
     if (isNo(answer)) this.isAborted = true;
     else this.holders.push(at(this.groups, i));
@@ -143,6 +144,7 @@ export class Attempt {
     const { context, id, groups, answers } = this;
     context.voting.delete(id.counter);
     if (answers.every(isYes)) {
+      invariant(!this.isAborted, 'an aborted transaction must not commit');
       context.counters.commits += 1;
       this.unfinished += 1;
       // This goes out before the caller's next command, which then finds the keys unlocked.
