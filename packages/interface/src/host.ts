@@ -63,6 +63,8 @@ export interface Disk {
   close(file: number): void;
   rename(from: string, to: string, done: (failure?: Failure) => void): void;
   remove(path: string, done: (failure?: Failure) => void): void;
+  /** Returns the free space of the directory's file system, if it is known. Without it, only a failed write shows a full disk. */
+  freeBytes?(path: string): number | undefined;
   /** Lists the names in a directory, without their paths and in any order. */
   list(path: string, done: (names: readonly string[] | Failure) => void): void;
   /**

@@ -24,6 +24,8 @@ import { inOrder } from './io/loop.ts';
 import { readMember, writeGenesis, writeMark } from './identity/member-record.ts';
 import { resolveFileStorageOptions } from './options.ts';
 import type { FileStorageOptions } from './options.ts';
+import { DiskReserve } from './reserve/disk-reserve.ts';
+import { reservedDisk } from './reserve/reserved-disk.ts';
 import { readFile, replaceFile } from './io/whole-file.ts';
 import type { Done } from './io/whole-file.ts';
 
@@ -41,9 +43,14 @@ export function fileStorage(options: FileStorageOptions): Storage {
   return new FileStorage(resolveFileStorageOptions(options));
 }
 
+/** How often a write waits for space before it stops the member. A snapshot never waits, because it can be taken again. */
+const maxSpaceWaits = 20;
+
 /** The storage of a plain member. The shared storage extends it, and replaces its journal. */
 export class FileStorage implements Storage {
   protected readonly isShared: boolean = false;
+  protected readonly snapshotDisk: Disk;
+  readonly #reserve: DiskReserve;
   readonly #options: Required<FileStorageOptions>;
   #journal: Journal | undefined;
   #snapshots: FileSnapshotStore | undefined;
@@ -59,7 +66,13 @@ export class FileStorage implements Storage {
   #closing: Done[] = [];
 
   constructor(options: Required<FileStorageOptions>) {
-    this.#options = options;
+    this.#reserve = new DiskReserve(options);
+    this.#options = { ...options, disk: reservedDisk(options, this.#reserve, maxSpaceWaits) };
+    this.snapshotDisk = reservedDisk(options, this.#reserve, 0);
+  }
+
+  freeBytes(): number {
+    return this.#locked ? this.#reserve.freeBytes() : Number.POSITIVE_INFINITY;
   }
 
   get journal(): Journal {
@@ -85,8 +98,12 @@ export class FileStorage implements Storage {
   }
 
   open(expected: ExpectedIdentity, opened: (identity: Identity | Failure) => void): void {
-    const { directory, disk } = this.#options;
     const done = this.#begin(opened);
+    this.#reserve.open(() => this.#open(expected, done));
+  }
+
+  #open(expected: ExpectedIdentity, done: (identity: Identity | Failure) => void): void {
+    const { directory, disk } = this.#options;
     this.#formatVersion = expected.formatVersion;
     const fail = (failed: Failure): void => this.#unlock(() => done(failed));
     disk.makeDirectory(directory, (mkdirFailure) => {
@@ -187,7 +204,7 @@ export class FileStorage implements Storage {
     };
     const release = (failed?: Failure): void => this.#unlock((unlockFailure) => finish(failed ?? unlockFailure));
     this.#snapshots?.close();
-    this.closeJournal(release);
+    this.closeJournal((failed) => this.#reserve.close(() => release(failed)));
   }
 
   protected createJournal(context: JournalContext): Journal {
@@ -257,8 +274,9 @@ export class FileStorage implements Storage {
       segmentBytes,
       report,
       onSync,
+      isShort: (idleBytes) => this.#reserve.isShort(idleBytes),
     });
-    this.#snapshots = createFileSnapshots({ disk, directory: `${directory}/snapshots` });
+    this.#snapshots = createFileSnapshots({ disk: this.snapshotDisk, directory: `${directory}/snapshots` });
   }
 
   #unlock(done: Done): void {

@@ -17,6 +17,11 @@ export interface FileStorageOptions {
    */
   readonly segmentBytes?: number;
   /**
+   * Whether to keep a reserve of three and a half segments, from which a member with a full disk starts and deletes. Without it, a
+   * full disk stops the member with `E_DISK_FULL`. Default: true.
+   */
+  readonly reserve?: boolean;
+  /**
    * Receives warnings for the operator's log, for example that recovery removed a partly written batch. Default: warnings are
    * dropped.
    */
@@ -40,13 +45,14 @@ const smallest = 4_096;
 const largest = 1_073_741_824;
 
 const table: Omit<OptionTable<Required<FileStorageOptions>>, 'of'> = {
-  defaults: { ...defaultFileStorageOptions, report: () => undefined, onSync: () => undefined },
+  defaults: { ...defaultFileStorageOptions, reserve: true, report: () => undefined, onSync: () => undefined },
   rules: {
     directory: { words: 'a path', accepts: (value) => typeof value === 'string' && value !== '' },
     disk: { having: ['open', 'write', 'read', 'sync', 'lock'] },
     host: { having: ['endOfTurn', 'at', 'monotonicMs'] },
     group: { wholeFrom: 0, upTo: 0xffff_ffff },
     segmentBytes: { words: `a multiple of 4096 from ${smallest} to ${largest}`, accepts: isSegmentSize },
+    reserve: { oneOf: [true, false] },
     report: { type: 'function' },
     onSync: { type: 'function' },
   },

@@ -81,7 +81,7 @@ export class NodeCluster {
     this.plain = assembly(setup.protocol, plan, {
       stateMachine: () => setup.createMachine(1),
       storage: ({ disk, host, report }) =>
-        fileSharedStorage({ directory: 'data', disk, host, segmentBytes: plan.segmentBytes, report }),
+        fileSharedStorage({ directory: 'data', disk, host, reserve: false, segmentBytes: plan.segmentBytes, report }),
     });
     world.ledger.add({
       ended: ({ id }) => {

@@ -110,6 +110,11 @@ export interface Storage {
   rememberMachine?(machine: MachineName, done: (failure?: Failure) => void): void;
   /** Durably changes the cluster id of this storage. Without this optional method, a new cluster cannot be forced. */
   rememberCluster?(clusterId: string, done: (failure?: Failure) => void): void;
+  /**
+   * Returns how many more bytes can be stored, or Infinity if that is unknown. It is called in each turn, so it must be cheap. While
+   * the next snapshot would not fit, the member refuses to grow. Without this optional method, it writes until the journal fails.
+   */
+  freeBytes?(): number;
   /** The log. Like `snapshots`, it may be used once `open` has completed. */
   readonly journal: Journal;
   readonly snapshots: SnapshotStore;

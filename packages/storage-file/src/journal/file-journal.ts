@@ -33,6 +33,7 @@ class FileJournal implements Journal {
   #taken: JournalBatch[] = [];
   #lastWrite: WriteNumber = 0;
   #durableWrite: WriteNumber = 0;
+  #reportedWrite: WriteNumber = 0;
   /** The oldest generation that is needed once the batch being written is durable. */
   #firstGeneration = 1;
   /** True if a compaction may have freed segments since the last check. */
@@ -42,11 +43,16 @@ class FileJournal implements Journal {
     this.#encoder = createBatchEncoder(context.owner, context.disk.crc32);
     this.#log = new SegmentLog(context, {
       createState: createJournalState,
-      hasQueued: () => this.#queue.length > 0,
+      // Only a further batch frees the segments of a compaction, and a member with a full disk may never write one.
+      hasQueued: () => this.#queue.length > 0 || (this.#canFreeSegments() && context.isShort?.(0) === true),
       take: () => this.#take(),
       encode: (location) => this.#encode(location),
       apply: (encoded, location) => this.#apply(encoded, location),
-      acknowledge: () => this.onDurable(this.#durableWrite),
+      acknowledge: () => {
+        if (this.#reportedWrite === this.#durableWrite) return;
+        this.#reportedWrite = this.#durableWrite;
+        this.onDurable(this.#durableWrite);
+      },
       fail: (failed) => {
         this.#queue = [];
         this.#taken = [];
@@ -93,6 +99,11 @@ class FileJournal implements Journal {
 
   close(done: (failed?: Failure) => void): void {
     this.#log.close(done);
+  }
+
+  #canFreeSegments(): boolean {
+    const { state, segments } = this.#log;
+    return this.#compacted && (state.index.oldestGeneration() ?? segments.at(-1)?.generation ?? 0) > state.firstGeneration;
   }
 
   /** Moves as many queued batches as fit into one physical batch to `#taken`, and returns an upper bound of their size. */

@@ -100,7 +100,8 @@ class Allocator implements SegmentAllocator {
       if (fits && !isGap) reusable.push(segment);
       else this.#remove(segment);
     }
-    const maxKept = Math.max(segments.length, this.#lastFreed);
+    const isShort = this.#context.isShort?.(reusable.length * this.#context.segmentBytes) === true;
+    const maxKept = isShort ? Number(this.#ready.length === 0) : Math.max(segments.length, this.#lastFreed);
     this.#lastFreed = segments.length;
     for (const segment of reusable.splice(0, reusable.length - maxKept)) this.#remove(segment);
     if (reusable.length > 0) this.prepare();

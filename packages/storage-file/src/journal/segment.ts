@@ -27,6 +27,8 @@ export interface JournalContext {
   readonly segmentBytes: number;
   /** Receives warnings for the operator's log, such as what recovery found and repaired. */
   readonly report: (text: string) => void;
+  /** True if the disk has too little room to keep this many bytes of obsolete data. */
+  readonly isShort?: (idleBytes: number) => boolean;
   readonly onSync?: (durationMs: number) => void;
 }
 

@@ -8,7 +8,11 @@ export const sliceBytes = 1_048_576;
 const zeroChunk = new Uint8Array(65_536);
 
 /** Writes zeros from offset `from` to `to`. */
-export function fillZeros(context: JournalContext, location: { file: number; from: number; to: number }, done: Done): void {
+export function fillZeros(
+  context: Pick<JournalContext, 'disk'>,
+  location: { file: number; from: number; to: number },
+  done: Done,
+): void {
   let offset = location.from;
   loop((again) => {
     if (offset >= location.to) return done();

@@ -262,6 +262,16 @@ class NodeDisk implements Disk {
     whileValid(this.#leaseOf(name), remove, done);
   }
 
+  freeBytes(name: string): number | undefined {
+    try {
+      const { blocks, bavail, bsize } = fs.statfsSync(name);
+      // Some user-space and memory file systems report no size at all.
+      return blocks > 0 ? bavail * bsize : undefined;
+    } catch {
+      return undefined; // The next write reports what is wrong with the directory.
+    }
+  }
+
   list(name: string, done: (names: readonly string[] | Failure) => void): void {
     this.#descriptors.list(name, (error, names) => done(error ? diskFailure('list', name, error) : names));
   }

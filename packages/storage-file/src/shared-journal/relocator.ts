@@ -142,7 +142,9 @@ export class Relocator {
     this.counts.liveBytes = liveBytes;
     const needed = segments.filter(({ generation }) => generation >= oldest);
     // The allowance of two segments keeps a small journal from being copied again and again.
-    const excess = needed.reduce((sum, { used }) => sum + used, 0) - 2 * liveBytes - 2 * this.#context.segmentBytes;
+    // On a disk that is short of space, more copying is the lesser evil.
+    const factor = this.#context.isShort?.(0) === true ? 1.25 : 2;
+    const excess = needed.reduce((sum, { used }) => sum + used, 0) - factor * (liveBytes + this.#context.segmentBytes);
     if ((excess <= 0 && oldest > this.#damagedGeneration) || needed.length === 1 || this.#isBlocked) return;
     // The further relocation lags behind, the more segments a round covers. It never covers the active one.
     let count = 1;

@@ -93,7 +93,7 @@ export class MemberMachine {
         core: core as CoreKind<never>,
         transport: boot.transport(peerUrlOf(name)),
         clientTransport: boot.transport(clientUrlOf(name)),
-        storage: fileStorage({ directory: name, disk: boot.disk, host: boot.host, segmentBytes }),
+        storage: fileStorage({ directory: name, disk: boot.disk, host: boot.host, reserve: false, segmentBytes }),
         host: boot.host,
         onFailure: exit,
       } satisfies Partial<MemberOptions<never>>;

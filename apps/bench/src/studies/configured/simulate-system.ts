@@ -77,5 +77,5 @@ export async function simulateSystem(request: SimulationRequest): Promise<Extrac
 function storageOf({ storage }: System, context: StorageContext): Storage {
   if (typeof storage === 'function') return checkedPart('storage', storage(context)) as Storage;
   const { directory, disk, host } = context;
-  return fileStorage({ directory, disk, host, segmentBytes: 65_536 });
+  return fileStorage({ directory, disk, host, reserve: false, segmentBytes: 65_536 });
 }

@@ -85,7 +85,7 @@ function assemblyOf({ protocol, core }: Variant, plan: Plan): Assembly {
       core: core({ electionTimeoutMs: plan.electionTimeoutMs, heartbeatMs: plan.heartbeatMs }, plan.voters),
       codec,
       runtimeCodec,
-      storage: fileStorage({ directory: 'data', disk, host, segmentBytes: 65_536, report }),
+      storage: fileStorage({ directory: 'data', disk, host, reserve: false, segmentBytes: 65_536, report }),
       stateMachine,
       stateHash: () => stateMachine.stateHash(),
       limits: {},

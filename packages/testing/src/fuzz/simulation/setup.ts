@@ -59,7 +59,8 @@ export function assembly(
       codec,
       runtimeCodec,
       storage:
-        service.storage?.(context) ?? fileStorage({ directory: 'data', disk, host, segmentBytes: plan.segmentBytes, report }),
+        service.storage?.(context) ??
+        fileStorage({ directory: 'data', disk, host, reserve: false, segmentBytes: plan.segmentBytes, report }),
       stateMachine,
       stateHash: () => stateMachine.stateHash(),
       limits: plan.limits,
