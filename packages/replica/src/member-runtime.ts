@@ -75,11 +75,12 @@ export class MemberRuntime<M> implements Replica {
     const tracker = new IncarnationTracker(member);
     const links = new Links({ member, admission, tracker });
     const forwarding = new Forwarding(member, links);
+    const snapshots = new Snapshots(member, apply);
     const proposals = new Proposals({ member, apply, clock, forwarding });
+    proposals.refusals.disk = snapshots.guard;
     const tenures = new TenureManager(member, apply, proposals);
     const versions = new VersionNegotiator({ member, admission, links, apply, proposals });
     const reads = new Reads(member, apply);
-    const snapshots = new Snapshots(member, apply);
     const pull = new SnapshotPull(member, links, snapshots);
     const { clientTransport } = options;
     const clientServer =
@@ -142,6 +143,7 @@ export class MemberRuntime<M> implements Replica {
       },
       marksOf: (peer) => tracker.marksOf(peer),
       takePeerProgress: () => tracker.progressToWrite(),
+      disk: this.snapshots.guard,
       logError: (text) => member.log('error', text),
       progress: () => ({
         index: apply.visible,
@@ -186,7 +188,7 @@ export class MemberRuntime<M> implements Replica {
       case 'forward': {
         if (!forwarding.check(peer, message, raw)) return false;
         if (!forwarding.isNew(link, message.token)) return true;
-        const refusal = this.forwardRefusal(raw.length);
+        const refusal = this.forwardRefusal(raw.length) ?? this.diskRefusal(message.lengths, raw.length);
         if (refusal === undefined) proposals.proposeForwarded(link, message, raw);
         else forwarding.refuse(link, message.token, refusal);
         return true;
@@ -224,6 +226,14 @@ export class MemberRuntime<M> implements Replica {
     if (member.state !== 'running') return 'E_TRANSFERRING';
     const isFull = apply.unapplied > member.options.limits.unappliedEntries || member.share?.commands.take(bytes) === false;
     return isFull ? 'E_OVERLOADED' : undefined;
+  }
+
+  private diskRefusal(lengths: readonly number[], bytes: number): 'E_QUOTA' | 'E_OVERLOADED' | undefined {
+    let largest = 0;
+    for (const length of lengths) largest = Math.max(largest, length);
+    if (this.snapshots.guard.refusal(largest, bytes) === undefined) return undefined;
+    // Releases from before nodes cannot decode `E_QUOTA`.
+    return this.member.share === undefined ? 'E_OVERLOADED' : 'E_QUOTA';
   }
 
   start(done: (failure?: Failure) => void): void {

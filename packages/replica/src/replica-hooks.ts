@@ -31,6 +31,19 @@ export interface ReplicaHooks {
   marksOf?(peer: MemberId): ((sequence: number) => boolean) | undefined;
   /** Returns the peers' progress that is not in the journal yet, for the option `peerProgress` of a replica that shares the journal. */
   takePeerProgress?(): readonly IncarnationProgress[];
+  /** What keeps the journal from filling the disk. */
+  readonly disk?: {
+    /** True while the disk has no room for the next snapshot, so that the state must not grow. */
+    readonly isFull: boolean;
+    /** True if the last snapshot has failed. */
+    readonly isFailing: boolean;
+    /** The size of the largest command that the journal of a node's replica has room for. Infinity unless its snapshots fail. */
+    readonly journalLimit: number;
+    /** Looks at the free space again, which an idle replica does not do by itself. */
+    update(): void;
+    /** Refuses commands above `bytes` with `E_QUOTA` until the given time. */
+    limitCommands(bytes: number, untilMs: number): void;
+  };
   /** Reports an error as a `log` event. */
   logError(text: string): void;
   /** Returns the parts of the status that are cheap enough to read for each request. */

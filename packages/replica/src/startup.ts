@@ -158,7 +158,7 @@ export class Startup<M> {
       genesis: { ...options.genesis, id: 0 },
       recovered,
       random: () => options.host.random(),
-      limits: member.share?.coreLimits ?? options.limits.core,
+      limits: this.parts.snapshots.coreLimits,
       now: member.now(),
       tracing: options.tracing,
       redials: true,

@@ -198,7 +198,7 @@ export class Turn<M> {
         pull.nextDeadlineMs(),
         this.parts.throttle.nextDeadlineMs(),
         links.nextDeadlineMs(),
-        snapshots.nextDeadlineMs(),
+        snapshots.nextDeadlineMs(now),
         shutdown.nextDeadlineMs(),
         this.draining.deadlineMs,
         this.parts.membership.deadlineMs,

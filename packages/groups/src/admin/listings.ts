@@ -5,7 +5,7 @@ import type { NodeId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import type { Locality, Placement } from '../placement/placement.ts';
 import { healthJudge } from '../placement/placer/health.ts';
-import type { GroupHealth } from '../placement/placer/health.ts';
+import type { GroupHealth, HealthReport } from '../placement/placer/health.ts';
 import { isUp, survey } from './lookups.ts';
 
 /** A node of the cluster. Its locality is absent, and it has no `machines`, until it has started for the first time. */
@@ -114,6 +114,11 @@ function groupsOf(context: ControlContext, seen: Observations): GroupInfo[] {
       const state = node?.liveness === 'up' ? 'up' : 'down';
       return { ...(node && { node: node.name }), state: isFailed === true ? 'failed' : state, ...(change && { change }) };
     });
+    const risks = record.replicas.flatMap(({ node, member }) => {
+      const [cause, where] = [seen.stuckBy(node, member), known.get(node)?.name];
+      if (cause === undefined) return [];
+      return cause === 'disk' ? `the disk of ${where} is nearly full` : `its snapshots fail on ${where}`;
+    });
     return {
       name,
       machine,
@@ -121,10 +126,16 @@ function groupsOf(context: ControlContext, seen: Observations): GroupInfo[] {
       placement: { ...placement, ...(placement.regions && { regions: [...placement.regions] }) },
       replicas,
       ...(leader !== undefined && { leader }),
-      ...judge(group),
+      ...withRisks(judge(group), risks),
       isPinned: record.isPinned === true,
     };
   });
+}
+
+function withRisks(report: HealthReport, risks: readonly string[]): HealthReport {
+  if (risks.length === 0) return report;
+  const reason = `${risks.join(', ')}.`;
+  return report.health === 'ok' ? { health: 'at-risk', reason } : { ...report, reason: `${report.reason} Also, ${reason}` };
 }
 
 function byName(a: { readonly name: string }, b: { readonly name: string }): number {

@@ -5,6 +5,7 @@ import { propose } from '../directory/propose.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import type { HostedEvent, HostedReplica } from '../replicas/hosted-replica.ts';
 import { Alarm } from './alarm.ts';
+import { JournalLimits } from './journal-limits.ts';
 import { Mover } from './mover.ts';
 import { PlacementTask } from './placement-task.ts';
 import type { Transfer } from './placement-task.ts';
@@ -19,6 +20,7 @@ export class Controller {
   private readonly context: ControlContext;
   private readonly reporter: Reporter;
   private readonly mover: Mover;
+  private readonly journalLimits: JournalLimits;
   private readonly announcement: Alarm;
   private readonly unwatch: readonly (() => void)[];
   private leading: { readonly epoch: Epoch; readonly task: PlacementTask } | undefined;
@@ -29,6 +31,7 @@ export class Controller {
     this.context = context;
     this.reporter = new Reporter(context);
     this.mover = new Mover(context);
+    this.journalLimits = new JournalLimits(context);
     this.announcement = new Alarm(host, () => this.announce());
     this.announcement.setIn(0);
     this.unwatch = [
@@ -63,7 +66,7 @@ export class Controller {
   stop(): void {
     this.isStopped = true;
     for (const unwatch of this.unwatch) unwatch();
-    for (const part of [this.reporter, this.mover, this.announcement, this.leading?.task]) part?.stop();
+    for (const part of [this.reporter, this.mover, this.journalLimits, this.announcement, this.leading?.task]) part?.stop();
     this.leading = undefined;
   }
 
@@ -79,6 +82,7 @@ export class Controller {
     const { type } = event;
     const { group } = hosted.description;
     if (type === 'started' || type === 'role' || type === 'config') this.mover.check(group);
+    if (event.type === 'snapshot' && event.stage === 'failed') this.journalLimits.onSnapshotFailed(hosted);
     // The placer weighs groups in whole MiB, and every report makes it run.
     const isLarge = event.type === 'snapshot' && event.stage === 'taken' && event.meta.bytes >= 2 ** 20;
     const leads = hosted.isLeader && (type === 'started' || isLarge);

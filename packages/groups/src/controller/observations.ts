@@ -7,6 +7,7 @@ import type { Report } from './reporter.ts';
 interface NodeState {
   readonly leaders: Map<MemberId, number>;
   readonly failed: Set<MemberId>;
+  readonly stuck: ReadonlyMap<MemberId, 'disk' | 'snapshot'>;
   reachable: readonly NodeId[];
 }
 
@@ -15,9 +16,9 @@ export class Observations {
   private readonly states = new Map<NodeId, NodeState>();
 
   /** Returns false if the report is about changes to one that is not known here. */
-  take(node: NodeId, { isFull, leaders, failed, others, reachable }: Report): boolean {
+  take(node: NodeId, { isFull, leaders, failed, others, stuck, reachable }: Report): boolean {
     const state = isFull
-      ? { leaders: new Map<MemberId, number>(), failed: new Set<MemberId>(), reachable }
+      ? { leaders: new Map<MemberId, number>(), failed: new Set<MemberId>(), stuck: new Map(stuck), reachable }
       : this.states.get(node);
     if (state === undefined) return false;
     for (const member of [...others, ...failed]) state.leaders.delete(member);
@@ -40,6 +41,11 @@ export class Observations {
   /** True if any node that has reported is connected to this one. */
   isReached(node: NodeId): boolean {
     return [...this.states.values()].some(({ reachable }) => reachable.includes(node));
+  }
+
+  /** Returns why a replica could not discard entries at its node's last full report. */
+  stuckBy(node: NodeId, member: MemberId): 'disk' | 'snapshot' | undefined {
+    return this.states.get(node)?.stuck.get(member);
   }
 
   /** Describes a group for the placer. A joiner whose move was given up is left out. */

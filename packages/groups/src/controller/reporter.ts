@@ -14,6 +14,8 @@ export interface Report {
   readonly failed: readonly MemberId[];
   /** The replicas that neither lead nor have failed. A full report omits them. */
   readonly others: readonly MemberId[];
+  /** The replicas that cannot discard entries, with the cause. Only a full report has them, and only if there are any. */
+  readonly stuck?: readonly (readonly [MemberId, 'disk' | 'snapshot'])[];
   /** All nodes that the sender is connected to. */
   readonly reachable: readonly NodeId[];
   /** Present in the last report of a node that is shutting down, which must not be given its leaderships back. */
@@ -24,13 +26,22 @@ export interface Report {
 export function reportOf({ replicas, directoryReplica, network }: ControlContext, changed?: Iterable<HostedReplica>): Report {
   const hosted = [...(changed ?? replicas.all())];
   const members = (test: (one: HostedReplica) => boolean): MemberId[] => hosted.filter(test).map(({ member }) => member);
+  const stuck = changed === undefined ? hosted.flatMap(stuckEntry) : [];
   return {
     isFull: changed === undefined,
+    ...(stuck.length > 0 && { stuck }),
     leaders: hosted.filter(leads).map(({ member, replica }) => [member, replica?.status().snapshot.bytes ?? 0]),
     failed: members(({ state }) => state === 'failed'),
     others: changed === undefined ? [] : members((one) => !leads(one) && one.state !== 'failed'),
     reachable: directoryReplica.status().config.members.flatMap(({ id }) => (network.isUp(id) ? id : [])),
   };
+}
+
+function stuckEntry({ member, replica, state }: HostedReplica): NonNullable<Report['stuck']> {
+  const disk = state === 'running' ? replica?.hooks?.disk : undefined;
+  disk?.update();
+  if (disk?.isFull === true) return [[member, 'disk']];
+  return disk?.isFailing === true ? [[member, 'snapshot']] : [];
 }
 
 function leads({ isLeader, state }: HostedReplica): boolean {

@@ -11,16 +11,18 @@ export function replicaStorage(
   { storage, incarnation }: Pick<HostingContext, 'storage' | 'incarnation'>,
   description: ReplicaDescription,
 ): Storage {
-  return new HostedStorage(storage.storageOf(description.member), incarnation, description.stateMachine.version);
+  return new HostedStorage(storage, storage.storageOf(description.member), incarnation, description.stateMachine.version);
 }
 
 class HostedStorage implements Storage {
   readonly journal: Storage['journal'];
   readonly snapshots: Storage['snapshots'];
+  private readonly node: Storage;
   private readonly incarnation: number;
   private readonly versionAtCreation: number;
 
-  constructor({ journal, snapshots }: ReplicaStorage, incarnation: number, versionAtCreation: number) {
+  constructor(node: Storage, { journal, snapshots }: ReplicaStorage, incarnation: number, versionAtCreation: number) {
+    this.node = node;
     this.journal = journal;
     this.snapshots = snapshots;
     this.incarnation = incarnation;
@@ -40,6 +42,10 @@ class HostedStorage implements Storage {
       peerDisks: new Map(),
       ...(machine && { machine }),
     } satisfies Identity);
+  }
+
+  freeBytes(): number {
+    return this.node.freeBytes?.() ?? Number.POSITIVE_INFINITY;
   }
 
   rememberPeer(_peer: number, _diskId: string, done: () => void): void {

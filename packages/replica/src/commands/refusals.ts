@@ -5,6 +5,7 @@ import type { InDoubtCommands } from './in-doubt-commands.ts';
 import type { Forwarding } from './forwarding.ts';
 import { LoadLimit } from './load-limit.ts';
 import type { Member } from '../member.ts';
+import type { DiskGuard } from '../snapshots/disk-guard.ts';
 import { commandOverheadBytes } from '../sharing/replica-share.ts';
 import { waiterFlags } from './waiters.ts';
 import type { Waiters } from './waiters.ts';
@@ -33,6 +34,7 @@ const ordinaryCommandBytes = 2048;
 
 /** Fails commands and creates their errors. That covers load shedding, refusals by the leader, timeouts and shutdown. */
 export class Refusals<M> {
+  disk: DiskGuard<M> | undefined;
   private readonly parts: RefusalParts<M>;
   private readonly load: LoadLimit;
 
@@ -64,6 +66,8 @@ export class Refusals<M> {
       return this.refuse(member.notRunningCode, `this member is ${member.state}. Ask another member.`);
     if (bytes > limits.commandBytes)
       return this.refuse('E_TOO_LARGE', `the command has ${bytes} bytes, but the limit is ${limits.commandBytes}. Split it.`);
+    const noRoom = urgent ? undefined : this.disk?.refusal(bytes);
+    if (noRoom !== undefined) return this.refuse('E_QUOTA', noRoom);
     const full = waiters.full || waiters.bytes + bytes > limits.inFlightBytes;
     const fits = !full && (urgent || this.hasCapacity) && apply.unapplied <= limits.unappliedEntries;
     if (fits && member.share?.commands.take(bytes + commandOverheadBytes, urgent) !== false) return undefined;
@@ -86,7 +90,13 @@ export class Refusals<M> {
       this.failLeaderTask(sequence);
       return true;
     }
-    if (code !== 'E_OVERLOADED' || (flags & waiterFlags.unknown) !== 0) return false;
+    if ((flags & waiterFlags.unknown) !== 0) return false;
+    if (code === 'E_QUOTA') {
+      const text = 'a replica of the group has a full disk or failing snapshots. Fix the reason that listGroups gives.';
+      this.end(sequence, member.error(code, text, 'not-applied'));
+      return true;
+    }
+    if (code !== 'E_OVERLOADED') return false;
     member.counters.overloaded += 1;
     const error = member.error(code, 'the leader has too many commands in flight. Try again later.', 'not-applied');
     this.end(sequence, error);

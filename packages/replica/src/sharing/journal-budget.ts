@@ -22,6 +22,7 @@ export class JournalBudget {
   private readonly maxBytes: number;
   private readonly maxTailBytes: number;
   private readonly uses = new Set<JournalUse>();
+  private readonly failing = new Set<JournalUse>();
   private bytes = 0;
   private tailBytes = 0;
 
@@ -39,6 +40,18 @@ export class JournalBudget {
     this.tailBytes -= use.tailBytes;
     use.tailBytes = 0;
     this.uses.delete(use);
+    this.failing.delete(use);
+  }
+
+  /** Records whether a replica's snapshots fail, so that ordering one does not bound its entries. */
+  setFailing(use: JournalUse, isFailing: boolean): void {
+    if (isFailing) this.failing.add(use);
+    else this.failing.delete(use);
+  }
+
+  /** The size of the entries beyond which such a replica refuses commands. */
+  get failingShareBytes(): number {
+    return (this.maxBytes + this.maxTailBytes) / Math.max(1, this.failing.size);
   }
 
   /** Records the size of a replica's entries. Returns true if it must take a snapshot. */

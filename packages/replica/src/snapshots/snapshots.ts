@@ -1,8 +1,9 @@
 import { isChanged, isFailure } from '@quorate/interface';
-import type { Failure, Index, SnapshotMeta, SnapshotWriter, WriteNumber } from '@quorate/interface';
+import type { CoreLimits, Failure, Index, SnapshotMeta, SnapshotWriter, WriteNumber } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
 import type { GuardedReader } from '../apply/guarded-machine.ts';
 import type { Member } from '../member.ts';
+import { DiskGuard } from './disk-guard.ts';
 import { encodeReplicaState, snapshotResidue } from './snapshot-format.ts';
 import { SnapshotRestore } from './snapshot-restore.ts';
 import { SnapshotSchedule } from './snapshot-schedule.ts';
@@ -47,6 +48,9 @@ export class Snapshots<M> {
   arriving: string | undefined;
   /** Called after the state was replaced. */
   onRestored: () => void = () => {};
+  /** The limits that the core is given. It reads them at each use, so the entries kept before a snapshot can follow the free space. */
+  readonly coreLimits: CoreLimits & { tailBytes: number };
+  readonly guard: DiskGuard<M>;
   private readonly member: Member<M>;
   private readonly apply: Apply<M>;
   private readonly schedule: SnapshotSchedule;
@@ -66,6 +70,8 @@ export class Snapshots<M> {
   constructor(member: Member<M>, apply: Apply<M>) {
     this.member = member;
     this.apply = apply;
+    this.coreLimits = member.share?.coreLimits ?? { ...member.options.limits.core };
+    this.guard = new DiskGuard(member, this);
     const { host, snapshotCount, limits } = member.options;
     const { snapshotGrowthBytes } = limits;
     this.schedule = new SnapshotSchedule({ snapshotCount, snapshotGrowthBytes, random: () => host.random() });
@@ -88,6 +94,7 @@ export class Snapshots<M> {
 
   /** Starts a snapshot that is due, or continues one. Called once per turn. */
   work(pulling: boolean): void {
+    this.guard.update();
     if (this.taking !== undefined) return this.pull(this.taking);
     const slots = this.member.share?.pool.taking;
     if (!pulling && this.isDue()) {
@@ -105,17 +112,23 @@ export class Snapshots<M> {
     this.unreadable = index;
   }
 
-  /** Returns the time at which the next slice of the snapshot in progress may be read. */
-  nextDeadlineMs(): number {
+  /** Returns the time at which the next slice of the snapshot in progress may be read, or an early snapshot may begin. */
+  nextDeadlineMs(now: number): number {
     const { taking } = this;
-    return taking !== undefined && wantsSlice(taking) ? taking.pausedUntilMs : Number.POSITIVE_INFINITY;
+    if (taking !== undefined) return wantsSlice(taking) ? taking.pausedUntilMs : Number.POSITIVE_INFINITY;
+    // If that time has passed, the snapshot waits for something that causes a turn anyway.
+    const atMs = this.guard.earlySnapshotAtMs(this.apply.applied > this.lastIndex);
+    return atMs > now ? atMs : Number.POSITIVE_INFINITY;
   }
 
   private isDue(): boolean {
     const { member, apply } = this;
     const entries = apply.applied - this.lastIndex;
-    if (entries <= 0 || this.restoring !== undefined || this.marks.length > 0 || member.state !== 'running') return false;
+    if (this.restoring !== undefined || this.marks.length > 0 || member.state !== 'running') return false;
     if (apply.midCommand) return false;
+    const earlyAtMs = this.guard.earlySnapshotAtMs(entries > 0);
+    if (Number.isFinite(earlyAtMs) && member.now() >= earlyAtMs) return true;
+    if (entries <= 0) return false;
     if (this.unreadable > (this.current?.index ?? 0) && this.unreadable <= apply.applied) return true;
     const { storage, stateMachine } = member.options;
     const journalBytes = storage.journal.grownBytes();
@@ -139,6 +152,7 @@ export class Snapshots<M> {
     // it. It cannot take a snapshot before that.
     if (base.configs[0]?.id === 0 && isChanged(member.options.genesis)) return;
     this.count += 1;
+    this.guard.snapshotBegun();
     const reader = member.machine.snapshot();
     const meta: SnapshotMeta = {
       id: `s${base.index}-m${self}-i${identity.incarnation}-n${this.count}`,
@@ -166,6 +180,7 @@ export class Snapshots<M> {
     this.schedule.draw();
     member.share?.pool.journal.reset(member.share.journal);
     if (reader === undefined) {
+      this.guard.snapshotEnded();
       member.emit({ type: 'snapshot', stage: 'failed', meta });
       return;
     }
@@ -240,7 +255,10 @@ export class Snapshots<M> {
           return;
         }
         this.taking = undefined;
+        this.guard.snapshotEnded(result.bytes);
+        this.coreLimits.tailBytes = member.options.limits.core.tailBytes;
         this.settleShare(result.index);
+        if (this.guard.isTight) this.coreLimits.tailBytes = 0;
         this.known.set(result.id, result);
         member.counters.snapshotsTaken += 1;
         member.emit({ type: 'snapshot', stage: 'taken', meta: result });
@@ -267,6 +285,7 @@ export class Snapshots<M> {
   private giveUp(taking: Taking, problem: Failure): void {
     if (this.taking !== taking) return;
     this.abandon();
+    this.guard.snapshotEnded();
     this.member.emit({ type: 'snapshot', stage: 'failed', meta: taking.meta });
     this.member.log('error', `${problem.code}: snapshot ${taking.meta.id} was abandoned: ${problem.text}`);
   }
@@ -305,6 +324,8 @@ export class Snapshots<M> {
     this.abandon();
     share?.pool.journal.reset(share.journal);
     this.carriedBytes = 0;
+    this.guard.snapshotBegun();
+    this.guard.snapshotEnded(meta.bytes);
     // Cancel any restore of an older snapshot, which could otherwise finish later and overwrite the newer state.
     this.restore?.cancel();
     this.restoring = meta;

@@ -1,0 +1,115 @@
+import type { Member } from '../member.ts';
+
+/** The replica cannot tell which commands delete or repair something, so it assumes that those are no larger than this. */
+const smallCommandBytes = 16_384;
+/** On a full disk, small commands may add up to this between two snapshots that show that the state is not growing. */
+const fullDiskBudgetBytes = 1_048_576;
+/** Commands of this size are accepted on a full disk in any case, so that there is always a way to delete. */
+const tinyCommandBytes = 256;
+const minRetryMs = 1000;
+const maxRetryMs = 8000;
+/** Early snapshots take at most one part in so many of the time. */
+const timeShareDivisor = 5;
+
+/** What `DiskGuard` needs to know about the member's snapshots. */
+interface SnapshotSizes {
+  readonly current: { readonly bytes: number } | undefined;
+  readonly doneBytes: number;
+}
+
+/**
+ * Refuses new commands before the journal fills the disk. Only a snapshot lets the journal shrink, so that happens if the next one
+ * would not fit, and on a node also if a group's snapshots fail. Committed entries are never refused.
+ */
+export class DiskGuard<M> {
+  /** True while the disk has no room for the next snapshot. */
+  isFull = false;
+  /** True if the journal has used half of the room that the disk has for it. */
+  isTight = false;
+  /** True if the last snapshot has failed. */
+  isFailing = false;
+  private readonly member: Member<M>;
+  private readonly snapshots: SnapshotSizes;
+  private spentBytes = 0;
+  private begunAtMs = 0;
+  private retryMs = minRetryMs;
+  private earlyAtMs = 0;
+  /** The limit that another replica of the group has asked for. */
+  private asked = { bytes: 0, untilMs: Number.NEGATIVE_INFINITY };
+
+  constructor(member: Member<M>, snapshots: SnapshotSizes) {
+    this.member = member;
+    this.snapshots = snapshots;
+  }
+
+  /** Looks at the free space. Called once per turn. */
+  update(): void {
+    const { member, snapshots } = this;
+    const { storage, stateMachine } = member.options;
+    if (member.state !== 'running' || storage.freeBytes === undefined) return;
+    const grownBytes = storage.journal.grownBytes();
+    const nextBytes = stateMachine.snapshotBytes?.() ?? (snapshots.current?.bytes ?? 0) + grownBytes;
+    const roomBytes = storage.freeBytes() - Math.max(0, nextBytes - snapshots.doneBytes);
+    this.isTight = roomBytes <= grownBytes;
+    if (this.isFull === roomBytes <= 0) return;
+    this.isFull = !this.isFull;
+    this.spentBytes = 0;
+    // On a node the directory's replica logs for all.
+    if (member.share !== undefined) return;
+    if (this.isFull)
+      member.log('warn', 'E_QUOTA: the disk is nearly full, so writes are refused. Delete data, or free some space.');
+    else member.log('info', 'the disk has room again');
+  }
+
+  /** The time from which a snapshot is due ahead of the schedule, or Infinity. */
+  earlySnapshotAtMs(hasNewEntries: boolean): number {
+    const isRetry = this.isFailing && (this.isFull || this.member.share !== undefined);
+    if (!isRetry && !(this.isTight && hasNewEntries)) return Number.POSITIVE_INFINITY;
+    return this.isFull || this.isFailing ? this.earlyAtMs : 0;
+  }
+
+  snapshotBegun(): void {
+    this.begunAtMs = this.member.now();
+  }
+
+  /** Called with the size of a snapshot that was taken or received, or without one if it has failed. */
+  snapshotEnded(bytes?: number): void {
+    const { member } = this;
+    const now = member.now();
+    this.retryMs = this.isFailing && bytes === undefined ? Math.min(2 * this.retryMs, maxRetryMs) : minRetryMs;
+    this.earlyAtMs = now + Math.max(this.retryMs, (now - this.begunAtMs) * (timeShareDivisor - 1));
+    this.isFailing = bytes === undefined;
+    member.share?.pool.journal.setFailing(member.share.journal, this.isFailing);
+    if (bytes !== undefined && bytes <= (this.snapshots.current?.bytes ?? 0)) this.spentBytes = 0;
+  }
+
+  /** The size of the largest command that a node's replica with failing snapshots still has room for. */
+  get journalLimit(): number {
+    const { share, options } = this.member;
+    if (!this.isFailing || share === undefined) return Number.POSITIVE_INFINITY;
+    const excessBytes = options.storage.journal.grownBytes() - 2 * (this.snapshots.current?.bytes ?? 0);
+    const { failingShareBytes } = share.pool.journal;
+    if (excessBytes <= failingShareBytes) return Number.POSITIVE_INFINITY;
+    return excessBytes <= 2 * failingShareBytes ? smallCommandBytes : -1;
+  }
+
+  /** Adopts the `journalLimit` of another replica for a while. The lowest one applies. */
+  limitCommands(bytes: number, untilMs: number): void {
+    if (bytes <= this.asked.bytes || this.member.now() >= this.asked.untilMs) this.asked = { bytes, untilMs };
+  }
+
+  /** Returns why commands are refused, of which the largest has `bytes`, or else counts them. */
+  refusal(bytes: number, totalBytes: number = bytes): string | undefined {
+    const { asked, member } = this;
+    // An idle group has not looked since its last turn.
+    if (this.isFull || bytes > smallCommandBytes) this.update();
+    if (this.isFull) {
+      if (bytes > (this.spentBytes < fullDiskBudgetBytes ? smallCommandBytes : tinyCommandBytes))
+        return 'the disk is nearly full. Delete data with small commands, or free some space.';
+      this.spentBytes += totalBytes;
+    }
+    const isAsked = Number.isFinite(asked.untilMs) && bytes > asked.bytes && member.now() < asked.untilMs;
+    if (!isAsked && bytes <= this.journalLimit) return undefined;
+    return "the group's snapshots fail, and its entries exceed limits.journalBytes. Fix the cause in the log, raise that limit, or drop the group.";
+  }
+}
