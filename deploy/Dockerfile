@@ -11,7 +11,7 @@ COPY --from=build /opt/quorate /opt/quorate
 COPY --chmod=755 deploy/entrypoint.sh /opt/quorate/entrypoint.sh
 RUN install -d -o 1000 -g 1000 /var/lib/quorate
 # The data directory is a subdirectory, because the volume's root may belong to another user and contain lost+found.
-ENV PATH=/opt/quorate/bin:$PATH QUORATE_DATA_DIR=/var/lib/quorate/data
+ENV PATH=/opt/quorate/bin:$PATH QUORATE_DEFAULT_DATA_DIR=/var/lib/quorate/data
 # The user is numeric, because Kubernetes cannot verify runAsNonRoot for a user name.
 USER 1000:1000
 VOLUME /var/lib/quorate

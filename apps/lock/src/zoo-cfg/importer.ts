@@ -36,8 +36,8 @@ export const zooCfgImporter: SettingsImporter = {
   read,
 };
 
-function read({ positionals: [word], given, env }: ImportInput): ImportedSettings {
-  const translation = new Translation(given);
+function read({ positionals: [word], given, defaults, env }: ImportInput): ImportedSettings {
+  const translation = new Translation(given, defaults);
   const path = word ?? translation.flag('config-file') ?? '';
   if (word !== undefined && !existsSync(word)) {
     const text = `${JSON.stringify(word)} is not a flag, a command or the path of an existing zoo.cfg. See --help.`;
@@ -87,7 +87,8 @@ function translateDirectories(translation: Translation, path: string): Setting |
   const isWritten = (translation.left.get('dataDir')?.value ?? '') !== '';
   const dataDir = translation.take('dataDir');
   if (dataDir !== undefined) translation.set('data-dir', dataDir, dataDir.value);
-  else if (!isGiven && !isWritten) translation.fail(`${path} has no dataDir. Add it, or give --data-dir.`);
+  else if (translation.flagOrDefault('data-dir') === undefined && !isWritten)
+    translation.fail(`${path} has no dataDir. Add it, or give --data-dir.`);
   const logDir = translation.take('dataLogDir');
   if (logDir === undefined) return dataDir;
   if (!isGiven && logDir.value !== dataDir?.value && hasFiles(join(logDir.value, 'version-2')))

@@ -68,7 +68,10 @@ function translateAdminServer(translation: Translation, { own, servers }: Ensemb
   }
   const [ownHost, ...hosts] = [own, ...servers].map((server) => server?.addresses[0]?.host ?? '');
   const neighbours = hosts.filter((host) => host === ownHost || (isLoopback(host) && isLoopback(ownHost ?? '')));
-  if ((neighbours.length <= 1 && !clientPorts.includes(defaultApiPort)) || translation.flag('listen-api-urls') !== undefined)
+  if (
+    (neighbours.length <= 1 && !clientPorts.includes(defaultApiPort)) ||
+    translation.flagOrDefault('listen-api-urls') !== undefined
+  )
     return undefined;
   translation.set('listen-api-urls', { origin: 'zoo.cfg' }, '');
   const why = `several servers share this machine, or the API's default port ${defaultApiPort} is used as a client port`;

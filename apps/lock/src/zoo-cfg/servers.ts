@@ -37,7 +37,9 @@ export function translateServers(translation: Translation, dataDir: Setting | un
   const keys = [...translation.left.keys()].filter((key) => key.startsWith('server.'));
   const servers = keys.flatMap((key) => serverOf(translation, key) ?? []);
   const listensOnAll = translation.takeIfOn('quorumListenOnAllIPs');
-  const name = translation.flag('name') ?? nameByMyid(translation, dataDir, keys.length > 0);
+  // With --initial-cluster an image names the member after its host, and the numbers of zoo.cfg mean nothing in that list.
+  const given = translation.flag('initial-cluster') === undefined ? translation.flag('name') : translation.flagOrDefault('name');
+  const name = given ?? nameByMyid(translation, dataDir, keys.length > 0);
   const own = servers.find((server) => server.name === name);
   if (own === undefined) {
     if (name !== undefined && servers.length > 0 && servers.length === keys.length) {
@@ -110,7 +112,7 @@ function serverOf(translation: Translation, key: string): Server | undefined {
  * a new data directory and `myid` may still be in the old one.
  */
 function nameByMyid(translation: Translation, dataDir: Setting | undefined, isNeeded: boolean): string | undefined {
-  const paths = [translation.flag('data-dir'), dataDir?.value].flatMap((folder) =>
+  const paths = [translation.flag('data-dir'), dataDir?.value, translation.flagOrDefault('data-dir')].flatMap((folder) =>
     folder === undefined ? [] : join(folder, 'myid'),
   );
   const path = paths.find((candidate) => existsSync(candidate)) ?? paths[0];

@@ -13,8 +13,10 @@ export class Translation implements ImportedSettings {
   /** The settings that have not been consumed yet, by key. */
   readonly left: Map<string, Setting> = new Map();
   private readonly given: ImportInput['given'];
+  private readonly defaults: ImportInput['defaults'];
 
-  constructor(given: ImportInput['given']) {
+  constructor(given: ImportInput['given'], defaults?: ImportInput['defaults']) {
+    this.defaults = defaults;
     this.given = given;
   }
 
@@ -62,6 +64,11 @@ export class Translation implements ImportedSettings {
   /** Returns the value of a flag that was given on the command line or as an environment variable. */
   flag(name: string): string | undefined {
     return this.given.get(name)?.text;
+  }
+
+  /** Returns the value that a flag has if zoo.cfg does not set it: the given one, or the default of the image or systemd unit. */
+  flagOrDefault(name: string): string | undefined {
+    return this.flag(name) ?? this.defaults?.get(name)?.text;
   }
 
   set(flag: string, { origin }: Pick<Setting, 'origin'>, text: string): void {

@@ -1,4 +1,5 @@
 import { invariant } from '@quorate/interface';
+import { checkFormerDirectory, deploymentDefaults } from './deployment-defaults.ts';
 import type { FlagDefinition } from './flag-table.ts';
 import { parseFlagsWith } from './parse-flags.ts';
 import type { FlagSources, GivenFlag, GivenFlags } from './parse-flags.ts';
@@ -9,13 +10,14 @@ import type { SettingsImporter } from './settings-importer.ts';
 const holdsMember = (directory: string): boolean => ownerOf(directory) !== undefined;
 
 /**
- * Collects a member's flags from the command line, the `QUORATE_` variables and the settings importer, in that order of
- * precedence.
+ * Collects a member's flags from the command line, the `QUORATE_` variables, the settings importer and the deployment's defaults,
+ * in that order of precedence.
  */
 export function gatherFlags(table: readonly FlagDefinition[], sources: FlagSources, importer?: SettingsImporter): GivenFlags {
   const { positionals, foreign, ...own } = parseFlagsWith(table, sources, importer ?? {});
-  if (importer === undefined || own.asked !== 'run') return own;
-  const imported = importer.read({ positionals, env: sources.env, given: own.values, foreign, table, holdsMember });
+  const defaults = deploymentDefaults(table, sources.env, own.values);
+  if (importer === undefined || own.asked !== 'run') return { ...own, values: new Map([...own.values, ...defaults]) };
+  const imported = importer.read({ positionals, env: sources.env, given: own.values, foreign, defaults, table, holdsMember });
   const values = new Map(own.values);
   const notes = [...(imported.notes ?? [])];
   for (const [name, { text, origin }] of imported.values) {
@@ -28,9 +30,10 @@ export function gatherFlags(table: readonly FlagDefinition[], sources: FlagSourc
     else if (winner.text !== text) notes.push(`${origin} is overridden by ${winner.source}`);
   }
   return {
-    values,
+    // The defaults are derived again, because they depend on imported values too.
+    values: new Map([...values, ...deploymentDefaults(table, sources.env, values)]),
     asked: own.asked,
-    problems: [...own.problems, ...(imported.problems ?? [])],
+    problems: [...own.problems, ...(imported.problems ?? []), ...checkFormerDirectory(values, defaults.get('data-dir')?.text)],
     warnings: [...own.warnings, ...(imported.warnings ?? [])],
     notes,
   };

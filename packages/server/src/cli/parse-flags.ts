@@ -1,3 +1,4 @@
+import { deploymentVariables } from './deployment-defaults.ts';
 import type { FlagDefinition } from './flag-table.ts';
 import { editDistance, nearest } from './nearest.ts';
 import { configProblem, usageProblem } from './problem.ts';
@@ -145,6 +146,7 @@ function parseEnvironment(byName: FlagsByName, env: FlagSources['env'], onLine: 
   const warnings: string[] = [];
   const names = new Map([...byName.keys()].map((name) => [variableOf(name), name]));
   for (const { name: variable, text, literal, leftover, hasExport } of readVariables(env, variableOf(''))) {
+    if (deploymentVariables.includes(variable)) continue;
     const name = names.get(variable);
     if (name !== undefined) {
       const cause = hasExport ? 'has no effect, because "export" is part of its name' : leftover;

@@ -28,6 +28,8 @@ export interface ImportInput {
   readonly given: ReadonlyMap<string, GivenFlag>;
   /** The values of `foreignFlags` on the command line, by name. */
   readonly foreign: ReadonlyMap<string, GivenFlag>;
+  /** The values that an image or a systemd unit supplies for flags that are neither given nor imported. Default: none. */
+  readonly defaults?: ReadonlyMap<string, GivenFlag>;
   /** All flags of the service. */
   readonly table: readonly FlagDefinition[];
   /** True if a directory holds the data of a member. */

@@ -34,7 +34,7 @@ async function enter(variables: Variables, ...words: string[]): Promise<Containe
     PATH: imagePath(),
     LISTEN_HOST: '127.0.0.1',
     CLIENT_PORT: `${port}`,
-    QUORATE_DATA_DIR: join(folder, 'data'),
+    [/ (\w+_DATA_DIR)=/u.exec(textOf('deploy/Dockerfile'))?.[1] ?? '']: join(folder, 'data'),
     ...variables,
   };
   const child = spawn(pathOf('deploy/entrypoint.sh'), words, { env });
@@ -115,6 +115,15 @@ describe.skipIf(process.platform === 'win32' /* needs sh */)('the entry script',
     await enter({ QUORATE_NAME: '"b"\r', QUORATE_INITIAL_CLUSTER: `'${cluster}'` }, ...words);
     await answers(first, '/readyz');
     await expectMonitoredMetrics(first, 'lock');
+  });
+
+  test("lets etcd's variables override the image's defaults", async () => {
+    const [client, peer] = await freePorts(2);
+    const [url, volume] = [`http://127.0.0.1:${client}`, scratch()];
+    const cluster = { ETCD_NAME: 'a', ETCD_INITIAL_CLUSTER: `a=http://127.0.0.1:${peer}` };
+    const { output } = await enter({ ...cluster, ETCD_DATA_DIR: volume, ETCD_LISTEN_CLIENT_URLS: url });
+    const ready = `a is ready: raft, clients ${url}, peers tcp://127.0.0.1:${peer}, data in ${volume} `;
+    await expect.poll(output, waitOptions).toContain(ready);
   });
 
   test('starts the health-check service', async () => {

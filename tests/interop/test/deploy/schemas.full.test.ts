@@ -79,7 +79,7 @@ test.skipIf(lacks('systemd-analyze') /* needs systemd */)('systemd finds no prob
   });
 });
 
-test('every variable in the files is a flag', () => {
+test('every variable in the files is a flag or a default of the deployment', () => {
   const helpOf = (service: string): string =>
     run(process.execPath, pathOf(`apps/${service}/bin/quorate-${service}.mjs`), '--help').output;
   const output = helpOf('kv') + helpOf('lock') + helpOf('table');
@@ -88,7 +88,9 @@ test('every variable in the files is a flag', () => {
     .filter((file) => statSync(pathOf(file)).isFile())
     .map(textOf)
     .join('\n');
-  const flags = [...new Set(text.match(/(?<=QUORATE_)\w+/gu))].map((name) => name.toLowerCase().replaceAll('_', '-'));
-  expect(flags).toContain('data-dir');
+  const flags = [...new Set(text.match(/(?<=QUORATE_)(?!DEFAULT_(?:DATA_DIR|HOST|LISTEN_HOST|CLIENT_PORT)\b)\w+/gu))].map(
+    (name) => name.toLowerCase().replaceAll('_', '-'),
+  );
+  expect(flags).toContain('initial-cluster');
   expect(flags.filter((flag) => !output.includes(`  --${flag} `))).toEqual([]);
 });

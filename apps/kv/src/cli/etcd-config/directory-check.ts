@@ -10,7 +10,7 @@ import type { Findings } from './findings.ts';
 export function checkDirectory(input: ImportInput, values: ReadonlyMap<string, ImportedValue>, findings: Findings): void {
   const { given, holdsMember } = input;
   const setting = (flag: string): string | undefined => (given.get(flag) ?? values.get(flag))?.text;
-  if (given.has('data-dir') || setting('storage') === 'memory') return;
+  if (given.has('data-dir') || input.defaults?.has('data-dir') === true || setting('storage') === 'memory') return;
   const name = setting('name') ?? 'default';
   const directory = setting('data-dir') ?? `./${name}.quorate`;
   const isEmpty = !holdsMember(directory);
