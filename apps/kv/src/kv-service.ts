@@ -88,6 +88,7 @@ async function startServer(context: ServiceContext, machine: KvStateMachine | un
     listenUrls: flags.listenClientUrls,
     tls: flags.clientTls,
     hosts: flags.hostWhitelist,
+    alwaysCheckHost: flags.alwaysCheckHost,
     origins: flags.cors,
     maxConcurrentCalls,
     http2Server: flags.extra.get('http2-server') === 'node' ? 'node' : 'own',

@@ -105,6 +105,7 @@ function openHttp(
     listenUrls: flags.listenApiUrls,
     tls: flags.clientTls,
     hosts: flags.hostWhitelist,
+    alwaysCheckHost: flags.alwaysCheckHost,
     origins: flags.cors,
     observe: requestMetrics(metrics),
     health: () => context.health(),

@@ -87,7 +87,12 @@ export async function openServiceApi(context: ServiceContext, options: ServiceAp
     return route.serve(response, new URLSearchParams(target.query), id);
   };
 
-  const fromFlags = { tls: flags.clientTls, hosts: flags.hostWhitelist, origins: flags.cors };
+  const fromFlags = {
+    tls: flags.clientTls,
+    hosts: flags.hostWhitelist,
+    alwaysCheckHost: flags.alwaysCheckHost,
+    origins: flags.cors,
+  };
   const listener = await openHttpListener({ ...options, ...fromFlags, host, logger, serve: handle });
   return {
     urls: listener.urls,

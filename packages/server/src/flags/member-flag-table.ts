@@ -61,7 +61,7 @@ export function memberFlagTable(defaults: ServiceDefaults, names: AvailableNames
       ...list(
         'host-whitelist',
         '',
-        "additional Host names, such as a proxy's, that an HTTP listener on loopback accepts; * allows all",
+        "additional Host names, such as a proxy's, that HTTP listeners accept; * allows all, as listeners beyond loopback do if not set",
       ),
       placeholder: 'NAME,NAME',
     },

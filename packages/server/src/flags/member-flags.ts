@@ -51,6 +51,8 @@ export interface MemberFlags {
    * Additional host names that HTTP requests on loopback may use: those of `--host-whitelist` and of the advertised client URLs.
    */
   readonly hostWhitelist: readonly string[];
+  /** True if `--host-whitelist` is set, so that listeners beyond loopback check the host name too. */
+  readonly alwaysCheckHost?: boolean;
   readonly insecure: boolean;
   /** The TLS settings for `https` URLs and native clients; absent without TLS. */
   readonly clientTls?: TlsOptions | undefined;

@@ -9,6 +9,7 @@ import type { MemberUrl } from '@quorate/member/assembly';
 import type { GivenFlags } from '../cli/parse-flags.ts';
 import { configProblem } from '../cli/problem.ts';
 import type { Problem } from '../cli/problem.ts';
+import type { ServiceParts } from '../service/service-definition.ts';
 import { readSecurity } from './security-flags.ts';
 import type { ClientRules } from './security-flags.ts';
 import { httpsPeerUrlsIn, readListenerUrls, withEtcdSchemes } from './url-flags.ts';
@@ -29,6 +30,7 @@ export interface FlagSchema extends ClientRules {
   readonly clientSchemes: readonly string[];
   /** True for a node, whose groups choose an odd number of voters by themselves. */
   readonly isNode?: boolean;
+  readonly parts?: ServiceParts;
 }
 
 /** Validates the given flags and converts them into a member's settings. All problems are reported together. */
@@ -49,7 +51,7 @@ export function resolveFlags(given: GivenFlags, schema: FlagSchema): ResolvedFla
     dataDir: get('data-dir') === '' ? `./${name}.quorate` : get('data-dir'),
     protocol: get('protocol'),
     transport: get('transport'),
-    storage: get('storage') === 'memory' ? 'memory' : 'file',
+    storage: get('storage') === 'memory' && schema.parts?.storage === undefined ? 'memory' : 'file',
     listenClientUrls: listenerUrls.listenClient.map(hrefOf),
     advertiseClientUrls: listenerUrls.advertiseClient.map(hrefOf),
     listenPeerUrls: listenerUrls.listenPeer.map(hrefOf),
@@ -74,6 +76,7 @@ export function resolveFlags(given: GivenFlags, schema: FlagSchema): ResolvedFla
     listenNativeUrls: listenerUrls.listenNative.map(hrefOf),
     cors: readOrigins(list('cors'), problems),
     hostWhitelist: [...list('host-whitelist'), ...listenerUrls.advertiseClient.map(({ host }) => host)],
+    ...(list('host-whitelist').length > 0 && { alwaysCheckHost: true }),
     insecure: values.get('insecure') === true,
     given: new Set(given.values.keys()),
     extra: new Map(extra.map((flag): [string, FlagValue] => [flag.name, values.get(flag.name) ?? ''])),

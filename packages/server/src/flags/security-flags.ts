@@ -5,7 +5,7 @@ import { isLoopback, isSecure } from '@quorate/member/assembly';
 import type { MemberUrl } from '@quorate/member/assembly';
 import { configProblem } from '../cli/problem.ts';
 import type { Problem } from '../cli/problem.ts';
-import type { ServiceDefaults } from '../service/service-definition.ts';
+import type { ServiceDefaults, ServiceParts } from '../service/service-definition.ts';
 import { readTlsFlags } from './tls-flags.ts';
 import type { ListenerUrls } from './url-flags.ts';
 
@@ -29,11 +29,12 @@ export interface Security {
 export function readSecurity(
   values: Values,
   listenerUrls: ListenerUrls,
-  { readOnlySchemes = [], signingKeysFlag }: ClientRules,
+  { readOnlySchemes = [], signingKeysFlag, parts }: ClientRules & { readonly parts?: ServiceParts },
   problems: Problem[],
 ): Security {
   const refuse = (text: string): void => void problems.push(configProblem('E_TLS', text));
-  const { clientTls, peerTls, warnings: ignored } = readTlsFlags(values, refuse);
+  const hasOwnTransport = parts?.transport !== undefined;
+  const { clientTls, peerTls, warnings: ignored } = readTlsFlags(values, refuse, hasOwnTransport);
   const peerCurve = readCurve(values, problems);
   const readOnly = listenerUrls.listenClient.filter(({ scheme }) => readOnlySchemes.includes(scheme));
   const forClients = [...listenerUrls.listenClient, ...listenerUrls.listenApi].filter((url) => !readOnly.includes(url));
@@ -47,7 +48,11 @@ export function readSecurity(
   else if (secureForClients.length + httpsForMetrics.length === 0 && problems.length === 0)
     refuse('no listener uses --cert-file. Use an https URL for clients, or another scheme with TLS.');
 
-  const secure = (peerTls ?? peerCurve) === undefined ? secureForClients : [...secureForClients, ...listenerUrls.listenPeer];
+  // The peer URLs of an own transport are checked once it exists, because only it knows whether it authenticates members.
+  const secure =
+    (peerTls ?? peerCurve) === undefined && !hasOwnTransport
+      ? secureForClients
+      : [...secureForClients, ...listenerUrls.listenPeer];
   const unsigned = signingKeysFlag === undefined ? forClients : [];
   const open = beyondLoopback(
     [...unsigned, ...listenerUrls.listenPeer, ...listenerUrls.listenNative].filter((url) => !secure.includes(url)),

@@ -96,6 +96,11 @@ const peerFlags: FlagNames = {
   clientKeyFile: 'peer-client-key-file',
 };
 
+/** Returns the `--peer-` flags from which these options were made. */
+export function peerTlsFlagsOf(tls: TlsOptions): string[] {
+  return Object.entries(peerFlags).flatMap(([option, flag]) => (option in tls ? [`--${flag}`] : []));
+}
+
 /** The TLS settings for clients and between members. A field is undefined if that side has no TLS. */
 export interface TlsSettings {
   readonly clientTls: TlsOptions | undefined;
@@ -107,7 +112,7 @@ export interface TlsSettings {
  * Reads the TLS flags and loads their files, so that a misconfigured member fails before it creates a data directory or joins a
  * cluster.
  */
-export function readTlsFlags(values: Values, refuse: Refuse): TlsSettings {
+export function readTlsFlags(values: Values, refuse: Refuse, hasOwnTransport: boolean): TlsSettings {
   const wanted = readProtocol(values);
   const problem = problemOf(wanted, protocolFlags);
   if (problem !== undefined) refuse(problem);
@@ -120,6 +125,8 @@ export function readTlsFlags(values: Values, refuse: Refuse): TlsSettings {
   // This is only a warning, because etcd's sample configuration has these settings without any certificate.
   if (restricting.length > 0 && (clientTls ?? peerTls) === undefined)
     warnings.push(`these flags are ignored, because no listener has TLS: ${restricting.join(', ')}`);
+  else if (restricting.length > 0 && hasOwnTransport)
+    warnings.push(`these flags apply only to clients, because this program has its own transport: ${restricting.join(', ')}`);
   else if (restricting.length > 0 && values.get('transport') === 'zeromq')
     warnings.push(`these flags apply only to clients, because members over ZeroMQ have no TLS: ${restricting.join(', ')}`);
   if (clientTls?.clientCertFile !== undefined)

@@ -9,6 +9,8 @@ export interface HttpRequestFilterOptions {
   readonly listenUrls: readonly string[];
   /** Additional host names that requests to a loopback listener may use; `*` allows any. Default none. */
   readonly hosts?: readonly string[];
+  /** If true, a listener beyond loopback refuses other host names too. Default false. */
+  readonly alwaysCheckHost?: boolean | undefined;
   /** Origins of web pages that may send requests (CORS), such as `https://app.example`; `*` allows any. Default none. */
   readonly origins?: readonly string[];
 }
@@ -38,9 +40,11 @@ export function httpRequestFilter(
 ): (request: HttpRequest, response: HttpResponse) => HttpTarget {
   const { listenUrls, origins = [] } = options;
   const own = [hostname(), ...listenUrls.map((url) => new URL(url).hostname)];
-  const hosts = new Set([...(options.hosts ?? []), ...own].map(plainName));
-  const isOpen =
-    hosts.has('*') || !listenUrls.every((url) => isLoopback({ host: new URL(url).hostname.replace(/^\[|\]$/gu, '') }));
+  const hosts = new Set([...(options.hosts ?? []).map(hostNameOf), ...own].map(plainName));
+  const isChecked =
+    options.alwaysCheckHost === true ||
+    listenUrls.every((url) => isLoopback({ host: new URL(url).hostname.replace(/^\[|\]$/gu, '') }));
+  const isOpen = hosts.has('*') || !isChecked;
   return (request, response) => {
     const target = request.url ?? '/';
     const [, authority, rest = target] = absoluteForm.exec(target) ?? [];
@@ -70,6 +74,11 @@ export function isCrossSiteRequest({ method, headers }: HttpRequest, response: H
  */
 function isForeign(host: string): boolean {
   return host.includes('.') && !/\.(?:localhost|internal)$/u.test(host) && isIP(host) === 0;
+}
+
+/** Strips the scheme and the port, with which an entry of the list would never match. */
+function hostNameOf(entry: string): string {
+  return entry.replaceAll(/^https?:\/\/|(?::\d+)?\/?$/giu, '');
 }
 
 function plainName(host: string): string {

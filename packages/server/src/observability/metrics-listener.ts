@@ -32,7 +32,10 @@ export async function openMetricsListener(
   const listenUrls = flags.listenMetricsUrls ?? [];
   const owner = listeners.find((one) => one.serveMonitoring !== undefined);
   const serve = owner?.serveMonitoring?.bind(owner) ?? defaultPages(context, version);
-  const listener = monitoringOnly(httpRequestFilter({ listenUrls, hosts: flags.hostWhitelist, origins: flags.cors }), serve);
+  const listener = monitoringOnly(
+    httpRequestFilter({ listenUrls, hosts: flags.hostWhitelist, alwaysCheckHost: flags.alwaysCheckHost, origins: flags.cors }),
+    serve,
+  );
   const { urls, servers } = await openListenerPorts(listenUrls, {
     createServer: (): Server => Object.assign(createServer(timeouts, listener), { maxConnections }),
     tls: flags.clientTls,

@@ -4,7 +4,7 @@ import type { FlagValues } from '../cli/flag-values.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
 import { parseFlags } from '../cli/parse-flags.ts';
 import type { FlagSources } from '../cli/parse-flags.ts';
-import type { ServiceDefinition } from '../service/service-definition.ts';
+import type { ServiceDefinition, ServiceParts } from '../service/service-definition.ts';
 import { orThrow, throwProblems } from './command-error.ts';
 import { firstStartFlags } from '../flags/first-start-flags.ts';
 import { checkRestoreTarget } from './seed-directory.ts';
@@ -30,10 +30,18 @@ export function readRestoreFlags(
   more: readonly FlagDefinition[] = [],
   env: FlagSources['env'] = process.env,
 ): MemberFlags {
-  const { flags, problems } = firstStartFlags(
-    { ...service, extraFlags: [...(service.extraFlags ?? []), ...more] },
-    { argv, env },
-  );
+  return restoreFlagsOf(service, { argv, env }, more, {});
+}
+
+/** Like {@link readRestoreFlags}, for a program that may have its own parts. */
+export function restoreFlagsOf(
+  service: ServiceDefinition,
+  sources: FlagSources,
+  more: readonly FlagDefinition[],
+  parts: ServiceParts,
+): MemberFlags {
+  const extraFlags = [...(service.extraFlags ?? []), ...more];
+  const { flags, problems } = firstStartFlags({ ...service, extraFlags }, sources, parts);
   throwProblems(problems);
   return orThrow(checkRestoreTarget(flags) ?? flags);
 }

@@ -1,11 +1,13 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { at, failure, isFailure } from '@quorate/interface';
-import type { Failure, Identity, StateMachine, Transport } from '@quorate/interface';
+import type { Config, ExpectedIdentity, Failure, Host, Identity, StateMachine, Storage, Transport } from '@quorate/interface';
 import { createReplica, forceStorage } from '@quorate/replica';
 import type { ReplicaStatus } from '@quorate/replica';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { loadProtocol } from '../bootstrap/load-parts.ts';
-import { newDiskId, newIncarnationId, readStored, withOpenStorage } from '@quorate/member/assembly';
+import type { ProtocolParts } from '../bootstrap/load-parts.ts';
+import type { ServiceParts } from '../service/service-definition.ts';
+import { newDiskId, newIncarnationId, readStored, unsupported, withOpenStorage } from '@quorate/member/assembly';
 import { nodeHost } from '@quorate/host/node';
 
 /** What a member would find if it started from a data directory. */
@@ -15,6 +17,14 @@ export interface ExaminedDirectory extends Pick<Identity, 'clusterId' | 'member'
   readonly repairs: readonly string[];
 }
 
+interface Program {
+  readonly service: string;
+  readonly stateMachine: StateMachine;
+  readonly wholeLog?: boolean;
+  /** The member's own parts. An own storage is opened as at a start, but nothing is added to its log. Default: none. */
+  readonly parts?: ServiceParts;
+}
+
 /**
  * Recovers a data directory as a start does, but without a network and without changing any file. `look` is called once the state
  * machine has applied the entries that the directory records as committed. With `wholeLog` it has applied all entries, as after
@@ -22,30 +32,19 @@ export interface ExaminedDirectory extends Pick<Identity, 'clusterId' | 'member'
  */
 export async function examineDirectory<T>(
   directory: string,
-  program: { readonly service: string; readonly stateMachine: StateMachine; readonly wholeLog?: boolean },
+  program: Program,
   look: (found: ExaminedDirectory) => T,
 ): Promise<T | Failure> {
-  const { fileStorage, overlayDisk } = await import('@quorate/storage-file');
   const host = nodeHost();
   const repairs: string[] = [];
-  const storage = fileStorage({ directory, disk: overlayDisk(), host, report: (text) => repairs.push(text) });
-  const stored = await readStored(storage, nodeChecks);
-  if (isFailure(stored)) return stored;
-  if (stored.owner === undefined)
-    return failure('E_IDENTITY_MISSING', `${directory} has no readable identity file. Pass the data directory of a member.`, 65);
-  const { clusterId, member: self, name, protocol } = stored.owner;
-  const parts = await loadProtocol(protocol, { heartbeatMs: 100, electionTimeoutMs: 1000 });
-  if (isFailure(parts)) return parts;
+  const copy = await workingCopy(directory, program, host, (text) => repairs.push(text));
+  if (isFailure(copy)) return copy;
+  const { storage, parts, expected } = copy;
+  const { clusterId, member: self, name, protocol } = expected;
   const unknown = { id: 0, voters: [], learners: [self], members: [{ id: self, name, peerUrls: [], diskId: '' }] };
   const { service, stateMachine, wholeLog = false } = program;
-  const identity = { self, name, clusterId, genesis: stored.genesis ?? unknown };
+  const identity = { self, name, clusterId, genesis: copy.genesis ?? unknown };
   if (wholeLog) {
-    const expected = {
-      ...stored.owner,
-      formatVersion: parts.core.formatVersion,
-      newDiskId: '',
-      machine: { service, name: stateMachine.name },
-    };
     const commit = (): Promise<Failure | undefined> =>
       new Promise((resolve) => forceStorage(storage, { ...identity, peerUrls: [] }, resolve));
     const committed = await withOpenStorage(storage, expected, commit);
@@ -79,6 +78,40 @@ export async function examineDirectory<T>(
   if (failed !== undefined) return failed;
   await new Promise((resolve) => replica.stop({ handOver: false, deadlineMs: host.monotonicMs() }, resolve));
   return fatal ?? at(results, 0);
+}
+
+interface WorkingCopy {
+  readonly storage: Storage;
+  readonly parts: ProtocolParts;
+  readonly expected: ExpectedIdentity;
+  readonly genesis: Config | undefined;
+}
+
+/** Returns a storage with the member's data, whose changes stay in memory. */
+async function workingCopy(
+  directory: string,
+  { service, stateMachine, parts: own = {} }: Program,
+  host: Host,
+  report: (text: string) => void,
+): Promise<WorkingCopy | Failure> {
+  const { fileStorage, overlayDisk } = await import('@quorate/storage-file');
+  const source = (await own.storage?.(directory, host)) ?? fileStorage({ directory, disk: overlayDisk(), host, report });
+  const stored = unsupported('reading a stopped member', source) ?? (await readStored(source, nodeChecks));
+  if (isFailure(stored)) return stored;
+  const { owner, genesis } = stored;
+  if (owner === undefined) {
+    const missing = own.storage === undefined ? 'readable identity file' : "member in this program's own storage";
+    return failure('E_IDENTITY_MISSING', `${directory} has no ${missing}. Pass the data directory of a member.`, 65);
+  }
+  const given = await own.protocol?.();
+  const timing = { heartbeatMs: 100, electionTimeoutMs: 1000 };
+  const parts = given?.core.protocol === owner.protocol ? given : await loadProtocol(owner.protocol, timing);
+  if (isFailure(parts)) return parts;
+  const machine = { service, name: stateMachine.name };
+  const expected = { ...owner, formatVersion: parts.core.formatVersion, newDiskId: '', machine };
+  const storage =
+    own.storage === undefined ? source : await (await import('./copy-storage.ts')).copyToMemory(source, expected, host);
+  return isFailure(storage) ? storage : { storage, parts, expected, genesis };
 }
 
 const noNetwork: Omit<Transport, 'start'> = {

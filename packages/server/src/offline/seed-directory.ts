@@ -17,6 +17,7 @@ import {
 } from '@quorate/member/assembly';
 import type { ClusterMember, MemberFlags } from '../flags/member-flags.ts';
 import { nodeHost } from '@quorate/host/node';
+import type { ServiceParts } from '../service/service-definition.ts';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { foreignData, isHarmless } from '../bootstrap/foreign-data.ts';
 
@@ -76,13 +77,19 @@ export function directoryRefusal(directory: string, setting: string): Failure | 
 
 /**
  * Creates the data directory of one member of a new cluster, with `seed` as its state. If this is interrupted, a member refuses
- * to start from the directory (`E_RESTORE_UNFINISHED`).
+ * to start from the directory (`E_RESTORE_UNFINISHED`). `own` has the `parts` with which the member will run.
  */
-export async function seedDirectory(flags: MemberFlags, seed: Seed, report: (text: string) => void): Promise<Identity | Failure> {
+export async function seedDirectory(
+  flags: MemberFlags,
+  seed: Seed,
+  report: (text: string) => void,
+  own: ServiceParts = {},
+): Promise<Identity | Failure> {
   const { name, dataDir: directory, initialClusterToken: token, initialCluster: cluster } = flags;
-  const parts = checkRestoreTarget(flags) ?? (await loadProtocol(flags.protocol, flags));
+  const parts = checkRestoreTarget(flags) ?? (await (own.protocol?.() ?? loadProtocol(flags.protocol, flags)));
   if (isFailure(parts)) return parts;
-  const storage = await loadStorage('file', { directory, host: nodeHost(), report });
+  const host = nodeHost();
+  const storage = await (own.storage?.(directory, host) ?? loadStorage('file', { directory, host, report }));
   return seedMember({ storage, core: parts.core, name, token, cluster }, seed);
 }
 

@@ -1,4 +1,5 @@
 import { resolveOptions } from '@quorate/interface';
+import { usage as usageError } from '@quorate/member/assembly';
 import { backupCommands } from '../backup/backup-commands.ts';
 import { flagHelp, memberNotes } from '../cli/flag-help.ts';
 import type { FlagDefinition } from '../cli/flag-table.ts';
@@ -7,6 +8,8 @@ import { createLogger } from '../observability/logger.ts';
 import type { LoggerOptions } from '../observability/logger.ts';
 import { resolveStart } from '../flags/resolve-start.ts';
 import { memberFlagTable } from '../flags/member-flag-table.ts';
+import { ignoredFlags } from '../flags/ignored-flags.ts';
+import { checkedParts } from './own-parts.ts';
 import { runMember } from './member-process.ts';
 import { protocolNames, transportNames } from '../bootstrap/load-parts.ts';
 import { gatherFlags, withOrigins } from '../cli/gather-flags.ts';
@@ -27,7 +30,7 @@ export interface ServiceProcess {
   readonly env?: Readonly<Record<string, string | undefined>>;
   readonly stdout?: (text: string) => void;
   readonly stderr?: (text: string) => void;
-  /** Parts that the member uses instead of those that its flags select. The subcommands for backups ignore them. Default: none. */
+  /** Parts that the member and its subcommands use instead of those that the flags select. Default: none. */
   readonly parts?: ServiceParts;
 }
 
@@ -55,6 +58,8 @@ export async function runNodeService<Records extends RecordKinds, Kinds extends 
   io: Omit<ServiceProcess, 'parts'> = {},
 ): Promise<number> {
   checkDefinition(definition, 'runNodeService', 'nodeOptions');
+  if ((io as ServiceProcess).parts?.storage !== undefined)
+    throw usageError('runNodeService cannot use "parts.storage". Remove it, or pass a shared storage to openNode');
   return run(definition, definition.commands ?? {}, io);
 }
 
@@ -64,6 +69,8 @@ async function run(
   io: ServiceProcess,
 ): Promise<number> {
   const { argv = process.argv.slice(2), env = process.env } = io;
+  const parts = io.parts ?? {};
+  checkPartNames(io);
   const isNode = 'nodeOptions' in definition;
   const subcommand = runSubcommand(definition, commands, argv, io);
   if (subcommand !== undefined) return subcommand;
@@ -80,7 +87,7 @@ async function run(
     stdout(answer);
     return 0;
   }
-  const resolved = resolveStart(given, { ...definition.defaults, table, extra, isNode });
+  const resolved = resolveStart(given, { ...definition.defaults, table, extra, isNode, parts });
   const problems = [...(isNode ? refuseMemberFlags(given) : []), ...resolved.problems];
   definition.checkFlags?.(resolved.flags, problems);
   const refuseAll = (all: readonly Problem[]): number =>
@@ -92,10 +99,11 @@ async function run(
   if (problems.length > 0) return refuseAll(problems);
   const log = openLog(resolved.flags, { stdout, stderr });
   if (!('logger' in log)) return refuseAll([log]);
-  for (const note of given.notes ?? []) log.logger.info(note);
+  const ignored = ignoredFlags(given, { flags: resolved.flags, parts, defaults: definition.defaults, isNode });
+  for (const note of [...(given.notes ?? []), ...ignored]) log.logger.info(note);
   for (const warning of resolved.warnings) log.logger.warn(warning);
   try {
-    return await runMember(definition, resolved.flags, log, io.parts ?? {});
+    return await runMember(definition, resolved.flags, log, checkedParts(parts, resolved.flags, log.logger));
   } finally {
     log.close();
   }
@@ -111,6 +119,19 @@ export function runProgram(
   argv: readonly string[],
 ): Promise<number> {
   return runSubcommand(service, commands, argv) ?? runService({ ...service, otherUsages: usagesOf(commands) }, { argv });
+}
+
+/** Refuses a part under a name that `openMember` has, because the member would run on the built-in part instead. */
+function checkPartNames(io: ServiceProcess): void {
+  const { parts = {} } = io;
+  const misplaced = [
+    ...['core', 'codec', 'protocol', 'transport', 'storage'].filter((name) => Reflect.get(io, name) !== undefined),
+    ...['core', 'codec'].filter((name) => name in parts && parts.protocol === undefined).map((name) => `parts.${name}`),
+  ];
+  if (misplaced.length > 0)
+    throw usageError(
+      `unknown option ${misplaced.join(', ')}. Use parts.transport, parts.storage, or parts.protocol, which returns { core, codec }`,
+    );
 }
 
 // Only the required fields are checked, because a definition may carry additional ones.

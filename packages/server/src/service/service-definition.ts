@@ -88,11 +88,14 @@ type OwnNodeOptions = 'records' | 'machines' | 'region' | 'zone' | 'machine' | '
 
 /** Creates a member's replaceable parts. A function that throws or rejects stops the member with `E_INTERNAL`. */
 export interface ServiceParts {
-  /** Replaces `--protocol`. */
+  /** Replaces `--protocol` and its timing flags, which are logged as ignored. */
   protocol?(): Promise<{ readonly core: CoreKind<never>; readonly codec: MessageCodec<never> }>;
-  /** Replaces `--transport`. A member that joins a cluster calls it a second time, with no URLs to listen on. */
+  /**
+   * Replaces `--transport`. A member that joins a cluster calls it a second time, with no URLs to listen on. Unless the transport declares
+   * `exposure.isAuthenticated`, the flags for peer TLS and CURVE are refused, and a peer URL beyond loopback needs `--insecure`.
+   */
   transport?(listen: readonly string[], host: Host): Promise<Transport>;
-  /** Replaces `--storage`. `directory` is `--data-dir`. */
+  /** Replaces `--storage`. `directory` is `--data-dir`. The subcommands for backups need `Storage.readMember`. */
   storage?(directory: string, host: Host): Promise<Storage>;
 }
 

@@ -6,6 +6,7 @@ import os from 'node:os';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { httpRequestFilter } from '../../src/service/index.ts';
 import type { HttpTarget, HttpRequestFilterOptions } from '../../src/service/index.ts';
+import { flagsOf } from '../fixtures/flag-runs.ts';
 
 let close = (): void => undefined;
 afterEach(() => close());
@@ -124,4 +125,16 @@ describe('web pages', () => {
       'access-control-allow-origin': '*',
     });
   });
+});
+
+test.each([
+  [[], 'other.example', undefined],
+  [['--host-whitelist=*'], 'other.example', undefined],
+  [['--host-whitelist=lb.example'], 'other.example', 'host'],
+  [['--host-whitelist=lb.example'], 'lb.example', undefined],
+  [['--host-whitelist=https://lb.example:443/'], 'lb.example', undefined],
+  [['--host-whitelist=lb.example'], 'n1.example', undefined],
+])('a listener on all addresses with %j, asked for %s', async (argv, host, only) => {
+  const { hostWhitelist: hosts, alwaysCheckHost } = flagsOf([...argv, '--advertise-client-urls=http://n1.example:1']);
+  expect((await ask({ listenUrls: ['http://0.0.0.0:1'], hosts, alwaysCheckHost }, { headers: { host } })).only).toBe(only);
 });

@@ -1,0 +1,66 @@
+import { failure } from '@quorate/interface';
+import type { Failure, Storage, Transport } from '@quorate/interface';
+import { isLoopback, readStored } from '@quorate/member/assembly';
+import { ownerOf } from '../bootstrap/owner-of.ts';
+import type { MemberFlags } from '../flags/member-flags.ts';
+import { peerTlsFlagsOf } from '../flags/tls-flags.ts';
+import type { Logger } from '../observability/logger.ts';
+import type { ServiceParts } from './service-definition.ts';
+import { must } from './start-failures.ts';
+
+/** Wraps a program's own parts, so that the start fails if one of them cannot provide what the flags promise. */
+export function checkedParts(parts: ServiceParts, flags: MemberFlags, logger: Logger): ServiceParts {
+  const protocol = parts.protocol?.bind(parts);
+  const transport = parts.transport?.bind(parts);
+  const storage = parts.storage?.bind(parts);
+  return {
+    ...(protocol && { protocol }),
+    ...(transport && {
+      async transport(listen, host) {
+        const own = await transport(listen, host);
+        // The transport for joining listens nowhere, and is created after the one that was checked.
+        if (listen.length > 0) must(securityRefusal(own, flags, logger) ?? exposureRefusal(own, flags, logger));
+        return own;
+      },
+    }),
+    ...(storage && {
+      async storage(directory, host) {
+        const own = await storage(directory, host);
+        must(await bypassedData(own, directory));
+        return own;
+      },
+    }),
+  };
+}
+
+/** An own transport never receives the TLS and CURVE flags. If it authenticates members by itself, only the restrictions are lost. */
+function securityRefusal({ exposure }: Transport, { peerTls, peerCurve }: MemberFlags, logger: Logger): Failure | undefined {
+  const given = [
+    ...peerTlsFlagsOf(peerTls ?? {}),
+    ...(peerCurve ? ['--peer-curve-key-file', '--peer-curve-trusted-keys-file'] : []),
+  ];
+  const unsafe = exposure?.isAuthenticated === true ? given.filter((flag) => /-(?:allowed|crl)-/u.test(flag)) : given;
+  if (unsafe.length > 0) {
+    const text = `this program has its own transport, which cannot honour ${unsafe.join(', ')}. Remove these flags, use tcp:// peer URLs, and configure the protection in that transport.`;
+    return failure(peerCurve ? 'E_CURVE' : 'E_TLS', text, 78);
+  }
+  if (given.length > 0) logger.warn(`ignored: ${given.join(', ')}, because this program's own transport authenticates members`);
+  return undefined;
+}
+
+function exposureRefusal({ exposure }: Transport, flags: MemberFlags, logger: Logger): Failure | undefined {
+  const open = flags.listenPeerUrls.filter((url) => !isLoopback({ host: new URL(url).hostname.replaceAll(/[[\]]/gu, '') }));
+  if (open.length === 0 || exposure?.isAuthenticated === true) return undefined;
+  const text = `${open.join(', ')} can be reached from other machines, and this program's own transport does not declare exposure.isAuthenticated`;
+  if (!flags.insecure) return failure('E_INSECURE', `${text}. Listen on loopback, or pass --insecure.`, 78);
+  logger.warn(`${text} (--insecure)`);
+  return undefined;
+}
+
+/** Prevents an empty start beside data that the built-in storage has written, for example in a restore by another program. */
+async function bypassedData(storage: Storage, directory: string): Promise<Failure | undefined> {
+  if (storage.readMember === undefined || ownerOf(directory) === undefined) return undefined;
+  if (must(await readStored(storage)).owner !== undefined) return undefined;
+  const text = `${directory} holds a member in the built-in storage, but this program's own storage is empty. Restore a backup with this program into another --data-dir, or choose another one to start empty.`;
+  return failure('E_DATA_DIR', text, 78);
+}
