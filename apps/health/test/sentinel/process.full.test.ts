@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { callRedis, createAuthority, freePorts } from '@quorate/processes';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 
@@ -55,6 +56,19 @@ test('a member serves the groups and the password of its file with and without T
   expect(output).toContain('line 1 of --sentinel-config good.conf is ignored');
   expect(output).not.toContain('hunter');
   expect(readFileSync(join(directory, 'good.conf'), 'utf8')).toBe(lines.join('\n'));
+}, 60_000);
+
+test('a backup needs the password of the file, and the other HTTP routes do not', async () => {
+  const [port] = await freePorts(1);
+  const url = `http://127.0.0.1:${port}`;
+  await start('guarded', ['requirepass "two: words"'], `--listen-client-urls=${url}`);
+  const statusOf = async (path: string): Promise<number> => (await fetch(`${url}/${path}`)).status;
+  await expect.poll(() => statusOf('readyz'), patiently).toBe(200);
+  const paths = ['v1/backup', 'v1/backup/', 'v1/members', 'v1/kv/?keys'];
+  expect(await Promise.all(paths.map(statusOf))).toEqual([403, 403, 200, 200]);
+  writeFileSync(join(directory, 'password'), 'two: words\n');
+  const backup = [program, 'backup', 'saved', `--endpoints=${url}`, '--password-file=password'];
+  expect((await promisify(execFile)(process.execPath, backup, { cwd: directory })).stdout).toContain('Saved a backup');
 }, 60_000);
 
 test('a bad file stops the start before anything is created', async () => {

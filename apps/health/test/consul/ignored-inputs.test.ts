@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { startCluster } from '../support/cluster.ts';
+
+it('refuses the inputs that would change a result', async () => {
+  const { http } = (await startCluster({ size: 1 })).leader();
+  for (const [line, body, text] of [
+    ['GET /v1/kv/a?datacenter=dc2', '', 'No path'],
+    ['GET /v1/kv/a?max_stale=soon', '', 'max_stale'],
+    ['PUT /v1/session/create', { Partition: 'p' }, '"Partition"'],
+    ['PUT /v1/session/create', { ServiceChecks: [{ ID: 'serfHealth', Namespace: 'n' }] }, '"Namespace"'],
+    ['PUT /v1/agent/service/register', { Name: 'a', Check: { Method: 'GET' } }, 'exactly one of'],
+    ['PUT /v1/agent/service/register', { Name: 'a', Check: { SuccessBeforePassing: 2 } }, '"SuccessBeforePassing"'],
+  ] as const)
+    expect(http(line, body).text).toContain(text);
+});
+
+it('logs each of the others once, and none that Consul ignores too', async () => {
+  const cluster = await startCluster({ size: 1 });
+  const { http } = cluster.leader();
+  const service = { Name: 'a', Locality: { Zone: 'z' }, Token: '', Unknown: 1, Check: { TTL: '9s', OutputMaxSize: 9 } };
+  for (let i = 0; i < 2; i++) {
+    http('PUT /v1/agent/service/register', service);
+    expect(http('GET /v1/health/service/a?near=_agent&unknown&passing=no').json).toHaveLength(1);
+  }
+  expect(cluster.warnings.map((text) => text.split('"')[1])).toEqual(['Locality', 'OutputMaxSize', 'near']);
+});
