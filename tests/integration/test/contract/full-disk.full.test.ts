@@ -1,0 +1,27 @@
+import { renameSync, writeFileSync } from 'node:fs';
+import type { LaunchedMember } from '@quorate/processes';
+import { preload } from './calls.ts';
+import { planned, row } from './cells.ts';
+import { fill, largeValues, restartAndDelete, writeAgain } from './fill.ts';
+
+const capacityBytes = 64 * 2 ** 20;
+
+function resizeDisk({ plan: { directory } }: LaunchedMember, bytes: number): void {
+  writeFileSync(`${directory}.next`, String(bytes));
+  renameSync(`${directory}.next`, `${directory}.capacity`);
+}
+
+row(
+  'with a full disk, refuses growth, restarts and deletes',
+  ({ growth }) => growth,
+  async (cell, growth) => {
+    const { first: member } = await planned(cell, { nodeFlags: [preload('small-disk', {})] });
+    resizeDisk(member, capacityBytes);
+    await member.serve();
+    await cell.subject.prepare?.(member);
+    const filling = { ...cell, growth, member, batch: largeValues, capacityBytes };
+    await restartAndDelete(filling, await fill(filling));
+    resizeDisk(member, 100 * capacityBytes);
+    await writeAgain(filling);
+  },
+);

@@ -1,0 +1,40 @@
+import { expect } from 'vitest';
+import { json, preload, text } from './calls.ts';
+import { row, started } from './cells.ts';
+import { fill, largeValues, restartAndDelete, writeAgain } from './fill.ts';
+import { embeddedMember } from './subjects/embedded.ts';
+
+const mib = 2 ** 20;
+// Keys are on the heap, whereas values may be in buffers, which only the container limits.
+const longKeys = (round: number) => Array.from({ length: 25 }, (_, i) => ({ key: `${round}-${i}-`.padEnd(2000, 'k'), bytes: 1 }));
+
+const resources = [
+  { name: 'heap', capacityBytes: 64 * mib, nodeFlags: ['--max-old-space-size=64'], batch: longKeys },
+  {
+    name: 'container',
+    capacityBytes: 160 * mib,
+    nodeFlags: [preload('small-container', { bytes: `${160 * mib}` })],
+    batch: largeValues,
+  },
+];
+
+for (const { name, nodeFlags, ...resource } of resources)
+  row(
+    `with a full ${name}, refuses growth, shows its use, restarts and deletes`,
+    ({ growth }) => growth,
+    async (cell, growth) => {
+      const { first: member } = await started(cell, { nodeFlags });
+      const filling = { ...cell, ...resource, growth, member };
+      const acknowledged = await fill(filling);
+
+      const { usedBytes, limitBytes } = (await json(member, 'GET /status.json')).memory;
+      expect(limitBytes).toBeLessThan(resource.capacityBytes);
+      expect(usedBytes).toBeGreaterThan(limitBytes / 2);
+      // An embedded member has a status, but no metrics.
+      if (cell.subject !== embeddedMember)
+        expect(await text(member, 'GET /metrics')).toContain(`quorate_state_memory_limit_bytes ${limitBytes}`);
+
+      await restartAndDelete(filling, acknowledged);
+      await writeAgain(filling);
+    },
+  );

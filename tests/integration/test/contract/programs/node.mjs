@@ -1,0 +1,50 @@
+import assert from 'node:assert/strict';
+import { openNode } from '@quorate/server';
+import { commonOptions, flag, patiently, run, state, stateCalls } from './embedding.mjs';
+
+const value = { apply: (_, record) => (record === null ? { delete: true } : { record }) };
+const start = () => openNode({ ...commonOptions(), machine: flag('name'), machines: { state }, records: { value } });
+
+const inGroup = (node) => ({
+  ...stateCalls(node.group('records', { machine: 'state' })),
+  prepare: async () => void (await node.createGroup('records', { machine: 'state', ...patiently })),
+  backup: (file) => node.backupGroup('records', file),
+});
+
+function inSpace(node) {
+  const open = () => node.createSpace('records', { records: 'value', ...patiently });
+  return {
+    prepare: async () => void (await open()),
+    async change(changes) {
+      const space = await open();
+      await node.transact(
+        changes.map(([key, record]) => space.step(key, record)),
+        patiently,
+      );
+    },
+    async count(consistency) {
+      let count = 0;
+      for await (const _ of (await open()).scan({ consistency, ...patiently })) count++;
+      return count;
+    },
+  };
+}
+
+await run({
+  async restore(file) {
+    const node = await start();
+    await node.restoreGroup('records', file, { machine: 'state' });
+    await node.close();
+  },
+  async open() {
+    const node = await start();
+    return {
+      ...(flag('keep-in') === 'group' ? inGroup(node) : inSpace(node)),
+      health: async () =>
+        assert.ok((await node.listNodes()).some(({ name, machines }) => name === flag('name') && machines.length > 0)),
+      'status.json': async () => ({ members: await node.listNodes(), memory: node.status().memory }),
+      metrics: () => node.metrics(),
+      add: (added) => node.addNode(added, patiently),
+    };
+  },
+});
