@@ -8,15 +8,17 @@ import type { Route } from './route.ts';
 import { routes } from './routes/index.ts';
 
 /** The same limit as Consul's for a value and for a transaction. */
-const maxBodyBytes = 512 * 1024;
+const consulBodyBytes = 512 * 1024;
 
 /** Consul's HTTP API on one member, without sockets. */
 export class ConsulApi {
   readonly running: CallContext['running'];
   readonly reads: BlockingReads;
   readonly ignored: Set<string> = new Set();
+  readonly #maxBodyBytes: number;
 
-  constructor(running: CallContext['running']) {
+  constructor(running: CallContext['running'], maxRequestBytes: number = consulBodyBytes) {
+    this.#maxBodyBytes = Math.min(consulBodyBytes, maxRequestBytes);
     this.running = running;
     this.reads = new BlockingReads(running.member);
   }
@@ -31,8 +33,8 @@ export class ConsulApi {
       for (const name of ignoredParameters) if (call.query.has(name)) call.logIgnored(`the parameter "${name}"`);
       call.rest = decodePath(path.slice(route.path.length));
       if (route.method !== 'PUT') return route.serve(call);
-      readBody(request, response, maxBodyBytes, (body) => {
-        if (body === undefined) return call.send(413, `Request body too large: the limit is ${maxBodyBytes} bytes.`);
+      readBody(request, response, this.#maxBodyBytes, (body) => {
+        if (body === undefined) return call.send(413, `Request body too large: the limit is ${this.#maxBodyBytes} bytes.`);
         call.body = body;
         call.proceed(undefined, () => route.serve(call));
       });

@@ -10,7 +10,7 @@ const pageFolder = new URL('../../bin/status-page/', import.meta.url);
 /** Opens the HTTP listener: Consul's API, and the routes that every service has. */
 export async function openConsul(running: RunningMember): Promise<ServiceListener> {
   const { context, access, version } = running;
-  const api = new ConsulApi(running);
+  const api = new ConsulApi(running, context.flags.maxRequestBytes);
   const listener = await openServiceApi(context, {
     listenUrls: urlsWith(context.flags.listenClientUrls, 'http', 'https'),
     version,
