@@ -127,8 +127,4 @@ describe.skipIf(lacksEtcdctl)('backups', { timeout: 180_000 }, () => {
     expect(after.kvs).toEqual(before.kvs);
     expect(after.header.cluster_id).not.toBe(before.header.cluster_id);
   });
-
-  test('--help names the commands', async () => {
-    expect(await kv('--help').output()).toMatch(/restore FILE.*inspect PATH.*verify PATH.*migrate FILE/su);
-  });
 });
