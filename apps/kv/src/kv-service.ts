@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Metrics, ServiceContext, ServiceDefinition, ServiceListener, StateMachineContext } from '@quorate/server/service';
+import { memoryGateOf } from '@quorate/replica/internal';
 import { storeClientGuard } from './api/auth/store-client-guard.ts';
 import { publishMember } from './api/cluster/member-publisher.ts';
 import { schemeRecord } from './api/cluster/peer-url-schemes.ts';
@@ -61,6 +62,8 @@ export function kvService(): ServiceDefinition {
       return machine;
     },
     backup: storeBackups,
+    // The store raises etcd's NOSPACE alarm at the same limit.
+    limitsOwnMemory: true,
     createClientGuard: ({ metrics }) => {
       const machine = machines.get(metrics);
       return machine instanceof StoreMachine ? storeClientGuard(machine, () => serviceOf(machine)) : undefined;
@@ -97,7 +100,7 @@ async function startServer(context: ServiceContext, machine: KvStateMachine | un
     registry: flags.extra.get('metrics') === 'basic' ? basicMetrics(metrics) : metrics,
     trouble: (text) => logger.warn(text),
   });
-  logLimits(logger, machine);
+  reportLimits(context, machine);
   logger.info('serving clients', { urls: server.urls.join(',') });
   const attributes = { name: self.name, clientUrls: flags.advertiseClientUrls };
   const ownHttpsUrls = flags.httpsPeerUrls?.filter((url) =>
@@ -112,10 +115,11 @@ async function startServer(context: ServiceContext, machine: KvStateMachine | un
   return [{ ...server, close }];
 }
 
-function logLimits(logger: ServiceContext['logger'], machine: KvStateMachine | undefined): void {
+function reportLimits({ logger, replica }: ServiceContext, machine: KvStateMachine | undefined): void {
   const service = machine instanceof StoreMachine ? serviceOf(machine) : undefined;
   if (service === undefined) return;
   const { space, settings, options } = service;
+  memoryGateOf(replica).report = () => space.memoryStatus();
   logger.info('limits', {
     memoryBytes: options.memory?.totalBytes,
     quotaBytes: space.quotaBytes,

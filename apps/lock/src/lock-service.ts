@@ -57,6 +57,8 @@ export function lockService(): ServiceDefinition {
     importer: zooCfgImporter,
     checkFlags: checkZooKeeperFlags,
     largestRequestBytes: ({ extra }) => Number(extra.get('jute-maxbuffer')),
+    // The limit is part of the replicated state, so that a refusal keeps its place among a session's requests.
+    limitsOwnMemory: true,
     createStateMachine: ({ flags }) => {
       const reapMs = Number(flags.extra.get('container-check-interval'));
       seedTextHashes(randomInt(2 ** 32));

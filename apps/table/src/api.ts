@@ -81,7 +81,10 @@ function apiErrorOf(error: unknown): ApiError | undefined {
   if (code === 'E_OVERLOADED')
     return new ApiError('ThrottlingException', 'The node or the item is overloaded. Try again after a pause.');
   if (code === 'E_QUOTA')
-    return new ApiError('LimitExceededException', 'A node is full. Delete items, add nodes, or raise --quota-backend-bytes.');
+    return new ApiError(
+      'LimitExceededException',
+      'A node is full. Delete items, add nodes, or raise --quota-backend-bytes or its memory.',
+    );
   if (code === 'E_TOO_LARGE')
     return invalid('The items of the call and their index entries exceed 16 MB. Use fewer items in one transaction.');
   return new ApiError(

@@ -11,6 +11,7 @@
 export type {
   StateMachine,
   ApplySink,
+  MemoryUse,
   Stamp,
   SnapshotReader,
   SnapshotSink,

@@ -114,6 +114,17 @@ export interface StateMachine {
    */
   snapshotBytes?(): number;
   /**
+   * Estimates the memory of the state, which the members limit on Node. It is called between commands, and less often the longer it
+   * takes. Without it, the state is charged with twice what its process holds, up to 16 times the size of its snapshot.
+   */
+  memoryUse?(): MemoryUse;
+  /**
+   * True if a prepared command would enlarge the state, which it must not change. The leader asks while a member is full, and then
+   * fails the command with `E_QUOTA`. Without an answer, only commands of up to 256 bytes pass, until they have added a quarter of
+   * the limit.
+   */
+  grows?(command: Uint8Array, stamp: Stamp): boolean | undefined;
+  /**
    * Returns a hash of the whole state as a non-negative safe integer. Equal states must have equal hashes. It is called between
    * commands, and only if the option `compareStatesEvery` is set, so it may be expensive.
    */
@@ -135,6 +146,14 @@ export interface StateMachine {
    * depend only on the argument.
    */
   recoveryCommand?(recovery: Recovery): RecoveryCommand;
+}
+
+/** An amount of memory, as {@link StateMachine.memoryUse} returns it. */
+export interface MemoryUse {
+  /** The part on the JavaScript heap: objects and strings. */
+  readonly heapBytes: number;
+  /** All of it, including the heap and the contents of buffers. */
+  readonly totalBytes: number;
 }
 
 /** Describes how a new cluster got the state of an old one: by a restore from a backup, or by `--force-new-cluster`. */

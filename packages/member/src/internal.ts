@@ -1,1 +1,3 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
+export { memorySamples } from './memory-samples.ts';
+export { isStackOverflow, tryWithLessStack } from './state/memory/stack-trial.ts';

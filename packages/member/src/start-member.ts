@@ -1,6 +1,8 @@
 import { protobufCodec } from '@quorate/codec-protobuf';
 import type { MessageCodec, StateMachine } from '@quorate/interface';
 import type { Replica, ReplicaEvent } from '@quorate/replica';
+import { MemoryBudget, memoryGateOf } from '@quorate/replica/internal';
+import type { MemorySource } from '@quorate/replica/internal';
 import { assembleMember } from './bootstrap/assemble-member.ts';
 import type { AssembledMember } from './bootstrap/assemble-member.ts';
 import { forceNewCluster } from './bootstrap/force-new-cluster.ts';
@@ -27,6 +29,8 @@ import type { StateMember } from './state/state-member.ts';
 /** What a package that builds on this one adds to the start of a member. */
 export interface Platform {
   readonly checks?: MachineChecks;
+  /** Default: the state has no memory limit. */
+  readonly memory?: MemorySource | undefined;
   /** Default: the rules for a transport that the caller supplied. */
   readonly urlRules?: UrlRules;
   /** Creates a transport that only dials, with which a member that has `join` or `existing: true` asks the running members. */
@@ -104,6 +108,7 @@ async function startMachine<M>(
     assembled = assemble();
   }
   const { replica } = assembled;
+  if (platform.memory !== undefined) memoryGateOf(replica).limitBy(new MemoryBudget(platform.memory, host));
   const observers = observeReplica(replica, plain, host);
   orThrow(await assembled.start());
   runningMachines().add(stateMachine);

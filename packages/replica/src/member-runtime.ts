@@ -48,6 +48,7 @@ import { VersionNegotiator } from './versions/version-negotiator.ts';
 /** The implementation of {@link Replica}. It creates the components of one member and wires them together. */
 export class MemberRuntime<M> implements Replica {
   readonly hooks: ReplicaHooks;
+  readonly memory: Member<M>['memory'];
   private readonly member: Member<M>;
   private readonly apply: Apply<M>;
   private readonly links: Links<M>;
@@ -108,6 +109,7 @@ export class MemberRuntime<M> implements Replica {
       proposals.lost((done) => reads.confirm(done));
     };
     this.member = member;
+    this.memory = member.memory;
     this.apply = apply;
     this.links = links;
     this.forwarding = forwarding;
@@ -224,6 +226,7 @@ export class MemberRuntime<M> implements Replica {
     if (member.role?.role !== 'leader') return 'E_NOT_LEADER';
     if (!member.leading || this.versions.holdsCommands()) return 'E_NOT_READY';
     if (member.state !== 'running') return 'E_TRANSFERRING';
+    if (member.memory.beginBatch() === 0) return 'E_OVERLOADED';
     const isFull = apply.unapplied > member.options.limits.unappliedEntries || member.share?.commands.take(bytes) === false;
     return isFull ? 'E_OVERLOADED' : undefined;
   }
@@ -373,6 +376,7 @@ export class MemberRuntime<M> implements Replica {
         versionInForce: member.versionInForce,
       },
       ...this.versions.status(),
+      ...member.memory.status(),
       differing: this.comparison.differing,
       links: [...this.links.status(), ...(this.clientServer?.status() ?? [])],
       troubles: this.links.problems(),

@@ -12,6 +12,7 @@ import type { ReplicaCounters, ReplicaState } from './replica-status.ts';
 import { ReplicaShare } from './sharing/replica-share.ts';
 import { ResourcePool } from './sharing/shared-resources.ts';
 import type { Deliver } from './commands/waiters.ts';
+import { MemoryGate } from './memory/memory-gate.ts';
 
 /** The state and functions that all components of one member share. `Turn` installs `request` and `post`. */
 export class Member<M> {
@@ -28,6 +29,7 @@ export class Member<M> {
   /** True during the last steps of a shutdown, when no more input is accepted. */
   closing = false;
   readonly machine: GuardedMachine<M>;
+  readonly memory: MemoryGate<M> = new MemoryGate(this);
   readonly roster: Roster<M>;
   /** Defined if this is one of many replicas on a node. */
   readonly share: ReplicaShare | undefined;
@@ -81,6 +83,7 @@ export class Member<M> {
   }
 
   emit(event: ReplicaEvent): void {
+    if (event.type === 'fatal' || event.type === 'stopped') this.memory.replaced(0);
     if (event.type === 'fatal') this.observer?.stopped(event.failure);
     else if (event.type === 'stopped') this.observer?.stopped(undefined);
     try {

@@ -71,6 +71,11 @@ export interface ReplicaStatus {
   /** The known reasons why links to members are down. */
   readonly troubles: readonly LinkProblem[];
   readonly sessions: number;
+  /**
+   * The estimated memory of the state, and the lowest limit of any member: for the heap or for all memory, whichever is closer. A full
+   * state refuses to grow with `E_QUOTA`. Absent unless `@quorate/server` runs the member.
+   */
+  readonly memory?: { readonly usedBytes: number; readonly limitBytes: number; readonly isFull: boolean };
   readonly queues: ReplicaQueues;
   readonly snapshot: SnapshotProgress;
   readonly journal: Readonly<Record<string, number | string>>;

@@ -19,6 +19,7 @@ export function stateIsFull(): HttpError {
 export function httpErrorOf({ code, outcome, message }: ConsensusError): HttpError {
   if (code === 'E_TOO_LARGE') return new HttpError(413, message);
   if (outcome === 'unknown') return new HttpError(500, `The write may or may not have been applied: ${message}`);
+  if (code === 'E_QUOTA') return new HttpError(507, message);
   if (code === 'E_OVERLOADED') return new HttpError(429, message);
   return new HttpError(500, code === 'E_NO_LEADER' || code === 'E_TIMEOUT' ? 'No cluster leader' : message);
 }

@@ -1,6 +1,7 @@
 import type { StateMachine, Tenure } from '@quorate/interface';
 import { beginStep } from './begin-step.ts';
-import { handlers } from './commands.ts';
+import { handlers, type Command } from './commands.ts';
+import { addsData, memoryUseOf } from './growth.ts';
 import { HealthState } from './health-state.ts';
 import { decodeJson, encodeJson } from './json.ts';
 import { expireSessions } from './sessions/expire-sessions.ts';
@@ -59,6 +60,8 @@ export function healthStateMachine(): HealthStateMachine {
     recoveryCommand: () => ({ command: encodeJson({ op: 'recover' }), version: 2 }),
     snapshot: (version = 2) => ({ ...readSnapshot(state), version }),
     snapshotBytes: () => state.budget.bytes,
+    memoryUse: () => memoryUseOf(state),
+    grows: (bytes) => addsData(state, decodeJson(bytes) as Command),
     restore: () =>
       restoreSnapshot((restored) => {
         state = restored;

@@ -42,6 +42,7 @@ export function statusReport(service: StatusContext, { writes }: CallMeter, heal
     },
     state: protocolState(core?.detail ?? {}, nameOf),
     writes,
+    memory: status.memory,
     store: options.machine === service.machine ? storeOf(service) : {},
   };
 }

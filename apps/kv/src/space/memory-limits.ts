@@ -1,18 +1,8 @@
 import type { ProcessMemory } from '@quorate/server/service';
+import { spareMemory, stateLimit } from '@quorate/server/internal';
 
 const kib = 1024;
 const mib = 1024 * kib;
-/** The memory that an empty member uses: in total, with minimal buffers, and on the JavaScript heap. */
-const idleBytes = { total: 128 * mib, heap: 24 * mib } as const;
-/**
- * The memory needed per byte of store size. It also covers gaps between records, garbage, and a second copy while all keys are
- * deleted or a snapshot is installed. bench/memory.bench.mjs measures it.
- */
-const bytesPerStoredByte = 4;
-/**
- * The fraction of the heap that the store may fill. Deleting all keys or installing a snapshot temporarily needs twice as much.
- */
-const storeHeapShare = 0.35;
 /** The heap that one open stream or lock waiter uses, and the total memory that one connection uses. */
 const streamBytes = 6 * kib;
 const connectionBytes = 32 * kib;
@@ -30,11 +20,11 @@ export interface MemoryLimits {
 }
 
 export function memoryLimits(memory: ProcessMemory): MemoryLimits {
-  const total = Math.max(memory.totalBytes - idleBytes.total, memory.totalBytes / 8);
-  const heap = Math.min(Math.max(memory.heapBytes - idleBytes.heap, memory.heapBytes / 4), total);
+  const { totalBytes: total, heapBytes: heap } = spareMemory(memory);
+  const store = stateLimit(memory);
   return {
-    storeBytes: Math.floor(total / bytesPerStoredByte),
-    storeHeapBytes: Math.floor(heap * storeHeapShare),
+    storeBytes: store.totalBytes,
+    storeHeapBytes: store.heapBytes,
     watcherHeapBytes: Math.floor(heap * 0.15),
     streams: Math.max(16, Math.floor((heap * 0.1) / streamBytes)),
     connections: Math.max(16, Math.floor((total * 0.1) / connectionBytes)),

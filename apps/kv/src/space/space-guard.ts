@@ -1,4 +1,5 @@
 import type { TxnRequest } from '@quorate/codec-protobuf/etcd';
+import { memoryStatus } from '@quorate/replica/internal';
 import type { MvccStore } from '../store/mvcc/mvcc-store.ts';
 import { takesSpace } from '../store/operations/alarms.ts';
 import { growthOf, isResponseTooLarge } from './growth.ts';
@@ -58,6 +59,11 @@ export class SpaceGuard {
     this.reservedBytes += bytes;
     this.largestBytes = Math.max(this.largestBytes, command.length);
     return bytes;
+  }
+
+  memoryStatus(): ReturnType<typeof memoryStatus> {
+    const { footprintBytes: totalBytes, heapBytes } = this.machine.store;
+    return memoryStatus({ heapBytes, totalBytes }, { heapBytes: this.heapLimitBytes, totalBytes: this.memoryBytes });
   }
 
   release(bytes: number): void {

@@ -1,5 +1,6 @@
 import { invariant } from '@quorate/interface';
 import type { ServiceListener, ServiceContext } from '@quorate/server/service';
+import { memoryGateOf } from '@quorate/replica/internal';
 import type { LockStateMachine } from '../machine/lock-state-machine.ts';
 import type { MemoryUsage } from '../machine/memory-budget.ts';
 import { LimitAnnouncer } from './limit-announcer.ts';
@@ -25,6 +26,10 @@ export function guardMemory(
   };
   logger.info('memory limits', { stateBytes, ...zooKeeper, httpConnections: http.maxConnections });
   const announcer = new LimitAnnouncer({ replica, usage, host, logger, stateBytes });
+  memoryGateOf(replica).report = () => {
+    const [{ usedBytes }, limitBytes] = [usage(), Math.min(usage().limitBytes, stateBytes)];
+    return { usedBytes, limitBytes, isFull: usedBytes >= limitBytes };
+  };
   metrics.collect(() => [
     gauge('used_bytes', 'The estimated memory of znodes, sessions and locks, as counted against the limit.', usage().usedBytes),
     gauge(

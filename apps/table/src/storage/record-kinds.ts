@@ -14,6 +14,8 @@ export const recordKinds: { readonly item: ByteRecordKind } = {
   item: {
     encoding: 'bytes',
     version: 1,
+    // Requests are checked for the depth of their items and the length of their expressions.
+    trial: false,
     apply(record, command, { wallMs }) {
       switch (command[0]) {
         case Opcode.store:

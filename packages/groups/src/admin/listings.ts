@@ -17,7 +17,7 @@ export interface NodeInfo extends Partial<Locality> {
   /** True if the node that was asked is connected to it, directly or through one other node. */
   readonly isUp: boolean;
   readonly isDraining: boolean;
-  /** True while its records exceed its option `quotaBytes`. */
+  /** True while its records exceed its option `quotaBytes`, or its replicas its memory limit. */
   readonly isFull: boolean;
   /** Its role in the directory group. */
   readonly directoryRole: 'leader' | 'voter' | 'learner';

@@ -1,6 +1,7 @@
 import { argumentError, describeValue } from '@quorate/interface';
 import type { Closable } from '@quorate/member';
 import { closable, errorOf } from '@quorate/member/assembly';
+import type { ReplicaStatus } from '@quorate/replica';
 import { nodeMetrics } from '../metrics/node-metrics.ts';
 import type { NodeContext } from '../node/node-context.ts';
 import type { NodeRuntime } from '../node/node-runtime.ts';
@@ -26,6 +27,8 @@ export interface GroupNode<Kinds extends Machines = Machines> extends AdminCalls
    * series belongs to one group.
    */
   metrics(): string;
+  /** Returns the memory that this node's replicas use together, and its limit. `memory` is absent unless `@quorate/server` runs the node. */
+  status(): Pick<ReplicaStatus, 'memory'>;
   /** Shuts down gracefully: transfers leaderships, finishes the calls in flight, and closes files and sockets. It may be called more than once. */
   close(): Promise<void>;
 }
@@ -67,6 +70,7 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
     ...adminCalls(context, group, urlOf),
     ...recoveryCalls(context),
     metrics: nodeMetrics(context),
+    status: () => (context.memory === undefined ? {} : { memory: context.memory.budget.status() }),
     close: () => (closing ??= close()),
   });
 }

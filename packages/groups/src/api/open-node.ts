@@ -3,6 +3,7 @@ import type { Failure, MessageCodec } from '@quorate/interface';
 import { codecOf, emitWarning, errorOf, peerUrlOf, startMember, throwLater, urlRulesOf } from '@quorate/member/assembly';
 import type { Platform } from '@quorate/member/assembly';
 import type { Replica } from '@quorate/replica';
+import { withinMemory } from '../limits/node-limits.ts';
 import type { NodeContext } from '../node/node-context.ts';
 import type { MachineFactory, NodeEvent } from '../node/runtime-options.ts';
 import { createNodeRuntime } from '../node/node-runtime.ts';
@@ -75,7 +76,8 @@ export async function startNode(
     machines: new Map([...factoriesOf(machines), ...partitionMachines]),
     electionTimeoutMs,
     healAfterMs,
-    limits,
+    limits: withinMemory(limits, platform.memory?.limit.totalBytes),
+    memory: platform.memory,
     onEvent: platform.startDirectory === undefined ? eventHandlerOf(onEvent) : onEvent,
   });
   const onFailure = (failure: Failure): void => {
@@ -83,7 +85,7 @@ export async function startNode(
     (options.onFailure ?? ((failed) => throwLater(options.host, failed)))(translated(failure));
   };
   const startAsMember = (parts: DirectoryParts): Promise<Replica> =>
-    startMember({ ...shared, ...parts, compareStatesEvery: 0, onFailure }, platform).then(
+    startMember({ ...shared, ...parts, compareStatesEvery: 0, onFailure }, { ...platform, memory: undefined }).then(
       ({ replica }) => replica,
       (error: unknown) => {
         if (error instanceof Error) error.message = inNodeTerms(error.message);

@@ -9,6 +9,9 @@ import type { ControlContext } from '../node/control-context.ts';
 import { Alarm } from './alarm.ts';
 import { changeVoters, futureVoters, isChanging, sameMembers } from './change-voters.ts';
 
+/** A move that finds no room so often is given up, because the group cannot be healed while it lasts. */
+const maxWaitsForRoom = 20;
+
 /**
  * Brings the configurations of the groups that this node leads in line with the directory. It keeps no progress of its own: each step
  * follows from the group's committed configuration and its record, so any leader can continue a move.
@@ -24,6 +27,8 @@ export class Mover {
   private readonly failed = new Set<GroupId>();
   /** For each group with a step in flight, the configuration and the revision that it was planned for. */
   private readonly inFlight = new Map<GroupId, string>();
+  /** How often the move of each group has found its target too small. */
+  private readonly waitingForRoom = new Map<GroupId, number>();
   private isReading = false;
 
   constructor(context: ControlContext) {
@@ -110,6 +115,10 @@ export class Mover {
     if (needsSuccessor && sameMembers(future, [...members, self])) return this.retry(group);
     if (members.includes(self) && sameMembers(future, members) && (isChanging(config) || config.learners.length === 0))
       return isChanging(config) ? undefined : report({ do: 'moved', group, revision, configId: config.id, voters: members });
+    const tooSmall = goal.find((one) => !has(one) && this.context.memory?.hasRoom(one.node, group) === false);
+    if (tooSmall !== undefined && this.waitsForRoom(record, tooSmall)) return this.retry(group);
+    this.waitingForRoom.delete(group);
+    if (tooSmall !== undefined) return this.giveUp(record, self, replica, config, begin());
     const voters = goal.map((one) =>
       has(one) ? one.member : { name: directory.nodes.get(one.node)?.name ?? '', peerUrls: [replicaUrl(one.node, one.member)] },
     );
@@ -121,9 +130,19 @@ export class Mover {
     });
   }
 
+  /** The snapshot of a group that does not fit would end the process of its new node. */
+  private waitsForRoom({ id, name }: GroupRecord, { node }: PlacedReplica): boolean {
+    const target = this.context.directory.nodes.get(node)?.name ?? '';
+    const text = `E_QUOTA: the move to ${target} waits, because the group does not fit into that node's memory. Delete data, give it more memory, or drain it.`;
+    const waits = this.waitingForRoom.get(id) ?? 0;
+    if (waits === 0) this.context.log('error', text, name);
+    this.waitingForRoom.set(id, waits + 1);
+    return waits < maxWaitsForRoom;
+  }
+
   /**
-   * Ends a move at the present voters, because the remaining ones would have no quorum. The placer cannot always tell: while a move is in
-   * progress, it does not know how far the group's configuration has got.
+   * Ends a move at the present voters, because the remaining ones would have no quorum, or a new one no room. The placer cannot always
+   * tell: while a move is in progress, it does not know how far the group's configuration has got.
    */
   private giveUp(
     { id: group, revision }: GroupRecord,

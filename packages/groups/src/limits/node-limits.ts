@@ -12,14 +12,14 @@ export interface NodeLimits {
   /**
    * The maximum total size of the commands in flight: those of this node's callers, and those that its leaders have accepted from
    * other nodes. A group is refused with `E_OVERLOADED` once it holds more than remains free, so a busy group leaves room for quiet
-   * ones. Default: 128 MiB.
+   * ones. Default: 128 MiB, or less with little memory.
    */
   readonly inFlightBytes: number;
   /** The maximum number of reads that wait to be served, which groups share like `inFlightBytes`. Default: 131 072. */
   readonly pendingReads: number;
   /**
    * The maximum size of the applied entries that replicas keep in memory for followers that lag. Older ones are read from the
-   * journal. Default: 64 MiB.
+   * journal. Default: 64 MiB, or less with little memory.
    */
   readonly cachedBytes: number;
   /**
@@ -66,6 +66,17 @@ export const defaultNodeLimits: NodeLimits = {
   learnerBytesPerSecond: 32 * mib,
   peerQueueBytes: 64 * mib,
 };
+
+/** Lowers the default sizes of queues and caches on a node that has only so much memory for its states. Chosen sizes stay. */
+export function withinMemory(limits: NodeLimits, stateBytes: number = Infinity): NodeLimits {
+  const lowered = (name: 'inFlightBytes' | 'cachedBytes', bytes: number): number =>
+    limits[name] === defaultNodeLimits[name] ? Math.min(limits[name], Math.floor(bytes)) : limits[name];
+  return {
+    ...limits,
+    inFlightBytes: lowered('inFlightBytes', Math.max(stateBytes / 4, 2 * limits.commandBytes, 16 * mib)),
+    cachedBytes: lowered('cachedBytes', stateBytes / 8),
+  };
+}
 
 const count = { wholeFrom: 1 };
 

@@ -1,6 +1,7 @@
 import { createMetrics } from '@quorate/member/assembly';
 import type { MetricLabels, MetricSample } from '@quorate/member/assembly';
 import type { ReplicaCounters, ReplicaStatus } from '@quorate/replica';
+import { memorySamples } from '@quorate/member/internal';
 import { nodesSeenBy } from '../admin/lookups.ts';
 import { Observations } from '../controller/observations.ts';
 import { reportOf } from '../controller/reporter.ts';
@@ -36,6 +37,7 @@ export function nodeMetrics(context: NodeContext): () => string {
   });
   const metrics = createMetrics();
   metrics.collect(() => clusterSamples(context));
+  metrics.collect(() => memorySamples(context.memory?.budget.status()));
   metrics.collect(function* () {
     const hosted = [...replicas.all()];
     const statuses = hosted.flatMap((one) => (ended.has(one) ? [] : (one.replica?.status() ?? [])));

@@ -5,6 +5,7 @@ import type { DirectoryMachine } from '../directory/directory-machine.ts';
 import type { NodeId } from '../identifiers.ts';
 import type { NodeNetwork } from '../network/node-network.ts';
 import type { NodeRuntimeOptions, Protocol } from './runtime-options.ts';
+import type { NodeMemory } from '../limits/node-memory.ts';
 
 /** The parts of a running node that its replicas use. */
 export interface HostingContext {
@@ -20,6 +21,8 @@ export interface HostingContext {
   readonly protocol: Protocol;
   /** The node's limits, which all replicas but the directory's draw on. */
   readonly shared: SharedResources;
+  /** Undefined if the platform sets no memory limit. */
+  readonly memory?: NodeMemory | undefined;
   readonly storage: SharedStorage;
   readonly network: NodeNetwork;
   readonly requests: NodeRequests;

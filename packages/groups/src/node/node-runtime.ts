@@ -17,6 +17,7 @@ import type { HostingContext } from './hosting-context.ts';
 import { joinCallbacks } from './join-callbacks.ts';
 import type { NodeContext } from './node-context.ts';
 import type { NodeRuntimeOptions } from './runtime-options.ts';
+import { NodeMemory } from '../limits/node-memory.ts';
 
 /** The options of the directory's replica that the node supplies. */
 export type DirectoryParts = Pick<ReplicaOptions<unknown>, 'host' | 'transport' | 'storage' | 'stateMachine' | 'onEvent'>;
@@ -88,7 +89,7 @@ class Runtime implements NodeRuntime {
     const { identity, state } = directoryReplica.status();
     invariant(identity !== undefined, "the directory's replica must have started");
     const { host } = this.loop;
-    const parts: HostingContext = {
+    const base: HostingContext = {
       options,
       host,
       self: identity.member,
@@ -104,6 +105,9 @@ class Runtime implements NodeRuntime {
       directoryReplica,
       log: this.log,
     };
+    const memory = options.memory && new NodeMemory(base, options.memory);
+    if (memory !== undefined) this.tasks.push(memory);
+    const parts = { ...base, memory };
     const replicas = new ReplicaSet(parts);
     const control = { ...parts, replicas, placementCounters: { moves: 0, canceledMoves: 0, transfers: 0 } };
     const managed = { ...control, router: new Router(control), admin: new Admin(control) };

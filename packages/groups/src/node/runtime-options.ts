@@ -1,5 +1,6 @@
 import type { CoreKind, Host, MessageCodec, SharedStorage, StateMachine, Transport } from '@quorate/interface';
 import type { Replica, ReplicaEvent, ReplicaOptions } from '@quorate/replica';
+import type { MemorySource } from '@quorate/replica/internal';
 import type { NodeLimits } from '../limits/node-limits.ts';
 import type { Locality } from '../placement/placement.ts';
 import type { ReplicaDescription } from '../replicas/replica-description.ts';
@@ -30,6 +31,8 @@ export interface NodeRuntimeOptions extends Protocol {
   readonly healAfterMs: number;
   readonly snapshotCount: number;
   readonly limits: NodeLimits;
+  /** Default: the states have no memory limit. */
+  readonly memory?: MemorySource | undefined;
   readonly onEvent: (event: NodeEvent) => void;
   /** Makes the protocol of the groups from that of the directory. Default: `quiescing`. */
   readonly wrapCore?: (core: CoreKind<unknown>, codec: MessageCodec<unknown>) => Protocol;

@@ -102,7 +102,7 @@ export function unknownRegionProblem({ regions = [] }: Placement, nodes: readonl
 /** Says in two sentences that these nodes are full, and what to do about it. */
 export function describeFull(nodes: readonly { readonly name: string }[]): string {
   const names = nodes.map(({ name }) => name).toSorted();
-  return `Full nodes take no new replicas: ${names.join(', ')}. Delete data, raise their quota, or add nodes.`;
+  return `Full nodes take no new replicas: ${names.join(', ')}. Delete data, raise their quota or memory, or add nodes.`;
 }
 
 function regionsOf(nodes: readonly Locality[]): string {

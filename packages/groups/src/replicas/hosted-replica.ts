@@ -39,6 +39,7 @@ export class HostedReplica {
   mayStart = true;
   /** True if the group is new, and the placer has chosen this replica to lead it. */
   isFirstLeader = false;
+  private releaseMemory: (() => void) | undefined;
   private readonly context: HostingContext;
   private readonly versionLimit: VersionLimit;
   private readonly notify: (hosted: HostedReplica, event: HostedEvent) => void;
@@ -69,6 +70,7 @@ export class HostedReplica {
     } catch (error) {
       return this.fail(failure('E_USAGE', `machines.${this.description.machine} is invalid: ${String(error)}`, 64));
     }
+    this.releaseMemory = this.context.memory?.add(this.description.group, this.replica);
     if (this.isFirstLeader) this.replica.hooks?.campaign();
     return this.replica.start((problem) => {
       if (problem !== undefined) return this.fail(problem);
@@ -148,6 +150,7 @@ export class HostedReplica {
   }
 
   private onEvent(event: ReplicaEvent): void {
+    if (event.type === 'fatal' || event.type === 'stopped') this.releaseMemory?.();
     if (event.type === 'fatal') return this.fail(event.failure);
     if (event.type === 'role' || event.type === 'config') this.refresh();
     this.notify(this, event);

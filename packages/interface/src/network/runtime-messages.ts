@@ -3,6 +3,7 @@ import type { IncarnationHistory } from '../storage/incarnations.ts';
 import type { MachineName } from '../storage/machine-name.ts';
 import type { MembershipMessage, Presence } from './membership-messages.ts';
 import type { Index, MemberId } from '../identifiers.ts';
+import type { MemoryUse } from '../state-machine.ts';
 
 /**
  * Every message that does not belong to a consensus protocol: those between replicas, and those between a replica and its native
@@ -65,6 +66,8 @@ export interface Hello {
   readonly join?: { readonly token: string };
   /** True if the sender understands `join`, whether or not it allows it. An older release ignores that field. */
   readonly takesJoins?: boolean;
+  /** The memory that the sender has for the state. Absent if it has no limit, or runs an older release. */
+  readonly memoryLimit?: MemoryUse;
 }
 
 /** The state machine that a member replicates, or that a client expects. An empty string or version 0 means "not specified". */

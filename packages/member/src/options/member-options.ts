@@ -191,7 +191,7 @@ const rules = {
 } satisfies OptionRules<Omit<ResolvedMemberOptions<never>, 'stateMachine'>>['rules'];
 
 const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
-  defaults: { version: 1, upgrade: undefined, prepare: undefined },
+  defaults: { version: 1, upgrade: undefined, prepare: undefined, trial: undefined },
   rules: {
     name: { words: 'a name', accepts: (value) => typeof value === 'string' && value !== '' },
     initial: { words: 'an object or a list, such as { total: 0 }', accepts: (value) => typeof value === 'object' },
@@ -199,6 +199,7 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
     version: { wholeFrom: 1 },
     upgrade: { type: 'function' },
     prepare: { type: 'function' },
+    trial: { oneOf: [true, false] },
   },
   contradictions(state) {
     const problem = plainProblem(state.initial, 'state');

@@ -1,9 +1,11 @@
-import { argumentError, ConsensusError, crc32, decodeText, encodeText } from '@quorate/interface';
+import { argumentError, ConsensusError, crc32, decodeText, describeValue, encodeText } from '@quorate/interface';
 import type { AnswerReader, ApplySink, SnapshotReader, StateMachine } from '@quorate/interface';
 import { initialNamed, machineNameOf } from './initial-state.ts';
 import { plainProblem } from './plain-data.ts';
 import type { PlainKind } from './plain-data.ts';
 import type { Output, StateDefinition } from './state-definition.ts';
+import { plainGuards } from './memory/plain-guards.ts';
+import { isStackOverflow } from './memory/stack-trial.ts';
 
 /** The state machine for a {@link StateDefinition}. `state()` returns the live state, which callers must not change. */
 export interface PlainMachine<State> extends StateMachine {
@@ -53,7 +55,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     versionActivated: upgrade,
     version: definition.version ?? 1,
     state: () => state,
-    ...preparing(definition),
+    ...guarding(definition, () => state),
     apply(command, stamp, out) {
       upgrade(stamp.version ?? 1);
       commands += 1;
@@ -66,12 +68,11 @@ export function plainMachine<State extends object, Command, Reply, Event extends
         if (isPromise(reply)) return reply as void;
         answer = out.awaited ? answerOf(reply, state, commands) : {};
       } catch (error) {
-        // A stack overflow depends on this member's stack depth, so catching it would let states diverge.
-        if (error instanceof RangeError && error.message.includes('call stack')) throw error;
+        if (isStackOverflow(error)) throw error;
         answer = { error: `apply of ${definition.name} threw ${textOf(error)}` };
       }
       sink = undefined;
-      if (out.awaited) out.reply(encodeText(JSON.stringify(answer)));
+      if (out.awaited) out.reply(encodeAnswer(answer));
     },
     query: (request) => (isWholeState(request) ? text() : new Uint8Array(0)),
     read: (request) => (isWholeState(request) ? chunkReader(text()) : new Uint8Array(0)),
@@ -117,16 +118,37 @@ function answerOf(reply: unknown, state: object, count: number): Answer {
   return unfit === undefined ? { reply } : { error: `After this command ${unfit}. ${advice('state')}` };
 }
 
-function preparing<Command>(
-  definition: Pick<StateDefinition<object, Command, unknown>, 'prepare'>,
-): Pick<StateMachine, 'prepare'> {
-  if (definition.prepare === undefined) return {};
-  return { prepare: (command) => encodeCommand(definition.prepare?.(JSON.parse(decodeText(command) ?? '') as Command)) };
+/** Returns the methods with which the leader checks a command before it proposes it. */
+function guarding<State extends object, Command>(
+  definition: Pick<StateDefinition<State, Command, unknown, never>, 'prepare' | 'apply' | 'trial'>,
+  current: () => State,
+): Pick<StateMachine, 'prepare' | 'memoryUse' | 'grows'> {
+  const { checkStack, ...guards } = plainGuards(definition, current);
+  return {
+    ...guards,
+    prepare(given, stamp) {
+      const command =
+        definition.prepare === undefined
+          ? given
+          : encodeCommand(definition.prepare(JSON.parse(decodeText(given) ?? '') as Command));
+      checkStack(command, stamp);
+      return command;
+    },
+  };
 }
 
 interface Answer {
   readonly reply?: unknown;
   readonly error?: string;
+}
+
+/** A reply can exceed the longest string, which must fail only its caller. */
+function encodeAnswer(answer: Answer): Uint8Array {
+  try {
+    return encodeText(JSON.stringify(answer));
+  } catch (error) {
+    return encodeText(JSON.stringify({ error: `The command took effect, but its reply cannot be encoded: ${textOf(error)}` }));
+  }
 }
 
 /** Encodes a command as JSON. Throws `E_USAGE` if it is not plain data. */
@@ -204,7 +226,8 @@ function isPromise(value: unknown): boolean {
 
 /** Formats an error with its source location, because the caller may have no access to the member's log. */
 function textOf(error: unknown): string {
-  if (!(error instanceof Error)) return `${String(error)}.`;
+  // `String` throws for an object whose `toString` is no function, such as a part of a command.
+  if (!(error instanceof Error)) return `${typeof error === 'object' ? describeValue(error) : String(error as string)}.`;
   const location = /([^\s/\\(]+:\d+):\d+\)?$/mu.exec(error.stack?.slice(error.stack.indexOf('\n    at ')) ?? '')?.[1];
   return `${error.name}: ${error.message.replace(/\.$/u, '')}${location === undefined ? '' : ` (${location})`}.`;
 }

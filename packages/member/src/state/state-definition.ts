@@ -13,7 +13,8 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
   readonly initial: State;
   /**
    * Changes the state and returns the reply. It must not use clocks, random numbers or I/O: `stamp` has the cluster's time. If it throws,
-   * the caller gets the error, but changes made before the throw remain: check first, then change.
+   * the caller gets the error, but changes made before the throw remain: check first, then change. The leader first tries a command on a
+   * draft of the state for `trial`, or if the state is full, so `apply` must change nothing else.
    */
   apply(state: State, command: Command, stamp: Stamp, out: Output<Event>): Reply;
   /**
@@ -21,6 +22,11 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
    * replicated, and the caller's error has the outcome `not-applied`.
    */
   prepare?(command: Command): Command;
+  /**
+   * If true, the leader tries each command before it proposes it, and fails one that overflows the stack with `E_STATE_MACHINE`. An
+   * overflow in `apply` itself stops every member. Default: only commands with 1 000 values or 64 KiB are tried.
+   */
+  readonly trial?: boolean;
   /**
    * The version of `apply`. Raise it with each change of what commands do. Default 1. `stamp.version` is the highest version that all
    * members have.

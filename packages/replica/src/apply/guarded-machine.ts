@@ -4,6 +4,7 @@ import type {
   ApplySink,
   ConsensusError,
   Failure,
+  MemoryUse,
   SnapshotReader,
   SnapshotSink,
   Stamp,
@@ -23,6 +24,7 @@ export class GuardedMachine<M> {
   /** The methods for which a failed request has already been logged. */
   private readonly loggedMethods = new Set<string>();
   private isTidyDisabled = false;
+  private isMemoryUseDisabled = false;
 
   constructor(member: Member<M>) {
     this.member = member;
@@ -44,6 +46,29 @@ export class GuardedMachine<M> {
       );
     }
     if (result !== undefined && isPromise(result)) throw this.stop('apply', this.promiseProblem(result), synchronousAdvice);
+    this.member.memory.applied(command.length);
+  }
+
+  /** Returns the memory of the state, or undefined if the state machine does not tell. After an error it is not asked again. */
+  memoryUse(): MemoryUse | undefined {
+    if (this.machine.memoryUse === undefined || this.isMemoryUseDisabled) return undefined;
+    let use: MemoryUse | undefined;
+    this.isMemoryUseDisabled = !this.contain('memoryUse', () => {
+      const { heapBytes = Number.NaN, totalBytes = Number.NaN } = this.machine.memoryUse?.() ?? {};
+      if (!Number.isFinite(heapBytes + totalBytes)) throw new TypeError('it must return the numbers heapBytes and totalBytes');
+      use = { heapBytes, totalBytes };
+    });
+    return use;
+  }
+
+  /** Asks whether a command would enlarge the state. Returns undefined if the state machine cannot tell, and true if it fails. */
+  grows(command: Uint8Array, stamp: Stamp): boolean | undefined {
+    try {
+      return this.machine.grows?.(command, stamp);
+    } catch (error) {
+      this.refusal('grows', threw(error, ''), error);
+      return true;
+    }
   }
 
   /** Returns the hash of the state. If the state machine fails, it logs the error and returns undefined. */
@@ -217,9 +242,16 @@ export class GuardedMachine<M> {
   /** Begins restoring a snapshot. If the state machine fails, the member stops, because it has no other copy of the state. */
   restore(version: number): SnapshotSink {
     const sink = this.step('restore', () => this.machine.restore(version));
+    let bytes = 0;
     return {
-      write: (chunk) => this.step('SnapshotSink.write', () => sink.write(chunk)),
-      finish: () => this.step('SnapshotSink.finish', () => sink.finish()),
+      write: (chunk) => {
+        bytes += chunk.length;
+        this.step('SnapshotSink.write', () => sink.write(chunk));
+      },
+      finish: () => {
+        this.step('SnapshotSink.finish', () => sink.finish());
+        this.member.memory.replaced(bytes);
+      },
     };
   }
 
@@ -334,7 +366,12 @@ function threw(error: unknown, where: string): string {
 }
 
 function messageOf(error: unknown): string {
-  return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+  try {
+    return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+  } catch {
+    // `String` throws for an object whose `toString` is no function, such as a part of a request.
+    return describeValue(error);
+  }
 }
 
 /** Returns the frames of the error's stack trace, which are printed after the message for the operator. */

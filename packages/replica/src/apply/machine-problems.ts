@@ -1,6 +1,18 @@
 import type { StateMachine } from '@quorate/interface';
 
-const methods = ['prepare', 'apply', 'recognizes', 'query', 'read', 'tidy', 'duties', 'snapshot', 'restore'] as const;
+const methods = [
+  'prepare',
+  'apply',
+  'recognizes',
+  'query',
+  'read',
+  'tidy',
+  'duties',
+  'snapshot',
+  'restore',
+  'memoryUse',
+  'grows',
+] as const;
 
 /** Returns the problems of a state machine that can be found without calling it, as clauses for an options error. */
 export function machineProblems(machine: StateMachine): readonly string[] {

@@ -56,6 +56,10 @@ export interface ProposalParts<M> {
 /** The initial sizes of the slab and of the ring of waiters on a node, where most replicas are idle. */
 const small = { slabBytes: 1024, waiters: 8 };
 
+const memoryRetryMs = 2;
+/** Marks the refusal of a full state among the failures of `prepare`, which travel as texts. */
+const quotaPrefix = 'E_QUOTA: ';
+
 const refusalCodes: Record<RejectReason, ConsensusErrorCode> = {
   'not-leader': 'E_NOT_LEADER',
   'not-ready': 'E_NOT_READY',
@@ -81,6 +85,7 @@ export class Proposals<M> {
   private nextId = 1;
   /** The highest index that may hold a command forwarded by another member. */
   private forwardedUpTo: Index = 0;
+  private appendedUpTo: Index = 0;
   private lastForwarder: LinkId = 0;
   /** After a refusal, no command is passed to the leader before this time, unless the leader changes. */
   private holdUntilMs = 0;
@@ -149,6 +154,8 @@ export class Proposals<M> {
   observe(now: number): void {
     this.inDoubt.update(now);
     this.refusals.observe(now);
+    const { member, apply } = this.parts;
+    if (!member.leading || (this.runs.length === 0 && apply.applied >= this.appendedUpTo)) member.memory.drained();
   }
 
   /** Proposes the queued commands, or forwards them to the leader if there is one. Called once per turn. */
@@ -156,20 +163,23 @@ export class Proposals<M> {
     const { member, forwarding } = this.parts;
     if (!this.waiters.hasWaiting || now < this.holdUntilMs) return;
     if (member.leading) {
-      while (this.collect()) this.propose(now);
+      while (this.waiters.hasWaiting && this.collect(member.memory.beginBatch())) this.propose(now);
+      // The rest waits until the commands in flight have shown how much memory they need.
+      if (this.waiters.hasWaiting) this.holdUntilMs = now + memoryRetryMs;
       return;
     }
     const link = forwarding.leaderLink();
     if (link === undefined) return;
-    while (forwarding.hasRoom(link) && this.collect()) this.forward(link);
+    while (forwarding.hasRoom(link) && this.collect(Infinity)) this.forward(link);
     // The link's send queue is full. No event reports when it has room again, so poll.
     if (this.waiters.hasWaiting) this.holdUntilMs = now + member.options.limits.retryMs;
   }
 
   /** Collects the next queued commands into `batch`, up to the size of one frame. Returns false if there are none. */
-  private collect(): boolean {
+  private collect(maxBytes: number): boolean {
+    if (maxBytes === 0) return false;
     const { waiters, batch } = this;
-    const bound = this.parts.member.options.limits.forwardBytes;
+    const bound = Math.min(maxBytes, this.parts.member.options.limits.forwardBytes);
     batch.length = 0;
     let bytes = 0;
     let sequence = Math.max(waiters.firstWaiting, waiters.lowest);
@@ -231,7 +241,7 @@ export class Proposals<M> {
 
   /**
    * Stamps one command in place, lets the state machine prepare it, and adds it to the batch. Returns an error if `prepare`
-   * fails.
+   * fails, or the command would enlarge a full state.
    */
   private addStamped(
     chunk: Uint8Array,
@@ -239,19 +249,31 @@ export class Proposals<M> {
     length: number,
     stamp: { clusterMs: number; wallMs: number },
   ): ConsensusError | undefined {
-    const { member } = this.parts;
-    const { stateMachine } = member.options;
+    const { member, apply } = this.parts;
+    const { memory, versionInForce: version } = member;
+    const prepares = member.options.stateMachine.prepare !== undefined;
     this.stamper.stamp(chunk, stamp.clusterMs, stamp.wallMs, start);
-    if (stateMachine.prepare === undefined || chunk[start + 1] === envelopeKinds.openSession || isLeaderOnly(chunk[start + 1])) {
+    const kind = chunk[start + 1] as EnvelopeKind;
+    if (!(prepares || memory.isFull) || kind === envelopeKinds.openSession || isLeaderOnly(kind)) {
+      memory.proposed(length - envelopeBytes(kind));
       this.builder.add(chunk, start, length);
       return undefined;
     }
-    const payload = chunk.subarray(start, start + length);
-    const headBytes = this.parts.forwarding.commandAt(payload);
-    const prepared = member.machine.prepare(payload.subarray(headBytes), { version: member.versionInForce, ...stamp });
+    const headBytes = this.parts.forwarding.commandAt(chunk.subarray(start, start + length));
+    const command = chunk.subarray(start + headBytes, start + length);
+    const prepared = prepares ? member.machine.prepare(command, { version, ...stamp }) : command;
     if (prepared instanceof ConsensusError) return prepared;
+    if (memory.isFull) {
+      const refusal = memory.refusal(prepared, { version, ordinal: apply.ordinal + 1, index: apply.applied + 1, ...stamp });
+      if (refusal !== undefined) return refusal;
+    }
+    memory.proposed(prepared.length);
+    if (prepared === command) {
+      this.builder.add(chunk, start, length);
+      return undefined;
+    }
     this.slab.reserve(headBytes + prepared.length);
-    this.slab.chunk.set(payload.subarray(0, headBytes), this.slab.start);
+    this.slab.chunk.set(chunk.subarray(start, start + headBytes), this.slab.start);
     this.slab.chunk.set(prepared, this.slab.start + headBytes);
     this.builder.add(this.slab.chunk, this.slab.start, headBytes + prepared.length);
     return undefined;
@@ -267,7 +289,7 @@ export class Proposals<M> {
     let start = 0;
     lengths.forEach((length, position) => {
       const error = this.addStamped(raw, start, length, stamp);
-      if (error !== undefined) unprepared.push({ position, why: textOf(error) });
+      if (error !== undefined) unprepared.push({ position, why: error.code === 'E_QUOTA' ? error.message : textOf(error) });
       start += length;
     });
     this.lastForwarder = link;
@@ -331,6 +353,7 @@ export class Proposals<M> {
   }
 
   appended(first: number, count: number, index: Index): void {
+    this.appendedUpTo = index + count - 1;
     if (this.runs.some(({ own }) => own === undefined)) this.forwardedUpTo = index + count - 1;
     const { share } = this.parts.member;
     if (share !== undefined)
@@ -378,7 +401,11 @@ export class Proposals<M> {
     const { member, forwarding } = this.parts;
     return forwarding.eachPrepareFailure({ link, message, raw }, (sequence, why) => {
       if (!this.waiters.isDispatched(sequence)) return;
-      this.refusals.unprepared(sequence, member.error('E_STATE_MACHINE', why, 'not-applied'));
+      const code = why.startsWith(quotaPrefix) ? 'E_QUOTA' : 'E_STATE_MACHINE';
+      this.refusals.unprepared(
+        sequence,
+        member.error(code, code === 'E_QUOTA' ? why.slice(quotaPrefix.length) : why, 'not-applied'),
+      );
     });
   }
 

@@ -92,7 +92,7 @@ export class PeerAdmission<M> {
 
   /** Encodes this member's hello. `keepsLives` announces that it runs the incarnation handshake before it uses a link. */
   hello(keepsLives: boolean): Uint8Array {
-    const { options, identity } = this.member;
+    const { options, identity, memory } = this.member;
     const hello: Hello = {
       kind: 'hello',
       role: 'member',
@@ -106,6 +106,7 @@ export class PeerAdmission<M> {
       keepsLives,
       ...(options.clientGuard !== undefined && { takesLogins: true }),
       takesJoins: true,
+      ...(memory.announcedLimit && { memoryLimit: memory.announcedLimit }),
       presence: this.member.roster.own,
       machine: { ...this.own, version: options.stateMachine.version, versionInForce: this.member.versionInForce },
     };
@@ -128,6 +129,7 @@ export class PeerAdmission<M> {
       this.firstContacts.set(hello.member, { diskId: hello.diskId, saving: false });
     }
     this.machines.set(hello.member, hello.machine);
+    this.member.memory.met(hello.member, hello.memoryLimit);
     this.member.roster.met(hello.member, hello.presence);
     if (hello.keepsLives === true) this.trackingPeers.set(hello.member, hello);
     else {

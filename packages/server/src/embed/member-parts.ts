@@ -9,6 +9,7 @@ import { loadProtocol, loadStorage, loadTransport } from '../bootstrap/load-part
 import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { orThrow } from '../offline/command-error.ts';
 import type { ResolvedOptions } from './member-options.ts';
+import { processMemorySource } from '../service/state-memory.ts';
 
 /** The options from which members and nodes alike make their network and their core. */
 export type PeerOptions<M> = Pick<
@@ -25,7 +26,7 @@ export async function peerPartsOf<M>(
   const core = await coreOf(options);
   const transport = options.transport ?? partOrThrow(await loadPeerTransport(options, listen));
   const joinTransport = options.transport === undefined ? () => loadPeerTransport(options, []) : undefined;
-  return { core, transport, platform: { checks: nodeChecks, urlRules, joinTransport } };
+  return { core, transport, platform: { checks: nodeChecks, urlRules, joinTransport, memory: processMemorySource() } };
 }
 
 /** Returns the storage of an embedded member. `directory` is undefined if the caller supplied the storage. */

@@ -19,6 +19,7 @@ const consensusStatus: Readonly<Partial<Record<ConsensusErrorCode, number>>> = {
   E_OVERLOADED: 429,
   E_TOO_LARGE: 413,
   E_TIMEOUT: 504,
+  E_QUOTA: 507,
   E_NOT_MEMBER: 404,
   E_MEMBER_EXISTS: 409,
   E_NOT_LEARNER: 409,

@@ -10,6 +10,8 @@ export interface ClusterStatus {
   readonly protocol: string;
   /** The name of the leader, or null if this member knows none. */
   readonly leader: string | null;
+  /** The memory of the state and its limit, if it has one. */
+  readonly memory?: ReplicaStatus['memory'];
   readonly members: readonly {
     /** In hexadecimal, as log messages show it. */
     readonly id: string;
@@ -28,7 +30,7 @@ export interface ClusterStatus {
 
 /** Describes the cluster from a replica's status at the monotonic time `nowMs`. `self` defaults to the identity in the status. */
 export function clusterStatus(
-  { identity, config, core, leader, links = [], troubles = [] }: Partial<ReplicaStatus> & Pick<ReplicaStatus, 'config'>,
+  { identity, config, core, leader, memory, links = [], troubles = [] }: Partial<ReplicaStatus> & Pick<ReplicaStatus, 'config'>,
   nowMs: number,
   self: MemberId | undefined = identity?.member,
 ): ClusterStatus {
@@ -39,6 +41,7 @@ export function clusterStatus(
     clusterId: identity?.clusterId ?? '',
     protocol: identity?.protocol ?? '',
     leader: leader === undefined ? null : memberName(config, leader),
+    ...(memory && { memory }),
     members: config.members.map(({ id }) => {
       const peer = peers.get(id);
       const role = config.learners.includes(id) ? 'learner' : 'voter';

@@ -4,6 +4,7 @@ import type { NodeEvent } from '@quorate/groups';
 import type { Failure, MemberId, Storage, Transport } from '@quorate/interface';
 import { clientLinkBounds, linkBounds, memberName } from '@quorate/replica';
 import type { Replica, ReplicaLimits, ReplicaOptions } from '@quorate/replica';
+import { MemoryBudget, memoryGateOf } from '@quorate/replica/internal';
 import { createMetrics, assembleMember, forceNewCluster, resolveIdentity } from '@quorate/member/assembly';
 import type { IdentityRequest, MemberIdentity } from '@quorate/member/assembly';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
@@ -34,6 +35,7 @@ import type {
 } from './service-definition.ts';
 import { failureOf, must } from './start-failures.ts';
 import { waitForHealth } from './wait-for-health.ts';
+import { processMemorySource } from './state-memory.ts';
 
 /** The outputs of a running member. */
 export interface MemberOutput {
@@ -54,7 +56,7 @@ type ReplicaParts = ProtocolParts & Partial<Network> & Pick<ReplicaOptions<never
 /** The part of a definition that concerns the replicated state. */
 type StateDefinition = Pick<
   ServiceDefinition,
-  'createStateMachine' | 'createClientGuard' | 'observeSyncs' | 'notifyFollowersFirst'
+  'createStateMachine' | 'createClientGuard' | 'observeSyncs' | 'notifyFollowersFirst' | 'limitsOwnMemory'
 >;
 
 type LoadTransport = (options: TransportOptions) => Promise<Transport | Failure>;
@@ -200,7 +202,7 @@ class MemberProcess {
     const { transport } = await this.#loadNetwork({});
     const parts = { ...protocol, transport, host: this.#host, onEvent: this.#event };
     return startServiceNode(definition, this.#flags, parts, ({ stateMachine, ...directory }) =>
-      this.#startReplica({ createStateMachine: () => stateMachine }, { ...parts, ...directory }),
+      this.#startReplica({ createStateMachine: () => stateMachine, limitsOwnMemory: true }, { ...parts, ...directory }),
     );
   }
 
@@ -222,6 +224,8 @@ class MemberProcess {
     });
     const { replica } = member;
     this.#replica = replica;
+    const memory = state.limitsOwnMemory === true ? undefined : processMemorySource();
+    if (memory !== undefined) memoryGateOf(replica).limitBy(new MemoryBudget(memory, this.#host));
     let started: Replica | undefined;
     tuneHeapHeadroom(() => started);
     const failed = await member.start(() => {

@@ -64,6 +64,11 @@ export interface ServiceDefinition {
    * Default false.
    */
   readonly notifyFollowersFirst?: boolean;
+  /**
+   * Set to true if the service keeps its state within the members' memory by its own means. Default false: the leader refuses growth
+   * with `E_QUOTA`, as `StateMachine.grows` describes.
+   */
+  readonly limitsOwnMemory?: boolean;
   /** Returns a function that receives the duration of each journal sync, for a metric of the service. */
   observeSyncs?(context: StateMachineContext): (durationMs: number) => void;
 }

@@ -2,6 +2,7 @@ import type { NodeEvent } from '@quorate/groups';
 import type { DirectoryParts } from '@quorate/groups/assembly';
 import { failure, invariant } from '@quorate/interface';
 import type { ExitCode, Failure, Host, Transport } from '@quorate/interface';
+import { memoryGateOf } from '@quorate/replica/internal';
 import { resolveShardNodeOptions, startShardNode } from '@quorate/shards/assembly';
 import { loadSharedStorage } from '../bootstrap/load-parts.ts';
 import type { ProtocolParts } from '../bootstrap/load-parts.ts';
@@ -9,6 +10,7 @@ import type { MemberFlags } from '../flags/member-flags.ts';
 import type { Running, StartedReplica } from './running.ts';
 import type { NodeServiceDefinition } from './service-definition.ts';
 import { failureOf, must } from './start-failures.ts';
+import { processMemorySource } from './state-memory.ts';
 
 interface NodeParts extends ProtocolParts {
   readonly transport: Transport;
@@ -39,9 +41,11 @@ export async function startServiceNode(
   const { node, context } = await startShardNode(options, {
     // As with members, it is the added node that checks the protection of its own address.
     urlRules: { allowsOtherSchemes: false, missingSecurity: undefined },
+    memory: processMemorySource(),
     startDirectory: async (own) => (directory = await startDirectory(own)).replica,
   }).catch((error: unknown) => must<never>(nodeFailure(error, 78)));
   invariant(directory !== undefined, 'a node starts its directory');
+  memoryGateOf(directory.replica).report = () => node.status().memory;
   const { metrics } = directory.context;
   let hasStarted = false;
   return {

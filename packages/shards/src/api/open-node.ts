@@ -4,7 +4,7 @@ import type * as groups from '@quorate/groups';
 import { isName, partitionMachineKey, resolveNodeOptions, startNode } from '@quorate/groups/assembly';
 import type { ResolvedNodeOptions, StartedNode } from '@quorate/groups/assembly';
 import { notApplied } from '../errors.ts';
-import { PartitionMachine } from '../partition/partition-machine.ts';
+import { GuardedPartition } from '../partition/guarded-partition.ts';
 import { shardMetrics } from '../shard-metrics.ts';
 import { shardOptionRules } from '../shard-options.ts';
 import type { ShardOptions } from '../shard-options.ts';
@@ -72,8 +72,13 @@ const rules = {
   },
 };
 const kindRules = {
-  rules: { apply: { type: 'function' }, encoding: { oneOf: ['bytes'] }, version: { wholeFrom: 1 } },
-  defaults: { encoding: undefined, version: undefined },
+  rules: {
+    apply: { type: 'function' },
+    encoding: { oneOf: ['bytes'] },
+    version: { wholeFrom: 1 },
+    trial: { oneOf: [true, false] },
+  },
+  defaults: { encoding: undefined, version: undefined, trial: undefined },
 } as const;
 
 /** Validates the options and fills in defaults, like `resolveNodeOptions`. */
@@ -98,7 +103,7 @@ export async function startShardNode(
 ): Promise<StartedNode & { readonly node: ShardNode; readonly shards: Shards }> {
   const machines = Object.entries(records).map(([name, kind]) => {
     const recordFunction = recordFunctionOf(name, kind);
-    return [partitionMachineKey(name), () => new PartitionMachine(recordFunction)] as const;
+    return [partitionMachineKey(name), () => new GuardedPartition(recordFunction, kind.trial ?? true)] as const;
   });
   const { node, context } = await startNode(options, platform, new Map(machines));
   const shards = startShards(context, { partitionBytes, splitCommandsPerSecond, quotaBytes });

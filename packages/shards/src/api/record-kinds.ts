@@ -32,9 +32,14 @@ export interface RecordKind<Value, Command, Reply = unknown> {
   /** Raise it when `apply` changes what it does, and choose the behaviour by `context.version`. Default 1. */
   readonly version?: number;
   /**
+   * If true, the leader tries each command before it proposes it, and fails one that overflows the stack with `E_STATE_MACHINE`. Turn it
+   * off to save that time only if no input can make `apply` recurse deeply or spread a long list. Default true.
+   */
+  readonly trial?: boolean;
+  /**
    * Computes what a command does to a record, which is undefined if there is none. It must be a pure function: it runs on every replica, and
-   * again after each conflict. If it throws, nothing changes and the caller gets `E_STATE_MACHINE`. Only a stack overflow stops
-   * the partition's replicas, because it may not happen on all of them: correct the function then, and restart the nodes.
+   * again after each conflict. If it throws, nothing changes and the caller gets `E_STATE_MACHINE`. A stack overflow that the `trial`
+   * has missed stops the partition's replicas, because it may not happen on all of them: correct the function then, and restart the nodes.
    */
   apply(record: Value | undefined, command: Command, context: RecordContext): RecordResult<Value, Reply>;
 }
@@ -44,6 +49,8 @@ export interface ByteRecordKind {
   readonly encoding: 'bytes';
   /** As for a {@link RecordKind}. */
   readonly version?: number;
+  /** As for a {@link RecordKind}. */
+  readonly trial?: boolean;
   /** As for a {@link RecordKind}. It must not modify the bytes that it is given. */
   apply(
     record: Uint8Array | undefined,
@@ -63,6 +70,7 @@ export type RecordKinds = Readonly<
 /** Accepts any type of record and command, but gives `context` its type and checks the result. */
 interface KindWithKeys<RecordKey> {
   readonly version?: number;
+  readonly trial?: boolean;
   readonly apply: (record: never, command: never, context: RecordContext<RecordKey>) => RecordResult<unknown>;
 }
 

@@ -4,7 +4,7 @@ import type { RoutingContext } from '../routing/routing-context.ts';
 /** A full node has room again at this share of its quota, so that it does not change back and forth with each write. */
 const resumeShare = 0.95;
 
-/** Tells the directory whether this node's partitions exceed its quota. Routers and the placer act on that. */
+/** Tells the directory whether this node's partitions exceed its quota, or its replicas its memory. Routers and the placer act on that. */
 export class QuotaMonitor {
   private readonly context: RoutingContext;
   private readonly bytes: () => number;
@@ -16,6 +16,7 @@ export class QuotaMonitor {
     this.context = context;
     this.bytes = bytes;
     this.alarm = new Alarm(context.node.host, () => this.check());
+    if (context.node.memory !== undefined) context.node.memory.onStep = () => this.wake();
     this.wake();
   }
 
@@ -33,7 +34,10 @@ export class QuotaMonitor {
     const { node, options } = this.context;
     const record = node.directory.nodes.get(node.self);
     const bytes = this.bytes();
-    const isFull = bytes > options.quotaBytes * (record?.isFull === true ? resumeShare : 1);
+    const share = record?.isFull === true ? resumeShare : 1;
+    const memory = node.memory?.budget.status();
+    const lacksMemory = memory !== undefined && memory.usedBytes >= share * memory.limitBytes;
+    const isFull = lacksMemory || bytes > share * options.quotaBytes;
     this.isBusy = false;
     if (record === undefined || isFull === (record.isFull ?? false)) return;
     // The replicas of a node that is starting do not count yet.
@@ -41,11 +45,13 @@ export class QuotaMonitor {
     this.isBusy = true;
     const deadlineMs = node.host.monotonicMs() + 4 * node.electionTimeoutMs;
     propose(node.directoryReplica, { do: 'fill', node: node.self, isFull }, deadlineMs, (error) => {
-      const sizes = `${bytes} bytes of records, and a quota of ${options.quotaBytes}`;
+      const sizes = lacksMemory
+        ? `${memory.usedBytes} bytes of state, and memory for ${memory.limitBytes}`
+        : `${bytes} bytes of records, and a quota of ${options.quotaBytes}`;
       if (error === undefined && isFull)
         node.log(
           'error',
-          `E_QUOTA: the node ${node.options.name} has ${sizes}. Its partitions refuse to grow. Delete records, add nodes, or raise quotaBytes.`,
+          `E_QUOTA: the node ${node.options.name} has ${sizes}. Its partitions refuse to grow. Delete records, add nodes, or ${lacksMemory ? 'give it more heap and memory' : 'raise quotaBytes'}.`,
         );
       else if (error === undefined) node.log('info', `this node has room again, with ${sizes}.`);
       this.isBusy = false;

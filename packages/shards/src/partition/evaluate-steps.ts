@@ -1,5 +1,6 @@
 import { describeValue, encodeText } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
+import { isStackOverflow } from '@quorate/member/internal';
 import type { Work } from '../format/commands.ts';
 import type { KeyStep, StepResult, StoredRecord } from '../format/fields.ts';
 import type { Reply, StepFailure } from '../format/replies.ts';
@@ -59,8 +60,7 @@ function evaluate(kind: RecordFunction, step: KeyStep, stored: StoredRecord | un
     const bytes = change.record?.length ?? 0;
     return bytes > maxRecordBytes ? { cause: 'too-large', bytes: encodeText(String(bytes)) } : change;
   } catch (error) {
-    // Whether the stack overflows depends on the replica, so going on would let their states diverge.
-    if (error instanceof RangeError && error.message.includes('call stack')) throw error;
+    if (isStackOverflow(error)) throw error;
     return { cause: 'threw', bytes: encodeText(describe(error)) };
   }
 }

@@ -55,6 +55,8 @@ export class PartitionState {
   lastDeletion = 0;
   /** The sum of `sizeOf` over the records. */
   bytes = 0;
+  /** The part of `bytes` that is keys, which are on the heap. */
+  keyBytes = 0;
   readonly records: SortedMap<StoredRecord> = sortedMap();
   readonly transactions: Map<string, HeldTransaction> = new Map();
   /** Derived from the prepared transactions. The value is true if the transaction changes the record. */
@@ -124,7 +126,7 @@ export class PartitionState {
   put(key: Key, record: StoredRecord): void {
     invariant(record.version <= this.lastVersion, 'the next version must be above that of every record');
     this.bytes += sizeOf(key, record.bytes) - sizeOf(key, this.records.get(key)?.bytes);
-    this.records.set(key, record);
+    if (this.records.set(key, record)) this.keyBytes += key.length;
   }
 
   /** Remembers a transaction, and locks its keys if it is prepared. */
@@ -147,7 +149,7 @@ export class PartitionState {
       this.lastVersion = version;
       if (record === null) {
         this.bytes -= sizeOf(key, this.records.get(key)?.bytes);
-        this.records.delete(key);
+        if (this.records.delete(key)) this.keyBytes -= key.length;
         this.lastDeletion = version;
       } else this.put(key, { version, bytes: record });
     }
@@ -157,7 +159,10 @@ export class PartitionState {
   release({ to, start: lowest }: Handover, start: Key): void {
     const { records, handedOver, end } = this;
     invariant(this.servedEnd <= start && start < end, 'only closed keys without locks must be released');
-    records.forRange(start, end, false, (key, { bytes }) => void (this.bytes -= sizeOf(key, bytes)));
+    records.forRange(start, end, false, (key, { bytes }) => {
+      this.bytes -= sizeOf(key, bytes);
+      this.keyBytes -= key.length;
+    });
     records.deleteRange(start, end, false);
     const isContinued = handedOver.at(-1)?.to === to;
     const range = { start, end: isContinued ? at(handedOver, handedOver.length - 1).end : end, to };

@@ -82,7 +82,15 @@ export class RangeKeeper {
   /** A closed slice cannot be opened again, so it is closed only while its new owner has a leader that could adopt it. */
   private close({ id: to, partition }: PartitionRecord): void {
     const { machine } = this;
-    this.context.client.read(to, { ask: 'status', isLocal: false }, { deadlineMs: this.begin() }, (answer) => {
+    const { directory, memory } = this.context.node;
+    const nodesOf = (group: number): number[] => directory.groups.get(group)?.replicas.map(({ node }) => node) ?? [];
+    const own = nodesOf(this.hosted.description.group);
+    // An adoption is never refused, so the split waits here while it would add records to a full node.
+    if (nodesOf(to).some((node) => !own.includes(node) && memory?.hasRoom(node) === false)) {
+      this.begin();
+      return this.end(false);
+    }
+    return this.context.client.read(to, { ask: 'status', isLocal: false }, { deadlineMs: this.begin() }, (answer) => {
       if (answer.is !== 'status' || answer.kindVersion < machine.activeVersion) return this.end(false);
       const { start, end } = topSlice(machine, partition.start, this.sliceBytes());
       return this.submit({ do: 'close', start, end, to });

@@ -1,0 +1,24 @@
+import type { MemoryUse } from '@quorate/interface';
+import type { Command } from './commands.ts';
+import type { HealthState } from './health-state.ts';
+import type { KeyOperation } from './keys/transaction.ts';
+
+/** The heap of a record's objects and index entries, beyond the size that the budget counts. */
+const recordBytes = 200;
+
+/** Estimates the memory of a state, all of which is on the heap. */
+export function memoryUseOf({ budget }: HealthState): MemoryUse {
+  const bytes = budget.bytes + recordBytes * budget.records;
+  return { heapBytes: bytes, totalBytes: bytes };
+}
+
+/** True if a client's command would add data. Results of checks, the end of a session and a failover must never be refused. */
+export function addsData(state: HealthState, command: Command): boolean {
+  if (command.op === 'writeKey') return enlargesKey(state, command);
+  if (command.op === 'transact') return command.operations.some((operation) => enlargesKey(state, operation));
+  return ['createSession', 'registerService', 'registerCheck', 'monitorGroup'].includes(command.op);
+}
+
+function enlargesKey({ keys }: HealthState, { verb, key, value = '' }: KeyOperation): boolean {
+  return ['set', 'cas', 'lock', 'unlock'].includes(verb) && value.length > (keys.get(key)?.value.length ?? -1);
+}

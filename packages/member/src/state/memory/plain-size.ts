@@ -1,0 +1,25 @@
+// The sizes are those of V8 without pointer compression, rounded up.
+const objectBytes = 48;
+const textBytes = 24;
+const itemBytes = 12;
+const propertyBytes = 40;
+/** A deeper state cannot be stored, and may contain itself. */
+const maxDepth = 1000;
+const twoBytes = /[\u0100-\u{10FFFF}]/u;
+
+/** Estimates the heap of plain data. All numbers count alike, so that counting never grows a state. Throws if it is too deep. */
+export function plainSize(value: unknown, depth = 0): number {
+  // V8 answers the test at once for a text of one-byte characters.
+  if (typeof value === 'string') return textBytes + value.length * (value.length > 16 && twoBytes.test(value) ? 2 : 1);
+  if (typeof value !== 'object' || value === null) return 0;
+  if (depth > maxDepth) throw new TypeError(`the state is more than ${maxDepth} levels deep, or contains itself`);
+  let bytes = objectBytes;
+  if (Array.isArray(value)) for (const item of value) bytes += itemBytes + plainSize(item, depth + 1);
+  else for (const key in value) bytes += slotSize(value, key) + plainSize((value as Record<string, unknown>)[key], depth + 1);
+  return bytes;
+}
+
+/** Returns what a property or an item needs besides its value. */
+export function slotSize(owner: object, key: string): number {
+  return Array.isArray(owner) ? itemBytes : propertyBytes + key.length;
+}

@@ -1,0 +1,126 @@
+import type { Host, MemoryUse } from '@quorate/interface';
+import { addUse, lowerUse, memoryStatus, noMemory, onHeap, usedShare } from './memory-use.ts';
+import type { MemoryStatus } from './memory-use.ts';
+import type { StateMeter } from './state-meter.ts';
+
+/** What a platform knows about the memory of its process. */
+export interface MemorySource {
+  /** What the states of a member or node may use together. */
+  readonly limit: MemoryUse;
+  /** Returns what the process holds beyond an empty member, including garbage. It must be cheap. */
+  allocated(): MemoryUse;
+  collectGarbage(): void;
+}
+
+/** What a byte of a command is assumed to add to a state until that is measured. */
+export const growthPerByte = 8;
+/** A state of unknown make counts double, because its snapshots are commonly built in one piece. */
+const unknownWeight = 2;
+/** The pause after a measurement, as a multiple of its duration. It is shorter when callers wait for room. */
+const pauses = { withRoom: 100, full: 10 } as const;
+
+/**
+ * The memory of all states of a member or node. A state machine reports its own use. Those that do not are charged with what the
+ * process holds, but with no more than the sizes of their snapshots can explain.
+ */
+export class MemoryBudget {
+  readonly limit: MemoryUse;
+  /** The size of the commands that leaders here have proposed and not applied yet. */
+  pendingBytes = 0;
+  /** The lowest limit of this process and of the peers that its replicas have met. Measurements must be exact near it. */
+  lowestLimit: MemoryUse;
+  /** Called whenever a state has changed, so it must be cheap. */
+  onChange: () => void = () => {};
+  private readonly source: MemorySource;
+  private readonly clock: Pick<Host, 'monotonicMs'>;
+  private readonly changed = new Set<StateMeter>();
+  private readonly unknown = new Set<StateMeter>();
+  private reported = noMemory;
+  private unknownBoundBytes = 0;
+  private unknownUse = noMemory;
+  private total = noMemory;
+  /** The next measurement is due when commands have used this up, or at `dueMs`. */
+  private creditBytes = 0;
+  private dueMs = 0;
+  private lastDurationMs = 0;
+  private examined = { allocated: noMemory, use: noMemory, dueMs: 0 };
+
+  constructor(source: MemorySource, clock: MemoryBudget['clock']) {
+    this.source = source;
+    this.clock = clock;
+    this.limit = this.lowestLimit = source.limit;
+  }
+
+  /** True if `use` may change without a further command. */
+  get isStale(): boolean {
+    return this.changed.size > 0;
+  }
+
+  /** Notes that a state may have grown by a command of this size. Infinity stands for a new or restored state. */
+  noteChange(meter: StateMeter, commandBytes: number): void {
+    this.changed.add(meter);
+    this.creditBytes -= growthPerByte * commandBytes;
+    this.onChange();
+  }
+
+  /** Returns the use of all states. It is the same object until the next measurement. */
+  use(): MemoryUse {
+    if (this.changed.size + this.unknown.size === 0) return this.total;
+    const startMs = this.clock.monotonicMs();
+    if (this.creditBytes > 0 && startMs < this.dueMs) return this.total;
+    for (const meter of this.changed) this.update(meter, 0);
+    this.changed.clear();
+    const durationMs = this.clock.monotonicMs() - startMs;
+    this.unknownUse = this.unknown.size === 0 ? noMemory : this.measureUnknown();
+    this.total = addUse(this.reported, this.unknownUse);
+    const free = 1 - usedShare(this.total, this.lowestLimit);
+    this.creditBytes = Math.max(free / 2, 1 / 32) * this.lowestLimit.heapBytes;
+    // One slow measurement is more likely a pause of the process than a large state.
+    this.dueMs = startMs + Math.min(durationMs, this.lastDurationMs) * (free > 0 ? pauses.withRoom : pauses.full);
+    this.lastDurationMs = durationMs;
+    return this.total;
+  }
+
+  /** Returns the part of the last measurement that belongs to one state. */
+  useOf({ reported, boundBytes }: StateMeter): MemoryUse {
+    return boundBytes === 0 ? reported : addUse(reported, this.unknownUse, boundBytes / this.unknownBoundBytes);
+  }
+
+  status(): MemoryStatus {
+    return memoryStatus(this.use(), this.limit);
+  }
+
+  private update(meter: StateMeter, examineUpToBytes: number): void {
+    const { reported, boundBytes } = meter;
+    meter.measure(examineUpToBytes);
+    this.reported = addUse(addUse(this.reported, reported, -1), meter.reported);
+    this.unknownBoundBytes += meter.boundBytes - boundBytes;
+    if (meter.isUnknown) this.unknown.add(meter);
+    else this.unknown.delete(meter);
+  }
+
+  /** Reading snapshots and collecting garbage are slow, so both wait until the cheap figures no longer prove that there is room. */
+  private measureUnknown(): MemoryUse {
+    const { examined, lowestLimit, clock } = this;
+    const fits = (use: MemoryUse): boolean => usedShare(addUse(this.reported, use), lowestLimit) < 1;
+    const bounded = (): MemoryUse => lowerUse(this.allocated(), onHeap(this.unknownBoundBytes));
+    const allocated = this.allocated();
+    examined.allocated = lowerUse(examined.allocated, allocated);
+    const growth = addUse(allocated, examined.allocated, -1);
+    const highest = lowerUse(allocated, addUse(examined.use, growth));
+    if (fits(highest)) return lowerUse(highest, onHeap(this.unknownBoundBytes));
+    const startMs = clock.monotonicMs();
+    if (startMs < examined.dueMs && usedShare(growth, lowestLimit) < 1 / 4) return examined.use;
+    for (const meter of this.unknown) this.update(meter, 2 * lowestLimit.totalBytes);
+    if (!fits(bounded())) this.source.collectGarbage();
+    const dueMs = startMs + pauses.full * (clock.monotonicMs() - startMs);
+    this.examined = { allocated: this.allocated(), use: bounded(), dueMs };
+    return this.examined.use;
+  }
+
+  /** Returns what the process holds besides the states that report their use. */
+  private allocated(): MemoryUse {
+    const all = this.source.allocated();
+    return addUse(noMemory, addUse(all, lowerUse(all, this.reported), -1), unknownWeight);
+  }
+}

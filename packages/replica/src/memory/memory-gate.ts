@@ -1,0 +1,159 @@
+import type { ConsensusError, MemberId, MemoryUse, Stamp } from '@quorate/interface';
+import type { Member } from '../member.ts';
+import { memberName } from '../membership/member-name.ts';
+import { growthPerByte } from './memory-budget.ts';
+import type { MemoryBudget } from './memory-budget.ts';
+import { lowerUse, memoryStatus, noMemory, usedShare } from './memory-use.ts';
+import type { MemoryLevel, MemoryStatus } from './memory-use.ts';
+import { StateMeter } from './state-meter.ts';
+
+/** What a command counts besides its bytes, so that empty ones are not free. */
+const commandOverheadBytes = 64;
+/** Commands in flight may take the state beyond its limit by this fraction. */
+const overshoot = 1 / 8;
+/** A command of unknown effect up to this size may be a delete. Such commands pass until they have added `reserve` of the limit. */
+const smallCommandBytes = 256;
+const reserve = 1 / 4;
+
+/**
+ * Keeps a replica's state within the memory of every member. The leader decides before it proposes a command, so no local figure
+ * ever affects what is committed. Without a budget, everything passes.
+ */
+export class MemoryGate<M = unknown> {
+  /** Replaces the status of a replica whose service enforces a limit through its replicated state. */
+  report: (() => MemoryStatus | undefined) | undefined;
+  private readonly member: Member<M>;
+  private readonly meter: StateMeter;
+  private budget: MemoryBudget | undefined;
+  private otherNodes: (() => readonly MemoryLevel[]) | undefined;
+  /** A peer's limit still holds while it is down, because it must be able to come back. */
+  private peerLimits: Map<MemberId, MemoryUse> | undefined;
+  private pendingBytes = 0;
+  /** The member with the least room when the current batch began, if it had none. */
+  private full: MemoryLevel | undefined;
+  private reserveEnd: number | undefined;
+  private hasWarned = false;
+
+  constructor(member: Member<M>) {
+    this.member = member;
+    this.meter = new StateMeter(member);
+  }
+
+  /** Must be called before the replica starts. On a node, `otherNodes` returns the levels of the group's other nodes. */
+  limitBy(budget: MemoryBudget, otherNodes?: () => readonly MemoryLevel[]): void {
+    this.budget = budget;
+    this.otherNodes = otherNodes;
+    this.replaced(0);
+  }
+
+  /** The limit for this member's hello. Nodes tell each other theirs once for all groups. */
+  get announcedLimit(): MemoryUse | undefined {
+    return this.otherNodes === undefined ? this.budget?.limit : undefined;
+  }
+
+  /** This replica's part of the budget's last measurement. */
+  get use(): MemoryUse {
+    return this.budget?.useOf(this.meter) ?? noMemory;
+  }
+
+  met(peer: MemberId, limit: MemoryUse | undefined): void {
+    if (limit === undefined) this.peerLimits?.delete(peer);
+    else (this.peerLimits ??= new Map()).set(peer, limit);
+  }
+
+  /** Decides whether the next batch may grow the state. Returns how many bytes it may have, or 0 if it must wait for earlier ones. */
+  beginBatch(): number {
+    const { budget } = this;
+    if (budget === undefined) return Infinity;
+    const level = this.tightest(budget);
+    const free = 1 - usedShare(level.use, level.limit);
+    this.full = free > 0 ? undefined : level;
+    if (free > 0) this.reserveEnd = undefined;
+    if (free > overshoot) this.hasWarned = false;
+    const bytes = ((Math.max(free, 0) + overshoot) * level.limit.heapBytes) / growthPerByte - budget.pendingBytes;
+    // Each group may have one command in flight, so that a group without a quorum cannot block the others.
+    return Math.max(bytes, this.pendingBytes === 0 ? 1 : 0);
+  }
+
+  /** True if the commands of the current batch must pass {@link refusal}. */
+  get isFull(): boolean {
+    return this.full !== undefined;
+  }
+
+  /** Returns the error for a command that must not be proposed. */
+  refusal(command: Uint8Array, stamp: Stamp): ConsensusError | undefined {
+    const { member, full } = this;
+    if (full === undefined || !(member.machine.grows(command, stamp) ?? !this.fitsReserve(command, full))) return undefined;
+    const { usedBytes, limitBytes } = memoryStatus(full.use, full.limit);
+    const remedy = full.use.totalBytes < full.limit.totalBytes ? 'a larger heap (--max-old-space-size)' : 'more memory';
+    const text = `the state needs ${usedBytes} bytes on ${full.name}, whose memory allows ${limitBytes}. Delete data, or restart ${full.name} with ${remedy}.`;
+    if (!this.hasWarned) member.log('warn', `E_QUOTA: ${text}`);
+    this.hasWarned = true;
+    member.counters.refused += 1;
+    return member.error('E_QUOTA', text, 'not-applied');
+  }
+
+  proposed(commandBytes: number): void {
+    this.addPending(commandBytes + commandOverheadBytes);
+  }
+
+  applied(commandBytes: number): void {
+    if (this.budget === undefined) return;
+    const bytes = commandBytes + commandOverheadBytes;
+    this.addPending(-Math.min(bytes, this.pendingBytes));
+    this.meter.add(bytes);
+    this.budget.noteChange(this.meter, bytes);
+  }
+
+  /** Notes that none of this replica's proposals is in flight. Those that are lost or skipped never reach `applied`. */
+  drained(): void {
+    this.addPending(-this.pendingBytes);
+  }
+
+  /** Notes that the state was created, restored from a snapshot of this size, or given up. */
+  replaced(snapshotBytes: number): void {
+    this.drained();
+    this.meter.add(snapshotBytes);
+    this.budget?.noteChange(this.meter, Infinity);
+  }
+
+  status(): { readonly memory?: MemoryStatus } {
+    const level = this.budget && this.otherNodes === undefined ? this.tightest(this.budget) : undefined;
+    const memory = level === undefined ? this.report?.() : memoryStatus(level.use, level.limit);
+    return memory === undefined ? {} : { memory };
+  }
+
+  private addPending(bytes: number): void {
+    if (this.budget === undefined) return;
+    this.pendingBytes += bytes;
+    this.budget.pendingBytes += bytes;
+  }
+
+  private fitsReserve(command: Uint8Array, { use, limit }: MemoryLevel): boolean {
+    if (command.length > smallCommandBytes) return false;
+    const share = usedShare(use, limit);
+    this.reserveEnd ??= share + reserve;
+    return share < this.reserveEnd;
+  }
+
+  private tightest(budget: MemoryBudget): MemoryLevel {
+    let tightest: MemoryLevel = { name: this.member.options.name, use: budget.use(), limit: budget.limit };
+    for (const level of this.otherNodes?.() ?? this.otherMembers(budget, tightest.use))
+      if (usedShare(level.use, level.limit) > usedShare(tightest.use, tightest.limit)) tightest = level;
+    return tightest;
+  }
+
+  /** All members hold the same state, so this member's use stands for theirs, however far they lag. */
+  private otherMembers(budget: MemoryBudget, use: MemoryUse): readonly MemoryLevel[] {
+    const { config } = this.member.roster;
+    const levels: MemoryLevel[] = [];
+    budget.lowestLimit = budget.limit;
+    for (const { id } of config.members) {
+      const limit = this.peerLimits?.get(id);
+      if (limit === undefined || usedShare(budget.limit, limit) <= 1) continue;
+      levels.push({ name: memberName(config, id), use, limit });
+      budget.lowestLimit = lowerUse(budget.lowestLimit, limit);
+    }
+    return levels;
+  }
+}

@@ -1,0 +1,55 @@
+import v8 from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import type { MemoryUse } from '@quorate/interface';
+import type { MemorySource } from '@quorate/replica/internal';
+import { processMemory } from './process-memory.ts';
+import type { ProcessMemory } from './process-memory.ts';
+
+const mib = 1024 * 1024;
+/** The memory that an empty member needs to work: in total, with minimal buffers, and on the JavaScript heap. */
+const idleBytes = { total: 128 * mib, heap: 24 * mib } as const;
+/** The part of that which an empty member keeps after a garbage collection. */
+const retainedBytes = { heap: 10 * mib, buffers: 8 * mib } as const;
+/** The memory needed per byte of state. It also covers fragmentation, garbage, and a second copy while a snapshot is installed. */
+const bytesPerStoredByte = 4;
+/** The fraction of the spare heap that the state may fill. Installing a snapshot temporarily needs twice as much. */
+const stateHeapShare = 0.35;
+
+/** Returns the memory that an empty member leaves free. */
+export function spareMemory(memory: ProcessMemory): ProcessMemory {
+  const totalBytes = Math.max(memory.totalBytes - idleBytes.total, memory.totalBytes / 8);
+  return { totalBytes, heapBytes: Math.min(Math.max(memory.heapBytes - idleBytes.heap, memory.heapBytes / 4), totalBytes) };
+}
+
+/** Returns the memory that the replicated state of a process may use. */
+export function stateLimit(memory: ProcessMemory): MemoryUse {
+  const { heapBytes, totalBytes } = spareMemory(memory);
+  return { heapBytes: Math.floor(heapBytes * stateHeapShare), totalBytes: Math.floor(totalBytes / bytesPerStoredByte) };
+}
+
+/** Describes this process to a member or a node. Deno and Bun only imitate V8's statistics, so they get no limit. */
+export function processMemorySource(): MemorySource | undefined {
+  if ('deno' in process.versions || 'bun' in process.versions) return undefined;
+  return { limit: stateLimit(processMemory()), allocated, collectGarbage };
+}
+
+/** The young generation is left out, because nearly all of it is garbage. */
+function allocated(): MemoryUse {
+  const { used_heap_size: usedBytes, external_memory: bufferBytes } = v8.getHeapStatistics();
+  const youngBytes = v8.getHeapSpaceStatistics().find((space) => space.space_name === 'new_space')?.space_used_size ?? 0;
+  const heapBytes = Math.max(usedBytes - youngBytes - retainedBytes.heap, 0);
+  return { heapBytes, totalBytes: heapBytes + Math.max(bufferBytes - retainedBytes.buffers, 0) };
+}
+
+let collect: ((options?: { readonly type: 'minor' }) => void) | undefined;
+
+function collectGarbage(): void {
+  if (collect === undefined) {
+    // The flag affects only new contexts, so the program gets no global `gc`.
+    v8.setFlagsFromString('--expose-gc');
+    collect = runInNewContext('globalThis.gc') as typeof collect;
+  }
+  collect?.();
+  // V8 frees buffers in the background, and counts them until the next collection begins.
+  collect?.({ type: 'minor' });
+}
