@@ -391,10 +391,10 @@ importers:
         specifier: workspace:^
         version: link:../../packages/interface
       '@quorate/replica':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/replica
       '@quorate/server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/server
       jose:
         specifier: 'catalog:'
@@ -434,7 +434,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/interface
       '@quorate/replica':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/replica
       '@quorate/server':
         specifier: workspace:^
@@ -709,10 +709,10 @@ importers:
         specifier: workspace:^
         version: link:../interface
       '@quorate/member':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../member
       '@quorate/replica':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../replica
     devDependencies:
       '@quorate/conformance':
@@ -834,7 +834,7 @@ importers:
         specifier: workspace:^
         version: link:../interface
       '@quorate/replica':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../replica
     devDependencies:
       '@quorate/multi-paxos':
@@ -977,7 +977,7 @@ importers:
         specifier: workspace:^
         version: link:../links
       '@quorate/member':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../member
       '@quorate/multi-paxos':
         specifier: workspace:^
@@ -986,7 +986,7 @@ importers:
         specifier: workspace:^
         version: link:../raft
       '@quorate/replica':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../replica
       '@quorate/shards':
         specifier: workspace:^
@@ -1027,7 +1027,7 @@ importers:
         specifier: workspace:^
         version: link:../interface
       '@quorate/member':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../member
       '@quorate/replica':
         specifier: workspace:^
