@@ -4,6 +4,11 @@ import { clientLinkBounds, derivedLimits, linkBounds } from '../src/replica-limi
 
 const mib = 1024 * 1024;
 
+test('links between members carry what a higher limit has admitted, while those of clients do not', () => {
+  expect(linkBounds({ commandBytes: 1024 }).maxFrameBytes).toBeGreaterThan(64 * mib);
+  expect(clientLinkBounds({ commandBytes: 1024 }).maxFrameBytes).toBe(17 * mib);
+});
+
 test.each([
   ['the defaults', {}],
   ['large commands', { commandBytes: 40 * mib }],

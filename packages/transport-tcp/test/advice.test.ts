@@ -92,6 +92,20 @@ test('E_FRAME_SIZE: the frame arrives once both members have the same limit', ()
   expect(receiveWith(16_384).frames).toHaveLength(1);
 });
 
+test('E_FRAME_SIZE: a sender with too low a limit says so and reconnects, instead of throwing', () => {
+  const network = new FakeNetwork();
+  const one = start(network, recorder(1), { maxFrameBytes: 16_384 });
+  const two = start(network, recorder(2), { maxFrameBytes: 8192 });
+  dial(two, 1);
+  for (const bytes of [8193, 8192]) {
+    network.host.pass(5000);
+    say(two, 1, 'x'.repeat(bytes));
+    network.host.run();
+  }
+  expect(two.seen.troubles[0]).toMatch(/^E_FRAME_SIZE: .*got=8193/u);
+  expect(one.seen.frames).toHaveLength(1);
+});
+
 test('E_TOO_MANY_CONNECTIONS: all get a link once maxInbound is raised', () => {
   const network = new FakeNetwork();
   for (const id of [2, 3, 4]) dial(start(network, recorder(id)), 1);

@@ -20,6 +20,7 @@ const heartbeats: Lesson = {
   title: 'Heartbeats',
   scenario: {
     ...defaultScenario,
+    seed: 2,
     heartbeat: 50,
     requests: 0,
     seconds: 4,

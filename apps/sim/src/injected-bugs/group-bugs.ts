@@ -57,6 +57,7 @@ export const groupBugs: readonly InjectedBug[] = [
       // The commit index of the directory's last entry is not on the disk yet, and the node cannot ask the others.
       change: (plan) =>
         calmNodes(plan, {
+          nodeActions: [2200, 2250, 2300].map((atMs, id) => ({ id, atMs, kind: 'drop-group', forMs: 200 })),
           actions: [1, 2, 3].flatMap((member) => [
             { ...fault, atMs: 2500, kind: 'kill', member, forMs: 50 } as const,
             { ...fault, atMs: 2500 + member, kind: 'isolate', member, forMs: 3000 } as const,

@@ -21,6 +21,15 @@ function collect(boundBytes = 1000): { sent: string[]; overflows: number[]; outb
 const frame = (n: number): Uint8Array[] => [Uint8Array.of(n)];
 
 describe('the gates of sends', () => {
+  test('one frame may exceed the bound, but not two', () => {
+    const { overflows, outbox } = collect(10);
+    outbox.send(1, 'log', 1, [new Uint8Array(11)]);
+    outbox.send(1, 'log', 1, frame(1));
+    expect(overflows).toEqual([]);
+    outbox.send(1, 'log', 1, [new Uint8Array(11)]);
+    expect(overflows).toEqual([1]);
+  });
+
   test('a closed gate holds back what is behind it in its lane, and nothing else', () => {
     const { sent, outbox } = collect();
     outbox.send(1, 'log', 0, frame(1));

@@ -37,6 +37,23 @@ describe('a snapshot that is ahead of the state', () => {
     expect(node.replica.status().applied).toBe(5);
   });
 
+  test('ends a command whose entry it replaces, once the member has caught up', () => {
+    const scripted = new ScriptedMember();
+    const errors: unknown[] = [];
+    scripted.give({ role: leading(1) });
+    scripted.node.replica.submit(Uint8Array.of(1), Number.MAX_SAFE_INTEGER, (error) => errors.push(error));
+    scripted.cluster.world.pass(5);
+    scripted.give(scripted.write(1));
+    const snapshotMark = snapshotOn(scripted, 5);
+    scripted.give({ write: { snapshotMark, entries: [], compactBelow: 6, commit: 5 }, commit: { index: 5, gate: 2 } });
+    scripted.cluster.world.pass(100);
+    expect(errors).toEqual([]);
+    scripted.give({
+      reads: scripted.readContexts.map((context) => ({ context, index: 5, method: 'read-index', validUntil: Infinity })),
+    });
+    expect(errors).toMatchObject([{ code: 'E_NOT_LEADER', outcome: 'unknown' }]);
+  });
+
   test('supersedes an older one that is being restored', () => {
     const scripted = new ScriptedMember();
     const { node, cluster } = scripted;
