@@ -1,0 +1,56 @@
+import { cpSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { LaunchedMember } from '@quorate/processes';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { eventually, planned, small } from '../contract/cells.ts';
+import { embeddedNode } from '../contract/subjects/embedded.ts';
+import { health } from '../contract/subjects/health.ts';
+import { kv } from '../contract/subjects/kv.ts';
+import { lock } from '../contract/subjects/lock.ts';
+import { table } from '../contract/subjects/table.ts';
+import { buildRelease, lacksRelease } from '../fixtures/build-release.ts';
+import { protocols } from '../fixtures/operated-cluster.ts';
+
+const release = '4ab447f';
+const root = fileURLToPath(new URL('../../../..', import.meta.url));
+const cells = [kv, lock, health, table, embeddedNode].flatMap((subject) => protocols.map((protocol) => ({ subject, protocol })));
+
+describe.skipIf(lacksRelease(release))(`beside members of ${release}`, () => {
+  let built: ReturnType<typeof buildRelease>;
+  const inRelease = (path: string) => join(built.root, relative(root, path));
+  beforeAll(() => {
+    built = buildRelease(release);
+    // In the release's tree, the program around a node imports the release's packages.
+    const programs = dirname(embeddedNode.launch.program);
+    cpSync(programs, inRelease(programs), { recursive: true });
+    return built.remove;
+  });
+
+  test.each(cells)('$subject.name keeps every write in an upgrade with a rollback, with $protocol', async (cell) => {
+    const { subject } = cell;
+    const { cluster } = await planned(cell, { size: 3, flags: ['--snapshot-count=10'] });
+    const [n1, n2, n3] = cluster.members;
+    const old = { program: inRelease(subject.launch.program) };
+    await cluster.serve(old);
+    await subject.prepare?.(n1);
+    let written = 0;
+    // Enough commands for a snapshot go through all members, so each release reads what the other one wrote.
+    const writeAndCount = async () => {
+      for (const member of cluster.members) expect(await eventually(() => subject.count(member))).toBe(written);
+      for (let i = 0; i < 15; i++) await subject.write(cluster.members[i % 3], small(`key${written++}`));
+    };
+    const restart = async (member: LaunchedMember, version = {}) => {
+      await member.end('SIGTERM');
+      await member.serve(version);
+      await writeAndCount();
+    };
+    await writeAndCount();
+    await restart(n1);
+    await restart(n2);
+    await restart(n2, old);
+    await restart(n3);
+    await restart(n2);
+    await restart(n1);
+  });
+});
