@@ -28,6 +28,7 @@ const badConsistency = httpError(
   'E_REQUEST_FORM',
   'the only query parameter is consistency. Set it to linearizable or serializable.',
 );
+const memberInQuery = httpError(400, 'E_REQUEST_FORM', 'learner and name are not query parameters. Send them in the body.');
 const badMember = httpError(
   400,
   'E_REQUEST_FORM',
@@ -59,7 +60,7 @@ export function builtInRoutes(context: ServiceContext, options: ServiceApiOption
   const ofMember: typeof probes = [
     ['GET', '/status.json', 'client', (response) => sendJson(response, 200, status())],
     ['GET', '/v1/members', 'client', (response) => member.listMembers(response)],
-    ['POST', '/v1/members', 'privileged', (response) => addMember(member, response.req, response)],
+    ['POST', '/v1/members', 'privileged', (response, query) => addMember(member, response.req, response, query)],
     ['DELETE', '/v1/members/{id}', 'privileged', (response, _query, id) => member.removeMember(response, id)],
     ['POST', '/v1/members/{id}/promote', 'privileged', (response, _query, id) => member.promoteMember(response, id)],
     ['GET', '/v1/backup', 'privileged', (response, query) => backup(member, response, query)],
@@ -80,9 +81,10 @@ function backup(member: MemberRoutes, response: ServerResponse, query: URLSearch
   else sendError(response, badConsistency);
 }
 
-function addMember(member: MemberRoutes, request: IncomingMessage, response: ServerResponse): void {
+function addMember(member: MemberRoutes, request: IncomingMessage, response: ServerResponse, query: URLSearchParams): void {
   readJsonBody(request, response, maxMemberBytes, (body, error) => {
     if (error !== undefined) return sendError(response, error);
+    if (query.has('learner') || query.has('name')) return sendError(response, memberInQuery);
     // Unknown fields are refused, because a misspelt `learner` would add a voter.
     const { peerUrls, name = '', learner = false, ...unknown } = (body ?? {}) as Readonly<Record<string, unknown>>;
     const isValid = isTextList(peerUrls) && typeof name === 'string' && name.length <= 128 && typeof learner === 'boolean';

@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { at } from '@quorate/interface';
 import type { StateMachine } from '@quorate/interface';
 import type { FlagDefinition } from '../cli/flag-table.ts';
@@ -6,7 +6,7 @@ import { createMetrics, clusterIdOf, genesisOf, memberId } from '@quorate/member
 import { createLogger } from '../observability/logger.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
 import { CommandError, orThrow } from '../offline/command-error.ts';
-import { readCommandFlags, readRestoreFlags } from '../offline/command-flags.ts';
+import { readCommandFlags, restoreFlagsOf } from '../offline/command-flags.ts';
 import { examineDirectory } from '../offline/examine-directory.ts';
 import type { ExaminedDirectory } from '../offline/examine-directory.ts';
 import { firstStartFlags } from '../flags/first-start-flags.ts';
@@ -14,7 +14,7 @@ import { deferSignals } from '../offline/interruption.ts';
 import { withNewFile } from '../offline/new-file.ts';
 import { seedDirectory } from '../offline/seed-directory.ts';
 import type { FlagSources } from '../cli/parse-flags.ts';
-import type { ServiceDefinition } from '../service/service-definition.ts';
+import type { ServiceDefinition, ServiceParts } from '../service/service-definition.ts';
 import type { BackupFacts } from './backup-definition.ts';
 import { checkBackup, withBackup } from './backup-file.ts';
 import type { BackupReader } from './backup-file.ts';
@@ -24,13 +24,14 @@ import { seedOf } from './seed-of.ts';
 /** One invocation of a backup subcommand. `flags` is the table of that subcommand's own flags. */
 interface Call extends FlagSources {
   readonly service: ServiceDefinition;
+  readonly parts: ServiceParts;
   readonly path: string;
   readonly flags: readonly FlagDefinition[];
   readonly print: (line: string) => void;
 }
 
 /** Runs `backup`: downloads a backup from a running member, or builds one from the directory of a stopped member. */
-export async function backup({ service, path, argv, flags, print }: Call): Promise<void> {
+export async function backup({ service, parts, path, argv, flags, print }: Call): Promise<void> {
   const values = readCommandFlags(flags, argv);
   const directory = String(values.get('data-dir'));
   const { download, format } = service.backup ?? {};
@@ -41,7 +42,7 @@ export async function backup({ service, path, argv, flags, print }: Call): Promi
       64,
     );
   const chunks = (): Promise<Iterable<Uint8Array> | AsyncIterable<Uint8Array>> => {
-    if (directory !== '') return backupOfDirectory(service, directory);
+    if (directory !== '') return backupOfDirectory(service, parts, directory);
     if (download !== undefined) return download.open(values);
     throw new CommandError('E_FLAG_MISSING', '--data-dir is missing. Set it to the data directory of a stopped member.', 64);
   };
@@ -52,7 +53,11 @@ export async function backup({ service, path, argv, flags, print }: Call): Promi
   print(`Saved a backup of cluster ${info.clusterId} in ${path} (${statSync(path).size} bytes).`);
 }
 
-async function backupOfDirectory(service: ServiceDefinition, directory: string): Promise<Iterable<Uint8Array>> {
+async function backupOfDirectory(
+  service: ServiceDefinition,
+  parts: ServiceParts,
+  directory: string,
+): Promise<Iterable<Uint8Array>> {
   const { machine } = readerOf(service);
   const look = ({ clusterId, status }: ExaminedDirectory): Iterable<Uint8Array> => {
     const { ordinal, clusterMs, tokenOffset } = status;
@@ -71,18 +76,20 @@ async function backupOfDirectory(service: ServiceDefinition, directory: string):
   };
   // The whole log is applied, because the commit index on disk lags behind the acknowledged writes, even after a graceful
   // shutdown.
-  return orThrow(await examineDirectory(directory, { service: service.name, stateMachine: machine, wholeLog: true }, look));
+  return orThrow(
+    await examineDirectory(directory, { service: service.name, stateMachine: machine, parts, wholeLog: true }, look),
+  );
 }
 
 /** Runs `restore`: creates the data directory of one member of a new cluster from a backup file. */
-export async function restore({ service, path, argv, env, flags: more, print }: Call): Promise<void> {
-  const flags = readRestoreFlags(service, argv, more, env);
+export async function restore({ service, parts, path, argv, env, flags: more, print }: Call): Promise<void> {
+  const flags = restoreFlagsOf(service, { argv, env }, more, parts);
   await withBackup(path, readerOf(service, flags), async (loaded) => {
     const plan = service.backup?.restore?.(loaded, flags);
     const seed = { ...seedOf(service.name, loaded), ...plan?.seed };
     // A storage has no call that undoes a restore, and the slow part, checking the backup, is over.
     const release = deferSignals('the restore');
-    const { name, clusterId, protocol } = orThrow(await seedDirectory(flags, seed, print).finally(release));
+    const { name, clusterId, protocol } = orThrow(await seedDirectory(flags, seed, print, parts).finally(release));
     const where = `${flags.dataDir}: ${name} of cluster ${clusterId} (${protocol})`;
     const usual = [`Restored ${path} into ${where}.`, 'Start the members once all are restored with this cluster id.'];
     for (const line of plan?.messages?.(where) ?? usual) print(line);
@@ -90,9 +97,9 @@ export async function restore({ service, path, argv, env, flags: more, print }: 
 }
 
 /** Runs `inspect`: prints the facts about a backup file or a data directory. */
-export async function inspect({ service, path, argv, flags, print }: Call): Promise<void> {
+export async function inspect({ service, parts, path, argv, flags, print }: Call): Promise<void> {
   const asJson = readCommandFlags(flags, argv).get('json') === true;
-  const facts = await factsOf(service, path);
+  const facts = await factsOf(service, parts, path);
   const lines = Object.entries(facts).map(
     ([name, value]) => `${labelOf(name).padEnd(19)} ${[value].flat().join(', ') || 'none'}`,
   );
@@ -100,9 +107,9 @@ export async function inspect({ service, path, argv, flags, print }: Call): Prom
 }
 
 /** Runs `verify`: loads a backup file or a data directory, and prints a summary if it is intact. */
-export async function verify({ service, path, argv, flags, print }: Call): Promise<void> {
+export async function verify({ service, parts, path, argv, flags, print }: Call): Promise<void> {
   readCommandFlags(flags, argv);
-  const facts = await factsOf(service, path);
+  const facts = await factsOf(service, parts, path);
   const summary = (service.backup?.summaryFacts ?? ['clusterId']).map((name) => `${labelOf(name)}: ${String(facts[name])}`);
   print(`${path} is a sound ${String(facts['kind'])} (${summary.join(', ')}).`);
   for (const repair of [facts['repairsAtStart'] ?? []].flat()) print(`The next start will report: ${repair}`);
@@ -112,12 +119,13 @@ function labelOf(name: string): string {
   return name.replaceAll(/[A-Z]/gu, ' $&').toLowerCase();
 }
 
-async function factsOf(service: ServiceDefinition, path: string): Promise<BackupFacts> {
+async function factsOf(service: ServiceDefinition, parts: ServiceParts, path: string): Promise<BackupFacts> {
   const reader = readerOf(service);
   const describe = (): BackupFacts | undefined => service.backup?.describe?.(reader.machine);
-  if (statSync(path).isDirectory()) {
+  // An own storage may use --data-dir only as a name, and keep its data elsewhere.
+  if ((parts.storage !== undefined && !existsSync(path)) || statSync(path).isDirectory()) {
     const look = (found: ExaminedDirectory): BackupFacts => ({ ...memberFacts(found), ...describe() });
-    return orThrow(await examineDirectory(path, { service: service.name, stateMachine: reader.machine }, look));
+    return orThrow(await examineDirectory(path, { service: service.name, stateMachine: reader.machine, parts }, look));
   }
   return withBackup(path, reader, ({ kind = 'backup', info, sha256 }) => ({
     kind,

@@ -1,7 +1,7 @@
 import type { FlagDefinition } from '../cli/flag-table.ts';
 import type { FlagSources } from '../cli/parse-flags.ts';
 import type { OfflineCommand } from '../offline/run-command.ts';
-import type { ServiceDefinition } from '../service/service-definition.ts';
+import type { ServiceDefinition, ServiceParts } from '../service/service-definition.ts';
 
 const readOnly = [
   'PATH is a backup file or the data directory of a stopped member. It is only read. The exit code is 65 if it is damaged.',
@@ -25,13 +25,17 @@ type Actions = typeof import('./backup-actions.ts');
  * Returns the subcommands that every service has: `backup`, `restore`, `inspect` and `verify`. `restore` reads the member's
  * environment variables from `env`.
  */
-export function backupCommands(service: ServiceDefinition, env: FlagSources['env']): Readonly<Record<string, OfflineCommand>> {
+export function backupCommands(
+  service: ServiceDefinition,
+  env: FlagSources['env'],
+  parts: ServiceParts = {},
+): Readonly<Record<string, OfflineCommand>> {
   const { download, restoreFlags = [] } = service.backup ?? {};
   const backupFlags = [...(download?.flags ?? []), dataDirFlag];
   const load = (name: keyof Actions, flags: readonly FlagDefinition[]): OfflineCommand['load'] => {
     return async () => {
       const action = (await import('./backup-actions.ts'))[name];
-      return (path, argv, print) => action({ service, path, argv, env, flags, print });
+      return (path, argv, print) => action({ service, parts, path, argv, env, flags, print });
     };
   };
   return {
@@ -74,5 +78,5 @@ export async function restoreService(
   print: (line: string) => void,
 ): Promise<void> {
   const { restore } = await import('./backup-actions.ts');
-  await restore({ service, path, argv, env: process.env, flags: service.backup?.restoreFlags ?? [], print });
+  await restore({ service, parts: {}, path, argv, env: process.env, flags: service.backup?.restoreFlags ?? [], print });
 }

@@ -1,7 +1,8 @@
-import { constants, promises as files, readFileSync } from 'node:fs';
+import { constants, promises as files } from 'node:fs';
 import type { SecureContext } from 'node:tls';
 import { Certificates } from '@quorate/transport-tcp';
 import type { FlagValues } from '../cli/flag-values.ts';
+import { readTextFile } from '../cli/text-file.ts';
 import { CommandError } from './command-error.ts';
 
 /** The credentials with which a migration connects to its source cluster. */
@@ -23,7 +24,6 @@ export interface CutOver {
 /** Reads `--user`, `--password-file`, `--cacert`, `--cert` and `--key`. No error repeats a value, which may hold a password. */
 export async function readSourceAccess(flags: FlagValues['values']): Promise<SourceAccess> {
   const has = (flag: string): boolean => String(flags.get(flag) ?? '') !== '';
-  const read = (flag: string): string | undefined => (has(flag) ? readFileSync(String(flags.get(flag)), 'utf8') : undefined);
   const needBoth = (one: string, other: string): void => {
     if (has(one) !== has(other))
       throw new CommandError('E_FLAG_MISSING', `--${one} and --${other} must be used together. Set both.`, 64);
@@ -38,8 +38,7 @@ export async function readSourceAccess(flags: FlagValues['values']): Promise<Sou
   // A service without users has only the flag for the password.
   if (flags.has('user')) needBoth('user', 'password-file');
   needBoth('cert', 'key');
-  const password = read('password-file')?.replace(/^\uFEFF|\r?\n$/gu, '');
-  const login = password === undefined ? undefined : { name, password };
+  const login = has('user') ? { name, password: await readPassword(String(flags.get('password-file'))) } : undefined;
   const path = (flag: string): string | undefined => (has(flag) ? String(flags.get(flag)) : undefined);
   const paths = { trustedCaFile: path('cacert'), certFile: path('cert'), keyFile: path('key') };
   // Check the files first, so that a missing one is reported as an I/O error (exit code 74) and not as a TLS error (78).
@@ -50,6 +49,19 @@ export async function readSourceAccess(flags: FlagValues['values']): Promise<Sou
   } catch (error) {
     throw new CommandError('E_TLS', (error as Error).message.replace(/^E_[A-Z]+: /u, ''), 78);
   }
+}
+
+/** Returns the file's only line that is not blank. Spaces in that line belong to the password. */
+async function readPassword(path: string): Promise<string> {
+  await files.access(path, constants.R_OK);
+  const refuse = (why: string): CommandError =>
+    new CommandError('E_FLAG_VALUE', `--password-file ${path} ${why}. It must hold only the password, on one line.`, 78);
+  const file = readTextFile(path);
+  if ('bad' in file) throw refuse(file.bad);
+  const [password, ...others] = file.text.split('\n').filter((line) => line.trim() !== '');
+  if (password === undefined) throw refuse('is empty');
+  if (others.length > 0) throw refuse(`has ${others.length + 1} lines of text`);
+  return password;
 }
 
 /** Reads `--quiet-time` and starts to wait for a line on stdin. Resolves with undefined if `--now` is set. */

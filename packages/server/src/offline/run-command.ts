@@ -1,5 +1,7 @@
 import { flagHelp } from '../cli/flag-help.ts';
 import type { FlagDefinition } from '../cli/flag-table.ts';
+import { variableOf } from '../cli/parse-flags.ts';
+import type { FlagSources } from '../cli/parse-flags.ts';
 import { findSubcommand, versionLine } from '../cli/subcommands.ts';
 import { keepHangupIgnored } from '../service/hangup.ts';
 import { CommandError, fileError, isCommandError } from './command-error.ts';
@@ -15,8 +17,9 @@ export interface OfflineCommand {
   readonly load: () => Promise<(path: string, argv: readonly string[], print: (line: string) => void) => Promise<void>>;
 }
 
-/** The output streams of a subcommand. Default: those of the process. */
+/** The environment and the output streams of a subcommand. Default: those of the process. */
 interface Output {
+  readonly env?: FlagSources['env'] | undefined;
   readonly stdout?: ((text: string) => void) | undefined;
   readonly stderr?: ((text: string) => void) | undefined;
 }
@@ -59,6 +62,8 @@ async function runCommand(name: string, command: OfflineCommand, argv: readonly 
     else if (/^(?:-|$)/u.test(path)) throw new CommandError('E_ARGUMENT', `${argument} is missing. Usage: ${usage} [flags]`, 64);
     else {
       keepHangupIgnored();
+      // A restore reads a member's flags, and their variables with them.
+      if (!name.endsWith(' restore')) for (const note of ignoredVariables(flags, rest, output.env ?? process.env)) stderr(note);
       const run = await load();
       await run(path, rest, (line) => stdout(`${line}\n`));
     }
@@ -70,6 +75,12 @@ async function runCommand(name: string, command: OfflineCommand, argv: readonly 
   } finally {
     for (const stream of [process.stdout, process.stderr]) await new Promise((resolve) => void stream.write('', resolve));
   }
+}
+
+function ignoredVariables(flags: readonly FlagDefinition[], argv: readonly string[], env: FlagSources['env']): string[] {
+  return flags
+    .filter(({ name }) => Boolean(env[variableOf(name)]) && !argv.some((word) => word.split('=')[0] === `--${name}`))
+    .map(({ name }) => `ignored: ${variableOf(name)}, because this subcommand reads only the flag --${name}\n`);
 }
 
 function explained(error: Error): CommandError {

@@ -46,7 +46,7 @@ export interface ServiceProcess {
  */
 export async function runService(definition: ServiceDefinition, io: ServiceProcess = {}): Promise<number> {
   checkDefinition(definition, 'runService', 'createStateMachine');
-  return run(definition, backupCommands(definition, io.env ?? process.env), io);
+  return run(definition, backupCommands(definition, io.env ?? process.env, io.parts), io);
 }
 
 /**

@@ -84,6 +84,7 @@ test('members are added, promoted and removed, and a malformed member is refused
   const peerUrls = ['tcp://127.0.0.1:2'];
   for (const body of [null, [], { peerUrls: [1] }, { peerUrls: ['nonsense'] }, { peerUrls, lerner: true }, { peerUrls, name: 1 }])
     expect((await send('POST /v1/members', json, JSON.stringify(body))).status, JSON.stringify(body)).toBe(400);
+  expect((await send('POST /v1/members?learner=true', json, JSON.stringify({ peerUrls }))).status).toBe(400);
   expect((await send('POST /v1/members', {}, '{}')).status).toBe(415);
   expect((await send('POST /v1/members', json, ' '.repeat(20_000))).status).toBe(413);
   await send('POST /v1/members', json, JSON.stringify({ peerUrls, learner: true }));

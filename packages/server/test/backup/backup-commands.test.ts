@@ -129,3 +129,10 @@ test('--force-new-cluster changes nothing if the start cannot succeed', async ()
     expect(readFileSync(file('old/identity'), 'utf8')).toBe(identity);
   }
 });
+
+test('a subcommand names a variable that it does not read', async () => {
+  const lines: string[] = [];
+  const env = { QUORATE_DATA_DIR: 'data' };
+  await runService(registerService, { argv: ['backup', tmpdir()], env, stderr: (line) => void lines.push(line) });
+  expect(lines[0]).toBe('ignored: QUORATE_DATA_DIR, because this subcommand reads only the flag --data-dir\n');
+});
