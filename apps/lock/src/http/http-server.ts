@@ -1,10 +1,11 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { readJsonBody, type HttpError, type HttpListenerOptions, type HttpTarget } from '@quorate/server/service';
+import { readBody, readJsonBody, type HttpError, type HttpListenerOptions, type HttpTarget } from '@quorate/server/service';
 import { admit, serveAuthorized } from './authorize.ts';
 import { Call } from './call.ts';
 import { apiError } from './api-error.ts';
 import { schemaProblem, type JsonSchema } from './json-schema.ts';
 import type { LockApi } from './lock-api.ts';
+import { fieldsOf, hasBody } from './optional-body.ts';
 import { pathSchemas, router, type FoundPath, type Route } from './route.ts';
 
 /** The dependencies and limits of the HTTP server. */
@@ -90,6 +91,8 @@ function take(
   }
   const values: Record<string, unknown> = {};
   const problem = readPath(found.values, values) ?? readQuery(route, query, values);
+  if (problem === undefined && route.body === undefined && route.path.startsWith('/v1/') && hasBody(request))
+    return readBody(request, response, maxBodyBytes, (bytes) => serveOptionalBody({ api, call, values }, bytes));
   if (problem !== undefined || route.body === undefined) {
     request.resume();
     call.values = values;
@@ -110,8 +113,28 @@ function serveBody({ api, call, values, body }: BodyCall, value: unknown, error:
   if (error !== undefined) return call.fail(error);
   const problem = schemaProblem(body, value, 'the body');
   if (problem !== undefined) return call.fail(badRequest(problem));
+  const { sessionKey = values['sessionKey'] } = value as Record<string, unknown>;
+  if (sessionKey !== (values['sessionKey'] ?? sessionKey)) return call.fail(badRequest(conflict('sessionKey')));
   // Path parameters are merged last, so that the body cannot name a different lock than the path.
   call.values = Object.assign({}, value, values);
+  return serveAuthorized(api, call);
+}
+
+/** Takes the route's parameters from the body too. Other fields are only logged, because earlier versions accepted any body here. */
+function serveOptionalBody({ api, call, values }: Omit<BodyCall, 'body'>, bytes: Buffer | undefined): void {
+  const fields = bytes && fieldsOf(bytes);
+  if (fields === undefined) return call.fail(badRequest(`the body is ${bytes === undefined ? 'too large' : 'not valid JSON'}`));
+  const { id, query = {} } = call.route;
+  const ignored: string[] = [];
+  for (const [name, text] of fields) {
+    const schema = Object.hasOwn(query, name) ? query[name] : Object.hasOwn(values, name) ? pathSchemas[name] : undefined;
+    if (schema === undefined) ignored.push(name);
+    const problem = schema && readOnce({ name, text, schema }, values);
+    if (problem !== undefined) return call.fail(badRequest(problem));
+  }
+  if (ignored.length > 0)
+    api.options.logger.warn('ignored: unknown fields in a request body', { route: id, fields: ignored.join().slice(0, 100) });
+  call.values = values;
   return serveAuthorized(api, call);
 }
 
@@ -127,29 +150,46 @@ function readPath(parts: readonly string[], values: Record<string, unknown>): st
 }
 
 function readQuery(
-  { query = {}, queryRequired = [], forProbes }: Route,
+  { query = {}, queryRequired = [], forProbes, body }: Route,
   text: string,
   values: Record<string, unknown>,
 ): string | undefined {
   for (const [name, value] of text === '' ? [] : new URLSearchParams(text)) {
-    const schema = Object.hasOwn(query, name) ? query[name] : undefined;
+    const schema = Object.hasOwn(query, name) ? query[name] : name === 'sessionKey' ? body?.properties?.[name] : undefined;
     // Health checks are often configured for other services, such as etcd, so unknown parameters are ignored.
     if (schema === undefined && forProbes === true) continue;
     if (schema === undefined)
       return `unknown query parameter ${JSON.stringify(name)} (known parameters: ${Object.keys(query).join(', ') || 'none'})`;
     const before = forProbes === true ? values[name] : undefined;
     // A health check can repeat `exclude` to exclude several checks, so repeated values are joined.
-    const problem = readText({ name, text: typeof before === 'string' ? `${before},${value}` : value, schema }, values);
+    const problem =
+      typeof before === 'string'
+        ? readText({ name, text: `${before},${value}`, schema }, values)
+        : readOnce({ name, text: value, schema }, values);
     if (problem !== undefined) return problem;
   }
   for (const name of queryRequired) if (!Object.hasOwn(values, name)) return `the query parameter ${name} is missing`;
   return undefined;
 }
 
-function readText(
-  { name, text, schema }: { readonly name: string; readonly text: string; readonly schema: JsonSchema },
-  values: Record<string, unknown>,
-): string | undefined {
+interface Parameter {
+  readonly name: string;
+  readonly text: string;
+  readonly schema: JsonSchema;
+}
+
+/** Like `readText`, but a parameter that is given again must have the same value. */
+function readOnce(parameter: Parameter, values: Record<string, unknown>): string | undefined {
+  const { name } = parameter;
+  const before = values[name];
+  return readText(parameter, values) ?? (before === undefined || before === values[name] ? undefined : conflict(name));
+}
+
+function conflict(name: string): string {
+  return `${name} is given twice, with different values`;
+}
+
+function readText({ name, text, schema }: Parameter, values: Record<string, unknown>): string | undefined {
   const value = schema.type === 'integer' && /^\d{1,16}$/u.test(text) ? Number(text) : text;
   values[name] = value;
   return schemaProblem(schema, value, name);

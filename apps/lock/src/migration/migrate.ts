@@ -10,6 +10,8 @@ import { zxidText } from './zxids.ts';
 export async function migrate(path: string, argv: readonly string[], say: (line: string) => void): Promise<void> {
   const cut = argv.indexOf('--');
   const flags = readCommandFlags(migrateFlags, cut < 0 ? argv : argv.slice(0, cut));
+  if (flags.get('now') === true && argv.some((word) => word.startsWith('--quiet-time')))
+    say('ignored: --quiet-time, because --now is set');
   const source = await readSourceOptions(flags);
   // Validate the member flags now, so that a mistake does not show up only after the operator has stopped the clients.
   if (cut >= 0) readRestoreFlags(lockService(), argv.slice(cut + 1));

@@ -3,10 +3,11 @@ import { join } from 'node:path';
 import type { ImportedSettings, ImportInput, SettingsImporter } from '@quorate/server/service';
 import { translateListeners } from './listeners.ts';
 import { checkOtherSettings } from './other-settings.ts';
-import { readProperties, readSystemProperties } from './read-settings.ts';
+import { readProperties } from './read-settings.ts';
 import type { Setting } from './read-settings.ts';
 import { translateSecurity } from './security.ts';
 import { translateServers } from './servers.ts';
+import { addSystemProperties, reportSystemProperties } from './system-properties.ts';
 import { Translation } from './translation.ts';
 
 /** The zoo.cfg settings that map directly to one flag each. */
@@ -45,8 +46,16 @@ function read({ positionals: [word], given, defaults, env }: ImportInput): Impor
   }
   if (word !== undefined && (translation.flag('config-file') ?? word) !== word)
     translation.fail(`two config files are given: ${word} and the one in --config-file. Give only one.`);
-  if (path === '') return translation;
-  translation.add(readSystemProperties(path, env));
+  const ofImages = Object.keys(env).filter((name) => /^ZOO(?:KEEPER)?_/u.test(name));
+  if (ofImages.length > 0)
+    translation.warnings.push(
+      `ignored: ${ofImages.join(', ')}, because the variables of ZooKeeper's images are not read. Use zoo.cfg or flags`,
+    );
+  if (path === '') {
+    reportSystemProperties(translation, env);
+    return translation;
+  }
+  addSystemProperties(translation, path, env);
   translation.add(readProperties(path));
   const dynamic = translation.take('dynamicConfigFile');
   if (dynamic !== undefined) translation.add(readProperties(dynamic.value));

@@ -43,7 +43,10 @@ export class Translation implements ImportedSettings {
     const setting = this.left.get(key);
     this.left.delete(key);
     if (setting === undefined || setting.value === '') return undefined;
-    if (/(^|\s)#/u.test(setting.value)) this.refuse(setting, 'has a comment after its value. Move the comment to its own line');
+    if (setting.isUncertain === true)
+      this.refuse(setting, 'depends on a condition, a command or an unset variable, and scripts are not run. Set it in zoo.cfg');
+    else if (/(^|\s)#/u.test(setting.value))
+      this.refuse(setting, 'has a comment after its value. Move the comment to its own line');
     else if (/^["'“‘]|["'”’]$/u.test(setting.value)) this.refuse(setting, 'has quotes around its value. Remove them');
     else return setting;
     return undefined;

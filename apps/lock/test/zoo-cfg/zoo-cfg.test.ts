@@ -139,3 +139,67 @@ describe('zoo.cfg', () => {
     expect(resolve(`${three}dataLogDir=DATA/log`, { files, argv: ['--data-dir=/new'] }).refusal).toBe('');
   });
 });
+
+describe('a system property', () => {
+  const sasl = '-Dzookeeper.sessionRequireClientSASLAuth';
+  const withScript = (script: string, cfg = stock) =>
+    resolve(cfg, { files: { 'java.env': script.replaceAll('SASL', sasl), 'more.env': `JVMFLAGS=${sasl}=true` } });
+
+  test.each([
+    'SERVER_JVMFLAGS=SASL="true"',
+    `export JVMFLAGS="-Xmx1g SASL='true'" # it's on`,
+    'JVMFLAGS="-Xmx1g \\\n  SASL=\\"true\\""',
+    'JVMFLAGS="-Dmark=a #b\n  SASL=true"',
+    'JVMFLAGS=SASL=true; export JVMFLAGS',
+    'CLIENT_JVMFLAGS=SASL=false; JVMFLAGS+=" SASL=true"',
+    'ON=true\nJVMFLAGS="$JVMFLAGS SASL=$ON -Dzookeeper.log.dir=$(pwd)"',
+    `JVMFLAGS="SASL=\${ON:-true}"`,
+    'JVMFLAGS=SASL=true\nSERVER_JVMFLAGS=SASL=false\nUNUSED=SASL=false',
+    '. "$ZOOCFGDIR/more.env"',
+    'source "$(dirname "$BASH_SOURCE")/more.env"',
+    '[ -f absent ] && . absent\nif [ -f more.env ]; then . ./more.env; fi',
+  ])('is found in %j', (script) => {
+    const { refusal, extra } = withScript(script);
+    expect([refusal, extra.get('require-sasl')]).toEqual(['', true]);
+  });
+
+  test.each([
+    'JVMFLAGS=SASL=$ON',
+    'JVMFLAGS="SASL=$(cat on)"',
+    'if test -f a; then JVMFLAGS=SASL=true; else JVMFLAGS=SASL=false; fi',
+    'ON=true\ntest -f a && ON=false\nJVMFLAGS=SASL=$ON',
+  ])('is refused in %j, until zoo.cfg sets it', (script) => {
+    expect(withScript(script).refusal).toMatch(/sessionRequireClientSASLAuth in .*java\.env depends on/u);
+    expect(withScript(script, `${stock}sessionRequireClientSASLAuth=true`).refusal).toBe('');
+  });
+
+  test.each([
+    ['. absent.env', /absent\.env does not exist/u],
+    ['. java.env', /is sourced after 64 others/u],
+    ['JVMFLAGS="$(cat flags)"', /JVMFLAGS takes options from a command/u],
+    ['JVMFLAGS="SASL=true', /unmatched quote/u],
+  ])('may hide behind %j, which stops the start', (script, cause) => {
+    expect(withScript(script).refusal).toMatch(cause);
+  });
+
+  test.each(['JVMFLAGS', 'KAFKA_OPTS', 'EXTRA_ARGS', 'JAVA_TOOL_OPTIONS'])('is found in the variable %s', (name) => {
+    const env = { [name]: `${sasl}="true"` };
+    expect(resolve(stock, { env }).extra.get('require-sasl')).toBe(true);
+    expect(firstStartFlags(lockService(), { argv: [], env }).problems[0]?.text).toMatch(/Give --config-file or --require-sasl/u);
+  });
+});
+
+test("zoo.cfg overrides an image's defaults, which fill in the rest", () => {
+  const env = { QUORATE_DEFAULT_DATA_DIR: 'volume', QUORATE_DEFAULT_HOST: 'pod', QUORATE_DEFAULT_CLIENT_PORT: '9' };
+  const overridden = { refusal: '', name: 'n2', dataDir: 'DATA', listenApiUrls: [] };
+  expect(resolve(`${three}admin.enableServer=false`, { env })).toMatchObject(overridden);
+  expect(resolve('clientPort=2181', { env })).toMatchObject({
+    refusal: '',
+    dataDir: 'volume',
+    listenApiUrls: ['http://127.0.0.1:9'],
+  });
+});
+
+test("the variables of ZooKeeper's images are logged as ignored", () => {
+  expect(resolve(stock, { env: { ZOO_MY_ID: '1' } }).warnings).toContain('ignored: ZOO_MY_ID');
+});

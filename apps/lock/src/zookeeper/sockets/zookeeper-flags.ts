@@ -97,10 +97,20 @@ export function saslUsers({ extra }: MemberFlags): ReadonlyMap<string, string> |
   const path = String(extra.get('sasl-users-file'));
   if (path === '') return undefined;
   const file = readJsonFile(path);
-  const value = 'value' in file ? file.value : undefined;
-  const entries = typeof value === 'object' && value !== null && !Array.isArray(value) ? Object.entries(value) : [];
-  if (entries.length > 0 && entries.every(([, password]) => typeof password === 'string')) return new Map(entries);
-  return `--sasl-users-file ${path} cannot be read, or has no users. Give a file with a JSON object such as {"kafka": "password"}.`;
+  const refuse = (why: string): string =>
+    `--sasl-users-file ${path} ${why}. Give a file with a JSON object such as {"kafka": "password"}.`;
+  // A parser's message that has no position quotes the file, and with it the passwords.
+  if ('problem' in file)
+    return refuse(file.problem.replace(/^(is not JSON) \(.*".*/su, '$1 (use straight double quotes, and no comments)'));
+  const { value } = file;
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return refuse('does not hold an object');
+  const users = new Map<string, string>();
+  for (const [user, password] of Object.entries(value)) {
+    if (typeof password !== 'string') return refuse(`has a password for ${JSON.stringify(user)} that is not a string`);
+    if (password.trim() === '') return refuse(`has an empty password for ${JSON.stringify(user)}`);
+    users.set(user, password);
+  }
+  return users.size > 0 ? users : refuse('has no users');
 }
 
 /** Adds the problems that the flag table cannot detect, such as conflicts between flags, to `problems`. */
