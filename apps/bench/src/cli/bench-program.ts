@@ -10,10 +10,12 @@ import { scorecardCommand } from './scorecard-command.ts';
 import { internalExit, usageExit } from './exit-codes.ts';
 import type { CommandIo } from './command-io.ts';
 import { versusCommand } from './versus-command.ts';
+import { ignoredFlags } from './ignored-flags.ts';
 
 /** Runs the command that `argv` names, and returns its exit code. */
 export async function benchProgram(argv: readonly string[], io: CommandIo): Promise<number> {
   const line = parseCommandLine(argv, io.version);
+  if ('values' in line) for (const note of ignoredFlags(line)) io.stderr(`${note}\n`);
   try {
     switch (line.kind) {
       case 'print':

@@ -157,7 +157,8 @@ export function parseCommandLine(argv: readonly string[], version: string): Comm
   if (line.kind !== 'run') return line;
   const { name, given, operands } = line;
   const { flags, presets } = commands[name];
-  const chosen = Object.keys(presets).filter((preset) => given.values.get(preset)?.text === 'true');
+  const switches = flagValues(flags, given).values;
+  const chosen = Object.keys(presets).filter((preset) => switches.get(preset) === true);
   // Failure detectors have nothing to do with the systems of a config.
   const preset: Command['presets'][string] = {
     ...presets[chosen[0] ?? ''],

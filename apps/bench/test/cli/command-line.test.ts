@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { listOf, parseCommandLine } from '../../src/cli/command-line.ts';
+import { ignoredFlags } from '../../src/cli/ignored-flags.ts';
 
 function refused(argv: readonly string[]): readonly string[] {
   const line = parseCommandLine(argv, '1.2.3');
@@ -20,6 +21,26 @@ describe('the command line', () => {
     expect(refused(['compare', '--storages', 'file,file'])).toEqual([
       'E_FLAG_VALUE: --storages lists "file" twice. Remove the duplicate.',
     ]);
+  });
+
+  it.each([
+    ['calibrate --seconds=3', '--quick'],
+    ['compare --value-bytes=3', '--workloads=lock'],
+    ['versus --seconds=3', '--check-perf=s'],
+    ['groups --rounds=3', '--parts=regions'],
+    ['shards --partitions=8', '--parts=regions'],
+    ['run --keys=3', '--workload=lock'],
+    ['run --prefix=a', '--config=a.mjs'],
+  ])('reports the flag of "%s" as ignored only beside %s', (words, other) => {
+    const notes = (...more: string[]) => {
+      const line = parseCommandLine([...words.split(' '), ...more], '');
+      return 'values' in line ? ignoredFlags(line) : line;
+    };
+    expect([notes(), notes(other)]).toEqual([[], [expect.stringContaining(`ignored: ${words.split(/[ =]/u)[1]},`)]]);
+  });
+
+  it('applies a preset however its switch is spelt', () => {
+    expect(parseCommandLine(['compare', '--quick=yes'], '')).toEqual(parseCommandLine(['compare', '--quick'], ''));
   });
 
   it('refuses more busy groups than groups', () => {

@@ -35,7 +35,9 @@ export function readAuthToken(text: string): JwtKeys | undefined {
   if (verifyingKey === undefined) throw new RangeError('needs a priv-key or pub-key option for JWT');
   if (derived?.equals(verifyingKey) === false) throw new RangeError('has a pub-key that does not match its priv-key');
   const { namedCurve, modulusLength = minRsaBits } = verifyingKey.asymmetricKeyDetails ?? {};
-  if (modulusLength < minRsaBits || verifyingKey.symmetricKeySize === 0)
+  // A secret is the whole file with its line breaks, as in etcd, so that both accept the same tokens.
+  const isBlank = verifyingKey.type === 'secret' && verifyingKey.export().toString().trim() === '';
+  if (modulusLength < minRsaBits || isBlank)
     throw new RangeError('has a key that is too short. Use an RSA key of at least 2048 bits, or a non-empty secret');
   const allowed = methods[namedCurve ?? verifyingKey.asymmetricKeyType ?? 'secret'] ?? [];
   if (!allowed.includes(algorithm))

@@ -19,6 +19,8 @@ export async function migrate(path: string, argv: readonly string[], print: (lin
   const service = kvService();
   const cut = argv.indexOf('--');
   const flags = readCommandFlags(migrateFlags, cut < 0 ? argv : argv.slice(0, cut));
+  if (flags.get('now') === true && argv.some((word) => word.startsWith('--quiet-time')))
+    print('ignored: --quiet-time, because --now is set');
   const source = await readSourceOptions(flags);
   // Validate the member's flags now, so that a mistake shows before the operator has stopped etcd's clients.
   if (cut >= 0) readRestoreFlags(service, argv.slice(cut + 1), service.backup?.restoreFlags);

@@ -38,7 +38,16 @@ export async function simProgram(
     if (typeof values === 'string') return refuse([values], usage);
     input = { values, config };
   }
+  for (const note of ignoredFlags(line, input.values)) io.stderr(`ignored: ${note}\n`);
   if (line.kind === 'run') return runCommand(input, executorFor, io);
   if (line.kind === 'view') return viewCommand(input, line.files[0], io);
   return line.kind === 'replay' ? replayCommand(input, io) : shrinkCommand(input, executorFor, io);
+}
+
+/** Names the given flags that have no effect, each with the reason. */
+function ignoredFlags({ kind, given }: { kind: string; given: ReadonlySet<string> }, values: CommandInput['values']): string[] {
+  if (kind === 'run')
+    return given.has('shrink-runs') && values.get('shrink') !== true ? ['--shrink-runs, because --shrink is not set'] : [];
+  const replaced = given.has('seed') ? [] : ['protocol', 'seconds'].filter((flag) => given.has(flag));
+  return replaced.map((flag) => `--${flag}, because without --seed the config's replay selects the run`);
 }

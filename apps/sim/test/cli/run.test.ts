@@ -57,6 +57,11 @@ describe('a run', () => {
     expect(io.out).toMatch(/kill +14\n/u);
   });
 
+  test.each([false, true])('reports --shrink-runs as ignored unless it shrinks: %s', async (shrinks) => {
+    const { io } = await run(`--seeds 1 --shrink-runs 5 --shrink=${shrinks}`, ({ seed }) => seedAnswer(seed));
+    expect(io.err.includes('ignored: --shrink-runs')).toBe(!shrinks);
+  });
+
   test('JSON alone on stdout; the same in the report file', async () => {
     const file = join(folder, 'report.json');
     const { io } = await run(`--seeds 4 --json --report ${file}`, ({ seed, twice }) => seedAnswer(seed, { runs: twice ? 2 : 1 }));

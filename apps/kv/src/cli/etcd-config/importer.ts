@@ -27,10 +27,22 @@ function read(input: ImportInput): ImportedSettings {
   override(settings, new Map(flags.map(([name, { text, source }]) => [name, { text, origin: source }])), findings);
   const values = classifySettings(settings, findings);
   checkDirectory(input, values, findings);
+  noteIgnored(input, values, findings);
   // Log which `ETCD_` variables take effect, because older releases ignored them.
   const inEffect = [...values].filter(([name, { origin }]) => origin.startsWith('ETCD_') && !input.given.has(name));
   if (inEffect.length > 0) findings.notes.unshift(`using ${inEffect.map(([, { origin }]) => origin).join(', ')}`);
   return { values, notes: findings.notes, warnings: findings.warnings, problems: findings.problems };
+}
+
+/** Notes the store's settings that another one makes ineffective. */
+function noteIgnored({ given }: ImportInput, values: EtcdValues, { notes }: Findings): void {
+  const text = (name: string): string => (given.get(name) ?? values.get(name))?.text ?? '';
+  const note = (name: string, reason: string): void => {
+    const origin = given.get(name)?.source ?? values.get(name)?.origin;
+    if (origin !== undefined) notes.push(`ignored: ${origin}, because ${reason}`);
+  };
+  if (text('auth-token').startsWith('jwt')) note('auth-token-ttl', 'a JWT lasts for the ttl in --auth-token');
+  if (text('auto-compaction-retention') === '') note('auto-compaction-mode', '--auto-compaction-retention is not set');
 }
 
 function override(settings: EtcdValues, winners: EtcdValues, findings: Findings): void {
