@@ -29,14 +29,15 @@ export function bridge(middle: number, mask: number, members: number): Block {
 
 /**
  * Connects each member only to its neighbours on a ring, so that members see different, overlapping majorities (Jepsen's
- * majorities ring).
+ * majorities ring). Among three members all are neighbours, so the ring is opened between the first and the last.
  */
 export function ring(members: number): Block {
-  const reach = Math.floor(members / 4) + (members > 3 ? 0 : 1);
+  if (members <= 3) return pairCut(1, members);
+  const reach = Math.floor(members / 4);
   return (from, to) => {
     if (from > members || to > members) return false;
     const apart = Math.abs(from - to);
-    return Math.min(apart, members - apart) > Math.max(reach, 1);
+    return Math.min(apart, members - apart) > reach;
   };
 }
 

@@ -19,7 +19,7 @@ export interface PlanChoice {
   readonly chaosMs: number;
   /** True if the protocol needs ordered, lossless links. Its `datagram` links then number their frames. */
   readonly needsFifo: boolean;
-  /** Has no effect. For a plan without faults, use {@link referencePlan}. */
+  /** If true, the plan has the seed's cluster, limits and delays, but no faults. Default false. */
   readonly calm?: boolean;
 }
 
@@ -71,6 +71,7 @@ export function drawPlan(chance: RandomSource, choice: PlanChoice): Plan {
     wipesMajority,
     enabled,
   } as const;
+  if (choice.calm === true) return { ...base, atlas: [], wipesMajority: false, enabled: [], actions: [] };
   const loaded = withLoad(chance, { ...base, actions: drawActions(chance, base) });
   return withScenarios(chance, withMemberChanges(chance, withStaleDirectories(chance, loaded)));
 }

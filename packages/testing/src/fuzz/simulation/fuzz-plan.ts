@@ -20,7 +20,7 @@ export function fuzzPlan(protocol: SimulatedProtocol, { seed, seconds, skipFault
   const choice = { seed: seedWithAllFaults + (next() < 0.3 ? 1 : 0), chaosMs: seconds * 1000, needsFifo: needsFifo(protocol) };
   const plan = drawPlan(random, choice);
   const machines = plan.voters + plan.learners + (plan.spares ?? 0);
-  // On a ring of three, all members are neighbours.
+  // A ring of three always cuts the same link, whereas a bridge varies it.
   const effective = (action: Action): Action =>
     action.kind === 'ring' && machines <= 3 ? { ...action, kind: 'bridge' } : action;
   return {
