@@ -10,6 +10,10 @@ import type { Closable } from './disposal.ts';
 import type { Execute } from './state/execute.ts';
 import { decodeReply, encodeCommand, wholeState } from './state/plain-machine.ts';
 import type { StateDefinition } from './state/state-definition.ts';
+import { emitWarning } from './errors/emit-warning.ts';
+import { readOptionNames, warnOfUnknown } from './options/ignored-options.ts';
+
+const clientReadOptions = [...readOptionNames, 'barrier'];
 
 /**
  * A client for members whose state is plain data. Calls are retried until their deadline, and each command is applied at most
@@ -71,7 +75,14 @@ export function connect<State = unknown, Command = unknown, Reply = unknown, Eve
 ): StateClient<State, Command, Reply, Event>;
 export function connect(urls: string | readonly string[], given?: ConnectOptions & { readonly state?: unknown }): object {
   const { bytes = false, state: _state, ...options } = given ?? ({} as NonNullable<typeof given>);
-  const client = createClient({ ...options, endpoints: splitUrls(urls), codec: runtimeCodec });
+  for (const name of ['endpoints', 'codec'])
+    if (name in options) emitWarning(`ignored: the option "${name}" of connect, which only createClient takes`);
+  const native = createClient({ ...options, endpoints: splitUrls(urls), codec: runtimeCodec });
+  const client: Client = {
+    ...native,
+    execute: (command, ofCall) => native.execute(command, warnOfUnknown('execute', ofCall)),
+    read: (request, ofCall) => native.read(request, warnOfUnknown('read', ofCall, clientReadOptions)),
+  };
   return bytes ? closable(client) : stateClientOf(client, options);
 }
 

@@ -7,6 +7,7 @@ import { closable } from './disposal.ts';
 import type { Closable } from './disposal.ts';
 import { errorOf } from './errors/failures.ts';
 import type { Leadership } from './leader-task/while-leader.ts';
+import { readOptionNames, warnOfUnknown } from './options/ignored-options.ts';
 
 /** A running member with a state machine. It offers a replica's `execute`, `read`, `subscribe` and `status`, the membership calls and `close`. */
 export interface Member extends Omit<Replica, 'start' | 'stop' | 'moveLeader' | 'hooks'>, MemberCalls, Closable {
@@ -59,7 +60,8 @@ export function memberOf(
 ): Member {
   const changeMembers: Replica['changeMembers'] = (request, deadline, done) =>
     replica.changeMembers(withPeerUrls(request, urlOf), deadline, done);
-  const changeDeadlineMs = (options: CallOptions | undefined): number => host.monotonicMs() + (options?.timeoutMs ?? changeMs);
+  const changeDeadlineMs = (options: CallOptions | undefined): number =>
+    host.monotonicMs() + (warnOfUnknown('a membership call', options)?.timeoutMs ?? changeMs);
   let closing: Promise<void> | undefined;
   const close = (): Promise<void> =>
     new Promise((resolve, reject) => {
@@ -70,8 +72,8 @@ export function memberOf(
     });
   return closable({
     ...memberCalls({ changeMembers }, changeDeadlineMs),
-    execute: (command, options) => replica.execute(command, options),
-    read: (request, options) => replica.read(request, options),
+    execute: (command, options) => replica.execute(command, warnOfUnknown('execute', options)),
+    read: (request, options) => replica.read(request, warnOfUnknown('read', options, readOptionNames)),
     submit: (command, deadline, done, urgent) => replica.submit(command, deadline, done, urgent),
     takesMore: () => replica.takesMore(),
     query: (...query) => replica.query(...query),
@@ -83,7 +85,8 @@ export function memberOf(
     capture: (...capture) => replica.capture?.(...capture),
     changeMembers,
     transfer: (to) => replica.transfer(to),
-    transferLeadership: (name, options) => (replica as Required<Replica>).transferLeadership(name, options),
+    transferLeadership: (name, options) =>
+      (replica as Required<Replica>).transferLeadership(name, warnOfUnknown('transferLeadership', options)),
     close: () => {
       changes.stopped(undefined);
       closing ??= close().finally(onClosed);

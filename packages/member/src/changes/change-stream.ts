@@ -1,6 +1,7 @@
-import { checkCallOptions, ConsensusError } from '@quorate/interface';
-import type { Index } from '@quorate/interface';
+import { argumentError, checkCallOptions, ConsensusError } from '@quorate/interface';
+import type { Index, ReadChoice } from '@quorate/interface';
 import type { CancelSignal } from '@quorate/replica';
+import { warnOfUnknown } from '../options/ignored-options.ts';
 
 /** The options of `watch`, `events` and `whileLeader`. */
 export interface StopSignalOptions {
@@ -56,7 +57,12 @@ export function changeStream<T>(
 
 /** Returns a controller that follows the caller's signal, and stops listening to it once it is aborted itself. */
 export function stopperOf(options: StopSignalOptions | undefined): AbortController {
+  if (((options as ReadChoice | undefined)?.after ?? undefined) !== undefined)
+    throw argumentError(
+      'events, watch and whileLeader begin now, and have no option "after". Remove it, and read the state after the call to catch up.',
+    );
   checkCallOptions(options, 0);
+  warnOfUnknown('events, watch or whileLeader', options, ['signal']);
   const stop = new AbortController();
   const abort = (): void => stop.abort();
   options?.signal?.addEventListener('abort', abort);

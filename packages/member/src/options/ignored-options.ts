@@ -1,0 +1,48 @@
+import type { ReplicaEvent } from '@quorate/replica';
+import { emitWarning } from '../errors/emit-warning.ts';
+
+/** The options of every call that waits for the cluster. */
+export const callOptionNames: readonly string[] = ['timeoutMs', 'signal'];
+/** The options of a member's reads. */
+export const readOptionNames: readonly string[] = [...callOptionNames, 'consistency', 'after', 'onServed'];
+
+const maxWarnings = 100;
+const warned = new Set<string>();
+
+/**
+ * Returns `options`, and warns once of each one that the call does not know. It does not throw, because a program may pass one object
+ * to different calls.
+ */
+export function warnOfUnknown<Options>(call: string, options: Options, known: readonly string[] = callOptionNames): Options {
+  if (typeof options !== 'object') return options;
+  for (const name in options) {
+    if (known.includes(name) || options[name] === undefined || warned.size >= maxWarnings) continue;
+    const text = `ignored: the option "${name}" of ${call}, which takes only ${known.join(', ')}`;
+    if (!warned.has(text)) emitWarning(text);
+    warned.add(text);
+  }
+  return options;
+}
+
+type Given = Readonly<Record<string, unknown>>;
+
+/** The options of `openMember` and `openNode` that have no effect beside, or without, certain others. */
+const rules: readonly (readonly [name: string, isIgnored: (given: Given) => boolean, reason: string])[] = [
+  ['directory', (given) => Boolean(given['storage']), 'the option "storage" decides where the data is'],
+  ['clientGuard', (given) => !given['clientUrl'] && !given['clientTransport'], 'the member has no listener for clients'],
+  ['healAfterMs', (given) => !given['standbys'] && !given['machines'], 'the option "standbys" is not set'],
+  ['joinTimeoutMs', (given) => !given['join'], 'the option "join" is not set'],
+  ['joinTransport', (given) => !given['join'] && given['existing'] !== true, 'it needs the option "join", or existing: true'],
+  ['join', (given) => given['forceNewCluster'] === true, 'the option "forceNewCluster" is set'],
+];
+
+/** Reports the options that have no effect to `onEvent`, or as warnings without it. Call it before default parts are filled in. */
+export function reportIgnoredOptions(options: { readonly onEvent?: (event: ReplicaEvent) => void }): void {
+  const given: Given = options;
+  for (const [name, isIgnored, reason] of rules) {
+    if (given[name] === undefined || !isIgnored(given)) continue;
+    const text = `ignored: the option "${name}", because ${reason}`;
+    if (options.onEvent === undefined) emitWarning(text);
+    else options.onEvent({ type: 'log', level: 'warn', text, peer: undefined });
+  }
+}
