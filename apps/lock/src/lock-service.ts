@@ -102,6 +102,7 @@ function openHttp(
     host,
     logger,
     ...bounds,
+    maxBodyBytes: Math.min(bounds.maxBodyBytes, flags.maxRequestBytes),
     requestArrivesMs,
     version: packageVersion(),
     listenUrls: flags.listenApiUrls,
