@@ -1,5 +1,5 @@
-import { createCluster, type LaunchedMember, type LaunchOptions } from '@quorate/processes';
-import { onTestFinished, test, vi } from 'vitest';
+import { createCluster, type LaunchOptions } from '@quorate/processes';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { storyProtocols } from '../../../support/story-protocols.ts';
 import type { Entry, Exemption, Subject } from './subject.ts';
 import { embeddedMember, embeddedNode } from './subjects/embedded.ts';
@@ -38,7 +38,7 @@ export function row<Part extends object>(
 export async function planned({ subject, protocol }: Cell, options: LaunchOptions = {}) {
   const cluster = await createCluster(subject.launch, { size: 1, protocol, ...options });
   onTestFinished(() => cluster.close());
-  return { cluster, first: cluster.members[0] as LaunchedMember };
+  return { cluster, first: cluster.members[0] ?? expect.unreachable() };
 }
 
 /** Starts a cluster that is ready for writes. `firstFlags` are left out of later starts. */

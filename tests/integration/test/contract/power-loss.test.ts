@@ -20,10 +20,10 @@ describe.each(protocols)('after a power loss under %s', (_, core) => {
     const cluster = await members();
     await cluster.advance(1000);
     for (const name of names) cluster.crash(name);
-    for (const name of names) {
-      await cluster.restart(name);
-      expect(await cluster.members[name].read(totalOf, { consistency: 'local' })).toBe(7);
-      cluster.crash(name);
+    for (const member of Object.values(cluster.members)) {
+      await cluster.restart(member);
+      expect(await member.read(totalOf, { consistency: 'local' })).toBe(7);
+      cluster.crash(member);
     }
   });
 

@@ -5,11 +5,11 @@ import { eventually, row, small, started } from './cells.ts';
 row(
   'a lower request limit refuses new requests, but nothing that is committed',
   ({ requestLimit }) => requestLimit,
-  async (cell, { flag, largeBytes, refusal }) => {
+  async (cell, { flag, flags = [], largeBytes, refusal }) => {
     const { subject } = cell;
     const [high, low] = [[`--${flag}=${2 * largeBytes}`], [`--${flag}=${0.6 * largeBytes}`]];
-    const { cluster, first } = await started(cell, { size: 3 }, high);
-    const last = cluster.members[2] as LaunchedMember;
+    const { cluster, first } = await started(cell, { size: 3, flags }, high);
+    const last = cluster.members[2] ?? expect.unreachable();
     const writeLarge = (member: LaunchedMember, key: string) => subject.write(member, [{ key, bytes: largeBytes }]);
     const expectCount = (member: LaunchedMember, count: number, consistency?: 'local') =>
       eventually(async () => expect(await subject.count(member, consistency), member.process.lastWords()).toBe(count));

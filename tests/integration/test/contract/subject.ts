@@ -42,6 +42,8 @@ interface Growth {
 }
 
 interface RequestLimit {
+  /** The flags with which a record may be that large. */
+  readonly flags?: readonly string[];
   readonly flag: string;
   /** The size of a value that the API accepts if the limit is twice as high. 60 % of it must be a valid limit too. */
   readonly largeBytes: number;

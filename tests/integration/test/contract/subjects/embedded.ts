@@ -30,6 +30,7 @@ export const embeddedNode: Subject = {
   name: 'a node',
   launch: { program: programPath('node') },
   prepare: (member) => json(member, 'POST /prepare'),
+  requestLimit: { ...common.requestLimit, flags: ['--keep-in=group'] },
   backups: { flags: ['--keep-in=group'], token },
   login: 'a node has no listener for clients',
 };

@@ -39,7 +39,7 @@ export const lock: Subject = {
     remove: (member, keys) => call(member, { op: 'multi', operations: keys.map((key) => ({ op: 'delete', path: `/r/${key}` })) }),
   },
   // Like ZooKeeper, the service closes the connection.
-  requestLimit: { flag: 'jute-maxbuffer', largeBytes: 5_000_000, refusal: /error -4|closed|ECONNRESET|EPIPE/u },
+  requestLimit: { flag: 'jute-maxbuffer', largeBytes: 4_000_000, refusal: /error -4|closed|ECONNRESET|EPIPE/u },
   backups: {
     async token(member) {
       const { session } = await json(member, 'POST /v1/sessions', { ttlMs: 60_000 });
