@@ -5,11 +5,14 @@ import { decodeReply } from '../../src/format/replies.ts';
 import { endOfKeys } from '../../src/keys.ts';
 import { PartitionMachine } from '../../src/partition/partition-machine.ts';
 
-/** Stores the command as the record. An empty command deletes it. */
+/** Stores the command as the record. An empty command deletes it, and `if absent` is refused if there is one. */
 const store = {
   name: 'store',
   version: 2,
-  apply: (_record, command) => ({ record: command.length === 0 ? null : command.slice() }),
+  apply: (record, command) =>
+    record !== undefined && decodeText(command) === 'if absent'
+      ? { refusal: record }
+      : { record: command.length === 0 ? null : command.slice() },
 };
 
 export const put = (key: string, text: string, ifVersion?: number) => ({ key, ifVersion, command: encodeText(text) });
