@@ -83,7 +83,7 @@ function apiErrorOf(error: unknown): ApiError | undefined {
   if (code === 'E_QUOTA')
     return new ApiError(
       'LimitExceededException',
-      'A node is full. Delete items, add nodes, or raise --quota-backend-bytes or its memory.',
+      'A node is full. Delete items, add nodes, or raise --quota-backend-bytes or its memory or disk space.',
     );
   if (code === 'E_TOO_LARGE')
     return invalid('The items of the call and their index entries exceed 16 MB. Use fewer items in one transaction.');

@@ -77,8 +77,7 @@ export class MemberRuntime<M> implements Replica {
     const links = new Links({ member, admission, tracker });
     const forwarding = new Forwarding(member, links);
     const snapshots = new Snapshots(member, apply);
-    const proposals = new Proposals({ member, apply, clock, forwarding });
-    proposals.refusals.disk = snapshots.guard;
+    const proposals = new Proposals({ member, apply, clock, forwarding, disk: snapshots.guard });
     const tenures = new TenureManager(member, apply, proposals);
     const versions = new VersionNegotiator({ member, admission, links, apply, proposals });
     const reads = new Reads(member, apply);
@@ -190,7 +189,7 @@ export class MemberRuntime<M> implements Replica {
       case 'forward': {
         if (!forwarding.check(peer, message, raw)) return false;
         if (!forwarding.isNew(link, message.token)) return true;
-        const refusal = this.forwardRefusal(raw.length) ?? this.diskRefusal(message.lengths, raw.length);
+        const refusal = this.forwardRefusal(raw.length);
         if (refusal === undefined) proposals.proposeForwarded(link, message, raw);
         else forwarding.refuse(link, message.token, refusal);
         return true;
@@ -229,14 +228,6 @@ export class MemberRuntime<M> implements Replica {
     if (member.memory.beginBatch() === 0) return 'E_OVERLOADED';
     const isFull = apply.unapplied > member.options.limits.unappliedEntries || member.share?.commands.take(bytes) === false;
     return isFull ? 'E_OVERLOADED' : undefined;
-  }
-
-  private diskRefusal(lengths: readonly number[], bytes: number): 'E_QUOTA' | 'E_OVERLOADED' | undefined {
-    let largest = 0;
-    for (const length of lengths) largest = Math.max(largest, length);
-    if (this.snapshots.guard.refusal(largest, bytes) === undefined) return undefined;
-    // Releases from before nodes cannot decode `E_QUOTA`.
-    return this.member.share === undefined ? 'E_OVERLOADED' : 'E_QUOTA';
   }
 
   start(done: (failure?: Failure) => void): void {

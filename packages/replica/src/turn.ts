@@ -147,6 +147,7 @@ export class Turn<M> {
   private turn(): void {
     const { member, apply, proposals, versions, reads, snapshots, pull, clientServer, links, shutdown, startup } = this.parts;
     member.counters.turns += 1;
+    snapshots.guard.update();
     this.takeInbox();
     const now = member.now();
     member.share?.beginTurn(this.parts);

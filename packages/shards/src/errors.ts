@@ -32,7 +32,7 @@ export function finalError(reply: 'shut' | 'full' | 'too-large'): ConsensusError
   if (reply === 'full')
     return notApplied(
       'E_QUOTA',
-      'a node of the partition is above its quota or its memory limit (see isFull in listNodes). Delete records, add nodes, or raise quotaBytes or its memory.',
+      'a node of the partition is above its quota or its memory limit, or has a full disk (see isFull in listNodes). Delete records, add nodes, or raise quotaBytes or its memory or disk space.',
     );
   const limits = `return at most ${maxResultBytes} bytes and write at most ${maxWrittenBytes}`;
   return notApplied('E_TOO_LARGE', `the steps in one partition may ${limits}. Split the call.`);

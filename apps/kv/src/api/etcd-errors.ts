@@ -77,6 +77,7 @@ export const storeErrors: Readonly<Record<Exclude<Status, typeof Status.ok>, Rpc
 };
 
 const byCode: Partial<Record<ConsensusErrorCode, RpcStatus>> = {
+  E_QUOTA: storeErrors[Status.noSpace],
   E_COMPACTED: storeErrors[Status.compacted],
   E_TIMEOUT: etcdErrors.timedOut,
   E_NO_LEADER: etcdErrors.timedOut,

@@ -1,4 +1,4 @@
-import { DeleteRangeRequest } from '@quorate/codec-protobuf/etcd';
+import { DeleteRangeRequest, UserRequest } from '@quorate/codec-protobuf/etcd';
 import { lockCommandCodec } from '@quorate/codec-protobuf/lock';
 import {
   crc32,
@@ -20,7 +20,7 @@ import { deleteLeasedKeys, leaseToEnd } from './leases/lease-commands.ts';
 import { LeaseExpiry } from './leases/lease-expiry.ts';
 import { Method, needsVersion2 } from './method.ts';
 import { MvccStore } from './mvcc/mvcc-store.ts';
-import { checkAlarms } from './operations/alarms.ts';
+import { checkAlarms, takesSpace } from './operations/alarms.ts';
 import type { OpResult } from './operations/op-result.ts';
 import { encodeOutcome } from './operations/operation.ts';
 import type { Outcome } from './operations/operation.ts';
@@ -177,6 +177,11 @@ export class StoreMachine implements KvStateMachine {
 
   snapshotBytes(): number {
     return this.store.bytes;
+  }
+
+  grows(bytes: Uint8Array): boolean {
+    const command = bytes[0] === Method.asUser ? UserRequest.decode(bytes.subarray(1))?.request : bytes;
+    return command !== undefined && takesSpace(command);
   }
 
   restore(): SnapshotSink {

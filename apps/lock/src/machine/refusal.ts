@@ -72,5 +72,5 @@ export const refusalTexts: Readonly<Record<RefusalCode, string>> = {
   E_ACL: 'the ACL of a znode denies access. Log in as a user that it names, or add world:anyone or your IP address to the ACL.',
   E_QUOTA: 'the znode would exceed a quota, the size limit of the tree or the memory limit. Delete some znodes.',
   E_MEMORY:
-    'the cluster has reached its memory limit. Delete znodes or release locks, or add memory to the member that has the least.',
+    'the cluster has reached its memory limit. Delete znodes or release locks, or add memory to the member that has the least. A full disk lowers that limit.',
 };

@@ -16,7 +16,7 @@ const warningFraction = 0.9;
 
 /** The parts of the member that the announcer uses. */
 export interface AnnouncerOptions {
-  readonly replica: Pick<Replica, 'submit' | 'status' | 'subscribe'>;
+  readonly replica: Pick<Replica, 'submit' | 'status' | 'subscribe' | 'hooks'>;
   /** Returns the current memory usage. It is a function because installing a snapshot replaces that object. */
   readonly usage: () => MemoryUsage;
   readonly host: Pick<Host, 'monotonicMs' | 'at' | 'endOfTurn'>;
@@ -35,19 +35,22 @@ export class LimitAnnouncer {
   private isInFlight = false;
   private hasWarned = false;
   private isQuiet = true;
+  /** The size at which the state must stay while this member's disk is full. */
+  private diskLimitBytes: number | undefined;
 
   constructor(options: AnnouncerOptions) {
     this.options = options;
     // Check after every batch of events too, because the state can grow a lot between two ticks.
     this.unsubscribe = options.replica.subscribe(() => {
-      if (this.isQuiet && needsLimit(options.usage())) options.host.endOfTurn(() => this.expectGrowth());
+      if ((this.isQuiet && needsLimit(options.usage())) || this.hasDiskChanged())
+        options.host.endOfTurn(() => this.expectGrowth());
     });
     this.tick();
   }
 
   /** Proposes the limit now, so that it precedes a large write that could take a small state beyond it. */
   expectGrowth(): void {
-    if (!this.isQuiet) return;
+    if (!this.isQuiet && !this.hasDiskChanged()) return;
     this.isQuiet = false;
     this.announce();
   }
@@ -64,11 +67,18 @@ export class LimitAnnouncer {
     this.warn();
   };
 
+  private hasDiskChanged(): boolean {
+    return (this.options.replica.hooks?.disk?.isFull === true) !== (this.diskLimitBytes !== undefined);
+  }
+
   private announce(): void {
-    const { replica, host, stateBytes } = this.options;
+    const { replica, host } = this.options;
     const usage = this.options.usage();
     const { limits } = usage;
     if (this.isInFlight || (this.isQuiet && !needsLimit(usage))) return;
+    if (this.hasDiskChanged())
+      this.diskLimitBytes = this.diskLimitBytes === undefined ? Math.max(usage.usedBytes, minAnnouncedBytes) : undefined;
+    const stateBytes = Math.min(this.options.stateBytes, this.diskLimitBytes ?? Infinity);
     const { identity, leader, config, machine } = replica.status();
     const self = identity?.member;
     const members = new Set(config.members.map(({ id }) => id));
@@ -88,7 +98,7 @@ export class LimitAnnouncer {
     if (isNearlyFull && !this.hasWarned) {
       const member = limits.find(({ bytes }) => bytes === limitBytes)?.member.toString(16) ?? '';
       const text =
-        'the replicated state is near its memory limit. At the limit, writes that add data are refused. Delete znodes, or give the named member more memory';
+        'the replicated state is near its memory limit. At the limit, writes that add data are refused. Delete znodes, or give the named member more memory, or disk space if its disk is full';
       this.options.logger.warn(text, { member, usedBytes, limitBytes });
     }
     this.hasWarned = isNearlyFull;

@@ -8,6 +8,7 @@ import { envelopeBytes, envelopeKinds, EnvelopeStamper, isLeaderOnly, writeEnvel
 import type { EnvelopeKind, SessionPosition } from '../apply/envelope.ts';
 import type { Forwarding, FailedPrepare } from './forwarding.ts';
 import type { Member } from '../member.ts';
+import type { DiskGuard } from '../snapshots/disk-guard.ts';
 import { Refusals, textOf } from './refusals.ts';
 import { sequenceAt, RunBuilder, SequenceList } from './run-builder.ts';
 import type { BatchSequences } from './run-builder.ts';
@@ -51,6 +52,7 @@ export interface ProposalParts<M> {
   readonly apply: Apply<M>;
   readonly clock: ClusterClock;
   readonly forwarding: Forwarding<M>;
+  readonly disk: DiskGuard<M>;
 }
 
 /** The initial sizes of the slab and of the ring of waiters on a node, where most replicas are idle. */
@@ -249,12 +251,13 @@ export class Proposals<M> {
     length: number,
     stamp: { clusterMs: number; wallMs: number },
   ): ConsensusError | undefined {
-    const { member, apply } = this.parts;
+    const { member, apply, disk } = this.parts;
+    const isLimited = member.memory.isFull || disk.isLimiting;
     const { memory, versionInForce: version } = member;
     const prepares = member.options.stateMachine.prepare !== undefined;
     this.stamper.stamp(chunk, stamp.clusterMs, stamp.wallMs, start);
     const kind = chunk[start + 1] as EnvelopeKind;
-    if (!(prepares || memory.isFull) || kind === envelopeKinds.openSession || isLeaderOnly(kind)) {
+    if (!(prepares || isLimited) || kind === envelopeKinds.openSession || isLeaderOnly(kind)) {
       memory.proposed(length - envelopeBytes(kind));
       this.builder.add(chunk, start, length);
       return undefined;
@@ -263,8 +266,10 @@ export class Proposals<M> {
     const command = chunk.subarray(start + headBytes, start + length);
     const prepared = prepares ? member.machine.prepare(command, { version, ...stamp }) : command;
     if (prepared instanceof ConsensusError) return prepared;
-    if (memory.isFull) {
-      const refusal = memory.refusal(prepared, { version, ordinal: apply.ordinal + 1, index: apply.applied + 1, ...stamp });
+    if (isLimited) {
+      const next = { version, ordinal: apply.ordinal + 1, index: apply.applied + 1, ...stamp };
+      const refusal =
+        memory.refusal(prepared, next) ?? disk.refusal(prepared.length, disk.isFull && member.machine.grows(prepared, next));
       if (refusal !== undefined) return refusal;
     }
     memory.proposed(prepared.length);

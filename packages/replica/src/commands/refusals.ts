@@ -15,6 +15,7 @@ export interface RefusalParts<M> {
   readonly member: Member<M>;
   readonly apply: Apply<M>;
   readonly forwarding: Forwarding<M>;
+  readonly disk: DiskGuard<M>;
   readonly waiters: Waiters;
   readonly inDoubt: InDoubtCommands<M>;
 }
@@ -34,7 +35,6 @@ const ordinaryCommandBytes = 2048;
 
 /** Fails commands and creates their errors. That covers load shedding, refusals by the leader, timeouts and shutdown. */
 export class Refusals<M> {
-  disk: DiskGuard<M> | undefined;
   private readonly parts: RefusalParts<M>;
   private readonly load: LoadLimit;
 
@@ -66,8 +66,9 @@ export class Refusals<M> {
       return this.refuse(member.notRunningCode, `this member is ${member.state}. Ask another member.`);
     if (bytes > limits.commandBytes)
       return this.refuse('E_TOO_LARGE', `the command has ${bytes} bytes, but the limit is ${limits.commandBytes}. Split it.`);
-    const noRoom = urgent ? undefined : this.disk?.refusal(bytes);
-    if (noRoom !== undefined) return this.refuse('E_QUOTA', noRoom);
+    // A leader asks later, when the state machine can tell it what the command does.
+    const noRoom = member.leading ? undefined : this.parts.disk.refusal(bytes, urgent ? false : undefined);
+    if (noRoom !== undefined) return noRoom;
     const full = waiters.full || waiters.bytes + bytes > limits.inFlightBytes;
     const fits = !full && (urgent || this.hasCapacity) && apply.unapplied <= limits.unappliedEntries;
     if (fits && member.share?.commands.take(bytes + commandOverheadBytes, urgent) !== false) return undefined;
@@ -90,13 +91,7 @@ export class Refusals<M> {
       this.failLeaderTask(sequence);
       return true;
     }
-    if ((flags & waiterFlags.unknown) !== 0) return false;
-    if (code === 'E_QUOTA') {
-      const text = 'a replica of the group has a full disk or failing snapshots. Fix the reason that listGroups gives.';
-      this.end(sequence, member.error(code, text, 'not-applied'));
-      return true;
-    }
-    if (code !== 'E_OVERLOADED') return false;
+    if (code !== 'E_OVERLOADED' || (flags & waiterFlags.unknown) !== 0) return false;
     member.counters.overloaded += 1;
     const error = member.error(code, 'the leader has too many commands in flight. Try again later.', 'not-applied');
     this.end(sequence, error);

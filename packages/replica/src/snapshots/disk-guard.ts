@@ -1,10 +1,11 @@
+import type { ConsensusError } from '@quorate/interface';
 import type { Member } from '../member.ts';
 
-/** The replica cannot tell which commands delete or repair something, so it assumes that those are no larger than this. */
+/** A command that deletes or repairs something is assumed to be no larger than this. */
 const smallCommandBytes = 16_384;
-/** On a full disk, small commands may add up to this between two snapshots that show that the state is not growing. */
+/** On a full disk, commands may add up to this between two snapshots that show that the state is not growing. */
 const fullDiskBudgetBytes = 1_048_576;
-/** Commands of this size are accepted on a full disk in any case, so that there is always a way to delete. */
+/** Beyond that budget, commands of unknown effect pass only up to this size, which leaves a way to delete. */
 const tinyCommandBytes = 256;
 const minRetryMs = 1000;
 const maxRetryMs = 8000;
@@ -15,6 +16,7 @@ const timeShareDivisor = 5;
 interface SnapshotSizes {
   readonly current: { readonly bytes: number } | undefined;
   readonly doneBytes: number;
+  readonly isBetweenCommands: boolean;
 }
 
 /**
@@ -35,7 +37,7 @@ export class DiskGuard<M> {
   private retryMs = minRetryMs;
   private earlyAtMs = 0;
   /** The limit that another replica of the group has asked for. */
-  private asked = { bytes: 0, untilMs: Number.NEGATIVE_INFINITY };
+  private asked: { readonly bytes: number; readonly untilMs: number } | undefined;
 
   constructor(member: Member<M>, snapshots: SnapshotSizes) {
     this.member = member;
@@ -46,7 +48,8 @@ export class DiskGuard<M> {
   update(): void {
     const { member, snapshots } = this;
     const { storage, stateMachine } = member.options;
-    if (member.state !== 'running' || storage.freeBytes === undefined) return;
+    if (this.asked !== undefined && member.now() >= this.asked.untilMs) this.asked = undefined;
+    if (member.state !== 'running' || storage.freeBytes === undefined || !snapshots.isBetweenCommands) return;
     const grownBytes = storage.journal.grownBytes();
     const nextBytes = stateMachine.snapshotBytes?.() ?? (snapshots.current?.bytes ?? 0) + grownBytes;
     const roomBytes = storage.freeBytes() - Math.max(0, nextBytes - snapshots.doneBytes);
@@ -89,27 +92,41 @@ export class DiskGuard<M> {
     if (!this.isFailing || share === undefined) return Number.POSITIVE_INFINITY;
     const excessBytes = options.storage.journal.grownBytes() - 2 * (this.snapshots.current?.bytes ?? 0);
     const { failingShareBytes } = share.pool.journal;
-    if (excessBytes <= failingShareBytes) return Number.POSITIVE_INFINITY;
+    if (excessBytes <= failingShareBytes && !this.isFull) return Number.POSITIVE_INFINITY;
     return excessBytes <= 2 * failingShareBytes ? smallCommandBytes : -1;
   }
 
   /** Adopts the `journalLimit` of another replica for a while. The lowest one applies. */
   limitCommands(bytes: number, untilMs: number): void {
-    if (bytes <= this.asked.bytes || this.member.now() >= this.asked.untilMs) this.asked = { bytes, untilMs };
+    if (this.asked === undefined || bytes <= this.asked.bytes || this.member.now() >= this.asked.untilMs)
+      this.asked = { bytes, untilMs };
   }
 
-  /** Returns why commands are refused, of which the largest has `bytes`, or else counts them. */
-  refusal(bytes: number, totalBytes: number = bytes): string | undefined {
-    const { asked, member } = this;
+  /** True if {@link refusal} may refuse a command. */
+  get isLimiting(): boolean {
+    return this.isFull || this.isFailing || this.asked !== undefined;
+  }
+
+  /** Returns the error for a command that must not be proposed, or else counts it. `grows` is undefined if its effect is unknown. */
+  refusal(bytes: number, grows: boolean | undefined): ConsensusError | undefined {
+    if (!this.isLimiting) return undefined;
     // An idle group has not looked since its last turn.
-    if (this.isFull || bytes > smallCommandBytes) this.update();
+    this.update();
     if (this.isFull) {
-      if (bytes > (this.spentBytes < fullDiskBudgetBytes ? smallCommandBytes : tinyCommandBytes))
-        return 'the disk is nearly full. Delete data with small commands, or free some space.';
-      this.spentBytes += totalBytes;
+      const isOverBudget =
+        this.spentBytes >= fullDiskBudgetBytes && bytes > (grows === false ? smallCommandBytes : tinyCommandBytes);
+      if (grows === true || isOverBudget)
+        return this.refuse(`the disk of ${this.member.options.name} is nearly full. Delete data, or free some space.`);
+      this.spentBytes += bytes;
     }
-    const isAsked = Number.isFinite(asked.untilMs) && bytes > asked.bytes && member.now() < asked.untilMs;
-    if (!isAsked && bytes <= this.journalLimit) return undefined;
-    return "the group's snapshots fail, and its entries exceed limits.journalBytes. Fix the cause in the log, raise that limit, or drop the group.";
+    if (bytes <= Math.min(this.journalLimit, this.asked?.bytes ?? bytes)) return undefined;
+    return this.refuse(
+      "the group's snapshots fail, and its entries have filled the disk or limits.journalBytes. Fix the cause that the log names, raise that limit, or drop the group.",
+    );
+  }
+
+  private refuse(text: string): ConsensusError {
+    this.member.counters.refused += 1;
+    return this.member.error('E_QUOTA', text, 'not-applied');
   }
 }

@@ -81,6 +81,11 @@ export class Snapshots<M> {
     return this.restoring !== undefined ? 'restoring' : this.taking === undefined ? 'nothing' : 'taking';
   }
 
+  /** True if the state machine may be asked about its state. */
+  get isBetweenCommands(): boolean {
+    return !this.apply.midCommand && this.restoring === undefined;
+  }
+
   get doneBytes(): number {
     return this.restore?.doneBytes ?? this.taking?.bytes ?? 0;
   }
@@ -94,7 +99,6 @@ export class Snapshots<M> {
 
   /** Starts a snapshot that is due, or continues one. Called once per turn. */
   work(pulling: boolean): void {
-    this.guard.update();
     if (this.taking !== undefined) return this.pull(this.taking);
     const slots = this.member.share?.pool.taking;
     if (!pulling && this.isDue()) {

@@ -30,6 +30,16 @@ export class QuotaMonitor {
     this.alarm.stop();
   }
 
+  private lacksDisk(): boolean {
+    const { replicas, directoryReplica } = this.context.node;
+    const running = [...replicas.all()].filter(({ state }) => state === 'running').map(({ replica }) => replica);
+    return [directoryReplica, ...running].some((replica) => {
+      const disk = replica?.hooks?.disk;
+      disk?.update();
+      return disk?.isFull === true;
+    });
+  }
+
   private check(): void {
     const { node, options } = this.context;
     const record = node.directory.nodes.get(node.self);
@@ -37,8 +47,11 @@ export class QuotaMonitor {
     const share = record?.isFull === true ? resumeShare : 1;
     const memory = node.memory?.budget.status();
     const lacksMemory = memory !== undefined && memory.usedBytes >= share * memory.limitBytes;
-    const isFull = lacksMemory || bytes > share * options.quotaBytes;
+    const lacksDisk = this.lacksDisk();
+    const isFull = lacksDisk || lacksMemory || bytes > share * options.quotaBytes;
     this.isBusy = false;
+    // No event reports that space was freed.
+    if (lacksDisk && record?.isFull === true) return this.wake();
     if (record === undefined || isFull === (record.isFull ?? false)) return;
     // The replicas of a node that is starting do not count yet.
     if (!isFull && (!node.replicas.isOpen || [...node.replicas.all()].some(({ isComing }) => isComing))) return this.wake();
@@ -48,7 +61,12 @@ export class QuotaMonitor {
       const sizes = lacksMemory
         ? `${memory.usedBytes} bytes of state, and memory for ${memory.limitBytes}`
         : `${bytes} bytes of records, and a quota of ${options.quotaBytes}`;
-      if (error === undefined && isFull)
+      if (error === undefined && lacksDisk)
+        node.log(
+          'error',
+          `E_QUOTA: the disk of ${node.options.name} is nearly full. Its partitions refuse to grow. Delete records, or free some space.`,
+        );
+      else if (error === undefined && isFull)
         node.log(
           'error',
           `E_QUOTA: the node ${node.options.name} has ${sizes}. Its partitions refuse to grow. Delete records, add nodes, or ${lacksMemory ? 'give it more heap and memory' : 'raise quotaBytes'}.`,
