@@ -31,7 +31,7 @@ export const health: Subject = {
     (await json(member, `GET /v1/kv/r/?keys&${consistency ? 'stale' : 'consistent'}`)).length - 1,
   addMember: addLearner,
   growth: {
-    refusal: /state is (?:at its limit|full)/u,
+    refusal: /507 E_QUOTA|state is (?:at its limit|full)/u,
     remove: (member, keys) =>
       transact(
         member,
