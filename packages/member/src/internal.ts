@@ -1,3 +1,4 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
 export { memorySamples } from './memory-samples.ts';
 export { isStackOverflow, tryWithLessStack } from './state/memory/stack-trial.ts';
+export { callOptionNames, reportIgnoredOptions, warnOfUnknown } from './options/ignored-options.ts';

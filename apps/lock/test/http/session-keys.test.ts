@@ -55,6 +55,30 @@ test('every route that names a session refuses the key of another one with the s
   }
 });
 
+test('the key counts in the body and in the query alike', async () => {
+  const { session, sessionKey } = await open(old);
+  const [url, path] = [urlOf(old), `/v1/sessions/${session}`];
+  const [wrong, claim] = [{ sessionKey: 'another.1' }, { session, request: 1 }];
+  for (const [method, target, body, status] of [
+    ['POST', `${path}/keepalive`, wrong, 410],
+    ['DELETE', path, wrong, 410],
+    ['DELETE', path, { session: session + 1 }, 400],
+    ['DELETE', `${path}?sessionKey=${sessionKey}`, wrong, 400],
+    ['DELETE', `${path}?sessionKey=another.1&sessionKey=${sessionKey}`, undefined, 400],
+    ['POST', '/v1/locks/a/acquire?sessionKey=another.1', claim, 410],
+    ['POST', `/v1/locks/a/acquire?sessionKey=${sessionKey}`, { ...claim, ...wrong }, 400],
+  ] as const)
+    expect((await ask(url, method, target, body)).status, `${method} ${target}`).toBe(status);
+  for (const [body, status] of Object.entries({
+    'sessionKey=another.1': 410,
+    '{"sessionKey":"another.1"}': 410,
+    '{"sessionKey"': 400,
+  }))
+    expect((await fetch(`${url}${path}/keepalive`, { method: 'POST', body })).status, body).toBe(status);
+  expect((await ask(url, 'POST', `${path}/keepalive`, { session, sessionKey, ttlMs: 1 })).body).toHaveProperty('sessionKey');
+  expect(at(old.listeners, 0).warnings).toMatchObject([{ fields: { fields: 'ttlMs' } }]);
+});
+
 test('a caller without the key is served, and is never shown it', async () => {
   const { session, sessionKey } = await open(old);
   const url = urlOf(old);

@@ -11,6 +11,7 @@ import { resolvePlacement } from '../placement/placement-rules.ts';
 import type { Placement } from '../placement/placement.ts';
 import type { GroupOf } from './group.ts';
 import type { Machines } from './node-options.ts';
+import { callOptionNames, warnOfUnknown } from '@quorate/member/internal';
 
 /** The options of `createGroup`. */
 export interface CreateGroupOptions<Key extends string = string> extends CallOptions {
@@ -106,9 +107,10 @@ export function adminCalls(
       await call(options, (until, done) => groups.create({ name, machine, placement: resolvePlacement(placement) }, until, done));
       return handle;
     },
-    dropGroup: (name, options) => call(options, (until, done) => groups.drop(groupName(name), until, done)),
+    dropGroup: (name, options) =>
+      call(warnOfUnknown('dropGroup', options), (until, done) => groups.drop(groupName(name), until, done)),
     setPlacement: (name, placement, options) =>
-      call(options, (until, done) => {
+      call(warnOfUnknown('setPlacement', options), (until, done) => {
         if (placement === undefined) throw argumentError('setPlacement needs a placement. Pass {} for the defaults.');
         groups.setPlacement(groupName(name), resolvePlacement(placement), until, done);
       }),
@@ -116,20 +118,24 @@ export function adminCalls(
       const table = { of: 'move', rules: { from: text, to: text }, defaults: {} };
       const begin = (until: Until, done: Finished): void =>
         groups.move(groupName(name), resolveOptions<ReplicaMove>(table, between), until, done);
-      return call(options, begin, Number.POSITIVE_INFINITY);
+      return call(warnOfUnknown('move', options), begin, Number.POSITIVE_INFINITY);
     },
-    drain: (node, options) => call(options, (until, done) => nodes.drain(nodeName(node), until, done), Number.POSITIVE_INFINITY),
-    undrain: (node, options) => call(options, (until, done) => nodes.undrain(nodeName(node), until, done)),
+    drain: (node, options) =>
+      call(warnOfUnknown('drain', options), (until, done) => nodes.drain(nodeName(node), until, done), Number.POSITIVE_INFINITY),
+    undrain: (node, options) =>
+      call(warnOfUnknown('undrain', options), (until, done) => nodes.undrain(nodeName(node), until, done)),
     addNode: (node, options) =>
-      call(options, (until, done) => {
+      call(warnOfUnknown('addNode', options), (until, done) => {
         const table = { of: 'addNode', rules: { name: text, peerUrls: urls }, defaults: {} };
         const { name, peerUrls } = resolveOptions<typeof node>(table, node);
         nodes.add({ name, peerUrls: peerUrls.map(urlOf) }, until, done);
       }),
     removeNode: (node, options) =>
-      call(options, (until, done) => nodes.remove(nodeName(node), { ...until, force: options?.force === true }, done)),
-    listNodes: async (options) => (await list(options)).nodes(),
-    listGroups: async (options) => (await list(options)).groups(),
+      call(warnOfUnknown('removeNode', options, [...callOptionNames, 'force']), (until, done) =>
+        nodes.remove(nodeName(node), { ...until, force: options?.force === true }, done),
+      ),
+    listNodes: async (options) => (await list(warnOfUnknown('listNodes', options))).nodes(),
+    listGroups: async (options) => (await list(warnOfUnknown('listGroups', options))).groups(),
   };
 }
 

@@ -7,6 +7,7 @@ import { isPartitionMachineKey } from '../directory/partition-names.ts';
 import { defaultNodeLimits, nodeLimitRules } from '../limits/node-limits.ts';
 import type { NodeLimits } from '../limits/node-limits.ts';
 import type { MachineFactory, NodeEvent } from '../node/runtime-options.ts';
+import { reportIgnoredOptions } from '@quorate/member/internal';
 
 /** The kinds of groups that a node can run, by name. Each is a state of plain data, or a function that creates a state machine. */
 export type Machines = Readonly<Record<string, MachineFactory | AnyState>>;
@@ -133,6 +134,7 @@ export function resolveNodeOptions(given: object, more: AnyRules = { rules: {}, 
       );
     resolveDefinition({ state }, `openNode, machines.${key}`);
   }
+  reportIgnoredOptions(options);
   return options;
 }
 

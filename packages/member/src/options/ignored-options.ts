@@ -42,7 +42,11 @@ export function reportIgnoredOptions(options: { readonly onEvent?: (event: Repli
   for (const [name, isIgnored, reason] of rules) {
     if (given[name] === undefined || !isIgnored(given)) continue;
     const text = `ignored: the option "${name}", because ${reason}`;
-    if (options.onEvent === undefined) emitWarning(text);
-    else options.onEvent({ type: 'log', level: 'warn', text, peer: undefined });
+    try {
+      if (options.onEvent === undefined) emitWarning(text);
+      else options.onEvent({ type: 'log', level: 'warn', text, peer: undefined });
+    } catch (error) {
+      emitWarning(`onEvent threw ${String(error)}`);
+    }
   }
 }

@@ -13,6 +13,7 @@ import type {
 import type { ClientGuard, ReplicaEvent, ReplicaLimits } from '@quorate/replica';
 import { plainProblem } from '../state/plain-data.ts';
 import type { StateDefinition } from '../state/state-definition.ts';
+import { reportIgnoredOptions } from './ignored-options.ts';
 
 /** The options of {@link openMember}.  */
 export interface MemberOptions<M> {
@@ -237,10 +238,12 @@ export const memberOptionRules: AnyRules = { rules, defaults: optional };
  * one passes its further options in `more`.
  */
 export function resolveMemberOptions(given: object, more: AnyRules = { rules: {}, defaults: {} }): ResolvedOptions<never> {
-  return resolveWith(given, 'openMember', {
+  const options = resolveWith(given, 'openMember', {
     rules: { ...rules, ...more.rules },
     defaults: { ...optional, ...more.defaults },
   }) as ResolvedOptions<never>;
+  reportIgnoredOptions(options);
+  return options;
 }
 
 /** Validates `state` or `stateMachine`. Other fields are ignored, so that callers can pass a member's complete options. */

@@ -6,6 +6,7 @@ import { defaultReplicaLimits } from '@quorate/replica';
 import type { CapturedState, Replica } from '@quorate/replica';
 import { encodeBackup, snapshotChunks } from './backup-format.ts';
 import type { BackupFormat, BackupInfo } from './backup-format.ts';
+import { warnOfUnknown } from '@quorate/member/internal';
 
 /** Options of an online backup. */
 export interface BackupOptions {
@@ -44,6 +45,7 @@ export async function openBackup(
   options: BackupOptions & { readonly format?: BackupFormat } = {},
 ): Promise<BackupStream> {
   checkCallOptions(options, 0);
+  warnOfUnknown('backup', options, ['consistency', 'timeoutMs', 'format']);
   const { consistency = 'linearizable', timeoutMs = defaultReplicaLimits.requestTimeoutMs, format } = options;
   const state = await new Promise<CapturedState>((resolve, reject) => {
     if (replica.capture === undefined)

@@ -16,6 +16,7 @@ import { encodeSettings, spaceInfoOf } from './space-info.ts';
 import type { SpaceInfo } from './space-info.ts';
 import { readTogether, transact } from './steps.ts';
 import type { ResultsOf, Step, Versioned } from './steps.ts';
+import { warnOfUnknown } from '@quorate/member/internal';
 
 /** The options of `createSpace`. */
 export interface CreateSpaceOptions<Kind extends string = string> extends CallOptions {
@@ -110,7 +111,13 @@ export function spaceCalls(shards: Shards, kinds: RecordKinds): SpaceCalls {
       );
     },
     listSpaces: async (options) =>
-      (await toPromise<SpaceRecord[]>((done) => admin.list(untilOf(node, options), done), false, options)).map(spaceInfoOf),
+      (
+        await toPromise<SpaceRecord[]>(
+          (done) => admin.list(untilOf(node, warnOfUnknown('listSpaces', options)), done),
+          false,
+          options,
+        )
+      ).map(spaceInfoOf),
     async dropSpace(name, given) {
       const options = resolve('dropSpace', { force: flag, ifUnchanged: info }, given);
       const { force = false, ifUnchanged } = options;

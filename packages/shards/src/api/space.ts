@@ -13,6 +13,7 @@ import { encodeSettings, partitionInfosOf, spaceInfoOf } from './space-info.ts';
 import type { PartitionInfo, Range, SpaceInfo } from './space-info.ts';
 import { BoundStep, callOptions, recordUntil, runSteps } from './steps.ts';
 import type { Step, StepOwner, Versioned } from './steps.ts';
+import { warnOfUnknown } from '@quorate/member/internal';
 
 /** The condition of a step. */
 export interface StepOptions {
@@ -123,7 +124,11 @@ export function spaceHandle(owner: StepOwner): Space<unknown> {
     },
     partitions: async (options) =>
       partitionInfosOf(
-        await toPromise<PartitionReport[]>((done) => admin.partitions(id, untilOf(node, options), done), false, options),
+        await toPromise<PartitionReport[]>(
+          (done) => admin.partitions(id, untilOf(node, warnOfUnknown('partitions', options)), done),
+          false,
+          options,
+        ),
         encoding,
       ),
     ledRanges: () =>
