@@ -59,7 +59,7 @@ export function healthService(): ServiceDefinition {
       agent = running.agent;
       await verifyIfAlone(running);
       sentinel = await openSentinel(running);
-      context.metrics.collect(() => healthSamples(running.member.machine.state));
+      context.metrics.collect(() => healthSamples(running.member.machine.state, running.agent.redis));
       return [{ close: async () => running.agent.stop() }, await openConsul(running), await openDns(running), sentinel];
     },
   };

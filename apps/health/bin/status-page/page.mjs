@@ -23,7 +23,13 @@ async function load() {
 function show(status) {
   const { keys, sessions, services, instances, checks, redis, bytes } = status.totals;
   const down = status.redis.filter(({ verdicts, quorum }) => verdicts.length >= quorum);
-  showCluster(status, { alarms: down.slice(0, 3).map(({ name }) => `The primary of the Redis group ${name} is down.`) });
+  const alarms = [
+    ...down.map(({ name }) => `The primary of the Redis group ${name} is down.`),
+    ...status.redis.flatMap(({ name, conflicts }) =>
+      conflicts.map(({ server, text }) => `In the Redis group ${name}, ${server} ${text}. Decide with SENTINEL RESOLVE.`),
+    ),
+  ];
+  showCluster(status, { alarms: alarms.slice(0, 3) });
   fill('tiles', [
     leaderTile(status),
     tile('Services', count(services), `instances: ${count(instances)}`),

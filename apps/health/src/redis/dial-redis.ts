@@ -4,8 +4,8 @@ import type { Dial, RedisReply } from '../agent/redis/dial.ts';
 import { encodeResp } from '../resp/encode.ts';
 import { ReplyParser } from '../resp/parser.ts';
 
-/** The answer to the probes' `INFO` has about 2 KiB. */
-const maxReplyBytes = 64 * 1024;
+/** The answer to the probes' `INFO` has about 2 KiB, and a line for each database that has keys. */
+const maxReplyBytes = 1024 * 1024;
 
 type Resolved = (error: NodeJS.ErrnoException | null, addresses: LookupAddress[]) => void;
 
@@ -35,6 +35,9 @@ export const dialRedis: Dial = ({ host, port }, onClose) => {
       return undefined;
     }
   };
+  let ip: string | undefined;
+  socket.once('lookup', (_error, address) => (ip = address));
+  socket.once('connect', () => (ip = socket.remoteAddress));
   socket.on('data', (chunk: Buffer) => {
     parser.push(chunk);
     for (let reply = nextReply(); reply !== undefined; reply = nextReply()) {
@@ -55,6 +58,9 @@ export const dialRedis: Dial = ({ host, port }, onClose) => {
       process.nextTick(() => socket.uncork());
     },
     close: () => close(),
+    get ip() {
+      return ip;
+    },
   };
 };
 

@@ -40,7 +40,7 @@ export function catchUp(member: Member, { seeds, warnings }: SentinelConfig, don
 function differences({ name, settings }: Seed, group: Group): string[] {
   return [...groupOptions].flatMap(([option, field]) => {
     const value = settings[field];
-    if (value === undefined || value === group.settings[field]) return [];
+    if (value === undefined || value === (group.settings[field] ?? 0) || option.startsWith('primary-')) return [];
     const shown = value === '' ? '""' : field === 'authPass' ? 'PASSWORD' : value;
     return `${option} in --sentinel-config is ignored, because the group exists with another value. To change it, send SENTINEL SET ${name} ${option} ${shown}`;
   });

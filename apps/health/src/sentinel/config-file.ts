@@ -3,7 +3,7 @@ import { hostAndPort } from '../machine/catalog/records.ts';
 import { defaultSettings, groupProblem, redisLimits, type Address, type GroupSettings } from '../machine/redis/group.ts';
 import { splitWords } from '../resp/split-words.ts';
 import { urlsWith } from '../running-member.ts';
-import { groupOptions, settingOf, wholeNumber } from './group-options.ts';
+import { groupOptions, rebootPeriodProblem, settingOf, wholeNumber } from './group-options.ts';
 
 export const sentinelConfigFlag: FlagDefinition = {
   name: 'sentinel-config',
@@ -26,6 +26,8 @@ export interface Seed {
 export interface SentinelConfig {
   readonly seeds: Map<string, Seed>;
   password: string | undefined;
+  /** True after `sentinel announce-hostnames no`. */
+  announcesIps?: boolean;
   readonly warnings: string[];
   readonly errors: string[];
 }
@@ -47,14 +49,22 @@ const unsupported = new Map([
 /** The lines that are read, each with the form of its arguments. */
 const forms = new Map([
   ['requirepass', 'PASSWORD'],
+  ['sentinel announce-hostnames', 'yes|no'],
   ['sentinel monitor', 'NAME HOST PORT QUORUM'],
   ['sentinel known-replica', 'NAME HOST PORT'],
   ['sentinel known-slave', 'NAME HOST PORT'],
   ...[...groupOptions.keys()].map((option) => [`sentinel ${option}`, 'NAME VALUE'] as const),
 ]);
-/** Sentinel's own bookkeeping, and settings that have no counterpart. */
-const ignored =
-  /^sentinel (?:myid|(?:config|leader|current)-epoch|known-sentinel|(?:resolve|announce)-hostnames|announce-(?:ip|port)|sentinel-(?:user|pass)|deny-scripts-reconfig|(?:master|primary)-reboot-down-after-period)$/u;
+/** Sentinel's own bookkeeping, and lines that say what a member does anyway. */
+const needsNoWarning =
+  /^(?:sentinel (?:myid|(?:config|leader|current)-epoch|known-sentinel|(?:resolve-hostnames|deny-scripts-reconfig) yes)|dir|latency-tracking-info-percentiles|(?:daemonize|protected-mode|supervised) no)(?: |$)|^logfile $/iu;
+const peerLogin = 'members authenticate each other with the flags for peer TLS';
+const reasonsToIgnore = new Map([
+  ['sentinel resolve-hostnames', 'host names are always resolved'],
+  ['sentinel deny-scripts-reconfig', 'scripts are not supported'],
+  ['sentinel sentinel-user', peerLogin],
+  ['sentinel sentinel-pass', peerLogin],
+]);
 
 /** Reads a `sentinel.conf`; nothing if `path` is empty. It does not throw, but returns all `errors`. */
 export function readSentinelConfig(path: string, flags: Flags): SentinelConfig {
@@ -73,7 +83,7 @@ export function readSentinelConfig(path: string, flags: Flags): SentinelConfig {
   // Redis 8 and Valkey can write a group's settings above its `monitor` line, and `user` depends on `requirepass`.
   const rank = ({ name }: { readonly name: string }): number => (name === 'sentinel monitor' || name === 'requirepass' ? 0 : 1);
   for (const { place, name, args } of lines.toSorted((a, b) => rank(a) - rank(b))) {
-    const [error, warning] = [unsupported.get(name) ?? readLine(config, name, args), warningOf(name, args, flags)];
+    const [error, warning] = [unsupported.get(name) ?? readLine(config, name, args), warningOf(name, args, flags, config)];
     if (error !== undefined) config.errors.push(`${place} ${error}.`);
     else if (warning !== undefined) config.warnings.push(`${place} is ignored: ${warning}`);
   }
@@ -98,6 +108,10 @@ function readLine(config: SentinelConfig, name: string, args: readonly string[])
   if (args.length !== form.split(' ').length)
     return `must have the form "${name} ${form}". Quote a value that has spaces, and give a comment its own line`;
   if (name === 'requirepass') return void (config.password = first === '' ? undefined : first);
+  if (name === 'sentinel announce-hostnames') {
+    config.announcesIps = first.toLowerCase() === 'no';
+    return /^(?:yes|no)$/iu.test(first) ? undefined : `must have the form "${name} ${form}"`;
+  }
   const seed = changedSeed(config.seeds, name, args);
   if (typeof seed === 'string') return seed;
   const [before, problem] = [problemOf(config.seeds.get(seed.name)), problemOf(seed)];
@@ -108,7 +122,11 @@ function readLine(config: SentinelConfig, name: string, args: readonly string[])
 }
 
 function problemOf(seed: Seed | undefined): string | undefined {
-  return seed && groupProblem(seed.name, [seed.primary, ...seed.replicas], { ...defaultSettings, ...seed.settings });
+  if (!seed) return undefined;
+  return (
+    rebootPeriodProblem(seed.settings) ??
+    groupProblem(seed.name, [seed.primary, ...seed.replicas], { ...defaultSettings, ...seed.settings })
+  );
 }
 
 function changedSeed(
@@ -131,7 +149,7 @@ function changedSeed(
 }
 
 /** Returns why a line has no effect, if its author would expect one. */
-function warningOf(name: string, args: readonly string[], flags: Flags): string | undefined {
+function warningOf(name: string, args: readonly string[], flags: Flags, { password }: SentinelConfig): string | undefined {
   const [value = ''] = args;
   const addresses = (urls: readonly string[], ...schemes: string[]) =>
     urlsWith(urls, ...schemes).flatMap((url) => hostAndPort(url) ?? []);
@@ -164,14 +182,16 @@ function warningOf(name: string, args: readonly string[], flags: Flags): string 
     case 'tls-replication':
       return unless(value.toLowerCase() !== 'yes', 'members connect to Redis servers without TLS');
     case 'user':
+      if (args.some((rule) => rule.startsWith('>') && rule !== `>${password}`))
+        return 'only the password of requirepass is accepted';
       return unless(!args.some((rule) => rule.startsWith('-')), 'a client that may connect may use all commands');
     default: {
       const { certFile, keyFile, trustedCaFile } = flags.clientTls ?? {};
       const given = { 'tls-cert-file': certFile, 'tls-key-file': keyFile, 'tls-ca-cert-file': trustedCaFile }[name];
       if (name.startsWith('tls-')) return unless(given === value, '--cert-file, --key-file and --trusted-ca-file configure TLS');
       return unless(
-        !name.startsWith('sentinel') || forms.has(name) || ignored.test(name),
-        'the option is unknown. Check its spelling',
+        forms.has(name) || needsNoWarning.test(`${name} ${value}`),
+        reasonsToIgnore.get(name) ?? 'members have no such option. Check its spelling, or look for a flag in --help',
       );
     }
   }

@@ -2,6 +2,7 @@ import { createServer, type Socket } from 'node:net';
 import { DelayedRejections, descriptorCounts, openListenerPorts, type ServiceListener } from '@quorate/server/service';
 import { encodeResp, type RespValue } from '../resp/encode.ts';
 import { urlsWith, type RunningMember } from '../running-member.ts';
+import { announcedEvent } from './announce.ts';
 import { catchUp } from './catch-up.ts';
 import { Connection, type Execute } from './connection.ts';
 import { execute } from './execute.ts';
@@ -63,7 +64,10 @@ export async function openSentinel(
     isOpen = true;
   });
   const stopCatchingUp = catchUp(member, running.sentinelConfig, () => (isOpen = true));
-  const unsubscribe = running.agent.redis.subscribe((event) => connections.forEach((connection) => deliver(connection, event)));
+  const unsubscribe = running.agent.redis.subscribe((event) => {
+    const told = announcedEvent(running, event);
+    for (const connection of connections) deliver(connection, told);
+  });
   return {
     clientUrls,
     notReadyReason: () => (isOpen ? undefined : 'SENTINEL PORT CATCHING UP'),

@@ -1,11 +1,11 @@
 // What Sentinel's port says about servers and members. All of it comes from this member's state and probes.
 import { createHash } from 'node:crypto';
 import type { Member } from '../agent/member.ts';
-import type { RedisMonitor } from '../agent/redis/redis-monitor.ts';
 import { hostAndPort, type NodeRecord } from '../machine/catalog/records.ts';
-import { addressText, isObjectivelyDown, type Address, type Group } from '../machine/redis/group.ts';
+import { addressText, isObjectivelyDown, isSameAddress, type Address, type Group } from '../machine/redis/group.ts';
 import type { RespValue } from '../resp/encode.ts';
 import { urlsWith, type RunningMember } from '../running-member.ts';
+import { announced } from './announce.ts';
 
 /** Another member that serves Sentinel's port. */
 export interface OtherSentinel extends Address {
@@ -26,9 +26,10 @@ export function otherSentinels({ machine, self }: Member, scheme: string): Other
 }
 
 /** The record of `SENTINEL MASTER`. */
-export function primaryRecord(monitor: RedisMonitor, group: Group, otherSentinelCount: number): RespValue {
-  const { info, isDown, isConnected } = monitor.view(group.name, group.primary);
+export function primaryRecord(running: RunningMember, group: Group, otherSentinelCount: number): RespValue {
+  const { info, isDown, isConnected } = running.agent.redis.view(group.name, group.primary);
   const { settings } = group;
+  const conflicts = running.agent.redis.conflicts(group.name).map(({ kind, server }) => `${kind} ${addressText(server)}`);
   const flags = {
     s_down: isDown,
     o_down: isObjectivelyDown(group),
@@ -36,7 +37,7 @@ export function primaryRecord(monitor: RedisMonitor, group: Group, otherSentinel
     disconnected: !isConnected,
     failover_in_progress: group.plan !== undefined,
   };
-  return record(group.name, group.primary, flags, {
+  return record(group.name, announced(running, group.primary), flags, {
     runid: info?.runId ?? group.runId,
     'role-reported': info?.role ?? 'master',
     'config-epoch': group.epoch,
@@ -46,14 +47,18 @@ export function primaryRecord(monitor: RedisMonitor, group: Group, otherSentinel
     'down-after-milliseconds': settings.downAfterMs,
     'failover-timeout': settings.failoverTimeoutMs,
     'parallel-syncs': settings.parallelSyncs,
+    ...(conflicts.length > 0 && { conflicts: conflicts.join(',') }),
   });
 }
 
 /** A record of `SENTINEL REPLICAS`. Until the replica has answered, it has Sentinel's placeholders. */
-export function replicaRecord(monitor: RedisMonitor, group: Group, replica: Address): RespValue {
-  const { info, isDown, isConnected } = monitor.view(group.name, replica);
-  const flags = { s_down: isDown, slave: true, disconnected: !isConnected };
-  return record(addressText(replica), replica, flags, {
+export function replicaRecord(running: RunningMember, group: Group, replica: Address): RespValue {
+  const { info, isDown, isConnected } = running.agent.redis.view(group.name, replica);
+  // The flag keeps clients from reading other data than the primary's.
+  const isInConflict = running.agent.redis.conflicts(group.name).some(({ server }) => isSameAddress(server, replica));
+  const address = announced(running, replica);
+  const flags = { s_down: isDown || isInConflict, slave: true, disconnected: !isConnected };
+  return record(addressText(address), address, flags, {
     runid: info?.runId ?? '',
     'role-reported': info?.role ?? 'slave',
     'master-link-status': info?.isLinkUp === true ? 'ok' : 'err',
@@ -71,14 +76,16 @@ export function sentinelRecord({ machine }: Member, other: OtherSentinel): RespV
 }
 
 /** The answer to `INFO`, with the named sections or with all. */
-export function infoText(
-  { member, context, version }: RunningMember,
-  otherSentinelCount: number,
-  names: readonly string[],
-): string {
+export function infoText(running: RunningMember, otherSentinelCount: number, names: readonly string[]): string {
+  const { member, agent, context, version } = running;
+  const statusOf = (group: Group): string => {
+    if (isObjectivelyDown(group)) return 'odown';
+    if (agent.redis.view(group.name, group.primary).isDown) return 'sdown';
+    return agent.redis.conflicts(group.name).length > 0 ? 'conflict' : 'ok';
+  };
   const groups = [...member.machine.state.redis.values()].map(
     (group, i) =>
-      `master${i}:name=${group.name},status=${isObjectivelyDown(group) ? 'odown' : 'ok'},address=${addressText(group.primary)},` +
+      `master${i}:name=${group.name},status=${statusOf(group)},address=${addressText(announced(running, group.primary))},` +
       `slaves=${group.replicas.length},sentinels=${otherSentinelCount + 1}`,
   );
   const server = [`redis_version:${redisVersion}`, 'redis_mode:sentinel', `quorate_version:${version}`];

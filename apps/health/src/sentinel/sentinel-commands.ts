@@ -4,27 +4,32 @@ import type { Group } from '../machine/redis/group.ts';
 import { noSuchGroup, type Refusal } from '../machine/redis/store-group.ts';
 import type { RespValue } from '../resp/encode.ts';
 import { urlsWith } from '../running-member.ts';
+import { announced } from './announce.ts';
 import { glob, maxPatternLength } from './glob.ts';
-import { groupOptions, settingOf, wholeNumber } from './group-options.ts';
+import { groupOptions, rebootPeriodProblem, settingOf, wholeNumber } from './group-options.ts';
 import { otherSentinels, primaryRecord, replicaRecord, runIdOf, sentinelRecord, type OtherSentinel } from './records.ts';
 import { ok, type PortCommand, type Request } from './request.ts';
 
-const replicas = groupRead(({ agent }, group) => group.replicas.map((replica) => replicaRecord(agent.redis, group, replica)));
+const replicas = groupRead((request, group) =>
+  group.replicas
+    .filter((replica) => request.agent.redis.view(group.name, replica).info?.isAnnounced ?? true)
+    .map((replica) => replicaRecord(request, group, replica)),
+);
 
 /** The subcommands of `SENTINEL`, by their names in lower case. */
 export const sentinelCommands: Readonly<Record<string, PortCommand>> = {
   'get-master-addr-by-name': {
     arity: [1, 1],
-    run({ member }, [name = '']) {
-      const primary = member.machine.state.redis.get(name)?.primary;
-      return primary ? [primary.host, String(primary.port)] : { nullArray: true };
+    run(request, [name = '']) {
+      const primary = request.member.machine.state.redis.get(name)?.primary;
+      return primary ? [announced(request, primary).host, String(primary.port)] : { nullArray: true };
     },
   },
-  master: groupRead((request, group) => primaryRecord(request.agent.redis, group, othersFor(request).length)),
+  master: groupRead((request, group) => primaryRecord(request, group, othersFor(request).length)),
   masters: {
     run(request) {
       const { length } = othersFor(request);
-      return [...request.member.machine.state.redis.values()].map((group) => primaryRecord(request.agent.redis, group, length));
+      return [...request.member.machine.state.redis.values()].map((group) => primaryRecord(request, group, length));
     },
   },
   replicas,
@@ -40,6 +45,7 @@ export const sentinelCommands: Readonly<Record<string, PortCommand>> = {
         ? replicated((done) => agent.redis.failover(name, done))
         : { error: 'ERR Unknown failover option specified. The only one is COORDINATED' },
   },
+  resolve: { arity: [3, 3], level: 'privileged', run: resolveFor },
   monitor: {
     arity: [4, 4],
     level: 'privileged',
@@ -96,7 +102,13 @@ function configure({ member }: Request, [name = '', ...words]: readonly string[]
     }
     Object.assign(settings, settingOf(field, text));
   }
+  const problem = rebootPeriodProblem(settings);
+  if (problem !== undefined) return { error: `ERR ${problem}` };
   return replicated((done) => submit(member, { op: 'configureGroup', name, settings }, done));
+}
+
+function resolveFor(request: Request, [name = '', host = '', port = '']: readonly string[]): Promise<RespValue> {
+  return replicated((done) => request.agent.redis.resolve(name, { host, port: wholeNumber(port) }, done));
 }
 
 function reset({ member }: Request, [pattern = '']: readonly string[]): RespValue | Promise<RespValue> {

@@ -1,11 +1,13 @@
 import type { MetricSample } from '@quorate/server/service';
+import type { RedisMonitor } from '../agent/redis/redis-monitor.ts';
 import type { HealthState } from '../machine/health-state.ts';
 import { totalsOf } from './summary.ts';
 
 /** Returns the service's metrics. They name no service or group, because `/metrics` is open to everyone. */
-export function healthSamples(state: HealthState): MetricSample[] {
+export function healthSamples(state: HealthState, monitor: RedisMonitor): MetricSample[] {
   const { keys, sessions, instances, checks, redis, records, bytes } = totalsOf(state);
   const switches = [...state.redis.values()].reduce((sum, { epoch }) => sum + epoch, 0);
+  const inConflict = [...state.redis.values()].filter(({ name }) => monitor.conflicts(name).length > 0);
   return [
     gauge('keys', 'Keys in the store.', keys),
     gauge('sessions', 'Sessions that are open.', sessions),
@@ -13,6 +15,7 @@ export function healthSamples(state: HealthState): MetricSample[] {
     ...Object.entries(checks).map(([status, value]) => gauge('checks', 'Checks by status.', value, { status })),
     gauge('redis_groups', 'Monitored Redis groups.', redis.groups),
     gauge('redis_groups_down', 'Redis groups whose primary a quorum of members calls down.', redis.down),
+    gauge('redis_groups_in_conflict', 'Redis groups with a conflict that an operator must decide.', inConflict.length),
     gauge('redis_failovers_in_progress', 'Redis groups with a failover in progress.', redis.failingOver),
     gauge('redis_switches', 'Completed failovers of the monitored Redis groups.', switches),
     gauge('state_records', 'Records in the state, as counted against its limit.', records),

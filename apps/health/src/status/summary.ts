@@ -1,3 +1,4 @@
+import { conflictTexts } from '../agent/redis/standing.ts';
 import type { CheckRecord, CheckStatus } from '../machine/catalog/records.ts';
 import type { Catalog } from '../machine/catalog/catalog.ts';
 import { addressText, isObjectivelyDown, type Address, type Group } from '../machine/redis/group.ts';
@@ -46,8 +47,9 @@ export function totalsOf({ keys, sessions, catalog, redis, budget }: HealthState
 export function summaryOf(running: RunningMember): object {
   const { state } = running.member.machine;
   const services = servicesOf(state.catalog);
+  const isTroubled = (group: Group): boolean => isObjectivelyDown(group) || running.agent.redis.conflicts(group.name).length > 0;
   const groups = [...state.redis.values()].toSorted(
-    (a, b) => Number(isObjectivelyDown(b)) - Number(isObjectivelyDown(a)) || a.name.localeCompare(b.name),
+    (a, b) => Number(isTroubled(b)) - Number(isTroubled(a)) || a.name.localeCompare(b.name),
   );
   return {
     datacenter: running.datacenter,
@@ -99,6 +101,9 @@ function groupRow({ agent }: RunningMember, group: Group): object {
     quorum: group.settings.quorum,
     verdicts: group.verdicts,
     candidate: group.plan && addressText(group.plan.candidate),
+    conflicts: agent.redis
+      .conflicts(group.name)
+      .map(({ kind, server }) => ({ kind, server: addressText(server), text: conflictTexts[kind] })),
     primary: serverRow(group.primary),
     replicas: group.replicas.map((replica) => serverRow(replica)),
   };

@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { dialRedis } from '../../src/redis/dial-redis.ts';
 
 it.each([
-  ['an oversized reply', '$999999999\r\n', [], /at most 65536 bytes/u],
+  ['an oversized reply', '$999999999\r\n', [], /at most 1048576 bytes/u],
   ['another protocol', 'HTTP/1.1 400 Bad Request\r\n', [], /malformed/u],
   ['a reply without a question', '+OK\r\n+OK\r\n', ['OK'], /more answers/u],
 ])('closes the connection after %s', async (_, answer, expected, reason) => {

@@ -19,7 +19,8 @@ interface Fault {
 const hasIpv6 = Object.values(networkInterfaces()).some((addresses) => addresses?.some(({ address }) => address === '::1'));
 const linesWith = (group: WatchedGroup, text: string): string[] => group.logLines().filter((line) => line.includes(text));
 /** The commands that the manual lists for `auth-user`. */
-const permissions = '+info +multi +exec +replicaof +config|rewrite +client|kill +failover';
+const permissions =
+  '+ping +info +multi +exec +replicaof +config|rewrite +client|kill +failover +script|kill +function|kill +publish &__sentinel__:hello';
 
 const sentinelPermissions =
   '+multi +slaveof +ping +exec +subscribe +config|rewrite +role +publish +info +client|setname +client|kill +script|kill';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { at, listing, ScriptedMonitor } from './scripted-monitor.ts';
+import { at, holding, listing, ScriptedMonitor } from './scripted-monitor.ts';
 
 function requestFailover(world: ScriptedMonitor): void {
   world.monitor.failover('g', (error, refusal) => expect([error, refusal]).toEqual([undefined, undefined]));
@@ -72,11 +72,7 @@ describe('probing', () => {
     const world = new ScriptedMonitor();
     world.apply({ op: 'removeGroup', name: 'g' });
     world.run(1000);
-    expect([1, 2, 3].flatMap((port) => world.server(port).connections.map(({ isOpen }) => isOpen))).toEqual([
-      false,
-      false,
-      false,
-    ]);
+    expect([1, 2, 3].map((port) => world.server(port).connections.some(({ isOpen }) => isOpen))).toEqual([false, false, false]);
   });
 
   it('neither demotes nor promotes the primary under another address', () => {
@@ -146,7 +142,9 @@ describe('a primary that is down', () => {
     [{ slave_repl_offset: 5, run_id: 'z' }, 3],
     [{ slave_repl_offset: 9, slave_priority: 0 }, 3],
     [{ slave_repl_offset: 9, loading: 1 }, 3],
-    [{ slave_repl_offset: 9, master_link_down_since_seconds: -1 }, 3],
+    [{ slave_repl_offset: 9, master_link_down_since_seconds: -1, ...holding(0) }, 3],
+    [{ slave_repl_offset: 9, master_link_down_since_seconds: -1 }, 2],
+    [{ slave_repl_offset: 1, master_link_down_since_seconds: -1, slave_priority: 1 }, 3],
     [{ slave_repl_offset: 9, role: 'master', second_repl_offset: 7 }, 3],
   ])('with %j at replica 2 and offset 5 at replica 3, is replaced by %i', (fields, port) => {
     const world = new ScriptedMonitor();
@@ -267,7 +265,7 @@ describe('a plan', () => {
 
   it('is dropped after failover-timeout, and a refused promotion is repeated under its other name, then once a second', () => {
     const world = new ScriptedMonitor({ failoverTimeoutMs: 2500 });
-    world.server(2).replies.set('REPLICAOF', { error: 'NOPERM' }).set('EXEC', { error: 'EXECABORT' });
+    world.server(2).replies.set('REPLICAOF', { error: 'NOPERM' }).set('SLAVEOF', { error: 'NOPERM' });
     world.server(1).state = 'dead';
     world.run(3300);
     expect(world.orders(2)).toEqual(['REPLICAOF NO ONE', 'SLAVEOF NO ONE', 'REPLICAOF NO ONE', 'SLAVEOF NO ONE']);
@@ -277,12 +275,20 @@ describe('a plan', () => {
 });
 
 describe('a restarted primary', () => {
-  const restarted = { run_id: 'again', master_replid: 'second' };
+  const restarted = { run_id: 'again', master_replid: 'second', rdb_last_load_keys_loaded: 0 };
+  const fromDump = { master_replid2: 'first', second_repl_offset: 100, rdb_last_load_keys_loaded: 10 };
 
   it.each([
     [{}, 1],
-    [{ master_replid2: 'first', second_repl_offset: 100 }, 1],
-    [{ master_replid2: 'first', second_repl_offset: 101 }, 0],
+    [fromDump, 1],
+    [{ ...fromDump, second_repl_offset: 101 }, 0],
+    [{ ...fromDump, rdb_changes_since_last_save: 1 }, 0],
+    [{ ...fromDump, rdb_changes_since_last_save: 1, rdb_last_load_keys_loaded: 9 }, 1],
+    [{ ...fromDump, master_replid2: 'unknown' }, 0],
+    [{ aof_enabled: 1 }, 0],
+    [{ aof_enabled: 1, ...holding(0), rdb_changes_since_last_save: 20 }, 0],
+    [{ aof_enabled: 1, ...holding(0) }, 1],
+    [{ role: 'slave', master_replid: 'first', slave_repl_offset: 99 }, 1],
     [{ loading: 1 }, 0],
   ])('with %j and a replica at offset 100 leads to epoch %i', (fields, epoch) => {
     const world = new ScriptedMonitor({ quorum: 2 });
@@ -302,6 +308,17 @@ describe('a restarted primary', () => {
     world.set(2, { ...restarted, role: 'slave' });
     world.run(2000);
     expect(world.group).toMatchObject({ epoch: 2, primary: at(1) });
+  });
+
+  it('gives way to a replica that has restarted too, once that has loaded its data', () => {
+    const world = new ScriptedMonitor({ quorum: 2 });
+    world.set(2, { run_id: 'new', loading: 1, master_link_down_since_seconds: -1 });
+    world.set(3, holding(0));
+    world.set(1, restarted);
+    world.run(2000);
+    world.set(2, { loading: 0 });
+    world.run(300);
+    expect(world.group.primary).toEqual(at(2));
   });
 
   it('is not accepted while a replica that may hold more is silent', () => {
@@ -335,6 +352,14 @@ describe('a requested failover', () => {
     expect(world.orders(1)).toHaveLength(1);
     world.run(400);
     expect(world.orders(1)[1]).toBe('FAILOVER ABORT');
+  });
+
+  it('is dropped if the primary has restarted with its data, and so cannot hand over', () => {
+    const world = new ScriptedMonitor();
+    world.set(1, { run_id: 'again', master_replid: 'second', aof_enabled: 1 });
+    requestFailover(world);
+    world.run(300);
+    expect([world.orders(2), world.events.at(-1)]).toEqual([[], '-failover-abort master g h 1']);
   });
 
   it('needs no quorum if the primary is down', () => {

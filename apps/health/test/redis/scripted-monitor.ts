@@ -9,14 +9,15 @@ import type { Group, GroupSettings } from '../../src/machine/redis/group.ts';
 /** A server whose `INFO` the test writes. Of all commands, only `REPLICAOF` changes it. */
 export interface ScriptedServer {
   fields: Record<string, string | number>;
-  /** A `silent` server keeps its connections open, and a `dead` one closes them. */
-  state: 'up' | 'silent' | 'dead';
+  /** A `silent` server keeps its connections open, and a `dead` one closes them. A `paused` one holds `PUBLISH` back. */
+  state: 'up' | 'silent' | 'dead' | 'paused';
   /** Replaces the replies to a command. */
   readonly replies: Map<string, RedisReply>;
   readonly connections: { isOpen: boolean; readonly sent: string[]; readonly kill: () => void }[];
 }
 
 export const at = (port: number) => ({ host: 'h', port });
+export const holding = (keys: number) => ({ db0: `keys=${keys},expires=0` });
 export const listing = (...ports: number[]) =>
   Object.fromEntries(ports.map((port, i) => [`slave${i}`, `ip=h,port=${port},state=online`]));
 
@@ -37,7 +38,7 @@ export class ScriptedMonitor {
     this.monitor.subscribe(({ channel, text }) => this.events.push(`${channel} ${text}`));
     this.announce('n1');
     this.beginTenure();
-    this.server(1).fields = { run_id: 'run1', role: 'master', master_replid: 'first', ...listing(2, 3) };
+    this.server(1).fields = { run_id: 'run1', role: 'master', master_replid: 'first', ...holding(10), ...listing(2, 3) };
     this.apply({ op: 'monitorGroup', name: 'g', primary: at(1), settings: { quorum: 1, downAfterMs: 1000, ...settings } });
     this.run(300);
   }
@@ -57,6 +58,7 @@ export class ScriptedMonitor {
       master_port: 1,
       master_link_status: 'up',
       master_replid: 'first',
+      ...holding(10),
     };
     const server = this.#servers.get(port) ?? { fields, state: 'up', replies: new Map(), connections: [] };
     this.#servers.set(port, server);
@@ -69,9 +71,11 @@ export class ScriptedMonitor {
 
   /** The `REPLICAOF`, `SLAVEOF` and `FAILOVER` commands that were sent to a server. */
   orders(port: number): string[] {
-    return this.server(port).connections.flatMap(({ sent }) =>
-      sent.filter((line) => /^(?:REPLICAOF|SLAVEOF|FAILOVER)/u.test(line)),
-    );
+    return this.sent(port).filter((line) => /^(?:REPLICAOF|SLAVEOF|FAILOVER)/u.test(line));
+  }
+
+  sent(port: number): string[] {
+    return this.server(port).connections.flatMap(({ sent }) => sent);
   }
 
   beginTenure(): void {
@@ -155,7 +159,12 @@ export class ScriptedMonitor {
     const answer = ([name = '', host = '', target = '']: readonly string[]): RedisReply => {
       if (server.replies.has(name)) return server.replies.get(name) ?? null;
       if (name === 'REPLICAOF') {
-        this.set(port, host === 'NO' ? { role: 'master' } : { role: 'slave', master_port: target, master_link_status: 'down' });
+        this.set(
+          port,
+          host === 'NO'
+            ? { role: 'master' }
+            : { role: 'slave', master_host: host, master_port: target, master_link_status: 'down' },
+        );
       }
       return name === 'INFO'
         ? Object.entries(server.fields)
@@ -167,7 +176,7 @@ export class ScriptedMonitor {
       send: (command, done) => {
         connection.sent.push(command.join(' '));
         this.#soon(() => {
-          isStuck ||= server.state === 'silent';
+          isStuck ||= server.state === 'silent' || (server.state === 'paused' && command[0] === 'PUBLISH');
           if (server.state === 'dead') kill();
           if (connection.isOpen && !isStuck) done(answer(command));
         });

@@ -69,12 +69,19 @@ test.each([
   ['sentinel failover-timeout cache hunter2', 'failover-timeout must be a whole number'],
   ['sentinel monitor other 10.0.0.1 65536 2', 'a port from 1 to 65535'],
   ['sentinel monitor other 10.0.0.1 6379 2 # two', 'give a comment its own line'],
+  ['sentinel announce-hostnames hunter2', 'yes|no'],
+  ['sentinel master-reboot-down-after-period cache hunter2', 'whole number'],
   [monitor, 'repeats the name'],
 ])('%s is refused by its line, which is not quoted', (line, error) => {
   const { errors } = read(monitor, '', line);
   expect(errors).toEqual([expect.stringContaining(error)]);
   expect(errors[0]).toContain(`line 3 of --sentinel-config ${path} `);
   expect(errors[0]).not.toContain('hunter2');
+});
+
+test('announce-hostnames and master-reboot-down-after-period are read', () => {
+  const config = read(monitor, 'sentinel announce-hostnames NO', 'SENTINEL master-reboot-down-after-period cache 700');
+  expect([config.announcesIps, config.seeds.get('cache')?.settings]).toEqual([true, { quorum: 2, rebootDownAfterMs: 700 }]);
 });
 
 test('an invalid line is not blamed on the valid lines of its group', () => {
@@ -96,6 +103,10 @@ test.each([
   ['tls-replication no', 'tls-replication yes', 'without TLS'],
   ['logfile ""', 'tls-key-file-pass hunter2', '--key-file'],
   ['user default on nopass +@all', 'user default on nopass -@admin', 'all commands'],
+  ['daemonize no', 'maxclients 10', 'no such option'],
+  ['protected-mode no', 'requirepas hunter2', 'spelling'],
+  ['sentinel deny-scripts-reconfig yes', 'sentinel sentinel-pass hunter2', 'peer TLS'],
+  ['sentinel announce-hostnames yes', 'sentinel resolve-hostnames no', 'always resolved'],
   ['sentinel resolve-hostnames yes', 'sentinel down-after-miliseconds cache 1', 'spelling'],
 ])('%s passes, and %s gets a warning', (agreeing, differing, warning) => {
   const config = read(agreeing, differing, monitor);

@@ -13,6 +13,7 @@ import type { Cluster, TestMember } from '../support/cluster.ts';
 /** How a port differs from one without secrets or a file. */
 export interface PortOptions extends Partial<AccessSettings> {
   readonly seeds?: readonly Seed[];
+  readonly announcesIps?: boolean;
   readonly maxConnections?: number;
   /** The address from which clients appear to come. Default: their own, on loopback. */
   readonly remoteAddress?: string;
@@ -41,7 +42,7 @@ export async function bindPort(cluster: Cluster, member: TestMember, options: Po
     agent: member.agent,
     access,
     version: '0.0.0',
-    sentinelConfig: { seeds: new Map(seeds.map((seed) => [seed.name, seed])), warnings: [] },
+    sentinelConfig: { seeds: new Map(seeds.map((seed) => [seed.name, seed])), warnings: [], announcesIps: options.announcesIps },
     context: {
       clusterId: member.machine.state.catalog.nodes()[0]?.clusterId,
       logger,

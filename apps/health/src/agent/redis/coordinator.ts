@@ -1,12 +1,12 @@
-import { addressText, type Group } from '../../machine/redis/group.ts';
+import { addressText, type Address, type Plan } from '../../machine/redis/group.ts';
 import { readBarrier, submit, type Member } from '../member.ts';
 import { chooseCandidate, type FreshInfo } from './choose-candidate.ts';
-import { errorOf } from './dial.ts';
 import type { GroupWatcher } from './group-watcher.ts';
 import { nextActions, type Decision, type Order } from './next-actions.ts';
+import { OrderCommands } from './order-commands.ts';
+import type { ServerInfo } from './server-info.ts';
+import { isForeign } from './standing.ts';
 
-/** A primary holds all writes while its candidate catches up, so it gives up after this time. */
-const maxHandOverMs = 5000;
 const retryMs = 1000;
 const logLane = 'log';
 
@@ -17,10 +17,10 @@ export class Coordinator {
   /** The log and each server take one action at a time. This is when each may begin its next one. */
   readonly #notBeforeMs = new Map<string, number>();
   readonly #outcomes = new Map<string, 'accepted' | 'refused'>();
+  #deposed: readonly string[] = [];
   #revision = 0;
   #revisionSinceMs = 0;
-  /** The ACL that Redis recommends for Sentinel allows only the command's old name, so a refusal makes the next order use the other. */
-  #usesOldName = false;
+  readonly #commands = new OrderCommands();
   #hasWarned = false;
   #isStopped = false;
 
@@ -58,7 +58,13 @@ export class Coordinator {
       this.#outcomes.clear();
       for (const [lane, atMs] of this.#notBeforeMs) if (atMs < Infinity && lane !== logLane) this.#notBeforeMs.delete(lane);
     }
+    // An operator can depose a server without a new revision, and an earlier order does not confirm that demotion.
+    const deposed = group.replicas.filter(({ status }) => status === 'deposed').map(addressText);
+    for (const server of deposed) if (!this.#deposed.includes(server)) this.#outcomes.delete(`follow ${server}`);
+    this.#deposed = deposed;
     return nextActions(group, {
+      ...this.#watcher.sightings,
+      conflicts: this.#watcher.conflicts.reported,
       view: (address) => this.#watcher.probe(address),
       outcome: (kind, server) => this.#outcomes.get(`${kind} ${addressText(server)}`),
       revisionAgeMs: nowMs - this.#revisionSinceMs,
@@ -79,17 +85,15 @@ export class Coordinator {
       const isDue = this.#dueActions().some((action) => JSON.stringify(action) === JSON.stringify(order));
       if (!isDue || this.#revision !== revision) return done(0);
       const { group } = this.#watcher;
-      const usesOldName = this.#usesOldName;
-      const commands = commandsOf(order, group, usesOldName);
+      const { commands, text, judge } = this.#commands.attempt(order, group);
       const key = `${order.kind} ${addressText(order.server)}`;
       const isRepeated = this.#outcomes.has(key);
       const fields = { group: group.name, server: addressText(order.server) };
-      if (!isRepeated) this.#member.logger.info(`sending ${(commands[1] ?? commands.flat()).join(' ')}`, fields);
-      send(commands, (reply) => {
-        if (reply === undefined) return done(0);
-        const isRefused = errorOf([reply].flat()[0]) !== undefined;
-        if (this.#revision === revision) this.#outcomes.set(key, isRefused ? 'refused' : 'accepted');
-        if (errorOf(reply)?.startsWith('EXECABORT')) this.#usesOldName = !usesOldName;
+      if (!isRepeated) this.#member.logger.info(`sending ${text}`, fields);
+      send(commands, (replies) => {
+        if (replies === undefined) return done(0);
+        const isAccepted = judge(replies);
+        if (this.#revision === revision) this.#outcomes.set(key, isAccepted ? 'accepted' : 'refused');
         done(isRepeated ? retryMs : 0);
       });
     });
@@ -107,9 +111,9 @@ export class Coordinator {
     submit(this.#member, { op: decision.kind === 'drop' ? 'dropPlan' : 'switchPrimary', name, revision }, committed, true);
   }
 
-  #choose(reason: 'down' | 'restarted', done: (pauseMs: number) => void): void {
+  #choose(reason: Plan['reason'], done: (pauseMs: number) => void): void {
     const { name, revision } = this.#watcher.group;
-    survey(this.#watcher, (infoOf) => {
+    survey(this.#watcher, (infoOf, hasAnswered) => {
       const isDue = this.#dueActions().some((action) => action.kind === 'choose' && action.reason === reason);
       if (!isDue || this.#revision !== revision) return done(0);
       const { group, intervalMs, isRecovering } = this.#watcher;
@@ -117,12 +121,14 @@ export class Coordinator {
       const plan = chooseCandidate(group, infoOf, reason);
       if (plan)
         return submit(this.#member, { op: 'planFailover', name, revision, plan }, (error) => done(error ? intervalMs : 0), true);
-      const primary = infoOf(group.primary);
-      // A replica that is silent but not down may yet show that the restarted primary lacks data.
-      const isComplete = group.replicas.every((replica) => infoOf(replica) ?? this.#watcher.probe(replica)?.isDown);
-      if (reason === 'restarted' && primary && isComplete) {
-        return this.#decide({ kind: 'record', runId: primary.runId, replicas: group.replicas }, done);
-      }
+      const primary = this.#watcher.probe(group.primary);
+      // A replica that is loading, or silent but not down, may yet show that the restarted primary lacks data.
+      const isComplete = group.replicas.every((replica) => {
+        const probe = this.#watcher.probe(replica);
+        return probe?.isDown === true || (hasAnswered(replica) && probe?.info?.isLoading === false);
+      });
+      if (reason === 'restarted' && primary?.info && hasAnswered(group.primary) && isComplete)
+        return this.#acceptRestart(primary.info, done);
       if (reason === 'down' && !this.#hasWarned) {
         this.#hasWarned = true;
         this.#member.logger.warn('a Redis primary is down, and no replica is fit to replace it', { group: name });
@@ -130,25 +136,33 @@ export class Coordinator {
       done(intervalMs);
     });
   }
+
+  #acceptRestart({ runId, keys, loadedKeys, hasAppendOnlyFile }: ServerInfo, done: (pauseMs: number) => void): void {
+    // If the primary has come back empty, a deposed one may have the only copy of the data.
+    const isEmpty = (hasAppendOnlyFile ? keys : loadedKeys) === 0;
+    const replicas = this.#watcher.group.replicas.map((replica) =>
+      isEmpty && replica.status === 'deposed' ? { ...replica, status: 'stale' as const } : replica,
+    );
+    this.#decide({ kind: 'record', runId, replicas }, done);
+  }
 }
 
 /** Asks all servers of a group, and calls `done` with their answers. */
-export function survey(watcher: GroupWatcher, done: (infoOf: FreshInfo) => void): void {
-  watcher.survey((answered) =>
-    done((address) => {
+export function survey(
+  watcher: GroupWatcher,
+  done: (infoOf: FreshInfo, hasAnswered: (address: Address) => boolean) => void,
+): void {
+  watcher.survey((answered) => {
+    const hasAnswered = (address: Address): boolean => {
       const probe = watcher.probe(address);
-      return probe?.isConnected && answered.has(probe) ? probe.info : undefined;
-    }),
-  );
-}
-
-function commandsOf(order: Order, { settings }: Group, usesOldName: boolean): string[][] {
-  if (order.kind === 'abort') return [['FAILOVER', 'ABORT']];
-  const target = 'target' in order ? [order.target.host, String(order.target.port)] : ['NO', 'ONE'];
-  if (order.kind === 'hand-over') {
-    return [['FAILOVER', 'TO', ...target, 'TIMEOUT', String(Math.min(maxHandOverMs, Math.ceil(settings.failoverTimeoutMs / 2)))]];
-  }
-  // CONFIG REWRITE fails harmlessly on a server without a file. The kills make clients ask for the primary again.
-  const kills = ['normal', 'pubsub'].map((type) => ['CLIENT', 'KILL', 'TYPE', type]);
-  return [['MULTI'], [usesOldName ? 'SLAVEOF' : 'REPLICAOF', ...target], ['CONFIG', 'REWRITE'], ...kills, ['EXEC']];
+      return probe !== undefined && probe.isConnected && answered.has(probe);
+    };
+    const infoOf: FreshInfo = (address) => {
+      const { info, isServing } = watcher.probe(address) ?? {};
+      return info && isServing && hasAnswered(address) && !isForeign(watcher.group, address, info, watcher.sightings)
+        ? info
+        : undefined;
+    };
+    done(infoOf, hasAnswered);
+  });
 }

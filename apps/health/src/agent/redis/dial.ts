@@ -9,6 +9,8 @@ export interface RedisConnection {
   send(command: readonly string[], done: (reply: RedisReply) => void): void;
   /** Closes the connection without calling `onClose`. */
   close(): void;
+  /** The IP address that was dialed, once it is known. */
+  readonly ip?: string | undefined;
 }
 
 /** Begins to connect. `onClose` is called once, and not within this call, if the connection fails or the server closes it. */

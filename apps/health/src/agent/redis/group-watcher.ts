@@ -2,10 +2,13 @@ import { fixedTimeout } from '@quorate/failure-detector';
 import type { FailureDetector } from '@quorate/interface';
 import { addressText, isSameAddress, type Address, type Group } from '../../machine/redis/group.ts';
 import { submit, type Member } from '../member.ts';
+import { ConflictReports } from './conflict-reports.ts';
 import type { Dial } from './dial.ts';
+import { PauseProbe } from './pause-probe.ts';
 import { eventsBetween, serverEvent, type SentinelEvent } from './sentinel-events.ts';
 import type { ServerInfo } from './server-info.ts';
 import { ServerProbe, type ProbeOwner } from './server-probe.ts';
+import { answerOf, findConflicts, replicaAt, type Sightings } from './standing.ts';
 
 /** Where a watcher reports. */
 export interface WatcherOutput {
@@ -16,13 +19,21 @@ export interface WatcherOutput {
 
 /** A timer that is later than this shows that the member itself has stalled. */
 const stallToleranceMs = 20;
+/** Answers arrive one by one, so a conflict is reported only after it has lasted for this many probes. */
+const conflictProbes = 5;
 
 /** Probes the servers of one group, and keeps this member's verdict on the primary in the log. */
 export class GroupWatcher {
   group: Group;
+  readonly conflicts: ConflictReports;
+  readonly sightings: Sightings = {
+    view: (address) => this.probe(address),
+    isOtherPrimary: (address, runId) => this.#isOtherPrimary(address, runId),
+  };
   readonly #member: Member;
   readonly #output: WatcherOutput;
   readonly #owner: ProbeOwner;
+  readonly #pause: PauseProbe;
   readonly #probes = new Map<string, ServerProbe>();
   readonly #detector: FailureDetector<ServerProbe> = fixedTimeout().create();
   /** Each ends its survey if that is complete, or if it is told to. */
@@ -33,6 +44,7 @@ export class GroupWatcher {
   #primaryAnsweredMs = -Infinity;
   #nextVerdictMs = 0;
   #recoveredMs = -Infinity;
+  #loadingSinceMs: number | undefined;
   #hasWarnedOfWrites = false;
   #checkedQuorum = 0;
 
@@ -40,6 +52,7 @@ export class GroupWatcher {
     this.group = group;
     this.#member = member;
     this.#output = output;
+    this.conflicts = new ConflictReports(member, output.publish);
     this.#owner = {
       dial,
       now: () => this.#now(),
@@ -49,6 +62,7 @@ export class GroupWatcher {
       warn: ({ address }, problem) =>
         member.logger.warn(`a Redis server ${problem}`, { group: group.name, server: addressText(address) }),
     };
+    this.#pause = new PauseProbe(this.#owner);
   }
 
   get intervalMs(): number {
@@ -86,6 +100,8 @@ export class GroupWatcher {
       const probe = known ?? new ServerProbe(address, this.#owner);
       this.#probes.set(key, probe);
       if (group.epoch !== before.epoch) probe.unlistedMs = 0;
+      if (replicaAt(group, address)?.status !== 'deposed') probe.wasReplacedAlive = false;
+      else if (isSameAddress(address, before.primary)) probe.wasReplacedAlive = before.plan?.reason === 'restarted';
       if (authUser !== before.settings.authUser || authPass !== before.settings.authPass) {
         probe.disconnect();
         probe.forgetProblems();
@@ -95,7 +111,10 @@ export class GroupWatcher {
       if (!probe.isDown) this.#detector.expect(probe, nowMs, { timeoutMs: downAfterMs });
       this.#nextProbeMs = nowMs;
     }
-    if (group.epoch !== before.epoch) this.#nextProbeMs = nowMs;
+    if (group.epoch !== before.epoch) {
+      this.#nextProbeMs = nowMs;
+      this.#pause.reset();
+    }
     for (const event of eventsBetween(before, group)) this.#output.publish(event);
     this.#schedule(nowMs);
   }
@@ -116,6 +135,7 @@ export class GroupWatcher {
   }
 
   stop(): void {
+    this.#pause.reset();
     this.#timer?.cancel();
     for (const probe of this.#probes.values()) probe.disconnect();
     for (const check of this.#surveys) check(true);
@@ -137,6 +157,17 @@ export class GroupWatcher {
     this.#timer = this.#member.host.at(atMs, () => this.#tick());
   }
 
+  /** A group that includes this one's primary monitors the same servers under another name. */
+  #isOtherPrimary(address: Address, runId: string | undefined): boolean {
+    const { primary, runId: ownRunId } = this.group;
+    return [...this.#member.machine.state.redis.values()].some((other) => {
+      if (!isSameAddress(other.primary, address) && other.runId !== runId) return false;
+      return (
+        !isSameAddress(other.primary, primary) && !replicaAt(other, primary) && (ownRunId === '' || other.runId !== ownRunId)
+      );
+    });
+  }
+
   #checkQuorum(): void {
     const { name, settings } = this.group;
     if (settings.quorum === this.#checkedQuorum) return;
@@ -154,9 +185,14 @@ export class GroupWatcher {
     if (nowMs >= this.#nextProbeMs) {
       this.#nextProbeMs = nowMs + this.intervalMs;
       for (const probe of this.#probes.values()) probe.tick();
+      const primary = answerOf(this.sightings, this.group.primary);
+      // A hand-over holds writes on purpose.
+      if (primary?.role === 'master' && !primary.isHandingOver) this.#pause.tick(this.group.primary);
+      else this.#pause.reset();
     }
     for (const probe of this.#detector.expired(nowMs)) this.#setDown(probe, true);
     this.#schedule(Math.min(this.#nextProbeMs, this.#detector.nextDeadlineMs));
+    this.conflicts.update(this.group, findConflicts(this.group, this.sightings), conflictProbes * this.intervalMs);
     this.#changed();
   }
 
@@ -164,13 +200,22 @@ export class GroupWatcher {
     const nowMs = this.#now();
     const { primary, plan, settings } = this.group;
     const isPrimary = isSameAddress(probe.address, primary);
-    if (!isPrimary || info.role === 'master' || plan) {
+    if (isPrimary && this.#loadsTooLong(info, nowMs)) {
+      this.#detector.forget(probe);
+      this.#setDown(probe, true);
+    } else if (probe.isServing && (!isPrimary || (info.role === 'master' && !this.#pause.isPaused) || plan)) {
       if (probe.isDown) this.#detector.expect(probe, nowMs, { timeoutMs: settings.downAfterMs });
       else this.#detector.heartbeat(probe, nowMs);
       this.#setDown(probe, false);
     }
     if (isPrimary && info.role === 'master') this.#primaryAnswered(info, nowMs);
     this.#changed();
+  }
+
+  #loadsTooLong({ isLoading, runId }: ServerInfo, nowMs: number): boolean {
+    const { rebootDownAfterMs = 0 } = this.group.settings;
+    this.#loadingSinceMs = isLoading && runId !== this.group.runId ? (this.#loadingSinceMs ?? nowMs) : undefined;
+    return rebootDownAfterMs > 0 && nowMs - (this.#loadingSinceMs ?? nowMs) >= rebootDownAfterMs;
   }
 
   #primaryAnswered(info: ServerInfo, nowMs: number): void {

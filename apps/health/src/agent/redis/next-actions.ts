@@ -1,26 +1,29 @@
 // What the leader does next for a group. It depends only on the arguments, so a new leader goes on where the last one stopped.
-import { addressText, isObjectivelyDown, isSameAddress, redisLimits } from '../../machine/redis/group.ts';
+import { addressText, isObjectivelyDown, isSameAddress, isValidAddress, redisLimits } from '../../machine/redis/group.ts';
 import type { Address, Group, KnownReplica, Plan } from '../../machine/redis/group.ts';
+import { hasNewWrites } from './data-evidence.ts';
 import type { ServerInfo } from './server-info.ts';
-import type { ServerView } from './server-probe.ts';
+import type { ServerProbe, ServerView } from './server-probe.ts';
+import { answerOf, replicaAt, standingOf, type Conflict, type Sightings } from './standing.ts';
 
 /** What the leader has seen of a group. */
-export interface Observations {
-  readonly view: (address: Address) => (ServerView & { readonly unlistedMs: number }) | undefined;
+export interface Observations extends Sightings {
+  readonly view: (address: Address) => (ServerView & Pick<ServerProbe, 'unlistedMs' | 'wasReplacedAlive'>) | undefined;
+  readonly conflicts: readonly Conflict[];
   /** Whether the server has accepted or refused this kind of order since the group's revision began. */
   readonly outcome: (kind: Order['kind'], server: Address) => 'accepted' | 'refused' | undefined;
   /** For how long this leader has known the group's revision. */
   readonly revisionAgeMs: number;
 }
 
-/** An action at a server. `hand-over` and `abort` are `FAILOVER TO` and `FAILOVER ABORT`. */
+/** An action at a server. `hand-over` and `abort` are `FAILOVER TO` and `FAILOVER ABORT`, and `evict` disconnects its clients. */
 export type Order =
-  | { readonly kind: 'promote' | 'abort'; readonly server: Address }
+  | { readonly kind: 'promote' | 'abort' | 'evict'; readonly server: Address }
   | { readonly kind: 'follow' | 'hand-over'; readonly server: Address; readonly target: Address };
 
 /** An action that leads to a command in the log. */
 export type Decision =
-  | { readonly kind: 'choose'; readonly reason: 'down' | 'restarted' }
+  | { readonly kind: 'choose'; readonly reason: Exclude<Plan['reason'], 'requested'> }
   | { readonly kind: 'record'; readonly runId: string; readonly replicas: readonly KnownReplica[] }
   | { readonly kind: 'drop'; readonly why: string }
   | { readonly kind: 'switch' };
@@ -33,6 +36,8 @@ export function nextActions(group: Group, seen: Observations): (Order | Decision
   if (primary?.isHandingOver) return [{ kind: 'abort', server: group.primary }];
   const isRestarted = primary && !primary.isLoading && group.runId !== '' && primary.runId !== group.runId;
   if (isRestarted) return [{ kind: 'choose', reason: 'restarted' }];
+  const adoption = group.runId === '' && primary?.role === 'slave' ? followSources(group, primary, seen) : undefined;
+  if (adoption) return [adoption];
   if (isObjectivelyDown(group)) {
     return isStranded(group, seen) ? [{ kind: 'promote', server: group.primary }] : [{ kind: 'choose', reason: 'down' }];
   }
@@ -43,9 +48,17 @@ export function nextActions(group: Group, seen: Observations): (Order | Decision
   return isRecorded ? orders : [...orders, { kind: 'record', runId: primary.runId, replicas }];
 }
 
-function answerOf(seen: Observations, address: Address): ServerInfo | undefined {
-  const view = seen.view(address);
-  return view?.isConnected ? view.info : undefined;
+/** A seed or a backup may name what is now a replica. This adds the servers that it copies, one by one, until it finds their primary. */
+function followSources(group: Group, seed: ServerInfo, seen: Observations): Decision | undefined {
+  let info: ServerInfo | undefined = seed;
+  for (let hops = 0; hops < redisLimits.replicas && info?.primary && info.isLinkUp; hops++) {
+    const source: Address = info.primary;
+    if (!isValidAddress(source) || isSameAddress(source, group.primary) || seen.isOtherPrimary(source)) break;
+    if (!replicaAt(group, source) && group.replicas.length < redisLimits.replicas)
+      return { kind: 'record', runId: '', replicas: [...group.replicas, { ...source, status: 'stale' }] };
+    info = seen.view(source)?.isDown ? undefined : answerOf(seen, source);
+  }
+  return info?.role === 'master' ? { kind: 'choose', reason: 'adopted' } : undefined;
 }
 
 function planAction(group: Group, plan: Plan, seen: Observations): Order | Decision | undefined {
@@ -53,13 +66,15 @@ function planAction(group: Group, plan: Plan, seen: Observations): Order | Decis
   const info = answerOf(seen, candidate);
   if (info && info.runId !== plan.runId) return { kind: 'drop', why: 'the candidate has restarted' };
   if (seen.view(candidate)?.isDown) return { kind: 'drop', why: 'the candidate is down' };
-  if (info?.role === 'master' && seen.outcome('promote', candidate) === 'accepted') return { kind: 'switch' };
+  const [outcome, primary] = [seen.outcome('promote', candidate), answerOf(seen, group.primary)];
+  // Once the roles have been swapped, clients must learn of it, even if the candidate refuses the rest.
+  const isDone = outcome === 'accepted' || (outcome === 'refused' && isSameAddress(candidate, primary?.primary));
+  if (info?.role === 'master' && isDone) return { kind: 'switch' };
   if (seen.revisionAgeMs >= group.settings.failoverTimeoutMs) return { kind: 'drop', why: 'failover-timeout has passed' };
   if (plan.reason === 'requested' && !seen.view(group.primary)?.isDown) {
-    const primary = answerOf(seen, group.primary);
     if (!primary || primary.isHandingOver) return undefined;
-    const isRestarted = group.runId !== '' && primary.runId !== group.runId;
-    if (primary.role === 'master' && !isRestarted) {
+    if (primary.role === 'master') {
+      if (group.runId !== '' && primary.runId !== group.runId) return { kind: 'drop', why: 'the primary has restarted' };
       if (seen.outcome('hand-over', group.primary)) return { kind: 'drop', why: 'the primary has not handed over' };
       return { kind: 'hand-over', server: group.primary, target: candidate };
     }
@@ -70,7 +85,7 @@ function planAction(group: Group, plan: Plan, seen: Observations): Order | Decis
 /** True if the primary has handed over to a replica that failed before the switch. The primary still has all acknowledged writes. */
 function isStranded(group: Group, seen: Observations): boolean {
   const primary = answerOf(seen, group.primary);
-  const followed = group.replicas.find((replica) => isSameAddress(replica, primary?.primary));
+  const followed = replicaAt(group, primary?.primary);
   if (!followed || primary?.runId !== group.runId || primary.isLinkUp) return false;
   const info = answerOf(seen, followed);
   return (seen.view(followed)?.isDown ?? false) || (info?.role === 'slave' && !info.isLinkUp);
@@ -84,12 +99,8 @@ function knownReplicas(group: Group, primary: ServerInfo, seen: Observations): K
   for (const replica of group.replicas) {
     const runId = answerOf(seen, replica)?.runId;
     if (!isListed(replica) && runId !== undefined && (runId === primary.runId || listedRunIds.has(runId))) continue;
-    let { status } = replica;
-    if (status !== 'deposed' || seen.outcome('follow', replica) === 'accepted') {
-      const isRecent = status === 'current' && (seen.view(replica)?.unlistedMs ?? 0) < 10 * group.settings.downAfterMs;
-      status = isListed(replica) || isRecent ? 'current' : 'stale';
-    }
-    replicas.set(addressText(replica), { ...replica, status });
+    if (!isListed(replica) && standingOf(group, primary, replica, seen) === 'foreign') continue;
+    replicas.set(addressText(replica), { ...replica, status: statusOf(group, replica, isListed(replica), seen) });
   }
   for (const address of primary.online) {
     if (replicas.has(addressText(address)) || isSameAddress(address, group.primary)) continue;
@@ -103,6 +114,20 @@ function knownReplicas(group: Group, primary: ServerInfo, seen: Observations): K
   return [...replicas.values()];
 }
 
+function statusOf({ settings }: Group, replica: KnownReplica, isListed: boolean, seen: Observations): KnownReplica['status'] {
+  if (replica.status === 'deposed' && seen.outcome('follow', replica) !== 'accepted')
+    return seen.outcome('evict', replica) && hasOwnWrites(replica, seen) ? 'stale' : 'deposed';
+  if (isListed) return 'current';
+  if (seen.conflicts.some(({ server }) => isSameAddress(server, replica))) return 'stale';
+  return replica.status === 'current' && (seen.view(replica)?.unlistedMs ?? 0) < 10 * settings.downAfterMs ? 'current' : 'stale';
+}
+
+/** True if a primary has acknowledged writes between its restart and its replacement. No other server has them. */
+function hasOwnWrites(server: Address, seen: Observations): boolean {
+  const { info, wasReplacedAlive } = seen.view(server) ?? {};
+  return wasReplacedAlive === true && info?.role === 'master' && hasNewWrites(info);
+}
+
 /** A paused server is judged by its last answer, so the demotion of a paused primary is waiting for it when it wakes. */
 function replicaOrders(group: Group, primary: ServerInfo, seen: Observations): Order[] {
   const orders: Order[] = [];
@@ -110,7 +135,11 @@ function replicaOrders(group: Group, primary: ServerInfo, seen: Observations): O
   let syncing = 0;
   for (const { status, ...server } of group.replicas) {
     const info = answerOf(seen, server);
-    if (!info || info.runId === primary.runId) continue;
+    if (!info || standingOf(group, primary, { ...server, status }, seen) !== 'own') continue;
+    // The answer that follows the eviction shows all that its clients have written.
+    const mustEvict = seen.view(server)?.wasReplacedAlive === true && info.role === 'master' && !seen.outcome('evict', server);
+    if (mustEvict) orders.push({ kind: 'evict', server });
+    if (mustEvict || hasOwnWrites(server, seen)) continue;
     const follow = { kind: 'follow', server, target: group.primary } as const;
     const outcome = seen.outcome('follow', server);
     const isListed = info.isLinkUp && primary.online.some((one) => isSameAddress(one, server));

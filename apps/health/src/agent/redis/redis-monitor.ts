@@ -1,13 +1,18 @@
 import type { ConsensusError } from '@quorate/interface';
+import type { Command } from '../../machine/commands.ts';
 import type { Address } from '../../machine/redis/group.ts';
-import { noSuchGroup, type Refusal } from '../../machine/redis/store-group.ts';
+import { groupHasChanged, noSuchGroup, type Refusal } from '../../machine/redis/store-group.ts';
 import { readBarrier, submit, type Member } from '../member.ts';
-import { chooseCandidate } from './choose-candidate.ts';
+import { chooseCandidate, type FreshInfo } from './choose-candidate.ts';
 import { Coordinator, survey } from './coordinator.ts';
 import type { Dial } from './dial.ts';
 import { GroupWatcher } from './group-watcher.ts';
+import { resolveConflict } from './resolve-conflict.ts';
 import { serverEvent, type SentinelEvent } from './sentinel-events.ts';
 import type { ServerView } from './server-probe.ts';
+import type { Conflict } from './standing.ts';
+
+type Done = (error: ConsensusError | undefined, refusal: Refusal) => void;
 
 /** A member's probes of all Redis groups. While the member leads, it also carries out failovers. */
 export interface RedisMonitor {
@@ -16,7 +21,13 @@ export interface RedisMonitor {
   /** Calls `listener` with each of Sentinel's events, after the state has changed. Returns a function that unsubscribes. */
   subscribe(listener: (event: SentinelEvent) => void): () => void;
   /** Begins a failover, as `SENTINEL FAILOVER` does. `done` gets neither an error nor a refusal once the plan is committed. */
-  failover(name: string, done: (error: ConsensusError | undefined, refusal: Refusal) => void): void;
+  failover(name: string, done: Done): void;
+  /** Returns the conflicts that this member reports for a group. */
+  conflicts(name: string): readonly Conflict[];
+  /** Decides a group's conflicts in favour of one server, as `SENTINEL RESOLVE` does. `done` is called as by `failover`. */
+  resolve(name: string, kept: Address, done: Done): void;
+  /** Returns the IP address to which this member has resolved a monitored server's name, if it has. */
+  ipOf(server: Address): string | undefined;
   stop(): void;
 }
 
@@ -60,24 +71,56 @@ class Monitor implements RedisMonitor {
     return () => void this.#listeners.delete(listener);
   }
 
-  failover(name: string, done: (error: ConsensusError | undefined, refusal: Refusal) => void): void {
-    readBarrier(this.#member, (error) => {
-      const watcher = this.#watchers.get(name);
-      if (error || !watcher) return done(error, error ? undefined : noSuchGroup);
-      const { revision } = watcher.group;
-      if (watcher.group.plan) return done(undefined, 'INPROG Failover already in progress');
-      survey(watcher, (infoOf) => {
-        const plan = chooseCandidate(watcher.group, infoOf, 'requested');
-        if (plan) submit(this.#member, { op: 'planFailover', name, revision, plan }, done);
-        else done(undefined, 'NOGOODSLAVE No suitable replica to promote');
-      });
+  failover(name: string, done: Done): void {
+    this.#request(name, done, ({ group }, infoOf) => {
+      const plan = chooseCandidate(group, infoOf, 'requested');
+      return plan ? { op: 'planFailover', name, revision: group.revision, plan } : 'NOGOODSLAVE No suitable replica to promote';
     });
+  }
+
+  conflicts(name: string): readonly Conflict[] {
+    return this.#watchers.get(name)?.conflicts.reported ?? [];
+  }
+
+  resolve(name: string, kept: Address, done: Done): void {
+    this.#request(name, done, ({ group, conflicts }, infoOf) => resolveConflict(group, conflicts.reported, kept, infoOf));
+  }
+
+  ipOf(server: Address): string | undefined {
+    for (const watcher of this.#watchers.values()) {
+      const ip = watcher.probe(server)?.ip;
+      if (ip !== undefined) return ip;
+    }
+    return undefined;
   }
 
   stop(): void {
     for (const unsubscribe of this.#subscriptions) unsubscribe();
     for (const watcher of this.#watchers.values()) watcher.stop();
     this.#watchers.clear();
+  }
+
+  /** Carries out an operator's request. `decide` gets the current group and fresh answers, and returns a command or a refusal. */
+  #request(
+    name: string,
+    done: Done,
+    decide: (watcher: GroupWatcher, infoOf: FreshInfo) => Command<'planFailover' | 'recordServers'> | string,
+  ): void {
+    readBarrier(this.#member, (error) => {
+      const watcher = this.#watchers.get(name);
+      if (error || !watcher) return done(error, error ? undefined : noSuchGroup);
+      const { revision } = watcher.group;
+      if (watcher.group.plan) return done(undefined, 'INPROG Failover already in progress');
+      survey(watcher, (infoOf) => {
+        const command = decide(watcher, infoOf);
+        if (typeof command === 'string') return done(undefined, command);
+        submit<typeof command.op>(this.#member, { ...command, revision }, (failure, refusal) => {
+          // `recordServers` has no reply that would tell whether it was void.
+          const isVoid = command.op === 'recordServers' && watcher.group.revision !== revision;
+          done(failure, isVoid ? groupHasChanged : refusal);
+        });
+      });
+    });
   }
 
   #lead(): () => void {

@@ -15,6 +15,8 @@ export const sentinelChannels = [
   '+failover-end',
   '-failover-abort',
   '+switch-master',
+  '+conflict',
+  '-conflict',
 ] as const;
 
 /** A message on one of Sentinel's channels. */

@@ -11,6 +11,8 @@ export interface ServerInfo {
   readonly needsReplicasToWrite: boolean;
   /** The replicas that it lists as online. */
   readonly online: readonly Address[];
+  /** The replicas that it lists in any state, such as waiting for a full copy. */
+  readonly attached: readonly Address[];
   /** The id of its replication history, and its position in it. */
   readonly historyId: string;
   readonly offset: number;
@@ -23,20 +25,35 @@ export interface ServerInfo {
   /** False for a replica that has had no link since it started or became a replica. */
   readonly wasLinked: boolean;
   readonly priority: number;
+  /** False with `replica-announced no`. */
+  readonly isAnnounced: boolean;
+  readonly uptimeSeconds: number;
+  /** The number of keys in all databases. */
+  readonly keys: number;
+  /** The number of keys in the dump that it loaded last, including expired ones. The commands of an append-only file do not count. */
+  readonly loadedKeys: number;
+  /** The number of changes since it started or last saved a dump. */
+  readonly changes: number;
+  readonly hasAppendOnlyFile: boolean;
 }
 
 /** The command whose answer {@link parseInfo} reads. Several sections in one command need Redis 7. */
-export const infoCommand: readonly string[] = ['INFO', 'server', 'persistence', 'replication'];
+export const infoCommand: readonly string[] = ['INFO', 'server', 'persistence', 'replication', 'keyspace'];
 
 /** Parses the answer to {@link infoCommand}. Returns undefined if it lacks the run id or the role. */
 export function parseInfo(text: string): ServerInfo | undefined {
   const fields = new Map<string, string>();
   const online: Address[] = [];
+  const attached: Address[] = [];
+  let keys = 0;
   for (const line of text.split(/\r?\n/u)) {
     const colon = line.indexOf(':');
     if (colon > 0) fields.set(line.slice(0, colon), line.slice(colon + 1));
-    const [, host, port] = /^slave\d+:ip=([^,]+),port=(\d+),state=online\b/u.exec(line) ?? [];
-    if (host !== undefined) online.push({ host, port: Number(port) });
+    keys += Number(/^db\d+:keys=(\d+)/u.exec(line)?.[1] ?? 0);
+    const [, host, port, state] = /^slave\d+:ip=([^,]+),port=(\d+),state=(\w+)/u.exec(line) ?? [];
+    if (host === undefined) continue;
+    attached.push({ host, port: Number(port) });
+    if (state === 'online') online.push({ host, port: Number(port) });
   }
   const number = (name: string, fallback: number): number =>
     /^-?\d+$/u.test(fields.get(name) ?? '') ? Number(fields.get(name)) : fallback;
@@ -49,6 +66,7 @@ export function parseInfo(text: string): ServerInfo | undefined {
     isHandingOver: (fields.get('master_failover_state') ?? 'no-failover') !== 'no-failover',
     needsReplicasToWrite: fields.has('min_slaves_good_slaves'),
     online: online.filter(isValidAddress),
+    attached,
     historyId: fields.get('master_replid') ?? '',
     offset: number('slave_repl_offset', number('master_repl_offset', 0)),
     previousHistoryId: fields.get('master_replid2') ?? '',
@@ -57,5 +75,11 @@ export function parseInfo(text: string): ServerInfo | undefined {
     isLinkUp: fields.get('master_link_status') === 'up',
     wasLinked: number('master_link_down_since_seconds', 0) !== -1,
     priority: number('slave_priority', 100),
+    isAnnounced: fields.get('replica_announced') !== '0',
+    uptimeSeconds: number('uptime_in_seconds', 0),
+    keys,
+    loadedKeys: number('rdb_last_load_keys_loaded', keys) + number('rdb_last_load_keys_expired', 0),
+    changes: number('rdb_changes_since_last_save', 0),
+    hasAppendOnlyFile: fields.get('aof_enabled') === '1',
   };
 }

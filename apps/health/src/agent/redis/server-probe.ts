@@ -22,8 +22,11 @@ export interface ProbeOwner {
   readonly warn: (probe: ServerProbe, problem: string) => void;
 }
 
-/** Sends commands on one particular connection. `done` gets the last command's reply, or undefined if that connection has closed. */
-export type Sender = (commands: readonly (readonly string[])[], done: (reply: RedisReply | undefined) => void) => void;
+/** Sends commands on one particular connection. `done` gets their replies, or undefined if that connection has closed. */
+export type Sender = (
+  commands: readonly (readonly string[])[],
+  done: (replies: readonly RedisReply[] | undefined) => void,
+) => void;
 
 interface Link {
   readonly connection: RedisConnection;
@@ -37,13 +40,19 @@ interface Link {
 const maxProblems = 8;
 
 /**
- * Asks one server for `INFO`, with one question open on a connection. If the connection is silent, a second one is dialed and the
+ * Asks one server for `PING` and `INFO`, with one question open on a connection. If the connection is silent, a second one is dialed and the
  * first is kept: only a connection that has answered before may carry the demotion of a paused primary.
  */
 export class ServerProbe implements ServerView {
   readonly address: Address;
   info: ServerInfo | undefined;
   isDown = false;
+  /** False if the last `PING` was refused as clients are, as with `MISCONF` after a failed write to disk. */
+  isServing = true;
+  /** The IP address at which the server has answered last, or else the one that was dialed. */
+  ip: string | undefined;
+  /** True for a deposed primary that was replaced because of its restart, and so was still taking writes. */
+  wasReplacedAlive = false;
   /** The number of answers so far. */
   answers = 0;
   /** For how long the primary has answered without listing this server as online. */
@@ -53,6 +62,7 @@ export class ServerProbe implements ServerView {
   /** At most two, the older one first. */
   #links: Link[] = [];
   #mayRedial = true;
+  #nextKillMs = 0;
 
   constructor(address: Address, owner: ProbeOwner) {
     this.address = { host: address.host, port: address.port };
@@ -87,11 +97,11 @@ export class ServerProbe implements ServerView {
     if (!link?.isAnswering || link.abandon) return undefined;
     return (commands, done) => {
       if (!this.#links.includes(link) || link.abandon) return done(undefined);
-      let last: RedisReply | undefined;
+      const replies: RedisReply[] = [];
       link.abandon = () => done(undefined);
       for (const command of commands) {
         link.connection.send(command, (reply) => {
-          last = reply;
+          replies.push(reply);
           const error = [reply].flat().map(errorOf)[0];
           if (error !== undefined)
             this.#report(
@@ -102,7 +112,7 @@ export class ServerProbe implements ServerView {
       link.connection.send(infoCommand, (reply) => {
         link.abandon = undefined;
         this.#receive(link, reply);
-        done(last);
+        done(replies);
       });
     };
   }
@@ -134,9 +144,9 @@ export class ServerProbe implements ServerView {
     const connection = this.#owner.dial(this.address, (reason) => this.#closed(link, reason));
     const link: Link = { connection, askedAtMs: undefined, isAnswering: false, abandon: undefined };
     this.#links = [...this.#links, link];
-    const { authUser, authPass } = this.#owner.settings();
-    if (authUser !== '' || authPass !== '') {
-      connection.send(authUser === '' ? ['AUTH', authPass] : ['AUTH', authUser, authPass], (reply) => {
+    const auth = authCommand(this.#owner.settings());
+    if (auth) {
+      connection.send(auth, (reply) => {
         // Only the code is logged, because the rest of an error may quote a part of the password.
         const error = errorOf(reply);
         if (error === undefined) return;
@@ -148,9 +158,30 @@ export class ServerProbe implements ServerView {
 
   #askOn(link: Link): void {
     link.askedAtMs = this.#owner.now();
+    link.connection.send(['PING'], (reply) => this.#pinged(link, errorOf(reply)));
     link.connection.send(infoCommand, (reply) => {
       link.askedAtMs = undefined;
       this.#receive(link, reply);
+    });
+  }
+
+  #pinged(link: Link, error: string | undefined): void {
+    // Loading and a lost primary end by themselves. A PING that is forbidden or renamed says nothing about the server.
+    this.isServing = error === undefined || /^(?:LOADING|MASTERDOWN|NOPERM|ERR unknown command)/u.test(error);
+    if (error === undefined || /^(?:LOADING|MASTERDOWN|NOAUTH)/u.test(error)) return;
+    if (this.isServing) return this.#report('does not allow PING, so a failure of its disk goes unnoticed. Give auth-user +ping');
+    this.#report(`refused PING: ${this.#withoutPassword(error)}`);
+    if (error.startsWith('BUSY') && this.isDown) this.#killScript(link, error.includes('FUNCTION KILL') ? 'FUNCTION' : 'SCRIPT');
+  }
+
+  /** Redis kills only a script that has not written, so this destroys nothing. */
+  #killScript(link: Link, kind: string): void {
+    if (this.#owner.now() < this.#nextKillMs) return;
+    this.#nextKillMs = this.#owner.now() + this.#owner.settings().downAfterMs;
+    link.connection.send([kind, 'KILL'], (reply) => {
+      const error = errorOf(reply);
+      if (error === undefined) this.ask();
+      else if (!error.startsWith('NOTBUSY')) this.#report(`refused ${kind} KILL: ${this.#withoutPassword(error)}`);
     });
   }
 
@@ -159,6 +190,7 @@ export class ServerProbe implements ServerView {
     link.isAnswering = info !== undefined;
     if (info) {
       this.info = info;
+      this.ip = link.connection.ip;
       this.answers += 1;
       for (const other of this.#links) if (other !== link) this.#drop(other);
       return this.#owner.onAnswer(this, info);
@@ -181,10 +213,17 @@ export class ServerProbe implements ServerView {
   }
 
   #drop(link: Link): void {
+    this.ip ??= link.connection.ip;
     this.#links = this.#links.filter((other) => other !== link);
     link.connection.close();
     link.abandon?.();
   }
+}
+
+/** Returns the command that logs in, if the group has credentials. */
+export function authCommand({ authUser, authPass }: GroupSettings): string[] | undefined {
+  if (authUser !== '') return ['AUTH', authUser, authPass];
+  return authPass === '' ? undefined : ['AUTH', authPass];
 }
 
 function codeOf(error: string): string {

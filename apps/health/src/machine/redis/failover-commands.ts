@@ -1,7 +1,7 @@
 // The commands with which members report on servers and decide on failovers.
 import type { Step } from '../step.ts';
 import { isObjectivelyDown, isSameAddress, type Group, type KnownReplica, type Plan } from './group.ts';
-import { nextRevision, noSuchGroup, storeGroup, type Refusal } from './store-group.ts';
+import { groupHasChanged, nextRevision, noSuchGroup, storeGroup, type Refusal } from './store-group.ts';
 
 /** The state of a group on which a decision was based. The decision is void if the group has moved on. */
 type Basis = Pick<Group, 'name' | 'revision'>;
@@ -34,7 +34,7 @@ export function planFailover(step: Step, { name, revision, plan }: Basis & { rea
   if (group.plan) return 'INPROG Failover already in progress';
   const isDue = plan.reason !== 'down' || isObjectivelyDown(group);
   if (group.revision !== revision || !isDue || !group.replicas.some((replica) => isSameAddress(replica, plan.candidate))) {
-    return 'INPROG The group has changed meanwhile. Check its primary, and try again';
+    return groupHasChanged;
   }
   return storeGroup(step, { ...group, revision: nextRevision(step), plan });
 }

@@ -10,14 +10,16 @@ export interface GroupSettings {
   readonly downAfterMs: number;
   readonly failoverTimeoutMs: number;
   readonly parallelSyncs: number;
+  /** For how long a restarted primary may load its data before it counts as down. Absent or 0 means without a limit. */
+  readonly rebootDownAfterMs?: number;
   readonly authUser: string;
   /** It must never appear in an answer, a log or a page. */
   readonly authPass: string;
 }
 
 /**
- * A replica. Only a `current` one is promoted. It is `stale` if the primary has not listed it as online for a long time, and
- * `deposed` if it was the primary and has not yet confirmed its demotion.
+ * A replica. Only a `current` one is promoted. It is `stale` if the primary has not listed it as online for a long time, or if it is
+ * in a conflict. It is `deposed` if a failover or an operator has given its data up, and it has not yet confirmed its demotion.
  */
 export interface KnownReplica extends Address {
   readonly status: 'current' | 'stale' | 'deposed';
@@ -28,8 +30,11 @@ export interface Plan {
   readonly candidate: Address;
   /** The candidate's `run_id` when it was chosen. After a restart it may no longer have the data for which it was chosen. */
   readonly runId: string;
-  /** A quorum calls the primary down, the primary has restarted with less data than a replica, or a client has asked. */
-  readonly reason: 'down' | 'restarted' | 'requested';
+  /**
+   * A quorum calls the primary down, the primary has restarted with less data than a replica, or a client has asked. A candidate is
+   * `adopted` if an operator has chosen it in a conflict, or if the server that was given as the primary follows it.
+   */
+  readonly reason: 'down' | 'restarted' | 'requested' | 'adopted';
 }
 
 /** A primary with its replicas. */
@@ -43,7 +48,7 @@ export interface Group {
   /** Sentinel's `config-epoch`: the number of switches. */
   readonly epoch: number;
   readonly primary: Address;
-  /** The primary's `run_id`, or empty until the leader has seen it. */
+  /** The primary's `run_id`, or empty until the leader has seen it as a primary, also after a restore. */
   readonly runId: string;
   readonly replicas: readonly KnownReplica[];
   /** The names of the nodes that call the primary down. */
@@ -66,7 +71,7 @@ export const defaultSettings: Omit<GroupSettings, 'quorum'> = {
   authPass: '',
 };
 
-/** Every member keeps up to two connections to each server, so their number is limited. */
+/** Every member keeps up to three connections to each server, so their number is limited. */
 export const redisLimits: { readonly groups: number; readonly replicas: number } = { groups: 256, replicas: 16 };
 
 const maxNumber = 2 ** 31 - 1;

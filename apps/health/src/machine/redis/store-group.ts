@@ -7,6 +7,9 @@ export type Refusal = string | undefined;
 /** The refusal of a command for an unknown group. */
 export const noSuchGroup = 'ERR No such master with that name';
 
+/** The refusal of a decision that was based on an earlier state of its group. */
+export const groupHasChanged = 'INPROG The group has changed meanwhile. Check its primary, and try again';
+
 /** Stores a group, and tells the subscribers. */
 export function storeGroup({ state, emit }: Step, group: Group): undefined {
   state.redis.set(group);
