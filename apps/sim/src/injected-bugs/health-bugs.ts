@@ -110,6 +110,35 @@ const hastyPromotion: InjectedBug = {
   service: { ...healthUnderTest, workload: (scene) => new HealthWorkload(scene, promotingAgent) },
 };
 
+/** Returns the service with agents that get altered answers to `INFO`. */
+function misreadingInfo(alter: (text: string) => string): ServiceUnderTest {
+  const start: typeof startAgent = (member, prober, dial) =>
+    startAgent(member, prober, (address, onClose) => {
+      const connection = dial(address, onClose);
+      return {
+        send: (command, done) => connection.send(command, (reply) => done(typeof reply === 'string' ? alter(reply) : reply)),
+        close: () => connection.close(),
+      };
+    });
+  return { ...healthUnderTest, workload: (scene) => new HealthWorkload(scene, start) };
+}
+
+const needlessFailover: InjectedBug = {
+  ...common,
+  name: 'needless-failover',
+  seeds: [15, 16, 17, 18],
+  text: 'a Redis primary that has restarted from its append-only file is taken for empty',
+  service: misreadingInfo((text) => text.replace('aof_enabled:1', 'aof_enabled:0')),
+};
+
+const blindDemotion: InjectedBug = {
+  ...common,
+  name: 'blind-demotion',
+  seeds: [41, 10, 11, 12],
+  text: 'a second Redis primary is demoted whatever it holds',
+  service: misreadingInfo((text) => text.replaceAll(/^(master_replid|master_repl_offset):.*/gmu, '$1:0')),
+};
+
 /** Bugs of the health-check service. */
 export const healthBugs: readonly InjectedBug[] = [
   stolenKey,
@@ -117,6 +146,8 @@ export const healthBugs: readonly InjectedBug[] = [
   singleTtl,
   reusedEpoch,
   hastyPromotion,
+  needlessFailover,
+  blindDemotion,
   endlessPlan,
   stuckCheck,
 ];

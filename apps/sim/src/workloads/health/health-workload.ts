@@ -89,7 +89,7 @@ export class HealthWorkload implements CheckedWorkload {
 
   begin(): void {
     this.services.begin();
-    this.redis.begin();
+    this.redis.begin(this.nodes);
     for (const begin of this.beginnings) begin();
   }
 

@@ -37,6 +37,10 @@ export function commandRunner(context: CommandContext): (words: readonly string[
 function execute(words: readonly string[], context: CommandContext): Reply {
   const { server, servers } = context;
   switch (words[0]) {
+    case 'PING':
+      return server.hasFailedDisk ? { error: 'MISCONF the disk has failed' } : 'PONG';
+    case 'PUBLISH':
+      return 0;
     case 'INFO':
       return infoOf(server, servers);
     case 'REPLICAOF':
@@ -46,6 +50,7 @@ function execute(words: readonly string[], context: CommandContext): Reply {
     case 'CONFIG':
       return server.rewriteConfig() ? 'OK' : { error: 'ERR The server is running without a config file' };
     case 'CLIENT':
+      server.hasClients = false;
       // CLIENT KILL TYPE. The members' connections are all of the type "normal".
       return words[3] === 'normal' ? context.closeOthers() : 0;
     default:

@@ -1,6 +1,7 @@
 import type { MemberId } from '@quorate/interface';
 import type { HealthState } from '../health-machine.ts';
 import type { Setting } from '../setting.ts';
+import { LossCheck } from './loss-check.ts';
 import type { RoleChange } from './network.ts';
 import type { RedisServer } from './server.ts';
 
@@ -25,7 +26,10 @@ export class FailoverCheck {
   private readonly setting: Setting;
   private readonly servers: readonly RedisServer[];
   private readonly healthyForMs: (server: RedisServer) => number;
-  private readonly primaries = new Map<number, string>();
+  private readonly primaries = new Map<string, string>();
+  private readonly losses: LossCheck;
+  /** When the group was added, or was last restored from a backup. */
+  private addedMs = 0;
   private readonly decisions: Decision[] = [];
   /** For each server that has been the named primary: when it ceased to be. */
   private readonly namedUntilMs = new Map<string, number>();
@@ -33,22 +37,30 @@ export class FailoverCheck {
   constructor(setting: Setting, servers: readonly RedisServer[], healthyForMs: (server: RedisServer) => number) {
     this.setting = setting;
     this.servers = servers;
+    this.losses = new LossCheck(setting);
     this.healthyForMs = healthyForMs;
   }
 
   /** Checks the primary that a member names, however far behind that member is. */
-  named(member: MemberId, { name, epoch, primary }: Group): void {
-    const known = this.primaries.get(epoch) ?? primary.host;
-    this.primaries.set(epoch, known);
+  named(member: MemberId, { name, id, epoch, primary }: Group): void {
+    const known = this.primaries.get(`${id} ${epoch}`) ?? primary.host;
+    this.primaries.set(`${id} ${epoch}`, known);
     if (known === primary.host) return;
     this.setting.violate('one-primary', `epoch ${epoch} of ${name} has ${known}, but member ${member} names ${primary.host}`);
   }
 
   /** Takes the group after each command, in the order of the log. `member` is the first to have applied it. */
-  committed(member: MemberId, group: Group): void {
+  committed(member: MemberId, group: Group | undefined): void {
     const before = this.group;
     const { nowMs } = this.setting.world.time;
     this.group = group;
+    if (group === undefined || group === before) return;
+    if (before === undefined) {
+      this.addedMs = nowMs;
+      this.decisions.length = 0;
+      this.namedUntilMs.clear();
+    }
+    this.losses.deposed(group.replicas.flatMap(({ host, status }) => (status === 'deposed' ? (this.serverAt(host) ?? []) : [])));
     if (group.revision === before?.revision) return;
     if (before !== undefined) this.namedUntilMs.set(before.primary.host, nowMs);
     this.namedUntilMs.set(group.primary.host, Infinity);
@@ -59,19 +71,25 @@ export class FailoverCheck {
     if (group.plan === undefined) return;
     const { candidate, reason } = group.plan;
     this.decisions.push({ candidate: candidate.host, reason, endedMs: Infinity, begunBy: undefined });
+    const [primary, chosen] = [this.namedPrimary, this.serverAt(candidate.host)];
+    if (reason === 'restarted' && primary && chosen?.runId === group.plan.runId) this.losses.replacing(primary, chosen);
   }
 
   /**
    * An order may arrive after its decision has ended. But it was sent after a linearizable read, on a connection that is older than
    * that read, so the decision must have been in force while the connection was open.
    */
-  changing({ command, server, target, member, dialedMs }: RoleChange): void {
+  changing(change: RoleChange): void {
+    const { command, server, target, member, dialedMs } = change;
     const { violate } = this.setting;
+    // Nothing fences the orders that were on their way when the group was restored.
+    if (dialedMs < this.addedMs) return;
     if (command === 'REPLICAOF' && target !== undefined) {
       if (server.host === this.group?.primary.host)
         violate('decided-roles', `member ${member} has demoted ${server.host}, which the log names as the primary`);
       else if (!this.namedUntilMs.has(target.host))
         violate('decided-roles', `member ${member} has pointed ${server.host} at ${target.host}, which was never the primary`);
+      else this.losses.demoting(change);
       return;
     }
     const { host } = target ?? server;
@@ -107,8 +125,12 @@ export class FailoverCheck {
     return this.decisions.findLast(({ endedMs }) => endedMs === Infinity);
   }
 
-  private get namedPrimary(): RedisServer | undefined {
-    return this.servers.find(({ host }) => host === this.group?.primary.host);
+  get namedPrimary(): RedisServer | undefined {
+    return this.serverAt(this.group?.primary.host);
+  }
+
+  private serverAt(host: string | undefined): RedisServer | undefined {
+    return this.servers.find((server) => server.host === host);
   }
 
   private switched(member: MemberId, before: Group, after: Group): void {

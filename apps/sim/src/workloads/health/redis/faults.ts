@@ -53,7 +53,9 @@ export class RedisFaults {
 
   start(server: RedisServer): void {
     if (server.state !== 'dead') return;
-    server.start(this.random() < 0.5);
+    server.start(this.random() < 0.7);
+    // A client that does not ask the members writes to whatever calls itself a primary.
+    if (this.random() < 0.3) server.write(50);
     this.endedMs.set(server, Math.max(this.setting.world.time.nowMs, this.endedMs.get(server) ?? 0));
   }
 
@@ -75,6 +77,10 @@ export class RedisFaults {
       return this.cut(server, forMs, (from) => typeof from === 'number' && members.has(from));
     }
     if (server.state !== 'running') return;
+    if (roll < 0.36) {
+      server.hasFailedDisk = true;
+      return this.endAfter(server, forMs, () => (server.hasFailedDisk = false));
+    }
     if (roll < 0.55) {
       server.state = 'paused';
       return this.endAfter(server, forMs, () => (server.state = 'running'));

@@ -1,7 +1,7 @@
 import type { Command } from '@quorate/health/agent';
 import type { MemberId } from '@quorate/interface';
 import { pick } from '../../pick.ts';
-import type { HealthClient } from '../client.ts';
+import type { HealthClient, RunningNode } from '../client.ts';
 import type { HealthState } from '../health-machine.ts';
 import type { Setting } from '../setting.ts';
 import { FailoverCheck } from './failover-check.ts';
@@ -11,11 +11,13 @@ import { redisPort, RedisServer } from './server.ts';
 
 interface SimulatedGroup {
   readonly servers: readonly RedisServer[];
-  readonly monitor: Command<'monitorGroup'>;
+  /** Adds the group as it was first configured, or as its last backup has it. */
+  monitor: Command<'monitorGroup'>;
   readonly check: FailoverCheck;
 }
 
 const stepMs = 20;
+const operatorMs = 700;
 
 /** The Redis servers of a run, with their faults, their operator and their checks. */
 export class RedisGroups {
@@ -42,27 +44,34 @@ export class RedisGroups {
     this.groups = (this.random() < 0.8 ? ['a'] : ['a', 'b']).map((name) => this.drawGroup(name));
   }
 
-  begin(): void {
+  /** `nodes` has the running members, at which the operator looks for conflicts. */
+  begin(nodes: ReadonlyMap<MemberId, RunningNode>): void {
     for (const { servers } of this.groups) this.faults.begin(servers);
     this.step();
+    this.resolveConflicts(nodes);
   }
 
-  /** Adds a group that is not monitored yet, or sometimes asks for a failover. */
+  /**
+   * Adds a group that is not monitored, or sometimes asks for a failover, takes a backup or restores it. A restore leaves a group
+   * with old addresses and no decisions, and so does removing it and adding it again.
+   */
   act(client: HealthClient): void {
     const { world, plan } = this.setting;
-    const { monitor, check } = pick(this.groups, client.random());
+    const simulated = pick(this.groups, client.random());
+    const [{ monitor }, { group }, roll] = [simulated, simulated.check, client.random()];
     client.moveOn();
-    if (check.group === undefined) client.submit(monitor);
-    else if (client.random() < 0.07 && world.time.nowMs < plan.chaosMs)
-      client.call('failover', ({ agent }, answer) => agent.redis.failover(monitor.name, answer));
+    if (group === undefined) return client.submit(monitor);
+    if (world.time.nowMs >= plan.chaosMs) return;
+    if (roll < 0.07) client.call('failover', ({ agent }, answer) => agent.redis.failover(monitor.name, answer));
+    else if (roll < 0.1) simulated.monitor = { ...monitor, primary: group.primary, replicas: group.replicas };
+    else if (roll < 0.13 && group.epoch > 0) client.submit({ op: 'removeGroup', name: monitor.name });
   }
 
   /** Checks a member's state after a command or a restore. `isNewest` is true for the first member that applies a command. */
   observe(member: MemberId, state: HealthState, isNewest: boolean): void {
     for (const { monitor, check } of this.groups) {
       const group = state.redis.get(monitor.name);
-      if (group === undefined) continue;
-      check.named(member, group);
+      if (group !== undefined) check.named(member, group);
       if (isNewest) check.committed(member, group);
     }
   }
@@ -82,9 +91,28 @@ export class RedisGroups {
     return this.groups.map(({ check }) => check.disorder()).find(Boolean);
   }
 
+  private resolveConflicts(nodes: ReadonlyMap<MemberId, RunningNode>): void {
+    this.setting.later(operatorMs, () => this.resolveConflicts(nodes));
+    if (nodes.size === 0) return;
+    const { process, agent } = pick([...nodes.values()], this.random());
+    for (const { monitor, servers, check } of this.groups) {
+      const [conflict] = agent.redis.conflicts(monitor.name);
+      const named = check.namedPrimary;
+      // A primary that is merely down must be replaced, or come back, without the operator.
+      if (!conflict || !named || (conflict.kind === 'no-candidate' && named.primary === undefined)) continue;
+      const kept = this.random() < 0.4 ? named : pick(servers, this.random());
+      process.input(() =>
+        agent.redis.resolve(monitor.name, { host: kept.host, port: redisPort }, (_error, refusal) => {
+          if (refusal?.endsWith('REPLICAOF NO ONE') && kept === check.namedPrimary) kept.promote();
+        }),
+      );
+    }
+  }
+
   private step(): void {
+    for (const { check } of this.groups) if (check.namedPrimary?.acceptsWrites) check.namedPrimary.hasClients = true;
     for (const server of this.servers) {
-      if (this.random() < 0.3) server.write(50);
+      if (this.random() < 0.3 && server.hasClients) server.write(50);
       // A replica that skips a step lags behind the others.
       if (this.random() < 0.7) server.step((other) => !this.network.isCut(server, other));
     }
@@ -96,6 +124,7 @@ export class RedisGroups {
     const { plan, world } = this.setting;
     const shared = {
       hasConfigFile: random() < 0.7,
+      persistence: pick(['none', 'dump', 'append-only'] as const, random()),
       fullCopyDelayMs: pick([0, 1000, 5000], random()),
       nowMs: () => world.time.nowMs,
       newId: () => `${Math.floor(random() * 10)}${String(++this.ids).padStart(39, '0')}`,

@@ -1,7 +1,7 @@
 import { redisPort } from './server.ts';
 import type { RedisServer } from './server.ts';
 
-/** Returns the server's answer to `INFO server persistence replication`. `others` are the servers that may be its replicas. */
+/** Returns the server's answer to `INFO server persistence replication keyspace`. `others` are the servers that may be its replicas. */
 export function infoOf(server: RedisServer, others: readonly RedisServer[]): string {
   const { history } = server;
   const replicas = others.flatMap((other) => {
@@ -13,9 +13,13 @@ export function infoOf(server: RedisServer, others: readonly RedisServer[]): str
     '# Server',
     'redis_version:7.2.0',
     `run_id:${server.runId}`,
+    `uptime_in_seconds:${Math.floor((server.setup.nowMs() - server.startedMs) / 1000)}`,
     '',
     '# Persistence',
     'loading:0',
+    `rdb_changes_since_last_save:${server.changes}`,
+    `rdb_last_load_keys_loaded:${server.loadedKeys}`,
+    `aof_enabled:${Number(server.setup.persistence === 'append-only')}`,
     '',
     '# Replication',
     ...roleLines(server),
@@ -26,6 +30,9 @@ export function infoOf(server: RedisServer, others: readonly RedisServer[]): str
     `master_replid2:${history.replid2}`,
     `master_repl_offset:${server.offset}`,
     `second_repl_offset:${history.secondOffset}`,
+    '',
+    '# Keyspace',
+    ...(server.data.keys > 0 ? [`db0:keys=${server.data.keys},expires=0,avg_ttl=0`] : []),
     '',
   ].join('\r\n');
 }

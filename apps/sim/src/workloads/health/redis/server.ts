@@ -1,3 +1,5 @@
+import { noData, type Data } from './data.ts';
+
 /** The position of a server in a replication history, as `INFO` reports it. */
 interface History {
   readonly replid: string;
@@ -29,6 +31,8 @@ export interface ServerSetup {
   readonly priority: number;
   /** Without a configuration file `CONFIG REWRITE` fails, so a restart brings back the first role. */
   readonly hasConfigFile: boolean;
+  /** A dump restores the data and the position in the history as they were when it was saved. An append-only file restores all data, but no position. */
+  readonly persistence: 'none' | 'dump' | 'append-only';
   /** The value of `repl-diskless-sync-delay`. */
   readonly fullCopyDelayMs: number;
   readonly nowMs: () => number;
@@ -41,13 +45,26 @@ export const redisPort = 6379;
 const noId = '0'.repeat(40);
 const reconnectMs = 1000;
 
-/** The replication state of one Redis server. Its data is represented by its history and offset alone. */
+/** The data and the replication state of one Redis server. */
 export class RedisServer {
   readonly setup: ServerSetup;
   state: 'running' | 'paused' | 'dead' = 'running';
   runId: string;
   history: History;
   offset = 0;
+  data: Data = noData;
+  /** `rdb_last_load_keys_loaded` and `rdb_changes_since_last_save`. */
+  loadedKeys = 0;
+  changes = 0;
+  startedMs = 0;
+  /** When a restart or a full copy last replaced the data. */
+  replacedDataMs = -1;
+  /** True once a restart has lost data, or has turned a primary into a replica. */
+  hasRestartedBadly = false;
+  /** While the disk has failed, the server answers `INFO` but refuses `PING` and writes. */
+  hasFailedDisk = false;
+  /** Clients stay connected, and write, until the server disconnects them. */
+  hasClients = false;
   /** The server that `REPLICAOF` has named. Undefined on a primary. */
   primary: RedisServer | undefined;
   link: Link | undefined;
@@ -57,7 +74,7 @@ export class RedisServer {
   private generation = 0;
   private connectAtMs = 0;
   private configuredPrimary: RedisServer | undefined;
-  private saved: { readonly replid: string; readonly offset: number } | undefined;
+  private saved: { readonly replid: string; readonly offset: number; readonly data: Data } | undefined;
 
   constructor(setup: ServerSetup, primary?: RedisServer) {
     this.setup = setup;
@@ -76,16 +93,21 @@ export class RedisServer {
   }
 
   get acceptsWrites(): boolean {
-    return this.state === 'running' && this.primary === undefined && this.handover === undefined;
+    return this.state === 'running' && this.primary === undefined && this.handover === undefined && !this.hasFailedDisk;
   }
 
   write(bytes: number): void {
-    if (this.acceptsWrites) this.offset += bytes;
+    if (!this.acceptsWrites) return;
+    this.offset += bytes;
+    this.changes += 1;
+    this.data = { keys: this.data.keys + 1, before: this.data };
   }
 
   /** Writes the RDB file. */
   save(): void {
-    if (this.state === 'running') this.saved = { replid: this.history.replid, offset: this.offset };
+    if (this.state !== 'running' || this.setup.persistence !== 'dump') return;
+    this.saved = { replid: this.history.replid, offset: this.offset, data: this.data };
+    this.changes = 0;
   }
 
   /** `CONFIG REWRITE`. Returns false if there is no file. */
@@ -96,14 +118,22 @@ export class RedisServer {
 
   kill(): void {
     this.state = 'dead';
+    this.hasClients = false;
     this.generation += 1;
     this.link = undefined;
     this.handover = undefined;
   }
 
-  /** Starts a dead server in its configured role, from its last RDB file or empty. */
+  /** Starts a dead server in its configured role, from its files or empty. */
   start(withData: boolean): void {
     if (!withData) this.saved = undefined;
+    const replays = withData && this.setup.persistence === 'append-only';
+    const data = replays ? this.data : (this.saved?.data ?? noData);
+    this.hasRestartedBadly ||= data !== this.data || (this.primary === undefined && this.configuredPrimary !== undefined);
+    this.startedMs = this.setup.nowMs();
+    this.load(data);
+    if (replays) this.loadedKeys = 0;
+    this.changes = replays ? data.keys : 0;
     this.state = 'running';
     this.runId = this.setup.newId();
     this.primary = this.configuredPrimary;
@@ -149,10 +179,13 @@ export class RedisServer {
       if (nowMs >= this.connectAtMs) this.connect(primary);
     } else if (link.fullCopyAtMs === undefined) {
       link.acknowledged = this.offset = primary.offset;
+      this.data = primary.data;
     } else if (nowMs >= link.fullCopyAtMs) {
       this.history = { replid: primary.history.replid, replid2: noId, secondOffset: -1 };
       link.acknowledged = this.offset = primary.offset;
       link.fullCopyAtMs = undefined;
+      this.load(primary.data);
+      this.save();
       this.generation += 1;
     }
   }
@@ -192,6 +225,12 @@ export class RedisServer {
     const fullCopyAtMs = continues ? undefined : nowMs + source.setup.fullCopyDelayMs;
     this.link = { source, generation: source.generation, fullCopyAtMs, acknowledged: continues ? this.offset : 0 };
     this.connectAtMs = 0;
+  }
+
+  private load(data: Data): void {
+    if (data !== this.data) this.replacedDataMs = this.setup.nowMs();
+    this.data = data;
+    this.loadedKeys = data.keys;
   }
 
   private dropLink(): void {
