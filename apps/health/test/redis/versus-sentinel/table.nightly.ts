@@ -1,0 +1,4 @@
+import { compareWithSentinel } from './compare.ts';
+import { situations } from './situations.ts';
+
+compareWithSentinel(situations);
