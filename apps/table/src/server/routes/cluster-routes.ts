@@ -6,6 +6,7 @@ import type { Authenticate, ServerContext } from '../server-context.ts';
 import { addMember, changeOptions, listMembers, nameOf } from './members.ts';
 import { RouteError, routeErrorOf } from './route-errors.ts';
 import { dropPartitions, gatherStatus, listPartitions } from './tables.ts';
+import { unreadParts } from '../ignored-inputs.ts';
 
 type Answer = (given: { readonly id: string; readonly query: URLSearchParams; readonly body: Buffer }) => Promise<object>;
 
@@ -36,7 +37,8 @@ export function clusterRoutes(
     target: HttpTarget,
     body: Buffer | undefined,
   ): Promise<object> => {
-    const methods = routes.get(target.path.replace(memberPath, '/v1/members/ID'));
+    const path = target.path.replace(memberPath, '/v1/members/ID');
+    const methods = routes.get(path);
     if (methods === undefined)
       throw new RouteError(404, 'E_ROUTE', 'no route matches this path. Use POST / for the API, or GET / for the status page.');
     const method = request.method === 'HEAD' ? 'GET' : (request.method ?? '');
@@ -52,10 +54,11 @@ export function clusterRoutes(
     if (kind === 'changes' || isStatusSigned) authenticate(request, target, body);
     if (inFlight[kind] >= maxInFlight)
       throw new RouteError(429, 'E_OVERLOADED', `this node is already answering ${maxInFlight} such requests. Try again later.`);
+    const query = new URLSearchParams(target.query);
+    const unread = unreadParts(`${method} ${path}`, query, body).join(', ');
+    if (unread !== '') context.logger.warn(`ignored: parts of ${method} ${path}`, { parts: unread.slice(0, 100) });
     inFlight[kind]++;
-    return route({ id: memberPath.exec(target.path)?.[1] ?? '', query: new URLSearchParams(target.query), body }).finally(
-      () => inFlight[kind]--,
-    );
+    return route({ id: memberPath.exec(target.path)?.[1] ?? '', query, body }).finally(() => inFlight[kind]--);
   };
 
   return (request, response, target) => {
