@@ -19,7 +19,7 @@ describe('after a restore', () => {
     const old = new Driver();
     const empty = old.copy();
     const numbers = [lockOnce(old)];
-    const [first, second] = [old.restoredAt(2000), empty.restoredAt(3000)];
+    const [first, second] = [old.restoredAt(2000), empty.restoredAt(3e9)];
     numbers.push(lockOnce(old), lockOnce(first), lockOnce(first), lockOnce(second));
     const late = second.restoredAt(0);
     for (let i = 0; i < 5; i++) numbers.push(lockOnce(second));
