@@ -20,6 +20,8 @@ export interface TableApiOptions {
   readonly host: Host;
   /** Receives errors that are defects of the service. */
   readonly onError: (error: unknown) => void;
+  /** The size of the items that one `BatchGetItem` returns. Default: 16 MiB. */
+  readonly maxBatchBytes?: number;
 }
 
 /** DynamoDB's API on one node, without HTTP. */
@@ -47,8 +49,8 @@ const calls: { readonly [Op in Operation]: (context: ItemContext, request: Reque
   TransactWriteItems: transactWriteItems,
 };
 
-export function startTableApi({ node, host, onError }: TableApiOptions): TableApi {
-  const context = { node, host, catalog: new Catalog(node), writer: new Writer(node, host) };
+export function startTableApi({ node, host, onError, maxBatchBytes }: TableApiOptions): TableApi {
+  const context = { node, host, maxBatchBytes, catalog: new Catalog(node), writer: new Writer(node, host) };
   const expiry = new Expiry(context, onError);
   const run = <Op extends Operation>(operation: Op, request: Requests[Op]): Promise<object> => calls[operation](context, request);
   return {

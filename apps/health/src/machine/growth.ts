@@ -5,10 +5,12 @@ import type { KeyOperation } from './keys/transaction.ts';
 
 /** The heap of a record's objects and index entries, beyond the size that the budget counts. */
 const recordBytes = 200;
+/** The result of a check is never refused, so each check counts with the longest output from the start. */
+const outputBytes = 4096;
 
 /** Estimates the memory of a state, all of which is on the heap. */
-export function memoryUseOf({ budget }: HealthState): MemoryUse {
-  const bytes = budget.bytes + recordBytes * budget.records;
+export function memoryUseOf({ budget, catalog }: HealthState): MemoryUse {
+  const bytes = budget.bytes + recordBytes * budget.records + outputBytes * catalog.checkTable.size;
   return { heapBytes: bytes, totalBytes: bytes };
 }
 

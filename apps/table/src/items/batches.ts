@@ -18,7 +18,10 @@ import { wantedOf, writeOne } from './single-writes.ts';
 const maxResponseBytes = 16 * 1024 * 1024;
 const duplicates = 'Provided list of item keys contains duplicates';
 
-export function batchGetItem({ catalog, host }: ItemContext, request: Requests['BatchGetItem']): Promise<object> {
+export function batchGetItem(
+  { catalog, host, maxBatchBytes = maxResponseBytes }: ItemContext,
+  request: Requests['BatchGetItem'],
+): Promise<object> {
   const parts = [...request.RequestItems].map(([name, fields]) => ({
     name,
     fields,
@@ -43,7 +46,7 @@ export function batchGetItem({ catalog, host }: ItemContext, request: Requests['
       const result = results[i];
       const size = sizeOf(result?.record);
       bytes += size;
-      if (result === undefined || bytes > maxResponseBytes) {
+      if (result === undefined || bytes > maxBatchBytes) {
         unprocessed.set(name, { ...fields, Keys: [...(unprocessed.get(name)?.Keys ?? []), given] });
         continue;
       }

@@ -5,6 +5,7 @@ import type { Table } from '../tables/definition.ts';
 /** What the calls for items work with. */
 export interface ItemContext extends CallContext {
   readonly writer: Writer;
+  readonly maxBatchBytes?: number | undefined;
 }
 
 /** Runs a call on one table. */

@@ -4,19 +4,18 @@ import type { HttpTarget, Metrics, ServiceApiOptions, ServiceContext } from '@qu
 import { ApiError, invalid } from '../errors.ts';
 import { isOperation } from '../requests/check-request.ts';
 import { parseBody } from './parse-body.ts';
+import { requestLimits, RequestQueues } from './request-memory.ts';
+import type { RequestLimits } from './request-memory.ts';
 import { sendApiError, sendApiResponse } from './responses.ts';
 import type { Authenticate } from './server-context.ts';
 
-interface ApiRouteParts {
+interface ApiRouteParts extends Partial<RequestLimits> {
   readonly call: (operation: string, json: unknown) => Promise<object>;
   readonly authenticate: Authenticate;
   readonly onError: (error: unknown) => void;
-  readonly maxInFlight?: { readonly requests: number; readonly bytes: number };
 }
 
 const targetPrefix = 'DynamoDB_20120810.';
-/** A request takes several times its size in memory: as JSON, as items and as commands. */
-const defaultMaxInFlight = { requests: 4096, bytes: 64 * 2 ** 20 };
 const durationBounds = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 
 const throttled = new ApiError('ThrottlingException', 'This node has too many requests in flight. Try again after a pause');
@@ -25,8 +24,10 @@ const noTarget = new ApiError('UnknownOperationException', `The header X-Amz-Tar
 /** Returns the handler of `POST /`, which speaks DynamoDB's wire format. */
 export function apiRoute(
   { host, metrics, flags }: Pick<ServiceContext, 'host' | 'metrics'> & { readonly flags: { readonly maxRequestBytes: number } },
-  { call, authenticate, onError, maxInFlight = defaultMaxInFlight }: ApiRouteParts,
+  { call, authenticate, onError, ...limits }: ApiRouteParts,
 ): ServiceApiOptions['serve'] {
+  const { maxInFlight, maxBodyBytes, maxJsonValues, runningBytes } = { ...requestLimits(Infinity), ...limits };
+  const queues = new RequestQueues(runningBytes);
   const rejections = new DelayedRejections(host);
   const record = requestMetrics(metrics);
   const inFlight = { requests: 0, bytes: 0 };
@@ -43,11 +44,12 @@ export function apiRoute(
     authenticate(request, target, body);
     if (operation === '') throw noTarget;
     const bytes = body.length;
+    if (bytes > maxBodyBytes) throw invalid(`Request size exceeded the ${maxBodyBytes} bytes that the heap of this node allows`);
     if (inFlight.requests >= maxInFlight.requests || inFlight.bytes + bytes > maxInFlight.bytes) throw throttled;
     inFlight.requests++;
     inFlight.bytes += bytes;
     try {
-      return await call(operation, parseBody(body));
+      return await queues.run(operation, bytes, () => call(operation, parseBody(body, maxJsonValues)));
     } finally {
       inFlight.requests--;
       inFlight.bytes -= bytes;

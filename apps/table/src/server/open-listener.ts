@@ -1,4 +1,5 @@
-import { openServiceApi } from '@quorate/server/service';
+import { spareMemory } from '@quorate/server/internal';
+import { openServiceApi, processMemory } from '@quorate/server/service';
 import type { ServiceListener } from '@quorate/server/service';
 import { startTableApi } from '../api.ts';
 import { ApiError } from '../errors.ts';
@@ -9,6 +10,7 @@ import { sendApiError, sendHttpError } from './responses.ts';
 import { clusterRoutes } from './routes/cluster-routes.ts';
 import type { Authenticate, ServerContext } from './server-context.ts';
 import { settingsOf } from './table-flags.ts';
+import { requestLimits } from './request-memory.ts';
 
 /** Long enough for a batch of 16 MiB over a link of 5 Mbit/s. */
 const requestArrivesMs = 30_000;
@@ -22,11 +24,12 @@ export async function openListener(context: ServerContext, version: string): Pro
     keys && verifySignature({ request, target, body }, keys.secretOf, host.wallMs());
   const onError = (error: unknown): void =>
     logger.error('E_INTERNAL: a request has failed', { cause: error instanceof Error ? error.stack : String(error) });
-  const api = startTableApi({ node, host, onError });
+  const limits = requestLimits(spareMemory(processMemory()).heapBytes);
+  const api = startTableApi({ node, host, onError, maxBatchBytes: limits.maxBatchBytes });
   const help = 'Items that this node has deleted because their time to live had passed.';
   metrics.collect(() => [{ kind: 'counter', name: 'quorate_table_expired_items_total', help, value: api.expiredItems }]);
 
-  const serveApi = apiRoute(context, { call: (operation, json) => api.call(operation, json), authenticate, onError });
+  const serveApi = apiRoute(context, { call: (operation, json) => api.call(operation, json), authenticate, onError, ...limits });
   const serveCluster = clusterRoutes(context, { authenticate, isStatusSigned, onError });
   const listener = await openServiceApi(context, {
     listenUrls: flags.listenClientUrls,

@@ -1,10 +1,9 @@
 import { isUtf8 } from 'node:buffer';
 import { ApiError, invalid } from '../errors.ts';
+import { requestLimits } from './request-memory.ts';
 
 /** Each of an item's 32 levels takes two of JSON. The exact limit is checked later, with the item. */
 const maxDepth = 100;
-/** Just above what one item can have, which is 204 800 list elements with a brace and a comma each. */
-const maxValues = 500_000;
 
 const [quote, backslash, comma] = [0x22, 0x5c, 0x2c];
 /** A square bracket with this bit set is the corresponding brace. */
@@ -12,10 +11,10 @@ const braceBit = 0x20;
 const [openBrace, closeBrace] = [0x7b, 0x7d];
 
 /** Parses the body of a request. Throws an `ApiError` if it is not JSON, or would take too long to parse. */
-export function parseBody(body: Buffer): unknown {
+export function parseBody(body: Buffer, maxValues: number = requestLimits(Infinity).maxJsonValues): unknown {
   if (!isUtf8(body)) throw new ApiError('SerializationException', 'The request body is not valid UTF-8');
   const text = body.toString();
-  checkStructure(text);
+  checkStructure(text, maxValues);
   try {
     return JSON.parse(text) as unknown;
   } catch {
@@ -24,7 +23,7 @@ export function parseBody(body: Buffer): unknown {
 }
 
 /** `JSON.parse` cannot be interrupted, and takes seconds for megabytes of tiny values. The node's groups would elect other leaders meanwhile. */
-function checkStructure(text: string): void {
+function checkStructure(text: string, maxValues: number): void {
   let depth = 0;
   let values = 0;
   for (let i = 0; i < text.length; i++) {

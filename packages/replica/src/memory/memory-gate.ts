@@ -85,8 +85,8 @@ export class MemoryGate<M = unknown> {
     const { member, full } = this;
     if (full === undefined || !(member.machine.grows(command, stamp) ?? !this.fitsReserve(command, full))) return undefined;
     const { usedBytes, limitBytes } = memoryStatus(full.use, full.limit);
-    const remedy = full.use.totalBytes < full.limit.totalBytes ? 'a larger heap (--max-old-space-size)' : 'more memory';
-    const text = `the state needs ${usedBytes} bytes on ${full.name}, whose memory allows ${limitBytes}. Delete data, or restart ${full.name} with ${remedy}.`;
+    const remedy = full.use.totalBytes < full.limit.totalBytes ? 'a larger heap' : 'more memory';
+    const text = `the state is full: it needs ${usedBytes} bytes on ${full.name}, whose memory allows ${limitBytes}. Delete data, or restart ${full.name} with ${remedy}.`;
     if (!this.hasWarned) member.log('warn', `E_QUOTA: ${text}`);
     this.hasWarned = true;
     member.counters.refused += 1;

@@ -9,6 +9,7 @@ import { httpError, type HttpError } from './http-error.ts';
 import { httpRequestFilter, type HttpRequestFilterOptions, type HttpTarget } from './http-request-filter.ts';
 import { openListenerPorts } from './listener-ports.ts';
 import { Pipelining } from './pipelining.ts';
+import { processMemory } from '../service/process-memory.ts';
 
 /** The limits of an HTTP listener. Each applies to one of its addresses. */
 export interface HttpLimits {
@@ -16,9 +17,9 @@ export interface HttpLimits {
   readonly maxConnections?: number | undefined;
   /** The time within which a whole request must arrive, in milliseconds. Default 10,000. */
   readonly requestArrivesMs?: number | undefined;
-  /** The total size of the responses that clients have not read yet. Beyond it, the oldest lose their connections. Default 256 MiB. */
+  /** The total size of the responses that clients have not read yet. Beyond it, the oldest lose their connections. Default 256 MiB, or less with little memory. */
   readonly maxUnsentBytes?: number | undefined;
-  /** The total size of the request bodies that have arrived in part. Beyond it, the oldest lose their connections. Default 256 MiB. */
+  /** The total size of the request bodies that have arrived in part. Beyond it, the oldest lose their connections. Default: the same. */
   readonly maxArrivingBytes?: number | undefined;
 }
 
@@ -41,8 +42,6 @@ export interface HttpListener extends ServiceListener {
   /** The URLs at which it listens, in the order of `listenUrls`, with port 0 replaced by the actual port. */
   readonly urls: readonly string[];
 }
-
-const defaultMaxBytes = 256 * 2 ** 20;
 
 const noHost = httpError(400, 'E_REQUEST_FORM', 'the Host header is missing. HTTP/1.1 requires it.');
 
@@ -111,6 +110,8 @@ function limitedServer(
     requireHostHeader: false,
   });
   server.maxConnections = maxConnections;
+  const { heapBytes, totalBytes } = processMemory();
+  const defaultMaxBytes = Math.min(256 * 2 ** 20, heapBytes / 4, totalBytes / 8);
   const pipelining = new Pipelining(options.maxUnsentBytes ?? defaultMaxBytes, options.maxArrivingBytes ?? defaultMaxBytes);
   server.on('request', (request, response) => pipelining.add(response, () => handle(request, response)));
   server.on('checkExpectation', (request, response) =>

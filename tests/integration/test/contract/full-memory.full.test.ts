@@ -7,9 +7,10 @@ import { embeddedMember } from './subjects/embedded.ts';
 const mib = 2 ** 20;
 // Keys are on the heap, whereas values may be in buffers, which only the container limits.
 const longKeys = (round: number) => Array.from({ length: 25 }, (_, i) => ({ key: `${round}-${i}-`.padEnd(2000, 'k'), bytes: 1 }));
+const manyKeys = (round: number) => Array.from({ length: 128 }, (_, i) => ({ key: `${round}-${i}`, bytes: 1 }));
 
 const resources = [
-  { name: 'heap', capacityBytes: 64 * mib, nodeFlags: ['--max-old-space-size=64'], batch: longKeys },
+  { name: 'heap', capacityBytes: 40 * mib, nodeFlags: ['--max-old-space-size=40'], batch: longKeys },
   {
     name: 'container',
     capacityBytes: 160 * mib,
@@ -24,7 +25,8 @@ for (const { name, nodeFlags, ...resource } of resources)
     ({ growth }) => growth,
     async (cell, growth) => {
       const { first: member } = await started(cell, { nodeFlags });
-      const filling = { ...cell, ...resource, growth, member };
+      const batch = name === 'heap' && growth.hasKeysOffHeap === true ? manyKeys : resource.batch;
+      const filling = { ...cell, ...resource, batch, growth, member };
       const acknowledged = await fill(filling);
 
       const { usedBytes, limitBytes } = (await json(member, 'GET /status.json')).memory;

@@ -37,6 +37,8 @@ interface Growth {
   /** The API's error when the state may not grow. */
   readonly refusal: RegExp;
   readonly remove: Call<unknown, [keys: readonly string[]]>;
+  /** True if keys are stored in buffers, so that only their number fills the heap. */
+  readonly hasKeysOffHeap?: boolean;
   /** What the manual tells an operator to do after deleting. */
   readonly reclaim?: Call;
 }

@@ -26,6 +26,7 @@ export const kv: Subject = {
   addMember: (member, { peerUrls }) => call(member, 'cluster/member/add', { peerURLs: peerUrls, isLearner: true }),
   growth: {
     refusal: /database space exceeded/u,
+    hasKeysOffHeap: true,
     remove: (member, keys) =>
       call(member, 'kv/txn', { success: keys.map((key) => ({ request_delete_range: { key: keyOf(key) } })) }),
     async reclaim(member) {
