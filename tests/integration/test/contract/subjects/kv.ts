@@ -55,7 +55,7 @@ export const kv: Subject = {
         gatewayCall('cluster/member/list', {}),
         ...httpCalls(basicLogin, 'GET /status.json'),
       ],
-      native: [nativeCall(Uint8Array.of(Method.range))],
+      native: [nativeCall(Uint8Array.of(Method.rangeQuery))],
     },
   },
   postPaths: ['/v3/kv/put', '/v3/lease/grant', '/v3/cluster/member/promote'],
