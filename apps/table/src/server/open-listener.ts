@@ -6,6 +6,7 @@ import { ApiError } from '../errors.ts';
 import { watchAccessKeys } from './access/access-keys.ts';
 import { verifySignature } from './access/verify-signature.ts';
 import { apiRoute } from './api-route.ts';
+import { droppedFields } from './ignored-inputs.ts';
 import { sendApiError, sendHttpError } from './responses.ts';
 import { clusterRoutes } from './routes/cluster-routes.ts';
 import type { Authenticate, ServerContext } from './server-context.ts';
@@ -29,7 +30,12 @@ export async function openListener(context: ServerContext, version: string): Pro
   const help = 'Items that this node has deleted because their time to live had passed.';
   metrics.collect(() => [{ kind: 'counter', name: 'quorate_table_expired_items_total', help, value: api.expiredItems }]);
 
-  const serveApi = apiRoute(context, { call: (operation, json) => api.call(operation, json), authenticate, onError, ...limits });
+  const call = (operation: string, json: unknown): Promise<object> => {
+    const dropped = droppedFields(operation, json);
+    if (dropped !== undefined) logger.info(`ignored: ${dropped.join(', ')} of ${operation}, because capacity limits nothing`);
+    return api.call(operation, json);
+  };
+  const serveApi = apiRoute(context, { call, authenticate, onError, ...limits });
   const serveCluster = clusterRoutes(context, { authenticate, isStatusSigned, onError });
   const listener = await openServiceApi(context, {
     listenUrls: flags.listenClientUrls,

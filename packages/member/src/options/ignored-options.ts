@@ -14,9 +14,10 @@ const warned = new Set<string>();
  * to different calls.
  */
 export function warnOfUnknown<Options>(call: string, options: Options, known: readonly string[] = callOptionNames): Options {
-  if (typeof options !== 'object') return options;
+  if (typeof options !== 'object' || options === null) return options;
   for (const name in options) {
-    if (known.includes(name) || options[name] === undefined || warned.size >= maxWarnings) continue;
+    if (known.includes(name) || !Object.hasOwn(options, name) || options[name] === undefined || warned.size >= maxWarnings)
+      continue;
     const text = `ignored: the option "${name}" of ${call}, which takes only ${known.join(', ')}`;
     if (!warned.has(text)) emitWarning(text);
     warned.add(text);

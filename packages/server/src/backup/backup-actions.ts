@@ -84,6 +84,9 @@ async function backupOfDirectory(
 /** Runs `restore`: creates the data directory of one member of a new cluster from a backup file. */
 export async function restore({ service, parts, path, argv, env, flags: more, print }: Call): Promise<void> {
   const flags = restoreFlagsOf(service, { argv, env }, more, parts);
+  for (const part of ['protocol', 'storage'] as const)
+    if (parts[part] !== undefined && flags.given?.has(part) === true)
+      print(`ignored: --${part}, because this program has its own ${part}`);
   await withBackup(path, readerOf(service, flags), async (loaded) => {
     const plan = service.backup?.restore?.(loaded, flags);
     const seed = { ...seedOf(service.name, loaded), ...plan?.seed };

@@ -142,7 +142,9 @@ test.each(protocolNames)('the subcommands use an own storage and an own variant 
     expect(before).toMatch(/^0 .*"protocol":"mine"/u);
     expect(await run(parts, 'backup', file(`${i}`), `--data-dir=${file('data')}`)).toMatch(/^0 Saved/u);
     expect(await run(parts, 'inspect', file('data'), '--json')).toBe(before);
-    expect(await run(parts, 'restore', file(`${i}`), ...flags)).toMatch(/^78 E_DATA_DIR/u);
+    expect(await run(parts, 'restore', file(`${i}`), ...flags, '--protocol=zab')).toMatch(
+      /^78 ignored: --protocol.*\nE_DATA_DIR/u,
+    );
   }
 
   expect(await run({}, 'restore', file('0'), ...flags)).toMatch(/^0 Restored/u);
