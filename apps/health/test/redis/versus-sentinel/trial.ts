@@ -2,7 +2,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { callRedis, startRedis, type RedisOptions, type RedisServer, type RedisValue } from '@quorate/processes';
-import { expect } from 'vitest';
+import { assert } from 'vitest';
 import { recordOf, until } from '../watched-group.ts';
 import type { Monitor, StartMonitor } from './monitors.ts';
 import type { Outcome } from './verdict.ts';
@@ -98,7 +98,7 @@ export class Trial {
     rmSync(fileOf(server, 'dump.rdb'), { force: true });
     mkdirSync(fileOf(server, 'dump.rdb'));
     await server.call('BGSAVE');
-    await until(async () => expect(await server.info()).toMatchObject({ rdb_last_bgsave_status: 'err' }));
+    await until(async () => assert.include(await server.info(), { rdb_last_bgsave_status: 'err' }));
   }
 
   /** Runs steps between two probes, so that both monitors find the same state. */
@@ -115,7 +115,7 @@ export class Trial {
   }
 
   async copied(name: string, ...servers: RedisServer[]): Promise<void> {
-    for (const server of servers) await until(async () => expect(await this.#writesAt(server)).toContain(name));
+    for (const server of servers) await until(async () => assert.include(await this.#writesAt(server), name));
   }
 
   sentinel(...words: (string | number)[]): Promise<RedisValue> {
@@ -127,14 +127,17 @@ export class Trial {
     return until(async () => {
       const records = ((await this.sentinel('REPLICAS', 'g')) as RedisValue[]).map(recordOf);
       const linked = records.filter((record) => record['master-link-status'] === 'ok').map((record) => Number(record['port']));
-      expect(linked).toEqual(expect.arrayContaining(servers.map(({ port }) => port)));
+      assert.includeMembers(
+        linked,
+        servers.map(({ port }) => port),
+      );
     });
   }
 
   /** Waits until a failover to this server has ended. */
   named({ port }: RedisServer): Promise<void> {
     return until(async () =>
-      expect(recordOf(await this.sentinel('MASTER', 'g'))).toMatchObject({ port: String(port), flags: 'master' }),
+      assert.include(recordOf(await this.sentinel('MASTER', 'g')), { port: String(port), flags: 'master' }),
     );
   }
 
@@ -160,9 +163,9 @@ export class Trial {
     if (!primary || record['flags'] !== 'master' || (await primary.info())['run_id'] !== record['runid']) return 'disorder';
     // Deleting a missing key needs a writable primary, and changes nothing.
     await primary.call('DEL', 'missing');
-    const listed = ((await this.sentinel('REPLICAS', 'g')) as RedisValue[]).map((one) => Number(recordOf(one)['port']));
+    const listed = new Set(((await this.sentinel('REPLICAS', 'g')) as RedisValue[]).map((one) => Number(recordOf(one)['port'])));
     for (const server of this.#working) {
-      if (server === primary || (this.#strangers.includes(server) && !listed.includes(server.port))) continue;
+      if (server === primary || (this.#strangers.includes(server) && !listed.has(server.port))) continue;
       const { master_port: port, master_link_status: link } = await server.info();
       const isCopy = String(await this.#writesAt(server)) === String(await this.#writesAt(primary));
       if (port !== record['port'] || link !== 'up' || !isCopy) return 'disorder';
