@@ -80,6 +80,9 @@ describe('a state machine that reports nothing', () => {
     await expect(add(1, 1000)).rejects.toMatchObject(refused);
     await add(-1);
     await add(1, 1000);
+    await add(25_000, 40);
+    await expect(add(1, 40)).rejects.toMatchObject(refused);
+    await add(-1);
     await add(25_000);
     await expect(add(1)).rejects.toMatchObject(refused);
   });

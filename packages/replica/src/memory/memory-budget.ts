@@ -16,6 +16,8 @@ export interface MemorySource {
 export const growthPerByte = 8;
 /** A state of unknown make counts double, because its snapshots are commonly built in one piece. */
 const unknownWeight = 2;
+/** V8 lets unreachable buffers add up to this, however little memory the process has. */
+const bufferGarbageBytes = 64 * 2 ** 20;
 /** The pause after a measurement, as a multiple of its duration. It is shorter when callers wait for room. */
 const pauses = { withRoom: 100, full: 10 } as const;
 
@@ -42,6 +44,7 @@ export class MemoryBudget {
   /** The next measurement is due when commands have used this up, or at `dueMs`. */
   private creditBytes = 0;
   private dueMs = 0;
+  private garbageBytes = 0;
   private lastDurationMs = 0;
   private examined = { allocated: noMemory, use: noMemory, dueMs: 0 };
 
@@ -61,6 +64,7 @@ export class MemoryBudget {
     this.changed.add(meter);
     this.creditBytes -= growthPerByte * commandBytes;
     this.onChange();
+    if (this.limit.totalBytes < bufferGarbageBytes && commandBytes < Infinity) this.limitGarbage(commandBytes);
   }
 
   /** Returns the use of all states. It is the same object until the next measurement. */
@@ -90,6 +94,14 @@ export class MemoryBudget {
     return memoryStatus(this.use(), this.limit);
   }
 
+  /** Each command leaves several copies behind, for which a small container has no room until V8 collects them by itself. */
+  private limitGarbage(commandBytes: number): void {
+    this.garbageBytes += growthPerByte * commandBytes;
+    if (this.garbageBytes < Math.max(this.limit.totalBytes, bufferGarbageBytes / 4)) return;
+    this.garbageBytes = 0;
+    this.source.collectGarbage();
+  }
+
   private update(meter: StateMeter, examineUpToBytes: number): void {
     const { reported, boundBytes } = meter;
     meter.measure(examineUpToBytes);
@@ -110,7 +122,7 @@ export class MemoryBudget {
     const highest = lowerUse(allocated, addUse(examined.use, growth));
     if (fits(highest)) return lowerUse(highest, onHeap(this.unknownBoundBytes));
     const startMs = clock.monotonicMs();
-    if (startMs < examined.dueMs && usedShare(growth, lowestLimit) < 1 / 4) return examined.use;
+    if (startMs < examined.dueMs && usedShare(growth, lowestLimit) < 1 / 8) return examined.use;
     for (const meter of this.unknown) this.update(meter, 2 * lowestLimit.totalBytes);
     if (!fits(bounded())) this.source.collectGarbage();
     const dueMs = startMs + pauses.full * (clock.monotonicMs() - startMs);

@@ -1,6 +1,7 @@
 import type { ConsensusError, MemberId, MemoryUse, Stamp } from '@quorate/interface';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
+import { DeleteReserve } from './delete-reserve.ts';
 import { growthPerByte } from './memory-budget.ts';
 import type { MemoryBudget } from './memory-budget.ts';
 import { lowerUse, memoryStatus, noMemory, usedShare } from './memory-use.ts';
@@ -11,9 +12,6 @@ import { StateMeter } from './state-meter.ts';
 const commandOverheadBytes = 64;
 /** Commands in flight may take the state beyond its limit by this fraction. */
 const overshoot = 1 / 8;
-/** A command of unknown effect up to this size may be a delete. Such commands pass until they have added `reserve` of the limit. */
-const smallCommandBytes = 256;
-const reserve = 1 / 4;
 
 /**
  * Keeps a replica's state within the memory of every member. The leader decides before it proposes a command, so no local figure
@@ -31,7 +29,7 @@ export class MemoryGate<M = unknown> {
   private pendingBytes = 0;
   /** The member with the least room when the current batch began, if it had none. */
   private full: MemoryLevel | undefined;
-  private reserveEnd: number | undefined;
+  private reserve: DeleteReserve | undefined;
   private hasWarned = false;
 
   constructor(member: Member<M>) {
@@ -68,7 +66,7 @@ export class MemoryGate<M = unknown> {
     const level = this.tightest(budget);
     const free = 1 - usedShare(level.use, level.limit);
     this.full = free > 0 ? undefined : level;
-    if (free > 0) this.reserveEnd = undefined;
+    if (free > 0) this.reserve = undefined;
     if (free > overshoot) this.hasWarned = false;
     const bytes = ((Math.max(free, 0) + overshoot) * level.limit.heapBytes) / growthPerByte - budget.pendingBytes;
     // Each group may have one command in flight, so that a group without a quorum cannot block the others.
@@ -130,10 +128,8 @@ export class MemoryGate<M = unknown> {
   }
 
   private fitsReserve(command: Uint8Array, { use, limit }: MemoryLevel): boolean {
-    if (command.length > smallCommandBytes) return false;
-    const share = usedShare(use, limit);
-    this.reserveEnd ??= share + reserve;
-    return share < this.reserveEnd;
+    this.reserve ??= new DeleteReserve();
+    return this.reserve.admits(command.length, usedShare(use, limit));
   }
 
   private tightest(budget: MemoryBudget): MemoryLevel {
