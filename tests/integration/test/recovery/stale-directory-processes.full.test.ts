@@ -10,7 +10,10 @@ const [first, second, third] = [0, 1, 2] as const;
 const all = [first, second, third];
 
 let cluster: MemberCluster | undefined;
-afterEach(() => cluster?.close());
+afterEach(async () => {
+  if (cluster !== undefined) await stop(cluster, 'SIGKILL', ...all);
+  await cluster?.close();
+});
 
 async function newCluster(protocol: string): Promise<MemberCluster> {
   cluster = await startCluster({ program, size: 3, protocol });
@@ -41,8 +44,12 @@ async function refusal(member: MemberProcess): Promise<string> {
   return member.lastWords().split('\n').at(-1) ?? '';
 }
 
-const stop = (group: MemberCluster, signal: NodeJS.Signals, ...positions: readonly number[]): Promise<unknown> =>
-  Promise.all(positions.map((position) => group.end(position, signal)));
+/** Ends the members' latest processes. The cluster itself ends only those that it has started. */
+async function stop({ processes }: MemberCluster, signal: NodeJS.Signals, ...positions: readonly number[]): Promise<void> {
+  const chosen = processes.filter((_, position) => positions.includes(position));
+  for (const member of chosen) member.kill(signal);
+  await Promise.all(chosen.map(({ ended }) => ended));
+}
 
 /** Copies directories as operators do for a backup, whether the member runs or not. */
 async function backUp(group: MemberCluster, ...positions: readonly number[]): Promise<void> {
