@@ -25,7 +25,10 @@ describe('a router', () => {
 
   test('lets nobody forget if a failed commit is followed by a successful one', () => {
     const space = new ScriptedSpace();
-    space.on('commit 1', () => (space.client.isStopped = true) && unknown());
+    space.on('commit 1', () => {
+      space.client.isStopped = true;
+      return unknown();
+    });
     space.transact(both, 1000);
     expect(space.remembered).toEqual([1, 1]);
   });

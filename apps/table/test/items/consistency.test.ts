@@ -157,7 +157,7 @@ test('a token recognises the repetition of a single write, even while its expire
   const { host } = cluster.get('n1').context;
   const wallMs = host.wallMs.bind(host);
   host.wallMs = () => wallMs() + 12 * 60_000;
-  let reuse;
+  let reuse = Promise.resolve<unknown>('no deletion was tried');
   before(space, 'execute', () => (reuse = send('TransactWriteItems', request(1))));
   await cluster.advance(11_000);
   expect([await reuse, await call('TransactWriteItems', request(1))]).toEqual([{}, {}]);
