@@ -97,7 +97,7 @@ test("a node restores a member's backup, and refuses bad files without creating 
   expect((await node.listGroups()).map(({ name }) => name)).toEqual(['diary']);
 
   const documented = readFileSync(new URL('../../../../docs/reference/metrics.md', import.meta.url), 'utf8').match(
-    /(?<=`)quorate_node_\w+(?=`)/gu,
+    /(?<=`)quorate_(?:node|state_memory)_\w+(?=`)/gu,
   );
   expect(new Set(node.metrics().match(/(?<=^# TYPE )\S+/gmu))).toEqual(new Set(documented));
 });
