@@ -6,7 +6,7 @@ import { count, list, orNull, record, text } from '../schemas.ts';
 
 const unknownOnFollower = 'this member is not the leader, or has not heard from that member';
 
-const statusSchema = record({
+const requiredStatus = record({
   name: text('the name of this member'),
   clusterId: text('the cluster id, or empty until the storage is open'),
   protocol: text('raft, multi-paxos or zab'),
@@ -39,6 +39,13 @@ const statusSchema = record({
   treeBytes: count('the size of the znode tree, as counted against its limit'),
   zxid: count('the zxid of the latest command that affected the znode tree'),
 });
+
+const memory = record({
+  usedBytes: count('the memory of the state'),
+  limitBytes: count('its limit'),
+  isFull: { type: 'boolean' },
+});
+const statusSchema = { ...requiredStatus, properties: { ...requiredStatus.properties, memory } };
 
 /** The route for the summary at the top of the status page. */
 export const statusRoutes: readonly Route[] = [
