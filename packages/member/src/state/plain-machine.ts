@@ -227,7 +227,7 @@ function isPromise(value: unknown): boolean {
 /** Formats an error with its source location, because the caller may have no access to the member's log. */
 function textOf(error: unknown): string {
   // `String` throws for an object whose `toString` is no function, such as a part of a command.
-  if (!(error instanceof Error)) return `${typeof error === 'object' ? describeValue(error) : String(error as string)}.`;
+  if (!(error instanceof Error)) return `${Object(error) === error ? describeValue(error) : String(error)}.`;
   const location = /([^\s/\\(]+:\d+):\d+\)?$/mu.exec(error.stack?.slice(error.stack.indexOf('\n    at ')) ?? '')?.[1];
   return `${error.name}: ${error.message.replace(/\.$/u, '')}${location === undefined ? '' : ` (${location})`}.`;
 }
