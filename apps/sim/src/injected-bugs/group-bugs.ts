@@ -71,7 +71,7 @@ export const groupBugs: readonly InjectedBug[] = [
       name: 'stale-journal-copy',
       text: 'the shared journal copies entries from an old segment although they were replaced or dropped since it read them',
       // About one seed in five reveals this bug, and the first one listed does.
-      seeds: Array.from({ length: 30 }, (_, i) => i + 9),
+      seeds: [9, 10, 11, 12, 13, 14, ...Array.from({ length: 24 }, (_, i) => i + 16)],
       seconds: 6,
       change: (plan) =>
         calmNodes(plan, {
