@@ -318,7 +318,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/interface
       '@quorate/replica':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/replica
       '@quorate/server':
         specifier: workspace:^

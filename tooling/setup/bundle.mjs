@@ -1,5 +1,8 @@
-// Bundles the commands of the given package folders, after "tsc -b".
+// Bundles the commands of the given package folders, or of all, after "tsc -b".
+import { join } from 'node:path';
 import process from 'node:process';
 import { bundleCommand } from './bundle-command.mjs';
+import { root, workspaceFolders } from './repository.mjs';
 
-for (const folder of process.argv.slice(2)) await bundleCommand(folder);
+const given = process.argv.slice(2);
+for (const folder of given.length > 0 ? given : workspaceFolders().map((name) => join(root, name))) await bundleCommand(folder);

@@ -3,7 +3,7 @@ import { replicaUrl } from '../identifiers.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
 import { isSpaceCommand, maxGroups } from './commands.ts';
 import type { Command, Refusal, Result } from './commands.ts';
-import { assertGroupChange } from './group-invariants.ts';
+import { assertGroupChange } from './assert-group-change.ts';
 import { isPartitionName } from './partition-names.ts';
 import type { GroupRecord, NodeRecord, PlacedReplica } from './records.ts';
 import { noGroup, noNode, outdated, partitionOnly, tooManyGroups } from './refusals.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { DirectoryMachine } from '../../src/directory/directory-machine.ts';
-import { assertGroupChange } from '../../src/directory/group-invariants.ts';
+import { assertGroupChange } from '../../src/directory/assert-group-change.ts';
 import { announcement, configOf, ScriptedNode } from '../support/scripted-node.ts';
 
 const outdated = 'E_CHANGE_IN_PROGRESS';

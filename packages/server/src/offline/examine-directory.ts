@@ -110,7 +110,7 @@ async function workingCopy(
   const machine = { service, name: stateMachine.name };
   const expected = { ...owner, formatVersion: parts.core.formatVersion, newDiskId: '', machine };
   const storage =
-    own.storage === undefined ? source : await (await import('./copy-storage.ts')).copyToMemory(source, expected, host);
+    own.storage === undefined ? source : await (await import('./copy-to-memory.ts')).copyToMemory(source, expected, host);
   return isFailure(storage) ? storage : { storage, parts, expected, genesis };
 }
 

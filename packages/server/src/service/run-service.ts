@@ -9,7 +9,7 @@ import type { LoggerOptions } from '../observability/logger.ts';
 import { resolveStart } from '../flags/resolve-start.ts';
 import { memberFlagTable } from '../flags/member-flag-table.ts';
 import { ignoredFlags } from '../flags/ignored-flags.ts';
-import { checkedParts } from './own-parts.ts';
+import { checkedParts } from './checked-parts.ts';
 import { runMember } from './member-process.ts';
 import { protocolNames, transportNames } from '../bootstrap/load-parts.ts';
 import { gatherFlags, withOrigins } from '../cli/gather-flags.ts';

@@ -10,7 +10,7 @@ import type { MemberFlags } from '../../src/flags/member-flags.ts';
 import { nodeHost, openMember, runService } from '../../src/index.ts';
 import { createLogger } from '../../src/observability/logger.ts';
 import type { ServiceParts } from '../../src/service/index.ts';
-import { checkedParts } from '../../src/service/own-parts.ts';
+import { checkedParts } from '../../src/service/checked-parts.ts';
 import { failureOf, must } from '../../src/service/start-failures.ts';
 import { flagsOf, table } from '../fixtures/flag-runs.ts';
 import { freePorts } from '../fixtures/member.ts';

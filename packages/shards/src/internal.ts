@@ -1,1 +1,0 @@
-// Shared with the other packages of Quorate. Not for users: any release may change these names.
