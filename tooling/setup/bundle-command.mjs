@@ -23,7 +23,7 @@ export async function bundleCommand(folder, { isAssembled = false } = {}) {
     input: './dist/main.js',
     platform: 'node',
     tsconfig: false,
-    checks: { pluginTimings: false, ineffectiveDynamicImport: false },
+    checks: { bundlerTimings: false, ineffectiveDynamicImport: false },
     makeAbsoluteExternalsRelative: false,
     plugins: [externalThirdParty(dir, isAssembled), originalLocations(dir)],
     write: false,

@@ -90,7 +90,7 @@ describe('is answered with the right status', () => {
     // A listener with the default limit gets its request first, and must still be waiting afterwards.
     const patient = await openTestListeners(1);
     onTestFinished(() => patient.close());
-    const waiting = sendRaw(patient.urls[0], ['GET /livez HTTP/1.1\r\nHost:']);
+    const waiting = sendRaw(patient.urls[0] ?? '', ['GET /livez HTTP/1.1\r\nHost:']);
     const slow = ['POST /v1/sessions HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 20\r\n\r\n{'];
     const [body, headers] = await Promise.all([sendRaw(url, slow), sendRaw(url, ['GET /livez HTTP/1.1\r\nHost:'])]);
     expect(body).toMatch(/^HTTP\/1.1 408 [^]*E_SLOW.*Send its headers and body without pausing/u);

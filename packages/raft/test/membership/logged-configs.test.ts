@@ -14,7 +14,7 @@ function follower(commit: number): Lone {
 
 test('a snapshot has the configuration of its index, not the newest one', () => {
   const { core } = follower(3);
-  expect([1, 2, 3].map((index) => core.metaAt(index).configs[0].learners)).toEqual([[], [4], [4]]);
+  expect([1, 2, 3].map((index) => core.metaAt(index).configs[0]?.learners)).toEqual([[], [4], [4]]);
 });
 
 test.each([

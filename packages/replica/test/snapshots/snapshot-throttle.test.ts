@@ -41,9 +41,9 @@ class Scenario {
 
   /** Takes the next slice, and returns the length of the pause after it. */
   pauseMs(): number {
-    this.nowMs = Math.max(this.nowMs, this.snapshots.nextDeadlineMs());
+    this.nowMs = Math.max(this.nowMs, this.snapshots.nextDeadlineMs(this.nowMs));
     this.snapshots.work(false);
-    return Math.max(0, this.snapshots.nextDeadlineMs() - this.nowMs);
+    return Math.max(0, this.snapshots.nextDeadlineMs(this.nowMs) - this.nowMs);
   }
 }
 
