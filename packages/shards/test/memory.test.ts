@@ -65,6 +65,26 @@ it('does not move a group to a node that is too small for it', async () => {
   await cluster.until(() => cluster.holders('stack').includes('n3'));
 });
 
+it('does not give the same room to simultaneous moves', async () => {
+  const cluster = await startUnequal({ nodes: { n1: {} } });
+  const node = cluster.node('n1');
+  const names = ['a', 'b', 'c'];
+  for (const name of names) {
+    const group = await cluster.run(node.createGroup(name, { machine: 'stack' }));
+    await cluster.run(group.execute('x'.repeat(small / 3)));
+  }
+  await cluster.join('n3');
+  await cluster.join('n2');
+  const moved = () => names.filter((name) => cluster.holders(name).includes('n3'));
+  await cluster.until(() => moved().length > 0);
+  await cluster.advance(3000);
+  expect(moved()).toHaveLength(1);
+  const [first] = moved();
+  names.splice(names.indexOf(first), 1);
+  await cluster.run(node.dropGroup(first));
+  await cluster.until(() => moved().length === 1);
+});
+
 it('frees the memory of a dropped group', async () => {
   const cluster = await startUnequal({ nodes: { n3: {} } });
   const node = cluster.node('n3');

@@ -115,18 +115,35 @@ export class Mover {
     if (needsSuccessor && sameMembers(future, [...members, self])) return this.retry(group);
     if (members.includes(self) && sameMembers(future, members) && (isChanging(config) || config.learners.length === 0))
       return isChanging(config) ? undefined : report({ do: 'moved', group, revision, configId: config.id, voters: members });
-    const tooSmall = goal.find((one) => !has(one) && this.context.memory?.hasRoom(one.node, group) === false);
-    if (tooSmall !== undefined && this.waitsForRoom(record, tooSmall)) return this.retry(group);
-    this.waitingForRoom.delete(group);
-    if (tooSmall !== undefined) return this.giveUp(record, self, replica, config, begin());
     const voters = goal.map((one) =>
       has(one) ? one.member : { name: directory.nodes.get(one.node)?.name ?? '', peerUrls: [replicaUrl(one.node, one.member)] },
     );
     const done = begin();
-    return changeVoters(replica, { self, config, voters, learners: [], successor }, this.deadlineMs, (error) => {
-      const onlyRemoves = members.every((member) => config.voters.includes(member));
-      if (error?.code === 'E_NO_QUORUM' && onlyRemoves) this.giveUp(record, self, replica, config, done);
-      else done(error);
+    const giveUp = (): void => this.giveUp(record, self, replica, config, done);
+    const change = (): void =>
+      changeVoters(replica, { self, config, voters, learners: [], successor }, this.deadlineMs, (error) => {
+        const onlyRemoves = members.every((member) => config.voters.includes(member));
+        if (error?.code === 'E_NO_QUORUM' && onlyRemoves) giveUp();
+        else done(error);
+      });
+    const added = goal.filter((one) => !has(one));
+    return this.withRoom(record, key, added, (hasRoom) => (hasRoom ? change() : giveUp()));
+  }
+
+  /** Continues the step `key` once its new replicas have room, or have waited too long for it. Otherwise it is planned again later. */
+  private withRoom(record: GroupRecord, key: string, added: readonly PlacedReplica[], next: (hasRoom: boolean) => void): void {
+    const { memory, directory } = this.context;
+    const { id: group, revision } = record;
+    if (memory === undefined) return next(true);
+    return memory.reserve(group, added, (refused) => {
+      if (this.inFlight.get(group) !== key) return undefined;
+      const isOutdated = directory.groups.get(group)?.revision !== revision;
+      if (isOutdated || (refused !== undefined && this.waitsForRoom(record, refused))) {
+        this.inFlight.delete(group);
+        return this.retry(group);
+      }
+      this.waitingForRoom.delete(group);
+      return next(refused === undefined);
     });
   }
 

@@ -5,8 +5,11 @@ import type { MemoryLevel, MemorySource } from '@quorate/replica/internal';
 import type { NodeRequests } from '../calls/node-requests.ts';
 import { Alarm } from '../controller/alarm.ts';
 import type { DirectoryMachine } from '../directory/directory-machine.ts';
+import type { ReplicaRecord } from '../directory/records.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
 import type { NodeNetwork } from '../network/node-network.ts';
+import { MoveReservations } from './move-reservations.ts';
+import type { Reservation } from './move-reservations.ts';
 
 interface Context {
   readonly host: Host;
@@ -17,10 +20,12 @@ interface Context {
   readonly directory: DirectoryMachine;
 }
 
-type Report = Pick<MemoryLevel, 'use' | 'limit'>;
+type Report = Pick<MemoryLevel, 'use' | 'limit'> & { readonly reserved: MemoryUse };
 
 /** A node reports its use whenever that has crossed one of so many steps up to its limit. */
 const steps = 32;
+/** A full node exceeds its limit a little, and an equal node must be able to replace it. */
+const maxShareAfterMove = 1.25;
 
 /**
  * Limits all replicas of a node by one budget, and exchanges its use with the other nodes, so that a leader knows when a follower's
@@ -32,10 +37,11 @@ export class NodeMemory {
   onStep: () => void = () => {};
   private readonly context: Context;
   private readonly alarm: Alarm;
-  private readonly gates = new Map<GroupId, ReturnType<typeof memoryGateOf>>();
+  private readonly replicas = new Map<GroupId, Replica>();
+  private readonly reservations: MoveReservations;
   private readonly reports = new Map<NodeId, Report>();
-  /** The step that each connected node was last told. */
-  private readonly told = new Map<NodeId, number>();
+  /** The steps of use and reservations that each connected node was last told. */
+  private readonly told = new Map<NodeId, string>();
   /** For other nodes, the use of the groups that they have in common with this one, as of this node's use `own`. */
   private common = { own: noMemory, dueMs: 0, byNode: new Map<NodeId, MemoryUse>() };
   private step = 0;
@@ -51,6 +57,8 @@ export class NodeMemory {
       this.wake();
       reply(true);
     });
+    this.reservations = new MoveReservations(context.directory, this.replicas);
+    context.requests.serve<Reservation, boolean>('reserve-memory', (reservation, reply) => reply(this.grant(reservation)));
     context.network.watch((node) => {
       this.told.delete(node);
       this.wake();
@@ -61,23 +69,53 @@ export class NodeMemory {
 
   /** Counts a replica that has not started yet. Returns the function to call when it has ended. */
   add(group: GroupId, replica: Replica): () => void {
-    const gate = memoryGateOf(replica);
-    gate.limitBy(this.budget, () => this.levelsOf(group));
-    this.gates.set(group, gate);
-    return () => void (this.gates.get(group) === gate && this.gates.delete(group));
+    memoryGateOf(replica).limitBy(this.budget, () => this.levelsOf(group));
+    this.replicas.set(group, replica);
+    return () => void (this.replicas.get(group) === replica && this.replicas.delete(group));
   }
 
-  /** False if a node is known to be full, or to have no room for a copy of this node's replica of `group`. */
+  /** False if a node is known to be full with what it has reserved, or to have no room for a copy of this node's replica of `group`. */
   hasRoom(node: NodeId, group?: GroupId): boolean {
     const use = this.budget.use();
     const level = node === this.context.self ? { use, limit: this.budget.limit } : this.levelOf(node);
-    const added = (group === undefined ? undefined : this.gates.get(group)?.use) ?? noMemory;
-    // A full node exceeds its limit a little, and an equal node must be able to replace it.
-    return level === undefined || usedShare(addUse(level.use, added), level.limit) < (group === undefined ? 1 : 1.25);
+    const added = group === undefined ? (this.reports.get(node)?.reserved ?? noMemory) : this.useOf(group);
+    return (
+      level === undefined || usedShare(addUse(level.use, added), level.limit) < (group === undefined ? 1 : maxShareAfterMove)
+    );
+  }
+
+  /**
+   * Asks the nodes of a group's new replicas to set its memory aside, because other leaders see the same free room. Passes the first
+   * replica that got none. A node that is down or of an older release cannot refuse, but one that is too busy to answer does.
+   */
+  reserve(group: GroupId, added: readonly ReplicaRecord[], done: (refused: ReplicaRecord | undefined) => void): void {
+    const { host, requests, directory, electionTimeoutMs } = this.context;
+    const [first, ...rest] = added;
+    const tooSmall = added.find(({ node }) => !this.hasRoom(node, group));
+    if (first === undefined || tooSmall !== undefined) return done(tooSmall);
+    const reservation: Reservation = { group, member: first.member, use: this.useOf(group), ordinal: directory.ordinal };
+    const deadlineMs = host.monotonicMs() + 4 * electionTimeoutMs;
+    return requests.ask<boolean>(first.node, 'reserve-memory', reservation, deadlineMs, (error, isGranted) => {
+      if (isGranted === false || error?.code === 'E_TIMEOUT') done(first);
+      else this.reserve(group, rest, done);
+    });
   }
 
   stop(): void {
     this.alarm.stop();
+  }
+
+  private grant(reservation: Reservation): boolean {
+    const taken = addUse(this.budget.use(), this.reservations.outstanding(reservation.member));
+    if (usedShare(addUse(taken, reservation.use), this.budget.limit) >= maxShareAfterMove) return false;
+    this.reservations.add(reservation);
+    this.wake();
+    return true;
+  }
+
+  private useOf(group: GroupId): MemoryUse {
+    const replica = this.replicas.get(group);
+    return replica === undefined ? noMemory : memoryGateOf(replica).use;
   }
 
   private readonly wake = (): void => {
@@ -91,8 +129,9 @@ export class NodeMemory {
     const { budget, reports, told } = this;
     for (const node of reports.keys()) if (!directory.nodes.has(node) && !network.isUp(node)) reports.delete(node);
     budget.lowestLimit = [...reports.values()].reduce((lowest, { limit }) => lowerUse(lowest, limit), budget.limit);
-    const report: Report = { use: budget.use(), limit: budget.limit };
+    const report: Report = { use: budget.use(), limit: budget.limit, reserved: this.reservations.outstanding() };
     const step = Math.floor(steps * usedShare(report.use, report.limit));
+    const news = `${step}/${Math.floor(steps * usedShare(addUse(report.use, report.reserved), report.limit))}`;
     if (step !== this.step) this.onStep();
     this.step = step;
     this.isAwake = false;
@@ -100,8 +139,8 @@ export class NodeMemory {
     // A state that does not report its use is seen to shrink only after a later garbage collection.
     else if (step >= steps) this.alarm.setIn(2 * electionTimeoutMs);
     for (const node of directory.nodes.keys()) {
-      if (node === self || told.get(node) === step || !network.isUp(node)) continue;
-      told.set(node, step);
+      if (node === self || told.get(node) === news || !network.isUp(node)) continue;
+      told.set(node, news);
       requests.ask(node, 'memory', report, host.monotonicMs() + 4 * electionTimeoutMs, (error) => {
         if (error?.code === 'E_VERSION') reports.delete(node);
         else if (error !== undefined && told.delete(node)) this.alarm.setIn(electionTimeoutMs);
@@ -142,9 +181,10 @@ export class NodeMemory {
     const change = Math.abs(usedShare(own, limit) - usedShare(this.common.own, limit));
     if (change > 1 / steps || host.monotonicMs() >= this.common.dueMs) {
       const byNode = new Map<NodeId, MemoryUse>();
-      for (const [group, { use }] of this.gates)
+      for (const group of this.replicas.keys())
         for (const replica of directory.groups.get(group)?.replicas ?? [])
-          if (replica.genesis !== undefined) byNode.set(replica.node, addUse(byNode.get(replica.node) ?? noMemory, use));
+          if (replica.genesis !== undefined)
+            byNode.set(replica.node, addUse(byNode.get(replica.node) ?? noMemory, this.useOf(group)));
       this.common = { own, dueMs: host.monotonicMs() + electionTimeoutMs / 4, byNode };
     }
     return this.common.byNode.get(node) ?? noMemory;
