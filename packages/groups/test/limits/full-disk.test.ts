@@ -25,9 +25,17 @@ const notes = {
 class SmallMachine {
   capacity = 5_000_000;
   readonly failures: unknown[] = [];
-  private readonly world = createMachines(1, crc32);
+  private readonly world: ReturnType<typeof createMachines>;
+  private readonly id: number;
+  private readonly members: Record<string, string>;
   private readonly files = new Map<string, { bytes: number }>();
   private boot: SimBoot | undefined;
+
+  constructor(world = createMachines(1, crc32), id = 1, ids = [id]) {
+    this.world = world;
+    this.id = id;
+    this.members = Object.fromEntries(ids.map((one) => [`n${one}`, `sim://n${one}`]));
+  }
 
   get usedBytes(): number {
     return [...this.files.values()].reduce((sum, { bytes }) => sum + bytes, 0);
@@ -36,10 +44,11 @@ class SmallMachine {
   /** Cuts the power if it is on, starts a member or a node, and returns a function that executes a command there. */
   async start(kind: string, core: CoreKind<unknown>, tellsSpace: boolean): Promise<(note: string) => Promise<number>> {
     this.boot?.powerOff();
-    const boot = (this.boot = this.world.boot(1, (error) => this.failures.push(error)));
+    const boot = (this.boot = this.world.boot(this.id, (error) => this.failures.push(error)));
     const disk = { ...this.limited(boot.disk), ...(tellsSpace && { freeBytes: () => this.capacity - this.usedBytes }) };
     const files = { directory: 'data', disk, host: boot.host, segmentBytes: 262_144 };
-    const parts = { name: 'n1', members: { n1: 'sim://n1' }, core, host: boot.host, transport: boot.transport('sim://n1') };
+    const name = `n${this.id}`;
+    const parts = { name, members: this.members, core, host: boot.host, transport: boot.transport(`sim://${name}`) };
     const options = { ...parts, onEvent: () => {}, onFailure: (failed: Failure) => void this.failures.push(failed) };
     const openGroup = async () => {
       const node = await openNode({ ...options, storage: fileSharedStorage(files), machines: { notes } });
@@ -121,5 +130,29 @@ describe.each(protocols)('a full disk under %s', (_, protocol) => {
     machine.pass(12_000);
     expect(await execute(value)).toBe(1);
     expect(machine.failures).toEqual([]);
+  });
+
+  test('lets a follower that has used up its reserve catch up once it has space', async () => {
+    const world = createMachines(1, crc32);
+    const machine = (id: number): SmallMachine => new SmallMachine(world, id, [1, 2, 3]);
+    const start = (one: SmallMachine) => one.start('member', protocol(), true);
+    const [first, second, small] = [machine(1), machine(2), machine(3)];
+    first.capacity = second.capacity = 2e9;
+    small.capacity = 3_000_000;
+    const [execute] = await Promise.all([start(first), start(second)]);
+    let count = await execute(value);
+    // The second start uses up the part of the reserve that was kept for it.
+    for (let round = 0; round < 2; round++) {
+      await start(small);
+      while (small.failures.length === 0 && count < 200) {
+        count = await execute(value);
+        small.pass(200);
+      }
+      expect(small.failures.splice(0)).toMatchObject([{ code: 'E_DISK_FULL', exit: 74 }]);
+    }
+    small.capacity = 50_000_000;
+    const executeAtSmall = await start(small);
+    expect(await executeAtSmall(value)).toBe(count + 1);
+    expect([first, second, small].flatMap(({ failures }) => failures)).toEqual([]);
   });
 });
