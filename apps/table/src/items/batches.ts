@@ -5,6 +5,7 @@ import type { Requests } from '../requests/check-request.ts';
 import { checkKey } from '../storage/check-keys.ts';
 import { sizeOf } from '../storage/commands.ts';
 import { keyNames, pick } from '../storage/indexes.ts';
+import type { Written } from '../storage/plans.ts';
 import type { Item } from '../values/value.ts';
 import { nextTurn } from '../waits.ts';
 import { Capacity } from './capacity.ts';
@@ -70,6 +71,8 @@ export function batchWriteItem({ catalog, writer }: ItemContext, request: Reques
     }),
   );
   const names = parts.map(({ name }) => name);
+  // The catalog repeats the call if a table was recreated. A second write could undo what another client has written since the first.
+  const applied: (Written | undefined)[] = [];
   return catalog.using(names, async (tables) => {
     const capacity = new Capacity(request);
     const writes = parts.map(({ change }, i) => {
@@ -80,7 +83,7 @@ export function batchWriteItem({ catalog, writer }: ItemContext, request: Reques
     });
     if (hasDuplicates(writes)) throw invalid(duplicates);
     const metrics = request.ReturnItemCollectionMetrics === 'SIZE' ? await collectionMetrics(writes) : undefined;
-    const results = await sideBySide(writes.map((write) => writeOne(writer, write)));
+    const results = await sideBySide(writes.map(async (write, i) => (applied[i] ??= await writeOne(writer, write))));
     const unprocessed = new Map<string, object[]>();
     for (const [i, { name, given }] of parts.entries()) {
       const written = results[i];

@@ -141,6 +141,21 @@ test('a write that may have taken effect is neither repeated nor reported as unp
   expect(await batch(shed, shed, shed)).toBe('ThrottlingException');
 });
 
+test('a batch does not repeat its other writes if one of its tables is recreated', async () => {
+  const { call, send, node } = await start();
+  await call('CreateTable', plainTable('other'));
+  before(node, 'transact', async () => {
+    await send('DeleteTable', { TableName: 'other' });
+    await send('CreateTable', plainTable('other'));
+    const { Attributes } = await send('PutItem', { ...put({ note: 'later' }, 'plain'), ReturnValues: 'ALL_OLD' });
+    expect(Attributes).toEqual(Key);
+  });
+  const writes = [{ PutRequest: { Item: Key } }];
+  expect(await call('BatchWriteItem', { RequestItems: { other: writes, plain: writes } })).toEqual({ UnprocessedItems: {} });
+  expect((await call('GetItem', { TableName: 'other', Key })).Item).toEqual(Key);
+  expect((await call('GetItem', { TableName: 'plain', Key })).Item).toEqual(put({ note: 'later' }).Item);
+});
+
 test('unprocessed keys are all returned, and keep their consistency', async () => {
   const { call, space } = await start();
   vi.spyOn(space, 'read').mockRejectedValue(new ConsensusError('E_TIMEOUT', 'injected.', 'not-applied'));
