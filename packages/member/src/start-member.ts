@@ -1,7 +1,7 @@
 import { protobufCodec } from '@quorate/codec-protobuf';
 import type { MessageCodec, StateMachine } from '@quorate/interface';
 import type { Replica, ReplicaEvent } from '@quorate/replica';
-import { MemoryBudget, memoryGateOf } from '@quorate/replica/internal';
+import { limitMemory } from '@quorate/replica/internal';
 import type { MemorySource } from '@quorate/replica/internal';
 import { assembleMember } from './bootstrap/assemble-member.ts';
 import type { AssembledMember } from './bootstrap/assemble-member.ts';
@@ -108,7 +108,7 @@ async function startMachine<M>(
     assembled = assemble();
   }
   const { replica } = assembled;
-  if (platform.memory !== undefined) memoryGateOf(replica).limitBy(new MemoryBudget(platform.memory, host));
+  limitMemory(replica, platform.memory, host, { isOneText: plain !== undefined });
   const observers = observeReplica(replica, plain, host);
   orThrow(await assembled.start());
   runningMachines().add(stateMachine);

@@ -1,6 +1,7 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
 export { counterAfterRecovery } from './apply/fencing-tokens.ts';
 export { memoryGateOf } from './memory/gate-of.ts';
+export { limitMemory } from './memory/limit-memory.ts';
 export { MemoryBudget } from './memory/memory-budget.ts';
 export type { MemorySource } from './memory/memory-budget.ts';
 export { addUse, lowerUse, memoryStatus, noMemory, usedShare } from './memory/memory-use.ts';

@@ -109,7 +109,7 @@ export class Startup<M> {
       return;
     }
     if (!metas.some(({ id }) => id === marked.id)) return this.explain(marked);
-    new SnapshotRestore(member, marked, (state) => {
+    new SnapshotRestore(member, marked, 'stored', (state) => {
       apply.restored(marked.index, state);
       this.replay();
     }).begin();

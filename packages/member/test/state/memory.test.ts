@@ -131,3 +131,42 @@ it.each([
   expect(JSON.stringify(draft.state)).toBe(JSON.stringify(after));
   expect(state).toEqual(before);
 });
+
+describe('a received snapshot of 300 kB', () => {
+  async function fallBehind() {
+    const limits = { snapshotGrowthBytes: 0, core: { tailBytes: 1, appliedBytes: 1 } };
+    const cluster = await new Cluster({ state: notes, snapshotCount: 10, limits }).start();
+    const [leader, late] = await cluster.roles();
+    cluster.crash(late);
+    await cluster.execute(leader, { key: 'large', text: 'x'.repeat(300_000) });
+    await cluster.execute(leader, ...times(30, { key: 'none' }));
+    await cluster.world.until(() => cluster.get(leader).status().snapshot.bytes > 300_000);
+    const textAtLate = () => cluster.world.run(cluster.get(late).read(({ texts }) => texts.large));
+    return { cluster, late, textAtLate };
+  }
+
+  it.each([
+    ['a heap', { heapBytes: 200_000, totalBytes: 1e9 }],
+    ['a memory limit', onHeap(400_000)],
+  ])('stops a member with too small %s, but is not refused at a start', async (remedy, capacity) => {
+    const { cluster, late, textAtLate } = await fallBehind();
+    cluster.memory = { ...source(limitBytes), capacity };
+    await cluster.open(late);
+    await cluster.world.until(() => cluster.errors.length > 0);
+    expect(cluster.errors.at(-1)).toContain(`Restart it with ${remedy}`);
+    cluster.crash(late);
+    await cluster.open(late);
+    expect(await textAtLate()).toHaveLength(300_000);
+  });
+
+  it('is installed above the limit for growth, and if only garbage is in its way', async () => {
+    const { cluster, late, textAtLate } = await fallBehind();
+    let garbage = 1e6;
+    const heap = { allocated: () => onHeap(garbage), collectGarbage: () => void (garbage = 0) };
+    cluster.memory = { ...source(limitBytes), ...heap, capacity: onHeap(700_000) };
+    await cluster.open(late);
+    expect(await textAtLate()).toHaveLength(300_000);
+    expect(cluster.get(late).status().counters.snapshotsReceived).toBe(1);
+    expect(cluster.errors).toEqual([]);
+  });
+});

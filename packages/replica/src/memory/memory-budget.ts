@@ -7,6 +7,8 @@ import type { StateMeter } from './state-meter.ts';
 export interface MemorySource {
   /** What the states of a member or node may use together. */
   readonly limit: MemoryUse;
+  /** The result of `allocated` at which the process is about to run out of memory. Default: unknown. */
+  readonly capacity?: MemoryUse;
   /** Returns what the process holds beyond an empty member, including garbage. It must be cheap. */
   allocated(): MemoryUse;
   collectGarbage(): void;

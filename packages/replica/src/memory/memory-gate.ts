@@ -2,6 +2,7 @@ import type { ConsensusError, MemberId, MemoryUse, Stamp } from '@quorate/interf
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 import { DeleteReserve } from './delete-reserve.ts';
+import type { InstallLimit } from './install-guard.ts';
 import { growthPerByte } from './memory-budget.ts';
 import type { MemoryBudget } from './memory-budget.ts';
 import { lowerUse, memoryStatus, noMemory, usedShare } from './memory-use.ts';
@@ -20,6 +21,8 @@ const overshoot = 1 / 8;
 export class MemoryGate<M = unknown> {
   /** Replaces the status of a replica whose service enforces a limit through its replicated state. */
   report: (() => MemoryStatus | undefined) | undefined;
+  /** Undefined on a node, which reserves memory for a replica before it is added. */
+  installLimit: InstallLimit | undefined;
   private readonly member: Member<M>;
   private readonly meter: StateMeter;
   private budget: MemoryBudget | undefined;

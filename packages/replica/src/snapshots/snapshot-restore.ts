@@ -3,6 +3,7 @@ import type { Failure, SnapshotMeta, SnapshotSink, StateMachine } from '@quorate
 import { upgradeAdvice } from '../apply/machine-problems.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
+import { guardInstall } from '../memory/install-guard.ts';
 import { SnapshotDecoder } from './snapshot-format.ts';
 import type { RestoredState } from './snapshot-format.ts';
 
@@ -30,14 +31,16 @@ export class SnapshotRestore<M> {
   private over = false;
 
   /** `done` is called inside a turn. A corrupt snapshot stops the member, because it has no other copy of the state. */
-  constructor(member: Member<M>, meta: SnapshotMeta, done: (state: RestoredState) => void) {
+  constructor(member: Member<M>, meta: SnapshotMeta, origin: 'stored' | 'received', done: (state: RestoredState) => void) {
     this.member = member;
     this.meta = meta;
     this.done = done;
     const { stateMachine, host } = member.options;
     if (meta.stateMachine !== stateMachine.name) throw new MemberStop(foreign(meta, stateMachine.name));
     if (meta.version > stateMachine.version) throw new MemberStop(newer(meta, stateMachine));
-    this.target = member.machine.restore(meta.version);
+    const sink = member.machine.restore(meta.version);
+    const limit = origin === 'received' ? member.memory.installLimit : undefined;
+    this.target = limit === undefined ? sink : guardInstall(sink, meta, limit);
     this.decoder = new SnapshotDecoder(host.crc32, (bytes) => this.target.write(bytes));
   }
 

@@ -333,7 +333,7 @@ export class Snapshots<M> {
     // Cancel any restore of an older snapshot, which could otherwise finish later and overwrite the newer state.
     this.restore?.cancel();
     this.restoring = meta;
-    this.restore = new SnapshotRestore(this.member, meta, (state) => {
+    this.restore = new SnapshotRestore(this.member, meta, 'received', (state) => {
       this.restoring = undefined;
       this.restore = undefined;
       this.apply.restored(meta.index, state);

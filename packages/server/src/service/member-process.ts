@@ -4,7 +4,7 @@ import type { NodeEvent } from '@quorate/groups';
 import type { Failure, MemberId, Storage, Transport } from '@quorate/interface';
 import { clientLinkBounds, linkBounds, memberName } from '@quorate/replica';
 import type { Replica, ReplicaLimits, ReplicaOptions } from '@quorate/replica';
-import { MemoryBudget, memoryGateOf } from '@quorate/replica/internal';
+import { limitMemory } from '@quorate/replica/internal';
 import { createMetrics, assembleMember, forceNewCluster, resolveIdentity } from '@quorate/member/assembly';
 import type { IdentityRequest, MemberIdentity } from '@quorate/member/assembly';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
@@ -224,8 +224,7 @@ class MemberProcess {
     });
     const { replica } = member;
     this.#replica = replica;
-    const memory = state.limitsOwnMemory === true ? undefined : processMemorySource();
-    if (memory !== undefined) memoryGateOf(replica).limitBy(new MemoryBudget(memory, this.#host));
+    limitMemory(replica, processMemorySource(), this.#host, { limitsOwnMemory: state.limitsOwnMemory === true });
     let started: Replica | undefined;
     tuneHeapHeadroom(() => started);
     const failed = await member.start(() => {

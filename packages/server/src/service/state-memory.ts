@@ -14,6 +14,8 @@ const retainedBytes = { heap: 10 * mib, buffers: 8 * mib } as const;
 const bytesPerStoredByte = 4;
 /** The fraction of the spare heap that the state may fill. Installing a snapshot temporarily needs twice as much. */
 const stateHeapShare = 0.35;
+/** Beyond this fraction of its heap, V8 does little but collect garbage, and soon aborts. */
+const usableHeapShare = 0.9;
 
 /** Returns the memory that an empty member leaves free. */
 export function spareMemory(memory: ProcessMemory): ProcessMemory {
@@ -30,7 +32,12 @@ export function stateLimit(memory: ProcessMemory): MemoryUse {
 /** Describes this process to a member or a node. Deno and Bun only imitate V8's statistics, so they get no limit. */
 export function processMemorySource(): MemorySource | undefined {
   if ('deno' in process.versions || 'bun' in process.versions) return undefined;
-  return { limit: stateLimit(processMemory()), allocated, collectGarbage };
+  const memory = processMemory();
+  const capacity = {
+    heapBytes: Math.max(usableHeapShare * memory.heapBytes - retainedBytes.heap, mib),
+    totalBytes: Math.max(memory.totalBytes - idleBytes.total / 2, memory.totalBytes / 2),
+  };
+  return { limit: stateLimit(memory), capacity, allocated, collectGarbage };
 }
 
 /** The young generation is left out, because nearly all of it is garbage. */
