@@ -48,6 +48,9 @@ export class Releases {
   /** Completes the upgrade after the faults, unless all nodes are on one version that serves every group. Returns true if it restarts a node. */
   finish(): boolean {
     const { members } = this.nodes.scene.cluster;
+    this.needsUpgrade ||= this.nodes.running.some(({ context }) =>
+      [...context.replicas.all()].some(({ failure }) => failure?.code === 'E_VERSION'),
+    );
     const versions = new Set(members.map(({ id }) => this.installed.get(id) ?? 1));
     const version = this.needsUpgrade ? this.newest : Math.max(...versions);
     for (const { id } of members) this.installed.set(id, version);
