@@ -38,7 +38,7 @@ export async function readSourceAccess(flags: FlagValues['values']): Promise<Sou
   // A service without users has only the flag for the password.
   if (flags.has('user')) needBoth('user', 'password-file');
   needBoth('cert', 'key');
-  const login = has('user') ? { name, password: await readPassword(String(flags.get('password-file'))) } : undefined;
+  const login = has('password-file') ? { name, password: await readPassword(String(flags.get('password-file'))) } : undefined;
   const path = (flag: string): string | undefined => (has(flag) ? String(flags.get(flag)) : undefined);
   const paths = { trustedCaFile: path('cacert'), certFile: path('cert'), keyFile: path('key') };
   // Check the files first, so that a missing one is reported as an I/O error (exit code 74) and not as a TLS error (78).
