@@ -13,6 +13,7 @@ export const healthBackup: BackupDefinition<HealthStateMachine> = {
   restore: ({ machine }) => ({
     messages: (where) => [
       `Restored ${machine.state.budget.records} records into ${where}.`,
+      'For 15 s after its start, the cluster grants no lock, so that the old holders notice their loss.',
       'All old sessions have ended. Start the members only after all of them are restored and the old cluster is stopped.',
     ],
   }),

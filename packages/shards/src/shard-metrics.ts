@@ -17,7 +17,11 @@ export function shardMetrics({ partitions, counters, options, node }: Shards): (
     ),
     gauge('record_bytes', 'Their size, as the quota counts it.', partitions.bytes()),
     gauge('quota_bytes', "This node's quota.", options.quotaBytes),
-    gauge('is_full', 'Whether this node is above its quota.', Number(node.directory.nodes.get(node.self)?.isFull ?? false)),
+    gauge(
+      'is_full',
+      'Whether this node has used up its quota, memory or disk.',
+      Number(node.directory.nodes.get(node.self)?.isFull ?? false),
+    ),
     gauge(
       'locked_keys',
       "The keys that transactions have locked in this node's replicas.",

@@ -1,6 +1,5 @@
 import type { Placement } from '@quorate/groups';
-import { invalid, invalidParameter } from '../errors.ts';
-import type { ApiError } from '../errors.ts';
+import { ApiError, invalid, invalidParameter } from '../errors.ts';
 import type { Tag } from '../requests/table-requests.ts';
 import type { TableDefinition } from './definition.ts';
 import { repeated } from './schema.ts';
@@ -63,7 +62,8 @@ export function placementOf(tags: Tags): Placement {
 }
 
 export function unmetPlacement(message: string): ApiError {
-  return invalid(`The nodes cannot meet the placement of the table: ${inTermsOfTags(message.replace(/^E_PLACEMENT: /, ''))}`);
+  const text = `The nodes cannot meet the placement of the table: ${inTermsOfTags(message.replace(/^E_PLACEMENT: /, ''))}`;
+  return message.includes('Full nodes take no new replicas') ? new ApiError('LimitExceededException', text) : invalid(text);
 }
 
 /** Words the library's `E_PLACEMENT` for someone who has tags and flags, not options. */

@@ -148,6 +148,8 @@ test('a full node refuses growth, and serves reads and deletes', async () => {
   await cluster.advance(1000);
   const other = { Item: item({ pk: 'b', sk: 1 }) };
   expect(await errorOf(call('PutItem', other))).toMatchObject({ type: 'LimitExceededException' });
+  const another = { ...indexedTable(), TableName: 'another' };
+  expect(await errorOf(call('CreateTable', another))).toMatchObject({ type: 'LimitExceededException' });
   expect(await call('DeleteItem', { Key })).toEqual({});
   await cluster.advance(1000);
   expect(await call('PutItem', other)).toEqual({});

@@ -23,8 +23,8 @@ export async function restoredMembersCheck({
     if (others.length === 0 || config.id > firstConfigId || config.members.length !== restored.length) return undefined;
     const text =
       `${stored.directory ?? 'the storage'} was restored as a new cluster of ${restored.join(', ')}, but --initial-cluster also lists ` +
-      `${others.join(', ')}. If their cluster still runs, remove this member there, add it again, and start it without data. If not, ` +
-      `restore every member with the whole list, or list only ${restored.join(', ')} and add the others afterwards.`;
+      `${others.join(', ')}. If their cluster still runs, remove this member there, add it again, and start it without data and ` +
+      `with --initial-cluster-state existing. If not, restore every member with the whole list, or list only ${restored.join(', ')} and add the others afterwards.`;
     return failure('E_CLUSTER_STATE', text, 78);
   };
 }

@@ -71,7 +71,7 @@ export class QuotaMonitor {
           'error',
           `E_QUOTA: the node ${node.options.name} has ${sizes}. Its partitions refuse to grow. Delete records, add nodes, or ${lacksMemory ? 'give it more heap and memory' : 'raise quotaBytes'}.`,
         );
-      else if (error === undefined) node.log('info', `this node has room again, with ${sizes}.`);
+      else if (error === undefined) node.log('info', `this node has room again, with ${bytes} bytes of records.`);
       this.isBusy = false;
       this.wake();
     });
