@@ -94,7 +94,7 @@ export class PartitionChecks {
     if (space === undefined) return;
     // The commit that ends the last lock of a closing slice changes records which the partition no longer serves afterwards.
     const changedEnd = this.partitions.get(group)?.servedEnd ?? '';
-    this.partitions.set(group, { space, machine, ordinal: state.ordinal, servedEnd: state.servedEnd });
+    this.partitions.set(group, { space, machine, ordinal: state.ordinal, servedEnd: state.isOpen ? state.servedEnd : '' });
     for (const [id, other] of this.partitions) {
       const { start, end } = other.machine.state;
       if (id === group || other.space !== space || end <= state.start || state.end <= start) continue;
