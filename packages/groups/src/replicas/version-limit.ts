@@ -34,6 +34,12 @@ export class VersionLimit {
   get(isLinked: (member: MemberId) => boolean): number | undefined {
     const { directory, network, host, electionTimeoutMs } = this.context;
     const group = directory.groups.get(this.description.group);
+    // The target of a split adopts no slice of a newer version than its own, and a closed slice serves nobody until it is adopted.
+    if (
+      group?.partition &&
+      directory.partitionsOf(group.partition.space).some(({ partition }) => partition.splitFrom === group.id)
+    )
+      return undefined;
     const unheard = group === undefined ? [] : this.unheardNodes(group, isLinked);
     if (group !== undefined && unheard.length === 0) return Number.POSITIVE_INFINITY;
     const now = host.monotonicMs();

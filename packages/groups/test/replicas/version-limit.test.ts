@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { VersionLimit } from '../../src/replicas/version-limit.ts';
 import { backUp, grown, notes, read, restore, write } from '../recovery/notes.ts';
 import { protocols, TestCluster } from '../support/cluster.ts';
 
@@ -16,6 +17,16 @@ async function create(cluster, name: string): Promise<number> {
   await read(cluster, 'n1', name);
   return versionOf(cluster, name);
 }
+
+test('the source of a split keeps its version until the split ends, while the target may catch up', () => {
+  const source = { id: 1, replicas: [], partition: { space: 1 } };
+  const target = { id: 2, replicas: [], partition: { space: 1, splitFrom: 1 } };
+  const directory = { groups: new Map([source, target].map((group) => [group.id, group])), partitionsOf: () => [source, target] };
+  const limits = () => [1, 2].map((group) => new VersionLimit({ directory }, { group }, () => []).get(() => true));
+  expect(limits()).toEqual([undefined, Infinity]);
+  delete target.partition.splitFrom;
+  expect(limits()).toEqual([Infinity, Infinity]);
+});
 
 describe.each(protocols)('%s', (_name, core) => {
   test('a new group keeps the version of a node that is slow or down, until that node is upgraded', async () => {
