@@ -7,12 +7,13 @@ import { root } from '../repository.mjs';
 /** All checks: the name, the command after `pnpm exec` or a script of ours, and the advice for a failure. */
 export const checks = [
   { name: 'format', command: ['oxfmt', '--check'], next: 'run "npm run format" and look at the difference' },
+  { name: 'typecheck', command: ['tsc', '-b', 'tooling/typecheck'], next: 'fix the types; "npm run typecheck" shows it again' },
+  // The linter reads the declarations that the type check has written.
   {
     name: 'lint',
     command: ['oxlint', '--type-aware', '--deny-warnings'],
     next: 'fix what it names; "npm run lint" shows it again',
   },
-  { name: 'typecheck', command: ['tsc', '-b', 'tooling/typecheck'], next: 'fix the types; "npm run typecheck" shows it again' },
   { name: 'knip', command: ['knip', '--production', '--strict'], next: 'delete what nothing uses, list what is used' },
   { name: 'sherif', command: ['sherif', '--fail-on-warnings'], next: 'fix the package.json that it names' },
   {
