@@ -29,6 +29,12 @@ describe('a known server that does not follow the primary', () => {
     ['has unrelated data', { ...stranger, uptime_in_seconds: 99 }, false, ['second-primary 2']],
     ['has just started empty', { ...stranger, ...holding(0), uptime_in_seconds: 9 }, false, []],
     ['has long been empty', { ...stranger, ...holding(0), uptime_in_seconds: 10 }, true, []],
+    [
+      'is empty because its clients have deleted its keys',
+      { ...stranger, ...holding(0), uptime_in_seconds: 99, rdb_changes_since_last_save: 2 },
+      false,
+      ['second-primary 2'],
+    ],
     ['is still loading', { ...stranger, ...holding(0), uptime_in_seconds: 99, loading: 1 }, false, []],
     [
       'is empty, with unknown replicas',
@@ -48,6 +54,29 @@ describe('a known server that does not follow the primary', () => {
     const world = detached(fields);
     world.run(2000);
     expect([world.orders(2), conflictsOf(world)]).toEqual([isTold ? ['REPLICAOF h 1'] : [], conflicts]);
+  });
+
+  it.each([
+    [10, ['REPLICAOF h 1'], []],
+    [11, [], ['second-primary 2']],
+  ])('is a copy only up to its branch point, however far the primary is: offset %i', (offset, orders, conflicts) => {
+    const world = detached({ ...promoted, second_repl_offset: 11, master_repl_offset: offset });
+    world.set(1, { master_repl_offset: 50 });
+    world.run(2000);
+    expect([world.orders(2), conflictsOf(world)]).toEqual([orders, conflicts]);
+  });
+
+  it('is left alone once it is silent, although it was a copy at its last answer', () => {
+    const world = detached(promoted);
+    const held = (world.heldReads = [] as (() => void)[]);
+    world.run(300);
+    world.server(2).state = 'silent';
+    world.run(1500);
+    expect(held).toHaveLength(1);
+    world.heldReads = undefined;
+    held[0]?.();
+    world.run(1000);
+    expect(world.orders(2)).toEqual([]);
   });
 
   it("is forgotten if it is another group's primary, even if it was deposed", () => {
