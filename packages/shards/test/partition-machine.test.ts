@@ -200,6 +200,16 @@ test('a snapshot has the state at its start, whatever is applied while it is rea
   );
 });
 
+test('a snapshot keeps a transaction prepared that commits while it is read', () => {
+  const partition = new TestPartition();
+  partition.prepare(idOf(1), put('a', 'new'));
+  const reader = partition.machine.snapshot();
+  partition.apply({ do: 'commit', id: idOf(1) });
+  const copy = restored(bytesIn(reader));
+  copy.apply({ do: 'commit', id: idOf(1) });
+  expect(copy.get('a')).toBe('new');
+});
+
 describe('the stored formats', () => {
   const commands = [
     { do: 'run', mayGrow: true, steps: [put('a', '1'), put('b', '2', 0), put('m', '3'), put('z', '4')] },
