@@ -100,6 +100,14 @@ describe('if another node changes an item between the read and the commit of a w
     );
     expect(message).toContain('[ConditionalCheckFailed, ConditionalCheckFailed]');
   });
+
+  test('a cancellation names an update without a condition that the new item makes invalid', async () => {
+    const { call } = await racing(put({ n: 1 }), put({ n: 'text' }));
+    const Update = { TableName, Key, UpdateExpression: 'ADD n :n', ExpressionAttributeValues: item({ ':n': 1 }) };
+    const ConditionCheck = { TableName: 'plain', Key, ConditionExpression: 'attribute_exists(pk)' };
+    const { message } = await errorOf(call('TransactWriteItems', { TransactItems: [{ Update }, { ConditionCheck }] }));
+    expect(message).toContain('[ValidationError, ConditionalCheckFailed]');
+  });
 });
 
 test('the check of an item that is too large for its partition to evaluate still guards the commit', async () => {
