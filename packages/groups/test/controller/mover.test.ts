@@ -61,6 +61,18 @@ test('a step follows the current goal, and none is taken while that is unknown',
   expect(node.proposed).toMatchObject([{ voters: [3, 1] }]);
 });
 
+test('a step is not taken if its goal has changed while it waited for room', () => {
+  const { look, node } = moving([1, 2]);
+  const waiting = [];
+  node.memory = { reserve: (_group, _added, done) => waiting.push(done) };
+  expect(look(before)).toEqual([]);
+  node.apply({ do: 'move', group: 1, revision: 2, keep: [1, 3], add: [] });
+  waiting.shift()();
+  node.advance(500);
+  waiting.shift()?.();
+  expect(node.proposed).toMatchObject([{ voters: [3, 1] }]);
+});
+
 test("a follower takes no step, nor does a leader whose configuration predates a joiner's", () => {
   const { look, join, hosted } = moving([1, 2]);
   join();

@@ -97,8 +97,7 @@ describe('a backup', () => {
 });
 
 describe('a seeded group', () => {
-  function writing() {
-    const node = new ScriptedNode().withGroup();
+  function writing(node = new ScriptedNode().withGroup()) {
     const seed = { group: { name: 'g', machine: 'm', placement: {} }, initial: { state: [] }, replaces: 1, objection() {} };
     const parts = { node, seed, seeding: new Seeding(node) };
     node.answer = () => null;
@@ -124,6 +123,18 @@ describe('a seeded group', () => {
     parts.written(fault(parts));
     parts.node.advance(5000);
     expect([parts.outcome.error.code, parts.node.directory.groups.has(2)]).toEqual([code, false]);
+  });
+
+  test('is not abandoned while the reply to its reservation is on its way', () => {
+    const node = new ScriptedNode().withGroup();
+    const { submit } = node.directoryReplica;
+    node.directoryReplica.submit = (entry, deadlineMs, done) =>
+      submit(entry, deadlineMs, (...reply) => node.host.at(node.nowMs + 2500, () => done(...reply)));
+    const { written, outcome } = writing(node);
+    expect(outcome).toEqual({});
+    written();
+    node.advance(5000);
+    expect([node.directory.named('g').id, outcome.error]).toEqual([2, undefined]);
   });
 
   test("of another node is left alone, and a node's stop waits for its own", () => {

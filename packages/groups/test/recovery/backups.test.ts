@@ -1,7 +1,8 @@
-import { decodeText } from '@quorate/interface';
+import { decodeText, encodeText } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import { TestCluster } from '../support/cluster.ts';
 import { inRegions } from '../support/scenes.ts';
+import { notApplied } from '../support/scripted-node.ts';
 import { backUp, notes, read, restore, write } from './notes.ts';
 
 async function start(options) {
@@ -40,4 +41,33 @@ test('a restore continues the counters, and never overwrites, leaves its regions
   const { replicas, directory } = cluster.get('eu1').context;
   const { ordinal, clusterMs } = replicas.of(directory.named('copy').id).replica.status();
   expect([ordinal > 500, clusterMs >= 9e6]).toEqual([true, true]);
+});
+
+test('a restore tells the state machine when the backup was taken', async () => {
+  const recoveryCommand = ({ wallMs }) => ({ command: encodeText(`(${wallMs})`), version: 1 });
+  const cluster = await start({ nodes: { n1: {} }, machines: { notes: () => ({ ...notes(), recoveryCommand }) } });
+  const backup = await backUp(cluster, 'n1');
+  await cluster.run(restore(cluster, 'n1', 'copy', { ...backup, info: { ...backup.info, wallMs: 1234 } }));
+  expect(await read(cluster, 'n1', 'copy')).toBe('a,(1234)');
+});
+
+// The objection to a revival can pass, because the old group may elect a leader and lose it again.
+test('a copy that an objection has interrupted never becomes a group, even if the objection passes', async () => {
+  const cluster = await start({ nodes: { n1: {} } });
+  const { recovery, directory } = cluster.get('n1').context;
+  const objections = [];
+  function* state() {
+    yield encodeText('["a",');
+    objections.push(notApplied('E_USAGE'));
+    yield encodeText('"b"]');
+  }
+  const seed = {
+    group: { name: 'copy', machine: 'notes', placement: directory.named('g').placement },
+    initial: { version: 1, state: state() },
+    recovery: { cause: 'force', wallMs: 0 },
+    timeoutMs: 5000,
+    objection: () => objections.pop(),
+  };
+  const error = await cluster.run(new Promise((resolve) => recovery.seeding.run(seed, resolve)));
+  expect([error?.code, directory.named('copy')]).toEqual(['E_BACKUP_FILE', undefined]);
 });

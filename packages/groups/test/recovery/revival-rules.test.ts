@@ -217,4 +217,11 @@ describe('a survivor', () => {
     change(parts);
     expect(parts.seeding.seed.objection()?.code).toBe(code);
   });
+
+  test('does not take the lost leader that it still names for a new election', () => {
+    const { ask, status, seeding } = survivor();
+    status.leader = 2;
+    ask('revive', { member: 1 });
+    expect(seeding.seed.objection()).toBeUndefined();
+  });
 });

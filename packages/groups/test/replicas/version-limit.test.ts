@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { VersionLimit } from '../../src/replicas/version-limit.ts';
 import { backUp, grown, notes, read, restore, write } from '../recovery/notes.ts';
 import { protocols, TestCluster } from '../support/cluster.ts';
+import { configOf, ScriptedNode } from '../support/scripted-node.ts';
 
 const upgraded = { machines: { notes: () => ({ ...notes(), version: 2 }) } };
 const nodes = { n1: upgraded, n2: upgraded, n3: {} };
@@ -26,6 +27,25 @@ test('the source of a split keeps its version until the split ends, while the ta
   expect(limits()).toEqual([undefined, Infinity]);
   delete target.partition.splitFrom;
   expect(limits()).toEqual([Infinity, Infinity]);
+});
+
+test.each([
+  ['both vote in an upgraded group', configOf(1, [1, 2, 3]), 2],
+  ['only one votes in an upgraded group', configOf(1, [1, 2]), 1],
+  ['one is still joining an upgraded group', configOf(1, [1, 2], [3]), 1],
+])('a new group goes by the older of two nodes that are down: %s', (_case, config, expected) => {
+  const node = new ScriptedNode().withGroup();
+  for (const [name, group] of Object.entries({ old: 2, new: 3 })) {
+    node.apply({ do: 'create', name, machine: 'm', placement: {} });
+    node.apply({ do: 'place', group, revision: 0, nodes: [3, 2, 1] });
+  }
+  for (const id of [2, 3]) node.setUp(id, false);
+  const running = (group: number, versionInForce: number, inForce) => ({
+    description: { group, machine: 'm' },
+    replica: { status: () => ({ ordinal: 1, machine: { versionInForce }, config: inForce }) },
+  });
+  const replicas = [running(1, 2, config), running(2, 1, configOf(1, [4, 5, 6]))];
+  expect(new VersionLimit(node, { group: 3 }, () => replicas).get(() => false)).toBe(expected);
 });
 
 describe.each(protocols)('%s', (_name, core) => {
