@@ -80,14 +80,15 @@ function rot(target: SimMember, flips: number): boolean {
 
 /**
  * Replaces a member's disk with an empty one, but only if all other members have recorded the id of the old disk. A member that
- * never saw the old disk could not detect the wipe.
+ * never saw the old disk could not detect the wipe. That includes a founder that was removed before its first start: with a wiped
+ * founder it would bootstrap a second cluster, which only the operator can prevent, by marking the cluster as existing.
  */
 function wipe(nemesis: FaultContext, target: SimMember, forMs: number): boolean {
   const { cluster, supervisor, world } = nemesis;
   const known = cluster.present.every(
     ({ id, replica }) => id === target.id || replica?.status().identity?.peerDisks.has(target.id) === true,
   );
-  if (!known || target.record.wiped) return false;
+  if (!known || supervisor.absent.size > 0 || target.record.wiped) return false;
   supervisor.downForMs.set(target.id, forMs);
   target.kill(true);
   target.medium.wipe();
