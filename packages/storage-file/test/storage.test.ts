@@ -94,34 +94,40 @@ describe('the data directory', () => {
     expect(await open(storage())).toMatchObject({ code: 'E_DATA_DIR', exit: 78 });
   });
 
-  it('is refused while another owner holds it, in this process or another, and taken over from a dead one', async () => {
+  it('is refused while another owner in this process holds it', async () => {
     const first = storage();
     await open(first);
     expect(await open(storage())).toMatchObject({ code: 'E_DATA_LOCKED', exit: 78 });
     await close(first);
     expect(fs.existsSync(path.join(directory, 'lock'))).toBe(false);
-
-    const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)']);
-    await new Promise((resolve) => child.once('spawn', resolve));
-    const start = fs.readFileSync(`/proc/${child.pid}/stat`, 'utf8').split(') ')[1]?.split(' ')[19];
-    const boot = fs.readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
-    const lock = path.join(directory, 'lock');
-    fs.writeFileSync(lock, `${child.pid} ${start} ${boot}\n`);
-    const refused = await open(storage());
-    expect(refused).toMatchObject({ code: 'E_DATA_LOCKED' });
-    expect(isFailure(refused) && refused.text).toContain(`process ${child.pid}`);
-    // The process id is the same, but the process started at another time: the holder is dead, and its id was reused.
-    fs.writeFileSync(lock, `${child.pid} 1 ${boot}\n`);
-    const second = storage();
-    expect(await open(second)).toMatchObject({ incarnation: 2 });
-    await close(second);
-
-    const ended = new Promise((resolve) => child.once('exit', resolve));
-    child.kill('SIGKILL');
-    await ended;
-    fs.writeFileSync(lock, `${child.pid} ${start} ${boot}\n`);
-    expect(await open(storage())).toMatchObject({ incarnation: 3 });
   });
+
+  it.skipIf(process.platform !== 'linux')(
+    'is refused while another process holds it, but not a dead one (Linux: /proc)',
+    async () => {
+      fs.mkdirSync(directory, { mode: 0o700 });
+      const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)']);
+      await new Promise((resolve) => child.once('spawn', resolve));
+      const start = fs.readFileSync(`/proc/${child.pid}/stat`, 'utf8').split(') ')[1]?.split(' ')[19];
+      const boot = fs.readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
+      const lock = path.join(directory, 'lock');
+      fs.writeFileSync(lock, `${child.pid} ${start} ${boot}\n`);
+      const refused = await open(storage());
+      expect(refused).toMatchObject({ code: 'E_DATA_LOCKED' });
+      expect(isFailure(refused) && refused.text).toContain(`process ${child.pid}`);
+      // The process id is the same, but the process started at another time: the holder is dead, and its id was reused.
+      fs.writeFileSync(lock, `${child.pid} 1 ${boot}\n`);
+      const second = storage();
+      expect(await open(second)).toMatchObject({ incarnation: 1 });
+      await close(second);
+
+      const ended = new Promise((resolve) => child.once('exit', resolve));
+      child.kill('SIGKILL');
+      await ended;
+      fs.writeFileSync(lock, `${child.pid} ${start} ${boot}\n`);
+      expect(await open(storage())).toMatchObject({ incarnation: 2 });
+    },
+  );
 
   it.skipIf(process.platform !== 'linux')('is refused if its parent reports ENOENT for mkdir (Linux: /proc)', async () => {
     directory = '/proc/quorate/data';

@@ -3,7 +3,7 @@ import path from 'node:path';
 import zlib from 'node:zlib';
 import { failure, isFailure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
-import { ownerIsAlive, isDraft, openLivenessSocket } from './liveness-socket.ts';
+import { hasSocket, ownerIsAlive, isDraft, openLivenessSocket } from './liveness-socket.ts';
 import type { LivenessSocket } from './liveness-socket.ts';
 import { createLockFile, nameBeside, readLockFile, readWholeLine, replaceLockFile } from './lock-file.ts';
 import { decodeHolder, encodeHolder, isRunning, thisProcess } from './lock-holder.ts';
@@ -27,7 +27,8 @@ export async function lockDirectory(file: string, options: LeaseOptions): Promis
   const self: LockHolder = {
     ...thisProcess(),
     socketDir: path.basename(socketDir),
-    device: socket === undefined ? undefined : fs.statSync(directory).dev,
+    // Without a device, an earlier release goes by the process id instead of a socket that it cannot reach.
+    device: socket === undefined || socket.needsLink ? undefined : fs.statSync(directory).dev,
     renewals: needsLease(directory, socket !== undefined) ? 0 : undefined,
   };
   const lock = new DirectoryLock({ file, self, socket, options });
@@ -99,9 +100,11 @@ export class DirectoryLock {
   }
 
   async #isAlive(file: string, found: LockHolder): Promise<boolean> {
-    const { boot, socketDir, device, renewals } = found;
+    const { boot, renewals } = found;
     const directory = path.dirname(file);
-    if (device !== undefined && (await ownerIsAlive(path.join(directory, socketDir)))) return true;
+    const socketDir = path.join(directory, found.socketDir);
+    const device = found.device ?? (hasSocket(socketDir) ? fs.statSync(directory).dev : undefined);
+    if (device !== undefined && (await ownerIsAlive(socketDir))) return true;
     if (boot === this.#self.boot) {
       // A socket is reachable only through the mount in which it was created, so a failed connection proves the holder dead only
       // on the same device.

@@ -4,9 +4,13 @@ import path from 'node:path';
 
 // A socket's path may have 107 bytes on Linux and 103 on macOS. Node silently truncates longer paths.
 const maxAddressBytes = 100;
+// Not TMPDIR, which may itself be too long.
+const linkFolder = '/tmp';
 
 /** A socket that carries no data. Other processes can connect to it for as long as this process is alive. */
 export interface LivenessSocket {
+  /** True if its path is so long that only a symbolic link leads to it. Earlier releases cannot connect to such a socket. */
+  readonly needsLink: boolean;
   close(): void;
 }
 
@@ -28,13 +32,13 @@ export async function openLivenessSocket(socketDir: string): Promise<LivenessSoc
   fs.mkdirSync(draft, { mode: 0o700 });
   let isOpen = false;
   try {
-    const listens = await withAddress(draft, (address) => listen(server, address));
+    const listens = canAddress(draft) && (await withAddress(draft, (address) => listen(server, address)));
     // In some shared folders sockets can be created, but no process can connect to them.
-    isOpen = listens === true && (await ownerIsAlive(draft)) && (hasPipes() || (await publish(draft, socketDir)));
+    isOpen = listens && (await ownerIsAlive(draft)) && (hasPipes() || (await publish(draft, socketDir)));
   } finally {
     if (!isOpen) close();
   }
-  return isOpen ? { close } : undefined;
+  return isOpen ? { needsLink: needsLink(socketDir), close } : undefined;
 }
 
 /** Returns true if `name` is the draft name of a socket directory beside the lock file `lockName`. */
@@ -58,8 +62,13 @@ async function publish(draft: string, socketDir: string): Promise<boolean> {
 }
 
 /** Returns true if the process that created `socketDir` is alive. */
-export async function ownerIsAlive(socketDir: string): Promise<boolean> {
-  return (await withAddress(socketDir, connect)) ?? false;
+export function ownerIsAlive(socketDir: string): Promise<boolean> {
+  return withAddress(socketDir, connect);
+}
+
+/** Returns true if `socketDir` has a socket, whether or not its owner is alive. */
+export function hasSocket(socketDir: string): boolean {
+  return fs.existsSync(socketIn(socketDir));
 }
 
 /**
@@ -111,16 +120,47 @@ function hasPipes(): boolean {
   return process.platform === 'win32';
 }
 
-/** Calls `use` with a path to the socket that is short enough for the kernel. Returns undefined if there is no such path. */
-async function withAddress<T>(socketDir: string, use: (address: string) => Promise<T>): Promise<T | undefined> {
+function isTooLong(socketDir: string): boolean {
+  return Buffer.byteLength(socketIn(socketDir)) > maxAddressBytes;
+}
+
+function needsLink(socketDir: string): boolean {
+  return !hasPipes() && process.platform !== 'linux' && isTooLong(socketDir);
+}
+
+function canAddress(socketDir: string): boolean {
+  if (!needsLink(socketDir)) return true;
+  try {
+    fs.accessSync(linkFolder, fs.constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Calls `use` with a path to the socket that is short enough for the kernel. Throws if there is none, because a socket that cannot
+ * be reached must not be taken for a dead one.
+ */
+async function withAddress<T>(socketDir: string, use: (address: string) => Promise<T>): Promise<T> {
   if (hasPipes()) return use(`\\\\.\\pipe\\quorate-${path.basename(socketDir)}`);
-  const file = socketIn(socketDir);
-  if (Buffer.byteLength(file) <= maxAddressBytes) return use(file);
-  if (process.platform !== 'linux') return undefined;
+  if (!isTooLong(socketDir)) return use(socketIn(socketDir));
+  if (needsLink(socketDir)) return throughLink(socketDir, use);
   const parent = fs.openSync(path.dirname(socketDir), 'r');
   try {
     return await use(socketIn(`/proc/self/fd/${parent}/${path.basename(socketDir)}`));
   } finally {
     fs.closeSync(parent);
+  }
+}
+
+async function throughLink<T>(socketDir: string, use: (address: string) => Promise<T>): Promise<T> {
+  const folder = fs.mkdtempSync(path.join(linkFolder, 'quorate-'));
+  try {
+    const link = path.join(folder, 'link');
+    fs.symlinkSync(path.resolve(socketDir), link);
+    return await use(socketIn(link));
+  } finally {
+    fs.rmSync(folder, { recursive: true, force: true });
   }
 }

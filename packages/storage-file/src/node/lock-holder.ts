@@ -12,7 +12,7 @@ export interface LockHolder {
    * lock file.
    */
   readonly socketDir: string;
-  /** The device number of the file system that holds the socket, or undefined if the holder has no socket. */
+  /** The device number of the file system that holds the socket, or undefined if there is none or it needs a link. */
   readonly device: number | undefined;
   /** How often the holder has renewed its lease, or undefined if it needs no lease. */
   readonly renewals: number | undefined;

@@ -10,6 +10,7 @@ import type { Failure } from '@quorate/interface';
 import { DescriptorReserve } from '../../src/node/descriptor-reserve.ts';
 import { lockDirectory } from '../../src/node/directory-lock.ts';
 import type { DirectoryLock } from '../../src/node/directory-lock.ts';
+import { thisProcess } from '../../src/node/lock-holder.ts';
 import { nodeDisk } from '../../src/index.ts';
 
 const isLinux = process.platform === 'linux';
@@ -52,7 +53,7 @@ function refused(code: string): Error {
 
 /** Above the largest process id of Linux. */
 const noProcess = 4_194_305;
-const boot = (): string => fs.readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
+const boot = (): string => thisProcess().boot;
 
 describe('the lock of a directory', () => {
   it('is held by one process at a time, and leaves nothing behind', async () => {
