@@ -45,11 +45,11 @@ async function answers(host: string, url: string): Promise<void> {
 }
 
 test('a listener on a host name opens every address of that name', async () => {
-  localhostIs('127.0.0.2', '127.0.0.1');
+  localhostIs('::1', '127.0.0.1');
   const { urls, troubles } = await open(['http://localhost:0']);
   expect(urls).toEqual([expect.stringMatching(/^http:\/\/localhost:\d+$/)]);
   await answers('127.0.0.1', urls[0] ?? '');
-  await answers('127.0.0.2', urls[0] ?? '');
+  await answers('::1', urls[0] ?? '');
   expect(troubles).toEqual([]);
 });
 
