@@ -24,7 +24,10 @@ async function etcdFlags(): Promise<string> {
     'etcdFlags' | 'etcdFeatureGates',
     ReadonlyMap<string, EtcdFlag>
   >;
-  return etcdFlagReference([...tables.etcdFlags.values(), ...tables.etcdFeatureGates.values()]);
+  // The table hands these to our flags of the same name, which exist only to refuse them.
+  const unsupported = [...helpOf('quorate-kv').matchAll(/^ {2}--(\S+) .* not supported, because (.+)$/gmu)];
+  const refused = unsupported.map(([, name = '', reason = '']) => [name, { name, handling: 'refused', reason }] as const);
+  return etcdFlagReference([...new Map([...tables.etcdFlags, ...refused]).values(), ...tables.etcdFeatureGates.values()]);
 }
 
 async function invariants(): Promise<string> {

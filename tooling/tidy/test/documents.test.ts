@@ -111,6 +111,12 @@ describe('generated sections', () => {
     ]);
   });
 
+  test("hold no default of the author's machine", () => {
+    const page = (cores: number, folder: string) =>
+      flagReference(() => `  --jobs N  ${cores}  threads\n  --directory DIR  ${folder}  the disk\n`);
+    expect(page(2, '/tmp')).toBe(page(16, '/var/my temp'));
+  });
+
   test("group etcd's flags by handling and reason", () => {
     const ignored = ['a', 'experimental-a', 'b'].map((name) => ({ name, handling: 'ignored', reason: 'fixed' }));
     const text = etcdFlagReference([

@@ -17,6 +17,9 @@ const services = ['quorate-kv', 'quorate-lock', 'quorate-health'];
 const nodeServices = ['quorate-table'];
 const tools = ['quorate-sim', 'quorate-bench'];
 
+/** Defaults that differ between machines, and what the page says instead. */
+const machineDefaults: Readonly<Record<string, string>> = { '--jobs N': '', '--directory DIR': "the system's temporary folder" };
+
 /** The heading of the flags that all services define identically. */
 export const sharedFlagsHeading = 'All services';
 
@@ -54,7 +57,8 @@ export function etcdFlagReference(flags: readonly EtcdFlag[]): string {
 
 function section(heading: string, rows: readonly Row[]): string {
   if (rows.length === 0) return heading.startsWith('###') ? `${heading}\n\nThis command has no flags of its own.` : heading;
-  const cells = rows.map(([flag, value, meaning]) => [`\`${flag}\``, value === '' ? '' : `\`${value}\``, prose(meaning)]);
+  const defaultOf = (flag: string, value: string): string => (value === '' ? '' : (machineDefaults[flag] ?? `\`${value}\``));
+  const cells = rows.map(([flag, value, meaning]) => [`\`${flag}\``, defaultOf(flag, value), prose(meaning)]);
   return `${heading}\n\n${markdownTable(['Flag', 'Default', 'Meaning'], cells)}`;
 }
 
