@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { basename } from 'node:path';
 import process from 'node:process';
+import { commandLine } from '@quorate/setup/child.mjs';
 
 /**
  * Runs a program until it ends or reaches its time limit. Returns a failure as `problem` and does not throw.
@@ -18,10 +19,9 @@ export function runChild(command, args, { cwd, env = process.env, limitMs }) {
     timeout: limitMs,
     killSignal: 'SIGKILL',
     maxBuffer: 1 << 26,
-    shell: process.platform === 'win32',
   };
   return new Promise((resolve) => {
-    execFile(command, args, options, (error, stdout, stderr) => {
+    execFile(...commandLine(command, args), options, (error, stdout, stderr) => {
       if (error === null) {
         resolve({ output: stdout, problem: undefined });
         return;

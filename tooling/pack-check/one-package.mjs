@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
+import { pathToFileURL } from 'node:url';
 import { fileURLToPath } from 'node:url';
 import { exportsOf } from '@quorate/setup/one-package.mjs';
 import { runChild } from './child.mjs';
@@ -45,7 +46,7 @@ export async function tryOnePackage({ stage, tarballs, directory }) {
 export async function tryGitUrl(root, directory) {
   const manifest = readManifest(root);
   const commit = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim();
-  const problem = await tryInstalled(directory, `git+file://${root}#${commit}`, [
+  const problem = await tryInstalled(directory, `git+${pathToFileURL(root).href}#${commit}`, [
     version,
     view,
     ['quorate-bench', '--', '--version'],
@@ -62,7 +63,7 @@ async function tryInstalled(cwd, source, commands) {
   mkdirSync(cwd, { recursive: true });
   writeFileSync(join(cwd, 'package.json'), '{ "private": true }\n');
   for (const args of [
-    ['install', '--no-audit', '--no-fund', source],
+    ['install', '--no-audit', '--no-fund', '--allow-git=root', source],
     ...commands.map((command) => ['exec', '--offline', ...command]),
   ]) {
     const { problem } = await npm(args, cwd);

@@ -7,6 +7,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
+import { commandLine } from '@quorate/setup/child.mjs';
 import { Problem, runMain } from '@quorate/setup/problem.mjs';
 import { runChild } from './child.mjs';
 import { runChangesets, waitingChangesets } from './next-versions.mjs';
@@ -85,7 +86,7 @@ async function publishMissing(manifests, { registry, tag, 'dry-run': dryRun }) {
 function publish(manifest, flags) {
   const args = ['publish', tarballOf(tarballs, manifest), '--loglevel=warn', ...flags];
   // npm gets the terminal, because it may ask for a second factor.
-  return spawnSync('npm', args, { cwd: root, stdio: 'inherit', shell: process.platform === 'win32' }).status === 0;
+  return spawnSync(...commandLine('npm', args), { cwd: root, stdio: 'inherit' }).status === 0;
 }
 
 async function isPublished(title, where) {

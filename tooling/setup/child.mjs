@@ -10,8 +10,21 @@ let listening = false;
 let stopping = false;
 
 /**
+ * Returns the program and arguments that start a command. On Windows, npm and pnpm are command files, which only a shell can start.
+ * The shell is named here, because Node's option `shell` does not quote a path with a space.
+ *
+ * @param {string} command
+ * @param {readonly string[]} args
+ * @returns {[string, readonly string[]]}
+ */
+export function commandLine(command, args) {
+  const needsShell = process.platform === 'win32' && ['npm', 'pnpm'].includes(command);
+  return needsShell ? ['cmd.exe', ['/d', '/s', '/c', command, ...args]] : [command, args];
+}
+
+/**
  * Runs a program to its end. Children get a process group of their own, so that a signal to us reaches their children too;
- * none of them reads the terminal. With `capture`, the output is returned instead of shown, and each line of it given to `onLine`.
+ * none of them reads the terminal. With `capture`, the output is returned instead of shown. `onLine` takes each line of stdout.
  *
  * @param {string} command
  * @param {readonly string[]} args
@@ -23,7 +36,8 @@ export function run(command, args, { cwd, env = process.env, capture = false, on
     // During shutdown no new program starts, and the promise stays pending so that callers do not continue.
     if (stopping) return;
     const output = capture ? 'pipe' : 'inherit';
-    const child = spawn(command, args, { cwd, env, stdio: ['ignore', output, output], detached: !windows });
+    const stdio = ['ignore', onLine === undefined ? output : 'pipe', output];
+    const child = spawn(...commandLine(command, args), { cwd, env, stdio, detached: !windows });
     const chunks = [];
     running.add(child);
     child.stdout?.on('data', (chunk) => chunks.push(chunk));

@@ -56,12 +56,12 @@ export async function environmentWithPnpm(packageManager, say) {
 
 /** Runs the pnpm that `environment` contains. */
 export function runPnpm(args, options) {
-  return runScript('pnpm', args, options);
+  return run('pnpm', args, options);
 }
 
 async function versionOnPath(environment) {
   try {
-    const answer = await runScript('pnpm', ['--version'], { cwd: tmpdir(), env: environment, capture: true });
+    const answer = await run('pnpm', ['--version'], { cwd: tmpdir(), env: environment, capture: true });
     return answer.code === 0 ? answer.output.trim() : undefined;
   } catch {
     return undefined;
@@ -102,11 +102,5 @@ function runNpm(args) {
   const script = process.env.npm_execpath;
   if (script !== undefined && /npm-cli\.c?js$/.test(script))
     return run(process.execPath, [script, ...args], { cwd: cacheFolder, capture: true });
-  return runScript('npm', args, { cwd: cacheFolder, env: process.env, capture: true });
-}
-
-/** On Windows, npm's programs are command files, which only a shell can start. */
-function runScript(name, args, options) {
-  if (process.platform !== 'win32') return run(name, args, options);
-  return run('cmd.exe', ['/d', '/s', '/c', name, ...args], options);
+  return run('npm', args, { cwd: cacheFolder, env: process.env, capture: true });
 }

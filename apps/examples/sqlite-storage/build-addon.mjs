@@ -16,7 +16,8 @@ if (!loads()) {
   // Less optimization, and no extensions for search and geometry, save most of the compile time.
   const unused = ['FTS3', 'FTS4', 'FTS5', 'GEOPOLY', 'RTREE'].map((name) => `-USQLITE_ENABLE_${name}`);
   const env = { ...process.env, ...headers, CFLAGS: ['-O1', ...unused].join(' '), CXXFLAGS: '-O1' };
-  const { stdout, stderr, error } = spawnSync('npm', ['run', 'build-release'], { cwd, env, encoding: 'utf8' });
+  // On Windows, only a shell can start npm.
+  const { stdout, stderr, error } = spawnSync('npm run build-release', { cwd, env, encoding: 'utf8', shell: true });
   if (!loads()) {
     console.error(
       `${error?.message ?? stdout + stderr}\nbetter-sqlite3 could not be compiled. Install Python, make and a C++ compiler.`,

@@ -1,5 +1,6 @@
 import process from 'node:process';
-import { expect, test } from 'vitest';
+import { commandLine } from '@quorate/setup/child.mjs';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { inParallel, runChild } from '../child.mjs';
 
 const node = (script: string, limitMs = 10_000) => runChild(process.execPath, ['-e', script], { cwd: '.', limitMs });
@@ -12,6 +13,13 @@ test('a program that fails or never ends is one, with its output', async () => {
   expect((await node('console.log(1); throw new Error("two")')).problem).toMatch(/exit code 1[^]*1\n[^]*Error: two/);
   expect((await node('setInterval(() => {}, 1000)', 300)).problem).toContain('did not end within 0.3 s');
   expect((await runChild('no-such-program', [], { cwd: '.', limitMs: 1000 })).problem).toContain('ENOENT');
+});
+
+test('on Windows, only npm and pnpm go through a shell, which would split arguments', async () => {
+  const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
+  onTestFinished(() => platform.mockRestore());
+  expect(await node('console.log("a b")')).toEqual({ output: 'a b\n', problem: undefined });
+  expect(commandLine('npm', ['install', 'a b'])).toEqual(['cmd.exe', ['/d', '/s', '/c', 'npm', 'install', 'a b']]);
 });
 
 test('some things at a time, and the results in order', async () => {
