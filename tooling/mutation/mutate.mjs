@@ -70,8 +70,7 @@ async function runCampaign(mutants, { jobs, limitMs, json }) {
   const failures = results.filter(({ good }) => !good);
   say('');
   for (const { id, fate, about } of failures) say(`✗ ${id} ${fate}: ${about}`);
-  say(
-    `${results.length - failures.length} of ${results.length} as expected; the README of tooling/mutation says what to do about others`,
-  );
+  if (failures.length > 0) say('The README of tooling/mutation says what to do about these.');
+  say(`${results.length - failures.length} passed, ${failures.length} failed`);
   return failures.length > 0 ? 1 : 0;
 }

@@ -4,6 +4,7 @@
 //   --protocols raft,zab    those protocols
 //   --http2-server node     the store's members speak gRPC through that server: own or node
 //   --quick                 what CI runs: etcdctl on all protocols, the quick libraries on one, and the oracles
+//   --without-quick         all the rest, as at night
 //   --install-only          installs and runs nothing; it needs no build, so that it can run beside one
 //   --update-table          writes the results into the services' guides; with --service, only into that service's
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -84,6 +84,7 @@ const options = {
   protocols: { type: 'string' },
   'http2-server': { type: 'string' },
   quick: { type: 'boolean' },
+  'without-quick': { type: 'boolean' },
   'install-only': { type: 'boolean' },
   'update-table': { type: 'boolean' },
 };
@@ -110,14 +111,20 @@ export function readPlan(args) {
       client,
       http2Server,
       quick: flags.quick === true,
-      protocols: wanted.filter((name) => flags.quick !== true || client.quick.includes(name)),
+      protocols: wanted.filter((name) => isWanted(flags, client, name)),
     }))
     .filter((run) => run.protocols.length > 0);
-  if (runs.length === 0) throw new Problem('These flags leave nothing to run.', 'leave out --quick.');
+  if (runs.length === 0) throw new Problem('These flags leave nothing to run.', 'leave out --quick or --without-quick.');
   const updatesTable = flags['update-table'] === true;
   if (updatesTable && Object.keys(flags).some((flag) => flag !== 'update-table' && flag !== 'service'))
     throw new Problem('A table needs all results.', 'give --update-table alone, or with --service.');
   return { runs, installsOnly: flags['install-only'] === true, tables: updatesTable ? chosenServices : [] };
+}
+
+function isWanted(flags, { name, quick }, protocol) {
+  if (flags.quick === true) return flags['without-quick'] !== true && quick.includes(protocol);
+  // The tests of this migration choose their protocols themselves, and take only one under --quick.
+  return flags['without-quick'] !== true || !quick.includes(protocol) || name === 'zookeeper-migration';
 }
 
 function readFlags(args) {

@@ -32,12 +32,8 @@ const firstColumns = {
 /** A page with the table of one service's clients replaced, in the layout of the formatter. */
 export function withTable(page, service, results) {
   const rows = [
-    [firstColumns[service], 'Version', ...protocols.map((name) => `\`${name}\``)],
-    ...results.map(({ title, version = '', cells }) => [
-      title,
-      version,
-      ...cells.map(({ passed, failed }) => `${passed} of ${passed + failed}`),
-    ]),
+    [firstColumns[service], 'Version', 'Tests passed on each protocol'],
+    ...results.map(({ title, version = '', cells }) => [title, version, describeCells(cells)]),
   ];
   const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)));
   const lines = [rows[0], widths.map((width) => '-'.repeat(width)), ...rows.slice(1)].map(
@@ -46,6 +42,11 @@ export function withTable(page, service, results) {
   const table = new RegExp(String.raw`^\| ${firstColumns[service]} .*\n(?:\|.*\n)*`, 'm');
   if (!table.test(page)) throw new Error(`the page has no table whose first column is "${firstColumns[service]}"`);
   return page.replace(table, () => lines.join(''));
+}
+
+function describeCells(cells) {
+  if (cells.every(({ passed, failed }) => failed === 0 && passed === cells[0].passed)) return `all ${cells[0].passed}`;
+  return cells.map(({ passed, failed }, i) => `${protocols[i]} ${passed} of ${passed + failed}`).join(', ');
 }
 
 /** The page that has the table of a service. */

@@ -17,6 +17,7 @@ function reportOf(states: Readonly<Record<string, string>>, success = true): obj
 test('flags choose clients and protocols, and never nothing', () => {
   expect(planned('--quick --clients etcdctl,go,patroni')).toEqual(['etcdctl raft,multi-paxos,zab', 'go raft']);
   expect(() => planned('--quick --clients patroni --protocols zab')).toThrow('nothing to run');
+  expect(planned('--without-quick --clients etcdctl,go,patroni')).toEqual(['go multi-paxos,zab', 'patroni raft,multi-paxos,zab']);
   expect(planned('--clients patroni --protocols zab')).toEqual(['patroni zab']);
   expect(() => planned('--protocols paxos')).toThrow('no protocol called "paxos"');
   expect(() => planned('--update-table --quick')).toThrow('needs all results');
@@ -91,13 +92,15 @@ test('a variable names a program of your own, which must exist', () => {
 
 test('the table shows failures, and leaves the rest of the page alone', () => {
   const cells = [0, 1, 2].map((failed) => ({ passed: 2 - failed, failed }));
+  const good = { title: 'two', version: '4', cells: [cells[0], cells[0], cells[0]] };
   const page = '| Client of etcd | old |\n\n| Client of ZooKeeper | old |\n| - | - |\n\n| Other |';
-  expect(withTable(page, 'lock', [{ title: 'one', version: '1.2.3', cells }]).split('\n')).toEqual([
+  expect(withTable(page, 'lock', [{ title: 'one', version: '1.2.3', cells }, good]).split('\n')).toEqual([
     '| Client of etcd | old |',
     '',
-    '| Client of ZooKeeper | Version | `raft` | `multi-paxos` | `zab`  |',
-    '| ------------------- | ------- | ------ | ------------- | ------ |',
-    '| one                 | 1.2.3   | 2 of 2 | 1 of 2        | 0 of 2 |',
+    '| Client of ZooKeeper | Version | Tests passed on each protocol               |',
+    '| ------------------- | ------- | ------------------------------------------- |',
+    '| one                 | 1.2.3   | raft 2 of 2, multi-paxos 1 of 2, zab 0 of 2 |',
+    '| two                 | 4       | all 2                                       |',
     '',
     '| Other |',
   ]);

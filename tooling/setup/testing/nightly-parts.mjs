@@ -1,0 +1,60 @@
+import { parseArgs } from 'node:util';
+import { Problem } from '../problem.mjs';
+
+/** The files or folders whose tests run on one protocol in CI. */
+const storyTests = [
+  'apps/examples/test/sqlite-storage/cluster.full.test.ts',
+  'tests/integration/test/consistency/watch-histories.full.test.ts',
+  'tests/integration/test/contract/',
+  'tests/integration/test/real-clusters.test.ts',
+];
+const files = (name, ...paths) => ({ name, script: 'setup/test.mjs', args: ['--mode=nightly', ...paths] });
+const clients = (service) => ({
+  name: `clients-${service}`,
+  script: 'setup/test-interop.mjs',
+  args: [`--service=${service}`, '--without-quick'],
+});
+const mutants = (name, areas) => ({ name, script: 'mutation/mutate.mjs', args: [`--area=${areas.replaceAll(' ', ',')}`] });
+
+/**
+ * The nightly tier, in parts that can run on different machines. `script` is below `tooling`. A test checks that the parts cover
+ * every nightly file, client and mutant once.
+ *
+ * @type {readonly { name: string, script: string, args: readonly string[], env?: NodeJS.ProcessEnv }[]}
+ */
+export const nightlyParts = [
+  { name: 'protocols', script: 'setup/test.mjs', args: ['--mode=all', ...storyTests], env: { QUORATE_TEST_PROTOCOLS: 'others' } },
+  files('library', 'packages/', 'tests/integration/test/conformance/'),
+  files('simulator', 'apps/sim/test/seeds', 'apps/sim/test/injected-bugs/', 'apps/sim/test/scenarios/'),
+  files('nodes', 'apps/sim/test/workloads/', 'apps/table/'),
+  files('redis', 'apps/health/'),
+  files('bench', 'apps/bench/', 'tests/interop/'),
+  files('manual', 'tests/integration/test/operating/'),
+  ...['kv', 'lock', 'health', 'table'].map(clients),
+  mutants('mutants-protocols', 'interface multi-paxos quorum raft zab'),
+  mutants(
+    'mutants-runtime',
+    'client codec-protobuf failure-detector linearizability replica storage-file transport-tcp transport-zeromq',
+  ),
+  mutants('mutants-services', 'groups health kv lock shards table'),
+];
+
+/** Returns the parts that `--part A,B` names, or all from `--from A` on. Other arguments select among the *.nightly.ts files. */
+export function chooseParts(args) {
+  if (args.length === 0) return nightlyParts;
+  if (!args.some((arg) => /^--(?:part|from)\b/u.test(arg))) return [files('files', ...args)];
+  const names = nightlyParts.map(({ name }) => name);
+  const { part, from } = readFlags(args);
+  const unknown = [...(part?.split(',') ?? []), from].find((name) => name !== undefined && !names.includes(name));
+  if (unknown !== undefined) throw new Problem(`There is no part called "${unknown}".`, `name some of ${names.join(',')}.`);
+  const rest = nightlyParts.slice(from === undefined ? 0 : names.indexOf(from));
+  return rest.filter(({ name }) => part?.split(',').includes(name) ?? true);
+}
+
+function readFlags(args) {
+  try {
+    return parseArgs({ args, options: { part: { type: 'string' }, from: { type: 'string' } } }).values;
+  } catch (error) {
+    throw new Problem(error.message, 'give --part or --from without other arguments.');
+  }
+}

@@ -1,0 +1,19 @@
+// npm run verify: the checks and all tiers of CI, for the packages that a change affects.
+//   npm run verify                       what differs from main, committed or not
+//   npm run verify -- --since HEAD~3     what differs from that commit
+import process from 'node:process';
+import { Problem, runMain } from './problem.mjs';
+import { say } from './progress.mjs';
+import { affectedFolders, changedFiles, stepsFor } from './testing/affected.mjs';
+import { runSteps } from './testing/run-steps.mjs';
+
+await runMain(() => {
+  const words = process.argv.slice(2).join(' ');
+  const base = words === '' ? 'main' : /^--since[ =](\S+)$/u.exec(words)?.[1];
+  if (base === undefined) throw new Problem(`"${words}" is not understood.`, 'give --since COMMIT, or nothing.');
+  const files = changedFiles(base);
+  if (files.length === 0) throw new Problem(`Nothing differs from ${base}.`, 'name an earlier commit with --since.');
+  const folders = affectedFolders(files);
+  say(`affected since ${base}: ${folders.join(', ') || 'no package'}`);
+  return runSteps(stepsFor(folders));
+});
