@@ -1,4 +1,4 @@
-# What a change cannot wait for: new seeds of the simulator each night, and every test on all protocols.
+# What a change cannot wait for: new seeds of the simulator each night, and each part of the nightly tier.
 name: Campaign
 on:
   schedule:
@@ -12,16 +12,11 @@ permissions:
   contents: read
 jobs:
   campaign:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 350
     steps:
-      - uses: actions/checkout@v4
-        with:
-          fetch-depth: 0 # the upgrade tests build the releases from history
+      - uses: actions/checkout@v6
       - uses: ./.github/actions/toolchain
-      - run: .ci/install
-      # For all of test:interop: PostgreSQL under Patroni, and package lists for ClickHouse.
-      - run: sudo apt-get update && sudo apt-get install --yes postgresql libpq-dev
       - run: npm run build
       - run: node apps/sim/bin/quorate-sim.mjs campaign --seeds "$SEEDS" --out campaign
         env:
@@ -34,10 +29,36 @@ jobs:
               node apps/sim/bin/quorate-sim.mjs run --protocol $protocol --workload $workload --first-seed "$(date +%s)" --seeds 20 --trace-dir campaign
             done
           done
-      - run: npm run test:nightly
-        if: always()
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: always()
         with:
           name: campaign
           path: campaign
+  parts:
+    runs-on: ubuntu-24.04
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v6
+      - id: list
+        run: echo "names=$(node tooling/setup/test-nightly.mjs --list | jq -R . | jq -sc .)" >>"$GITHUB_OUTPUT"
+  nightly:
+    needs: parts
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0 # .ci/install checks for the releases in the history
+      - uses: ./.github/actions/toolchain
+      - run: .ci/install
+      # For all of test:interop: PostgreSQL under Patroni, and package lists for ClickHouse.
+      - run: sudo apt-get update && sudo apt-get install --yes postgresql libpq-dev
+      - run: npm run build
+      - run: npm run test:nightly -- --part "$PART"
+        env:
+          PART: ${{ matrix.part }}

@@ -1,4 +1,4 @@
-# What a change must pass. `.ci/run` is the whole of it; everything here only fetches the tree, Node and Go.
+# What a change must pass. `.ci/run` is the whole of it on Linux; other systems run what a contributor runs.
 name: CI
 on:
   pull_request:
@@ -11,18 +11,36 @@ concurrency:
   cancel-in-progress: true
 jobs:
   run:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
         # The oldest that is supported, and what is maintained.
-        node: ['20.19', '22', '24']
+        node: ['20.19', '22', '24', '26']
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           fetch-depth: 0 # the upgrade tests build the releases from history
       - uses: ./.github/actions/toolchain
         with:
           node: ${{ matrix.node }}
       - run: .ci/run
+  contributor:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-15, windows-2025]
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: '24'
+          package-manager-cache: false
+      - run: npm test
+      - run: npm run check
+        if: ${{ !cancelled() }}
+      - run: npm start
+        if: ${{ !cancelled() }}

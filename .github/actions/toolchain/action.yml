@@ -1,7 +1,7 @@
-# What .ci/install does not install. The runner's image has Python, Maven and a JDK. Check out with fetch-depth 0 first: the upgrade tests
+# What .ci/install does not install. The runner's image has Maven. Check out with fetch-depth 0 first: the upgrade tests
 # build the releases from history.
 name: Toolchain
-description: Node, Go, micromamba and user namespaces for the tests
+description: Node, Go, a JDK, Python, micromamba and user namespaces for the tests
 inputs:
   node:
     description: The version of Node
@@ -9,15 +9,23 @@ inputs:
 runs:
   using: composite
   steps:
-    - uses: actions/setup-node@v4
+    - uses: actions/setup-node@v6
       with:
         node-version: ${{ inputs.node }}
-    - uses: actions/setup-go@v5
+        package-manager-cache: false # pnpm is fetched later
+    - uses: actions/setup-java@v5
+      with:
+        distribution: temurin
+        java-version: '17'
+    - uses: actions/setup-python@v6
+      with:
+        python-version: '3.11'
+    - uses: actions/setup-go@v6
       with:
         go-version-file: tests/interop/clients/consul-go/go.mod # it needs the newest Go
         cache-dependency-path: tests/interop/clients/go/go.sum
     # The tests of other runtimes take their versions of Node from conda-forge.
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v3
     # The test of one data directory in two containers calls unshare, which Ubuntu allows only to root.
     - run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
       shell: bash
