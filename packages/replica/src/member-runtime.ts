@@ -225,7 +225,7 @@ export class MemberRuntime<M> implements Replica {
     if (member.role?.role !== 'leader') return 'E_NOT_LEADER';
     if (!member.leading || this.versions.holdsCommands()) return 'E_NOT_READY';
     if (member.state !== 'running') return 'E_TRANSFERRING';
-    if (member.memory.beginBatch() === 0) return 'E_OVERLOADED';
+    if (member.memory.beginBatch(false) === 0) return 'E_OVERLOADED';
     const isFull = apply.unapplied > member.options.limits.unappliedEntries || member.share?.commands.take(bytes) === false;
     return isFull ? 'E_OVERLOADED' : undefined;
   }

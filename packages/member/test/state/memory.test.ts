@@ -51,6 +51,19 @@ describe.each(protocols)('under %s', (_, core) => {
   });
 });
 
+describe.each(protocols)('a burst of short commands that each add much, under %s', (_, core) => {
+  it.each([0, 1])('stays near the limit, from member %i of leader and follower', async (position) => {
+    const state = { name: 'large', initial: [], apply: (list) => list.push('x'.repeat(5000)) };
+    const cluster = new Cluster({ core: core(), state });
+    cluster.memory = source(limitBytes);
+    const member = cluster.get((await (await cluster.start()).roles())[position]);
+    const results = await cluster.world.run(Promise.allSettled(times(200, 0).map(() => member.execute(0))));
+    expect(member.status().memory).toMatchObject({ isFull: true });
+    expect(member.status().memory.usedBytes).toBeLessThan(1.25 * limitBytes);
+    expect(results.at(-1).reason).toMatchObject({ outcome: 'not-applied' });
+  });
+});
+
 describe('a state machine that reports nothing', () => {
   /** Its commands are the number of bytes to add, padded with blanks. */
   async function start(heap: { foreign: number; garbage: number }, more = {}) {

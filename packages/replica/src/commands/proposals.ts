@@ -8,6 +8,7 @@ import { envelopeBytes, envelopeKinds, EnvelopeStamper, isLeaderOnly, writeEnvel
 import type { EnvelopeKind, SessionPosition } from '../apply/envelope.ts';
 import type { Forwarding, FailedPrepare } from './forwarding.ts';
 import type { Member } from '../member.ts';
+import { commandOverheadBytes } from '../memory/memory-gate.ts';
 import type { DiskGuard } from '../snapshots/disk-guard.ts';
 import { Refusals, textOf } from './refusals.ts';
 import { sequenceAt, RunBuilder, SequenceList } from './run-builder.ts';
@@ -157,7 +158,9 @@ export class Proposals<M> {
     this.inDoubt.update(now);
     this.refusals.observe(now);
     const { member, apply } = this.parts;
-    if (!member.leading || (this.runs.length === 0 && apply.applied >= this.appendedUpTo)) member.memory.drained();
+    const { lowest, firstWaiting } = this.waiters;
+    if (member.leading ? this.runs.length === 0 && apply.applied >= this.appendedUpTo : lowest >= firstWaiting)
+      member.memory.drained();
   }
 
   /** Proposes the queued commands, or forwards them to the leader if there is one. Called once per turn. */
@@ -165,32 +168,33 @@ export class Proposals<M> {
     const { member, forwarding } = this.parts;
     if (!this.waiters.hasWaiting || now < this.holdUntilMs) return;
     if (member.leading) {
-      while (this.waiters.hasWaiting && this.collect(member.memory.beginBatch())) this.propose(now);
+      while (this.waiters.hasWaiting && this.collect(member.memory.beginBatch(true))) this.propose(now);
       // The rest waits until the commands in flight have shown how much memory they need.
       if (this.waiters.hasWaiting) this.holdUntilMs = now + memoryRetryMs;
       return;
     }
     const link = forwarding.leaderLink();
     if (link === undefined) return;
-    while (forwarding.hasRoom(link) && this.collect(Infinity)) this.forward(link);
-    // The link's send queue is full. No event reports when it has room again, so poll.
-    if (this.waiters.hasWaiting) this.holdUntilMs = now + member.options.limits.retryMs;
+    while (this.waiters.hasWaiting && forwarding.hasRoom(link) && this.collect(member.memory.beginBatch(true)))
+      this.forward(link);
+    // No event reports when the link's send queue has room again, so poll.
+    if (this.waiters.hasWaiting)
+      this.holdUntilMs = now + (forwarding.hasRoom(link) ? memoryRetryMs : member.options.limits.retryMs);
   }
 
   /** Collects the next queued commands into `batch`, up to the size of one frame. Returns false if there are none. */
   private collect(maxBytes: number): boolean {
     if (maxBytes === 0) return false;
     const { waiters, batch } = this;
-    const bound = Math.min(maxBytes, this.parts.member.options.limits.forwardBytes);
+    const { forwardBytes } = this.parts.member.options.limits;
     batch.length = 0;
     let bytes = 0;
     let sequence = Math.max(waiters.firstWaiting, waiters.lowest);
     for (; sequence < waiters.next; sequence++) {
       const slot = sequence & waiters.mask;
       if (waiters.states[slot] !== waiterStates.waiting) continue;
-      const length = waiters.lengths[slot] as number;
-      if (batch.length > 0 && bytes + length > bound) break;
-      bytes += length;
+      bytes += waiters.lengths[slot] as number;
+      if (batch.length > 0 && (bytes > forwardBytes || bytes + batch.length * commandOverheadBytes > maxBytes)) break;
       batch.push(sequence);
     }
     waiters.firstWaiting = sequence;
@@ -335,6 +339,7 @@ export class Proposals<M> {
       const slot = batch.at(i) & waiters.mask;
       const length = waiters.lengths[slot] as number;
       lengths.push(length);
+      this.parts.member.memory.proposed(length);
       this.builder.add(waiters.chunks[slot] as Uint8Array, waiters.starts[slot] as number, length);
       this.markDispatched(slot);
     }
@@ -442,6 +447,7 @@ export class Proposals<M> {
       waiters.requeue(sequence);
       waiters.flags[slot] = at(waiters.flags, slot) | waiterFlags.unknown;
     }
+    if (!this.parts.member.leading) this.parts.member.memory.drained();
     this.inDoubt.begin(confirm);
   }
 

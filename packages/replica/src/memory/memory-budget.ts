@@ -1,4 +1,5 @@
 import type { Host, MemoryUse } from '@quorate/interface';
+import { growthPerByte } from './growth-window.ts';
 import { addUse, lowerUse, memoryStatus, noMemory, onHeap, usedShare } from './memory-use.ts';
 import type { MemoryStatus } from './memory-use.ts';
 import type { StateMeter } from './state-meter.ts';
@@ -14,8 +15,6 @@ export interface MemorySource {
   collectGarbage(): void;
 }
 
-/** What a byte of a command is assumed to add to a state until that is measured. */
-export const growthPerByte = 8;
 /** A state of unknown make counts double, because its snapshots are commonly built in one piece. */
 const unknownWeight = 2;
 /** V8 lets unreachable buffers add up to this, however little memory the process has. */
@@ -29,8 +28,8 @@ const pauses = { withRoom: 100, full: 10 } as const;
  */
 export class MemoryBudget {
   readonly limit: MemoryUse;
-  /** The size of the commands that leaders here have proposed and not applied yet. */
-  pendingBytes = 0;
+  /** What the commands in flight from here are expected to add to the states. */
+  pendingGrowthBytes = 0;
   /** The lowest limit of this process and of the peers that its replicas have met. Measurements must be exact near it. */
   lowestLimit: MemoryUse;
   /** Called whenever a state has changed, so it must be cheap. */
@@ -40,6 +39,7 @@ export class MemoryBudget {
   private readonly changed = new Set<StateMeter>();
   private readonly unknown = new Set<StateMeter>();
   private reported = noMemory;
+  private other = noMemory;
   private unknownBoundBytes = 0;
   private unknownUse = noMemory;
   private total = noMemory;
@@ -64,9 +64,17 @@ export class MemoryBudget {
   /** Notes that a state may have grown by a command of this size. Infinity stands for a new or restored state. */
   noteChange(meter: StateMeter, commandBytes: number): void {
     this.changed.add(meter);
-    this.creditBytes -= growthPerByte * commandBytes;
+    this.creditBytes -= meter.window.growth * commandBytes;
+    if (!meter.isUnknown && meter.window.needsMeasurement) this.creditBytes = 0;
     this.onChange();
     if (this.limit.totalBytes < bufferGarbageBytes && commandBytes < Infinity) this.limitGarbage(commandBytes);
+  }
+
+  /** Counts memory that belongs to no state machine here, in place of the amount of the last call. */
+  setOther(use: MemoryUse): void {
+    this.reported = addUse(addUse(this.reported, this.other, -1), use);
+    this.total = addUse(this.reported, this.unknownUse);
+    this.other = use;
   }
 
   /** Returns the use of all states. It is the same object until the next measurement. */
@@ -109,8 +117,10 @@ export class MemoryBudget {
     meter.measure(examineUpToBytes);
     this.reported = addUse(addUse(this.reported, reported, -1), meter.reported);
     this.unknownBoundBytes += meter.boundBytes - boundBytes;
-    if (meter.isUnknown) this.unknown.add(meter);
-    else this.unknown.delete(meter);
+    if (meter.isUnknown) return void this.unknown.add(meter);
+    this.unknown.delete(meter);
+    const { heapBytes } = this.lowestLimit;
+    meter.window.measured(usedShare(meter.reported, this.lowestLimit) * heapBytes, heapBytes);
   }
 
   /** Reading snapshots and collecting garbage are slow, so both wait until the cheap figures no longer prove that there is room. */

@@ -3,14 +3,13 @@ import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 import { DeleteReserve } from './delete-reserve.ts';
 import type { InstallLimit } from './install-guard.ts';
-import { growthPerByte } from './memory-budget.ts';
 import type { MemoryBudget } from './memory-budget.ts';
 import { lowerUse, memoryStatus, noMemory, usedShare } from './memory-use.ts';
 import type { MemoryLevel, MemoryStatus } from './memory-use.ts';
 import { StateMeter } from './state-meter.ts';
 
 /** What a command counts besides its bytes, so that empty ones are not free. */
-const commandOverheadBytes = 64;
+export const commandOverheadBytes = 64;
 /** Commands in flight may take the state beyond its limit by this fraction. */
 const overshoot = 1 / 8;
 
@@ -30,6 +29,7 @@ export class MemoryGate<M = unknown> {
   /** A peer's limit still holds while it is down, because it must be able to come back. */
   private peerLimits: Map<MemberId, MemoryUse> | undefined;
   private pendingBytes = 0;
+  private pendingGrowthBytes = 0;
   /** The member with the least room when the current batch began, if it had none. */
   private full: MemoryLevel | undefined;
   private reserve: DeleteReserve | undefined;
@@ -62,8 +62,11 @@ export class MemoryGate<M = unknown> {
     else (this.peerLimits ??= new Map()).set(peer, limit);
   }
 
-  /** Decides whether the next batch may grow the state. Returns how many bytes it may have, or 0 if it must wait for earlier ones. */
-  beginBatch(): number {
+  /**
+   * Decides whether the next batch may grow the state. Returns how many bytes it may have, or 0 if it must wait for earlier ones.
+   * The slow start applies only to this member's own callers, who can wait: a follower has applied it to the batches that it forwards.
+   */
+  beginBatch(isOwn: boolean): number {
     const { budget } = this;
     if (budget === undefined) return Infinity;
     const level = this.tightest(budget);
@@ -71,7 +74,10 @@ export class MemoryGate<M = unknown> {
     this.full = free > 0 ? undefined : level;
     if (free > 0) this.reserve = undefined;
     if (free > overshoot) this.hasWarned = false;
-    const bytes = ((Math.max(free, 0) + overshoot) * level.limit.heapBytes) / growthPerByte - budget.pendingBytes;
+    const room = Math.max(free, 0) + overshoot;
+    const { window, isUnknown } = this.meter;
+    let bytes = (room * level.limit.heapBytes - budget.pendingGrowthBytes) / window.growth;
+    if (isOwn && !isUnknown) bytes = Math.min(bytes, room * window.bytes - this.pendingBytes);
     // Each group may have one command in flight, so that a group without a quorum cannot block the others.
     return Math.max(bytes, this.pendingBytes === 0 ? 1 : 0);
   }
@@ -103,6 +109,7 @@ export class MemoryGate<M = unknown> {
     const bytes = commandBytes + commandOverheadBytes;
     this.addPending(-Math.min(bytes, this.pendingBytes));
     this.meter.add(bytes);
+    this.meter.window.applied(bytes);
     this.budget.noteChange(this.meter, bytes);
   }
 
@@ -115,6 +122,7 @@ export class MemoryGate<M = unknown> {
   replaced(snapshotBytes: number): void {
     this.drained();
     this.meter.add(snapshotBytes);
+    this.meter.window.replaced();
     this.budget?.noteChange(this.meter, Infinity);
   }
 
@@ -127,7 +135,9 @@ export class MemoryGate<M = unknown> {
   private addPending(bytes: number): void {
     if (this.budget === undefined) return;
     this.pendingBytes += bytes;
-    this.budget.pendingBytes += bytes;
+    const growthBytes = Math.ceil(this.pendingBytes * this.meter.window.growth);
+    this.budget.pendingGrowthBytes += growthBytes - this.pendingGrowthBytes;
+    this.pendingGrowthBytes = growthBytes;
   }
 
   private fitsReserve(command: Uint8Array, { use, limit }: MemoryLevel): boolean {

@@ -1,6 +1,7 @@
 import { isBytes } from '@quorate/interface';
 import type { MemoryUse } from '@quorate/interface';
 import type { Member } from '../member.ts';
+import { GrowthWindow } from './growth-window.ts';
 import { addUse, noMemory, onHeap } from './memory-use.ts';
 
 /** The most that a byte of a snapshot is taken to count in memory. A map of short texts comes close. */
@@ -15,6 +16,8 @@ export class StateMeter {
   /** True if the state machine does not report its use. `boundBytes` is then the most that it is charged with. */
   isUnknown = false;
   boundBytes = 0;
+  /** It is kept only for a state machine that reports its use. */
+  readonly window: GrowthWindow = new GrowthWindow();
   private readonly member: Pick<Member<unknown>, 'share' | 'state'> & {
     readonly machine: Pick<Member<unknown>['machine'], 'memoryUse' | 'snapshot' | 'contain'>;
     readonly options: Pick<Member<unknown>['options'], 'stateMachine'>;
