@@ -52,6 +52,38 @@ describe.each(protocols)('under %s', (_, core) => {
   });
 });
 
+it('counts the settings of spaces on every node, also after a restart, and lets them shrink', async () => {
+  const cluster = await startUnequal({ nodes });
+  const node = cluster.node('n1');
+  const settings = 'x'.repeat(60_000);
+  const create = (name: string, more = {}) =>
+    cluster.run(node.createSpace(name, { records: 'scripted', placement: { regions: ['a'] }, ...more }));
+  const [a, b, c] = [await create('a'), await create('b'), await create('c')];
+  await cluster.run(a.update({ settings }));
+  await cluster.run(b.update({ settings: `${settings}${text}` }));
+  await cluster.run(c.update({ settings: text }));
+  cluster.crash('n3');
+  const { node: n3 } = await cluster.restart('n3');
+  await cluster.until(
+    () =>
+      n3.status().memory.usedBytes > 1.25 * small &&
+      cluster.get('n1').context.directory.nodes.get(cluster.get('n3').context.self).isFull,
+  );
+  await expect(cluster.run(c.update({ settings }))).rejects.toMatchObject({
+    ...refused,
+    message: expect.stringContaining('n3 is full'),
+  });
+  await expect(create('d', { settings })).rejects.toMatchObject(refused);
+  await cluster.run(a.update({ settings: '' }));
+  await cluster.run(node.dropSpace('b'));
+  await cluster.until(
+    () =>
+      n3.status().memory.usedBytes < small / 4 &&
+      !cluster.get('n1').context.directory.nodes.get(cluster.get('n3').context.self).isFull,
+  );
+  await cluster.run(c.update({ settings }));
+});
+
 it('does not move a group to a node that is too small for it', async () => {
   const cluster = await startUnequal({ nodes: { n1: {} } });
   const node = cluster.node('n1');

@@ -36,6 +36,10 @@ export class DirectoryMachine implements StateMachine, DirectoryView {
     return this.state.spaces.byId;
   }
 
+  get settingsLength(): number {
+    return this.state.spaces.settingsLength;
+  }
+
   spaceNamed(name: string): SpaceRecord | undefined {
     return this.state.spaces.byName.get(name);
   }

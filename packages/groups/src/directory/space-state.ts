@@ -13,6 +13,7 @@ interface Groups {
   lastGroup: GroupId;
   put(group: GroupRecord): GroupId;
   drop(group: GroupRecord): GroupId;
+  onChange(group: GroupId): void;
 }
 
 const noSpace: Refusal = { code: 'E_NO_SPACE', text: 'the space has been dropped. Call listSpaces to see which exist.' };
@@ -21,6 +22,8 @@ const noSpace: Refusal = { code: 'E_NO_SPACE', text: 'the space has been dropped
 export class SpaceState {
   readonly byId: Map<SpaceId, SpaceRecord> = new Map();
   readonly byName: Map<string, SpaceRecord> = new Map();
+  /** The length of the settings of all spaces. */
+  settingsLength = 0;
   /** Derived from the groups. */
   private readonly partitions = new Map<SpaceId, Map<GroupId, PartitionRecord>>();
   private readonly state: Groups;
@@ -30,6 +33,7 @@ export class SpaceState {
   }
 
   put(space: SpaceRecord): void {
+    this.settingsLength += space.settings.length - (this.byId.get(space.id)?.settings.length ?? 0);
     this.byId.set(space.id, space);
     this.byName.set(space.name, space);
   }
@@ -50,6 +54,7 @@ export class SpaceState {
     const partitions = space && this.partitions.get(space.id);
     if (space === undefined || partitions?.delete(id) !== true || partitions.size > 0) return;
     this.partitions.delete(space.id);
+    this.settingsLength -= space.settings.length;
     this.byId.delete(space.id);
     this.byName.delete(space.name);
   }
@@ -102,6 +107,7 @@ export class SpaceState {
     if (placement !== undefined)
       for (const { isPinned: _, ...group } of this.partitionsOf(space.id))
         this.state.put({ ...group, placement, revision: group.revision + 1 });
+    else this.state.onChange(space.id);
     return space.id;
   }
 

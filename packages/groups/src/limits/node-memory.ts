@@ -26,6 +26,8 @@ type Report = Pick<MemoryLevel, 'use' | 'limit'> & { readonly reserved: MemoryUs
 const steps = 32;
 /** A full node exceeds its limit a little, and an equal node must be able to replace it. */
 const maxShareAfterMove = 1.25;
+/** A character of a space's settings may take two bytes in the directory, and as many in the parsed copy of an open space. */
+const bytesPerSettingsCharacter = 4;
 
 /**
  * Limits all replicas of a node by one budget, and exchanges its use with the other nodes, so that a leader knows when a follower's
@@ -44,6 +46,7 @@ export class NodeMemory {
   private readonly told = new Map<NodeId, string>();
   /** For other nodes, the use of the groups that they have in common with this one, as of this node's use `own`. */
   private common = { own: noMemory, dueMs: 0, byNode: new Map<NodeId, MemoryUse>() };
+  private settingsBytes = 0;
   private step = 0;
   private isAwake = false;
 
@@ -63,8 +66,21 @@ export class NodeMemory {
       this.told.delete(node);
       this.wake();
     });
-    context.directory.watch(this.wake);
-    this.wake();
+    context.directory.watch(() => this.countSettings());
+    this.countSettings();
+  }
+
+  /**
+   * Returns a node that has no room for further settings of spaces, which every node stores. A new space gets more tolerance,
+   * because its records go to the nodes that have room.
+   */
+  nodeWithoutRoomForSettings(isNewSpace: boolean): string | undefined {
+    const { self, directory } = this.context;
+    for (const { id, name } of directory.nodes.values()) {
+      const level = id === self ? { use: this.budget.use(), limit: this.budget.limit } : this.levelOf(id);
+      if (level !== undefined && usedShare(level.use, level.limit) >= (isNewSpace ? maxShareAfterMove : 1)) return name;
+    }
+    return undefined;
   }
 
   /** Counts a replica that has not started yet. Returns the function to call when it has ended. */
@@ -103,6 +119,13 @@ export class NodeMemory {
 
   stop(): void {
     this.alarm.stop();
+  }
+
+  private countSettings(): void {
+    const bytes = bytesPerSettingsCharacter * this.context.directory.settingsLength;
+    if (bytes !== this.settingsBytes) this.budget.setOther({ heapBytes: bytes, totalBytes: bytes });
+    this.settingsBytes = bytes;
+    this.wake();
   }
 
   private grant(reservation: Reservation): boolean {

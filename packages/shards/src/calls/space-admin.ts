@@ -8,6 +8,9 @@ import type { Reply } from '../format/replies.ts';
 import { compareKeys } from '../keys.ts';
 import type { RoutingContext } from '../routing/routing-context.ts';
 
+/** Settings up to this length take about as much memory as the directory's record of a partition. */
+const smallSettingsLength = 256;
+
 interface DropCondition {
   readonly force: boolean;
   readonly ifUnchanged?: Pick<SpaceRecord, 'id' | 'revision'> | undefined;
@@ -36,10 +39,13 @@ export class SpaceAdmin {
       const record = directory.spaceNamed(space.name);
       return !space.exclusive && record?.kind === space.kind && record.isDropping !== true ? record : undefined;
     };
-    const submit = (): void =>
-      propose(directoryReplica, { do: 'createSpace', ...space }, until.deadlineMs, (error, id) =>
+    const submit = (): void => {
+      const full = directory.spaceNamed(space.name) === undefined ? this.settingsRefusal(space.settings, undefined) : undefined;
+      if (full !== undefined) return done(full);
+      return propose(directoryReplica, { do: 'createSpace', ...space }, until.deadlineMs, (error, id) =>
         error === undefined ? this.awaitOpen(id, until, done) : done(error),
       );
+    };
     // A program that creates its spaces at every start must also start while the directory has no quorum.
     const deadlineMs = known() ? Math.min(until.deadlineMs, host.monotonicMs() + 2 * electionTimeoutMs) : until.deadlineMs;
     catchUp(directoryReplica, deadlineMs, (error) => {
@@ -80,7 +86,9 @@ export class SpaceAdmin {
     const kind = directory.spaces.get(space)?.kind;
     const submit = (): void =>
       propose(directoryReplica, { do: 'updateSpace', ...change }, until.deadlineMs, (error) => done(error));
+    const full = this.settingsRefusal(change.settings ?? '', directory.spaces.get(space));
     if (kind === undefined) done(finalError('shut'));
+    else if (full !== undefined) done(full);
     else if (placement === undefined) submit();
     else admin.groups.whenMet({ machine: partitionMachineKey(kind), placement }, until, done, submit);
   }
@@ -119,6 +127,14 @@ export class SpaceAdmin {
       });
       joinCallbacks(asks, () => (reports.length === 0 ? done(finalError('shut')) : done(undefined, reports)));
     });
+  }
+
+  private settingsRefusal(settings: string, current: SpaceRecord | undefined): ConsensusError | undefined {
+    if (settings.length <= (current?.settings.length ?? smallSettingsLength)) return undefined;
+    const full = this.context.node.memory?.nodeWithoutRoomForSettings(current === undefined);
+    if (full === undefined) return undefined;
+    const text = `every node stores the settings of all spaces, and the memory of ${full} is full. Delete data, or give it more heap and memory.`;
+    return notApplied('E_QUOTA', text);
   }
 
   /** Waits until the first partition serves calls. */
