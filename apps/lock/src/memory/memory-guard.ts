@@ -7,6 +7,9 @@ import { LimitAnnouncer } from './limit-announcer.ts';
 import type { MemberLimits } from './member-limits.ts';
 import { keepYoungGenerationSmall } from './young-generation.ts';
 
+/** The state never exceeds its limit, so it counts as full once a session with some metadata would not fit. */
+const smallGrowthBytes = 8192;
+
 /** Keeps a running member within its memory limits. */
 export interface MemoryGuard extends ServiceListener, Pick<LimitAnnouncer, 'expectGrowth'> {}
 
@@ -28,7 +31,7 @@ export function guardMemory(
   const announcer = new LimitAnnouncer({ replica, usage, host, logger, stateBytes });
   memoryGateOf(replica).report = () => {
     const [{ usedBytes }, limitBytes] = [usage(), Math.min(usage().limitBytes, stateBytes)];
-    return { usedBytes, limitBytes, isFull: usedBytes >= limitBytes };
+    return { usedBytes, limitBytes, isFull: usedBytes + smallGrowthBytes > limitBytes };
   };
   metrics.collect(() => [
     gauge('used_bytes', 'The estimated memory of znodes, sessions and locks, as counted against the limit.', usage().usedBytes),
