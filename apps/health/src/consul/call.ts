@@ -23,6 +23,8 @@ export interface CallContext {
 
 /** These commands may be applied twice, so one that may have been lost with its leader is submitted again. */
 const idempotent = new Set<Op>(['renewSession', 'destroySession']);
+/** Clients choose the names of fields, so the number that is remembered and logged needs a bound. */
+const maxIgnored = 100;
 const noBody = Buffer.alloc(0);
 
 /** One request to Consul's API, and the means to answer it. A callback that is passed to a method may throw an `HttpError`. */
@@ -58,9 +60,9 @@ export class Call {
     return this.query.has('stale') && maxStaleMs <= 0;
   }
 
-  /** Logs once for each member that an input has no effect. `what` must not be a text that the client chose. */
+  /** Logs once for each member that an input has no effect. `what` must be short, and free of control characters. */
   logIgnored(what: string): void {
-    if (this.#context.ignored.has(what)) return;
+    if (this.#context.ignored.has(what) || this.#context.ignored.size >= maxIgnored) return;
     this.#context.ignored.add(what);
     this.member.logger.warn(`${what} of Consul's API is ignored`);
   }

@@ -14,7 +14,7 @@ it('refuses the inputs that would change a result', async () => {
     expect(http(line, body).text).toContain(text);
 });
 
-it('logs each of the others once, and none that Consul ignores too', async () => {
+it('logs each of the others once, and no parameter that Consul ignores too', async () => {
   const cluster = await startCluster({ size: 1 });
   const { http } = cluster.leader();
   const service = { Name: 'a', Locality: { Zone: 'z' }, Token: '', Unknown: 1, Check: { TTL: '9s', OutputMaxSize: 9 } };
@@ -22,5 +22,15 @@ it('logs each of the others once, and none that Consul ignores too', async () =>
     http('PUT /v1/agent/service/register', service);
     expect(http('GET /v1/health/service/a?near=_agent&unknown&passing=no').json).toHaveLength(1);
   }
-  expect(cluster.warnings.map((text) => text.split('"')[1])).toEqual(['Locality', 'OutputMaxSize', 'near']);
+  http('PUT /v1/session/create', { TLL: '10s', Name: 'misspelt' });
+  expect(cluster.warnings.map((text) => text.split('"')[1])).toEqual(['Locality', 'Unknown', 'OutputMaxSize', 'near', 'TLL']);
+});
+
+it('lets no client fill the log with names of fields', async () => {
+  const cluster = await startCluster({ size: 1 });
+  const names = ['two\nlines', ...Array.from({ length: 500 }, (_, i) => `field${i}`)];
+  const body = { Name: 'a', TTL: '9s', ...Object.fromEntries(names.map((name) => [name, 1])) };
+  cluster.leader().http('PUT /v1/agent/check/register', body);
+  expect(cluster.warnings).toHaveLength(100);
+  expect(cluster.warnings[0]).toContain('a field with an unusual name');
 });

@@ -60,13 +60,14 @@ export function readCheck(fields: Fields): CheckDefinition {
   return checkOf(fields, { id, name, serviceId: nameIn(fields, 'ServiceID') ?? '' });
 }
 
-/** Returns the fields of a registration that Consul would use, but that change no status and no address. */
-export function ignoredFields(fields: Fields, checks: readonly Fields[] = []): string[] {
-  return ['Locality', 'Token', 'OutputMaxSize'].filter((name) => [fields, ...checks].some((one) => !isZero(one.get(name))));
+/** Names the fields of a body that are set and have not been read, in words that are safe to log. */
+export function ignoredFields(fields: Fields): string[] {
+  const set = fields.unread().filter(([, value]) => !isZero(value));
+  return set.map(([name]) => (/^[\w-]{1,40}$/u.test(name) ? `the field "${name}"` : 'a field with an unusual name'));
 }
 
 /** Returns the checks in the body of `agent/service/register`. Clients send an empty object for "no check". */
-export function checksIn(fields: Fields): Fields[] {
+function checksIn(fields: Fields): Fields[] {
   return [fields.object('Check') ?? [], fields.objects('Checks') ?? []]
     .flat()
     .filter((check) => checkFields.some((field) => !isZero(check.get(field))));

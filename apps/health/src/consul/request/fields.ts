@@ -26,15 +26,26 @@ export function uint64(name: string, text: string): string {
  */
 export class Fields {
   readonly #values = new Map<string, unknown>();
+  readonly #sent: [string, unknown][];
+  readonly #read = new Set<string>();
+  readonly #nested = new Map<unknown, Fields>();
 
   /** `what` names the object in errors. */
   constructor(value: unknown, what: string) {
     if (!isObject(value)) throw wrongType(what, 'an object');
-    for (const [name, field] of Object.entries(value)) if (field !== null) this.#values.set(plain(name), field);
+    this.#sent = Object.entries(value);
+    for (const [name, field] of this.#sent) if (field !== null) this.#values.set(plain(name), field);
+  }
+
+  /** Returns the fields that no method has asked for, here or in a nested object, with the names as they were sent. */
+  unread(): [string, unknown][] {
+    const own = this.#sent.filter(([name]) => !this.#read.has(plain(name)));
+    return [...own, ...[...this.#nested.values()].flatMap((fields) => fields.unread())];
   }
 
   /** Returns a field of any type. A number is a `LosslessNumber`. */
   get(name: string): unknown {
+    this.#read.add(plain(name));
     return this.#values.get(plain(name));
   }
 
@@ -74,17 +85,23 @@ export class Fields {
   }
 
   object(name: string): Fields | undefined {
-    return this.get(name) === undefined ? undefined : new Fields(this.get(name), name);
+    return this.get(name) === undefined ? undefined : this.#fieldsOf(this.get(name), name);
   }
 
   objects(name: string): Fields[] | undefined {
-    return this.#typed(name, 'a list', Array.isArray)?.map((item) => new Fields(item, `each item of ${name}`));
+    return this.#typed(name, 'a list', Array.isArray)?.map((item) => this.#fieldsOf(item, `each item of ${name}`));
   }
 
   /** Returns the entries of an object whose names the client chooses, such as `Meta`, with the names as they were sent. */
   entries(name: string): [string, unknown][] | undefined {
     const value = this.#typed(name, 'an object', isObject);
     return value && Object.entries(value);
+  }
+
+  #fieldsOf(value: unknown, what: string): Fields {
+    const fields = this.#nested.get(value) ?? new Fields(value, what);
+    this.#nested.set(value, fields);
+    return fields;
   }
 
   #typed<T>(name: string, type: string, isOfType: (value: unknown) => value is T): T | undefined {

@@ -1,7 +1,7 @@
 import type { CheckDefinition, CheckStatus } from '../../machine/catalog/records.ts';
 import type { RegistrationReply } from '../../machine/catalog/service-commands.ts';
 import type { Call } from '../call.ts';
-import { checksIn, ignoredFields, readCheck, readService, refuseSerfHealth, statusOf } from '../catalog/definitions.ts';
+import { ignoredFields, readCheck, readService, refuseSerfHealth, statusOf } from '../catalog/definitions.ts';
 import { isOn, restOf } from '../catalog/parameters.ts';
 import { checkView, jsonObject, serviceView } from '../catalog/views.ts';
 import { HttpError, stateIsFull } from '../http-error.ts';
@@ -29,7 +29,7 @@ export const agentRoutes: readonly Route[] = [
 function registerService(call: Call): void {
   const fields = call.fields();
   const { service, checks } = readService(fields);
-  for (const name of ignoredFields(fields, checksIn(fields))) call.logIgnored(`the field "${name}"`);
+  for (const what of ignoredFields(fields)) call.logIgnored(what);
   requireAccess(call, checks);
   const replaceChecks = isOn(call, 'replace-existing-checks');
   const node = call.member.self.name;
@@ -39,7 +39,7 @@ function registerService(call: Call): void {
 function registerCheck(call: Call): void {
   const fields = call.fields();
   const check = readCheck(fields);
-  for (const name of ignoredFields(fields)) call.logIgnored(`the field "${name}"`);
+  for (const what of ignoredFields(fields)) call.logIgnored(what);
   requireAccess(call, [check]);
   call.submit({ op: 'registerCheck', node: call.member.self.name, check }, (reply) => answer(call, reply, check.serviceId));
 }

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Session, Sessions, SessionSettings } from '../../machine/sessions/sessions.ts';
 import type { Call } from '../call.ts';
-import { refuseFields } from '../catalog/definitions.ts';
+import { ignoredFields, refuseFields } from '../catalog/definitions.ts';
 import { HttpError, stateIsFull } from '../http-error.ts';
 import { jsonList } from '../reads/read.ts';
 import { parseDuration } from '../request/duration.ts';
@@ -31,7 +31,9 @@ export const sessionRoutes: readonly Route[] = [
 ];
 
 function create(call: Call): void {
-  const session = settingsOf(call.fields(), call.member.self.name);
+  const fields = call.fields();
+  const session = settingsOf(fields, call.member.self.name);
+  for (const what of ignoredFields(fields)) call.logIgnored(what);
   call.submit({ op: 'createSession', session }, (refusal) => {
     switch (refusal?.refused) {
       case undefined:
