@@ -232,7 +232,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/shards
       '@quorate/simulator':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/simulator
       '@quorate/storage-file':
         specifier: workspace:^
@@ -843,6 +843,9 @@ importers:
       '@quorate/raft':
         specifier: workspace:^
         version: link:../raft
+      '@quorate/simulator':
+        specifier: workspace:^
+        version: link:../simulator
       '@quorate/storage-memory':
         specifier: workspace:^
         version: link:../storage-memory
@@ -1142,7 +1145,7 @@ importers:
         specifier: workspace:^
         version: link:../replica
       '@quorate/simulator':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../simulator
       '@quorate/storage-file':
         specifier: workspace:^

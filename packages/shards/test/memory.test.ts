@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TestCluster } from '../../groups/test/support/cluster.ts';
+import { TestCluster } from '../../../tests/support/node-cluster.ts';
 import { resolveShardNodeOptions, startShardNode } from '../src/assembly.ts';
 import { isSettled, keyAt, protocols, scripted, startBank, startCluster, states } from './support/cluster.ts';
 

@@ -32,7 +32,7 @@ export const kinds: Readonly<Record<string, Kind>> = {
   adapter: { runtime: ['interface', 'links'], development: ['conformance', 'link-tooling'] },
   runtime: { runtime: ['interface'], development: [] },
   // Of the adapters, a member uses only the codec and the failure detector. Its own tests check that.
-  member: { runtime: ['interface', 'adapter', 'runtime'], development: ['conformance', 'core'] },
+  member: { runtime: ['interface', 'adapter', 'runtime'], development: ['conformance', 'core', 'simulator'] },
   groups: { runtime: ['interface', 'adapter', 'runtime', 'member'], development: ['conformance', 'core', 'simulator'] },
   shards: {
     runtime: ['interface', 'runtime', 'member', 'groups'],
@@ -120,6 +120,7 @@ const promisingFolders: readonly string[] = [
   'packages/groups/src/api/',
   'packages/member/src/',
   'packages/shards/src/api/',
+  'packages/simulator/src/awaiting/',
   'packages/testing/src/',
 ];
 

@@ -1,14 +1,21 @@
 import { onTestFinished } from 'vitest';
-import { startCluster } from '../../../../packages/shards/test/support/cluster.ts';
+import { TestCluster } from '../../../../tests/support/node-cluster.ts';
+import { start } from '../../../../tests/support/shard-cluster.ts';
 import { startTableApi } from '../../src/api.ts';
 import { commandBytes, recordKinds } from '../../src/storage/record-kinds.ts';
 
-export { isSettled, protocols } from '../../../../packages/shards/test/support/cluster.ts';
+export { protocols } from '../../../../tests/support/node-cluster.ts';
+export { isSettled } from '../../../../tests/support/shard-cluster.ts';
 
 /** Starts the API on nodes in virtual time. It takes the options of `TestCluster`. An unexpected error of the API fails the test. */
 export async function startTables({ options = {}, ...rest } = {}) {
   const limits = { commandBytes, peerQueueBytes: 4 * commandBytes };
-  const cluster = await startCluster({ ...rest, options: { records: recordKinds, machines: {}, limits, ...options } });
+  const cluster = await TestCluster.start({
+    ...rest,
+    start,
+    machines: {},
+    options: { records: recordKinds, limits, ...options },
+  });
   const apis = new WeakMap();
   const defects = [];
   onTestFinished(() => {

@@ -1,7 +1,8 @@
-import { TestCluster } from '../../../groups/test/support/cluster.ts';
-import { resolveShardNodeOptions, startShardNode } from '../../src/assembly.ts';
+import { TestCluster } from '../../../../tests/support/node-cluster.ts';
+import { isSettled, start } from '../../../../tests/support/shard-cluster.ts';
 
-export { protocols } from '../../../groups/test/support/cluster.ts';
+export { protocols } from '../../../../tests/support/node-cluster.ts';
+export { isSettled, states } from '../../../../tests/support/shard-cluster.ts';
 
 export const account = {
   apply: (balance = 0, amount: number) =>
@@ -13,11 +14,7 @@ export const scripted = { apply: (_record: unknown, result: object) => result };
 
 /** Starts nodes with spaces in virtual time. `options` are those of all nodes. */
 export function startCluster({ options = {}, ...rest } = {}) {
-  return TestCluster.start({
-    ...rest,
-    options: { records: { account, scripted }, ...options },
-    start: (given) => startShardNode(resolveShardNodeOptions(given)),
-  });
+  return TestCluster.start({ ...rest, start, options: { records: { account, scripted }, ...options } });
 }
 
 export const keyAt = (i: number): string => `k${String(i).padStart(3, '0')}`;
@@ -26,23 +23,6 @@ export async function all(entries: AsyncIterable<unknown>) {
   const found = [];
   for await (const entry of entries) found.push(entry);
   return found;
-}
-
-/** The states of the running replicas of all partitions. */
-export function states(cluster) {
-  return [...cluster.running.values()].flatMap(({ shards }) =>
-    [...shards.partitions.running.values()].map(({ machine }) => machine.state),
-  );
-}
-
-/** True if no split is under way or due, and no transaction is remembered. */
-export function isSettled(cluster): boolean {
-  const [{ context, shards }] = cluster.running.values();
-  const isSplit = [...context.directory.groups.values()].every(({ partition }) => partition?.splitFrom === undefined);
-  const isSmall = ({ bytes, records }) => bytes <= shards.options.partitionBytes || records.size === 1;
-  return (
-    isSplit && states(cluster).every((state) => isSmall(state) && state.transactions.size + state.reservations.all.size === 0)
-  );
 }
 
 /** Starts a cluster whose space `accounts` has so many accounts of 100, in partitions of at most four. */

@@ -4,12 +4,12 @@ import type { Member, MemberOptions } from '@quorate/member';
 import { raft } from '@quorate/raft';
 import type { ReplicaStatus } from '@quorate/replica';
 import type { SimMachines } from '@quorate/simulator';
+import type { TimeDriver } from '@quorate/simulator/internal';
 import { fileStorage } from '@quorate/storage-file';
 import type { Named } from './cluster-types.ts';
 import { checkMemberOptions } from './options.ts';
 import type { GivenMemberOptions } from './options.ts';
 import { forwarded, RunningProgram } from './running-program.ts';
-import type { TimeDriver } from './time-driver.ts';
 
 /** What the members of a test cluster share. */
 export interface ClusterContext {

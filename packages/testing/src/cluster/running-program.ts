@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { SimBoot } from '@quorate/simulator';
-import type { TimeDriver } from './time-driver.ts';
+import type { TimeDriver } from '@quorate/simulator/internal';
 
 type Method = (...given: unknown[]) => unknown;
 

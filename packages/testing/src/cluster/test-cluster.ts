@@ -4,13 +4,13 @@ import { connect } from '@quorate/member';
 import type { ConnectOptions, Member, StateDefinition, StateMember } from '@quorate/member';
 import { closable } from '@quorate/member/assembly';
 import { createMachines } from '@quorate/simulator';
+import { TimeDriver } from '@quorate/simulator/internal';
 import type { MachineTestCluster, MemberName, Named, StateTestCluster, TestCluster } from './cluster-types.ts';
 import { clientUrlOf, MemberMachine } from './member-machine.ts';
 import type { ClusterContext } from './member-machine.ts';
 import { splitOptions, usage } from './options.ts';
 import type { GivenMemberOptions, TestClusterOptions } from './options.ts';
 import { RunningProgram } from './running-program.ts';
-import { TimeDriver } from './time-driver.ts';
 
 /**
  * Starts a cluster of real members on simulated machines, in virtual time. The same seed and the same calls give the same run. It uses no

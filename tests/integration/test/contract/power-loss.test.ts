@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { counter, protocols, TestCluster } from '../../../../packages/groups/test/support/cluster.ts';
 import { testCluster } from '../../../../packages/testing/src/index.ts';
+import { counter, protocols, TestCluster } from '../../../support/node-cluster.ts';
 
 // Every service runs on a member or on a node. Here their disks lose what was not synced.
 

@@ -4,8 +4,8 @@ import { median } from '../../measure/statistics/median.ts';
 import type { GroupsInRegions, Growth, ManyGroupsPlan, RegionLatency } from '../../report/result/many-groups.ts';
 import { expectedLatencyMs, threeRegions } from '../simulated/regions.ts';
 import { outageOf, quiescentAfterMs } from './subjects.ts';
-import { VirtualNodes } from './virtual-nodes.ts';
-import type { VirtualNode, VirtualSetup } from './virtual-nodes.ts';
+import { trialNodes } from './virtual-nodes.ts';
+import type { TrialNodes, VirtualNode, VirtualSetup } from './virtual-nodes.ts';
 
 const { names: regions, roundTripsMs } = threeRegions;
 /** While a group cannot write, a new call arrives this often. */
@@ -18,7 +18,7 @@ const calmMs = 15_000;
 
 /** The nodes of a trial, and what it writes to their groups. */
 interface Trial {
-  readonly world: VirtualNodes;
+  readonly world: TrialNodes;
   readonly nodes: readonly VirtualNode[];
   readonly groups: number;
   readonly command: Uint8Array;
@@ -26,21 +26,20 @@ interface Trial {
 
 /** Measures one protocol in virtual time: first on a node in each of three regions, then on nodes that are close together. */
 export async function measureRegions(setup: VirtualSetup, plan: ManyGroupsPlan): Promise<GroupsInRegions> {
-  const apart = new VirtualNodes(
+  const apart = trialNodes(
     setup,
     roundTripsMs.map((row) => row.map((ms) => ms / 2)),
   );
-  const spread = await apart.run(async () => {
-    const trial = await start(apart, plan, regions);
-    return { latencies: await latencies(trial), silence: await silence(trial) };
-  });
-  const near = new VirtualNodes(setup);
-  return { protocol: setup.core.protocol, ...spread, growth: await near.run(async () => growth(await start(near, plan, []))) };
+  const spread = await apart.run(
+    start(apart, plan, regions).then(async (trial) => ({ latencies: await latencies(trial), silence: await silence(trial) })),
+  );
+  const near = trialNodes(setup);
+  return { protocol: setup.core.protocol, ...spread, growth: await near.run(start(near, plan, []).then(growth)) };
 }
 
 /** Starts three nodes with quiescent groups. If the nodes have regions, group i has its leader in region i modulo 3. */
-async function start(world: VirtualNodes, plan: ManyGroupsPlan, own: readonly string[]): Promise<Trial> {
-  const nodes = await Promise.all([0, 1, 2].map((i) => world.open(i + 1, own.length === 0 ? {} : { region: at(own, i) })));
+async function start(world: TrialNodes, plan: ManyGroupsPlan, own: readonly string[]): Promise<Trial> {
+  const nodes = await Promise.all([0, 1, 2].map((i) => world.open(`n${i + 1}`, own.length === 0 ? {} : { region: at(own, i) })));
   const trial = { world, nodes, groups: plan.virtualGroups, command: new Uint8Array(plan.commandBytes) };
   const placementOf = (group: number): Placement =>
     own.length === 0 ? {} : { survive: 'region', leaderRegion: at(own, group % 3) };
@@ -77,7 +76,7 @@ async function silence(trial: Trial): Promise<GroupsInRegions['silence']> {
   await world.pause(quiescentAfterMs);
   const led = (await at(nodes, 0).listNodes())[0]?.leaders ?? 0;
   const beganMs = world.nowMs;
-  world.silence(1);
+  world.isolate('n1');
   const times = await eachGroup(trial, async (group) => {
     const first: { ms?: number } = {};
     const onSuccess = (): void => void (first.ms ??= world.nowMs - beganMs);
@@ -108,7 +107,7 @@ async function growth(trial: Trial): Promise<Growth> {
       );
   })();
   const beganMs = world.nowMs;
-  const { name } = await world.open(4);
+  const { name } = await world.open('n4', {});
   while (world.nowMs - last.atMs < calmMs) {
     await world.pause(pollMs);
     const { replicas = 0, leaders = 0 } = (await at(nodes, 0).listNodes()).find((info) => info.name === name) ?? {};

@@ -4,8 +4,8 @@ import { seededRandom } from '../../measure/statistics/random.ts';
 import type { ShardPlan, ShardsInRegions } from '../../report/result/shard-study.ts';
 import { keepCalling } from '../groups/keep-calling.ts';
 import { quiescentAfterMs } from '../groups/subjects.ts';
-import { VirtualNodes } from '../groups/virtual-nodes.ts';
-import type { VirtualSetup } from '../groups/virtual-nodes.ts';
+import { trialNodes } from '../groups/virtual-nodes.ts';
+import type { TrialNodes, VirtualSetup } from '../groups/virtual-nodes.ts';
 import { threeRegions } from '../simulated/regions.ts';
 import { keyOf, metricOf } from './accounts.ts';
 import type { Accounts, Bank } from './accounts.ts';
@@ -22,7 +22,7 @@ interface Caller {
 }
 
 interface Trial {
-  readonly world: VirtualNodes;
+  readonly world: TrialNodes;
   readonly callers: readonly Caller[];
   readonly load: { readonly callers: number; readonly ms: number };
   /** Returns a random whole number below `count`. */
@@ -31,23 +31,23 @@ interface Trial {
 
 /** Measures one protocol in virtual time, on a node in each of three regions. */
 export async function measureRegions(setup: VirtualSetup, plan: ShardPlan): Promise<ShardsInRegions> {
-  const world = new VirtualNodes(
+  const world = trialNodes(
     setup,
     roundTripsMs.map((row) => row.map((ms) => ms / 2)),
   );
   const random = seededRandom(setup.seed);
-  const callers = await world.run(() => Promise.all(regions.map((_, i) => open(world, i))));
+  const callers = await world.run(Promise.all(regions.map((_, i) => open(world, i))));
   const load = { callers: plan.virtualCallers, ms: plan.virtualMs };
   const trial = { world, callers, load, pick: (count: number) => Math.floor(random() * count) };
-  const latencies = await world.run(() => measureLatencies(trial));
+  const latencies = await world.run(measureLatencies(trial));
   const contention = [];
-  for (const accounts of [2, 10, 1000]) contention.push(await world.run(() => contend(trial, accounts)));
-  const growth = await world.run(() => grow(trial));
-  return { protocol: setup.core.protocol, latencies, contention, growth, orphanedMs: await world.run(() => orphan(trial)) };
+  for (const accounts of [2, 10, 1000]) contention.push(await world.run(contend(trial, accounts)));
+  const growth = await world.run(grow(trial));
+  return { protocol: setup.core.protocol, latencies, contention, growth, orphanedMs: await world.run(orphan(trial)) };
 }
 
-async function open(world: VirtualNodes, i: number): Promise<Caller> {
-  const node = await world.open(i + 1, { region: at(regions, i), partitionBytes });
+async function open(world: TrialNodes, i: number): Promise<Caller> {
+  const node = await world.open(`n${i + 1}`, { region: at(regions, i), partitionBytes });
   const spaces = await Promise.all(
     regions.map((leaderRegion) => node.createSpace(leaderRegion, { records: 'account', placement: { leaderRegion } })),
   );
@@ -119,7 +119,7 @@ async function orphan({ world, callers }: Trial): Promise<number> {
   // The call is expected to fail.
   node.transact(spaces.slice(1).map((space) => space.step('orphan', deposit))).catch(() => undefined);
   while (!isLocked()) await world.pause(5);
-  world.silence(1);
+  world.isolate('n1');
   const beganMs = world.nowMs;
   while (isLocked()) await world.pause(5);
   return world.nowMs - beganMs;
