@@ -1154,6 +1154,12 @@ importers:
         specifier: workspace:^
         version: link:../zab
     devDependencies:
+      '@quorate/groups':
+        specifier: workspace:^
+        version: link:../groups
+      '@quorate/shards':
+        specifier: workspace:^
+        version: link:../shards
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43

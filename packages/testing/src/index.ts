@@ -9,6 +9,10 @@ export { testCluster } from './cluster/test-cluster.ts';
 export type { MachineTestCluster, MemberName, Named, StateTestCluster, TestCluster } from './cluster/cluster-types.ts';
 export type { TestClusterOptions, TestMemberOptions } from './cluster/options.ts';
 
+// Nodes with groups and spaces in virtual time.
+export { testNodes } from './nodes/test-nodes.ts';
+export type { TestNodeParts, TestNodes, TestNodesOptions } from './nodes/node-types.ts';
+
 // Fuzzing a state under faults.
 export { fuzz } from './fuzz/fuzz.ts';
 export { FuzzError } from './fuzz/failure/fuzz-error.ts';

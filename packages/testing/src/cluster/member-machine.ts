@@ -9,7 +9,7 @@ import { fileStorage } from '@quorate/storage-file';
 import type { Named } from './cluster-types.ts';
 import { checkMemberOptions } from './options.ts';
 import type { GivenMemberOptions } from './options.ts';
-import { forwarded, RunningProgram } from './running-program.ts';
+import { forwarded, RunningProgram, segmentBytes } from './running-program.ts';
 
 /** What the members of a test cluster share. */
 export interface ClusterContext {
@@ -23,9 +23,6 @@ export interface ClusterContext {
 
 export const clientUrlOf = (name: string): string => `sim://${name}-clients`;
 const peerUrlOf = (name: string): string => `sim://${name}`;
-
-/** Small segments are cheap to preallocate in memory. */
-const segmentBytes = 65_536;
 
 /** The machine of one member, which outlives the member's crashes. */
 export class MemberMachine {
@@ -48,6 +45,10 @@ export class MemberMachine {
   status(): ReplicaStatus | undefined {
     const status = this.#running?.isUp === true ? this.#member?.status() : undefined;
     return status?.state === 'running' ? status : undefined;
+  }
+
+  describe(): string {
+    return this.status()?.role?.role ?? 'down';
   }
 
   /** Returns an object whose calls go to the member that was opened last. The first start must have succeeded. */

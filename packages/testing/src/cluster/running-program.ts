@@ -4,7 +4,13 @@ import type { TimeDriver } from '@quorate/simulator/internal';
 
 type Method = (...given: unknown[]) => unknown;
 
-/** A member or a client. */
+/** Small segments are cheap to preallocate in memory. */
+export const segmentBytes = 65_536;
+
+/** The methods of a node that return a group or a space, whose calls must move time too. */
+const handleMethods: readonly unknown[] = ['group', 'createGroup', 'createSpace', 'openSpace'];
+
+/** A member, a node or a client. */
 export interface Program {
   close(): Promise<void>;
 }
@@ -15,7 +21,7 @@ export function forwarded<T extends object>(shape: T, call: (method: keyof T, gi
   return { ...shape, ...Object.fromEntries(methods.map((key) => [key, (...given: unknown[]) => call(key, given)])) };
 }
 
-/** One run of a member or a client on a simulated machine, from its start until the power goes off. */
+/** One run of a member, a node or a client on a simulated machine, from its start until the power goes off. */
 export class RunningProgram {
   readonly #boot: SimBoot;
   readonly #driver: TimeDriver;
@@ -36,14 +42,7 @@ export class RunningProgram {
   /** Returns the program with methods that move virtual time while their results are pending. */
   drive<T extends Program>(program: T): T {
     this.#program = program;
-    return forwarded(program, (method, given) => {
-      // Symbol.asyncDispose is the only symbol.
-      if (method === 'close' || typeof method === 'symbol') return this.#close(program);
-      const result = (program[method] as Method)(...given);
-      if (method === 'whileLeader') return this.#driver.wait(result as Promise<void>);
-      if (result instanceof Promise) return this.call(result);
-      return method === 'watch' || method === 'events' ? this.#stream(result as AsyncIterableIterator<unknown>) : result;
-    });
+    return this.#forward(program, program);
   }
 
   /** Moves time until `pending` settles, or rejects with `E_STOPPED` when the program ends first. */
@@ -65,6 +64,27 @@ export class RunningProgram {
     this.#program?.close().catch(() => undefined);
     for (const reject of this.#pending) reject(new ConsensusError('E_STOPPED', reason, 'unknown'));
     this.#pending.clear();
+  }
+
+  #forward<T extends object>(target: T, program: Program): T {
+    return forwarded(target, (method, given) => {
+      // Symbol.asyncDispose is the only symbol.
+      if (method === 'close' || typeof method === 'symbol') return this.#close(program);
+      const result = (target[method] as Method)(...given);
+      if (handleMethods.includes(method)) {
+        const forward = (handle: unknown): object => this.#forward(handle as object, program);
+        return result instanceof Promise ? this.call(result).then(forward) : forward(result);
+      }
+      if (method === 'whileLeader') return this.#driver.wait(result as Promise<void>);
+      if (method === 'scan') return this.#scan(result as AsyncIterator<unknown>);
+      if (result instanceof Promise) return this.call(result);
+      return method === 'watch' || method === 'events' ? this.#stream(result as AsyncIterableIterator<unknown>) : result;
+    });
+  }
+
+  /** Unlike a stream, a scan has timeouts, and must not look complete after a crash. */
+  async *#scan<T>(scan: AsyncIterator<T>): AsyncIterableIterator<T> {
+    for (let next = await this.call(scan.next()); next.done !== true; next = await this.call(scan.next())) yield next.value;
   }
 
   async #close(program: Program): Promise<void> {

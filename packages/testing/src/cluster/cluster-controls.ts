@@ -1,0 +1,133 @@
+import { checkCallback, checkMilliseconds, ConsensusError } from '@quorate/interface';
+import type { SimMachines } from '@quorate/simulator';
+import type { TimeDriver } from '@quorate/simulator/internal';
+import type { TestCluster } from './cluster-types.ts';
+import { usage } from './options.ts';
+import type { RunningProgram } from './running-program.ts';
+
+export type Chosen = string | { readonly name: string };
+
+/** The machine of a member or a node. */
+export interface Machine {
+  readonly name: string;
+  readonly number: number;
+  /** Its state in a word, for the text of a timeout. */
+  describe(): string;
+  crash(): void;
+  stop(reason: string): void;
+}
+
+/** The calls that are the same for members and for nodes. */
+export type SharedCalls = Pick<
+  TestCluster<object, object>,
+  'crash' | 'partition' | 'heal' | 'advance' | 'until' | 'now' | 'close'
+>;
+
+const pollMs = 10;
+const closedText = 'the test cluster has been closed.';
+
+/** The faults, the clock and the end of a test cluster, of members or of nodes. */
+export class ClusterControls<Of extends Machine> {
+  readonly all: Of[] = [];
+  readonly clients: RunningProgram[] = [];
+  /** The failures that the test does not expect. */
+  readonly failures: unknown[] = [];
+  /** The side of the partition that each machine is on. */
+  sides: ReadonlyMap<number, number> = new Map();
+  readonly #noun: string;
+  readonly #machines: SimMachines;
+  readonly #driver: TimeDriver;
+  readonly #sleepers = new Set<() => void>();
+  #isClosed = false;
+
+  constructor(noun: 'member' | 'node', machines: SimMachines, driver: TimeDriver) {
+    this.#noun = noun;
+    this.#machines = machines;
+    this.#driver = driver;
+  }
+
+  calls(): SharedCalls {
+    return {
+      crash: (chosen) => this.find(chosen).crash(),
+      partition: (...groups) => this.#partition(groups.map((group) => [group].flat())),
+      heal: () => this.#partition([]),
+      advance: (ms) => this.#advance(ms),
+      until: (condition, limit) => this.until(condition, 'the condition was not true', limit?.timeoutMs),
+      now: () => this.#machines.time.nowMs,
+      close: async () => this.close(),
+    };
+  }
+
+  /** Starts all machines, and leaves none running if one fails. */
+  async start(start: (machine: Of) => Promise<unknown>): Promise<void> {
+    try {
+      await Promise.all(this.all.map(start));
+    } catch (error) {
+      this.#stop();
+      throw error;
+    }
+  }
+
+  find(chosen: Chosen): Of {
+    const name = typeof chosen === 'string' ? chosen : chosen?.name;
+    const found = this.all.find((machine) => machine.name === name);
+    if (found !== undefined) return found;
+    const names = this.all.map((machine) => machine.name).join(', ');
+    const advice = chosen instanceof Promise ? 'Await the promise first' : `Pass one of ${names}`;
+    throw usage(`the test cluster has no ${this.#noun} called ${JSON.stringify(name)}. ${advice}.`);
+  }
+
+  async until(condition: () => boolean | Promise<boolean>, problem: string, timeoutMs = 60_000): Promise<void> {
+    checkCallback(condition, 'condition');
+    checkMilliseconds(timeoutMs, 'timeoutMs', 0);
+    const { time } = this.#machines;
+    const deadlineMs = time.nowMs + timeoutMs;
+    while (!(await condition())) {
+      if (time.nowMs >= deadlineMs) {
+        const states = this.all.map((machine) => `${machine.name}: ${machine.describe()}`).join(', ');
+        throw new ConsensusError('E_TIMEOUT', `${problem} within ${timeoutMs} ms of virtual time (${states}).`, 'not-applied');
+      }
+      await this.#advance(pollMs);
+    }
+  }
+
+  checkOpen(): void {
+    if (this.#isClosed) throw new ConsensusError('E_STOPPED', closedText, 'not-applied');
+  }
+
+  close(): void {
+    this.#stop();
+    for (const failure of this.failures.splice(0)) throw failure;
+  }
+
+  #stop(): void {
+    this.#isClosed = true;
+    for (const machine of this.all) machine.stop(closedText);
+    for (const client of this.clients) client.end(closedText);
+    for (const wake of this.#sleepers) wake();
+  }
+
+  #partition(groups: readonly (readonly Chosen[])[]): void {
+    const named = groups.flatMap((group, side) => group.map((chosen) => [this.find(chosen).number, side] as const));
+    if (new Map(named).size < named.length)
+      throw usage(`a ${this.#noun} can be on only one side of a partition. Name each ${this.#noun} once.`);
+    const sides = (this.sides = new Map([...this.all.map(({ number }) => [number, -1] as const), ...named]));
+    this.#machines.partition((from, to) => sides.has(from) && sides.has(to) && sides.get(from) !== sides.get(to));
+  }
+
+  async #advance(ms: number): Promise<void> {
+    checkMilliseconds(ms, 'ms', 0);
+    if (ms === Number.POSITIVE_INFINITY) throw usage('advance needs a finite number of milliseconds.');
+    this.checkOpen();
+    const { time } = this.#machines;
+    await this.#driver.call(
+      new Promise<void>((resolve) => {
+        this.#sleepers.add(resolve);
+        time.at(time.nowMs + ms, () => {
+          this.#sleepers.delete(resolve);
+          resolve();
+        });
+      }),
+    );
+  }
+}

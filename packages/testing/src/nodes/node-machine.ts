@@ -1,0 +1,71 @@
+import type { SimBoot } from '@quorate/simulator';
+import type { NetworkOptions, VirtualNodes } from '@quorate/simulator/internal';
+import { fileSharedStorage } from '@quorate/storage-file';
+import type { Machine } from '../cluster/cluster-controls.ts';
+import { usage } from '../cluster/options.ts';
+import { forwarded, RunningProgram, segmentBytes } from '../cluster/running-program.ts';
+import type { Program } from '../cluster/running-program.ts';
+import type { TestNodeParts } from './node-types.ts';
+
+/** What the machine of a node is made from. */
+export interface NodeSetup extends Pick<TestNodeParts, 'name' | 'region' | 'core'> {
+  readonly nodes: VirtualNodes<Program>;
+  readonly open: (parts: TestNodeParts) => Promise<Program>;
+  /** Receives the failures that the test does not expect. */
+  readonly failed: (error: unknown) => void;
+}
+
+/** The machine of one node, which outlives the node's crashes. */
+export class NodeMachine implements Machine {
+  readonly name: string;
+  readonly number: number;
+  readonly #setup: NodeSetup;
+  #running: RunningProgram | undefined;
+
+  constructor(setup: NodeSetup) {
+    this.name = setup.name;
+    this.number = setup.nodes.numberOf(setup.name);
+    this.#setup = setup;
+  }
+
+  describe(): string {
+    return this.#running?.isUp === true ? 'up' : 'down';
+  }
+
+  /** Returns an object whose calls go to the node that was opened last. The first start must have succeeded. */
+  handle(): Program {
+    const current = (): Program => this.#setup.nodes.running.get(this.name) as Program;
+    return forwarded(current(), (method, given) => (current()[method] as (...given: unknown[]) => unknown)(...given));
+  }
+
+  stop(reason: string): void {
+    this.#running?.end(reason);
+  }
+
+  crash(): void {
+    this.stop(`${this.name} has crashed. Call cluster.restart('${this.name}'), and get its groups and spaces again.`);
+  }
+
+  /** Opens the node on a machine that has just booted. */
+  async open({ members, host, transport }: NetworkOptions, boot: SimBoot): Promise<Program> {
+    const { name, region, core, nodes, open, failed } = this.#setup;
+    const running = (this.#running = new RunningProgram(boot, nodes));
+    const storage = fileSharedStorage({ directory: name, disk: boot.disk, host, reserve: false, segmentBytes });
+    const onFailure: TestNodeParts['onFailure'] = ({ code, text }) => {
+      const reason = `${name} has stopped with ${code}: ${text}`;
+      // Calls that the node fails by itself should get its error first.
+      nodes.machines.time.at(nodes.nowMs, () => running.end(reason));
+      if (code !== 'E_REMOVED') failed(Object.assign(new Error(reason), { code }));
+    };
+    try {
+      const node = await running.call(
+        Promise.resolve(open({ name, members, region, core, host, transport, storage, onFailure })),
+      );
+      if (typeof node?.close !== 'function') throw usage('the option "open" must return the result of openNode.');
+      return running.drive(node);
+    } catch (error) {
+      running.end(`${name} could not start: ${String(error)}`);
+      throw error;
+    }
+  }
+}

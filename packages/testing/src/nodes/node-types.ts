@@ -1,0 +1,60 @@
+import type { CoreKind, Failure, Host, SharedStorage, Transport } from '@quorate/interface';
+import type { Closable } from '@quorate/member';
+import type { TestCluster } from '../cluster/cluster-types.ts';
+
+/** The options of `openNode` that `testNodes` supplies, for one start of one node. */
+export interface TestNodeParts {
+  readonly name: string;
+  readonly members: Readonly<Record<string, string>>;
+  readonly region: string;
+  readonly core: CoreKind<never>;
+  readonly host: Host;
+  readonly transport: Transport;
+  /** The file storage, on a simulated disk that keeps its synced data across restarts. */
+  readonly storage: SharedStorage;
+  /** Makes the cluster's `close` reject with the node's failure. Replace it in a test that expects one. */
+  readonly onFailure: (failure: Failure) => void;
+}
+
+/** The options of `testNodes`. */
+export interface TestNodesOptions<Node, Size extends number = 3, M = never> {
+  /**
+   * Opens a node, as in `(parts) => openNode({ ...parts, machines })`. It is called for each start, so it may pass newer code after a
+   * restart, and begin leader tasks.
+   */
+  readonly open: (parts: TestNodeParts) => Promise<Node>;
+  /** The number of nodes, from 1 to 9. They are called `n1`, `n2` and so on. Default 3. */
+  readonly size?: Size;
+  /** The regions, which the nodes get in turn: with three, `n1` and `n4` are in the first. Default: all nodes are in `default`. */
+  readonly regions?: readonly string[];
+  /** The milliseconds that a round trip takes longer between two regions than within one. Default 0. */
+  readonly roundTripMs?: number;
+  /** The consensus protocol. Default `raft()`. */
+  readonly core?: CoreKind<M>;
+  /** Determines the timing of elections, messages and disks, and what a crash loses. Default 1. */
+  readonly seed?: number;
+}
+
+/**
+ * Nodes in virtual time. Time moves only while a call of the cluster, a node, a group or a space is pending, so timeouts cost no real time.
+ * Methods that take a node also take its name, and throw `E_USAGE` for an unknown one.
+ */
+export interface TestNodes<Node, Name extends string = string>
+  extends Pick<TestCluster<Node, never>, 'heal' | 'advance' | 'until' | 'now'>, Closable {
+  /** The nodes by name. These objects stay valid across restarts. While a node is down, its calls reject with `E_STOPPED`. */
+  readonly nodes: { readonly [Key in Name]: Node };
+  /**
+   * Cuts a node's power. It loses its memory and a random part of its unsynced writes, and its leader tasks are aborted. Its pending calls
+   * reject with `E_STOPPED`, as do all later calls of the groups and spaces that it has returned.
+   */
+  crash(node: string | { readonly name: string }): void;
+  /** Starts a node from its disk, after crashing it if it is up. Rejects as the option `open` does. */
+  restart(node: string | { readonly name: string }): Promise<void>;
+  /**
+   * Splits the network, in place of an earlier partition. Each argument is a node or a list of nodes that reach only each other, and the
+   * remaining nodes form one more side.
+   */
+  partition(...sides: (string | { readonly name: string } | readonly (string | { readonly name: string })[])[]): void;
+  /** Stops all nodes at once. Rejects if a node has failed. */
+  close(): Promise<void>;
+}
