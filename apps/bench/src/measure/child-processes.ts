@@ -3,6 +3,9 @@ export interface Closable {
   close(): Promise<void>;
 }
 
+/** Starts a resource that is closed when the surrounding scope ends. */
+export type Own = <T extends Closable>(start: () => T | Promise<T>) => Promise<T>;
+
 /** Thrown when the user interrupts a run. */
 export class Interrupted extends Error {
   override readonly name = 'Interrupted';
@@ -21,16 +24,26 @@ export class ChildProcesses {
   }
 
   /** Starts a resource, passes it to `run`, and always closes it afterwards. */
-  async using<T extends Closable, R>(start: () => T | Promise<T>, run: (started: T) => Promise<R>): Promise<R> {
+  using<T extends Closable, R>(start: () => T | Promise<T>, run: (started: T) => Promise<R>): Promise<R> {
+    return this.scope(async (own) => run(await own(start)));
+  }
+
+  /** Runs `run`, and then always closes the resources that it started through `own`, the latest first. */
+  async scope<R>(run: (own: Own) => Promise<R>): Promise<R> {
     this.#check();
-    const started = await this.#orInterrupted(start);
-    this.#open.add(started);
-    try {
+    const owned: Closable[] = [];
+    const own: Own = async (start) => {
       this.#check();
-      return await this.#orInterrupted(() => run(started));
+      const started = await start();
+      owned.push(started);
+      this.#open.add(started);
+      this.#check();
+      return started;
+    };
+    try {
+      return await this.#orInterrupted(() => run(own));
     } finally {
-      await started.close();
-      this.#open.delete(started);
+      await this.#closeAll(owned);
     }
   }
 
@@ -38,6 +51,17 @@ export class ChildProcesses {
   interrupt(): void {
     this.#interrupted = true;
     for (const one of this.#open) void one.close();
+  }
+
+  async #closeAll(owned: Closable[]): Promise<void> {
+    const latest = owned.pop();
+    if (latest === undefined) return;
+    try {
+      await latest.close();
+      this.#open.delete(latest);
+    } finally {
+      await this.#closeAll(owned);
+    }
   }
 
   /** Turns an error into `Interrupted` once the user has ended the command, because closing the children causes such errors. */

@@ -9,8 +9,8 @@ import { ownSettings, workloadNamed } from './workload/workload-named.ts';
 import type { BenchRun } from './bench-run.ts';
 import { buildCell } from './build-cell.ts';
 import type { Round } from './build-cell.ts';
-import { Interrupted } from './child-processes.ts';
-import { interleave } from './shuffle.ts';
+import { runRounds } from './run-rounds.ts';
+import type { Side } from './run-rounds.ts';
 import { buildGroup } from './build-group.ts';
 import { measureOnce } from './measure-once.ts';
 import { isDisqualified, recordFailure } from './record-failure.ts';
@@ -67,33 +67,31 @@ export function durabilitySeconds({ repeats, electionTimeoutMs }: BenchRun['sett
 }
 
 /**
- * Measures all systems round by round, in random order within each round; the statistics of the ratios rely on that. Adds the
- * cells and their group to the run, even if it is interrupted. Failed rounds are reported, and a system is dropped after three, or
- * after one fault.
+ * Measures all systems round by round. Adds the cells and their group to the run, even if it is interrupted. Failed rounds are
+ * reported, and a system is dropped after three, or after one fault.
  */
 export async function runContest(run: BenchRun, options: ContestOptions): Promise<readonly Cell[]> {
-  const { settings, progress } = run;
+  const { settings, progress, children } = run;
   const rounds = new Map(options.contestants.map(({ key }) => [key, [] as Round[]]));
-  const failures: Contestant[] = [];
+  const sides = options.contestants.map((contestant): Side<unknown> => {
+    const { key, system } = contestant;
+    const subject = { system, workload: options.workload };
+    let failures = 0;
+    return {
+      name: key,
+      title: `${options.text}: ${system.label}`,
+      isSkipped: () => failures === maxFailures || isDisqualified(run, subject),
+      measure: async ({ round }) => rounds.get(key)?.push({ round, ...(await measure(run, { options, contestant, round })) }),
+      onFailure(error, { round }) {
+        failures++;
+        recordFailure(run, `${system.label}, ${options.text}, round ${round + 1}`, error, subject);
+      },
+    };
+  });
   const first = run.cells.length;
   try {
-    for (const [contestant, round] of interleave(options.contestants, settings.repeats, seededRandom(settings.seed))) {
-      const subject = { system: contestant.system, workload: options.workload };
-      if (failures.filter((one) => one === contestant).length === maxFailures || isDisqualified(run, subject)) {
-        progress.skip(1);
-        continue;
-      }
-      progress.begin(`${options.text}: ${contestant.system.label}, round ${round + 1} of ${settings.repeats}`);
-      try {
-        rounds.get(contestant.key)?.push({ round, ...(await measure(run, { options, contestant, round })) });
-        progress.done();
-      } catch (error) {
-        if (error instanceof Interrupted) throw error;
-        failures.push(contestant);
-        progress.skip(1);
-        recordFailure(run, `${contestant.system.label}, ${options.text}, round ${round + 1}`, error, subject);
-      }
-    }
+    const random = seededRandom(settings.seed);
+    await runRounds(sides, { children, progress, random, rounds: settings.repeats, lifetime: 'measurement' });
   } finally {
     conclude(run, options, rounds);
   }

@@ -1,4 +1,4 @@
-import { machineCpu } from '../systems/cluster/process-cpu.ts';
+import { cpuSecondsOf, machineCpu } from '../systems/cluster/process-cpu.ts';
 import type { MachineCpu } from '../systems/cluster/process-cpu.ts';
 import type { Disturbance } from '../report/result/cell.ts';
 
@@ -8,12 +8,16 @@ export interface CpuReading {
   readonly oursSeconds: number | undefined;
 }
 
-/** Reads the CPU counters. `childrenSeconds` is the CPU time of the child processes; this process's own time is added to it. */
-export function readCpu(childrenSeconds: number | undefined): CpuReading {
+/** The shares of the machine's CPU time that other processes and the hypervisor took. */
+export type CpuShares = Pick<Disturbance, 'foreignCpuShare' | 'stealShare'>;
+
+/** Reads the CPU counters. The measurement consists of this process, `pids`, and processes that report `reportedSeconds` themselves. */
+export function readCpu(pids: readonly number[], reportedSeconds = 0): CpuReading {
   const { user, system } = process.cpuUsage();
+  const childrenSeconds = cpuSecondsOf(pids);
   return {
     machine: machineCpu(),
-    oursSeconds: childrenSeconds === undefined ? undefined : childrenSeconds + (user + system) / 1e6,
+    oursSeconds: childrenSeconds === undefined ? undefined : childrenSeconds + reportedSeconds + (user + system) / 1e6,
   };
 }
 
@@ -21,7 +25,7 @@ export function readCpu(childrenSeconds: number | undefined): CpuReading {
  * Computes the shares of CPU time that other processes and the hypervisor took between two readings. A share is undefined if
  * unknown.
  */
-export function cpuShares(before: CpuReading, after: CpuReading): Pick<Disturbance, 'foreignCpuShare' | 'stealShare'> {
+export function cpuShares(before: CpuReading, after: CpuReading): CpuShares {
   if (before.machine === undefined || after.machine === undefined) return { foreignCpuShare: undefined, stealShare: undefined };
   const all = after.machine.allSeconds - before.machine.allSeconds;
   const busy = after.machine.busySeconds - before.machine.busySeconds;

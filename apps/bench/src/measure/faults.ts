@@ -22,3 +22,9 @@ export function errorText(error: unknown): string {
   const place = frames.map((line) => /([^\s/\\(]+:\d+):\d+\)?$/u.exec(line)?.[1]).find((one) => one !== undefined);
   return `${error.name}: ${error.message.replaceAll(/\s*\n\s*/gu, ' ')}${place === undefined ? '' : ` (${place})`}`;
 }
+
+/** Throws the `CODE: text` within an error that {@link errorText} has described, or the error itself if it has no code. */
+export function throwCoded(error: Error): never {
+  const coded = /E_[A-Z_]+: .*?(?=(?: \(\S+:\d+\))?$)/u.exec(error.message)?.[0];
+  throw coded === undefined ? error : new Error(coded);
+}

@@ -92,5 +92,5 @@ export async function measureOnce(options: MeasureOptions): Promise<Measured> {
 async function reading(cluster: RunningCluster, generator: LoadGenerator): Promise<Reading> {
   const [members, { succeeded, cpuSeconds }] = await Promise.all([cluster.counters(), generator.ask('reading', undefined)]);
   const ours = members.reduce((sum, member) => sum + member.cpuSeconds, cpuSeconds);
-  return { members, succeeded, loadCpuSeconds: cpuSeconds, cpu: readCpu(ours) };
+  return { members, succeeded, loadCpuSeconds: cpuSeconds, cpu: readCpu([], ours) };
 }

@@ -1,12 +1,19 @@
+import { serveRequests } from '../child/serve-requests.ts';
 import { largeBytes, listen } from './pipe.ts';
 
-/** The echo process of the loopback calibration. It echoes small frames, and acknowledges large ones with a single byte. */
-const [, , kind = '', port = '0'] = process.argv;
+/** The requests of the echo process of the loopback calibration. */
+export interface EchoRequests {
+  /** Echoes small frames from now on, and acknowledges large ones with a single byte. */
+  readonly listen: { readonly plan: { readonly kind: string; readonly port: number }; readonly answer: null };
+}
+
 const received = Uint8Array.of(1);
 
-const pipe = await listen(kind, Number(port), (frame) => {
-  pipe.send(frame.length < largeBytes ? Uint8Array.from(frame) : received);
-  pipe.flush();
+serveRequests<EchoRequests>({
+  async listen({ kind, port }) {
+    const pipe = await listen(kind, port, (frame) => {
+      pipe.send(frame.length < largeBytes ? Uint8Array.from(frame) : received);
+      pipe.flush();
+    });
+  },
 });
-process.on('disconnect', () => process.exit());
-process.send?.({ port: pipe.port });

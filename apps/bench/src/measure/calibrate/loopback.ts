@@ -1,8 +1,10 @@
-import { startProgram } from '../child-program.ts';
-import type { ChildProcesses, Closable } from '../child-processes.ts';
+import { RequestChild } from '../child/request-child.ts';
+import type { ChildProcesses } from '../child-processes.ts';
+import { throwCoded } from '../faults.ts';
 import { freePorts } from '../../systems/processes/free-ports.ts';
 import type { LoopbackCalibration } from '../../report/result/calibration.ts';
 import { quantile } from '../statistics/median.ts';
+import type { EchoRequests } from './echo-process.ts';
 import { bareSocket, dial, largeBytes } from './pipe.ts';
 import type { Pipe } from './pipe.ts';
 
@@ -10,15 +12,13 @@ const smallBytes = 512;
 /** The number of large frames in flight: enough that the sender never waits for a round trip. */
 const outstanding = 32;
 
-interface Echo extends Closable {
-  readonly port: number;
-}
-
 /** Measures round-trip time and bandwidth to another process over one transport. Rejects if the transport is not installed. */
 export function loopback(kind: string, durationMs: number, children: ChildProcesses): Promise<LoopbackCalibration> {
   return children.using(
-    () => startEcho(kind),
-    async ({ port }) => {
+    () => new RequestChild<EchoRequests>({ module: 'measure/calibrate/echo-process', name: 'the echo process' }),
+    async (echo) => {
+      const [port = 0] = await freePorts(1);
+      await echo.ask('listen', { kind, port }).catch(throwCoded);
       let arrived: () => void = () => undefined;
       const pipe = await dial(kind, port, () => arrived());
       const onFrame = (run: () => void): void => {
@@ -39,12 +39,6 @@ export function loopback(kind: string, durationMs: number, children: ChildProces
       }
     },
   );
-}
-
-async function startEcho(kind: string): Promise<Echo> {
-  const [port = 0] = await freePorts(1);
-  const echo = await startProgram('measure/calibrate/echo-process', [kind, `${port}`]);
-  return { port: (echo.hello as { readonly port: number }).port, close: () => echo.close() };
 }
 
 type OnFrame = (run: () => void) => void;

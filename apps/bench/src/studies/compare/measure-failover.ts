@@ -1,4 +1,3 @@
-import { cpuSecondsOf } from '../../systems/cluster/process-cpu.ts';
 import type { Leadership, RunningCluster } from '../../systems/cluster/running-cluster.ts';
 import type { WorkloadDescription } from '../../config/describe-config.ts';
 import { underLoad } from '../../measure/under-load.ts';
@@ -8,6 +7,7 @@ import { Interrupted } from '../../measure/child-processes.ts';
 import { isDisqualified, recordFailure } from '../../measure/record-failure.ts';
 import type { Contestant, ExpectedSteps } from '../../measure/contest.ts';
 import { cpuShares, readCpu } from '../../measure/cpu-shares.ts';
+import type { CpuReading } from '../../measure/cpu-shares.ts';
 import type { RunSettings } from '../../report/result/bench-result.ts';
 import type { Estimate, VerdictReason } from '../../report/result/cell.ts';
 import type { FailoverCell, FailoverTrial } from '../../report/result/failover.ts';
@@ -120,10 +120,10 @@ async function oneTrial({ settings }: BenchRun, cluster: RunningCluster, generat
   await sleep(quietMs);
   const killedAtMs = performance.timeOrigin + performance.now();
   await cluster.kill(killed);
-  const before = readCpu(await oursSeconds(cluster, generator));
+  const before = await cpuReading(cluster, generator);
   const leadership = await waitForLeader(cluster, killed);
   await sleep(quietMs);
-  const after = readCpu(await oursSeconds(cluster, generator));
+  const after = await cpuReading(cluster, generator);
   const times = failoverTimes(await generator.ask('history', undefined), killedAtMs, leadership);
   if (times === undefined)
     throw new Error(`no operation succeeded within ${quietMs} ms after the new leader ${leadership.leader} was ready`);
@@ -137,10 +137,9 @@ async function restartMember(cluster: RunningCluster, member: string): Promise<v
   await sleep(quietMs);
 }
 
-async function oursSeconds(cluster: RunningCluster, generator: LoadGenerator): Promise<number | undefined> {
+async function cpuReading(cluster: RunningCluster, generator: LoadGenerator): Promise<CpuReading> {
   const { cpuSeconds } = await generator.ask('reading', undefined);
-  const members = cpuSecondsOf(cluster.pids());
-  return members === undefined ? undefined : members + cpuSeconds;
+  return readCpu(cluster.pids(), cpuSeconds);
 }
 
 /** Waits until a member other than the given one is leader and accepts proposals. */

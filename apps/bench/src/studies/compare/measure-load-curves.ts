@@ -1,11 +1,11 @@
 import type { BenchRun } from '../../measure/bench-run.ts';
-import { Interrupted } from '../../measure/child-processes.ts';
 import { loadPlanOf, secondsOfMeasurement } from '../../measure/contest.ts';
 import type { Contestant, ContestOptions, ExpectedSteps } from '../../measure/contest.ts';
 import type { LoadMeasurement } from '../../measure/load/load-plan.ts';
 import { mergeLatencies } from '../../measure/merge-latencies.ts';
 import { isDisqualified, recordFailure } from '../../measure/record-failure.ts';
-import { interleave } from '../../measure/shuffle.ts';
+import { runRounds } from '../../measure/run-rounds.ts';
+import type { Side } from '../../measure/run-rounds.ts';
 import { seededRandom } from '../../measure/statistics/random.ts';
 import { underLoad } from '../../measure/under-load.ts';
 import type { RunSettings } from '../../report/result/bench-result.ts';
@@ -27,7 +27,7 @@ export function loadCurveSteps(settings: RunSettings, systems: number): Expected
 
 /** Offers each system of a closed-loop contest rising shares of the throughput in its cell, and adds the curves to the run. */
 export async function measureLoadCurves(run: BenchRun, contest: ContestOptions, cells: readonly Cell[]): Promise<void> {
-  const { settings, progress } = run;
+  const { settings, progress, children } = run;
   const { loadSteps = 0 } = settings;
   if (loadSteps === 0) return;
   const { workload } = contest;
@@ -36,28 +36,19 @@ export async function measureLoadCurves(run: BenchRun, contest: ContestOptions, 
     const rates = Array.from({ length: loadSteps }, (_, step) => Math.max(1, Math.round((capacity * (step + 1)) / loadSteps)));
     return { contestant, capacity, rates, rounds: [] as LoadMeasurement[][] };
   });
+  const sides = sweeps.map(({ contestant, capacity, rates, rounds }): Side<unknown> => {
+    const subject = { system: contestant.system, workload };
+    const name = `latency against load: ${contestant.system.label}, ${workload}`;
+    return {
+      name,
+      isSkipped: () => capacity === 0 || isDisqualified(run, subject),
+      measure: async ({ round }) => rounds.push(await sweep(run, { contest, contestant, round }, rates)),
+      onFailure: (error) => recordFailure(run, name, error, subject),
+    };
+  });
   try {
-    for (const [{ contestant, capacity, rates, rounds }, round] of interleave(
-      sweeps,
-      roundsOf(settings),
-      seededRandom(settings.seed),
-    )) {
-      const subject = { system: contestant.system, workload };
-      if (capacity === 0 || isDisqualified(run, subject)) {
-        progress.skip(1);
-        continue;
-      }
-      const what = `latency against load: ${contestant.system.label}, ${workload}`;
-      progress.begin(what);
-      try {
-        rounds.push(await sweep(run, { contest, contestant, round }, rates));
-        progress.done();
-      } catch (error) {
-        if (error instanceof Interrupted) throw error;
-        progress.skip(1);
-        recordFailure(run, what, error, subject);
-      }
-    }
+    const random = seededRandom(settings.seed);
+    await runRounds(sides, { children, progress, random, rounds: roundsOf(settings), lifetime: 'measurement' });
   } finally {
     for (const { contestant, rates, rounds } of sweeps.filter((one) => one.rounds.length > 0)) {
       const points = rates.map((rate, step) =>

@@ -1,8 +1,11 @@
 import type { ArrivalTrace } from '@quorate/failure-detector';
-import { startProgram } from '../../measure/child-program.ts';
+import { RequestChild } from '../../measure/child/request-child.ts';
 import type { ChildProcesses } from '../../measure/child-processes.ts';
+import { throwCoded } from '../../measure/faults.ts';
 import { freePorts } from '../../systems/processes/free-ports.ts';
 import { heartbeatIntervalsMs } from './detector-study.ts';
+import type { SenderRequests } from './sender-process.ts';
+import type { WatcherRequests } from './watcher-process.ts';
 
 /** Transport of the recorded heartbeats, and the number of processes that send them. */
 export interface HeartbeatOptions {
@@ -21,21 +24,19 @@ export async function recordHeartbeats(
   work: () => Promise<void>,
 ): Promise<readonly ArrivalTrace[]> {
   const ports = await freePorts(senders);
-  const intervals = heartbeatIntervalsMs.join(',');
-  const watch = (): ReturnType<typeof startProgram> =>
-    startProgram('studies/detectors/watcher-process', [transport, ports.join(','), intervals]);
-  return children.using(watch, (watcher) => {
-    const withSenders = async (left: readonly number[]): Promise<readonly ArrivalTrace[]> => {
-      const [port, ...others] = left;
-      if (port !== undefined)
-        return children.using(
-          () => startProgram('studies/detectors/sender-process', [transport, `${port}`, intervals]),
-          () => withSenders(others),
-        );
-      watcher.tell();
-      await work();
-      return (await watcher.ask()) as readonly ArrivalTrace[];
-    };
-    return withSenders(ports);
+  return children.scope(async (own) => {
+    const watcher = await own(
+      () => new RequestChild<WatcherRequests>({ module: 'studies/detectors/watcher-process', name: 'the watcher' }),
+    );
+    await watcher.ask('listen', { transport, ports }).catch(throwCoded);
+    for (const port of ports) {
+      const sender = await own(
+        () => new RequestChild<SenderRequests>({ module: 'studies/detectors/sender-process', name: 'a sender' }),
+      );
+      await sender.ask('send', { transport, port, intervalsMs: heartbeatIntervalsMs }).catch(throwCoded);
+    }
+    await watcher.ask('record', heartbeatIntervalsMs);
+    await work();
+    return watcher.ask('traces', null);
   });
 }

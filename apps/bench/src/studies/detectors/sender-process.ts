@@ -1,16 +1,26 @@
 import { dial } from '../../measure/calibrate/pipe.ts';
+import type { Pipe } from '../../measure/calibrate/pipe.ts';
+import { serveRequests } from '../../measure/child/serve-requests.ts';
 import { encodeHeartbeat, HeartbeatSchedule } from './heartbeat.ts';
 import { machineClock } from './machine-clock.ts';
 
-/** The sender process. It sends heartbeats at all intervals to the given port until it is killed. */
-const [, , kind = '', port = '0', intervals = ''] = process.argv;
+/** The requests of a sender process. */
+export interface SenderRequests {
+  /** Sends heartbeats at all intervals to the port, until the process is killed. */
+  readonly send: {
+    readonly plan: { readonly transport: string; readonly port: number; readonly intervalsMs: readonly number[] };
+    readonly answer: null;
+  };
+}
 
-const pipe = await dial(kind, Number(port), () => undefined);
-for (const [intervalId, text] of intervals.split(',').entries()) beatEvery(Number(text), intervalId);
-process.on('disconnect', () => process.exit());
-process.send?.({});
+serveRequests<SenderRequests>({
+  async send({ transport, port, intervalsMs }) {
+    const pipe = await dial(transport, port, () => undefined);
+    for (const [intervalId, intervalMs] of intervalsMs.entries()) beatEvery(pipe, intervalMs, intervalId);
+  },
+});
 
-function beatEvery(intervalMs: number, intervalId: number): void {
+function beatEvery(pipe: Pipe, intervalMs: number, intervalId: number): void {
   // A random phase keeps the senders unsynchronized, like independently started processes.
   const schedule = new HeartbeatSchedule(machineClock() + Math.random() * intervalMs, intervalMs);
   const beat = (): void => {

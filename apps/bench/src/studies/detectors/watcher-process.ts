@@ -1,29 +1,38 @@
 import { stallMeter, traceRecorder } from '@quorate/failure-detector';
-import type { TraceRecorder } from '@quorate/failure-detector';
+import type { ArrivalTrace, TraceRecorder } from '@quorate/failure-detector';
 import { listen } from '../../measure/calibrate/pipe.ts';
+import { serveRequests } from '../../measure/child/serve-requests.ts';
 import { decodeHeartbeat } from './heartbeat.ts';
 import { machineClock } from './machine-clock.ts';
 
-/**
- * The watcher process. It listens on one port per sender. The parent's first message starts the recording, and the second one
- * asks for the traces.
- */
-const [, , kind = '', ports = '', intervals = ''] = process.argv;
+/** The requests of the watcher process, in the order of their use. */
+export interface WatcherRequests {
+  /** Listens on one port per sender. */
+  readonly listen: { readonly plan: { readonly transport: string; readonly ports: readonly number[] }; readonly answer: null };
+  /** Starts one trace for each interval, in milliseconds. */
+  readonly record: { readonly plan: readonly number[]; readonly answer: null };
+  readonly traces: { readonly plan: null; readonly answer: readonly ArrivalTrace[] };
+}
+
 const tickMs = 10;
 
 let recorders: readonly TraceRecorder[] = [];
 const meter = stallMeter({ tickMs, toleranceMs: tickMs });
 
-for (const [i, port] of ports.split(',').entries())
-  await listen(kind, Number(port), (frame) => onHeartbeat(`sender ${i + 1}`, frame));
-setInterval(tick, tickMs);
-process.on('disconnect', () => process.exit());
-process.on('message', () => {
-  const nowMs = machineClock();
-  if (recorders.length > 0) process.send?.(recorders.map((recorder) => recorder.trace(nowMs)));
-  recorders = intervals.split(',').map((text) => traceRecorder({ intervalMs: Number(text), fromMs: nowMs }));
+serveRequests<WatcherRequests>({
+  async listen({ transport, ports }) {
+    for (const [i, port] of ports.entries()) await listen(transport, port, (frame) => onHeartbeat(`sender ${i + 1}`, frame));
+    setInterval(tick, tickMs);
+  },
+  record(intervalsMs) {
+    const fromMs = machineClock();
+    recorders = intervalsMs.map((intervalMs) => traceRecorder({ intervalMs, fromMs }));
+  },
+  traces() {
+    const nowMs = machineClock();
+    return recorders.map((recorder) => recorder.trace(nowMs));
+  },
 });
-process.send?.({});
 
 function onHeartbeat(peer: string, frame: Uint8Array): void {
   // Record a stall of this process before the heartbeats that it delayed.

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { BenchRun } from '../../measure/bench-run.ts';
-import { shuffled } from '../../measure/shuffle.ts';
+import { runRounds } from '../../measure/run-rounds.ts';
 import { seededRandom } from '../../measure/statistics/random.ts';
 import type { GroupsOnProcesses, ManyGroupsPlan, Usage, UsagePair } from '../../report/result/many-groups.ts';
 import { HostCluster } from './host-cluster.ts';
@@ -67,17 +67,21 @@ function loadInTurns(run: BenchRun, plan: ManyGroupsPlan, { nodes, members }: Cl
 
 /** Warms up with each load, and then runs them in turns, in a new order in each round. */
 export async function alternate<Name extends string>(
-  { settings }: BenchRun,
+  { settings, children }: BenchRun,
   { sliceMs, rounds }: Pick<ManyGroupsPlan, 'sliceMs' | 'rounds'>,
   loads: Readonly<Record<Name, (ms: number) => Promise<Usage>>>,
   results: Readonly<Record<Name, Usage>>[],
 ): Promise<void> {
-  const random = seededRandom(settings.seed);
-  const names = Object.keys(loads) as Name[];
-  for (const name of names) await loads[name](3 * sliceMs);
-  for (let round = 0; round < rounds; round++) {
-    const usages: Partial<Record<Name, Usage>> = {};
-    for (const name of shuffled(names, random)) usages[name] = await loads[name](sliceMs);
-    results.push(usages as Record<Name, Usage>);
-  }
+  const sides = (Object.keys(loads) as Name[]).map((name) => ({
+    name,
+    warmUp: () => loads[name](3 * sliceMs),
+    measure: () => loads[name](sliceMs),
+  }));
+  await runRounds(sides, {
+    children,
+    random: seededRandom(settings.seed),
+    rounds,
+    lifetime: 'start',
+    onRound: (usages) => results.push(Object.fromEntries(usages) as Record<Name, Usage>),
+  });
 }

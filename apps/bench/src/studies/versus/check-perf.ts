@@ -1,7 +1,7 @@
 import type { BenchRun } from '../../measure/bench-run.ts';
-import { Interrupted } from '../../measure/child-processes.ts';
 import { recordFailure } from '../../measure/record-failure.ts';
-import { interleave } from '../../measure/shuffle.ts';
+import { runRounds } from '../../measure/run-rounds.ts';
+import type { Side } from '../../measure/run-rounds.ts';
 import { pairedRatio } from '../../measure/statistics/paired-ratio.ts';
 import { seededRandom } from '../../measure/statistics/random.ts';
 import type { CheckPerf } from '../../report/result/check-perf.ts';
@@ -18,28 +18,35 @@ const writesForSeconds = 60;
 
 /** Runs `etcdctl check perf` on Quorate and etcd in alternation, and adds the results to the run. */
 export async function runCheckPerf(run: BenchRun, options: VersusOptions & { readonly load: string }): Promise<void> {
-  const { settings, progress, directory } = run;
+  const { settings, progress, children, directory } = run;
+  const { load } = options;
   const systems = versusSystems(options, settings.members);
   const starts = [
-    { label: systems.etcd.label, start: () => startEtcdCluster(systems.etcd, directory) },
+    { label: systems.etcd.label, start: () => startEtcdCluster({ size: settings.members, parent: directory }) },
     {
       label: systems.grpc.label,
       start: () => startQuorate({ system: systems.grpc, program: options.program, directory, timing: settings }),
     },
   ];
   progress.expect(2 * settings.repeats, writesForSeconds + 8);
-  const random = seededRandom(settings.seed);
-  for (const [{ label, start }, round] of interleave(starts, settings.repeats, random)) {
-    progress.begin(`etcdctl check perf --load=${options.load} on ${label}, round ${round + 1} of ${settings.repeats}`);
-    try {
-      const found = await run.children.using(start, (cluster) => checkOnce(run, cluster, options.load));
-      run.checkPerf.push({ system: label, load: options.load, round, ...found });
-    } catch (error) {
-      if (error instanceof Interrupted) throw error;
-      recordFailure(run, `etcdctl check perf on ${label}, round ${round + 1}`, error);
-    }
-    progress.done();
-  }
+  const sides = starts.map(({ label, start }): Side<unknown> => ({
+    name: `etcdctl check perf --load=${load} on ${label}`,
+    async open(own) {
+      const cluster = await own(start);
+      return {
+        measure: async ({ round }) =>
+          run.checkPerf.push({ system: label, load, round, ...(await checkOnce(run, cluster, load)) }),
+      };
+    },
+    onFailure: (error, { round }) => recordFailure(run, `etcdctl check perf on ${label}, round ${round + 1}`, error),
+  }));
+  await runRounds(sides, {
+    children,
+    progress,
+    random: seededRandom(settings.seed),
+    rounds: settings.repeats,
+    lifetime: 'measurement',
+  });
 }
 
 async function checkOnce(

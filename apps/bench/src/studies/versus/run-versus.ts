@@ -35,7 +35,7 @@ export async function runVersus(run: BenchRun, options: VersusOptions): Promise<
     chooseClient(run, { system, start, sizes: versusSizes, loop, clients: grpcClients(settings.quick) });
   const startOurs = (system: SystemUnderTest) => () =>
     startQuorate({ system, program: options.program, directory: run.directory, timing: settings });
-  const startEtcd = () => startEtcdCluster(systems.etcd, run.directory);
+  const startEtcd = () => startEtcdCluster({ size: settings.members, parent: run.directory });
   const etcdClient = await choose(systems.etcd, startEtcd);
   const quorateClient = await choose(systems.grpc, startOurs(systems.grpc));
   const contestants: readonly Contestant[] = [

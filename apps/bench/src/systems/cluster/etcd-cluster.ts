@@ -1,10 +1,12 @@
 import { spawnSync } from 'node:child_process';
+import { responseTimeoutMs } from '../../measure/slices/slice-plan.ts';
 import { connectEtcd } from '../processes/etcd-connection.ts';
 import { startEtcd } from '../processes/etcd-server.ts';
-import type { SystemUnderTest } from '../../report/result/cell.ts';
+import type { EtcdOptions } from '../processes/etcd-server.ts';
 import { fetchMetrics } from './fetch-metrics.ts';
 import { sumOf } from './metrics-page.ts';
 import { processCpuSeconds } from './process-cpu.ts';
+import { startingAt } from './running-cluster.ts';
 import type { MemberCounters, RunningCluster } from './running-cluster.ts';
 
 /** Returns the version that `etcd --version` prints, or undefined if etcd is not installed. */
@@ -15,13 +17,13 @@ export function etcdVersion(): string | undefined {
 }
 
 /** Starts an etcd cluster and waits until it responds. The cluster does not support `kill` and `restart`. */
-export async function startEtcdCluster(system: SystemUnderTest, directory: string): Promise<RunningCluster> {
-  const server = await startEtcd({ size: system.members, parent: directory });
+export async function startEtcdCluster(options: EtcdOptions): Promise<RunningCluster> {
+  const server = await startEtcd(options);
   const { endpoints, pids } = server;
   const findLeader = async (): Promise<number> => {
     for (const [position, endpoint] of endpoints.entries()) {
       const connection = connectEtcd(endpoint);
-      const { leader, memberId } = await connection.status(5000).finally(() => connection.close());
+      const { leader, memberId } = await connection.status(responseTimeoutMs).finally(() => connection.close());
       if (leader === memberId) return position;
     }
     throw new Error('no etcd member reports itself as the leader');
@@ -39,12 +41,8 @@ export async function startEtcdCluster(system: SystemUnderTest, directory: strin
   };
   const never = (): Promise<never> => Promise.reject(new Error('the bench cannot kill or restart etcd members'));
   return {
-    system,
     endpoints,
-    leaderFirst: async () => {
-      const leader = await findLeader();
-      return [...endpoints.slice(leader), ...endpoints.slice(0, leader)];
-    },
+    leaderFirst: async () => startingAt(endpoints, await findLeader()),
     counters: () => Promise.all(endpoints.map(countersOf)),
     pids: () => pids,
     leadership: () => Promise.resolve(undefined),

@@ -1,13 +1,15 @@
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { startCluster } from '../processes/member-cluster.ts';
-import type { MemberCluster } from '../processes/member-cluster.ts';
-import type { MemberProcess } from '../processes/member-process.ts';
+import { at } from '@quorate/interface';
+import { createCluster } from '../processes/launcher.ts';
+import type { LaunchedCluster, LaunchedMember } from '../processes/launcher.ts';
+import { launchOf } from '../processes/member-cluster.ts';
 import type { SystemUnderTest } from '../../report/result/cell.ts';
 import { fetchMetrics } from './fetch-metrics.ts';
 import { byLabel, sumOf } from './metrics-page.ts';
 import type { MetricLine } from './metrics-page.ts';
 import { processCpuSeconds } from './process-cpu.ts';
+import { startingAt } from './running-cluster.ts';
 import type { Leadership, MemberCounters, RunningCluster } from './running-cluster.ts';
 
 /**
@@ -21,12 +23,15 @@ export function memberProgram(service: 'kv' | 'lock' = 'kv'): string {
 
 /** A Quorate cluster to start. */
 export interface ClusterOptions {
-  readonly system: SystemUnderTest;
+  readonly system: Pick<SystemUnderTest, 'protocol' | 'transport' | 'storage' | 'members' | 'service' | 'door'>;
   /** An executable that takes the flags of `quorate-kv`, or those of `quorate-lock` if `system.service` is `lock`. */
   readonly program: string;
   /** The parent directory for the members' data. */
   readonly directory: string;
-  readonly timing: MemberTiming;
+  /** Default: the program's own timers. */
+  readonly timing?: MemberTiming;
+  /** Further flags for every member. Default: none. */
+  readonly flags?: readonly string[];
 }
 
 /** The timers of a member. */
@@ -35,21 +40,21 @@ export interface MemberTiming {
   readonly heartbeatMs: number;
 }
 
+/** Returns the flags that set a member's timers. */
+export function timingFlags({ electionTimeoutMs, heartbeatMs }: MemberTiming): string[] {
+  return [`--election-timeout=${electionTimeoutMs}`, `--heartbeat-interval=${heartbeatMs}`];
+}
+
 /**
  * Starts a Quorate cluster and waits until all members are healthy. Otherwise rejects with the end of the failing member's log.
  */
-export async function startQuorate({ system, program, directory, timing }: ClusterOptions): Promise<RunningCluster> {
+export async function startQuorate({ system, program, directory, timing, flags = [] }: ClusterOptions): Promise<RunningCluster> {
   const { protocol, transport, storage, members: size, service = 'kv' } = system;
-  const extraFlags = [`--election-timeout=${timing.electionTimeoutMs}`, `--heartbeat-interval=${timing.heartbeatMs}`];
+  const extraFlags = [...(timing === undefined ? [] : timingFlags(timing)), ...flags];
   const kind = { protocol, transport, storage, service, native: true } as const;
-  const cluster = await startCluster({ program, size, ...kind, parent: directory, extraFlags });
-  try {
-    await cluster.untilHealthy();
-  } catch (error) {
-    await cluster.close();
-    throw error;
-  }
-  return new QuorateCluster(system, cluster);
+  const cluster = await createCluster(...launchOf({ program, size, ...kind, parent: directory, extraFlags }));
+  await cluster.serve();
+  return new QuorateCluster(cluster, system.door);
 }
 
 /** The metrics of one member. */
@@ -84,17 +89,15 @@ const leaderWithinMs = 10_000;
 const pollMs = 50;
 
 class QuorateCluster implements RunningCluster {
-  readonly system: SystemUnderTest;
-  readonly #cluster: MemberCluster;
-  readonly #down = new Set<number>();
+  readonly endpoints: readonly string[];
+  readonly nativeEndpoints: readonly string[];
+  readonly #cluster: LaunchedCluster;
+  readonly #down = new Set<string>();
 
-  constructor(system: SystemUnderTest, cluster: MemberCluster) {
-    this.system = system;
+  constructor(cluster: LaunchedCluster, door: SystemUnderTest['door']) {
     this.#cluster = cluster;
-  }
-
-  get endpoints(): readonly string[] {
-    return this.system.door === 'native' ? this.#cluster.nativeEndpoints : this.#cluster.endpoints;
+    this.nativeEndpoints = cluster.members.map(({ plan }) => `tcp://127.0.0.1:${plan.nativePort}`);
+    this.endpoints = door === 'native' ? this.nativeEndpoints : cluster.members.map(({ url }) => url);
   }
 
   async leaderFirst(): Promise<readonly string[]> {
@@ -105,8 +108,7 @@ class QuorateCluster implements RunningCluster {
       found = await this.leadership();
     }
     if (found === undefined) throw new Error(`no leader was elected within ${leaderWithinMs} ms`);
-    const leader = this.#position(found.leader);
-    return [...this.endpoints.slice(leader), ...this.endpoints.slice(0, leader)];
+    return startingAt(this.endpoints, this.#position(found.leader));
   }
 
   async counters(): Promise<readonly MemberCounters[]> {
@@ -114,7 +116,7 @@ class QuorateCluster implements RunningCluster {
   }
 
   pids(): readonly number[] {
-    return this.#up().map(({ pid }) => pid);
+    return this.#up().map((member) => member.process.pid);
   }
 
   async leadership(): Promise<Leadership | undefined> {
@@ -122,15 +124,13 @@ class QuorateCluster implements RunningCluster {
   }
 
   async kill(member: string): Promise<void> {
-    const position = this.#position(member);
-    this.#down.add(position);
-    await this.#cluster.end(position, 'SIGKILL');
+    this.#down.add(member);
+    await at(this.#cluster.members, this.#position(member)).end('SIGKILL');
   }
 
   async restart(member: string): Promise<void> {
-    const position = this.#position(member);
-    await this.#cluster.restart(position);
-    this.#down.delete(position);
+    await at(this.#cluster.members, this.#position(member)).serve();
+    this.#down.delete(member);
   }
 
   close(): Promise<void> {
@@ -139,16 +139,12 @@ class QuorateCluster implements RunningCluster {
 
   #pages(): Promise<readonly MemberPage[]> {
     return Promise.all(
-      this.#up().map(async ({ pid, plan: { name, clientPort } }) => ({
-        name,
-        pid,
-        lines: await fetchMetrics(`http://127.0.0.1:${clientPort}`),
-      })),
+      this.#up().map(async ({ name, url, process: { pid } }) => ({ name, pid, lines: await fetchMetrics(url) })),
     );
   }
 
-  #up(): readonly MemberProcess[] {
-    return this.#cluster.processes.filter((_, position) => !this.#down.has(position));
+  #up(): readonly LaunchedMember[] {
+    return this.#cluster.members.filter(({ name }) => !this.#down.has(name));
   }
 
   #position(member: string): number {

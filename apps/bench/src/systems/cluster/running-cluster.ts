@@ -1,5 +1,3 @@
-import type { SystemUnderTest } from '../../report/result/cell.ts';
-
 /** The counters of one member since its start. A field is undefined if the product does not export it. */
 export interface MemberCounters {
   readonly name: string;
@@ -30,11 +28,12 @@ export interface Supervisor {
 
 /** The running processes of one system under test. */
 export interface RunningCluster {
-  readonly system: SystemUnderTest;
   /** Present if the cluster may contain a user's parts. It is then ready only within `supervisor.during`. */
   readonly supervisor?: Supervisor;
   /** The members' URLs for the client protocol that the system uses. */
   readonly endpoints: readonly string[];
+  /** The members' URLs for native clients, if they serve those beside `endpoints`. */
+  readonly nativeEndpoints?: readonly string[];
   /** Returns the endpoints, with the leader's first. */
   leaderFirst(): Promise<readonly string[]>;
   counters(): Promise<readonly MemberCounters[]>;
@@ -48,4 +47,9 @@ export interface RunningCluster {
   restart(member: string): Promise<void>;
   /** Stops all members and removes their data. */
   close(): Promise<void>;
+}
+
+/** Rotates the endpoints, so that the one at `position` comes first. */
+export function startingAt(endpoints: readonly string[], position: number): readonly string[] {
+  return [...endpoints.slice(position), ...endpoints.slice(0, position)];
 }

@@ -6,8 +6,9 @@ import { RequestChild } from '../../measure/child/request-child.ts';
 import { Fault } from '../../measure/faults.ts';
 import type { SystemUnderTest } from '../../report/result/cell.ts';
 import { parseMetrics } from '../cluster/metrics-page.ts';
-import { countersOf, leadershipOf } from '../cluster/quorate-cluster.ts';
+import { countersOf, leadershipOf, timingFlags } from '../cluster/quorate-cluster.ts';
 import type { MemberPage, MemberTiming } from '../cluster/quorate-cluster.ts';
+import { startingAt } from '../cluster/running-cluster.ts';
 import type { Leadership, MemberCounters, RunningCluster, Supervisor } from '../cluster/running-cluster.ts';
 import { planCluster } from '../processes/launcher.ts';
 import { launchOf } from '../processes/member-cluster.ts';
@@ -31,7 +32,7 @@ export interface SystemClusterOptions {
 export async function startSystem(options: SystemClusterOptions): Promise<RunningCluster> {
   const { description, system, timing } = options;
   const directory = await mkdtemp(join(options.directory, 'quorate-cluster-'));
-  const extraFlags = [`--election-timeout=${timing.electionTimeoutMs}`, `--heartbeat-interval=${timing.heartbeatMs}`];
+  const extraFlags = timingFlags(timing);
   const kind = { ...description.builtIn, service: system.service ?? 'kv', native: true } as const;
   const plan = await planCluster(directory, ...launchOf({ program: '', size: system.members, ...kind, extraFlags }));
   return new SystemCluster(options, plan, directory);
@@ -43,7 +44,6 @@ type NamedReport = MemberReport & { readonly name: string };
 const pollMs = 25;
 
 class SystemCluster implements RunningCluster {
-  readonly system: SystemUnderTest;
   readonly supervisor: Supervisor;
   readonly #options: SystemClusterOptions;
   readonly #plan: ClusterPlan;
@@ -57,7 +57,6 @@ class SystemCluster implements RunningCluster {
   #isClosed = false;
 
   constructor(options: SystemClusterOptions, plan: ClusterPlan, directory: string) {
-    this.system = options.system;
     this.#options = options;
     this.#plan = plan;
     this.#directory = directory;
@@ -72,14 +71,14 @@ class SystemCluster implements RunningCluster {
 
   get endpoints(): readonly string[] {
     return this.#plan.members.map(({ nativePort, clientPort }) =>
-      this.system.door === 'native' ? `tcp://127.0.0.1:${nativePort}` : `http://127.0.0.1:${clientPort}`,
+      this.#options.system.door === 'native' ? `tcp://127.0.0.1:${nativePort}` : `http://127.0.0.1:${clientPort}`,
     );
   }
 
   async leaderFirst(): Promise<readonly string[]> {
     const { name } = await this.#settledLeader();
     const leader = this.#plan.members.findIndex((member) => member.name === name);
-    return [...this.endpoints.slice(leader), ...this.endpoints.slice(0, leader)];
+    return startingAt(this.endpoints, leader);
   }
 
   async counters(): Promise<readonly MemberCounters[]> {

@@ -23,7 +23,8 @@ interface MemberProcess extends Closable {
 
 /** Three processes that each embed one member of a library. */
 export class EmbeddedCluster implements Closable {
-  readonly cpuSeconds: () => number;
+  readonly pids: readonly number[];
+  readonly #cpuSeconds: () => number;
   readonly #name: string;
   readonly #directory: string;
   readonly #members: readonly MemberProcess[];
@@ -45,7 +46,8 @@ export class EmbeddedCluster implements Closable {
     this.#members = addresses.map((_, position) =>
       startMember(library, { ...shared, position, directory: join(directory, `${position}`) }),
     );
-    this.cpuSeconds = cpuClock(this.#members.map(({ pid }) => pid));
+    this.pids = this.#members.map(({ pid }) => pid);
+    this.#cpuSeconds = cpuClock(this.pids);
   }
 
   /** Waits for a leader, and returns the version that it reports. */
@@ -59,12 +61,12 @@ export class EmbeddedCluster implements Closable {
    */
   async measure(request: MemberRequest): Promise<Slice> {
     const { member } = await this.#leader();
-    const before = this.cpuSeconds();
+    const before = this.#cpuSeconds();
     const { done, failed, seconds } = (await member.ask(request)) as LoadReply;
-    const during = this.cpuSeconds() - before;
+    const during = this.#cpuSeconds() - before;
     this.#acknowledged += done;
     this.#failed += failed;
-    const late = await untilIdle(this.cpuSeconds);
+    const late = await untilIdle(this.#cpuSeconds);
     await this.#verify();
     if (done === 0) throw new Error(`${this.#name} completed no command, and ${failed} failed`);
     const cpu = { memberCpuSeconds: during + late.cpuSeconds, lateCpuSeconds: late.cpuSeconds, loadCpuSeconds: 0 };

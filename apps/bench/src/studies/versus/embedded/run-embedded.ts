@@ -1,11 +1,12 @@
+import { at } from '@quorate/interface';
 import type { BenchRun } from '../../../measure/bench-run.ts';
 import { Interrupted } from '../../../measure/child-processes.ts';
 import { recordFailure } from '../../../measure/record-failure.ts';
-import { cpuShares, readCpu } from '../../../measure/cpu-shares.ts';
-import { shuffled } from '../../../measure/shuffle.ts';
+import { runRounds } from '../../../measure/run-rounds.ts';
+import type { Side } from '../../../measure/run-rounds.ts';
 import { seededRandom } from '../../../measure/statistics/random.ts';
-import type { Random } from '../../../measure/statistics/random.ts';
 import type { EmbeddedComparison } from '../../../report/result/embedded.ts';
+import type { Slice } from '../../../report/result/scorecard.ts';
 import { EmbeddedCluster } from './embedded-cluster.ts';
 import { commandBytes, snapshotEntries } from './libraries.ts';
 import type { Library } from './libraries.ts';
@@ -15,15 +16,6 @@ export interface EmbeddedOptions extends Pick<EmbeddedComparison, 'depths' | 'ro
   /** Resamples the libraries to compare, Quorate first. */
   readonly libraries: () => Promise<readonly Library[]>;
 }
-
-interface Start {
-  readonly run: BenchRun;
-  readonly result: EmbeddedComparison;
-  readonly random: Random;
-  readonly start: number;
-}
-
-type Clusters = readonly (readonly [name: string, cluster: EmbeddedCluster])[];
 
 /** Measures the libraries in alternation. A failure ends the comparison; the rounds before it are still reported. */
 export async function runEmbedded(run: BenchRun, { libraries: build, ...asked }: EmbeddedOptions): Promise<void> {
@@ -44,49 +36,42 @@ export async function runEmbedded(run: BenchRun, { libraries: build, ...asked }:
     const slices = libraries.length * asked.depths.length;
     progress.expect(starts, 3 + (slices * asked.warmUpMs) / 1000);
     progress.expect(asked.rounds, slices * (asked.sliceMs / 1000 + 0.2));
-    const random = seededRandom(run.settings.seed);
-    for (let start = 0; start < starts; start++) {
-      progress.begin(`start ${start + 1} of ${starts}: warming up`);
-      await withClusters({ run, result, random, start }, libraries, []);
-    }
+    const sides = libraries.map((library) => sideOf(library, run.directory, result));
+    await runRounds(sides, {
+      children: run.children,
+      progress,
+      random: seededRandom(run.settings.seed),
+      rounds: asked.rounds,
+      lifetime: 'start',
+      starts,
+      passes: asked.depths.length,
+      onRound: (found, { pass }) => result.samples.push({ inFlight: at(asked.depths, pass), slices: Object.fromEntries(found) }),
+      onStartEnd: ({ foreignCpuShare = 0, stealShare = 0 }) => void result.disturbances.push({ foreignCpuShare, stealShare }),
+    });
   } catch (error) {
     if (error instanceof Interrupted) throw error;
     recordFailure(run, 'embedded libraries', error);
   }
 }
 
-/** Starts one cluster after the other, so that no election competes with another start for the CPU, and then runs the rounds. */
-function withClusters(context: Start, [library, ...rest]: readonly Library[], started: Clusters): Promise<void> {
-  if (library === undefined) return runRounds(context, started);
-  const { run, result, start } = context;
-  return run.children.using(
-    () => EmbeddedCluster.start(library, run.directory),
-    async (cluster) => {
-      const { name, configuration } = library;
+function sideOf(library: Library, directory: string, result: EmbeddedComparison): Side<Slice> {
+  const { name, configuration } = library;
+  return {
+    name,
+    async open(own, start) {
+      const cluster = await own(() => EmbeddedCluster.start(library, directory));
       const version = await cluster.version();
       if (start === 0) result.libraries.push({ name, version, configuration });
-      for (const inFlight of result.depths) await cluster.measure({ inFlight, ms: result.warmUpMs });
-      await withClusters(context, rest, [...started, [name, cluster]]);
+      return {
+        async warmUp() {
+          for (const inFlight of result.depths) await cluster.measure({ inFlight, ms: result.warmUpMs });
+        },
+        measure: async ({ pass }) => ({
+          start,
+          ...(await cluster.measure({ inFlight: at(result.depths, pass), ms: result.sliceMs })),
+        }),
+        pids: () => cluster.pids,
+      };
     },
-  );
-}
-
-async function runRounds({ run, result, random, start }: Start, clusters: Clusters): Promise<void> {
-  const { rounds, starts, depths, sliceMs } = result;
-  const roundsBefore = (position: number): number => Math.ceil((rounds * position) / starts);
-  const cpuSeconds = (): number => clusters.reduce((sum, [, cluster]) => sum + cluster.cpuSeconds(), 0);
-  run.progress.done();
-  const before = readCpu(cpuSeconds());
-  for (let round = roundsBefore(start); round < roundsBefore(start + 1); round++) {
-    run.progress.begin(`start ${start + 1} of ${starts}: round ${round + 1} of ${rounds}`);
-    for (const inFlight of depths) {
-      const slices: EmbeddedComparison['samples'][number]['slices'] = {};
-      for (const [name, cluster] of shuffled(clusters, random))
-        slices[name] = { start, ...(await cluster.measure({ inFlight, ms: sliceMs })) };
-      result.samples.push({ inFlight, slices });
-    }
-    run.progress.done();
-  }
-  const { foreignCpuShare = 0, stealShare = 0 } = cpuShares(before, readCpu(cpuSeconds()));
-  result.disturbances.push({ foreignCpuShare, stealShare });
+  };
 }

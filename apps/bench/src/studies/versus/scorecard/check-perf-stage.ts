@@ -1,15 +1,16 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { cpuShares, readCpu } from '../../../measure/cpu-shares.ts';
-import { shuffled } from '../../../measure/shuffle.ts';
+import { runRounds } from '../../../measure/run-rounds.ts';
+import type { Side } from '../../../measure/run-rounds.ts';
+import type { RunningCluster } from '../../../systems/cluster/running-cluster.ts';
 import { startEtcdctl } from '../../../systems/processes/etcdctl.ts';
 import type { RunningEtcdctl } from '../../../systems/processes/etcdctl.ts';
 import type { Slice, StageRecord } from '../../../report/result/scorecard.ts';
 import { readCheckPerf } from '../check-perf.ts';
-import { startContender } from './contender.ts';
-import type { Contender } from './contender.ts';
 import { cpuClock } from './cpu-clock.ts';
 import type { StageContext } from './run-stage.ts';
 import { checkPerfSides } from './stages.ts';
+import { startProduct } from './start-product.ts';
 import { StoreMaintenance } from './store-maintenance.ts';
 
 /** When CPU time is read. etcdctl writes for 60 s and then deletes its keys, which must not count towards the puts. */
@@ -27,45 +28,55 @@ export async function checkPerfStage(
   { etcdctl, rounds }: { readonly etcdctl: string; readonly rounds: number },
 ): Promise<void> {
   const { run, card } = context;
-  for (let round = 1; round <= rounds; round++) {
-    const found = new Map<string, Slice>();
-    for (const name of shuffled(['quorate', 'etcd'] as const, context.random)) {
-      run.progress.begin(`check-perf: ${name}, round ${round} of ${rounds}`);
+  const sides = (['quorate', 'etcd'] as const).map((name): Side<Slice> => ({
+    name: checkPerfSides[name],
+    title: `check-perf: ${name}`,
+    async open(own) {
       const startMs = performance.now();
-      const { slice, errors, shares } = await run.children.using(
-        () => startContender(name, context),
-        (contender) =>
-          run.children.using(
-            () => startEtcdctl(['check', 'perf', '--load=xl'], { endpoints: contender.endpoints, program: etcdctl }),
-            (tool) => follow(tool, contender, context),
-          ),
-      );
-      for (const { text, count } of errors)
-        run.warnings.push({
-          code: 'lost-operations',
-          cell: undefined,
-          text: `check-perf, ${name}, round ${round}: ${count} puts failed with "${text}"`,
-        });
-      found.set(checkPerfSides[name], { start: round - 1, ...slice });
-      card.stages.push({ name: `check-perf, ${name}, round ${round}`, seconds: (performance.now() - startMs) / 1000, ...shares });
-      run.progress.done();
-    }
-    for (const [side, slice] of found) (card.slices[side] ??= []).push(slice);
-  }
+      const cluster = await own(() => startProduct(name, context));
+      return {
+        async measure({ round }) {
+          const tool = await own(() =>
+            startEtcdctl(['check', 'perf', '--load=xl'], { endpoints: cluster.endpoints, program: etcdctl }),
+          );
+          const { slice, errors, shares } = await follow(tool, cluster, context);
+          const title = `check-perf, ${name}, round ${round + 1}`;
+          for (const { text, count } of errors)
+            run.warnings.push({
+              code: 'lost-operations',
+              cell: undefined,
+              text: `${title}: ${count} puts failed with "${text}"`,
+            });
+          card.stages.push({ name: title, seconds: (performance.now() - startMs) / 1000, ...shares });
+          return { start: round, ...slice };
+        },
+      };
+    },
+  }));
+  await runRounds(sides, {
+    children: run.children,
+    progress: run.progress,
+    random: context.random,
+    rounds,
+    lifetime: 'measurement',
+    onRound(found) {
+      for (const [side, slice] of found) (card.slices[side] ??= []).push(slice);
+    },
+  });
 }
 
-async function follow(tool: RunningEtcdctl, { pids, endpoints }: Contender, { sizes }: StageContext): Promise<Checked> {
-  const [members, load] = [cpuClock(pids), cpuClock([tool.pid])];
+async function follow(tool: RunningEtcdctl, cluster: RunningCluster, { sizes }: StageContext): Promise<Checked> {
+  const [members, load] = [cpuClock(cluster.pids()), cpuClock([tool.pid])];
   const membersBefore = members();
-  const before = readCpu(membersBefore);
+  const before = readCpu([], membersBefore);
   const early = await Promise.race([tool.result, pause(countedMs, undefined, { ref: false })]);
   if (early !== undefined)
     throw new Error(`etcdctl check perf ended early: ${`${early.stdout}\n${early.stderr}`.trim().slice(-500)}`);
-  const store = new StoreMaintenance(endpoints[0] ?? '', sizes);
+  const store = new StoreMaintenance(cluster.endpoints[0] ?? '', sizes);
   // Each put creates one revision, and an empty store is at revision 1.
   const operations = (await store.revision().finally(() => store.close())) - 1;
   const [membersAfter, loadCpuSeconds] = [members(), load()];
-  const shares = cpuShares(before, readCpu(membersAfter + loadCpuSeconds));
+  const shares = cpuShares(before, readCpu([], membersAfter + loadCpuSeconds));
   const { stdout, stderr } = await tool.result;
   const memberCpuSeconds = membersAfter - membersBefore;
   const { putsPerSecond } = readCheckPerf(`${stdout}\n${stderr}`, memberCpuSeconds);

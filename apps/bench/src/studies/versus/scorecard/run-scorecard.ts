@@ -50,14 +50,8 @@ export async function runScorecard(run: BenchRun, { checkPerfRounds, software, .
       recordFailure(run, name, error);
       failed.add(name);
     });
-  const roundsBefore = (start: number): number => Math.ceil((card.rounds * start) / starts);
-  for (let start = 0; start < starts; start++) {
-    for (const stage of stages.filter(({ name }) => !failed.has(name))) {
-      await attempt(stage.name, runStage(stage, context, { start, rounds: roundsBefore(start + 1) - roundsBefore(start) }));
-      if (!failed.has(stage.name)) continue;
-      const roundsDone = card.slices[stage.sides[0]?.name ?? '']?.length ?? 0;
-      progress.skip(card.rounds - roundsDone + starts - start - (roundsDone > roundsBefore(start) ? 1 : 0));
-    }
-  }
+  for (let start = 0; start < starts; start++)
+    for (const stage of stages.filter(({ name }) => !failed.has(name)))
+      await attempt(stage.name, runStage(stage, context, start));
   if (hasCheckPerf) await attempt('check-perf', checkPerfStage(context, { etcdctl, rounds: checkPerfRounds }));
 }
