@@ -593,7 +593,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/groups
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/interface
       '@quorate/server':
         specifier: workspace:*
@@ -633,7 +633,7 @@ importers:
   packages/client:
     dependencies:
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../interface
     devDependencies:
       '@types/node':
@@ -706,7 +706,7 @@ importers:
         specifier: workspace:^
         version: link:../failure-detector
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../interface
       '@quorate/member':
         specifier: workspace:*
@@ -806,7 +806,7 @@ importers:
   packages/links:
     dependencies:
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../interface
     devDependencies:
       '@types/node':
@@ -831,7 +831,7 @@ importers:
         specifier: workspace:^
         version: link:../failure-detector
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../interface
       '@quorate/replica':
         specifier: workspace:*
@@ -933,7 +933,7 @@ importers:
   packages/replica:
     dependencies:
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../interface
     devDependencies:
       '@types/node':
@@ -974,7 +974,7 @@ importers:
         specifier: workspace:^
         version: link:../host
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../interface
       '@quorate/links':
         specifier: workspace:^
@@ -1089,7 +1089,7 @@ importers:
   packages/storage-file:
     dependencies:
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../interface
     devDependencies:
       '@quorate/conformance':

@@ -1,5 +1,6 @@
 import { at, consensusErrorCodes, decodeText, reportedMethods } from '@quorate/interface';
 import type { ClientResults, ConsensusErrorCode, MemberId, ReadReport } from '@quorate/interface';
+import { splitCode } from '@quorate/interface/internal';
 
 /** A member's reply to one operation. `code` is undefined on success. */
 export interface Answer {
@@ -57,9 +58,9 @@ function reportOf({ served }: ClientResults, position: number): ReadReport | und
  */
 function parseError(result: Uint8Array): { readonly code: ConsensusErrorCode; readonly text: string } | undefined {
   if (result.length === 0) return undefined;
-  const [, name, text = ''] = /^(E_[A-Z_]+): (.+)$/su.exec(decodeText(result) ?? '') ?? [];
+  const { code: name, text } = splitCode(decodeText(result) ?? '');
   const code = consensusErrorCodes.find((known) => known === name);
-  return code === undefined ? undefined : { code, text };
+  return code === undefined || text === '' ? undefined : { code, text };
 }
 
 /** Decodes an element of `ClientResults.codes` into an error code and an outcome. Returns undefined if it is out of range. */

@@ -6,6 +6,7 @@ import type {
   RuntimeMessage,
   SessionOpened,
 } from '@quorate/interface';
+import { splitCode } from '@quorate/interface/internal';
 import { Alarm } from './alarm.ts';
 import { answersOf, isRetryable } from './answer.ts';
 import { CommandWindow } from './command-window.ts';
@@ -399,7 +400,7 @@ function reasonOf(code: ConsensusErrorCode, text: string): Reason {
   return { code, text, leader: undefined };
 }
 
-function fatalReason(text: string): Reason {
-  const code = text.startsWith('E_CLUSTER_ID') ? 'E_CLUSTER_ID' : text.startsWith('E_VERSION') ? 'E_VERSION' : 'E_UNAVAILABLE';
-  return reasonOf(code, text.replace(/^E_[A-Z_]+: /u, ''));
+function fatalReason(refusal: string): Reason {
+  const { code, text } = splitCode(refusal);
+  return reasonOf(code === 'E_CLUSTER_ID' || code === 'E_VERSION' ? code : 'E_UNAVAILABLE', text);
 }

@@ -1,3 +1,4 @@
+import { advice } from './advice/member-advice.ts';
 import { recognizeCopies } from './recognize-copies.ts';
 import type { MemberId } from './identifiers.ts';
 
@@ -116,8 +117,7 @@ export interface Failure {
  * The last sentence of an error that asks for a usable data directory. It tells the operator how to replace the member if there
  * is no such directory.
  */
-export const noDataAdvice =
-  'If there is none, replace the member: run etcdctl member remove ID and etcdctl member add NAME --peer-urls=http://HOST:PORT (other services: DELETE and POST at /v1/members), then start it with an empty directory and --initial-cluster-state existing.';
+export const noDataAdvice: string = `If there is none, replace the member: ${advice.replaceMember.operator}, then ${advice.startEmpty.operator}.`;
 
 /**
  * The advice at the end of every error about lost or corrupt data. Only a copy made after the member last ran is safe, because an

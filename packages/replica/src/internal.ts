@@ -6,3 +6,4 @@ export { MemoryBudget } from './memory/memory-budget.ts';
 export type { MemorySource } from './memory/memory-budget.ts';
 export { addUse, lowerUse, memoryStatus, noMemory, usedShare } from './memory/memory-use.ts';
 export type { MemoryLevel } from './memory/memory-use.ts';
+export { isMembersOnlyRefusal } from './peers/parsed-refusals.ts';

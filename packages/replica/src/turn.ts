@@ -1,5 +1,6 @@
 import { failure, isFailure, payloadBytes } from '@quorate/interface';
 import type { Effects, Failure, LinkId, RoleChange, WriteNumber } from '@quorate/interface';
+import { splitCode } from '@quorate/interface/internal';
 import type { Apply } from './apply/apply.ts';
 import { CatchUp } from './reads/catch-up.ts';
 import type { NativeClientServer } from './clients/native-client-server.ts';
@@ -418,7 +419,7 @@ export class Turn<M> {
 // Turns a core's `diverged` report into a failure. A report with its own code, such as `E_LOG_LOST`, blames one member; any other
 // means that the members disagree.
 function diverged(evidence: string): Failure {
-  const [, code = 'E_DIVERGED', text = evidence] = /^(E_[A-Z_]+): (.+)$/su.exec(evidence) ?? [];
+  const { code = 'E_DIVERGED', text } = splitCode(evidence);
   if (code !== 'E_DIVERGED') return failure(code, text, 70);
   const advice = 'Keep the data directories and stop the cluster.';
   return failure(

@@ -1,4 +1,5 @@
 import type { Placement } from '@quorate/groups';
+import { placementAdvice, placementCauses, splitCode, translator } from '@quorate/interface/internal';
 import { ApiError, invalid, invalidParameter } from '../errors.ts';
 import type { Tag } from '../requests/table-requests.ts';
 import type { TableDefinition } from './definition.ts';
@@ -61,16 +62,12 @@ export function placementOf(tags: Tags): Placement {
   return placement;
 }
 
-export function unmetPlacement(message: string): ApiError {
-  const text = `The nodes cannot meet the placement of the table: ${inTermsOfTags(message.replace(/^E_PLACEMENT: /, ''))}`;
-  return message.includes('Full nodes take no new replicas') ? new ApiError('LimitExceededException', text) : invalid(text);
-}
-
 /** Words the library's `E_PLACEMENT` for someone who has tags and flags, not options. */
-export function inTermsOfTags(message: string): string {
-  return message
-    .replaceAll('leaderRegion', 'quorate:leader-region')
-    .replaceAll(/(?<=lower |Raise |omit |set |change |correct |^)(replicas|survive|regions)\b/g, 'quorate:$1')
-    .replaceAll(/the option (\w+) of openNode/g, 'the flag --$1')
-    .replaceAll('the records "item"', 'tables');
+const inTermsOfTags = translator(Object.values(placementAdvice), ['node'], 'operator');
+
+export function unmetPlacement(message: string): ApiError {
+  const cause = splitCode(message).text;
+  const tagPrefix = cause.startsWith(placementCauses.regions) ? 'quorate:' : '';
+  const text = `The nodes cannot meet the placement of the table: ${tagPrefix}${inTermsOfTags(cause)}`;
+  return cause.includes(placementCauses.fullNodes) ? new ApiError('LimitExceededException', text) : invalid(text);
 }

@@ -28,6 +28,7 @@ const administration: readonly (readonly [ConsensusErrorCode, string])[] = [
     'E_NO_QUORUM',
     'these groups would never have a quorum again: "a" of the space "users", "b" of the space "users". Start and drain the node. If its data is lost, pass { force: true }, and then revive, restore or drop those groups.',
   ],
+  ['E_PLACEMENT', 'for the group "a" of the space "users", add 1 node, or lower replicas.'],
   ...placement.map((text) => ['E_PLACEMENT', `n1 cannot be drained: ${text}`] as const),
 ];
 
@@ -57,6 +58,7 @@ test('the routes advise routes, tags and flags instead of calls and options', ()
       "504 E_TIMEOUT: n1 still has 2 replicas. The drain continues in the background; ask again to keep waiting, see /v1/partitions for the reason, or POST to /v1/members/ID/undrain to end it.",
       "504 E_TIMEOUT: n1 is being removed. GET /v1/members to check.",
       "503 E_NO_QUORUM: these groups would never have a quorum again: "a" of the table "users", "b" of the table "users". Start and drain the node. If its data is lost, add ?force=true. Those partitions then refuse writes and consistent reads for good.",
+      "409 E_PLACEMENT: for the group "a" of the table "users", add 1 node, or lower quorate:replicas.",
       "409 E_PLACEMENT: n1 cannot be drained: no node has tables. Add it to the option records of the nodes that should hold the group.",
       "409 E_PLACEMENT: n1 cannot be drained: regions allows only "eu". The nodes that can hold tables are in "us". Add a node, or change quorate:regions.",
       "409 E_PLACEMENT: n1 cannot be drained: quorate:leader-region is "eu". The nodes that can hold tables are in "us". Add a node in "eu", or change quorate:leader-region.",

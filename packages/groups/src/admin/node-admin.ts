@@ -1,4 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
+import { nodeAdvice } from '@quorate/interface/internal';
 import { propose } from '../directory/propose.ts';
 import type { GroupRecord } from '../directory/records.ts';
 import type { NodeId } from '../identifiers.ts';
@@ -26,7 +27,7 @@ export class NodeAdmin {
     const awaitEmpty = (node: NodeId): void => {
       const wasUndone = (): boolean => directory.nodes.get(node)?.isDraining === false;
       const obstacle = (): ConsensusError => {
-        const text = `${name} still has ${this.loadOf(node)}. The drain continues in the background; call listGroups to see why, or undrain to end it.`;
+        const text = `${name} still has ${this.loadOf(node)}. The drain continues in the background; ${nodeAdvice.followDrain.node} to end it.`;
         const full = [...directory.nodes.values()].filter(({ isFull, isDraining }) => isFull === true && !isDraining);
         return new ConsensusError('E_TIMEOUT', full.length === 0 ? text : `${text} ${describeFull(full)}`, 'unknown');
       };
@@ -68,12 +69,14 @@ export class NodeAdmin {
     const { context } = this;
     const { directory, directoryReplica, self } = context;
     const obstacle = (): ConsensusError =>
-      new ConsensusError('E_TIMEOUT', `${name} is being removed. Call listNodes to check.`, 'unknown');
+      new ConsensusError('E_TIMEOUT', `${name} is being removed. ${nodeAdvice.listNodes.node} to check.`, 'unknown');
     this.withNode(name, until, done, (node) =>
       survey(context, until.deadlineMs, (seen) => {
         const isDrained = directory.nodes.get(node)?.isDraining !== false && this.replicasOn(node) === 0;
         if (!isDrained && (isUp(context, node) || seen.isReached(node)))
-          return done(refusal('E_USAGE', `${name} is running and has not been drained. Call drain first, or stop it.`));
+          return done(
+            refusal('E_USAGE', `${name} is running and has not been drained. ${nodeAdvice.drainFirst.node}, or stop it.`),
+          );
         const problem = until.force === true ? undefined : this.removalProblem(node);
         if (problem !== undefined) return done(refusal('E_NO_QUORUM', `${name} cannot be removed: ${problem}`));
         return directoryReplica.changeMembers({ do: 'remove', id: node }, until.deadlineMs, (error) => {
@@ -121,13 +124,13 @@ export class NodeAdmin {
       .map((group) => this.describe(group))
       .join(', ');
     const more = lost.length > 3 ? ` and ${lost.length - 3} more` : '';
-    return `these groups would never have a quorum again: ${names}${more}. Start and drain the node. If its data is lost, pass { force: true }, and then revive, restore or drop those groups.`;
+    return `these groups would never have a quorum again: ${names}${more}. Start and drain the node. If its data is lost, ${nodeAdvice.forceRemoval.node}`;
   }
 
   /** A partition's own name does not tell an operator what it holds. */
   private describe({ name, partition }: GroupRecord): string {
     const space = partition && this.context.directory.spaces.get(partition.space);
-    return JSON.stringify(name) + (space === undefined ? '' : ` of the space ${JSON.stringify(space.name)}`);
+    return JSON.stringify(name) + (space === undefined ? '' : `${nodeAdvice.ofSpace.node}${JSON.stringify(space.name)}`);
   }
 
   private drainProblem(id: NodeId): string | undefined {

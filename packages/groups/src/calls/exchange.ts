@@ -1,5 +1,6 @@
 import { ConsensusError, consensusErrorCodes, decodeText, encodeText } from '@quorate/interface';
 import type { ConsensusErrorCode, Host, Lane } from '@quorate/interface';
+import { splitCode } from '@quorate/interface/internal';
 import type { NodeId } from '../identifiers.ts';
 import type { Channel, NodeNetwork } from '../network/node-network.ts';
 
@@ -145,8 +146,12 @@ export class Exchange {
 
 function decodeError(body: Uint8Array): ConsensusError {
   const message = decodeText(body.subarray(1)) ?? '';
-  const known = consensusErrorCodes.find((code) => message.startsWith(`${code}: `));
+  const { code, text } = splitCode(message);
+  const known = consensusErrorCodes.find((one) => one === code);
   // A newer release may have more codes.
-  const text = known === undefined ? message : message.slice(known.length + 2);
-  return new ConsensusError(known ?? 'E_UNAVAILABLE', text, body[0] === 0 ? 'not-applied' : 'unknown');
+  return new ConsensusError(
+    known ?? 'E_UNAVAILABLE',
+    known === undefined ? message : text,
+    body[0] === 0 ? 'not-applied' : 'unknown',
+  );
 }

@@ -1,5 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { ConsensusErrorCode, Consistency, StateMachine } from '@quorate/interface';
+import { textOf } from '@quorate/interface/internal';
 import type { Done } from '@quorate/replica';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
@@ -263,8 +264,4 @@ function overloaded(): ConsensusError {
 
 function stopped(): ConsensusError {
   return refused('E_STOPPED', 'this node is closed or has failed. Call another node.');
-}
-
-function textOf({ code, message }: ConsensusError): string {
-  return message.slice(code.length + ': '.length);
 }

@@ -1,3 +1,4 @@
+import { filled, placementAdvice } from '@quorate/interface/internal';
 import type { GroupId } from '../identifiers.ts';
 
 // The groups of spaces have names and machine keys of their own, which no other group may take.
@@ -31,5 +32,5 @@ export function optionOf(machine: string): readonly [option: 'machines' | 'recor
 /** Names a machine for a message, as the program knows it. */
 export function describeMachine(machine: string): string {
   const [option, key] = optionOf(machine);
-  return `${option === 'records' ? 'the records' : 'the machine'} "${key}"`;
+  return option === 'records' ? filled(placementAdvice.records.node, key) : `the machine "${key}"`;
 }

@@ -1,3 +1,4 @@
+import { filled, placementAdvice, placementCauses } from '@quorate/interface/internal';
 import { describeMachine, optionOf } from '../directory/partition-names.ts';
 import type { FailureDomain, Locality, Placement } from './placement.ts';
 
@@ -64,45 +65,49 @@ export function placementProblem(
       : `no node has ${describeMachine(machine)}. Add it to the option ${optionOf(machine)[0]} of the nodes that should hold the group.`;
   const eligible = able.filter((node) => isInRegions(node, placement));
   const known = `The nodes that can hold ${describeMachine(machine)} are in ${regionsOf(able)}`;
-  if (eligible.length === 0) return `regions allows only ${quoted(regions ?? [])}. ${known}. Add a node, or change regions.`;
+  if (eligible.length === 0)
+    return `${placementCauses.regions} ${quoted(regions ?? [])}. ${known}. Add a node, or ${placementAdvice.changeRegions.node}.`;
   if (leaderRegion !== undefined && !eligible.some(({ region }) => region === leaderRegion))
-    return `leaderRegion is "${leaderRegion}". ${known}. Add a node in "${leaderRegion}", or change leaderRegion.`;
+    return `${placementAdvice.leaderRegion.node} is "${leaderRegion}". ${known}. Add a node in "${leaderRegion}", or change ${placementAdvice.leaderRegion.node}.`;
 
   const voters = placement.replicas ?? (survive !== undefined || eligible.length >= 3 ? 3 : 1);
   const which = `with ${describeMachine(machine)}${regions === undefined ? '' : ` in ${quoted(regions)}`}`;
   const draining = all.filter((node) => node.isDraining && runs(node, machine) && isInRegions(node, placement)).length;
   const besides = draining === 0 ? '' : ` (not counting ${draining} draining)`;
   const spare = voters - votersNeeded(voters);
-  if (spare < 0) return `the protocol's quorums need more than ${count(voters, 'voter')}. Raise replicas, or change the quorums.`;
+  if (spare < 0)
+    return `the protocol's quorums need more than ${count(voters, 'voter')}. ${placementAdvice.raiseReplicas.node}, or change the quorums.`;
   if (survive !== undefined && spare === 0)
-    return `a group of ${count(voters, 'voter')} needs all of them, so it cannot survive the loss of a ${survive}. Raise replicas, or omit survive.`;
+    return `a group of ${count(voters, 'voter')} needs all of them, so it cannot survive the loss of a ${survive}. ${placementAdvice.raiseReplicas.node}, or ${placementAdvice.omitSurvive.node}.`;
   const missing = survive === undefined ? 0 : voters - capacity(eligible, survive, spare);
   if (survive !== undefined && missing > 0) {
     const narrower = failureDomains.findLast((kind) => capacity(eligible, kind, spare) >= voters);
-    const weaker = narrower === undefined ? 'omit survive' : `set survive to "${narrower}"`;
+    const weaker =
+      narrower === undefined ? placementAdvice.omitSurvive.node : `${placementAdvice.setSurvive.node} to "${narrower}"`;
     // With too few nodes, a weaker placement alone would be refused too.
-    const lower = eligible.length < voters && placement.replicas !== undefined ? 'lower replicas and ' : '';
+    const lower =
+      eligible.length < voters && placement.replicas !== undefined ? `${placementAdvice.lowerReplicas.node} and ` : '';
     return (
       `to survive the loss of a ${survive}, ${voters} voters need at least ${Math.ceil(voters / spare)} ${survive}s with at most ${spare} in each. ` +
       `The cluster has ${count(eligible.length, 'node')} ${which}${besides}, in ${count(capacity(eligible, survive, 1), survive)}. ` +
-      `Add ${count(missing, 'node')} in other ${survive}s (the option ${survive} of openNode), or ${lower}${weaker}.`
+      `Add ${count(missing, 'node')} in other ${survive}s (${filled(placementAdvice.locality.node, survive)}), or ${lower}${weaker}.`
     );
   }
   if (eligible.length >= voters) return undefined;
-  return `${voters} replicas need ${voters} nodes ${which}, but the cluster has ${eligible.length}${besides}. Add ${count(voters - eligible.length, 'node')}, or lower replicas.`;
+  return `${voters} replicas need ${voters} nodes ${which}, but the cluster has ${eligible.length}${besides}. Add ${count(voters - eligible.length, 'node')}, or ${placementAdvice.lowerReplicas.node}.`;
 }
 
 /** Returns a problem if `regions` names a region without nodes. A typo there would otherwise cost replicas without notice. */
 export function unknownRegionProblem({ regions = [] }: Placement, nodes: readonly Locality[]): string | undefined {
   const unknown = regions.filter((name) => !nodes.some(({ region }) => region === name));
   if (unknown.length === 0) return undefined;
-  return `no node is in ${quoted(unknown)}. The nodes are in ${regionsOf(nodes)}. Add a node there, or correct regions.`;
+  return `no node is in ${quoted(unknown)}. The nodes are in ${regionsOf(nodes)}. Add a node there, or ${placementAdvice.correctRegions.node}.`;
 }
 
 /** Says in two sentences that these nodes are full, and what to do about it. */
 export function describeFull(nodes: readonly { readonly name: string }[]): string {
   const names = nodes.map(({ name }) => name).toSorted();
-  return `Full nodes take no new replicas: ${names.join(', ')}. Delete data, raise their quota or memory, or add nodes.`;
+  return `${placementCauses.fullNodes}: ${names.join(', ')}. Delete data, raise their quota or memory, or add nodes.`;
 }
 
 function regionsOf(nodes: readonly Locality[]): string {

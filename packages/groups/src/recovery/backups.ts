@@ -1,5 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Consistency } from '@quorate/interface';
+import { textOf } from '@quorate/interface/internal';
 import type { CapturedState } from '@quorate/replica';
 import { plainGroupNamed, refusal } from '../admin/lookups.ts';
 import { catchUp } from '../directory/propose.ts';
@@ -230,10 +231,7 @@ function noQuorum({ code }: ConsensusError): ConsensusError {
   );
 }
 
-function interrupted({ code, message }: ConsensusError): ConsensusError {
-  const cause = message
-    .slice(code.length + ': '.length)
-    .split('. ')[0]
-    ?.replace(/\.$/u, '');
-  return refusal(code, `the backup was interrupted: ${cause}. Take another one.`);
+function interrupted(error: ConsensusError): ConsensusError {
+  const cause = textOf(error).split('. ')[0]?.replace(/\.$/u, '');
+  return refusal(error.code, `the backup was interrupted: ${cause}. Take another one.`);
 }

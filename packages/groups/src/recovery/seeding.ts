@@ -1,5 +1,6 @@
 import { at, failure, invariant } from '@quorate/interface';
 import type { ConsensusError, CoreKind, Failure, Recovery } from '@quorate/interface';
+import { textOf } from '@quorate/interface/internal';
 import { seedStorage } from '@quorate/replica';
 import type { InitialState } from '@quorate/replica';
 import { members, refusal } from '../admin/lookups.ts';
@@ -58,7 +59,7 @@ export class Seeding {
       (error, id) => {
         this.reserving--;
         // A reservation has no effect that the caller could see.
-        if (error !== undefined) return done(refusal(error.code, error.message.slice(error.code.length + ': '.length)));
+        if (error !== undefined) return done(refusal(error.code, textOf(error)));
         const finish: Seeded = (problem) => {
           this.owned.delete(id);
           this.sweepSoon();

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { advice, filled } from '@quorate/interface/internal';
 import { inOptionTerms } from '@quorate/member/assembly';
 import { describe, expect, test } from 'vitest';
 import { inNodeTerms } from '../../src/api/node-terms.ts';
@@ -25,4 +26,9 @@ describe.each([
     // A node's directory is an embedded member, and an error may pass a boundary both as an event and as an exception.
     expect([inOptionTerms(member), inNodeTerms(member), inOptionTerms(node)]).toEqual([member, node, node]);
   });
+});
+
+test('the record has every entry of the catalogue, as it is written', () => {
+  const written = Object.values(advice).map((entry) => filled('operator' in entry ? entry.operator : entry.member, 'x'));
+  expect(written.filter((wording) => !current.some((text) => text.written.includes(wording)))).toEqual([]);
 });

@@ -71,7 +71,12 @@ export function optionsError(
   { of, error = usageError }: Pick<OptionTable<object>, 'of' | 'error'>,
   problems: readonly string[],
 ): Error {
-  return error(`invalid ${of} options: ${problems.join('; ')}.`);
+  return error(`${invalidOptions(of)}${problems.join('; ')}.`);
+}
+
+/** The words with which an `optionsError` introduces its problems. */
+export function invalidOptions(of: string): string {
+  return `invalid ${of} options: `;
 }
 
 function usageError(text: string): Error {

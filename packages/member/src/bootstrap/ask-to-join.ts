@@ -1,6 +1,8 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { decodeConfig, failure, parseFrame } from '@quorate/interface';
 import type { Failure, Host, StateMachine, Transport, TransportFailure, TransportHandlers } from '@quorate/interface';
+import { advice, splitCode } from '@quorate/interface/internal';
+import { isMembersOnlyRefusal } from '@quorate/replica/internal';
 import { anonymousHello } from './join-cluster.ts';
 import type { AssignedIdentity } from './join-cluster.ts';
 import type { IdentityRequest } from './member-identity.ts';
@@ -23,8 +25,7 @@ const retryMs = 200;
 /** The refusals that a member would repeat. Anything else may pass, for example while the cluster starts or elects a leader. */
 const finalRefusal = /^E_(?:PERMISSION|CLUSTER_ID|PROTOCOL|SERVICE|VERSION|TLS_IDENTITY|MEMBER_EXISTS|TOO_LARGE|USAGE): /u;
 
-const oldRelease =
-  'E_VERSION: the member runs a release that cannot let members join by themselves. Upgrade it and open it with { allowJoin: true }, or call addMember and open the new member with the option "existing".';
+const oldRelease = `E_VERSION: the member runs a release that cannot let members join by themselves. Upgrade it and open it with { allowJoin: true }${advice.orAddMember.member}.`;
 
 /**
  * Asks the members at the given URLs in turn to add this one, until one does, all have refused for good, or the time is up.
@@ -65,8 +66,8 @@ async function askInTurn(
     const answer = await ask(url, Math.min(deadlineMs, host.monotonicMs() + answerMs));
     if (typeof answer === 'object') return answer;
     if (answer !== undefined && finalRefusal.test(answer)) {
-      const [code = '', ...text] = answer.split(': ');
-      if (waiting.length === 0) return failure(code, `cannot join through ${url}: ${text.join(': ')}`, 78);
+      const { code = '', text } = splitCode(answer);
+      if (waiting.length === 0) return failure(code, `cannot join through ${url}: ${text}`, 78);
     } else waiting.push(url);
     if (answer !== undefined && answer !== reasons.get(url)) report(`cannot join through ${url} yet: ${answer}`);
     if (answer !== undefined) reasons.set(url, answer);
@@ -111,7 +112,7 @@ function handlersOf(
     },
     frame: (_link, bytes) => receive(answerIn(bytes, peerUrls)),
     // The first release takes the request for a native client that has dialled the wrong port.
-    trouble: (_peer, text) => receive(text.startsWith('E_PROTOCOL: this address is for members') ? oldRelease : text),
+    trouble: (_peer, text) => receive(isMembersOnlyRefusal(text) ? oldRelease : text),
     unreachable: () => receive(undefined),
     linkDown: () => receive(undefined),
     linkUp: () => undefined,

@@ -1,5 +1,6 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { CoreKind, Failure, StateMachine } from '@quorate/interface';
+import { advice } from '@quorate/interface/internal';
 import { forceStorage } from '@quorate/replica';
 import { newDiskId, randomHex } from './member-ids.ts';
 import type { MemberIdentity, IdentityRequest } from './member-identity.ts';
@@ -7,7 +8,7 @@ import { readStored, setMark, unsupported, withOpenStorage } from './stored-memb
 
 const warning =
   'forcing a new cluster with only this member. Writes that only the others held are lost, and writes that were never acknowledged may ' +
-  'appear. Stop the old members first: a majority of them would go on serving clients. Leave --force-new-cluster out at the next start.';
+  `appear. Stop the old members first: a majority of them would go on serving clients. ${advice.forceOnlyOnce.operator}`;
 
 /** The parts of the member that will start after the new cluster is forced. */
 export interface ForcedProgram {
@@ -34,7 +35,7 @@ export async function forceNewCluster(
   // cluster.
   if (stored.marks.includes('forced')) {
     report(
-      '--force-new-cluster is ignored, because the last start had it too. To force another new cluster, start once without it.',
+      `${advice.forceIsIgnored.operator}, because the last start had it too. To force another new cluster, start once without it.`,
     );
     return identity;
   }
@@ -67,6 +68,6 @@ export async function forceNewCluster(
 
 const noDataToForce = failure(
   'E_CLUSTER_STATE',
-  '--force-new-cluster needs the data directory of a surviving member, but this one holds no entries. Correct --data-dir.',
+  `${advice.forceNeedsData.operator}, but this one holds no entries. ${advice.correctDirectory.operator}.`,
   78,
 );

@@ -1,6 +1,7 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { decodeConfig, failure, isFailure, parseFrame } from '@quorate/interface';
 import type { Failure, Hello, LinkId, Transport, TransportHandlers } from '@quorate/interface';
+import { advice } from '@quorate/interface/internal';
 import type { MemberIdentity, IdentityRequest } from './member-identity.ts';
 
 /** The part of its identity that a new member gets from the running cluster. */
@@ -21,7 +22,7 @@ export async function joinCluster(
   joinTransport: () => Promise<Transport | Failure>,
 ): Promise<AssignedIdentity | Failure> {
   const others = request.cluster.filter(({ name }) => name !== request.name);
-  if (others.length === 0) return cannotJoin(request, '--initial-cluster names no other member to ask');
+  if (others.length === 0) return cannotJoin(request, advice.nobodyToAsk.operator);
   const transport = await joinTransport();
   if (isFailure(transport)) return transport;
   let trouble = 'no answer';
@@ -30,9 +31,7 @@ export async function joinCluster(
   const timers: { cancel(): void }[] = [];
   const after = (delayMs: number, run: () => void): void => void timers.push(host.at(host.monotonicMs() + delayMs, run));
   const result = await new Promise<AssignedIdentity | Failure>((resolve) => {
-    after(timeoutMs, () =>
-      resolve(cannotJoin(request, answered ?? `no member in --initial-cluster could be reached (${trouble})`)),
-    );
+    after(timeoutMs, () => resolve(cannotJoin(request, answered ?? `${advice.nobodyReached.operator} (${trouble})`)));
     const frame = (link: LinkId, bytes: Uint8Array): void => {
       const answer = assignedIdentityIn(bytes, request);
       if (typeof answer === 'object') return resolve(answer);
@@ -78,7 +77,7 @@ function clientHandlers(
       const hello = runtimeCodec.decode(bytes);
       if (hello?.kind !== 'hello') return { refuse: 'E_PROTOCOL: no member answers at this address.' };
       if (protocol !== undefined && hello.protocol !== '' && hello.protocol !== protocol) {
-        const text = `the cluster runs ${hello.protocol}, but this member was started with ${protocol}. Correct --protocol.`;
+        const text = `the cluster runs ${hello.protocol}, but this member was started with ${protocol}. ${advice.correctProtocol.operator}.`;
         fail(failure('E_PROTOCOL', text, 78));
         return { refuse: `E_PROTOCOL: a new member was started with ${protocol}. It has stopped.` };
       }
@@ -105,16 +104,14 @@ function assignedIdentityIn(bytes: Uint8Array, { peerUrls }: IdentityRequest): A
   if (own === undefined) return `the cluster has no member at ${peerUrls.join(',')}`;
   // An empty directory must never take over a voter's id, because the votes and promises that the voter had stored are lost.
   if (!(genesis.next ?? genesis).learners.includes(own.id) || genesis.voters.includes(own.id))
-    return `member ${own.id.toString(16)} at this address is a voter, which cannot start without its data. If the data is lost, remove the member (etcdctl member remove ID; other services: DELETE /v1/members/ID), then add it again`;
+    return `member ${own.id.toString(16)} at this address is a voter, which cannot start without its data. If the data is lost, ${advice.removeVoter.operator}, then add it again`;
   return { self: own.id, clusterId: message.clusterId, genesis };
 }
 
 function cannotJoin({ directory = 'the storage' }: JoinRequest, why: string): Failure {
-  const advice =
-    'Correct --data-dir if the data is elsewhere. To add the member, run etcdctl member add NAME --peer-urls=http://HOST:PORT (other services: POST /v1/members). A member of a new cluster starts with --initial-cluster-state new';
   return failure(
     'E_CLUSTER_STATE',
-    `--initial-cluster-state is "existing", but ${directory} has no member data, and ${why}. ${advice}.`,
+    `${advice.existingIsSet.operator}, but ${directory} has no member data, and ${why}. ${advice.addFirst.operator}.`,
     78,
   );
 }

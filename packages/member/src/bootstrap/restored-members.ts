@@ -1,5 +1,6 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { Config, Failure } from '@quorate/interface';
+import { advice } from '@quorate/interface/internal';
 import type { IdentityRequest } from './member-identity.ts';
 import { readStored } from './stored-member.ts';
 
@@ -22,9 +23,9 @@ export async function restoredMembersCheck({
     const others = cluster.map(({ name }) => name).filter((name) => !restored.includes(name));
     if (others.length === 0 || config.id > firstConfigId || config.members.length !== restored.length) return undefined;
     const text =
-      `${stored.directory ?? 'the storage'} was restored as a new cluster of ${restored.join(', ')}, but --initial-cluster also lists ` +
-      `${others.join(', ')}. If their cluster still runs, remove this member there, add it again, and start it without data and ` +
-      `with --initial-cluster-state existing. If not, restore every member with the whole list, or list only ${restored.join(', ')} and add the others afterwards.`;
+      `${stored.directory ?? 'the storage'} was restored as a new cluster of ${restored.join(', ')}, ${advice.alsoLists.operator} ` +
+      `${others.join(', ')}. If their cluster still runs, remove this member there, add it again, and ` +
+      `${advice.startWithoutData.operator}. If not, restore every member with the whole list, or list only ${restored.join(', ')} and add the others afterwards.`;
     return failure('E_CLUSTER_STATE', text, 78);
   };
 }

@@ -1,5 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { StateMachine } from '@quorate/interface';
+import { textOf } from '@quorate/interface/internal';
 import type { ReplicaOptions } from '@quorate/replica';
 import type { JoinSettings } from '../bootstrap/ask-to-join.ts';
 import type { ClusterMember } from '../bootstrap/member-ids.ts';
@@ -36,7 +37,7 @@ export function joinRulesOf<M>({ allowJoin, token }: ResolvedOptions<M>, rules: 
       // Names and URLs are compared as text, so another spelling could hide that a URL is taken.
       return normal === url ? undefined : `write it as ${normal}.`;
     } catch (error) {
-      if (error instanceof ConsensusError) return error.message.replace('E_USAGE: ', '');
+      if (error instanceof ConsensusError) return textOf(error);
       throw error;
     }
   };

@@ -11,6 +11,7 @@ import type {
   StateMachine,
   Tenure,
 } from '@quorate/interface';
+import { splitCode } from '@quorate/interface/internal';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 
@@ -151,9 +152,9 @@ export class GuardedMachine<M> {
         try {
           return next(maxBytes);
         } catch (error) {
-          const { message } = error as Partial<Error>;
-          if (message?.startsWith('E_COMPACTED: ') !== true) return this.refusal('AnswerReader.next', threw(error, ''), error);
-          return this.member.error('E_COMPACTED', message.slice('E_COMPACTED: '.length), 'not-applied');
+          const { code, text } = splitCode((error as Partial<Error>).message ?? '');
+          if (code !== 'E_COMPACTED') return this.refusal('AnswerReader.next', threw(error, ''), error);
+          return this.member.error('E_COMPACTED', text, 'not-applied');
         }
       },
       close: () => void this.contain('AnswerReader.close', () => answer.close()),

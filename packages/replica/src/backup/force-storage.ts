@@ -12,6 +12,7 @@ import {
   placeEntries,
 } from '@quorate/interface';
 import type { Config, EntryBatch, Failure, JournalBatch, MemberId, Recovered, Storage } from '@quorate/interface';
+import { advice } from '@quorate/interface/internal';
 import { appendDurably, recoveryEntries, tokenJumpEntry } from './recovery-entries.ts';
 import type { StampedRecovery } from './recovery-entries.ts';
 
@@ -46,8 +47,7 @@ export function forceStorage(storage: Storage, options: ForceOptions, done: (fai
     }
     const batch = singleMemberBatch(recovered, options);
     if (batch === undefined) {
-      const text =
-        '--force-new-cluster needs the data directory of a surviving member, but this directory has no log entries. Correct --data-dir.';
+      const text = `${advice.forceNeedsData.operator}, but this directory has no log entries. ${advice.correctDirectory.operator}.`;
       return done(failure('E_CLUSTER_STATE', text, 78));
     }
     invariant(storage.rememberCluster !== undefined, 'forcing a new cluster needs Storage.rememberCluster');

@@ -9,6 +9,7 @@ import type {
   Transport,
   TransportHandlers,
 } from '@quorate/interface';
+import { textOf } from '@quorate/interface/internal';
 import type { PeerAdmission } from '../peers/admission.ts';
 import type { Apply } from '../apply/apply.ts';
 import { Answers, ClientLink } from './client-answers.ts';
@@ -219,7 +220,7 @@ export class NativeClientServer<M> {
   private logIn({ state, guard }: Client, { user, password, token }: ClientLogin): boolean {
     if (guard === undefined || Math.max(user.length, password.length, token.length) > maxCredentialLength) return false;
     guard.logIn({ user, password, token }, (error) => {
-      const text = error?.message.replace(`${error.code}: `, '') ?? '';
+      const text = error === undefined ? '' : textOf(error);
       this.member.post(() => this.send(state, { kind: 'client-logged-in', code: error?.code, text }, []));
     });
     return true;

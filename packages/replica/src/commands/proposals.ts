@@ -1,5 +1,6 @@
 import { at, ConsensusError, invariant, payloadBytes } from '@quorate/interface';
 import type { ConsensusErrorCode, Forward, Index, LinkId, RejectReason, PrepareFailed } from '@quorate/interface';
+import { splitCode, textOf } from '@quorate/interface/internal';
 import type { Apply } from '../apply/apply.ts';
 import type { ClusterClock } from './cluster-clock.ts';
 import { CommandSlab } from './command-slab.ts';
@@ -10,7 +11,7 @@ import type { Forwarding, FailedPrepare } from './forwarding.ts';
 import type { Member } from '../member.ts';
 import { commandOverheadBytes } from '../memory/memory-gate.ts';
 import type { DiskGuard } from '../snapshots/disk-guard.ts';
-import { Refusals, textOf } from './refusals.ts';
+import { Refusals } from './refusals.ts';
 import { sequenceAt, RunBuilder, SequenceList } from './run-builder.ts';
 import type { BatchSequences } from './run-builder.ts';
 import { waiterFlags, Waiters, waiterStates } from './waiters.ts';
@@ -60,8 +61,6 @@ export interface ProposalParts<M> {
 const small = { slabBytes: 1024, waiters: 8 };
 
 const memoryRetryMs = 2;
-/** Marks the refusal of a full state among the failures of `prepare`, which travel as texts. */
-const quotaPrefix = 'E_QUOTA: ';
 
 const refusalCodes: Record<RejectReason, ConsensusErrorCode> = {
   'not-leader': 'E_NOT_LEADER',
@@ -411,10 +410,11 @@ export class Proposals<M> {
     const { member, forwarding } = this.parts;
     return forwarding.eachPrepareFailure({ link, message, raw }, (sequence, why) => {
       if (!this.waiters.isDispatched(sequence)) return;
-      const code = why.startsWith(quotaPrefix) ? 'E_QUOTA' : 'E_STATE_MACHINE';
+      // The failures of `prepare` travel as texts, and only the refusal of a full state keeps its code.
+      const { code, text } = splitCode(why);
       this.refusals.unprepared(
         sequence,
-        member.error(code, code === 'E_QUOTA' ? why.slice(quotaPrefix.length) : why, 'not-applied'),
+        code === 'E_QUOTA' ? member.error(code, text, 'not-applied') : member.error('E_STATE_MACHINE', why, 'not-applied'),
       );
     });
   }

@@ -1,5 +1,6 @@
 import { at } from '@quorate/interface';
 import type { ConsensusError, ConsensusErrorCode } from '@quorate/interface';
+import { textOf } from '@quorate/interface/internal';
 import type { Apply } from '../apply/apply.ts';
 import type { InDoubtCommands } from './in-doubt-commands.ts';
 import type { Forwarding } from './forwarding.ts';
@@ -154,9 +155,4 @@ export class Refusals<M> {
     inDoubt.ended(sequence);
     waiters.answer(sequence, error, undefined);
   }
-}
-
-/** The text of an error without its code. */
-export function textOf({ code, message }: ConsensusError): string {
-  return message.slice(code.length + ': '.length);
 }

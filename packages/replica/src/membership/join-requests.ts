@@ -1,5 +1,6 @@
 import { encodeConfig, frameHead, frameTypes } from '@quorate/interface';
 import type { Config, ConsensusError, LinkId, Presence, RuntimeMessage, TransportHandlers } from '@quorate/interface';
+import { textOf } from '@quorate/interface/internal';
 import type { Member } from '../member.ts';
 import type { Links } from '../peers/links.ts';
 import type { ChangeCall } from './change-call.ts';
@@ -81,8 +82,7 @@ export class JoinRequests<M> {
       if (!this.requests.has(request.link)) return;
       if (config !== undefined) this.decide(request, config);
       else if (error?.code === 'E_CONFIG_ID') this.call(request, { do: 'list' });
-      else if (error !== undefined)
-        this.refuse(request.link, { code: error.code, text: error.message.slice(error.code.length + 2) });
+      else if (error !== undefined) this.refuse(request.link, { code: error.code, text: textOf(error) });
     };
     request.call = membership.begin(step, request.deadlineMs, (error, config) => member.post(() => done(error, config)));
     request.call.onlyConfigId = onlyConfigId;

@@ -1,4 +1,5 @@
 import type { Config, Hello, LinkKind, MemberId, MemberInfo, Presence } from '@quorate/interface';
+import { advice, filled } from '@quorate/interface/internal';
 import type { ReplicaOptions } from '../replica-options.ts';
 import type { MemberRequest } from './member-calls.ts';
 import { memberName } from './member-name.ts';
@@ -18,7 +19,7 @@ export function joinProblem<M>(
   if (listener === 'client')
     return 'E_PROTOCOL: this address is for native clients. Set the option "join" to the peer URL of a member.';
   if (allowJoin === undefined)
-    return `E_PERMISSION: ${name} does not let members join by themselves. Open it with { allowJoin: true }, or call addMember and open the new member with the option "existing".`;
+    return `E_PERMISSION: ${name} does not let members join by themselves. Open it with { allowJoin: true }${advice.orAddMember.member}.`;
   if (join?.token !== allowJoin.token)
     return `E_CLUSTER_ID: ${name} has another cluster token. Check the address, and give both members the same option "token".`;
   if (protocol !== core.protocol)
@@ -68,7 +69,7 @@ export function nextJoinStep(
 function taken(config: Config, { id, peerUrls }: MemberInfo, role: string): Refusal {
   return {
     code: 'E_MEMBER_EXISTS',
-    text: `the name or URL belongs to the ${role} ${memberName(config, id)} at ${peerUrls.join(',')}, and an empty storage cannot take its place. Open that member with its own storage, or choose another name and URL. If its data is lost, call removeMember(${id}) first.`,
+    text: `the name or URL belongs to the ${role} ${memberName(config, id)} at ${peerUrls.join(',')}, and an empty storage cannot take its place. Open that member with its own storage, or choose another name and URL. If its data is lost, ${filled(advice.removeFirst.member, id)}.`,
   };
 }
 
@@ -77,6 +78,6 @@ function crowded(config: Config): Refusal | undefined {
   if (waiting.length < maxJoiners) return undefined;
   return {
     code: 'E_OVERLOADED',
-    text: `${waiting.length} members are still joining: ${waiting.join(', ')}. Wait until they have caught up, or call removeMember for those that will not start.`,
+    text: `${waiting.length} members are still joining: ${waiting.join(', ')}. Wait until they have caught up, or ${advice.removeJoiners.member} that will not start.`,
   };
 }

@@ -1,4 +1,4 @@
-import { describeMachine, failure, isChanged, isSameMachine, noDataAdvice } from '@quorate/interface';
+import { describeMachine, failure, isChanged, isSameMachine } from '@quorate/interface';
 import type {
   Admission,
   CertificateCredentials,
@@ -10,13 +10,13 @@ import type {
   MemberId,
   MemberInfo,
 } from '@quorate/interface';
+import { advice } from '@quorate/interface/internal';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 import { maxMembers } from '../membership/plan-change.ts';
-import { joinAdvice, removedRefusal } from '../membership/error-texts.ts';
 import { joinProblem } from '../membership/join-rules.ts';
-import { versionRefusal } from '../versions/version-refusal.ts';
+import { isWipedRefusalOf, removedRefusal, versionRefusal, wipedRefusal, wrongListenerRefusal } from './parsed-refusals.ts';
 
 /** The version of the wire protocol between replicas. */
 export const wireVersion = 1;
@@ -151,15 +151,12 @@ export class PeerAdmission<M> {
       return `E_VERSION: no common wire version (got=${hello.minVersion}-${hello.maxVersion}, allowed=${wireVersion}). Upgrade the older side.`;
     }
     if (hello.machine !== undefined && !isSameMachine(hello.machine, this.own)) {
-      return `E_SERVICE: this cluster runs ${describeMachine(this.own)} (got=${describeMachine(hello.machine)}). Run each service as a separate cluster, with its own --data-dir and with different addresses or a different --initial-cluster-token.`;
+      return `E_SERVICE: this cluster runs ${describeMachine(this.own)} (got=${describeMachine(hello.machine)}). Run each service as a separate cluster, ${advice.separateClusters.operator}.`;
     }
     if (hello.join !== undefined) return joinProblem(hello, listener, options) ?? this.versionProblem(hello);
     // A joining process with an empty data directory connects as a client to ask for the member list.
     if (hello.role === 'client' && hello.presence !== undefined) return undefined;
-    if (hello.role !== listener) {
-      const right = listener === 'client' ? 'native clients' : 'members';
-      return `E_PROTOCOL: this address is for ${right} (got=${hello.role}). Use the other address of this member.`;
-    }
+    if (hello.role !== listener) return wrongListenerRefusal(listener, hello.role);
     return listener === 'client' ? undefined : this.memberProblem(hello);
   }
 
@@ -182,7 +179,7 @@ export class PeerAdmission<M> {
     const configured = info?.diskId === '' ? undefined : info?.diskId;
     const known = this.disks.get(hello.member) ?? first ?? configured;
     if (hello.diskId === '' || (known !== undefined && known !== hello.diskId)) {
-      return `E_MEMBER_WIPED: ${name} has a different data directory than at first contact (got=${hello.diskId}, allowed=${known ?? 'any'}). Start it with the data directory that it had before (--data-dir). ${noDataAdvice}`;
+      return wipedRefusal(name, hello.diskId, known);
     }
     const newest = this.incarnations.get(hello.member) ?? 0;
     if (hello.incarnation < newest) {
@@ -210,7 +207,7 @@ export class PeerAdmission<M> {
     if (roster.mayBeNewMember(presence)) {
       if (roster.presences.has(id) || roster.presences.size < 2 * maxMembers) return undefined;
     } else if (isChanged(config)) return removedRefusal(id, config.id);
-    return `E_NOT_MEMBER: ${id.toString(16)} is not in configuration ${config.id}. ${joinAdvice}`;
+    return `E_NOT_MEMBER: ${id.toString(16)} is not in configuration ${config.id}. ${advice.addAndStart.operator}`;
   }
 
   /**
@@ -239,13 +236,10 @@ export class PeerAdmission<M> {
     return `E_TLS_IDENTITY: ${info.name} presented the certificate or key ${JSON.stringify(commonName)}, which ${why}. Give ${info.name} a certificate for its own name and host, and give every member the trusted CA file; with CURVE, list its key with its name and peer URL.`;
   }
 
-  /**
-   * True if `text` is a peer's `E_MEMBER_WIPED` refusal of this member's own disk id. It parses the text that `memberProblem`
-   * writes on the peer.
-   */
+  /** True if `text` is a peer's `E_MEMBER_WIPED` refusal of this member's own disk id. */
   namesOwnDisk(text: string): boolean {
     const { identity } = this.member;
-    return identity !== undefined && text.startsWith('E_MEMBER_WIPED:') && text.includes(`(got=${identity.diskId},`);
+    return identity !== undefined && isWipedRefusalOf(text, identity.diskId);
   }
 
   /**
@@ -307,8 +301,4 @@ function isCertificate(credentials: object | undefined): credentials is Certific
   return credentials !== undefined && 'commonName' in credentials && 'covers' in credentials;
 }
 
-/** The advice for `E_CLUSTER_ID`. A data directory keeps its first cluster id, so correcting the flags alone does not help. */
-const clusterIdAdvice =
-  'All members need the same --initial-cluster and --initial-cluster-token at their first start. If one had different values, restart it with ' +
-  'the correct ones and a new --data-dir. A member that is added later, even to a forced cluster, needs an empty --data-dir and ' +
-  '--initial-cluster-state existing.';
+const clusterIdAdvice = `${advice.sameCluster.operator}. If one had different values, ${advice.restartCorrected.operator}. A member that is added later, even to a forced cluster, ${advice.addedLater.operator}.`;

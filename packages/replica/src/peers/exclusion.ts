@@ -1,17 +1,17 @@
 import { failure, noDataAdvice } from '@quorate/interface';
 import type { MemberId } from '@quorate/interface';
+import { advice, splitCode } from '@quorate/interface/internal';
 import type { PeerAdmission } from './admission.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
-import { removingConfigId } from '../membership/error-texts.ts';
-import { isVersionRefusalOf } from '../versions/version-refusal.ts';
+import { isVersionRefusalOf, removingConfigId } from './parsed-refusals.ts';
 
 /** The reason with which a member closes its links after learning that its disk was wiped. */
 export const wipedReason = 'E_MEMBER_WIPED: the data directory of this member was replaced; it cannot join';
 
 const wipedText =
   'E_MEMBER_WIPED: this is not the data directory that the other members know. It was emptied or replaced, so the votes and entries that this ' +
-  `member acknowledged are gone, and the others refuse it. Start the member with the data directory that it had before (--data-dir). ${noDataAdvice} ` +
+  `member acknowledged are gone, and the others refuse it. ${advice.ownPreviousDirectory.operator} ${noDataAdvice} ` +
   'If you restored this directory from the same backup a second time, restore the other members again too.';
 
 /**
@@ -41,7 +41,7 @@ export class Exclusion<M> {
     if (wiped) member.post(() => this.withdraw());
     if (isVersionRefusalOf(text, member.options.self))
       member.post(() => {
-        throw new MemberStop(failure('E_VERSION', text.replace('E_VERSION: ', ''), 70));
+        throw new MemberStop(failure('E_VERSION', splitCode(text).text, 70));
       });
   }
 
@@ -55,7 +55,7 @@ export class Exclusion<M> {
     // A single-member genesis commits without any peer. So with an empty directory this member has just created a second cluster,
     // and must stop.
     if (member.options.genesis.members.length === 1 && member.identity?.peerDisks.size === 0)
-      throw new MemberStop(failure('E_MEMBER_WIPED', wipedText.replace('E_MEMBER_WIPED: ', ''), 65));
+      throw new MemberStop(failure('E_MEMBER_WIPED', splitCode(wipedText).text, 65));
     if (admission.isExcluded || (member.core?.status().commit ?? 0) > 0) return;
     admission.isExcluded = true;
     this.endLinks();

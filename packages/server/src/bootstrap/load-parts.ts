@@ -2,6 +2,7 @@ import { protobufCodec } from '@quorate/codec-protobuf';
 import { nodeHost } from '@quorate/host/node';
 import { failure } from '@quorate/interface';
 import type { CoreKind, Failure, Host, MessageCodec, SharedStorage, Storage, Transport } from '@quorate/interface';
+import { advice, textOf } from '@quorate/interface/internal';
 import type { LinkBounds } from '@quorate/replica';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { CurveOptions, MemberFlags } from '../flags/member-flags.ts';
@@ -75,7 +76,7 @@ export async function loadTransport(name: string, options: TransportOptions): Pr
     // Invalid options are a bug in the caller, so that error is rethrown.
     if (error instanceof Error && 'outcome' in error) throw error;
     if (error instanceof Error && 'code' in error && (error.code === 'E_TLS' || error.code === 'E_CURVE'))
-      return failure(error.code, error.message.replace(`${error.code}: `, ''), 78);
+      return failure(error.code, textOf(error), 78);
     return unloadable(name, error);
   }
 }
@@ -87,10 +88,10 @@ export function unloadable(name: string, error: unknown): Failure {
   const [reason = ''] = String(error instanceof Error ? error.message : error).split('\n');
   const missing = /Cannot find package '([^']+)'/u.exec(reason)?.[1];
   const incomplete = reason.startsWith('Cannot find module')
-    ? 'Install the package zeromq again (in a checkout: npm run build), or use --transport tcp.'
-    : 'Use --transport tcp.';
-  const advice = missing === undefined ? incomplete : `Install the package ${missing}, or use --transport tcp.`;
-  return failure('E_TRANSPORT', `the transport ${name} cannot be loaded here (${reason}). ${advice}`, 78);
+    ? `Install the package zeromq again (in a checkout: npm run build)${advice.orUseTcp.operator}.`
+    : advice.useTcp.operator;
+  const remedy = missing === undefined ? incomplete : `Install the package ${missing}${advice.orUseTcp.operator}.`;
+  return failure('E_TRANSPORT', `the transport ${name} cannot be loaded here (${reason}). ${remedy}`, 78);
 }
 
 /** Creates a member's storage: files in a directory, or memory for experiments. */

@@ -1,3 +1,4 @@
+import { invalidOptions, textOf } from '@quorate/interface/internal';
 import { Certificates } from '@quorate/transport-tcp';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { FlagDefinition, FlagValue } from '../cli/flag-table.ts';
@@ -190,8 +191,8 @@ function problemOf(tls: TlsOptions, flags: FlagNames): string | undefined {
     void new Certificates(tls);
     return undefined;
   } catch (error) {
-    const { code, message } = error as Error & { readonly code?: string };
-    const text = message.replace(/^E_[A-Z]+: (?:invalid TLS options: )?/u, '');
+    const { code } = error as { readonly code?: string };
+    const text = textOf(error as Error).replace(invalidOptions('TLS'), '');
     if (code !== 'E_USAGE') return text;
     return text.replaceAll(/\b[a-z]+[A-Z]\w+/gu, (word) => (word in flags ? `--${flags[word as keyof TlsOptions]}` : word));
   }

@@ -1,5 +1,6 @@
 import { constants, promises as files } from 'node:fs';
 import type { SecureContext } from 'node:tls';
+import { textOf } from '@quorate/interface/internal';
 import { Certificates } from '@quorate/transport-tcp';
 import type { FlagValues } from '../cli/flag-values.ts';
 import { readTextFile } from '../cli/text-file.ts';
@@ -47,7 +48,7 @@ export async function readSourceAccess(flags: FlagValues['values']): Promise<Sou
     const { context } = new Certificates(paths).current();
     return { login, secureContext: context, hasCertificates: has('cacert') || has('cert') };
   } catch (error) {
-    throw new CommandError('E_TLS', (error as Error).message.replace(/^E_[A-Z]+: /u, ''), 78);
+    throw new CommandError('E_TLS', textOf(error as Error), 78);
   }
 }
 

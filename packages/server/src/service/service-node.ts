@@ -2,6 +2,7 @@ import type { NodeEvent } from '@quorate/groups';
 import type { DirectoryParts } from '@quorate/groups/assembly';
 import { failure, invariant } from '@quorate/interface';
 import type { ExitCode, Failure, Host, Transport } from '@quorate/interface';
+import { splitCode } from '@quorate/interface/internal';
 import { memoryGateOf } from '@quorate/replica/internal';
 import { resolveShardNodeOptions, startShardNode } from '@quorate/shards/assembly';
 import { loadSharedStorage } from '../bootstrap/load-parts.ts';
@@ -70,5 +71,5 @@ export async function startServiceNode(
 /** Converts an error of the node's own, such as `E_SERVICE` for a stored group of an unknown kind. */
 function nodeFailure(error: unknown, exit: ExitCode): Failure {
   const { code, message } = error as NodeJS.ErrnoException;
-  return code?.startsWith('E_') === true ? failure(code, message.replace(`${code}: `, ''), exit) : failureOf(error);
+  return code?.startsWith('E_') === true ? failure(code, splitCode(message).text, exit) : failureOf(error);
 }

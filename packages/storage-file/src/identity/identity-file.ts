@@ -1,5 +1,6 @@
 import { describeMachine, failure, isSameMachine, lostDataAdvice, machineMismatchText } from '@quorate/interface';
 import type { Crc32, ExpectedIdentity, Failure, Identity, MachineName } from '@quorate/interface';
+import { advice } from '@quorate/interface/internal';
 import { encodeChecked, parseChecked } from '../format/checked-json.ts';
 
 /** The version of the data directory's layout. */
@@ -53,7 +54,7 @@ export function checkIdentity(file: IdentityFile, expected: ExpectedIdentity, cr
     return refused(
       'E_PROTOCOL',
       { field: 'protocol', got: protocol, allowed: expected.protocol },
-      'Use the --protocol that wrote it, or another data directory.',
+      `${advice.useFirstProtocol.operator}, or another data directory.`,
     );
   if (protocolFormat > expected.formatVersion)
     return newer({ field: 'protocol format', got: protocolFormat, allowed: expected.formatVersion }, path);
@@ -61,7 +62,7 @@ export function checkIdentity(file: IdentityFile, expected: ExpectedIdentity, cr
     return refused(
       'E_CLUSTER_ID',
       { field: 'cluster id', got: clusterId, allowed: expected.clusterId },
-      `It belongs to ${String(name)}: use the --name, --initial-cluster and --initial-cluster-token of its first start, or another data directory.`,
+      `It belongs to ${String(name)}: ${advice.useFirstCluster.operator}, or another data directory.`,
     );
   if (member !== expected.member) {
     const mine = {
@@ -69,7 +70,7 @@ export function checkIdentity(file: IdentityFile, expected: ExpectedIdentity, cr
       got: `${typeof member === 'number' ? member.toString(16) : String(member)} (${String(name)})`,
       allowed: `${expected.member.toString(16)} (${expected.name})`,
     };
-    return refused('E_MEMBER_ID', mine, 'Use the --name and the peer URLs of its first start, or another data directory.');
+    return refused('E_MEMBER_ID', mine, `${advice.useFirstName.operator}, or another data directory.`);
   }
   return identityOf(fields) ?? damaged(path);
 }

@@ -1,5 +1,6 @@
 import { decodeConfig, decodeText, encodeConfig, encodeText, failure, isFailure } from '@quorate/interface';
 import type { Config, Disk, Failure, StorageMark, StoredMember } from '@quorate/interface';
+import { advice } from '@quorate/interface/internal';
 import { decodeOwner } from './identity-file.ts';
 import { inOrder } from '../io/loop.ts';
 import { readFile, replaceFile, writeNew } from '../io/whole-file.ts';
@@ -74,6 +75,12 @@ function makeDirectory(disk: Disk, directory: string, done: Done): void {
   disk.makeDirectory(directory, (failed) => {
     if (failed === undefined) return done();
     const [cause] = failed.text.split('. ');
-    done(failure('E_DATA_DIR', `${directory} cannot be written (${cause}). Correct --data-dir, or its permissions.`, 78));
+    done(
+      failure(
+        'E_DATA_DIR',
+        `${directory} cannot be written (${cause}). ${advice.correctDirectory.operator}, or its permissions.`,
+        78,
+      ),
+    );
   });
 }

@@ -1,3 +1,4 @@
+import { placementAdvice } from '@quorate/interface/internal';
 import { describeMachine } from '../../directory/partition-names.ts';
 import type { NodeId } from '../../identifiers.ts';
 import { describeFull, failureDomains, runs } from '../requirements.ts';
@@ -42,5 +43,5 @@ export function votersProblem(
     return `on these nodes the group would not survive the loss of a ${failureDomains[level - 1]}. ${advice}`;
   const { leaderRegion } = group.placement;
   if (leaderRegion === undefined || sites.some(({ node }) => node?.region === leaderRegion)) return undefined;
-  return `none of the nodes is in the leaderRegion "${leaderRegion}". ${advice}`;
+  return `none of the nodes is in the ${placementAdvice.leaderRegion.node} "${leaderRegion}". ${advice}`;
 }

@@ -1,0 +1,139 @@
+/**
+ * The advice about a member that differs between audiences. Code that fails writes an entry's first wording, which is also what peers
+ * receive, and `translator` replaces it where the text reaches a program. A peer truncates a long refusal, so long advice consists of
+ * several entries. If you reword an entry that peers send, keep its old wording in {@link earlierAdvice}.
+ */
+export const advice = {
+  // Adding and replacing members
+  replaceMember: {
+    operator:
+      'run etcdctl member remove ID and etcdctl member add NAME --peer-urls=http://HOST:PORT (other services: DELETE and POST at /v1/members)',
+    member: 'call removeMember(id) and addMember({ name, peerUrls }) on a running member',
+    node: 'call removeNode(name) on a running node',
+  },
+  startEmpty: {
+    operator: 'start it with an empty directory and --initial-cluster-state existing',
+    member: 'start it with an empty directory and the option "existing"',
+    node: 'open it with an empty directory and the option "join"',
+  },
+  addAndStart: {
+    operator:
+      'To add it, run etcdctl member add NAME --peer-urls=http://HOST:PORT (other services: POST /v1/members), then start it with an empty directory and --initial-cluster-state existing.',
+    member:
+      'To add it, call addMember({ name, peerUrls }) on a running member, then start it with an empty directory and the option "existing".',
+    node: 'To add it, open it with an empty directory and the option "join".',
+  },
+  addFirst: {
+    operator:
+      'Correct --data-dir if the data is elsewhere. To add the member, run etcdctl member add NAME --peer-urls=http://HOST:PORT (other services: POST /v1/members). A member of a new cluster starts with --initial-cluster-state new',
+    member:
+      'Correct the option "directory" if the data is elsewhere. To add the member, call addMember({ name, peerUrls }) on a running member. A member of a new cluster starts without the option "existing"',
+  },
+  removeVoter: {
+    operator: 'remove the member (etcdctl member remove ID; other services: DELETE /v1/members/ID)',
+    member: 'remove the member with removeMember(id)',
+    node: 'remove the member with removeNode(name)',
+  },
+  removeFirst: { member: 'call removeMember({}) first', node: 'call removeNode(name) first' },
+  removeJoiners: { member: 'call removeMember for those', node: 'call removeNode for those' },
+  orAddMember: { member: ', or call addMember and open the new member with the option "existing"', node: '' },
+  existingIsSet: { operator: '--initial-cluster-state is "existing"', member: 'the option "existing" is set' },
+  startWithoutData: {
+    operator: 'start it without data and with --initial-cluster-state existing',
+    member: 'start it without data and with the option "existing"',
+  },
+
+  // The list of members
+  nobodyToAsk: { operator: '--initial-cluster names no other member to ask', member: '"members" names no other member to ask' },
+  nobodyReached: {
+    operator: 'no member in --initial-cluster could be reached',
+    member: 'no member in the option "members" could be reached',
+  },
+  alsoLists: { operator: 'but --initial-cluster also lists', member: 'but "members" also lists' },
+  sameCluster: {
+    operator: 'All members need the same --initial-cluster and --initial-cluster-token at their first start',
+    member: 'All members need the same "members" and "token" at their first start',
+  },
+  // A data directory keeps its first cluster id, so correcting the flags alone does not help.
+  restartCorrected: {
+    operator: 'restart it with the correct ones and a new --data-dir',
+    member: 'restart it with the correct ones and a new "directory"',
+  },
+  addedLater: {
+    operator: 'needs an empty --data-dir and --initial-cluster-state existing',
+    member: 'needs an empty "directory" and the option "existing"',
+  },
+  separateClusters: {
+    operator: 'with its own --data-dir and with different addresses or a different --initial-cluster-token',
+    member: 'with its own "directory" and with different addresses or a different "token"',
+  },
+
+  // Data directories
+  correctDirectory: { operator: 'Correct --data-dir', member: 'Correct the option "directory"' },
+  correctDirectoryOrName: { operator: 'Correct --data-dir or --name', member: 'Correct the option "directory" or "name"' },
+  ownDirectory: { operator: 'Give this program its own --data-dir', member: 'Give this program its own "directory"' },
+  previousDirectory: {
+    operator: 'Start it with the data directory that it had before (--data-dir).',
+    member: 'Start it with the data directory that it had before ("directory").',
+  },
+  ownPreviousDirectory: {
+    operator: 'Start the member with the data directory that it had before (--data-dir).',
+    member: 'Start the member with the data directory that it had before ("directory").',
+  },
+  repeatFirstStart: {
+    operator:
+      'Start the member once with the --name, peer URLs, --initial-cluster and --initial-cluster-token of its first start, or use another --data-dir.',
+    member: 'Start the member once with the "name", "members" and "token" of its first start, or use another "directory".',
+  },
+  useFirstCluster: {
+    operator: 'use the --name, --initial-cluster and --initial-cluster-token of its first start',
+    member: 'use the "name", "members" and "token" of its first start',
+  },
+  useFirstName: {
+    operator: 'Use the --name and the peer URLs of its first start',
+    member: 'Use the "name" and the peer URLs of its first start',
+  },
+  anotherName: { operator: 'choose another --name', member: 'choose another "name"' },
+  moveOrForce: {
+    operator:
+      'in the flags do not match its cluster. To move the member, list the other members in --initial-cluster. To run a copy on its own, pass --force-new-cluster.',
+    member:
+      'in the options do not match its cluster. To move the member, list the other members in the option "members". To run a copy on its own, pass the option "forceNewCluster".',
+  },
+
+  // Forcing a new cluster
+  forceNeedsData: {
+    operator: '--force-new-cluster needs the data directory of a surviving member',
+    member: '"forceNewCluster" needs the data directory of a surviving member',
+  },
+  forceIsIgnored: { operator: '--force-new-cluster is ignored', member: '"forceNewCluster" is ignored' },
+  forceOnlyOnce: {
+    operator: 'Leave --force-new-cluster out at the next start.',
+    member: 'Leave "forceNewCluster" out at the next start.',
+  },
+
+  // Protocols and transports
+  correctProtocol: { operator: 'Correct --protocol', member: 'Correct the option "core"' },
+  useFirstProtocol: { operator: 'Use the --protocol that wrote it', member: 'Use the "core" that wrote it' },
+  sameFrameSize: {
+    operator: 'Give all members the same --max-request-bytes, or the same maxFrameBytes in a program.',
+    member: 'Give all members the same maxFrameBytes.',
+  },
+  useTcp: { operator: 'Use --transport tcp.', member: '' },
+  orUseTcp: { operator: ', or use --transport tcp', member: '' },
+} as const;
+
+/** The advice that only members of earlier releases write, in their refusals. */
+export const earlierAdvice = [
+  { operator: 'or correct --initial-cluster.', member: 'or correct "members".' },
+  { operator: 'or another --initial-cluster-token', member: 'or another "token"' },
+  { operator: 'and another --data-dir', member: 'and another "directory"' },
+  { operator: '(lock service: ', member: '(other services: ' },
+] as const;
+
+/** What a node's storage advises in place of `lostDataAdvice`, if it has lost the data of the whole node or of one replica. */
+export const sharedStorageAdvice = {
+  node: 'Start the node with a copy of its data directory that was made since it last ran. Without one, remove the node from the cluster, and add it again with an empty data directory.',
+  replica:
+    'Check the disk. If the replica cannot continue, replace it from the other replicas of its group, or restore the group.',
+} as const;

@@ -1,0 +1,51 @@
+// The refusals whose text the refused process acts on, each with its writer and its recogniser. A refusal has no other fields, so
+// the parts that a recogniser reads are wire format: every release must write and recognise them alike.
+import { noDataAdvice } from '@quorate/interface';
+import type { LinkKind, MemberId } from '@quorate/interface';
+import { advice } from '@quorate/interface/internal';
+
+/** Refuses a member whose disk id is not the `known` one. */
+export function wipedRefusal(name: string, diskId: string, known: string | undefined): string {
+  return `E_MEMBER_WIPED: ${name} has a different data directory than at first contact (got=${diskId}, allowed=${known ?? 'any'}). ${advice.previousDirectory.operator} ${noDataAdvice}`;
+}
+
+/** True if `text` is a `wipedRefusal` of this disk id. */
+export function isWipedRefusalOf(text: string, diskId: string): boolean {
+  return text.startsWith('E_MEMBER_WIPED:') && text.includes(`(got=${diskId},`);
+}
+
+/** Refuses a member that was removed. */
+export function removedRefusal(id: MemberId, configId: number): string {
+  return `E_REMOVED: member ${id.toString(16)} was removed from the cluster (configuration ${configId}).`;
+}
+
+/** If `text` is a `removedRefusal` of this member, returns the configuration id in it. Otherwise returns 0. */
+export function removingConfigId(text: string, self: MemberId): number {
+  const [, id, configId] = /^E_REMOVED: member (\w+) .*?\(configuration (\d+)\)/u.exec(text) ?? [];
+  return id === self.toString(16) ? Number(configId) : 0;
+}
+
+/** Refuses a member whose program does not support the active version. `known` is 0 if that member reports no version. */
+export function versionRefusal(
+  peer: { readonly id: MemberId; readonly name: string; readonly known: number },
+  machine: { readonly name: string; readonly versionInForce: number },
+): string {
+  const knows = peer.known === 0 ? 'only an earlier one' : `only version ${peer.known}`;
+  return `E_VERSION: member ${peer.id.toString(16)} (${peer.name}) is refused: version ${machine.versionInForce} of the state machine ${machine.name} is active, but its program supports ${knows}. Upgrade ${peer.name} and start it again. Its data was not changed.`;
+}
+
+/** True if `text` is a `versionRefusal` that names this member. */
+export function isVersionRefusalOf(text: string, self: MemberId): boolean {
+  return text.startsWith(`E_VERSION: member ${self.toString(16)} (`);
+}
+
+/** Refuses a client at the address for members, or a member at the address for clients. */
+export function wrongListenerRefusal(listener: LinkKind, role: string): string {
+  const right = listener === 'client' ? 'native clients' : 'members';
+  return `E_PROTOCOL: this address is for ${right} (got=${role}). Use the other address of this member.`;
+}
+
+/** True if `text` is the `wrongListenerRefusal` of a client. */
+export function isMembersOnlyRefusal(text: string): boolean {
+  return text.startsWith('E_PROTOCOL: this address is for members');
+}
