@@ -1,4 +1,4 @@
-import { at, ConsensusError, invariant, payloadBytes } from '@quorate/interface';
+import { at, ConsensusError, payloadBytes } from '@quorate/interface';
 import type { ConsensusErrorCode, Forward, Index, LinkId, RejectReason, PrepareFailed } from '@quorate/interface';
 import { splitCode, textOf } from '@quorate/interface/internal';
 import type { Apply } from '../apply/apply.ts';
@@ -11,6 +11,8 @@ import type { Forwarding, FailedPrepare } from './forwarding.ts';
 import type { Member } from '../member.ts';
 import { commandOverheadBytes } from '../memory/memory-gate.ts';
 import type { DiskGuard } from '../snapshots/disk-guard.ts';
+import { OpenRuns } from './open-runs.ts';
+import type { OpenRun } from './open-runs.ts';
 import { Refusals } from './refusals.ts';
 import { sequenceAt, RunBuilder, SequenceList } from './run-builder.ts';
 import type { BatchSequences } from './run-builder.ts';
@@ -29,23 +31,6 @@ export interface Submission {
   readonly token: number;
   /** Exempts the command from load shedding. It is meant for commands that reduce the load, or that other work depends on. */
   readonly urgent?: boolean;
-}
-
-/** A batch of commands that the core has received, and not yet reported as appended or rejected. */
-interface OpenRun {
-  readonly firstId: number;
-  readonly count: number;
-  readonly bytes: number;
-  reported: number;
-  /**
-   * The sequence numbers of the commands, if they come from this member's callers. Undefined if the batch was forwarded or
-   * activates a version.
-   */
-  readonly own: BatchSequences | undefined;
-  readonly link: LinkId;
-  readonly token: number;
-  /** Set only for a version activation, which has no caller. */
-  readonly onRejected?: () => void;
 }
 
 /** The components of the member that `Proposals` uses. */
@@ -83,7 +68,7 @@ export class Proposals<M> {
   private stamper = new EnvelopeStamper();
   private builder: RunBuilder;
   private batch = new SequenceList();
-  private runs: OpenRun[] = [];
+  private readonly runs = new OpenRuns();
   private nextId = 1;
   /** The highest index that may hold a command forwarded by another member. */
   private forwardedUpTo: Index = 0;
@@ -158,7 +143,7 @@ export class Proposals<M> {
     this.refusals.observe(now);
     const { member, apply } = this.parts;
     const { lowest, firstWaiting } = this.waiters;
-    if (member.leading ? this.runs.length === 0 && apply.applied >= this.appendedUpTo : lowest >= firstWaiting)
+    if (member.leading ? this.runs.list.length === 0 && apply.applied >= this.appendedUpTo : lowest >= firstWaiting)
       member.memory.drained();
   }
 
@@ -325,7 +310,7 @@ export class Proposals<M> {
     const payloads = this.builder.finish();
     const firstId = this.nextId;
     this.nextId += payloads.count;
-    this.runs.push({ firstId, count: payloads.count, bytes: payloadBytes(payloads), reported: 0, ...source });
+    this.runs.list.push({ firstId, count: payloads.count, bytes: payloadBytes(payloads), reported: 0, ...source });
     member.counters.proposed += payloads.count;
     const { count, body, ends, checksums } = payloads;
     member.step({ type: 'propose', run: { firstId, count, body, ends, checksums } });
@@ -363,33 +348,20 @@ export class Proposals<M> {
 
   appended(first: number, count: number, index: Index): void {
     this.appendedUpTo = index + count - 1;
-    if (this.runs.some(({ own }) => own === undefined)) this.forwardedUpTo = index + count - 1;
+    if (this.runs.list.some(({ own }) => own === undefined)) this.forwardedUpTo = index + count - 1;
     const { share } = this.parts.member;
     if (share !== undefined)
-      for (const { firstId, bytes, own } of this.runs)
+      for (const { firstId, bytes, own } of this.runs.list)
         if (firstId >= first && firstId < first + count) share.noteAppended(index + count - 1, bytes, own !== undefined);
-    this.report(first, count, undefined);
+    this.runs.report(first, count);
   }
 
   rejected(first: number, count: number, reason: RejectReason): void {
-    this.report(first, count, reason);
-  }
-
-  private report(first: number, count: number, reason: RejectReason | undefined): void {
-    let finished = false;
-    for (const run of this.runs) {
-      const from = Math.max(first, run.firstId);
-      const to = Math.min(first + count, run.firstId + run.count);
-      if (from >= to) continue;
-      run.reported += to - from;
-      invariant(run.reported <= run.count, 'the core must report each proposal only once');
-      finished ||= run.reported === run.count;
-      if (reason === undefined) continue;
+    this.runs.report(first, count, (run, from, to) => {
       if (run.onRejected !== undefined) run.onRejected();
       else if (run.own === undefined) this.parts.forwarding.refuse(run.link, run.token, refusalCodes[reason]);
       else for (let id = from; id < to; id++) this.neverAppended(sequenceAt(run.own, id - run.firstId), refusalCodes[reason]);
-    }
-    if (finished) this.runs = this.runs.filter((run) => run.reported < run.count);
+    });
   }
 
   /** Handles the refusal of a whole batch that this member forwarded. */
