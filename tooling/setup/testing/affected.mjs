@@ -37,8 +37,8 @@ export function affectedFolders(files) {
       if (name in { ...dependencies, ...devDependencies, ...optionalDependencies }) changed.add(other);
     }
   }
-  const readers = outside.flatMap(testsThatName).map(folderOf);
-  return folders.filter((folder) => changed.has(folder) || readers.includes(folder));
+  const readers = new Set(outside.flatMap(testsThatName).map(folderOf));
+  return folders.filter((folder) => changed.has(folder) || readers.has(folder));
 }
 
 function testsThatName(page) {

@@ -8,7 +8,7 @@ type Method = (...given: unknown[]) => unknown;
 export const segmentBytes = 65_536;
 
 /** The methods of a node that return a group or a space, whose calls must move time too. */
-const handleMethods: readonly unknown[] = ['group', 'createGroup', 'createSpace', 'openSpace'];
+const handleMethods: ReadonlySet<unknown> = new Set(['group', 'createGroup', 'createSpace', 'openSpace']);
 
 /** A member, a node or a client. */
 export interface Program {
@@ -71,7 +71,7 @@ export class RunningProgram {
       // Symbol.asyncDispose is the only symbol.
       if (method === 'close' || typeof method === 'symbol') return this.#close(program);
       const result = (target[method] as Method)(...given);
-      if (handleMethods.includes(method)) {
+      if (handleMethods.has(method)) {
         const forward = (handle: unknown): object => this.#forward(handle as object, program);
         return result instanceof Promise ? this.call(result).then(forward) : forward(result);
       }

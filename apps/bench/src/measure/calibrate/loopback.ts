@@ -4,7 +4,7 @@ import { throwCoded } from '../faults.ts';
 import { freePorts } from '../../systems/processes/free-ports.ts';
 import type { LoopbackCalibration } from '../../report/result/calibration.ts';
 import { quantile } from '../statistics/median.ts';
-import type { EchoRequests } from './echo-process.ts';
+import type { EchoProcess } from './echo-process.ts';
 import { bareSocket, dial, largeBytes } from './pipe.ts';
 import type { Pipe } from './pipe.ts';
 
@@ -15,7 +15,7 @@ const outstanding = 32;
 /** Measures round-trip time and bandwidth to another process over one transport. Rejects if the transport is not installed. */
 export function loopback(kind: string, durationMs: number, children: ChildProcesses): Promise<LoopbackCalibration> {
   return children.using(
-    () => new RequestChild<EchoRequests>({ module: 'measure/calibrate/echo-process', name: 'the echo process' }),
+    () => new RequestChild<EchoProcess>({ module: 'measure/calibrate/echo-process', name: 'the echo process' }),
     async (echo) => {
       const [port = 0] = await freePorts(1);
       await echo.ask('listen', { kind, port }).catch(throwCoded);

@@ -4,8 +4,8 @@ import type { ChildProcesses } from '../../measure/child-processes.ts';
 import { throwCoded } from '../../measure/faults.ts';
 import { freePorts } from '../../systems/processes/free-ports.ts';
 import { heartbeatIntervalsMs } from './detector-study.ts';
-import type { SenderRequests } from './sender-process.ts';
-import type { WatcherRequests } from './watcher-process.ts';
+import type { SenderProcess } from './sender-process.ts';
+import type { WatcherProcess } from './watcher-process.ts';
 
 /** Transport of the recorded heartbeats, and the number of processes that send them. */
 export interface HeartbeatOptions {
@@ -26,12 +26,12 @@ export async function recordHeartbeats(
   const ports = await freePorts(senders);
   return children.scope(async (own) => {
     const watcher = await own(
-      () => new RequestChild<WatcherRequests>({ module: 'studies/detectors/watcher-process', name: 'the watcher' }),
+      () => new RequestChild<WatcherProcess>({ module: 'studies/detectors/watcher-process', name: 'the watcher' }),
     );
     await watcher.ask('listen', { transport, ports }).catch(throwCoded);
     for (const port of ports) {
       const sender = await own(
-        () => new RequestChild<SenderRequests>({ module: 'studies/detectors/sender-process', name: 'a sender' }),
+        () => new RequestChild<SenderProcess>({ module: 'studies/detectors/sender-process', name: 'a sender' }),
       );
       await sender.ask('send', { transport, port, intervalsMs: heartbeatIntervalsMs }).catch(throwCoded);
     }

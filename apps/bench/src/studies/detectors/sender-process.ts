@@ -5,7 +5,7 @@ import { encodeHeartbeat, HeartbeatSchedule } from './heartbeat.ts';
 import { machineClock } from './machine-clock.ts';
 
 /** The requests of a sender process. */
-export interface SenderRequests {
+export interface SenderProcess {
   /** Sends heartbeats at all intervals to the port, until the process is killed. */
   readonly send: {
     readonly plan: { readonly transport: string; readonly port: number; readonly intervalsMs: readonly number[] };
@@ -13,7 +13,7 @@ export interface SenderRequests {
   };
 }
 
-serveRequests<SenderRequests>({
+serveRequests<SenderProcess>({
   async send({ transport, port, intervalsMs }) {
     const pipe = await dial(transport, port, () => undefined);
     for (const [intervalId, intervalMs] of intervalsMs.entries()) beatEvery(pipe, intervalMs, intervalId);

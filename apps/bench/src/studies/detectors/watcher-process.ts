@@ -6,7 +6,7 @@ import { decodeHeartbeat } from './heartbeat.ts';
 import { machineClock } from './machine-clock.ts';
 
 /** The requests of the watcher process, in the order of their use. */
-export interface WatcherRequests {
+export interface WatcherProcess {
   /** Listens on one port per sender. */
   readonly listen: { readonly plan: { readonly transport: string; readonly ports: readonly number[] }; readonly answer: null };
   /** Starts one trace for each interval, in milliseconds. */
@@ -19,7 +19,7 @@ const tickMs = 10;
 let recorders: readonly TraceRecorder[] = [];
 const meter = stallMeter({ tickMs, toleranceMs: tickMs });
 
-serveRequests<WatcherRequests>({
+serveRequests<WatcherProcess>({
   async listen({ transport, ports }) {
     for (const [i, port] of ports.entries()) await listen(transport, port, (frame) => onHeartbeat(`sender ${i + 1}`, frame));
     setInterval(tick, tickMs);
