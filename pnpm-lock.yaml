@@ -437,7 +437,7 @@ importers:
         specifier: workspace:*
         version: link:../../packages/replica
       '@quorate/server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/server
       dot-properties:
         specifier: 'catalog:'

@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { routeTable, type FoundPath } from '@quorate/server/internal';
 import { readBody, readJsonBody, type HttpError, type HttpListenerOptions, type HttpTarget } from '@quorate/server/service';
 import { admit, serveAuthorized } from './authorize.ts';
 import { Call } from './call.ts';
@@ -6,7 +7,7 @@ import { apiError } from './api-error.ts';
 import { schemaProblem, type JsonSchema } from './json-schema.ts';
 import type { LockApi } from './lock-api.ts';
 import { fieldsOf, hasBody } from './optional-body.ts';
-import { pathSchemas, router, type FoundPath, type Route } from './route.ts';
+import { pathSchemas, type Route } from './route.ts';
 
 /** The dependencies and limits of the HTTP server. */
 export interface LockServerOptions {
@@ -23,7 +24,9 @@ export function lockHandlers(
   options: LockServerOptions,
 ): Required<Pick<HttpListenerOptions, 'serve' | 'reject' | 'answerOtherProtocol'>> {
   const onDone = ({ route, response }: Call): void => options.observe(route.id, response.statusCode);
-  const dispatcher = { options, find: router(options.routes), onDone };
+  const find = routeTable(options.routes);
+  // The target `*`, as in `OPTIONS *`, stands for the root.
+  const dispatcher = { options, find: (path: string) => find(path.replace(/^\*/u, '/')), onDone };
   return {
     serve: (request, response, target) => take(dispatcher, request, response, target),
     reject(response, error, target) {
@@ -38,7 +41,7 @@ export function lockHandlers(
 
 interface Dispatcher {
   readonly options: LockServerOptions;
-  readonly find: (path: string) => FoundPath | undefined;
+  readonly find: (path: string) => FoundPath<Route> | undefined;
   readonly onDone: (call: Call) => void;
 }
 
@@ -56,7 +59,7 @@ function lookUp(
   { find }: Dispatcher,
   { method = '' }: IncomingMessage,
   path: string,
-): { readonly found: FoundPath | undefined; readonly route: Route | undefined } {
+): { readonly found: FoundPath<Route> | undefined; readonly route: Route | undefined } {
   // Health check paths may have a trailing slash. Under `/v1/` a trailing slash would mean an empty name, so it is not stripped
   // there.
   const found = find(path) ?? (path.startsWith('/v1/') ? undefined : find(path.replace(/\/$/u, '')));
@@ -212,7 +215,7 @@ function noRoute(): HttpError {
   return apiError(404, 'E_ROUTE', 'no route matches this path. See /openapi.json.');
 }
 
-function noMethod({ routes }: FoundPath, response: ServerResponse): HttpError {
+function noMethod({ routes }: FoundPath<Route>, response: ServerResponse): HttpError {
   const allowed = methodsOf(routes.keys());
   response.setHeader('Allow', allowed);
   return apiError(405, 'E_METHOD', `this path does not support this method. Use ${allowed}; see /openapi.json.`);

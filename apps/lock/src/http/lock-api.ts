@@ -1,6 +1,7 @@
 import type { ConsensusError, Consistency, Host } from '@quorate/interface';
 import type { LockReply } from '@quorate/codec-protobuf/lock';
 import type { Done, Replica } from '@quorate/replica';
+import { probeRoutes } from '@quorate/server/internal';
 import { DelayedRejections, MemberRoutes, httpErrorOf, type HttpError } from '@quorate/server/service';
 import type { Health, Logger } from '@quorate/server/service';
 import type { Authenticator } from '../access/authenticator.ts';
@@ -58,6 +59,7 @@ const overloaded = apiError(429, 'E_OVERLOADED', 'this member is overloaded. Use
 export class LockApi {
   readonly options: LockApiOptions;
   readonly member: MemberRoutes;
+  readonly probes: ReturnType<typeof probeRoutes>;
   readonly waits: LongPolls;
   readonly nodeLocks: NodeLockPolls;
   readonly observers: ElectionObservers;
@@ -70,6 +72,7 @@ export class LockApi {
   constructor(options: LockApiOptions) {
     this.options = options;
     this.member = new MemberRoutes({ ...options, probeQuery: lockQueries.totals() });
+    this.probes = probeRoutes(this.member, () => ({ service: 'quorate-lock', version: options.version }), options.metrics);
     this.waits = new LongPolls(this);
     this.nodeLocks = new NodeLockPolls(this);
     this.observers = new ElectionObservers(this);

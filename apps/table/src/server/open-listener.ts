@@ -1,4 +1,4 @@
-import { spareMemory } from '@quorate/server/internal';
+import { sendError, spareMemory } from '@quorate/server/internal';
 import { openServiceApi, processMemory } from '@quorate/server/service';
 import type { ServiceListener } from '@quorate/server/service';
 import { startTableApi } from '../api.ts';
@@ -7,7 +7,7 @@ import { watchAccessKeys } from './access/access-keys.ts';
 import { verifySignature } from './access/verify-signature.ts';
 import { apiRoute } from './api-route.ts';
 import { droppedFields } from './ignored-inputs.ts';
-import { sendApiError, sendHttpError } from './responses.ts';
+import { sendApiError } from './responses.ts';
 import { clusterRoutes } from './routes/cluster-routes.ts';
 import type { Authenticate, ServerContext } from './server-context.ts';
 import { settingsOf } from './table-flags.ts';
@@ -46,7 +46,7 @@ export async function openListener(context: ServerContext, version: string): Pro
       (request.method === 'POST' && target.path === '/' ? serveApi : serveCluster)(request, response, target),
     reject(response, error) {
       const type = error.status === 503 ? 'ServiceUnavailable' : 'AccessDeniedException';
-      if (response.req.headers['x-amz-target'] === undefined) sendHttpError(response, error);
+      if (response.req.headers['x-amz-target'] === undefined) sendError(response, error);
       else sendApiError(response, new ApiError(type, error.message));
     },
   });

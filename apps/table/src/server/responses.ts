@@ -2,10 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
 import { crc32 } from 'node:zlib';
 import { sendBody } from '@quorate/server/service';
-import type { HttpError } from '@quorate/server/service';
 import type { ApiError } from '../errors.ts';
-
-const jsonHeaders = { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' };
 
 /** Sends a response in DynamoDB's wire format. */
 export function sendApiResponse(response: ServerResponse, status: number, body: object): void {
@@ -16,13 +13,4 @@ export function sendApiResponse(response: ServerResponse, status: number, body: 
 
 export function sendApiError(response: ServerResponse, error: ApiError): void {
   sendApiResponse(response, error.status, error);
-}
-
-/** Sends the response of a route that is not DynamoDB's. */
-export function sendJson(response: ServerResponse, status: number, body: object): void {
-  sendBody(response, status, jsonHeaders, JSON.stringify(body));
-}
-
-export function sendHttpError(response: ServerResponse, { status, code, message, outcome }: HttpError): void {
-  sendJson(response, status, { code, message, outcome });
 }

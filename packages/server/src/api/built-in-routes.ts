@@ -4,19 +4,19 @@ import { httpError } from '../http/http-error.ts';
 import { clusterStatus } from '../observability/cluster-status.ts';
 import type { ServiceContext } from '../service/service-definition.ts';
 import { MemberRoutes } from './member-routes.ts';
+import { routeTable, type FoundPath } from './route-table.ts';
 import type { ServiceApiOptions } from './service-api.ts';
 
 /** A route that every service has. */
-interface BuiltInRoute {
+export interface BuiltInRoute {
+  readonly method: string;
+  readonly path: string;
   readonly level: 'open' | 'client' | 'privileged';
   /** `id` is the member id in the path, if there is one. */
   readonly serve: (response: ServerResponse, query: URLSearchParams, id: string) => void;
 }
 
-/** The routes of one path, by method. */
-export type PathRoutes = ReadonlyMap<string, BuiltInRoute>;
-
-type Serve = BuiltInRoute['serve'];
+type Row = readonly [method: string, path: string, level: BuiltInRoute['level'], serve: BuiltInRoute['serve']];
 
 // The request timeout is this plus two election timeouts.
 const baseTimeoutMs = 5000;
@@ -35,29 +35,42 @@ const badMember = httpError(
   'the body does not describe a member. Send an object with peerUrls (a list of URLs), and optionally name (up to 128 characters) and learner (true or false).',
 );
 
-/** Returns the built-in routes by path. `{id}` stands for a member's id. */
-export function builtInRoutes(context: ServiceContext, options: ServiceApiOptions): ReadonlyMap<string, PathRoutes> {
+/** Returns the handlers of the probes, `/version` and `/metrics` by path. They answer GET, and are open to all. */
+export function probeRoutes(
+  member: MemberRoutes,
+  identify: () => { readonly service: string; readonly version: string },
+  renderMetrics: () => string,
+): ReadonlyMap<string, (response: ServerResponse, query: URLSearchParams) => void> {
+  const skipsQuorum = (query: URLSearchParams): boolean =>
+    query.getAll('exclude').join(',').split(',').includes('linearizable_read');
+  return new Map([
+    ['/livez', (response) => sendJson(response, 200, { live: true })],
+    ['/livez/serializable_read', (response) => member.liveness(response)],
+    ['/readyz', (response, query) => member.readiness(response, skipsQuorum(query))],
+    ['/readyz/serializable_read', (response) => member.readiness(response, true)],
+    ['/readyz/linearizable_read', (response) => member.readiness(response, false)],
+    ['/health', (response, query) => member.health(response, query.get('serializable') === 'true')],
+    ['/version', (response) => sendJson(response, 200, identify())],
+    ['/metrics', (response) => sendBody(response, 200, metricsHeaders, renderMetrics())],
+  ]);
+}
+
+/** Returns the table of the built-in routes. */
+export function builtInRoutes(
+  context: ServiceContext,
+  options: ServiceApiOptions,
+): (path: string) => FoundPath<BuiltInRoute> | undefined {
   const { replica, host, flags, metrics, health } = context;
   const { version, probeQuery = new Uint8Array(0), page = [] } = options;
   const member = new MemberRoutes({ ...context, probeQuery, requestTimeoutMs: baseTimeoutMs + 2 * flags.electionTimeoutMs });
-  const skipsQuorum = (query: URLSearchParams): boolean =>
-    query.getAll('exclude').join(',').split(',').includes('linearizable_read');
   const status = (): object => ({
     ...clusterStatus(replica.status(), host.monotonicMs()),
     health: health(),
     ...options.status?.(),
   });
-  const probes: readonly (readonly [method: string, path: string, level: BuiltInRoute['level'], serve: Serve])[] = [
-    ['GET', '/livez', 'open', (response) => sendJson(response, 200, { live: true })],
-    ['GET', '/livez/serializable_read', 'open', (response) => member.liveness(response)],
-    ['GET', '/readyz', 'open', (response, query) => member.readiness(response, skipsQuorum(query))],
-    ['GET', '/readyz/serializable_read', 'open', (response) => member.readiness(response, true)],
-    ['GET', '/readyz/linearizable_read', 'open', (response) => member.readiness(response, false)],
-    ['GET', '/health', 'open', (response, query) => member.health(response, query.get('serializable') === 'true')],
-    ['GET', '/version', 'open', (response) => sendJson(response, 200, { service: replica.status().machine.service, version })],
-    ['GET', '/metrics', 'open', (response) => sendBody(response, 200, metricsHeaders, metrics.render())],
-  ];
-  const ofMember: typeof probes = [
+  const identify = () => ({ service: replica.status().machine.service, version });
+  const probes = probeRoutes(member, identify, () => metrics.render());
+  const ofMember: readonly Row[] = [
     ['GET', '/status.json', 'client', (response) => sendJson(response, 200, status())],
     ['GET', '/v1/members', 'client', (response) => member.listMembers(response)],
     ['POST', '/v1/members', 'privileged', (response, query) => addMember(member, response.req, response, query)],
@@ -65,14 +78,16 @@ export function builtInRoutes(context: ServiceContext, options: ServiceApiOption
     ['POST', '/v1/members/{id}/promote', 'privileged', (response, _query, id) => member.promoteMember(response, id)],
     ['GET', '/v1/backup', 'privileged', (response, query) => backup(member, response, query)],
   ];
-  const files = [...page].map(([path, send]) => ['GET', path, 'open', send] as const);
-  const paths = new Map<string, Map<string, BuiltInRoute>>();
-  for (const [method, path, level, serve] of [...probes, ...(options.monitoringOnly === true ? [] : ofMember), ...files]) {
-    const routes = paths.get(path) ?? new Map<string, BuiltInRoute>();
-    paths.set(path, routes.set(method, { level, serve }));
-    if (method === 'GET') routes.set('HEAD', { level, serve });
-  }
-  return paths;
+  const open = ([path, serve]: readonly [string, BuiltInRoute['serve']]): Row => ['GET', path, 'open', serve];
+  const rows = [...[...probes].map(open), ...(options.monitoringOnly === true ? [] : ofMember), ...[...page].map(open)];
+  const find = routeTable(
+    rows.flatMap(([verb, path, level, serve]) =>
+      (verb === 'GET' ? [verb, 'HEAD'] : [verb]).map((method) => ({ method, path, level, serve })),
+    ),
+  );
+  // Health checks are often configured with a trailing slash.
+  const withSlash = new Map(rows.filter(([, path]) => path !== '/').map(([, path]) => [`${path}/`, path]));
+  return (path) => find(withSlash.get(path) ?? path);
 }
 
 function backup(member: MemberRoutes, response: ServerResponse, query: URLSearchParams): void {

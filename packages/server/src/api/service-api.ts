@@ -7,7 +7,7 @@ import { openHttpListener, type HttpLimits, type HttpListener, type HttpListener
 import type { HttpResponse } from '../http/http-messages.ts';
 import { isCrossSiteRequest, type HttpTarget } from '../http/http-request-filter.ts';
 import type { ServiceContext } from '../service/service-definition.ts';
-import { builtInRoutes, type PathRoutes } from './built-in-routes.ts';
+import { builtInRoutes, type BuiltInRoute } from './built-in-routes.ts';
 
 /** The options of {@link openServiceApi}. */
 export interface ServiceApiOptions extends HttpLimits, Pick<HttpListenerOptions, 'reject'> {
@@ -35,7 +35,8 @@ export interface ServiceApiOptions extends HttpLimits, Pick<HttpListenerOptions,
   readonly onClose?: () => void;
 }
 
-const memberPath = /^\/v1\/members\/([^/]+)(\/promote)?$/u;
+type PathRoutes = ReadonlyMap<string, BuiltInRoute>;
+
 const allMethods = 'GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS';
 
 const stopping = httpError(503, 'E_STOPPED', 'this member is shutting down. Use another member.');
@@ -69,11 +70,11 @@ export async function openServiceApi(context: ServiceContext, options: ServiceAp
   const { deny = (level, request) => (level === 'client' || flags.insecure || isTrusted(request) ? undefined : anonymous) } =
     options;
   const { reject = sendError } = options;
-  const paths = builtInRoutes(context, options);
+  const find = builtInRoutes(context, options);
   let isStopping = false;
 
   const handle = (request: IncomingMessage, response: ServerResponse, target: HttpTarget, serve = options.serve): void => {
-    const { routes, id } = find(paths, target.path);
+    const { routes, values } = find(target.path) ?? {};
     if (target.only === 'preflight') return preflight(request, response, routes);
     if (isCrossSiteRequest(request, response)) return reject(response, crossSite, target);
     const route = routes?.get(request.method ?? '');
@@ -84,7 +85,7 @@ export async function openServiceApi(context: ServiceContext, options: ServiceAp
     if (route === undefined) return refuseMethod(response, routes);
     const denial = route.level === 'open' ? undefined : deny(route.level, request);
     if (denial !== undefined) return sendError(response, httpError(403, 'E_PERMISSION', denial));
-    return route.serve(response, new URLSearchParams(target.query), id);
+    return route.serve(response, new URLSearchParams(target.query), values?.[1] ?? '');
   };
 
   const fromFlags = {
@@ -105,16 +106,6 @@ export async function openServiceApi(context: ServiceContext, options: ServiceAp
       return listener.close(deadlineMs);
     },
   };
-}
-
-function find(
-  paths: ReadonlyMap<string, PathRoutes>,
-  path: string,
-): { readonly routes: PathRoutes | undefined; readonly id: string } {
-  const [, id, action = ''] = memberPath.exec(path) ?? [];
-  if (id !== undefined) return { routes: paths.get(`/v1/members/{id}${action}`), id };
-  // Health checks are often configured with a trailing slash.
-  return { routes: paths.get(path.length > 2 && path.endsWith('/') ? path.slice(0, -1) : path), id: '' };
 }
 
 function isTrusted({ socket }: IncomingMessage): boolean {

@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { routeTable, sendError, sendJson } from '@quorate/server/internal';
 import { readBody, statusPageFiles } from '@quorate/server/service';
 import type { HttpTarget, ServiceApiOptions } from '@quorate/server/service';
-import { sendHttpError, sendJson } from '../responses.ts';
 import type { Authenticate, ServerContext } from '../server-context.ts';
 import { addMember, changeOptions, listMembers, nameOf } from './members.ts';
 import { RouteError, routeErrorOf } from './route-errors.ts';
@@ -17,7 +17,6 @@ interface RouteOptions {
   readonly onError: (error: unknown) => void;
 }
 
-const memberPath = /^\/v1\/members\/([^/]+)/u;
 const maxBodyBytes = 16_384;
 /** Each read asks every node, and may need no signature. Changes are counted apart, so that reads cannot crowd them out. */
 const maxInFlight = 32;
@@ -28,7 +27,7 @@ export function clusterRoutes(
   { authenticate, isStatusSigned, onError }: RouteOptions,
 ): ServiceApiOptions['serve'] {
   const page = statusPageFiles(new URL('../../../bin/status-page/', import.meta.url), ['page.mjs', 'lists.mjs', 'table.css']);
-  const routes = routesOf(context);
+  const find = routeTable(routesOf(context).map(([method, path, serve]) => ({ method, path, serve })));
   const inFlight = { reads: 0, changes: 0 };
 
   const answer = async (
@@ -37,14 +36,13 @@ export function clusterRoutes(
     target: HttpTarget,
     body: Buffer | undefined,
   ): Promise<object> => {
-    const path = target.path.replace(memberPath, '/v1/members/ID');
-    const methods = routes.get(path);
-    if (methods === undefined)
+    const found = find(target.path);
+    if (found === undefined)
       throw new RouteError(404, 'E_ROUTE', 'no route matches this path. Use POST / for the API, or GET / for the status page.');
     const method = request.method === 'HEAD' ? 'GET' : (request.method ?? '');
-    const route = methods[method];
+    const route = found.routes.get(method);
     if (route === undefined) {
-      const allowed = Object.keys(methods).join(', ');
+      const allowed = [...found.routes.keys()].join(', ');
       response.setHeader('Allow', allowed);
       throw new RouteError(405, 'E_METHOD', `this path does not support this method. Use ${allowed}.`);
     }
@@ -55,10 +53,11 @@ export function clusterRoutes(
     if (inFlight[kind] >= maxInFlight)
       throw new RouteError(429, 'E_OVERLOADED', `this node is already answering ${maxInFlight} such requests. Try again later.`);
     const query = new URLSearchParams(target.query);
-    const unread = unreadParts(`${method} ${path}`, query, body).join(', ');
-    if (unread !== '') context.logger.warn(`ignored: parts of ${method} ${path}`, { parts: unread.slice(0, 100) });
+    const name = `${method} ${route.path.replace('{id}', 'ID')}`;
+    const unread = unreadParts(name, query, body).join(', ');
+    if (unread !== '') context.logger.warn(`ignored: parts of ${name}`, { parts: unread.slice(0, 100) });
     inFlight[kind]++;
-    return route({ id: memberPath.exec(target.path)?.[1] ?? '', query, body }).finally(() => inFlight[kind]--);
+    return route.serve({ id: found.values[1] ?? '', query, body }).finally(() => inFlight[kind]--);
   };
 
   return (request, response, target) => {
@@ -70,7 +69,7 @@ export function clusterRoutes(
         (error: unknown) => {
           const known = routeErrorOf(error);
           if (known === undefined) onError(error);
-          sendHttpError(
+          sendError(
             response,
             known ?? { status: 500, code: 'E_INTERNAL', message: "E_INTERNAL: see this node's log.", outcome: 'unknown' },
           );
@@ -80,23 +79,19 @@ export function clusterRoutes(
   };
 }
 
-function routesOf(context: ServerContext): ReadonlyMap<string, Readonly<Record<string, Answer>>> {
+function routesOf(context: ServerContext): readonly (readonly [method: string, path: string, serve: Answer])[] {
   const { node } = context;
   const members = (): Promise<object> => listMembers(context);
   const remove: Answer = ({ id, query }) =>
     node.removeNode(nameOf(context, id), { ...changeOptions, force: query.get('force') === 'true' }).then(members);
-  return new Map<string, Record<string, Answer>>([
-    ['/status.json', { GET: () => gatherStatus(context) }],
-    [
-      '/v1/partitions',
-      {
-        GET: ({ query }) => listPartitions(context, query.get('table') ?? ''),
-        DELETE: ({ query }) => dropPartitions(context, query.get('table') ?? ''),
-      },
-    ],
-    ['/v1/members', { GET: members, POST: ({ body }) => addMember(context, body).then(members) }],
-    ['/v1/members/ID', { DELETE: remove }],
-    ['/v1/members/ID/drain', { POST: ({ id }) => node.drain(nameOf(context, id), changeOptions).then(members) }],
-    ['/v1/members/ID/undrain', { POST: ({ id }) => node.undrain(nameOf(context, id), changeOptions).then(members) }],
-  ]);
+  return [
+    ['GET', '/status.json', () => gatherStatus(context)],
+    ['GET', '/v1/partitions', ({ query }) => listPartitions(context, query.get('table') ?? '')],
+    ['DELETE', '/v1/partitions', ({ query }) => dropPartitions(context, query.get('table') ?? '')],
+    ['GET', '/v1/members', members],
+    ['POST', '/v1/members', ({ body }) => addMember(context, body).then(members)],
+    ['DELETE', '/v1/members/{id}', remove],
+    ['POST', '/v1/members/{id}/drain', ({ id }) => node.drain(nameOf(context, id), changeOptions).then(members)],
+    ['POST', '/v1/members/{id}/undrain', ({ id }) => node.undrain(nameOf(context, id), changeOptions).then(members)],
+  ];
 }
