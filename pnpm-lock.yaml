@@ -226,7 +226,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/raft
       '@quorate/server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/server
       '@quorate/shards':
         specifier: workspace:^

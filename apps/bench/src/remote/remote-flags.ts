@@ -1,3 +1,4 @@
+import { connectionFlags, readEndpoint } from '@quorate/server/internal';
 import { CommandError, readSourceAccess } from '@quorate/server/service';
 import type { FlagDefinition, FlagValue, Subcommand } from '@quorate/server/service';
 import { isNative, reasonOf } from './remote-load.ts';
@@ -23,42 +24,41 @@ const integer = (name: string, [usual, min, max]: readonly [number, number, numb
 
 const json = text('json', 'FILE', 'also write the result to this file, as one line of JSON; -: print it instead of the report');
 
+const endpointsHelp =
+  "http or https: the store's client URLs or the lock service's API URLs; tcp: native URLs, or the clientUrls of embedded members";
+const tlsHelp = ['CA certificate that verifies the members', 'client certificate for TLS', 'private key of --cert'] as const;
+const endpointRules = {
+  form: /^(?:https?:\/\/[^@/?#]+|tcp:\/\/[^@/?#]+:\d+)\/?$/u,
+  malformed: '--endpoints takes http://, https:// or tcp:// followed by HOST:PORT. Remove any user name or path.',
+  conflict: 'certificates are given, but --endpoints has an http URL. Use https.',
+};
+const loadFlags = [
+  text('workload', 'NAME', 'put, mixed or read for the store; lock for the lock service; or a workload of --config', 'put'),
+  text('config', 'FILE', 'a config of compare, whose commands are sent to embedded members; they are not undone'),
+  integer('seconds', [30, 1, 3000], 'seconds to measure, after the warm-up'),
+  integer('warm-up', [5, 0, 300], 'seconds of load before the measurement'),
+  integer('in-flight', [64, 1, 10_000], 'the most operations in flight'),
+  integer('rate', [0, 0, 10_000_000], 'operations per second of this generator, in an open loop; 0: as many as possible'),
+  integer('timeout-ms', [5000, 100, 60_000], 'milliseconds after which a call counts as failed'),
+  integer('keys', [10_000, 1, 10_000_000], 'number of distinct keys of this generator'),
+  integer('key-bytes', [16, 8, 65_536], 'key size in bytes, without the prefix'),
+  integer('value-bytes', [256, 1, 1_048_576], 'value size in bytes'),
+  text('prefix', 'TEXT', 'keys and lock names start with this and a random id, and are removed afterwards', '/quorate-bench/'),
+  integer(
+    'max-write-mib',
+    [0, 0, 1_048_576],
+    "MiB that this generator may add to the store; 0: its share of half of the store's free space",
+  ),
+  text('shard', 'I/N', 'this is generator I, from 0, of N that run at the same time', '0/1'),
+  integer('seed', [1, 0, 2 ** 31], 'random seed for arrival times and keys; the shard is added to it'),
+  text('user', 'NAME', 'the user to log in as'),
+  text('password-file', 'FILE', 'file that contains the password of --user'),
+];
+
 /** The subcommand `run`. */
 export const runSubcommand: Subcommand = {
   description: 'loads a running cluster, on this or other hosts',
-  flags: [
-    {
-      name: 'endpoints',
-      kind: 'list',
-      default: '',
-      placeholder: 'URL,URL',
-      help: "http or https: the store's client URLs or the lock service's API URLs; tcp: native URLs, or the clientUrls of embedded members",
-    },
-    text('workload', 'NAME', 'put, mixed or read for the store; lock for the lock service; or a workload of --config', 'put'),
-    text('config', 'FILE', 'a config of compare, whose commands are sent to embedded members; they are not undone'),
-    integer('seconds', [30, 1, 3000], 'seconds to measure, after the warm-up'),
-    integer('warm-up', [5, 0, 300], 'seconds of load before the measurement'),
-    integer('in-flight', [64, 1, 10_000], 'the most operations in flight'),
-    integer('rate', [0, 0, 10_000_000], 'operations per second of this generator, in an open loop; 0: as many as possible'),
-    integer('timeout-ms', [5000, 100, 60_000], 'milliseconds after which a call counts as failed'),
-    integer('keys', [10_000, 1, 10_000_000], 'number of distinct keys of this generator'),
-    integer('key-bytes', [16, 8, 65_536], 'key size in bytes, without the prefix'),
-    integer('value-bytes', [256, 1, 1_048_576], 'value size in bytes'),
-    text('prefix', 'TEXT', 'keys and lock names start with this and a random id, and are removed afterwards', '/quorate-bench/'),
-    integer(
-      'max-write-mib',
-      [0, 0, 1_048_576],
-      "MiB that this generator may add to the store; 0: its share of half of the store's free space",
-    ),
-    text('shard', 'I/N', 'this is generator I, from 0, of N that run at the same time', '0/1'),
-    integer('seed', [1, 0, 2 ** 31], 'random seed for arrival times and keys; the shard is added to it'),
-    text('user', 'NAME', 'the user to log in as'),
-    text('password-file', 'FILE', 'file that contains the password of --user'),
-    text('cacert', 'FILE', 'CA certificate that verifies the members'),
-    text('cert', 'FILE', 'client certificate for TLS'),
-    text('key', 'FILE', 'private key of --cert'),
-    json,
-  ],
+  flags: [...connectionFlags({ help: endpointsHelp }, loadFlags, tlsHelp), json],
   notes: [
     'The load uses only keys, locks and sessions of its own, and never compacts. It slows down other clients, and its writes stay in the',
     "store's history until that is compacted. Ctrl-C cleans up and reports what was measured so far.",
@@ -99,7 +99,9 @@ export function shardOf(values: Values): { readonly shard: number; readonly shar
 export async function accessOf(values: Values): Promise<ClusterAccess> {
   const files = { trustedCaFile: values.get('cacert'), certFile: values.get('cert'), keyFile: values.get('key') };
   const given = Object.entries(files).filter(([, path]) => path !== '');
-  const endpoints = (values.get('endpoints') as readonly string[]).map((url) => endpointOf(url, given.length > 0));
+  const endpoints = (values.get('endpoints') as readonly string[]).map((url) =>
+    readEndpoint(url, given.length > 0, endpointRules).replace(/\/$/u, ''),
+  );
   if (endpoints.length === 0)
     throw new CommandError('E_FLAG_MISSING', '--endpoints is missing. Give the URLs of the members.', 64);
   if (!isNative({ endpoints }) && endpoints.some((url) => url.startsWith('tcp:')))
@@ -118,17 +120,4 @@ export async function accessOf(values: Values): Promise<ClusterAccess> {
     timeoutMs: Number(values.get('timeout-ms')),
     inFlight: Number(values.get('in-flight')),
   };
-}
-
-function endpointOf(given: string, hasTls: boolean): string {
-  const url = (given.includes('://') ? given : `${hasTls ? 'https' : 'http'}://${given}`).replace(/\/$/u, '');
-  if (!/^(?:https?:\/\/[^@/?#]+|tcp:\/\/[^@/?#]+:\d+)$/u.test(url) || !URL.canParse(url))
-    throw new CommandError(
-      'E_URL',
-      '--endpoints takes http://, https:// or tcp:// followed by HOST:PORT. Remove any user name or path.',
-      64,
-    );
-  if (hasTls && url.startsWith('http:'))
-    throw new CommandError('E_FLAG_CONFLICT', 'certificates are given, but --endpoints has an http URL. Use https.', 64);
-  return url;
 }

@@ -1,23 +1,25 @@
+import { connectionFlags, fileFlag } from '@quorate/server/internal';
 import type { FlagDefinition, OfflineCommand } from '@quorate/server/service';
 
-const clientFlags: readonly FlagDefinition[] = [
-  {
-    name: 'endpoints',
-    kind: 'list',
-    default: 'http://127.0.0.1:8000',
-    placeholder: 'URL,URL',
-    help: 'client URLs of nodes; if one fails, the next is used',
-  },
-  { name: 'patience', kind: 'integer', default: '60000', min: 1, max: 3_600_000, help: 'milliseconds for which to retry a call' },
-  file('access-keys-file', 'sign with its first line ID SECRET, instead of AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY'),
-  file('cacert', "the CA certificate that verifies the nodes' certificates"),
-  file('cert', 'a client certificate'),
-  file('key', 'the private key of the client certificate'),
-];
+const clientFlags = connectionFlags(
+  { default: 'http://127.0.0.1:8000', help: 'client URLs of nodes; if one fails, the next is used' },
+  [
+    {
+      name: 'patience',
+      kind: 'integer',
+      default: '60000',
+      min: 1,
+      max: 3_600_000,
+      help: 'milliseconds for which to retry a call',
+    },
+    fileFlag('access-keys-file', 'sign with its first line ID SECRET, instead of AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY'),
+  ],
+  ["the CA certificate that verifies the nodes' certificates"],
+);
 
 export const exportFlags: readonly FlagDefinition[] = [
-  file('file', 'the new file for the items, compressed if its name ends in .gz; without it, stdout'),
-  file('definition', "the new file for the table's keys, indexes, expiry and tags; without it, --file plus .table.json"),
+  fileFlag('file', 'the new file for the items, compressed if its name ends in .gz; without it, stdout'),
+  fileFlag('definition', "the new file for the table's keys, indexes, expiry and tags; without it, --file plus .table.json"),
   { name: 'gzip', kind: 'switch', default: 'false', help: 'compress the items, whatever the name of the file' },
   {
     name: 'serializable',
@@ -29,8 +31,8 @@ export const exportFlags: readonly FlagDefinition[] = [
 ];
 
 export const importFlags: readonly FlagDefinition[] = [
-  file('file', "JSON lines, plain or gzipped, or the folder of one of DynamoDB's exports to S3; without it, stdin"),
-  file('definition', 'the definition from which a missing table is created; without it, --file plus .table.json'),
+  fileFlag('file', "JSON lines, plain or gzipped, or the folder of one of DynamoDB's exports to S3; without it, stdin"),
+  fileFlag('definition', 'the definition from which a missing table is created; without it, --file plus .table.json'),
   { name: 'concurrency', kind: 'integer', default: '8', min: 1, max: 64, help: 'batches of 25 items that are written at once' },
   ...clientFlags,
 ];
@@ -55,7 +57,3 @@ export const transferCommands: Readonly<Record<string, OfflineCommand>> = {
     load: async () => (await import('./import-table.ts')).importTable,
   },
 };
-
-function file(name: string, help: string): FlagDefinition {
-  return { name, kind: 'text', default: '', placeholder: 'FILE', help };
-}

@@ -1,3 +1,4 @@
+import { readEndpoint } from '@quorate/server/internal';
 import { CommandError, ProgressDisplay, readSourceAccess } from '@quorate/server/service';
 import type { FlagValues } from '@quorate/server/service';
 import { readAccessKeys } from '../server/access/access-keys.ts';
@@ -23,27 +24,14 @@ export function openProgress(): ProgressDisplay {
 export async function openClient(flags: Flags): Promise<TableClient> {
   const { secureContext, hasCertificates } = await readSourceAccess(flags);
   const given = flags.get('endpoints') as readonly string[];
-  const endpoints = (given.length > 0 ? given : ['']).map((text) => endpointOf(text, hasCertificates));
+  const malformed = '--endpoints must list client URLs of nodes, such as http://127.0.0.1:8000.';
+  const endpoints = (given.length > 0 ? given : ['']).map((text) => new URL(readEndpoint(text, hasCertificates, { malformed })));
   return new TableClient({
     endpoints,
     secureContext,
     credentials: credentialsOf(flags),
     patienceMs: Number(flags.get('patience')),
   });
-}
-
-/** Errors never quote the entry, because it may contain a password. */
-function endpointOf(text: string, hasCertificates: boolean): URL {
-  const url = URL.parse(text.includes('://') ? text : `${hasCertificates ? 'https' : 'http'}://${text}`);
-  if (url === null || !/^https?:$/u.test(url.protocol) || url.username !== '' || url.password !== '')
-    throw new CommandError('E_URL', '--endpoints must list client URLs of nodes, such as http://127.0.0.1:8000.', 64);
-  if (hasCertificates && url.protocol === 'http:')
-    throw new CommandError(
-      'E_FLAG_CONFLICT',
-      'TLS certificates are given, but --endpoints has an http:// URL. Use https://.',
-      64,
-    );
-  return url;
 }
 
 function credentialsOf(flags: Flags): ClientOptions['credentials'] {

@@ -1,6 +1,7 @@
 import { get as getHttp } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { get as getHttps } from 'node:https';
+import { readEndpoint } from '../cli/connection-flags.ts';
 import type { FlagValues } from '../cli/flag-values.ts';
 import { CommandError } from '../offline/command-error.ts';
 import { readSourceAccess, type SourceAccess } from '../offline/migration-parts.ts';
@@ -35,17 +36,10 @@ export async function downloadBackup(
   throw new CommandError('E_SOURCE', `no member could send a backup (${problems.join('; ')}). ${advice}`, 74);
 }
 
-/** Builds the backup URL from an `--endpoints` entry. Errors never quote the entry, because it may contain a password. */
+/** Builds the backup URL from an `--endpoints` entry. */
 function backupUrl(text: string, { hasCertificates }: SourceAccess, example: string): URL {
-  const url = URL.parse(text.includes('://') ? text : `${hasCertificates ? 'https' : 'http'}://${text}`);
-  if (url === null || !/^https?:$/u.test(url.protocol) || url.username !== '' || url.password !== '')
-    throw new CommandError('E_URL', `--endpoints must list HTTP API URLs, such as ${example}.`, 64);
-  if (hasCertificates && url.protocol === 'http:')
-    throw new CommandError(
-      'E_FLAG_CONFLICT',
-      'TLS certificates are given, but --endpoints has an http:// URL. Use https://.',
-      64,
-    );
+  const malformed = `--endpoints must list HTTP API URLs, such as ${example}.`;
+  const url = new URL(readEndpoint(text, hasCertificates, { malformed }));
   url.pathname = `${url.pathname.replace(/\/$/u, '')}/v1/backup`;
   return url;
 }

@@ -1,3 +1,4 @@
+import { connectionFlags } from '../cli/connection-flags.ts';
 import type { FlagDefinition } from '../cli/flag-table.ts';
 import type { FlagValues } from '../cli/flag-values.ts';
 import type { BackupDefinition } from './backup-definition.ts';
@@ -22,30 +23,20 @@ export interface HttpBackupOptions {
  */
 export function httpBackupDownload(options: HttpBackupOptions): NonNullable<BackupDefinition['download']> {
   return {
-    flags: [
-      {
-        name: 'endpoints',
-        kind: 'list',
-        default: options.defaultEndpoint,
-        placeholder: 'URL,URL',
-        help: 'HTTP API URLs of members; the first one that can serve a backup is used',
-      },
-      {
-        name: 'serializable',
-        kind: 'switch',
-        default: 'false',
-        help: "back up one member's local state without a quorum read; for use after losing the majority",
-      },
-      ...(options.flags ?? []),
-      file('cacert', "the CA certificate that verifies the members' certificates"),
-      file('cert', 'a client certificate'),
-      file('key', 'the private key of the client certificate'),
-    ],
+    flags: connectionFlags(
+      { default: options.defaultEndpoint, help: 'HTTP API URLs of members; the first one that can serve a backup is used' },
+      [
+        {
+          name: 'serializable',
+          kind: 'switch',
+          default: 'false',
+          help: "back up one member's local state without a quorum read; for use after losing the majority",
+        },
+        ...(options.flags ?? []),
+      ],
+      ["the CA certificate that verifies the members' certificates"],
+    ),
     // Imported lazily, so that a running member does not load the HTTP clients.
     open: async (flags) => (await import('./download-backup.ts')).downloadBackup(flags, options),
   };
-}
-
-function file(name: string, help: string): FlagDefinition {
-  return { name, kind: 'text', default: '', placeholder: 'FILE', help };
 }
