@@ -1,10 +1,10 @@
-import { setImmediate } from 'node:timers/promises';
 import { at, crc32, type CoreKind } from '@quorate/interface';
 import { openMember, type Member as Replica, type MemberOptions } from '@quorate/member';
 import { multiPaxos } from '@quorate/multi-paxos';
 import { raft } from '@quorate/raft';
 import { defaultReplicaLimits } from '@quorate/replica';
 import { createMachines, type SimBoot, type SimMachines } from '@quorate/simulator';
+import { TimeDriver } from '@quorate/simulator/internal';
 import { fileStorage } from '@quorate/storage-file';
 import { zab } from '@quorate/zab';
 import { onTestFinished } from 'vitest';
@@ -153,8 +153,7 @@ export class Cluster {
       onFailure: ({ code, text }) => void (code === 'E_REMOVED' || this.#failures.push(new Error(`${code}: ${text}`))),
       ...changes,
     });
-    let replica: Replica | undefined;
-    while ((replica = await Promise.race([opening, setImmediate(undefined)])) === undefined) this.advance(5);
+    const replica = await new TimeDriver(this.#machines.time, { step: () => (this.advance(5), true) }).run(opening);
     const self = { id: replica.status().identity?.member ?? 0, name };
     const clientUrls = [`http://127.0.0.${name.slice(1)}:8500`, `redis://127.0.0.${name.slice(1)}:26379`];
     const logger = { info() {}, warn: (text: string) => void this.warnings.push(text) };

@@ -1,10 +1,10 @@
 import { crc32 } from 'node:zlib';
-import { setImmediate } from 'node:timers/promises';
 import { failure, isFailure } from '@quorate/interface';
 import type { CoreKind, Disk, Failure } from '@quorate/interface';
 import { openMember } from '@quorate/member';
 import { createMachines } from '@quorate/simulator';
 import type { SimBoot } from '@quorate/simulator';
+import { TimeDriver } from '@quorate/simulator/internal';
 import { fileSharedStorage, fileStorage } from '@quorate/storage-file';
 import { describe, expect, test } from 'vitest';
 import { openNode } from '../../src/index.ts';
@@ -64,10 +64,8 @@ class SmallMachine {
     this.world.time.runUntil(this.world.time.nowMs + ms);
   }
 
-  private async run<T>(promise: Promise<T>): Promise<T> {
-    const settled = Promise.allSettled([promise]);
-    while ((await Promise.race([settled, setImmediate()])) === undefined) this.pass(20);
-    return promise;
+  private run<T>(promise: Promise<T>): Promise<T> {
+    return new TimeDriver(this.world.time, { step: () => (this.pass(20), true) }).run(promise);
   }
 
   private limited(disk: Disk): Disk {
