@@ -57,6 +57,10 @@ export class NodeMachine implements Machine {
       nodes.machines.time.at(nodes.nowMs, () => running.end(reason));
       if (code !== 'E_REMOVED') failed(Object.assign(new Error(reason), { code }));
     };
+    // Time stops for good once no event is left, so one stays pending while `open` waits for real I/O, such as an import.
+    let isOpening = true;
+    const tick = (): void => void (isOpening && nodes.machines.time.at(nodes.nowMs + 1, tick));
+    tick();
     try {
       const node = await running.call(
         Promise.resolve(open({ name, members, region, core, host, transport, storage, onFailure })),
@@ -66,6 +70,8 @@ export class NodeMachine implements Machine {
     } catch (error) {
       running.end(`${name} could not start: ${String(error)}`);
       throw error;
+    } finally {
+      isOpening = false;
     }
   }
 }

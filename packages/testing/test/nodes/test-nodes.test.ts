@@ -105,6 +105,18 @@ test('a restart rejects as `open` does, and the next one may succeed', async () 
   expect(await cluster.nodes.n1.group('g', kind).read(total)).toBe(1);
 });
 
+test('`open` may wait for real time first, as it does when it imports a module', async () => {
+  const cluster = await testNodes({
+    async open(parts) {
+      await new Promise((resolve) => setTimeout(resolve, 20));
+      return openNode({ ...parts, machines: { counter } });
+    },
+  });
+  onTestFinished(() => cluster.close());
+  const group = await cluster.nodes.n1.createGroup('g', { machine: 'counter' });
+  expect(await group.execute({ type: 'add', amount: 2 })).toBe(2);
+});
+
 test('a node that is drained and removed is no failure, but one that throws is', async () => {
   const hosts: TestNodeParts['host'][] = [];
   const cluster = await testNodes({ size: 4, open: (parts) => (hosts.push(parts.host), open(parts)) });
