@@ -70,9 +70,9 @@ const commands: Readonly<Record<CommandName, Command>> = {
     notes: [
       'Each cluster has three members that sync to disk; keys have 256 bytes and values 1 KiB. Quorate is measured with the native',
       'client and with gRPC, etcd with its fastest connection setup. Needs etcd in the PATH (Debian: etcd-server, etcd-client).',
-      'With --all, warmed-up clusters take turns in short time slices. That needs Linux and takes under an hour. Without a flag for',
+      'With --all, warmed-up clusters take turns in short time slices. That needs Linux or macOS and takes under an hour. Without a flag for',
       'a program, --all uses the copy that the interop tests of a checkout installed, or else the one in the PATH.',
-      'With --embedded, the load runs inside the leader, with 1, 64 and 1024 commands in flight or --in-flight. Needs Linux and Go.',
+      'With --embedded, the load runs inside the leader, with 1, 64 and 1024 commands in flight or --in-flight. Needs Go, on Linux or macOS.',
       exits,
       '',
       'Example: quorate-bench versus --repeats 20 --json versus.json',

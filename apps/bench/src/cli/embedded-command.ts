@@ -49,7 +49,8 @@ export function embeddedCommand(
 }
 
 function unavailable(): string | undefined {
-  if (process.platform !== 'linux') return '--embedded reads the CPU time of processes from /proc. Run it on Linux.';
+  if (!['linux', 'darwin'].includes(process.platform))
+    return '--embedded needs the CPU time of other processes, which is unavailable here. Run it on Linux or macOS.';
   return hasGo()
     ? undefined
     : 'there is no go in the PATH, which builds hashicorp/raft and Dragonboat. Install Go 1.25 or newer (https://go.dev/dl).';

@@ -31,8 +31,9 @@ export function cpuShares(before: CpuReading, after: CpuReading): CpuShares {
   const busy = after.machine.busySeconds - before.machine.busySeconds;
   const isKnown = before.oursSeconds !== undefined && after.oursSeconds !== undefined;
   const ours = isKnown ? after.oursSeconds - before.oursSeconds : 0;
+  const [stealBefore, stealAfter] = [before.machine.stealSeconds, after.machine.stealSeconds];
   return {
     foreignCpuShare: isKnown ? Math.max(0, busy - ours) / all : undefined,
-    stealShare: (after.machine.stealSeconds - before.machine.stealSeconds) / all,
+    stealShare: stealBefore === undefined || stealAfter === undefined ? undefined : (stealAfter - stealBefore) / all,
   };
 }

@@ -60,8 +60,8 @@ function table(
 
 function caveatsSection({ warnings, settings: { limits } }: BenchResult, { disturbances }: EmbeddedComparison): Section {
   const shares = disturbances
-    .filter(({ foreignCpuShare, stealShare }) => foreignCpuShare > limits.foreignCpuShare || stealShare > limits.stealShare)
-    .map(({ foreignCpuShare, stealShare }) => foreignCpuShare + stealShare);
+    .filter(({ foreignCpuShare, stealShare = 0 }) => foreignCpuShare > limits.foreignCpuShare || stealShare > limits.stealShare)
+    .map(({ foreignCpuShare, stealShare = 0 }) => foreignCpuShare + stealShare);
   const sentences = warnings.map(({ text }) => text);
   if (shares.length > 0)
     sentences.push(

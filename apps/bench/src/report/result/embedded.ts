@@ -17,5 +17,5 @@ export interface EmbeddedComparison {
   /** For each round and depth, one slice of every library, by its name. */
   readonly samples: { readonly inFlight: number; readonly slices: Record<string, Slice> }[];
   /** The shares of the CPU that other processes and the hypervisor took during each start. */
-  readonly disturbances: { readonly foreignCpuShare: number; readonly stealShare: number }[];
+  readonly disturbances: { readonly foreignCpuShare: number; readonly stealShare: number | undefined }[];
 }

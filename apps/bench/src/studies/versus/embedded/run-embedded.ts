@@ -46,7 +46,7 @@ export async function runEmbedded(run: BenchRun, { libraries: build, ...asked }:
       starts,
       passes: asked.depths.length,
       onRound: (found, { pass }) => result.samples.push({ inFlight: at(asked.depths, pass), slices: Object.fromEntries(found) }),
-      onStartEnd: ({ foreignCpuShare = 0, stealShare = 0 }) => void result.disturbances.push({ foreignCpuShare, stealShare }),
+      onStartEnd: ({ foreignCpuShare = 0, stealShare }) => void result.disturbances.push({ foreignCpuShare, stealShare }),
     });
   } catch (error) {
     if (error instanceof Interrupted) throw error;

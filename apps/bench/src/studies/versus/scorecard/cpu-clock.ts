@@ -5,7 +5,7 @@ export function cpuClock(pids: readonly number[]): () => number {
   return () => {
     const seconds = cpuSecondsOf(pids);
     if (seconds === undefined)
-      throw new Error('cannot read the CPU time of a process: it has exited, or this system is not Linux');
+      throw new Error('cannot read the CPU time of a process: it has exited, or this system is neither Linux nor macOS');
     return seconds;
   };
 }
