@@ -1,3 +1,8 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
 export { createCluster } from './systems/processes/launcher.ts';
 export type { LaunchedCluster, LaunchedMember, LaunchOptions, ServiceProgram } from './systems/processes/launcher.ts';
+export { ChildProcesses } from './measure/child-processes.ts';
+export { runRounds } from './measure/run-rounds.ts';
+export { median, quantile } from './measure/statistics/median.ts';
+export { seededRandom } from './measure/statistics/random.ts';
+export { cpuSecondsOf } from './systems/cluster/process-cpu.ts';

@@ -5,25 +5,16 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { parseArgs } from 'node:util';
 import { callRedis, startHealthCluster, startRedis, startRedisGroup, startRedisWriter } from '@quorate/processes';
-import { median } from '../../../tests/support/processes/bench/statistics.mjs';
+import { compare, main, readFlags, scope, until } from '../../../tests/support/processes/bench/harness.mjs';
 
-const { values } = parseArgs({
-  options: {
-    trials: { type: 'string', default: '3' },
-    systems: { type: 'string', default: 'sentinel,raft,multi-paxos,zab' },
-    faults: { type: 'string', default: 'kill,coordinator,requested,pause' },
-  },
+const flags = readFlags({
+  trials: 3,
+  systems: ['sentinel', 'raft', 'multi-paxos', 'zab'],
+  faults: ['kill', 'coordinator', 'requested', 'pause'],
 });
 const name = 'bench';
 const ask = (port, subcommand, ...words) => callRedis({ port }, ['SENTINEL', subcommand, name, ...words]);
-
-async function until(what, isTrue) {
-  for (const deadlineMs = performance.now() + 90_000; !(await isTrue()); await sleep(10)) {
-    if (performance.now() > deadlineMs) throw new Error(`waited 90 s in vain until ${what}`);
-  }
-}
 
 async function monitor(port, primary) {
   await ask(port, 'MONITOR', primary.host, String(primary.port), '2');
@@ -31,20 +22,18 @@ async function monitor(port, primary) {
 }
 
 /** Each system has its ports, and a way to kill the process that is carrying out a failover. */
-async function startSentinels(primary, started) {
+async function startSentinels(primary, own) {
   const sentinels = [];
   while (sentinels.length < 3) {
-    sentinels.push(await startRedis({ sentinel: true }));
-    started.push(sentinels.at(-1));
+    sentinels.push(await own(() => startRedis({ sentinel: true })));
     await monitor(sentinels.at(-1).port, primary);
   }
   const hasWon = ({ configFile }) => readFileSync(join(dirname(configFile), 'redis.log'), 'utf8').includes('+elected-leader');
   return { ports: sentinels.map(({ port }) => port), killCoordinator: () => sentinels.find(hasWon).signal('SIGKILL') };
 }
 
-async function startMembers(protocol, primary, started) {
-  const cluster = await startHealthCluster({ protocol });
-  started.push(cluster);
+async function startMembers(protocol, primary, own) {
+  const cluster = await own(() => startHealthCluster({ protocol }));
   const leader = await cluster.leader();
   await monitor(leader.sentinelPort, primary);
   return { ports: cluster.members.map((member) => member.sentinelPort), killCoordinator: () => leader.process.kill('SIGKILL') };
@@ -82,17 +71,15 @@ async function lostWrites(system, group, fault) {
 }
 
 const faults = {
-  kill: { title: 'seconds to a new primary', digits: 2, run: secondsAfterKill },
-  coordinator: { title: 'the same if the coordinator dies', digits: 2, run: secondsAfterKill },
+  kill: { title: 'seconds to a new primary', run: secondsAfterKill },
+  coordinator: { title: 'the same if the coordinator dies', run: secondsAfterKill },
   requested: {
     title: 'writes lost by SENTINEL FAILOVER',
-    digits: 0,
     run: (system, group) =>
       lostWrites(system, group, () => ask(system.ports[0], 'FAILOVER').then(() => untilSwitched(system, group))),
   },
   pause: {
     title: 'writes lost by a paused primary',
-    digits: 0,
     run: (system, group) =>
       lostWrites(system, group, async () => {
         group.primary.signal('SIGSTOP');
@@ -104,39 +91,26 @@ const faults = {
   },
 };
 
-async function trial(systemName, fault) {
-  let system;
-  const group = await startRedisGroup(fault === 'coordinator' ? { onPromotion: () => system.killCoordinator() } : {});
-  const started = [group];
-  try {
-    system = await (systemName === 'sentinel'
-      ? startSentinels(group.primary, started)
-      : startMembers(systemName, group.primary, started));
-    for (const port of system.ports) {
-      const isLinked = (replica) => replica[replica.indexOf('master-link-status') + 1] === 'ok';
-      await until(
-        'the replicas are known',
-        async () => (await ask(port, 'REPLICAS').catch(() => [])).filter(isLinked).length === 2,
-      );
-      await until('the monitors know each other', async () => (await ask(port, 'SENTINELS')).length === 2);
-    }
-    // The fault must not always come at the same moment between two probes.
-    await sleep(1000 + 1000 * Math.random());
-    return await faults[fault].run(system, group);
-  } finally {
-    for (const one of started.toReversed()) await one.close();
+async function trial(own, systemName, fault) {
+  const group = await own(() => startRedisGroup(fault === 'coordinator' ? { onPromotion: () => system.killCoordinator() } : {}));
+  const system = await (systemName === 'sentinel'
+    ? startSentinels(group.primary, own)
+    : startMembers(systemName, group.primary, own));
+  for (const port of system.ports) {
+    const isLinked = (replica) => replica[replica.indexOf('master-link-status') + 1] === 'ok';
+    await until(
+      'the replicas are known',
+      async () => (await ask(port, 'REPLICAS').catch(() => [])).filter(isLinked).length === 2,
+    );
+    await until('the monitors know each other', async () => (await ask(port, 'SENTINELS')).length === 2);
   }
+  // The fault must not always come at the same moment between two probes.
+  await sleep(1000 + 1000 * Math.random());
+  return { [faults[fault].title]: await faults[fault].run(system, group) };
 }
 
-const systems = values.systems.split(',');
-for (const fault of values.faults.split(',')) {
-  const results = new Map(systems.map((system) => [system, []]));
-  for (let round = 0; round < Number(values.trials); round++) {
-    for (const system of systems) results.get(system).push(await trial(system, fault));
-  }
-  const { title, digits } = faults[fault];
-  for (const [system, figures] of results) {
-    const all = figures.map((figure) => figure.toFixed(digits)).join(' ');
-    console.log(`${title.padEnd(33)} ${system.padEnd(11)} median ${median(figures).toFixed(digits).padStart(7)}   all: ${all}`);
-  }
-}
+await main(async () => {
+  const systems = Object.fromEntries(flags.systems.map((system) => [system, system]));
+  for (const fault of flags.faults)
+    await compare(fault, systems, (system) => scope((own) => trial(own, system, fault)), { rounds: flags.trials });
+});

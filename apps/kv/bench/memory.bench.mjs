@@ -1,19 +1,18 @@
 // Measures the memory that a real member needs per byte of its quota. It gives the member a container memory limit and fills it
 // until puts fail. It then kills and restarts it, deletes all keys, compacts, disarms the alarm and fills it again. Needs Linux.
-// Usage: node bench/memory.bench.mjs [--memory-mib 512] [--heap-mib 256] [--input NAME]. Prints one line of JSON per input.
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+// Usage: node apps/kv/bench/memory.bench.mjs [--memory-mib 512] [--heap-mib 256] [--input NAME]. Prints one line of JSON per input.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
+import {
+  createCluster,
+  main,
+  mebibytesOf,
+  readFlags,
+  scope,
+  serviceProgram,
+  until,
+} from '../../../tests/support/processes/bench/harness.mjs';
 
-const text = { type: 'string' };
-const { values } = parseArgs({ options: { 'memory-mib': { ...text, default: '512' }, 'heap-mib': text, input: text } });
-const memoryMib = Number(values['memory-mib']);
+const { 'memory-mib': memoryMib, 'heap-mib': heapMib, input } = readFlags({ 'memory-mib': 512, 'heap-mib': 0, input: [] });
 const base64 = (data) => Buffer.from(data).toString('base64');
 const puts = (count, fields) => ({ success: Array.from({ length: count }, (_, i) => ({ requestPut: fields(i) })) });
 const large = base64(Buffer.alloc(1_000_000));
@@ -27,29 +26,15 @@ const inputs = {
   gaps: (n) => puts(100, (i) => ({ key: base64(i % 2 === 0 && i > 0 ? `${i}` : `${n}/${i}`), value: medium })),
 };
 
-async function freePort() {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address();
-  server.close();
-  return port;
-}
-
-async function measure(name, folder) {
-  const url = `http://127.0.0.1:${await freePort()}`;
-  const words = [
-    `--max-old-space-size=${Number(values['heap-mib'] ?? memoryMib / 2)}`,
+async function measure(own, name) {
+  const nodeFlags = [
+    `--max-old-space-size=${heapMib || memoryMib / 2}`,
     `--import=data:text/javascript,process.constrainedMemory=()=>${memoryMib * 2 ** 20}`,
-    fileURLToPath(new URL('../bin/quorate-kv.mjs', import.meta.url)),
-    `--data-dir=${folder}`,
-    `--listen-client-urls=${url}`,
-    `--listen-peer-urls=tcp://127.0.0.1:${await freePort()}`,
   ];
-  let member;
-  const start = () => once((member = spawn(process.execPath, words, { stdio: ['ignore', 'pipe', 'ignore'] })).stdout, 'data');
-  const peakMib = () => Math.round(/VmHWM:\s+(\d+)/u.exec(readFileSync(`/proc/${member.pid}/status`, 'utf8'))[1] / 1024);
+  const [member] = (await own(() => createCluster(serviceProgram('kv'), { size: 1, nodeFlags }))).members;
+  const peakMib = () => Math.round(mebibytesOf(member.process.pid, 'VmHWM'));
   const call = async (path, body) => {
-    const answer = await (await fetch(`${url}/v3/${path}`, { method: 'POST', body: JSON.stringify(body) })).json();
+    const answer = await (await fetch(`${member.url}/v3/${path}`, { method: 'POST', body: JSON.stringify(body) })).json();
     return /timed out|too many requests/u.test(answer.message ?? '') ? sleep(100).then(() => call(path, body)) : answer;
   };
   let count = 0;
@@ -62,43 +47,28 @@ async function measure(name, folder) {
     for (const alarm of (await call('maintenance/alarm', {})).alarms ?? [])
       await call('maintenance/alarm', { ...alarm, action: 2 });
   };
-  try {
-    await start();
-    await fill();
-    for (let round = 0; round < 3; round++) await clean().then(fill);
-    const { dbSize, dbSizeQuota } = await call('maintenance/status', {});
-    const fillMib = peakMib();
-    member.kill('SIGKILL');
-    await once(member, 'exit');
-    await start();
-    await call('kv/range', { key: 'AA==' });
-    const restartMib = peakMib();
-    const { deleted } = await call('kv/deleterange', { key: 'AA==', range_end: 'AA==' });
-    await clean();
-    const deleteMib = peakMib();
-    const before = count;
-    await fill();
-    const [sizeMib, quotaMib] = [dbSize, dbSizeQuota].map((bytes) => Math.round(bytes / 2 ** 20));
-    return {
-      name,
-      memoryMib,
-      quotaMib,
-      sizeMib,
-      deleted,
-      refills: count - before,
-      fillMib,
-      restartMib,
-      deleteMib,
-      againMib: peakMib(),
-    };
-  } finally {
-    member.kill('SIGKILL');
-  }
+  await member.serve();
+  await fill();
+  for (let round = 0; round < 3; round++) await clean().then(fill);
+  const { dbSize, dbSizeQuota } = await call('maintenance/status', {});
+  const fillMib = peakMib();
+  await member.end('SIGKILL');
+  // A member whose alarm is raised does not become healthy.
+  member.start();
+  await until('the member answers', () => call('maintenance/status', {}).catch(() => false));
+  await call('kv/range', { key: 'AA==' });
+  const restartMib = peakMib();
+  const { deleted } = await call('kv/deleterange', { key: 'AA==', range_end: 'AA==' });
+  await clean();
+  const deleteMib = peakMib();
+  const before = count;
+  await fill();
+  const [sizeMib, quotaMib] = [dbSize, dbSizeQuota].map((bytes) => Math.round(bytes / 2 ** 20));
+  const sizes = { memoryMib, quotaMib, sizeMib, deleted, refills: count - before };
+  return { name, ...sizes, fillMib, restartMib, deleteMib, againMib: peakMib() };
 }
 
-for (const name of values.input?.split(',') ?? Object.keys(inputs)) {
-  const folder = mkdtempSync(join(tmpdir(), 'quorate-memory-'));
-  console.log(
-    JSON.stringify(await measure(name, folder).finally(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }))),
-  );
-}
+await main(async () => {
+  for (const name of input.length > 0 ? input : Object.keys(inputs))
+    console.log(JSON.stringify(await scope((own) => measure(own, name))));
+});

@@ -1,14 +1,14 @@
 // Measures the playground in headless Chromium, with three lanes of five members and a run of one virtual minute: its size, the time
 // until it moves, the time to seek, and the intervals between frames. Needs a built checkout.
-// Usage: node tests/browser/bench/playground.bench.mjs
+// Usage: node tests/browser/bench/playground.bench.mjs [--rounds 5]
 import { gzipSync } from 'node:zlib';
 import { openChromium } from '@quorate/chromium';
-import { median } from '../../support/processes/bench/statistics.mjs';
+import { compare, readFlags } from '../../support/processes/bench/harness.mjs';
 import { startView } from '../view-server.mjs';
 
 const link =
   '#seconds=60&faults=5000:kill:leader,9000:restart,20000:partition:leader:follower,25000:heal,40000:freeze:leader,45000:heal';
-const rounds = 5;
+const { rounds } = readFlags({ rounds: 5 });
 
 /** Runs in the page from its start. Notes when the first message is drawn, and when all runs are complete. */
 function watchStart() {
@@ -81,12 +81,7 @@ try {
     ['', 'page.css', 'page.js', 'worker.js'].map(async (name) => (await fetch(view.url + name)).bytes()),
   );
   console.log(`${Math.round(files.reduce((sum, file) => sum + gzipSync(file).length, 0) / 1000)} kB gzipped`);
-  const results = [];
-  for (let round = 0; round < rounds; round++) results.push(await measure(chromium.browser, view.url));
-  for (const name of Object.keys(results[0])) {
-    const all = results.map((result) => Math.round(result[name]));
-    console.log(`${median(all)} ms ${name} (median; ${Math.min(...all)} to ${Math.max(...all)})`);
-  }
+  await compare('milliseconds', { Chromium: chromium.browser }, (browser) => measure(browser, view.url), { rounds });
 } finally {
   await chromium.close();
   await view.stop();

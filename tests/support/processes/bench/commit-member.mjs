@@ -1,43 +1,31 @@
-// One member of the cluster in transports.bench.mjs: a child process that receives requests over IPC.
+// One member of the cluster in transports.bench.mjs.
 import { openMember } from '@quorate/server';
 import { tcpTransport } from '@quorate/transport-tcp';
-import { register } from './register.mjs';
 
-const plan = JSON.parse(process.argv[2]);
-let member;
+const { name, members, directory, native, tls } = JSON.parse(process.argv[2]);
+const done = Uint8Array.of(1, 0, 0, 0);
+let value = new Uint8Array(0);
 
-const requests = {
-  async open() {
-    member = await openMember({
-      name: plan.name,
-      members: plan.members,
-      directory: `${plan.directory}/${plan.name}.quorate`,
-      transport: tcpTransport({ listen: [plan.members[plan.name]], tls: plan.tls }),
-      clientTransport: tcpTransport({ listen: [plan.native], tls: plan.tls }),
-      stateMachine: register(),
-      onFailure: (failure) => {
-        process.stderr.write(`${failure.code}: ${failure.text}\n`);
-        process.exit(failure.exit);
-      },
-    });
+await openMember({
+  name,
+  members,
+  directory,
+  transport: tcpTransport({ listen: [members[name]], tls }),
+  clientTransport: tcpTransport({ listen: [native], tls }),
+  // It keeps the last command and answers with four bytes.
+  stateMachine: {
+    name: 'register',
+    version: 1,
+    apply(command, _stamp, out) {
+      value = command;
+      if (out.awaited) out.reply(done);
+    },
+    query: () => value,
+    snapshot() {
+      const chunks = [Uint8Array.from(value)];
+      return { next: () => chunks.pop(), close() {} };
+    },
+    restore: () => ({ write: (chunk) => void (value = Uint8Array.from(chunk)), finish() {} }),
   },
-  state() {
-    const status = member.status();
-    const cpu = process.cpuUsage();
-    return {
-      settled: status.settled,
-      ordinal: status.ordinal,
-      cpuUs: cpu.user + cpu.system,
-    };
-  },
-  close: () => member.close(),
-};
-
-process.on('message', async ({ id, what, ...args }) => {
-  try {
-    process.send({ id, result: await requests[what](args) });
-  } catch (error) {
-    process.send({ id, error: String(error?.stack ?? error) });
-  }
-  if (what === 'close') process.disconnect();
 });
+console.log('open');

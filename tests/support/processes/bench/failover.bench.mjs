@@ -3,20 +3,15 @@
 // Usage: node tests/support/processes/bench/failover.bench.mjs [--trials 30] [--protocols raft,zab] [--losses
 // kill,freeze,stop,move]
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
-import { etcdctl, startCluster } from '@quorate/processes';
-import { median } from './statistics.mjs';
+import { compare, main, readFlags } from './harness.mjs';
+import { tell, withStore } from './store.mjs';
 
-const { values } = parseArgs({
-  options: {
-    trials: { type: 'string', default: '30' },
-    protocols: { type: 'string', default: 'raft,multi-paxos,zab' },
-    losses: { type: 'string', default: 'kill,freeze,stop,move' },
-    transport: { type: 'string', default: 'tcp' },
-  },
+const flags = readFlags({
+  trials: 30,
+  protocols: ['raft', 'multi-paxos', 'zab'],
+  losses: ['kill', 'freeze', 'stop', 'move'],
+  transport: 'tcp',
 });
-const program = fileURLToPath(new URL('../../../../apps/kv/bin/quorate-kv.mjs', import.meta.url));
 // Wait before each trial: a link younger than a second reconnects only after a backoff, and a new process is not yet
 // JIT-compiled.
 const warmUpMs = 1000;
@@ -30,8 +25,7 @@ const losses = {
   stop: (cluster, leader) => cluster.end(leader, 'SIGTERM'),
   async move({ connections, endpoints }, leader) {
     const { memberId } = await connections[(leader + 1) % 3].status(5000);
-    const { code, stderr } = await etcdctl(['move-leader', memberId.toString(16)], { endpoints: [endpoints[leader]] });
-    if (code !== 0) throw new Error(stderr);
+    await tell(endpoints[leader], 'move-leader', memberId.toString(16));
   },
 };
 
@@ -57,30 +51,20 @@ async function trial(cluster, loss) {
   await sleep(warmUpMs);
   seen.gapMs = 0;
   await sleep(baselineMs);
-  seen.baselineGapMs = seen.gapMs;
+  const baselineGapMs = seen.gapMs;
   seen.gapMs = 0;
   await losses[loss](cluster, leader);
   seen.left = 20;
   await Promise.all(writers);
   if (loss === 'freeze') await cluster.end(leader, 'SIGKILL');
   if (loss !== 'move') await cluster.restart(leader);
-  return seen;
+  return { 'pause in ms': seen.gapMs, 'pause of the baseline in ms': baselineGapMs, 'failed puts': seen.failed };
 }
 
-for (const protocol of values.protocols.split(',')) {
-  const cluster = await startCluster({ program, size: 3, protocol, transport: values.transport });
-  try {
-    await cluster.untilHealthy();
-    for (const loss of values.losses.split(',')) {
-      const trials = [];
-      while (trials.length < Number(values.trials)) trials.push(await trial(cluster, loss));
-      const gaps = trials.map(({ gapMs }) => gapMs);
-      const failed = trials.reduce((sum, one) => sum + one.failed, 0);
-      const times = `median ${median(gaps).toFixed(0)} ms, longest ${Math.max(...gaps).toFixed(0)} ms`;
-      const calm = `baseline ${median(trials.map(({ baselineGapMs }) => baselineGapMs)).toFixed(0)} ms`;
-      console.log(`${protocol.padEnd(11)} ${loss.padEnd(6)} ${times}, ${calm}, ${failed} puts failed in ${trials.length} trials`);
-    }
-  } finally {
-    await cluster.close();
-  }
-}
+await main(async () => {
+  const chosen = Object.fromEntries(flags.losses.map((loss) => [loss, loss]));
+  for (const protocol of flags.protocols)
+    await withStore({ protocol, transport: flags.transport }, (cluster) =>
+      compare(protocol, chosen, (loss) => trial(cluster, loss), { rounds: flags.trials }),
+    );
+});

@@ -2,21 +2,18 @@
 // beside the readers. Usage: node tests/support/processes/bench/ranges.bench.mjs [--keys 1000000] [--readers 2] [--seconds 20]
 import { fork } from 'node:child_process';
 import { connect } from 'node:http2';
-import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { PutRequest, RangeRequest, RequestOp, TxnRequest } from '@quorate/codec-protobuf/etcd';
-import { createUnaryCaller, startCluster } from '@quorate/processes';
-import { quantile } from './statistics.mjs';
+import { createUnaryCaller } from '@quorate/processes';
+import { main, quantile, readFlags } from './harness.mjs';
+import { withStore } from './store.mjs';
 
-const { values } = parseArgs({
-  options: {
-    keys: { type: 'string', default: '1000000' },
-    readers: { type: 'string', default: '2' },
-    seconds: { type: 'string', default: '20' },
-    'read-from': { type: 'string' },
-  },
-});
-const [keys, readers, seconds] = [values.keys, values.readers, values.seconds].map(Number);
+const {
+  keys,
+  readers,
+  seconds,
+  'read-from': readFrom,
+} = readFlags({ keys: 1_000_000, readers: 2, seconds: 20, 'read-from': '' });
 const timeoutMs = 60_000;
 const putsPerTxn = 128;
 const bytes = (text) => Buffer.from(text);
@@ -78,7 +75,7 @@ async function probe(kind, send) {
     const startMs = performance.now();
     await send();
     waits[kind].push(performance.now() - startMs);
-    await new Promise((resolve) => setTimeout(resolve, 3));
+    await sleep(3);
   }
 }
 
@@ -90,34 +87,29 @@ function report(name) {
   }
 }
 
-async function measure() {
-  const program = fileURLToPath(new URL('../../../../apps/kv/bin/quorate-kv.mjs', import.meta.url));
-  const cluster = await startCluster({ program, size: 3 });
-  try {
-    await cluster.untilHealthy();
-    await load(cluster.endpoints);
-    const position = await cluster.leaderPlace();
-    const connection = cluster.connections[position];
-    const probes = [
-      probe('put', () => connection.put('other', 'x', timeoutMs)),
-      probe('get', () => connection.get('other', { serializable: false, timeoutMs })),
-    ];
-    await new Promise((resolve) => setTimeout(resolve, 1000));
-    report('warming up');
-    await new Promise((resolve) => setTimeout(resolve, seconds * 1000));
-    report('alone');
-    const flags = ['--read-from', cluster.endpoints[position], '--seconds', values.seconds];
-    const answers = await Promise.all(
-      Array.from({ length: readers }, () => new Promise((resolve) => fork(process.argv[1], flags).on('message', resolve))),
-    );
-    report(`beside ${readers} readers of ${keys} keys`);
-    const total = answers.reduce((sum, one) => sum + one.answers, 0);
-    console.log(`${total} ranges were answered; the leader ${position === (await cluster.leaderPlace()) ? 'stayed' : 'changed'}`);
-    end.abort();
-    await Promise.all(probes);
-  } finally {
-    await cluster.close();
-  }
+async function measure(cluster) {
+  await load(cluster.endpoints);
+  const position = await cluster.leaderPlace();
+  const connection = cluster.connections[position];
+  const probes = [
+    probe('put', () => connection.put('other', 'x', timeoutMs)),
+    probe('get', () => connection.get('other', { serializable: false, timeoutMs })),
+  ];
+  await sleep(1000);
+  report('warming up');
+  await sleep(seconds * 1000);
+  report('alone');
+  const flags = ['--read-from', cluster.endpoints[position], '--seconds', String(seconds)];
+  const readInChild = (resolve, reject) =>
+    fork(process.argv[1], flags)
+      .on('message', resolve)
+      .on('close', () => reject(new Error('a reader has failed')));
+  const answers = await Promise.all(Array.from({ length: readers }, () => new Promise(readInChild)));
+  report(`beside ${readers} readers of ${keys} keys`);
+  const total = answers.reduce((sum, one) => sum + one.answers, 0);
+  console.log(`${total} ranges were answered; the leader ${position === (await cluster.leaderPlace()) ? 'stayed' : 'changed'}`);
+  end.abort();
+  await Promise.all(probes);
 }
 
-await (values['read-from'] === undefined ? measure() : read(values['read-from']));
+await (readFrom === '' ? main(() => withStore({}, measure)) : read(readFrom));

@@ -3,32 +3,22 @@
 // Usage: node tests/support/processes/bench/recovery.bench.mjs [--mebibytes 1024] [--value-bytes 1024]
 import { fork, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, mkdtempSync, openSync, readdirSync, readSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { closeSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
-import { freePorts } from '@quorate/processes';
 import { nodeHost } from '@quorate/server';
+import { createCluster, main, readFlags } from './harness.mjs';
 
-const { values } = parseArgs({
-  options: { mebibytes: { type: 'string', default: '1024' }, 'value-bytes': { type: 'string', default: '1024' } },
-});
-const valueBytes = Number(values['value-bytes']);
-const keys = Math.ceil((Number(values.mebibytes) * 2 ** 20) / (256 + valueBytes));
-const folder = mkdtempSync(join(tmpdir(), 'quorate-recovery-'));
-const [n1, n2] = (await freePorts(2)).map((port) => `tcp://127.0.0.1:${port}`);
-const first = { name: 'n1', directory: join(folder, 'n1'), members: { n1 }, snapshotCount: 1000 };
-const children = [];
+const { mebibytes, 'value-bytes': valueBytes } = readFlags({ mebibytes: 1024, 'value-bytes': 1024 });
+const keys = Math.ceil((mebibytes * 2 ** 20) / (256 + valueBytes));
+const program = fileURLToPath(new URL('recovery-member.mjs', import.meta.url));
 
 /** Starts a member process, and returns a function that makes it run one step. */
-function start() {
+async function start(own) {
   // Let the heap grow as a service does (see `giveHeapHeadroom` in @quorate/server).
-  const child = fork(fileURLToPath(new URL('recovery-member.mjs', import.meta.url)), {
-    execArgv: ['--heap-growing-percent=600'],
-  });
+  const child = fork(program, { execArgv: ['--heap-growing-percent=600'] });
   const ended = once(child, 'exit');
-  children.push(child);
+  await own(() => ({ close: () => (child.kill('SIGKILL'), ended) }));
   return async (step, given) => {
     child.send({ step, ...given });
     const [answer] = await Promise.race([once(child, 'message'), ended]);
@@ -51,16 +41,16 @@ function timed(run) {
   return (performance.now() - fromMs) / 1000;
 }
 
-function dropFromCache() {
-  for (const name of readdirSync(first.directory, { recursive: true })) {
-    const path = join(first.directory, name);
+function dropFromCache({ directory }) {
+  for (const name of readdirSync(directory, { recursive: true })) {
+    const path = join(directory, name);
     if (statSync(path).isFile()) spawnSync('dd', [`if=${path}`, 'iflag=nocache', 'count=0']);
   }
 }
 
-function reportDisk() {
-  const name = readdirSync(first.directory, { recursive: true }).find((each) => each.endsWith('.snap'));
-  const path = join(first.directory, name);
+function reportDisk({ directory }) {
+  const name = readdirSync(directory, { recursive: true }).find((each) => each.endsWith('.snap'));
+  const path = join(directory, name);
   const storeBytes = statSync(path).size;
   let status;
   const direct = timed(() => ({ status } = spawnSync('dd', [`if=${path}`, 'of=/dev/null', 'bs=1M', 'iflag=direct'])));
@@ -81,48 +71,37 @@ function reportDisk() {
   report('read, checked and kept in memory', { storeBytes, seconds: loaded });
 }
 
-function end() {
-  for (const child of children) child.kill('SIGKILL');
-  rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
-}
-
-for (const signal of ['SIGINT', 'SIGTERM']) {
-  process.on(signal, () => {
-    end();
-    process.exit(130);
-  });
-}
-
-try {
-  let member = start();
+await main(async (own) => {
+  const { members } = await own(() => createCluster({ program }, { size: 2 }));
+  const [n1, n2] = members.map(({ peerUrl }) => peerUrl);
+  const first = { name: 'n1', directory: members[0].plan.directory, members: { n1 }, snapshotCount: 1000 };
+  let member = await start(own);
   const options = { ...first, limits: { snapshotGrowthBytes: 2 ** 40 } };
   await member('open', { options });
   const filled = await member('fill', { keys, valueBytes });
   report(`${keys} puts`, filled);
   await member('close');
 
-  member = start();
+  member = await start(own);
   report('replay that applies nothing', { ...(await member('open', { options, isIdle: true })), storeBytes: filled.storeBytes });
   await member('close');
-  dropFromCache();
+  dropFromCache(first);
 
-  member = start();
+  member = await start(own);
   report('restart: replay of the journal', await member('open', { options: first }));
   report('writing a snapshot', await member('snapshot'));
   await member('close');
 
-  member = start();
+  member = await start(own);
   report('restart: restore of a snapshot', await member('open', { options: first }));
   const before = await member('add', { name: 'n2', url: n2 });
-  const joiner = start();
-  await joiner('open', { options: { name: 'n2', directory: join(folder, 'n2'), members: { n1, n2 }, existing: true } });
+  const joiner = await start(own);
+  await joiner('open', { options: { name: 'n2', directory: members[1].plan.directory, members: { n1, n2 }, existing: true } });
   const caught = await joiner('catchUp', before);
   if (caught.counters.snapshotsReceived === 0)
     throw new Error('the new member caught up from the log, without a snapshot: raise --mebibytes');
   report('catch-up of a new member', caught);
   await joiner('close');
   await member('close');
-  reportDisk();
-} finally {
-  end();
-}
+  reportDisk(first);
+});

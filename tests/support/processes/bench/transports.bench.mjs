@@ -1,54 +1,64 @@
-// Compares the commits per second of three real processes over TLS with those over TCP. The two alternate for one second each, in
-// random order, so that other load on the machine affects both. Only the ratio is meaningful.
-// Usage: node tests/support/processes/bench/transports.bench.mjs [--pairs 20] [--bytes 256] [--in-flight 64]
-import { parseArgs } from 'node:util';
-import { all, drive, startCommitCluster } from './commit-cluster.mjs';
-import { seededRandom, interleave, median } from './statistics.mjs';
+// Compares the commits per second of three real processes with files and one native client, over TLS and over TCP. The two alternate
+// in random order, so that other load on the machine affects both. Only the ratio is meaningful.
+// Usage: node tests/support/processes/bench/transports.bench.mjs [--pairs 20] [--bytes 256] [--in-flight 64] [--seconds 1]
+import { fileURLToPath } from 'node:url';
+import { createClient } from '@quorate/client';
+import { runtimeCodec } from '@quorate/codec-protobuf';
+import { createAuthority } from '@quorate/processes';
+import { nodeHost } from '@quorate/server';
+import { tcpTransport } from '@quorate/transport-tcp';
+import { compare, costOf, createCluster, main, median, readFlags, until } from './harness.mjs';
 
-const { values } = parseArgs({
-  options: {
-    pairs: { type: 'string', default: '20' },
-    bytes: { type: 'string', default: '256' },
-    'in-flight': { type: 'string', default: '64' },
-  },
+const flags = readFlags({ pairs: 20, bytes: 256, 'in-flight': 64, seconds: 1 });
+const program = fileURLToPath(new URL('commit-member.mjs', import.meta.url));
+const command = new Uint8Array(flags.bytes).fill(9);
+const host = nodeHost();
+const urlOf = (port) => `tcp://127.0.0.1:${port}`;
+
+async function start(own, isSecure) {
+  const commandOf = (all, { name, directory, nativePort }) => {
+    const members = Object.fromEntries(all.members.map((member) => [member.name, urlOf(member.peerPort)]));
+    return [process.execPath, program, JSON.stringify({ name, members, directory, native: urlOf(nativePort), tls })];
+  };
+  const cluster = await own(() => createCluster({ program, listeners: ['native'], command: commandOf }));
+  const tls = isSecure ? createAuthority(cluster.directory, 'bench')('all') : undefined;
+  for (const child of cluster.members.map((member) => member.start()))
+    await until('a member is open', () => {
+      if (child.hasEnded()) throw new Error(child.lastWords());
+      return /^open$/mu.test(child.lastWords());
+    });
+  const endpoints = cluster.plan.members.map(({ nativePort }) => urlOf(nativePort));
+  const transport = tcpTransport({ listen: [], tls });
+  return { ...cluster, client: await own(() => createClient({ endpoints, transport, host, codec: runtimeCodec })) };
+}
+
+/** Keeps commands in flight until the time is over. Resolves with their latencies. */
+function drive(client) {
+  const times = [];
+  const endMs = performance.now() + 1000 * flags.seconds;
+  return new Promise((resolve, reject) => {
+    let open = flags['in-flight'];
+    const submit = () => {
+      const startMs = performance.now();
+      client.submit(command, host.monotonicMs() + 20_000, (error) => {
+        if (error !== undefined) return reject(error);
+        const nowMs = performance.now();
+        times.push(nowMs - startMs);
+        if (nowMs < endMs) submit();
+        else if (--open === 0) resolve(times);
+      });
+    };
+    for (let i = 0; i < flags['in-flight']; i++) submit();
+  });
+}
+
+async function measure(cluster) {
+  const { result: times, seconds, cpuUs } = await costOf(cluster, () => drive(cluster.client));
+  return { 'per second': times.length / seconds, 'median ms': median(times), 'CPU µs of three members': cpuUs / times.length };
+}
+
+await main(async (own) => {
+  const clusters = { tls: await start(own, true), tcp: await start(own, false) };
+  const title = `commits of ${flags.bytes} B, ${flags['in-flight']} in flight`;
+  await compare(title, clusters, measure, { rounds: flags.pairs, warmUpRounds: 4 });
 });
-const other = 'tls';
-const bytes = Number(values.bytes);
-const depth = Number(values['in-flight']);
-
-/** Measures one window of a closed loop. */
-async function measure({ members, client }, durationMs) {
-  const before = await all(members, 'state');
-  const start = performance.now();
-  const times = await drive(client, { depth, durationMs, bytes });
-  const elapsedMs = performance.now() - start;
-  const after = await all(members, 'state');
-  const cpuUs = after.reduce((sum, state, i) => sum + state.cpuUs - before[i].cpuUs, 0);
-  const commits = after[0].ordinal - before[0].ordinal;
-  return { rate: (times.length * 1000) / elapsedMs, p50: median(times), cpuUs: cpuUs / commits };
-}
-
-const clusters = new Map();
-try {
-  for (const transport of ['tcp', other]) clusters.set(transport, await startCommitCluster({ transport }));
-  for (const cluster of clusters.values()) await measure(cluster, 4_000);
-  const pairs = [];
-  for (const [transport, round] of interleave(['tcp', other], Number(values.pairs), seededRandom(1)))
-    (pairs[round] ??= {})[transport] = await measure(clusters.get(transport), 1_000);
-  const of = (transport, field) => median(pairs.map((pair) => pair[transport][field]));
-  for (const transport of ['tcp', other]) {
-    console.log(
-      `${transport.padEnd(7)} ${of(transport, 'rate').toFixed(0)} commits/s, p50 ${of(transport, 'p50').toFixed(2)} ms, ` +
-        `${of(transport, 'cpuUs').toFixed(0)} µs CPU of three members per commit`,
-    );
-  }
-  const ratios = (field) => pairs.map((pair) => pair[other][field] / pair.tcp[field]);
-  const spread = ratios('rate').sort((a, b) => a - b);
-  console.log(
-    `${other} ÷ tcp, ${depth} in flight, ${bytes} B, ${pairs.length} pairs: commits/s ${median(spread).toFixed(2)} × (` +
-      `${spread[0].toFixed(2)} … ${spread.at(-1).toFixed(2)}), p50 ${median(ratios('p50')).toFixed(2)} ×, CPU ${median(ratios('cpuUs')).toFixed(2)} ×`,
-  );
-  for (const cluster of clusters.values()) await cluster.close();
-} finally {
-  for (const cluster of clusters.values()) cluster.end();
-}

@@ -9,24 +9,22 @@ const reconnectMs = 5;
  * Measures the longest time without a successful write for clients at the followers when the leader is killed. Both systems have
  * ticks of 2 s.
  */
-export function failover(contest) {
-  return contest.medians('SIGKILL of the leader', async (cluster) => {
-    const leader = await cluster.leaderPlace();
-    const state = { isOver: false, gapMs: 0, written: [0, 0] };
-    const writers = Promise.all(
-      cluster.ports.filter((_, position) => position !== leader).map((port, position) => write(port, position, state)),
-    );
-    // Wait first, because the new links of a restarted member reconnect only after a backoff.
-    await sleep(1500);
-    state.gapMs = 0;
-    await cluster.kill(leader);
-    state.written = [0, 0];
-    while (Math.min(...state.written) < 20) await Promise.race([sleep(10), writers]);
-    state.isOver = true;
-    await writers;
-    await cluster.restart(leader);
-    return { 'longest gap ms': state.gapMs };
-  });
+export async function failover(cluster) {
+  const leader = await cluster.leaderPlace();
+  const state = { isOver: false, gapMs: 0, written: [0, 0] };
+  const writers = Promise.all(
+    cluster.ports.filter((_, position) => position !== leader).map((port, position) => write(port, position, state)),
+  );
+  // Wait first, because the new links of a restarted member reconnect only after a backoff.
+  await sleep(1500);
+  state.gapMs = 0;
+  await cluster.kill(leader);
+  state.written = [0, 0];
+  while (Math.min(...state.written) < 20) await Promise.race([sleep(10), writers]);
+  state.isOver = true;
+  await writers;
+  await cluster.restart(leader);
+  return { 'longest gap ms': state.gapMs };
 }
 
 async function write(port, position, state) {

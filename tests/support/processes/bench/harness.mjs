@@ -1,0 +1,119 @@
+// What the scripts that measure whole services share: flags, cleanup, rounds, the use of CPU and memory, and the report.
+import { readFileSync } from 'node:fs';
+import { availableParallelism, loadavg } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { ChildProcesses, cpuSecondsOf, median, runRounds, seededRandom } from '@quorate/bench/internal';
+
+export { median, quantile } from '@quorate/bench/internal';
+export { createCluster, serviceProgram } from '@quorate/processes';
+
+const children = new ChildProcesses();
+const random = seededRandom(1);
+const closeWithinMs = 10_000;
+
+/** Reads the flags that `defaults` names. A flag has the type of its default: a number, a text, or a list with commas. */
+export function readFlags(defaults, { allowPositionals = false } = {}) {
+  const options = Object.fromEntries(Object.keys(defaults).map((name) => [name, { type: 'string' }]));
+  const { values, positionals } = parseArgs({ options, allowPositionals });
+  const flags = { ...defaults, positionals };
+  for (const [name, text] of Object.entries(values)) {
+    if (typeof defaults[name] === 'number') flags[name] = Number(text);
+    else flags[name] = Array.isArray(defaults[name]) ? text.split(',') : text;
+    if (Number.isNaN(flags[name])) throw new Error(`--${name} takes a number`);
+  }
+  return flags;
+}
+
+/** Runs a script. What `run` starts through its argument `own` is closed at its end, or when the user interrupts it. */
+export function main(run) {
+  console.error(`Node ${process.version}; ${availableParallelism()} cores, load ${loadavg()[0]}`);
+  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, interrupt);
+  return scope(run);
+}
+
+/** Works like `main`, for a part of a script. */
+export const scope = (run) => children.scope(run);
+
+function interrupt() {
+  process.exitCode = 130;
+  // The load fails as its servers end, which must not stop the removal of their data.
+  process.on('uncaughtException', () => undefined);
+  children.interrupt();
+  setTimeout(() => process.exit(), closeWithinMs).unref();
+}
+
+/** Polls until a condition holds, and throws after 90 s. */
+export async function until(what, isTrue, pollMs = 10) {
+  for (const deadlineMs = performance.now() + 90_000; !(await isTrue()); await sleep(pollMs))
+    if (performance.now() > deadlineMs) throw new Error(`waited 90 s in vain until ${what}`);
+}
+
+/** The process ids of an ensemble, or of a cluster of the launcher. */
+const pidsOf = (system) => system.pids?.() ?? system.members?.map((member) => member.process.pid) ?? [];
+
+/**
+ * Calls `measure(system, round)` for each of the named systems in each round, in random order. It resolves with an object of named
+ * figures. Returns these objects by the name of their system. Warm-up rounds are negative and not counted.
+ */
+export async function measureRounds(systems, measure, { rounds = 1, warmUpRounds = 0 } = {}) {
+  const sides = Object.entries(systems).map(([name, system]) => ({
+    name,
+    measure: ({ round }) => measure(system, round),
+    pids: () => pidsOf(system),
+  }));
+  const allPids = () => sides.flatMap((side) => side.pids()).join();
+  const pidsBefore = allPids();
+  const onStartEnd = ({ foreignCpuShare }) => {
+    // The CPU time of a process that has exited would count as that of others.
+    if (foreignCpuShare === undefined || pidsBefore === '' || allPids() !== pidsBefore) return;
+    console.log(`Processes other than the servers and this script used ${(100 * foreignCpuShare).toFixed(0)} % of the CPU.`);
+  };
+  return Object.fromEntries(await runRounds(sides, { children, random, rounds, warmUpRounds, lifetime: 'start', onStartEnd }));
+}
+
+/** Prints the median and range of each figure by system. For two systems it adds their ratio, from pairs of rounds. */
+export function report(title, samples) {
+  const [names, [first, second]] = [Object.keys(samples), Object.values(samples)];
+  for (const figure of Object.keys(first[0])) {
+    const valuesOf = (all) => all.map((sample) => sample[figure]);
+    console.log(`${title}: ${figure}`);
+    for (const name of names) printRow(name, valuesOf(samples[name]));
+    if (names.length !== 2) continue;
+    const ratios = first.map((sample, round) => sample[figure] / second[round][figure]);
+    if (ratios.every((ratio) => Number.isFinite(ratio))) printRow(names.join(' ÷ '), ratios);
+  }
+}
+
+function printRow(name, values) {
+  const text = (value) => String(Math.abs(value) < 100 ? Number(value.toPrecision(3)) : Math.round(value));
+  const range = values.length > 1 ? ` (${text(Math.min(...values))} to ${text(Math.max(...values))})` : '';
+  const cell = values.some((value) => Number.isNaN(value)) ? 'unavailable' : text(median(values)).padStart(11) + range;
+  console.log(`  ${name.padEnd(24)} ${cell}`);
+}
+
+/** Measures and reports. */
+export async function compare(title, systems, measure, plan) {
+  const samples = await measureRounds(systems, measure, plan);
+  report(title, samples);
+  return samples;
+}
+
+/** Returns the CPU time of processes so far, or NaN if the system does not report it. */
+export const cpuUsOf = (pids) => 1e6 * (cpuSecondsOf(pids) ?? Number.NaN);
+
+/** Runs `work`, and returns its result, its duration and the CPU time that the system's processes used meanwhile. */
+export async function costOf(system, work) {
+  const [startUs, startMs] = [cpuUsOf(pidsOf(system)), performance.now()];
+  const result = await work();
+  return { result, seconds: (performance.now() - startMs) / 1000, cpuUs: cpuUsOf(pidsOf(system)) - startUs };
+}
+
+/**
+ * Returns a process's resident memory, or NaN if the system is not Linux. `VmRSS` is all of it, `VmHWM` its peak, and `RssAnon` leaves out
+ * mapped files.
+ */
+export function mebibytesOf(pid, field = 'VmRSS') {
+  if (process.platform !== 'linux') return Number.NaN;
+  return Number(new RegExp(`${field}:\\s+(\\d+)`, 'u').exec(readFileSync(`/proc/${pid}/status`, 'utf8'))[1]) / 1024;
+}
