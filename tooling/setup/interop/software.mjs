@@ -36,6 +36,7 @@ export const software = {
   patroniPython: () => interpreter(databaseUser),
   postgres: () => own('QUORATE_TEST_POSTGRES') ?? systemPostgres(),
   kubeApiserver: () => condaProgram('kube-apiserver', 'QUORATE_TEST_KUBE_APISERVER', '--no-deps', 'kubernetes-server=1.34.3'),
+  consul: () => condaProgram('consul', 'QUORATE_TEST_CONSUL', 'consul=1.7.3'),
   consulGo: () => goProgram('consul-go', '.', 'consul-go'),
   npmConsul: () => npmPackages('npm-consul'),
   pyConsul: () => pythonPackages('py-consul', interpreter({})),

@@ -29,6 +29,7 @@ export const nightlyParts = [
   files('nodes', 'apps/sim/test/workloads/', 'apps/table/'),
   files('redis', 'apps/health/'),
   files('bench', 'apps/bench/', 'tests/interop/'),
+  files('benchmarks', 'tests/integration/test/benchmarks/'),
   files('manual', 'tests/integration/test/operating/'),
   ...['kv', 'lock', 'health', 'table'].map(clients),
   mutants('mutants-protocols', 'interface multi-paxos quorum raft zab'),

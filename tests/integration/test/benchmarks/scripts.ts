@@ -1,0 +1,36 @@
+import { join } from 'node:path';
+import { software } from '../../../../tooling/setup/interop/software.mjs';
+
+const services = 'tests/support/processes/bench';
+
+/** A script's arguments for a tiny run, and how to get the program of its rival, whose path comes before them. */
+export interface TinyRun {
+  readonly args?: string;
+  readonly nodeFlags?: readonly string[];
+  readonly rival?: () => Promise<string>;
+}
+
+/** Every benchmark script that the manual or a README names. etcd, etcdctl, Redis and Chromium are those of `.ci/install`. */
+export const scripts: Readonly<Record<string, TinyRun>> = {
+  'apps/health/bench/consul.bench.mjs': { rival: software.consul, args: '--rounds 1 --seconds 0.2' },
+  'apps/health/bench/redis-failover.bench.mjs': { args: '--trials 1 --systems sentinel,raft --faults kill,requested' },
+  'apps/kv/bench/capacity.bench.mjs': { nodeFlags: ['--expose-gc'], args: '--keys 2000' },
+  'apps/kv/bench/memory.bench.mjs': { args: '--memory-mib 256 --input large-values' },
+  'apps/table/bench/dynalite.bench.mjs': {
+    rival: async () => join(await software.dynalite(), 'node_modules/dynalite/cli.js'),
+    args: '--rounds 1 --seconds 0.05',
+  },
+  'packages/failure-detector/bench/trade-off.bench.mjs': { args: '--interval 1000' },
+  'packages/http2-server/bench/unary.bench.mjs': { args: '1' },
+  'packages/linearizability/bench/list-append.bench.mjs': {},
+  'packages/raft/bench/core.bench.mjs': {},
+  'tests/browser/bench/playground.bench.mjs': { args: '--rounds 1' },
+  [`${services}/etcd.bench.mjs`]: { args: '--etcd etcd --rounds 1 --keys 1000' },
+  [`${services}/failover.bench.mjs`]: { args: '--trials 1 --protocols raft' },
+  [`${services}/ranges.bench.mjs`]: { args: '--keys 1000 --seconds 0.2' },
+  [`${services}/recovery.bench.mjs`]: { args: '--mebibytes 64' },
+  [`${services}/replacement.bench.mjs`]: { args: '--mebibytes 1 --protocols raft --seconds 0.2' },
+  [`${services}/stale-reads.bench.mjs`]: { args: '--protocols raft --tries 10' },
+  [`${services}/transports.bench.mjs`]: { args: '--pairs 1 --seconds 0.1' },
+  [`${services}/zookeeper.bench.mjs`]: { args: '--rounds 1 --warm-up 0.2 --pipelined 100 --sessions 10' },
+};
