@@ -40,9 +40,9 @@ async function replace(lost, id, leader) {
   await tell(leader.url, 'member', 'remove', id);
   await tell(leader.url, 'member', 'add', lost.name, `--peer-urls=http://127.0.0.1:${lost.plan.peerPort}`);
   const joiner = lost.start({ flags: ['--initial-cluster-state=existing'] });
-  const isVoter = new RegExp(`stage=committed.*voters=\\S*${lost.name}`, 'u');
-  // Poll the leader's log, because starting etcdctl every second would add load.
-  while (!isVoter.test(leader.process.lastWords().split('link down').at(-1))) {
+  // A learner becomes a follower when it gets its vote. Starting etcdctl to ask would add load.
+  const metrics = async () => (await fetch(`${lost.url}/metrics`)).text();
+  while (!(await metrics().catch(() => '')).includes('quorate_role{role="follower"')) {
     if (joiner.hasEnded()) throw new Error(joiner.lastWords());
     await sleep(100);
   }
