@@ -214,6 +214,8 @@ export class Turn<M> {
     const { member, writer, apply } = this.parts;
     writer.proceed(now, apply.applied);
     if (this.journalFailure !== undefined) throw new MemberStop(this.journalFailure);
+    // The first progress of an incarnation is reported to the peers as it is written.
+    this.parts.links.flush();
     // A synchronous flush may also have completed writes of the core.
     if (writer.durable !== this.reportedDurable) member.request();
   }
