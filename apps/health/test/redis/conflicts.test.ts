@@ -66,6 +66,18 @@ describe('a known server that does not follow the primary', () => {
     expect([world.orders(2), conflictsOf(world)]).toEqual([orders, conflicts]);
   });
 
+  it('keeps a write that arrives after the answer that showed it to be a copy', () => {
+    const world = detached(promoted);
+    const held = (world.heldReads = [] as (() => void)[]);
+    world.run(300);
+    world.heldReads = undefined;
+    world.set(2, { master_repl_offset: 1 });
+    expect(held).toHaveLength(1);
+    held[0]?.();
+    world.run(2000);
+    expect([world.orders(2), conflictsOf(world)]).toEqual([[], ['second-primary 2']]);
+  });
+
   it('is left alone once it is silent, although it was a copy at its last answer', () => {
     const world = detached(promoted);
     const held = (world.heldReads = [] as (() => void)[]);

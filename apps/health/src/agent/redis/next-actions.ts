@@ -136,8 +136,9 @@ function replicaOrders(group: Group, primary: ServerInfo, seen: Observations): O
   for (const { status, ...server } of group.replicas) {
     const info = answerOf(seen, server);
     if (!info || standingOf(group, primary, { ...server, status }, seen) !== 'own') continue;
-    // The answer that follows the eviction shows all that its clients have written.
-    const mustEvict = seen.view(server)?.wasReplacedAlive === true && info.role === 'master' && !seen.outcome('evict', server);
+    // A primary may be written to until the order arrives. The answer that follows the eviction shows all that its clients have written.
+    const needsProof = status !== 'deposed' || seen.view(server)?.wasReplacedAlive === true;
+    const mustEvict = needsProof && info.role === 'master' && !seen.outcome('evict', server);
     if (mustEvict) orders.push({ kind: 'evict', server });
     if (mustEvict || hasOwnWrites(server, seen)) continue;
     const follow = { kind: 'follow', server, target: group.primary } as const;
