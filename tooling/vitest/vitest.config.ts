@@ -15,9 +15,9 @@ export default defineConfig(({ mode }) => {
     const included = folders.filter((folder) => chosen.includes(folder));
     return mergeConfig(testSettings(mode, included), { root, test: { name, ...test } });
   };
-  // Outside `npm test`, clusters of real processes must not compete with the simulator for the cores, or they lose their leaders. The
-  // tests of the services also measure time, so they run alone; those of the integration project only wait for conditions.
-  const phase = (groupOrder: number, maxWorkers: number) => (mode === 'test' ? {} : { sequence: { groupOrder }, maxWorkers });
+  // Outside `npm test`, clusters of real processes must not compete with the simulator for the cores, or they lose their leaders. They
+  // share one queue, after the library's tests.
+  const timed = mode === 'test' ? {} : { sequence: { groupOrder: 1 }, maxWorkers: 2 };
   return {
     root,
     test: {
@@ -26,8 +26,8 @@ export default defineConfig(({ mode }) => {
       silent: 'passed-only',
       projects: [
         project('library', library, {}),
-        project('integration', integration, phase(1, 2)),
-        project('services', services, phase(2, 1)),
+        project('integration', integration, timed),
+        project('services', services, timed),
       ],
     },
   };
