@@ -1,6 +1,7 @@
 // npm test: sets everything up, builds once, then runs the tests of all packages in one run of vitest.
 //   npm test                             all except those in *.full.test.ts
-//   npm run test:full                    only those: they use real processes, timeouts or browsers, or many seeds
+//   npm test -- --thorough               the same files as CI runs them: with all seeds and cases, and the tests tagged `large`
+//   npm run test:full                    only *.full.test.ts: they use real processes, timeouts or browsers, or many seeds
 //   npm run test:full -- --phase=long    of those, the library's and the simulator's; --phase=timed: those with clusters of processes
 //   npm test -- --filter=@quorate/raft   one package (turbo's filters)
 //   npm test -- -t "election"            the tests whose names match (vitest's arguments)

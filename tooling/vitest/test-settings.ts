@@ -35,6 +35,9 @@ export function testSettings(mode: string, folders: readonly string[]): ViteUser
       setupFiles: ['native-sources.ts', 'package-folder.ts', 'property-seed.ts', 'wait-timeout.ts'].map((name) =>
         fileURLToPath(new URL(name, import.meta.url)),
       ),
+      tags: [
+        { name: 'large', description: 'needs a large input or a long wait, so that `npm test` runs it only with --thorough' },
+      ],
       server: { deps: { external: [sources] } },
       testTimeout: timeoutMs,
       hookTimeout: timeoutMs,

@@ -5,23 +5,27 @@ import { isSettled, startTables } from './support/virtual-cluster.ts';
 const TableName = 'indexed';
 const enable = { TableName, TimeToLiveSpecification: { Enabled: true, AttributeName: 'until' } };
 
-test('the leaders of all partitions delete expired items with their index entries, and no others', async () => {
-  const { cluster, call, api } = await startTables({ options: { partitionBytes: 4096 } });
-  await call('CreateTable', indexedTable());
-  const now = Math.floor(cluster.get('n1').context.host.wallMs() / 1000);
-  const kept = { later: now + 3600, text: String(now), ancient: now - 6 * 366 * 86_400, milliseconds: now * 1000 };
-  const times = { ...kept, ...Object.fromEntries(Array.from({ length: 20 }, (_, i) => [`due${i}`, now - i])) };
-  for (const [pk, until] of Object.entries(times))
-    await call('PutItem', { TableName, Item: item({ pk, sk: 0, owner: 'ann', until }) });
-  await cluster.until(() => isSettled(cluster));
-  const keys = async (more) => (await allItems(call, 'Scan', { TableName, ...more })).map(({ pk }) => String(pk.S)).toSorted();
-  await cluster.advance(11_000);
-  expect(await keys({})).toHaveLength(24);
-  await call('UpdateTimeToLive', enable);
-  await cluster.advance(11_000);
-  for (const more of [{}, { IndexName: 'owners' }]) expect(await keys(more)).toEqual(Object.keys(kept).toSorted());
-  expect(['n1', 'n2', 'n3'].reduce((sum, name) => sum + api(name).expiredItems, 0)).toBe(20);
-});
+test(
+  'the leaders of all partitions delete expired items with their index entries, and no others',
+  { tags: 'large' },
+  async () => {
+    const { cluster, call, api } = await startTables({ options: { partitionBytes: 4096 } });
+    await call('CreateTable', indexedTable());
+    const now = Math.floor(cluster.get('n1').context.host.wallMs() / 1000);
+    const kept = { later: now + 3600, text: String(now), ancient: now - 6 * 366 * 86_400, milliseconds: now * 1000 };
+    const times = { ...kept, ...Object.fromEntries(Array.from({ length: 20 }, (_, i) => [`due${i}`, now - i])) };
+    for (const [pk, until] of Object.entries(times))
+      await call('PutItem', { TableName, Item: item({ pk, sk: 0, owner: 'ann', until }) });
+    await cluster.until(() => isSettled(cluster));
+    const keys = async (more) => (await allItems(call, 'Scan', { TableName, ...more })).map(({ pk }) => String(pk.S)).toSorted();
+    await cluster.advance(11_000);
+    expect(await keys({})).toHaveLength(24);
+    await call('UpdateTimeToLive', enable);
+    await cluster.advance(11_000);
+    for (const more of [{}, { IndexName: 'owners' }]) expect(await keys(more)).toEqual(Object.keys(kept).toSorted());
+    expect(['n1', 'n2', 'n3'].reduce((sum, name) => sum + api(name).expiredItems, 0)).toBe(20);
+  },
+);
 
 test('an item whose time is extended after it was found expired stays', async () => {
   const { cluster, call, send, api } = await startTables({ nodes: { n1: {} } });

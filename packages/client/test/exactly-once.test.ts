@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { scenario } from './fixtures/scenario.ts';
 import type { CallResult, Scenario } from './fixtures/scenario.ts';
 import type { Verdict } from './fixtures/cluster-model.ts';
+import { scaled } from '../../../tests/support/test-size.ts';
 
 // A simple model of the promises to a caller: a result means applied once, `not-applied` means never, `unknown` at most once.
 function check(scenario: Scenario, results: readonly CallResult[], sessions: boolean): void {
@@ -50,9 +51,9 @@ function disturb(scenario: Scenario): void {
 }
 
 test.each([
-  [true, 'fifo', 150],
-  [false, 'fifo', 100],
-  [true, 'datagram', 150],
+  [true, 'fifo', scaled(150)],
+  [false, 'fifo', scaled(100)],
+  [true, 'datagram', scaled(150)],
 ] as const)('no command is applied twice and no outcome is wrong (sessions: %s, %s, %i seeds)', (sessions, delivery, seeds) => {
   let applied = 0;
   let unknown = 0;

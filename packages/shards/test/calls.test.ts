@@ -186,7 +186,7 @@ test.each(['rejects', 'throws an error', 'throws a bare object'])('a function th
   expect((await run(space.read('a'))).version).toBe(0);
 });
 
-test('small commands cannot write without bound', async () => {
+test('small commands cannot write without bound', { tags: 'large' }, async () => {
   const blobs = await run(node.createSpace('blobs', { records: 'large' }));
   const steps = Array.from({ length: 10_000 }, (_, i) => blobs.step(bytes(i >> 8, i), bytes()));
   expect(await failure(node.transact(steps))).toMatchObject({ code: 'E_TOO_LARGE', outcome: 'not-applied' });

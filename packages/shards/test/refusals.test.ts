@@ -3,6 +3,7 @@ import { keyAt, protocols, startBank } from './support/cluster.ts';
 
 test.each(protocols)(
   '%s: while money moves without pause between two accounts, exactly one of them refuses',
+  { tags: 'large' },
   async (_name, core) => {
     const { cluster, at } = await startBank(8, { core });
     const handles = { n1: await at('n1'), n2: await at('n2'), n3: await at('n3') };

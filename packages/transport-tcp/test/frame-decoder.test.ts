@@ -64,7 +64,7 @@ describe('decoding', () => {
     );
   });
 
-  test('takes a large frame one byte at a time, and a thousand frames in one chunk', () => {
+  test('takes a large frame one byte at a time, and a thousand frames in one chunk', { tags: 'large' }, () => {
     const large = Uint8Array.from({ length: 300_000 }, (_, i) => i * 7);
     const bytes = join(encodeFrames([frameOf(large)], tools));
     expect(decode(split(bytes, [1])).frames).toEqual([large]);

@@ -60,7 +60,7 @@ describe('the next message', () => {
     );
   });
 
-  test('sends bulk frames in every other message, and never exceeds the maximum message size', () => {
+  test('sends bulk frames in every other message, and never exceeds the maximum message size', { tags: 'large' }, () => {
     const queue = new LaneQueues(frameHeadBytes);
     const filler = new MessageFiller();
     const length = 1_000_000;

@@ -103,7 +103,7 @@ test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
       'run test:full --silent -- --phase=long',
       'run test:full --silent -- --phase=timed',
       'run test:interop --silent -- --quick',
-      'test --silent',
+      'test --silent -- --thorough',
       'tooling/setup/check.mjs format lint typecheck knip sherif',
       'tooling/setup/check.mjs tidy pack-check',
       'tooling/setup/test-interop.mjs --quick --install-only',

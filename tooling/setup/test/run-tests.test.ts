@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { splitArguments } from '../testing/run-tests.mjs';
+import { sizeOf, splitArguments } from '../testing/run-tests.mjs';
 import { countReport, describeCounts, describeReport, totalLine } from '../testing/test-reports.mjs';
 
 const file = (status: string, ...tests: string[]) => ({
@@ -16,6 +16,13 @@ test('passes filters to turbo and everything else to vitest', () => {
     vitest: ['-t', 'election', '--project=library', 'log.test.ts'],
   });
   expect(() => splitArguments(['--phase=short'])).toThrow('no phase "short"');
+});
+
+test('shortens only a run that names no tier, test or file', () => {
+  for (const args of [[], ['--filter', '@quorate/raft'], ['--affected']]) expect(sizeOf(args)).toBe('quick');
+  for (const args of [['--thorough'], ['--mode=full'], ['-t', 'election'], ['log.test.ts']])
+    expect(sizeOf(args)).toBe('thorough');
+  expect(splitArguments(['--thorough']).vitest).toEqual([]);
 });
 
 test('counts the tests of a report', () => {

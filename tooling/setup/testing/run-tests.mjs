@@ -22,7 +22,7 @@ export function splitArguments(args) {
     if (name === '--filter' || name === '-F') filters.push(`--filter=${given}`);
     else if (name === '--phase') vitest.push(projectsOf(given));
     else if (args[i] === '--affected') filters.push(args[i]);
-    else if (name === undefined && args[i] !== '--force') vitest.push(args[i]);
+    else if (name === undefined && !['--force', '--thorough'].includes(args[i])) vitest.push(args[i]);
   }
   return { filters, vitest };
 }
@@ -36,7 +36,17 @@ function projectsOf(phase) {
 export async function runTests(env, args) {
   const { filters, vitest } = splitArguments(args);
   const folders = filters.length === 0 ? {} : { QUORATE_TEST_FOLDERS: (await foldersOf(filters, env)).join(',') };
-  return (await runVitest(['--reporter=dot', ...vitest], { env: { ...env, ...folders } })).report;
+  const size = sizeOf(args);
+  const tags = size === 'quick' ? ['--tagsFilter=!large'] : [];
+  return (await runVitest(['--reporter=dot', ...tags, ...vitest], { env: { ...env, ...folders, QUORATE_TEST_SIZE: size } }))
+    .report;
+}
+
+/** A quick run has fewer seeds and cases, and no tests with the tag `large`. Whoever names a tier, a test or a file gets all of it. */
+export function sizeOf(args) {
+  const isChosen = (arg) => /^(?:--thorough|--mode|--tagsFilter|--testNamePattern|-t$)/u.test(arg);
+  const hasFile = splitArguments(args).vitest.some((arg) => !arg.startsWith('-'));
+  return args.some(isChosen) || hasFile ? 'thorough' : 'quick';
 }
 
 async function foldersOf(filters, env) {

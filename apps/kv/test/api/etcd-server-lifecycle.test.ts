@@ -150,6 +150,7 @@ describe.each(http2Servers)('the %s server', (http2Server) => {
 
   test.skipIf(http2Server === 'node' && isFixed /* Node's limit on stream resets is configurable since 22.11 */)(
     'a client may cancel thousands of calls, and the others on its connection continue',
+    { tags: 'large' },
     async () => {
       server.replica.leading = false;
       const other = new GrpcClient(server.endpoint);

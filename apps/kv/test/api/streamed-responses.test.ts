@@ -40,28 +40,32 @@ describe.each(http2Servers)('the %s server', (http2Server) => {
     expect(server.replica.open).toBe(0);
   });
 
-  test('a client that reads nothing gets only its window, blocks nobody, and costs nothing once it disconnects', async () => {
-    const idle = new KvClient(server.endpoint);
-    const stream = idle.session.request({
-      ':path': rangePath,
-      ':method': 'POST',
-      'content-type': 'application/grpc',
-      te: 'trailers',
-    });
-    stream.on('error', () => undefined);
-    stream.pause();
-    stream.end(frame(everything));
-    await expect.poll(() => server.replica.chunks).toBeGreaterThan(1);
-    // Two complete answers for another client take longer than the idle client needs to fill its window.
-    for (let i = 0; i < 2; i++) expect((await client.call(rangePath, everything)).code).toBe(0);
-    const whole = server.replica.chunks;
-    expect((await client.call(rangePath, everything)).code).toBe(0);
-    const one = server.replica.chunks - whole;
-    expect(whole - 2 * one).toBeLessThan(one / 2);
-    expect(server.replica.open).toBe(1);
-    idle.close();
-    await expect.poll(() => server.replica.open).toBe(0);
-  });
+  test(
+    'a client that reads nothing gets only its window, blocks nobody, and costs nothing once it disconnects',
+    { tags: 'large' },
+    async () => {
+      const idle = new KvClient(server.endpoint);
+      const stream = idle.session.request({
+        ':path': rangePath,
+        ':method': 'POST',
+        'content-type': 'application/grpc',
+        te: 'trailers',
+      });
+      stream.on('error', () => undefined);
+      stream.pause();
+      stream.end(frame(everything));
+      await expect.poll(() => server.replica.chunks).toBeGreaterThan(1);
+      // Two complete answers for another client take longer than the idle client needs to fill its window.
+      for (let i = 0; i < 2; i++) expect((await client.call(rangePath, everything)).code).toBe(0);
+      const whole = server.replica.chunks;
+      expect((await client.call(rangePath, everything)).code).toBe(0);
+      const one = server.replica.chunks - whole;
+      expect(whole - 2 * one).toBeLessThan(one / 2);
+      expect(server.replica.open).toBe(1);
+      idle.close();
+      await expect.poll(() => server.replica.open).toBe(0);
+    },
+  );
 
   test('a response whose revision is compacted while it is read ends with etcd’s error', async () => {
     server.replica.streamFailure = new ConsensusError('E_COMPACTED', 'that was long ago.', 'not-applied');

@@ -8,7 +8,7 @@ async function fill(heapBytes: number) {
   for (let i = 0; i < 50; i++) await put(`k${i}`);
 }
 
-test('a store is full before the heap is, and a larger heap makes room', async () => {
+test('a store is full before the heap is, and a larger heap makes room', { tags: 'large' }, async () => {
   await expect(fill(5000)).rejects.toThrow('database space exceeded');
   await fill(5_000_000);
 });

@@ -58,7 +58,7 @@ function touched(list: readonly etcd.RequestOp[], version: number): { puts: stri
   return list.every(({ requestPut }) => requestPut === undefined || add(String(requestPut.key))) ? { puts, deletes } : undefined;
 }
 
-test('the txn check finds the same conflicts as released members', () => {
+test('the txn check finds the same conflicts as released members', { tags: 'large' }, () => {
   let seed = 7;
   const random = (bound: number): number => (seed = (seed * 48_271) % 0x7fff_ffff) % bound;
   const listOf = (depth: number): etcd.RequestOp[] =>

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { KvEvent } from '../../src/store/index.ts';
 import { NaiveModel, type ModelAnswer, type ModelOp, type ModelTxn } from '../fixtures/naive-model.ts';
 import { StoreDriver } from '../fixtures/store-driver.ts';
+import { scaled } from '../../../../tests/support/test-size.ts';
 
 // Only a few keys, so that operations often affect the same ones; some of them would break a careless map.
 const key = fc.constantFrom('a', 'ab', 'b', 'ba', 'c', '\0', '\0\0', '\xff', '\xff\xff', '__proto__', 'constructor', 'toString');
@@ -141,7 +142,7 @@ describe.each([1, 2])('version %i of the store against a naive model', (version)
         // A restored member and one that was not restored must have the same state.
         expect(store.machine.stateHash()).toBe(twin.machine.stateHash());
       }),
-      { numRuns: 150 },
+      { numRuns: scaled(150) },
     );
   });
 
@@ -173,7 +174,7 @@ describe.each([1, 2])('version %i of the store against a naive model', (version)
           }
         }
       }),
-      { numRuns: 150 },
+      { numRuns: scaled(150) },
     );
     expect(reads).toBeGreaterThan(1000);
   });
@@ -218,7 +219,7 @@ describe.each([1, 2])('version %i of the store against a naive model', (version)
         const kvs = 'kvs' in answer ? answer.kvs : [];
         expect(new Map(kvs.map((kv) => [kv.key, kv.value]))).toEqual(replayed);
       }),
-      { numRuns: 60 },
+      { numRuns: scaled(60) },
     );
   });
 });

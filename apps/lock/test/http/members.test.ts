@@ -21,7 +21,7 @@ describe('one member', () => {
   });
 
   // 100 requests wait, and each release must wake only the next one. More than one answer per release would be a thundering herd.
-  test('serves 100 waiters in the order in which they came, with one wake-up for each release', async () => {
+  test('serves 100 waiters in the order in which they came, with one wake-up for each release', { tags: 'large' }, async () => {
     const sessions = await Promise.all(
       Array.from({ length: 101 }, async () =>
         Number((await ask(url, 'POST', '/v1/sessions', { ttlMs: 60_000 })).body['session']),

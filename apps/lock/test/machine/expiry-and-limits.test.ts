@@ -148,7 +148,7 @@ describe('bounds', () => {
     expect(wordOf(driver.acquire(b, 's', { mode: 'permit', permits: 1 }).reply)).toBe('queued');
   });
 
-  test('apply to the names in use, and the total of grants and waits', () => {
+  test('apply to the names in use, and the total of grants and waits', { tags: 'large' }, () => {
     const { driver, sessions } = withSessions(1);
     const [a = 0] = sessions;
     const first = driver.hold(a, 'first');

@@ -70,7 +70,7 @@ describe('a session', () => {
   });
 });
 
-test('a session with the maximum number of locks can be described', () => {
+test('a session with the maximum number of locks can be described', { tags: 'large' }, () => {
   const driver = new LockDriver();
   const a = driver.open();
   for (let lock = 0; lock < lockLimits.locks; lock++) driver.acquire(a, `s${lock}`, { mode: 'permit', permits: 1 });

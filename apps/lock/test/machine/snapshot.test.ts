@@ -48,7 +48,7 @@ describe('a snapshot', () => {
     expect(order).toEqual(sessions.slice(1));
   });
 
-  test('holds one lock with very many requests', () => {
+  test('holds one lock with very many requests', { tags: 'large' }, () => {
     const driver = new LockDriver();
     for (let i = 0; i < 1_100; i++) {
       const session = driver.open();

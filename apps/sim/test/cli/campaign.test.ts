@@ -38,7 +38,7 @@ async function campaign(line: string, answer: (task: SeedTask) => Answer = ({ se
 }
 
 describe('a campaign', () => {
-  test('runs the same seeds under all protocols and services, and keeps a report of each', async () => {
+  test('runs the same seeds under all protocols and services, and keeps a report of each', { tags: 'large' }, async () => {
     const { code, tasks, io } = await campaign('--seeds 3 --first-seed 7 --seconds 9');
     expect(code).toBe(0);
     for (const protocol of ['raft', 'multi-paxos', 'zab'])
@@ -52,7 +52,7 @@ describe('a campaign', () => {
     expect(io.out).toMatch(/\nclean; 45 seeds, 0 of them failed; 9000 operations checked\n$/u);
   });
 
-  test('uses different seeds each day', async () => {
+  test('uses different seeds each day', { tags: 'large' }, async () => {
     const { tasks } = await campaign('--seeds 1');
     expect(new Set(tasks.map(({ seed }) => seed))).toEqual(new Set([2_000_000_000]));
   });

@@ -8,6 +8,7 @@ import { FencedResource } from '../../src/workloads/lock/fenced-resource.ts';
 import { FinishedRequests } from '../../src/workloads/lock/finished-requests.ts';
 import { answerOf } from '../../src/workloads/lock/actor-calls.ts';
 import { LockReplay } from '../../src/workloads/lock/lock-replay.ts';
+import { scaled } from '../../../../tests/support/test-size.ts';
 
 const nothing = {
   sessionOpened: () => undefined,
@@ -89,7 +90,7 @@ describe('the replay of the delivered log', () => {
           }
         }
       }),
-      { numRuns: 400 },
+      { numRuns: scaled(400) },
     );
     expect([...seen].sort()).toEqual(['cancelled', 'granted', 'held', 'queued', 'refused', 'released']);
   });

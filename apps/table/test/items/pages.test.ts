@@ -87,7 +87,7 @@ test('segments divide a scan, and Limit counts before the filter', async () => {
   expect(filtered.map(({ Count, ScannedCount }) => `${Count}/${ScannedCount}`)).toEqual(['0/20', '0/20', '0/20', '0/0']);
 });
 
-test('a page ends after 1 MiB, and a batch after 16 MiB', async () => {
+test('a page ends after 1 MiB, and a batch after 16 MiB', { tags: 'large' }, async () => {
   const items = range(43).map((sk) => ({ pk: 'a', sk, big: 'x'.repeat(400_000) }));
   const { call, cluster, send } = await start(plainTable(), [], 1e9);
   for (const one of items) await cluster.run(send('PutItem', { TableName: 'plain', Item: item(one) }));
@@ -162,7 +162,7 @@ test('a path into a key of the table or of an index is refused, and one into ano
   expect(await messages('note', '.x')).toEqual([undefined]);
 });
 
-test('the number of items is exact for a small table, and estimated for a large one', async () => {
+test('the number of items is exact for a small table, and estimated for a large one', { tags: 'large' }, async () => {
   const { call } = await start(
     plainTable(),
     range(5).map((sk) => ({ pk: 'a', sk })),

@@ -65,7 +65,7 @@ test('no item may occur twice, however its key is written', async () => {
     expect((await errorOf(call(operation, request))).message).toMatch(/duplicates|multiple operations/u);
 });
 
-test('a transaction of 4 MB commits with its index entries, and a larger one is refused', async () => {
+test('a transaction of 4 MB commits with its index entries, and a larger one is refused', { tags: 'large' }, async () => {
   const { call } = await start();
   const puts = (count: number) => ({
     TransactItems: Array.from({ length: count }, (_, sk) => ({

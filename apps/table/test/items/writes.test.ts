@@ -46,7 +46,7 @@ describe.each([plainTable(), indexedTable()])('the table $TableName', (table) =>
     expect(await call('GetItem', { Key, ConsistentRead: true })).toEqual({ Item });
   });
 
-  test('counts every one of 90 concurrent updates at three nodes', async () => {
+  test('counts every one of 90 concurrent updates at three nodes', { tags: 'large' }, async () => {
     const { cluster, send, call } = await start(table, { nodes: { n1: {}, n2: {}, n3: {} } });
     const add = {
       TableName: table.TableName,

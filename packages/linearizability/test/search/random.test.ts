@@ -13,6 +13,7 @@ import {
 } from '../../src/index.ts';
 import { naiveIsLinearizable } from '../fixtures/naive-check.ts';
 import { Choices, choices, intervals, keyNames, plain, randomInput, randomRun } from '../fixtures/random-histories.ts';
+import { scaled } from '../../../../tests/support/test-size.ts';
 
 /** An answer that some store could give, so that many histories are almost correct. */
 function plausibleAnswer(choice: Choices, input: KvInput): KvOutput {
@@ -114,7 +115,7 @@ describe('random histories', () => {
         expect(verdict).toBe(naiveIsLinearizable(kvModel(), new Map(), history) ? 'ok' : 'violation');
         verdicts[verdict]++;
       }),
-      { numRuns: 4_000 },
+      { numRuns: scaled(4_000) },
     );
     expect(Math.min(verdicts.ok, verdicts.violation), 'both kinds are common').toBeGreaterThan(400);
   });
@@ -135,7 +136,7 @@ describe('random histories', () => {
         expect(verdict).toBe(naive ? 'ok' : 'violation');
         verdicts[verdict]++;
       }),
-      { numRuns: 4_000 },
+      { numRuns: scaled(4_000) },
     );
     expect(Math.min(verdicts.ok, verdicts.violation), 'both kinds are common').toBeGreaterThan(400);
   });
@@ -181,7 +182,7 @@ describe('injected stale reads', () => {
         expect(checkHistory(kvModel(), history).verdict).toBe('ok');
         expect(checkHistory(kvModel(), history.with(corrupted.position, corrupted.operation)).verdict).toBe('violation');
       }),
-      { numRuns: 100 },
+      { numRuns: scaled(100) },
     );
     expect(injected).toBeGreaterThan(80);
   });

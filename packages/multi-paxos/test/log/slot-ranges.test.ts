@@ -9,6 +9,7 @@ import {
   endOfSegment,
   listRanges,
 } from '../../src/log/slot-ranges.ts';
+import { scaled } from '../../../../tests/support/test-size.ts';
 
 test('ranges that meet or touch become one', () => {
   const ranges = createRanges();
@@ -32,7 +33,7 @@ test('ranges that meet or touch become one', () => {
 
 test('behaves like a set of slots', () => {
   const random = seededRandom(7);
-  for (let round = 0; round < 200; round++) {
+  for (let round = 0; round < scaled(200); round++) {
     const ranges = createRanges();
     const model = new Set<number>();
     for (let step = 0; step < 12; step++) {

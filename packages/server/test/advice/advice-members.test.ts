@@ -87,27 +87,33 @@ test.each([
   ['E_DATA_DAMAGED', 'zab', 'n2', damaged],
   ['E_COMPACTED', 'raft', 'n2', compacted],
   ['E_LOG_LOST', 'raft', 'older', withoutIncarnations],
-])('%s in %s: a copy made since the member last ran, or a replacement', async (code, protocol, directory, inject) => {
-  const { folder, one, log, open, logged, copy, add } = await startCluster(protocol);
-  const id = await add();
-  for (const name of ['older', 'newest']) {
-    const two = await open('n2');
-    await two.execute('add');
-    await two.read(({ total }) => total);
-    await two.close();
-    copy('n2', name);
-  }
-  const storage = await faultyStorage(join(folder, directory), inject);
-  const faulty = await open(directory, { storage }).catch((error: unknown) => void log.push((error as Error).message));
-  await logged(new RegExp(`^${code}: .*a copy of its data directory that was made since it last ran.*replace the member`, 'mu'));
-  await faulty?.close();
-  const restored = await open('newest');
-  expect(await restored.execute('add')).toBe(3);
-  await restored.close();
-  await one.removeMember(id);
-  await add();
-  expect(await (await open('empty')).execute('add')).toBe(4);
-});
+])(
+  '%s in %s: a copy made since the member last ran, or a replacement',
+  { tags: 'large' },
+  async (code, protocol, directory, inject) => {
+    const { folder, one, log, open, logged, copy, add } = await startCluster(protocol);
+    const id = await add();
+    for (const name of ['older', 'newest']) {
+      const two = await open('n2');
+      await two.execute('add');
+      await two.read(({ total }) => total);
+      await two.close();
+      copy('n2', name);
+    }
+    const storage = await faultyStorage(join(folder, directory), inject);
+    const faulty = await open(directory, { storage }).catch((error: unknown) => void log.push((error as Error).message));
+    await logged(
+      new RegExp(`^${code}: .*a copy of its data directory that was made since it last ran.*replace the member`, 'mu'),
+    );
+    await faulty?.close();
+    const restored = await open('newest');
+    expect(await restored.execute('add')).toBe(3);
+    await restored.close();
+    await one.removeMember(id);
+    await add();
+    expect(await (await open('empty')).execute('add')).toBe(4);
+  },
+);
 
 test('E_DUP_NODE: the older process is stopped', async () => {
   const { n1, n3, open, logged, copy, add } = await startCluster();

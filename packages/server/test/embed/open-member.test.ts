@@ -36,7 +36,7 @@ test('three members in one program replicate a state machine and shut down grace
   await expect(cluster[0]?.execute(encodeText('late'))).rejects.toMatchObject({ code: 'E_STOPPED', outcome: 'not-applied' });
 });
 
-test('commands may be as large as the limits say, and links carry them', { timeout: 30_000 }, async () => {
+test('commands may be as large as the limits say, and links carry them', { tags: 'large', timeout: 30_000 }, async () => {
   const members = await membersAt(3);
   const limits = { commandBytes: 12 * 1_048_576 };
   const open = (name: string): Promise<Member> =>

@@ -79,28 +79,32 @@ test('everything that a request could reveal or change needs its permission', as
 test.each([
   ['simple', {}],
   ['JWT', { jwt }],
-])('a %s token survives a snapshot, but not a password change or the deletion of its user', async (_kind, settings) => {
-  const { ann, root, login, as, machine } = await guarded(settings);
-  const token = await login('ann');
-  const snapshot = machine.snapshot().next(65_536);
-  for (const secret of ['secret', token]) expect(text(snapshot)).not.toContain(secret);
-  const sink = machine.restore();
-  sink.write(snapshot);
-  sink.finish();
-  await as(token).put('a');
-  const unsigned = `${Buffer.from('{"alg":"none"}').toString('base64url')}.${token.split('.')[1]}.`;
-  for (const wrong of ['', `x${token}`, unsigned]) await expect(as(wrong).put('a')).rejects.toThrow(invalid);
-  await expect(root.call('Auth/UserChangePassword', { name: 'ann', hashedPassword: 'x' })).rejects.toThrow(
-    'Use the "password" field',
-  );
-  await root.call('Auth/UserChangePassword', { name: 'ann', password: 'new' });
-  await expect(ann.put('a')).rejects.toThrow(invalid);
-  await expect(login('ann')).rejects.toThrow('authentication failed');
-  const newer = as(await login('ann', 'new'));
-  await root.call('Auth/UserDelete', { name: 'ann' });
-  await root.call('Auth/UserAdd', { name: 'ann', password: 'new' });
-  await expect(newer.put('a')).rejects.toThrow(invalid);
-});
+])(
+  'a %s token survives a snapshot, but not a password change or the deletion of its user',
+  { tags: 'large' },
+  async (_kind, settings) => {
+    const { ann, root, login, as, machine } = await guarded(settings);
+    const token = await login('ann');
+    const snapshot = machine.snapshot().next(65_536);
+    for (const secret of ['secret', token]) expect(text(snapshot)).not.toContain(secret);
+    const sink = machine.restore();
+    sink.write(snapshot);
+    sink.finish();
+    await as(token).put('a');
+    const unsigned = `${Buffer.from('{"alg":"none"}').toString('base64url')}.${token.split('.')[1]}.`;
+    for (const wrong of ['', `x${token}`, unsigned]) await expect(as(wrong).put('a')).rejects.toThrow(invalid);
+    await expect(root.call('Auth/UserChangePassword', { name: 'ann', hashedPassword: 'x' })).rejects.toThrow(
+      'Use the "password" field',
+    );
+    await root.call('Auth/UserChangePassword', { name: 'ann', password: 'new' });
+    await expect(ann.put('a')).rejects.toThrow(invalid);
+    await expect(login('ann')).rejects.toThrow('authentication failed');
+    const newer = as(await login('ann', 'new'));
+    await root.call('Auth/UserDelete', { name: 'ann' });
+    await root.call('Auth/UserAdd', { name: 'ann', password: 'new' });
+    await expect(newer.put('a')).rejects.toThrow(invalid);
+  },
+);
 
 test.each([{ tokenTtlMs: 0 }, { jwt: { ...jwt, ttlMs: -1000 } }])('a token expires after its TTL', async (settings) => {
   await expect((await guarded(settings)).ann.put('a')).rejects.toThrow(invalid);

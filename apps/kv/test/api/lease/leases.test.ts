@@ -46,7 +46,7 @@ test('a renewed lease outlives one that is not renewed, even after a snapshot re
   expect(stream.messages.at(-1)).toMatchObject({ ID: left, TTL: 0 });
 });
 
-test('a flood of renewals is answered in order', async () => {
+test('a flood of renewals is answered in order', { tags: 'large' }, async () => {
   const { open } = await realMember();
   const stream = open('Lease/LeaseKeepAlive', { ID: 0n });
   for (let ID = 1n; ID < 30_000n; ID++) stream.send({ ID });

@@ -47,7 +47,7 @@ test('compactions by revision are five minutes apart', () => {
   expect([299_999, 300_000].map((now) => retention.due(now, { revision: 90, compacted: 10 }))).toEqual([undefined, 80]);
 });
 
-test('a streamed range has the keys of the range, and its count at the end', async () => {
+test('a streamed range has the keys of the range, and its count at the end', { tags: 'large' }, async () => {
   const { put, open } = await realMember();
   for (let i = 10; i < 40; i++) await put(`k${i}`, 'x'.repeat(50_000));
   const stream = open('KV/RangeStream', { ...everything, limit: 29 });

@@ -21,7 +21,7 @@ test('a backup has the format that etcdctl requires, and only root gets one', as
   expect(messages.findIndex(({ remainingBytes }) => remainingBytes === 0)).toBe(messages.length - 1);
 });
 
-test('a backup waits for its reader, and releases the store when the reader disconnects', async () => {
+test('a backup waits for its reader, and releases the store when the reader disconnects', { tags: 'large' }, async () => {
   const { put, open, machine } = await realMember();
   for (let n = 0; n < 8; n++) await put(`k${n}`, 'v'.repeat(1_000_000));
   const reader = machine.snapshot();

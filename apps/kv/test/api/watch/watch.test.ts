@@ -49,7 +49,7 @@ test('the compaction revision can be watched, including its deletions and after 
   }
 });
 
-test('a large revision arrives in one response, or in fragments on request', async () => {
+test('a large revision arrives in one response, or in fragments on request', { tags: 'large' }, async () => {
   const { put, watch, call } = await realMember();
   for (const key of ['k1', 'k2', 'k3']) await put(key, 'x'.repeat(700_000));
   await call('KV/DeleteRange', { key: bytes('k'), ...prefix });

@@ -22,7 +22,7 @@ async function member(keys = 0) {
   return { ...opened, ...client, server: opened };
 }
 
-test('a large range waits for its reader, and is released when the reader disconnects', async () => {
+test('a large range waits for its reader, and is released when the reader disconnects', { tags: 'large' }, async () => {
   const { open, post, replica, observed } = await member(60);
   const idle = open('kv/range', all);
   await idle.response;

@@ -52,19 +52,23 @@ const fillings: Record<string, (store: MvccStore, i: number) => void> = {
 const measured: object[] = [];
 afterAll(() => void measured.splice(0));
 
-test.each(Object.entries(fillings))('the reported size of a store of %s is within a quarter of its real memory', (_name, add) => {
-  const store = new MvccStore();
-  const tenure = { now: () => 0.5, at: () => ({ cancel: () => undefined }) };
-  measured.push(store, new LeaseExpiry(tenure as unknown as Tenure, store.leases));
-  const before = used().allBytes;
-  for (let i = 0; i < count; i++) add(store, i);
-  const ratio = (used().allBytes - before) / store.footprintBytes;
-  expect(ratio).toBeGreaterThan(0.75);
-  expect(ratio).toBeLessThan(1.25);
-});
+test.each(Object.entries(fillings))(
+  'the reported size of a store of %s is within a quarter of its real memory',
+  { tags: 'large' },
+  (_name, add) => {
+    const store = new MvccStore();
+    const tenure = { now: () => 0.5, at: () => ({ cancel: () => undefined }) };
+    measured.push(store, new LeaseExpiry(tenure as unknown as Tenure, store.leases));
+    const before = used().allBytes;
+    for (let i = 0; i < count; i++) add(store, i);
+    const ratio = (used().allBytes - before) / store.footprintBytes;
+    expect(ratio).toBeGreaterThan(0.75);
+    expect(ratio).toBeLessThan(1.25);
+  },
+);
 
 // The heap limit does not bound history, so a store that needed heap for it could accept writes that it cannot restore.
-test('a history of txns uses no heap, neither in a store nor during its restore', () => {
+test('a history of txns uses no heap, neither in a store nor during its restore', { tags: 'large' }, () => {
   const store = new MvccStore();
   const target = snapshotTarget(store.pace, (restored) => measured.push(store, restored));
   const before = used().heapBytes;

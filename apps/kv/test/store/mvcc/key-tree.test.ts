@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { KeyHistories } from '../../../src/store/mvcc/key-histories.ts';
 import { fanout, KeyTree } from '../../../src/store/mvcc/key-tree.ts';
 import { noRow } from '../../../src/store/mvcc/rows.ts';
+import { scaled } from '../../../../../tests/support/test-size.ts';
 
 const histories = new KeyHistories();
 
@@ -159,7 +160,7 @@ describe('the tree of keys', () => {
           }
         }
       }),
-      { numRuns: 8 },
+      { numRuns: scaled(8) },
     );
   });
 
@@ -214,7 +215,7 @@ describe('the tree of keys', () => {
           expectOrder(tree, texts, absent);
         },
       ),
-      { numRuns: 8 },
+      { numRuns: scaled(8) },
     );
   });
 
@@ -247,7 +248,7 @@ describe('the tree of keys', () => {
           expect(tree.find(keyOf(pivot)) !== noRow).toBe(set.has(pivot));
         }
       }),
-      { numRuns: 25 },
+      { numRuns: scaled(25) },
     );
   });
 

@@ -13,6 +13,7 @@ import {
 } from '../../../src/store/index.ts';
 import type { KvStateMachine } from '../../../src/store/index.ts';
 import { StoreDriver } from '../../fixtures/store-driver.ts';
+import { scaled } from '../../../../../tests/support/test-size.ts';
 
 function fill(store: StoreDriver, from: number, to: number): void {
   for (let i = from; i < to; i++) {
@@ -179,7 +180,7 @@ test.each([1, 2])('no input makes a command or query of version %i throw, and a 
       expect(accepted || after === hash).toBe(true);
       hash = after;
     }),
-    { numRuns: 1500 },
+    { numRuns: scaled(1500) },
   );
 });
 

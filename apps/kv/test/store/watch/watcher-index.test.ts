@@ -32,7 +32,7 @@ test.each<[string, (name: string) => [start: string, end: string, key: string]]>
   ['ranges', (name) => [`${name}/`, `${name}/z`, `${name}/a`]],
   ['prefixes of all lengths', (name) => [`${'a'.repeat(+name)}/`, `${'a'.repeat(+name)}0`, `${'a'.repeat(+name)}/a`]],
   ['keys that V8 does not hash', (name) => [long + name, `${long}${name}\0`, long + name]],
-])('a search among 1 024 watchers of %s is logarithmic', (_kind, keysOf) => {
+])('a search among 1 024 watchers of %s is logarithmic', { tags: 'large' }, (_kind, keysOf) => {
   const index = new WatcherIndex();
   const all = Array.from({ length: 1024 }, (_, i) => keysOf(nameOf(i)));
   for (const [start, end] of all) index.add(watcherOf(start, end));
