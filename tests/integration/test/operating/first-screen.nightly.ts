@@ -90,6 +90,12 @@ async function lineOf(command: string, pattern: RegExp): Promise<string> {
   });
 }
 
+/** Starts a command that serves a page until it is stopped. */
+async function expectPage(command: string): Promise<void> {
+  const response = await fetch(await lineOf(command, /^http:\/\/127\.0\.0\.1:\d+\//mu));
+  expect([response.status, await response.text()]).toEqual([200, expect.stringContaining('<script')]);
+}
+
 /** Ends commands with all processes that they started. */
 async function stop(some: readonly Running[]): Promise<void> {
   running = running.filter((one) => !some.includes(one));
@@ -112,6 +118,7 @@ test('the commands of the README work one after the other in one folder', { time
     if (command.startsWith('node counter.mjs ')) counters.push(command);
     // The installation is tested in pack-check.
     else if (command.startsWith('npm install ')) continue;
+    else if (command === 'npx quorate-sim view') await expectPage(command);
     else await run(command);
   }
   await stop(running);
