@@ -1,7 +1,7 @@
 import type { MemberId } from '@quorate/interface';
 import type { Replica } from '@quorate/replica';
 import type { GroupRecord } from '../directory/records.ts';
-import type { NodeId } from '../identifiers.ts';
+import type { GroupId, NodeId } from '../identifiers.ts';
 import type { HostingContext } from '../node/hosting-context.ts';
 import { canHold } from '../placement/requirements.ts';
 import type { ReplicaDescription } from './replica-description.ts';
@@ -64,19 +64,27 @@ export class VersionLimit {
     return others.length < 2 ? [] : others.map(({ id }) => id);
   }
 
-  /** Infers a node's version from the groups of the same kind that are in use here. */
+  /** Infers a node's version from the groups of the same kind in which it votes beside this node. */
   private estimate({ machine, partition }: GroupRecord, node: NodeId): number {
-    let [shared, lowest] = [0, Number.POSITIVE_INFINITY];
+    const { groups } = this.context.directory;
+    const unused = new Set<GroupId>();
+    let shared = 0;
     for (const { description, replica } of this.localReplicas()) {
-      const status = description.machine === machine ? replica?.status() : undefined;
-      if (status === undefined || status.ordinal === 0) continue;
-      const { versionInForce } = status.machine;
-      const there = this.context.directory.groups.get(description.group)?.replicas.find((one) => one.node === node);
-      if (there !== undefined && status.config.voters.includes(there.member)) shared = Math.max(shared, versionInForce);
-      lowest = Math.min(lowest, versionInForce);
+      if (description.machine !== machine) continue;
+      const status = replica?.status();
+      const there = groups.get(description.group)?.replicas.find((one) => one.node === node);
+      if (status !== undefined && status.ordinal > 0) {
+        if (there && status.config.voters.includes(there.member)) shared = Math.max(shared, status.machine.versionInForce);
+      } else if (description.genesis.id === 0) {
+        // Only a founder can tell that a group is unused: a replica that joins is empty until it has caught up.
+        unused.add(description.group);
+      }
     }
     if (shared > 0) return shared;
-    // A group that takes over existing data risks nothing. The first group of a kind must be able to start without a node.
-    return this.description.isSeeded || partition?.splitFrom !== undefined ? 1 : lowest;
+    // A group that takes over existing data risks nothing. The first groups of a kind must be able to start without a node.
+    if (this.description.isSeeded || partition?.splitFrom !== undefined) return 1;
+    return [...groups.values()].every((other) => other.machine !== machine || unused.has(other.id))
+      ? Number.POSITIVE_INFINITY
+      : 1;
   }
 }

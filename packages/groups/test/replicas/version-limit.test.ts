@@ -68,6 +68,15 @@ describe.each(protocols)('%s', (_name, core) => {
     expect([await create(cluster, 'first'), await create(cluster, 'second')]).toEqual([2, 2]);
   });
 
+  test('a group that the absent node is not part of says nothing about its version', async () => {
+    const cluster = await TestCluster.start({ core, machines: { notes }, nodes });
+    await cluster.until(() => cluster.get('n1').context.directory.nodes.size === 3);
+    await cluster.close('n3');
+    await cluster.run(cluster.node('n1').createGroup('single', { machine: 'notes', placement: { replicas: 1 } }));
+    await write(cluster, 'n1', 'a', 'single');
+    expect(await create(cluster, 'all')).toBe(1);
+  });
+
   test('a group that is restored at an upgraded node can grow onto the others', async () => {
     const cluster = await TestCluster.start({ core, machines: { notes }, nodes });
     await create(cluster, 'g');
