@@ -10,6 +10,8 @@ import { noFaults } from './totals.ts';
  */
 const baseTimeoutMs = 60_000;
 const timeoutPerSecondMs = 5000;
+/** A virtual second of a heavy workload can take over two real ones on an idle machine. */
+const heavyFactor = 10;
 
 /**
  * A pool of worker threads, each running one task at a time. A thread that throws, exits or hangs is replaced, and its task is
@@ -33,7 +35,8 @@ export class WorkerPool implements Executor {
     // Workers run the compiled code, so they must not inherit this process's loaders or export conditions.
     const worker = this.idle.pop() ?? new Worker(this.program, { execArgv: [] });
     return new Promise((resolve) => {
-      const limitMs = baseTimeoutMs + timeoutPerSecondMs * (task.kind === 'seed' ? task.seconds : 60);
+      const seconds = task.kind === 'seed' ? task.seconds * (task.workload.endsWith('-heavy') ? heavyFactor : 1) : 60;
+      const limitMs = baseTimeoutMs + timeoutPerSecondMs * seconds;
       const settle = (answer: Answer | undefined, isReusable: boolean): void => {
         clearTimeout(timer);
         worker.off('message', answered).off('error', threw).off('exit', ended);
