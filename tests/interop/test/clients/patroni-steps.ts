@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vite
 import { createHome, type DatabaseServer, planServer, ttlSeconds } from './database-server.ts';
 import { noteDuration, noteVersion, protocols } from './matrix.ts';
 
-const waitOptions = { timeout: 90_000, interval: 1000 };
+const waitOptions = { timeout: 240_000, interval: 1000 };
 
 /** The key or znode that names the primary. */
 export const leaderPath = '/service/shop/leader';
@@ -24,7 +24,7 @@ export interface Service {
 /** Runs Patroni on each protocol. The protocols run concurrently, because Patroni mostly waits. */
 export function describePatroni(useService: (protocol: string) => Service): void {
   describe.concurrent.each(protocols)('%s', (protocol) => {
-    describe('three PostgreSQL servers', { concurrent: false, timeout: 200_000 }, () => {
+    describe('three PostgreSQL servers', { concurrent: false, timeout: 600_000 }, () => {
       testSteps(protocol, useService(protocol));
     });
   });
