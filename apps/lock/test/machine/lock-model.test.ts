@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { lockQueries } from '../../src/machine/index.ts';
 import { LockDriver } from '../fixtures/lock-driver.ts';
 import { NaiveLocks } from '../fixtures/naive-locks.ts';
-import { scaled } from '../../../../tests/support/test-size.ts';
 
 const noBytes = new Uint8Array(0);
 const names = ['__proto__', 'constructor', 'semaphore', 'election'] as const;
@@ -120,7 +119,7 @@ test('behaves like a naive model of the rules, also across restores', () => {
       const list = driver.query(lockQueries.list());
       expect(list.kind === 'list' ? list.locks.map(({ name }) => name) : []).toEqual(names);
     }),
-    { numRuns: scaled(150) },
+    { numRuns: 150 },
   );
   // The generated scripts must have reached all of these results, or they are not tested.
   for (const kind of ['granted', 'queued', '14', '15', '16', '17', '18', '19'])

@@ -67,17 +67,22 @@ export class NodeHttp2Stream implements WireStream {
     if (unsentHeaders !== undefined && trailers === undefined && this.output.length === 0) {
       this.unsentHeaders = undefined;
       stream.respond(unsentHeaders.fields, withoutBody);
-      // Tell the client to stop sending its request, which HTTP/2 allows once the response is complete.
-      if (!stream.readableEnded) stream.close(constants.NGHTTP2_NO_ERROR);
+      this.stopRequest();
       return;
     }
     this.flush();
     stream.on('wantTrailers', () => {
       stream.sendTrailers(trailers?.fields ?? {});
-      // Delay the reset: Node sends the trailers in the next turn, and an earlier reset would discard them.
-      if (!stream.readableEnded) setImmediate(() => setImmediate(() => stream.close(constants.NGHTTP2_NO_ERROR)));
+      this.stopRequest();
     });
     stream.end();
+  }
+
+  /** Tells the client to stop sending its request, which HTTP/2 allows once the response is complete. */
+  private stopRequest(): void {
+    const { stream } = this;
+    // Node sends the last headers in the next turn, and an earlier reset would discard them.
+    if (!stream.readableEnded) setImmediate(() => setImmediate(() => stream.close(constants.NGHTTP2_NO_ERROR)));
   }
 
   reset(): void {
