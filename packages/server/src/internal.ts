@@ -5,3 +5,4 @@ export { connectionFlags, fileFlag, readEndpoint } from './cli/connection-flags.
 export { sendError, sendJson } from './http/bodies.ts';
 export { deferSignals, endBy, onInterruption } from './offline/interruption.ts';
 export { spareMemory, stateLimit } from './service/state-memory.ts';
+export { refuseRequest } from './http/refuse-request.ts';

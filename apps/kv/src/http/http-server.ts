@@ -1,12 +1,20 @@
 import { createServer, type Server } from 'node:http';
-import type { RequestListener } from 'node:http';
+import type { RequestListener, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
+import { refuseRequest } from '@quorate/server/internal';
 import { statusPageFiles } from '@quorate/server/service';
 import type { HttpRequest, HttpResponse, HttpTarget } from '@quorate/server/service';
 import type { PageLogin } from '../api/auth/page-login.ts';
 import type { Gateway } from './gateway/gateway.ts';
 import type { CheckName, HealthChecks } from './health-checks.ts';
 import { probeChecks, runProbe } from './probes.ts';
+
+/** The statuses that Node would send itself. */
+const refusals: Readonly<Record<string, string>> = {
+  HPE_HEADER_OVERFLOW: '431 Request Header Fields Too Large',
+  HPE_CHUNK_EXTENSIONS_OVERFLOW: '413 Payload Too Large',
+  ERR_HTTP_REQUEST_TIMEOUT: '408 Request Timeout',
+};
 
 // The files are in bin/, because that folder is published as it is, even in the package `quorate`, which has no sources.
 const files = statusPageFiles(new URL('../../bin/status-page/', import.meta.url), ['page.mjs', 'chart.mjs']);
@@ -49,6 +57,11 @@ export function createHttpServer(pages: HttpPages): Server {
     { headersTimeout: requestTimeoutMs, requestTimeout: requestTimeoutMs, keepAliveTimeout, connectionsCheckingInterval: 1000 },
     inOrder((request, response) => servePages(pages, request, response, pages.filter(request, response))),
   );
+  server.on('clientError', (error: NodeJS.ErrnoException, socket) => {
+    // An answer must not interrupt a response that has begun.
+    if ((socket as { _httpMessage?: ServerResponse })._httpMessage?.headersSent === true) return void socket.destroy();
+    refuseRequest(error, socket, `HTTP/1.1 ${refusals[error.code ?? ''] ?? '400 Bad Request'}\r\nConnection: close\r\n\r\n`);
+  });
   // Node enforces the timeouts only after the `listening` event, which this server would never emit by itself.
   server.emit('listening');
   return server;

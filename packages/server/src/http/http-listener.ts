@@ -9,6 +9,7 @@ import { httpError, type HttpError } from './http-error.ts';
 import { httpRequestFilter, type HttpRequestFilterOptions, type HttpTarget } from './http-request-filter.ts';
 import { openListenerPorts } from './listener-ports.ts';
 import { Pipelining } from './pipelining.ts';
+import { refuseRequest } from './refuse-request.ts';
 import { processMemory } from '../service/process-memory.ts';
 
 /** The limits of an HTTP listener. Each applies to one of its addresses. */
@@ -146,15 +147,8 @@ function refuseClient(
   socket: Duplex,
   { answerOtherProtocol }: HttpListenerOptions,
 ): void {
-  if (error.code === 'ECONNRESET' || !socket.writable) {
-    socket.destroy();
-    return;
-  }
   const answer = error.rawPacket && answerOtherProtocol?.(error.rawPacket);
-  if (answer !== undefined) {
-    socket.end(answer);
-    return;
-  }
+  if (answer !== undefined) return refuseRequest(error, socket, answer);
   const [status, code, text] = clientErrors[error.code ?? ''] ?? [
     '400 Bad Request',
     'E_HTTP',
@@ -162,5 +156,5 @@ function refuseClient(
   ];
   const body = JSON.stringify({ code, message: `${code}: ${text}`, outcome: 'not-applied' });
   const head = `HTTP/1.1 ${status}\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(body)}`;
-  socket.end(`${head}\r\nConnection: close\r\n\r\n${body}`);
+  refuseRequest(error, socket, `${head}\r\nConnection: close\r\n\r\n${body}`);
 }
