@@ -66,9 +66,9 @@ test('E_FILE of overload: a missing folder is reported before measuring, a folde
 });
 
 test('the warning about an in-memory folder disappears for a folder on disk', async () => {
-  const inMemory = mkdtempSync(join(folder, 'memory-'));
+  const inMemory = mkdtempSync(join(folder, 'in memory-'));
   const read = fs.readFileSync;
-  const table = `disk / ext4 rw 0 0\nmemory ${inMemory} tmpfs rw 0 0\n`;
+  const table = `disk / ext4 rw 0 0\nmemory ${inMemory.replaceAll(' ', '\\040')} tmpfs rw 0 0\n`;
   const mounts = vi
     .spyOn(fs, 'readFileSync')
     .mockImplementation((path, options) => (path === '/proc/self/mounts' ? table : read(path, options)));

@@ -28,7 +28,9 @@ export function isVolatile(fileSystem: string | undefined): boolean {
 function fileSystemOf(directory: string): string | undefined {
   let found: { readonly path: string; readonly type: string | undefined } | undefined;
   for (const line of textOf('/proc/self/mounts')?.split('\n') ?? []) {
-    const [, path = '', kind] = line.split(' ');
+    const [, escaped = '', kind] = line.split(' ');
+    // The table writes a space as \040.
+    const path = escaped.replaceAll(/\\([0-7]{3})/gu, (_, octal: string) => String.fromCodePoint(Number.parseInt(octal, 8)));
     const isAbove = path === '/' || directory === path || directory.startsWith(`${path}/`);
     if (path !== '' && isAbove && path.length >= (found?.path.length ?? 0)) found = { path, type: kind };
   }
