@@ -176,7 +176,7 @@ describe.each([1, 2])('version %i of the store against a naive model', (version)
       }),
       { numRuns: scaled(150) },
     );
-    expect(reads).toBeGreaterThan(1000);
+    expect(reads).toBeGreaterThan(scaled(1000));
   });
 
   test('shows a large range within a txn as it was before the later operations', () => {

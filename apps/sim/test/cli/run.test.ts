@@ -34,7 +34,11 @@ async function run(flags: string, seed: (task: SeedTask) => SeedAnswer, bugFound
       report: { plant: task.plant, text: 'a bug', found: bugFound ? found : undefined, seed: 1, runs: 3 },
     };
   };
-  const code = await simProgram(['run', ...flags.split(' '), '--trace-dir', folder], (jobs) => inlineExecutor(jobs, answer), io);
+  const code = await simProgram(
+    ['run', ...flags.split(' ').map((word) => word.replace('FOLDER', folder)), '--trace-dir', folder],
+    (jobs) => inlineExecutor(jobs, answer),
+    io,
+  );
   return { code, io, tasks };
 }
 
@@ -64,7 +68,9 @@ describe('a run', () => {
 
   test('JSON alone on stdout; the same in the report file', async () => {
     const file = join(folder, 'report.json');
-    const { io } = await run(`--seeds 4 --json --report ${file}`, ({ seed, twice }) => seedAnswer(seed, { runs: twice ? 2 : 1 }));
+    const { io } = await run('--seeds 4 --json --report FOLDER/report.json', ({ seed, twice }) =>
+      seedAnswer(seed, { runs: twice ? 2 : 1 }),
+    );
     const report = JSON.parse(io.out) as Report;
     expect(JSON.parse(readFileSync(file, 'utf8'))).toEqual(report);
     expect(report).toMatchObject({

@@ -9,7 +9,7 @@ const copies = { atMs: 1500, kind: 'older-copy', member: 1, peer: 7, forMs: 1500
 
 test.each([
   ['has no effect on a single member', 1, 0, 'live'],
-  ['on all members cannot be detected', { tags: 'large' }, 2, 1, 'divided'],
+  ['on all members cannot be detected', 2, 1, 'divided'],
   ['on two members is rejected by the third', 3, 1, 'live'],
 ])('a stale data directory %s', (_what, voters, struck, ending) => {
   const protocol = protocolNamed('raft') as ProtocolUnderTest;

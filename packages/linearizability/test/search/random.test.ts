@@ -117,7 +117,7 @@ describe('random histories', () => {
       }),
       { numRuns: scaled(4_000) },
     );
-    expect(Math.min(verdicts.ok, verdicts.violation), 'both kinds are common').toBeGreaterThan(400);
+    expect(Math.min(verdicts.ok, verdicts.violation), 'both kinds are common').toBeGreaterThan(scaled(400));
   });
 
   test('of two locks: the check agrees with the definition', () => {
@@ -138,7 +138,7 @@ describe('random histories', () => {
       }),
       { numRuns: scaled(4_000) },
     );
-    expect(Math.min(verdicts.ok, verdicts.violation), 'both kinds are common').toBeGreaterThan(400);
+    expect(Math.min(verdicts.ok, verdicts.violation), 'both kinds are common').toBeGreaterThan(scaled(400));
   });
 
   test('recorded from an atomic store are linearizable, and the order that is returned proves it', () => {
@@ -184,7 +184,7 @@ describe('injected stale reads', () => {
       }),
       { numRuns: scaled(100) },
     );
-    expect(injected).toBeGreaterThan(80);
+    expect(injected).toBeGreaterThan(scaled(80));
   });
 });
 
