@@ -1,6 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import type { RequestListener, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 import { refuseRequest } from '@quorate/server/internal';
 import { statusPageFiles } from '@quorate/server/service';
 import type { HttpRequest, HttpResponse, HttpTarget } from '@quorate/server/service';
@@ -53,14 +54,19 @@ export function gatewayName(path: string): string | undefined {
  * sockets to it.
  */
 export function createHttpServer(pages: HttpPages): Server {
+  const responses = new WeakMap<Duplex, ServerResponse>();
   const server = createServer(
     { headersTimeout: requestTimeoutMs, requestTimeout: requestTimeoutMs, keepAliveTimeout, connectionsCheckingInterval: 1000 },
-    inOrder((request, response) => servePages(pages, request, response, pages.filter(request, response))),
+    inOrder((request, response) => {
+      responses.set(request.socket, response);
+      servePages(pages, request, response, pages.filter(request, response));
+    }),
   );
   server.on('clientError', (error: NodeJS.ErrnoException, socket) => {
     // An answer must not interrupt a response that has begun.
-    if ((socket as { _httpMessage?: ServerResponse })._httpMessage?.headersSent === true) return void socket.destroy();
-    refuseRequest(error, socket, `HTTP/1.1 ${refusals[error.code ?? ''] ?? '400 Bad Request'}\r\nConnection: close\r\n\r\n`);
+    const response = responses.get(socket);
+    if (response?.headersSent === true && !response.writableFinished) socket.destroy();
+    else refuseRequest(error, socket, `HTTP/1.1 ${refusals[error.code ?? ''] ?? '400 Bad Request'}\r\nConnection: close\r\n\r\n`);
   });
   // Node enforces the timeouts only after the `listening` event, which this server would never emit by itself.
   server.emit('listening');
