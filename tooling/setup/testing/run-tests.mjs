@@ -38,8 +38,7 @@ export async function runTests(env, args) {
   const folders = filters.length === 0 ? {} : { QUORATE_TEST_FOLDERS: (await foldersOf(filters, env)).join(',') };
   const size = sizeOf(args);
   const tags = size === 'quick' ? ['--tagsFilter=!large'] : [];
-  return (await runVitest(['--reporter=dot', ...tags, ...vitest], { env: { ...env, ...folders, QUORATE_TEST_SIZE: size } }))
-    .report;
+  return (await runVitest(['--reporter=dot', ...tags, ...vitest], { env: { ...env, ...folders, TEST_SIZE: size } })).report;
 }
 
 /** A quick run has fewer seeds and cases, and no tests with the tag `large`. Whoever names a tier, a test or a file gets all of it. */
