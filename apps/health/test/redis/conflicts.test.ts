@@ -82,6 +82,9 @@ describe('a known server that does not follow the primary', () => {
     const world = detached(promoted);
     const held = (world.heldReads = [] as (() => void)[]);
     world.run(300);
+    // The first order only disconnects its clients.
+    held.shift()?.();
+    world.run(100);
     world.server(2).state = 'silent';
     world.run(1500);
     expect(held).toHaveLength(1);
