@@ -36,6 +36,7 @@ export type { Command as DirectoryCommand } from './directory/commands.ts';
 export { partitionMachineKey, partitionName } from './directory/partition-names.ts';
 export { catchUp, propose } from './directory/propose.ts';
 export type { PartitionRecord, SpaceId, SpaceRecord } from './directory/records.ts';
+export { olderNodes } from './directory/refusals.ts';
 export { joinCallbacks } from './node/join-callbacks.ts';
 export { resolvePlacement } from './placement/placement-rules.ts';
 export type { HostedReplica } from './replicas/hosted-replica.ts';

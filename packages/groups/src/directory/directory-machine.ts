@@ -12,7 +12,8 @@ const malformed: Refusal = { code: 'E_USAGE', text: 'the directory does not know
 /** The state machine of the directory group, which records the nodes, the spaces, the groups, and where their replicas are. */
 export class DirectoryMachine implements StateMachine, DirectoryView {
   readonly name: string = 'quorate-directory';
-  readonly version: number = 1;
+  readonly version: number = 2;
+  versionInForce = 1;
   private state = new DirectoryState();
   private readonly listeners = new Set<(group: GroupId | undefined) => void>();
 
@@ -68,8 +69,14 @@ export class DirectoryMachine implements StateMachine, DirectoryView {
     return new Uint8Array(0);
   }
 
+  /** The state holds nothing of a version before that is active, so older nodes can read the snapshot until then. */
   snapshot(): SnapshotReader {
-    return readSnapshot(this.state);
+    return { ...readSnapshot(this.state), version: this.versionInForce };
+  }
+
+  versionActivated(version: number): void {
+    this.versionInForce = version;
+    this.state.onChange(undefined);
   }
 
   restore(): SnapshotSink {

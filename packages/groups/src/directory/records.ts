@@ -92,6 +92,11 @@ export interface SpaceRecord {
 export interface DirectoryView {
   /** The ordinal of the last command that this copy reflects. */
   readonly ordinal: number;
+  /**
+   * The active version of the directory's state machine. Every node is a member of the directory, so version 2 shows that all nodes
+   * support snapshots, restores, merges and repairs.
+   */
+  readonly versionInForce: number;
   readonly nodes: ReadonlyMap<NodeId, NodeRecord>;
   readonly groups: ReadonlyMap<GroupId, GroupRecord>;
   readonly spaces: ReadonlyMap<SpaceId, SpaceRecord>;

@@ -17,6 +17,10 @@ export const tooManyGroups: Refusal = {
   code: 'E_TOO_LARGE',
   text: `a cluster has at most ${maxGroups} groups. Drop some first.`,
 };
+export const olderNodes: Refusal = {
+  code: 'E_VERSION',
+  text: 'not all nodes support this yet. Start every node with this release, or remove those that are gone, and try again.',
+};
 export const partitionOnly: Refusal = {
   code: 'E_USAGE',
   text: 'groups named partition/… belong to spaces. They cannot be created, dropped, placed, backed up, restored or revived singly, because that would break transactions. Use the calls for spaces, or another name.',
