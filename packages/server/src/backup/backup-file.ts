@@ -127,7 +127,11 @@ function otherProgram(own: string): string {
 }
 
 /** Returns the error for a file that this program cannot read, naming the file's format if it is recognised. */
-function unreadable(path: string, head: Buffer, { format, sources }: Pick<BackupDefinition, 'format' | 'sources'>): CommandError {
+export function unreadable(
+  path: string,
+  head: Buffer,
+  { format, sources }: Pick<BackupDefinition, 'format' | 'sources'>,
+): CommandError {
   const text = head.toString('latin1');
   const [, family] = /^([\w-]+ (?:backup|tree) )\d+\n/u.exec(text) ?? [];
   if (family !== undefined && [format, commonFormat].some((one) => one?.magic.startsWith(family) === true)) return newer(path);
@@ -164,10 +168,10 @@ function* chunksAt(file: number, from: number, bytes: number): Generator<Uint8Ar
   }
 }
 
-function damaged(path: string, what: string): CommandError {
+export function damaged(path: string, what: string): CommandError {
   return new CommandError('E_BACKUP_DAMAGED', `${path} is damaged (${what}). Copy it again, or take another backup.`, 65);
 }
 
-function newer(path: string): CommandError {
+export function newer(path: string): CommandError {
   return new CommandError('E_VERSION', `${path} was written by a newer version. Use that version.`, 78);
 }

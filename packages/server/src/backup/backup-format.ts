@@ -12,6 +12,10 @@ export const blockBytes = 512;
 export const sizeFieldBytes = 8;
 export const digestBytes = 32;
 
+/** What the header of a backup of spaces names as its state machine. Its state is frames, each after its length (big-endian). */
+export const spacesMachine = { name: 'quorate-spaces', version: 1 } as const;
+export const frameLengthBytes = 4;
+
 /** The metadata in the header of a backup file. */
 export interface BackupInfo {
   /** The name of the service; empty for an embedded member. */

@@ -1,0 +1,5 @@
+// Shared with the other packages of Quorate. Not for users: any release may change these names.
+export { definitionFrames, maxFrameBytes, sliceFrame, sliceQuery, type SavedSpace } from './backups/backup-frames.ts';
+export { FrameDecoder, type SavedSlice } from './backups/frame-decoder.ts';
+export type { Page } from './calls/reads.ts';
+export type { RangeImage, SpaceImage } from './snapshots/space-image.ts';
