@@ -1034,7 +1034,7 @@ importers:
         specifier: workspace:*
         version: link:../replica
       '@quorate/shards':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../shards
       '@quorate/storage-file':
         specifier: workspace:^

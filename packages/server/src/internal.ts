@@ -20,3 +20,6 @@ export { partsProblems } from './parts/check-parts.ts';
 export { PartError, checkedPart, createProtocol } from './parts/create-parts.ts';
 export { fieldProblems, isFunction, isObject, isOneOf, shown, type FieldRule } from './parts/field-rules.ts';
 export { servicePartsOf } from './parts/service-parts.ts';
+export { saveTo } from './backup/embedded-backups.ts';
+export { readSpaceBackup, withSpaceBackup, type SpaceBackup } from './backup/read-space-backup.ts';
+export { spaceBackup } from './backup/space-backup.ts';
