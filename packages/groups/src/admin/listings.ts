@@ -103,7 +103,9 @@ function groupsOf(context: ControlContext, seen: Observations): GroupInfo[] {
   const nodes = placerNodes(directory.nodes, (node) => (isUp(context, node) || seen.isReached(node) ? 'up' : 'down'));
   const known = new Map<NodeId | undefined, (typeof nodes)[number]>(nodes.map((node) => [node.id, node]));
   const judge = healthJudge(nodes, options.core.votersNeeded);
-  const records = [...directory.groups.values()].filter(({ seeding }) => seeding === undefined);
+  const records = [...directory.groups.values()].filter(
+    ({ seeding, partition }) => seeding === undefined && !directory.hiddenSpaces.has(partition?.space ?? 0),
+  );
   return records.toSorted(byName).map((record): GroupInfo => {
     const { name, machine, placement } = record;
     const space = record.partition && directory.spaces.get(record.partition.space)?.name;

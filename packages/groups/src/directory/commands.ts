@@ -2,7 +2,7 @@ import { decodeConfig, decodeText, encodeText } from '@quorate/interface';
 import type { Config, ConsensusErrorCode, MemberId } from '@quorate/interface';
 import type { GroupId, NodeId } from '../identifiers.ts';
 import type { Placement } from '../placement/placement.ts';
-import type { NodeRecord, SpaceId, SpaceRecord } from './records.ts';
+import type { HiddenSpace, NodeRecord, SpaceId, SpaceRecord } from './records.ts';
 
 // An entry of the directory's log is a JSON array of commands, and its reply an array of their results. The state machine's version is
 // the version of this format, and the limits below are part of it.
@@ -38,9 +38,20 @@ export type SpaceCommand =
   /** Records that the new partition `group` owns its whole range. */
   | { readonly do: 'endSplit'; readonly space: SpaceId; readonly group: GroupId };
 
+/** A step of a restore of spaces, which needs version 2. `id` is that of the restore. */
+export type RestoreCommand =
+  /** Adds a hidden space with its first partition. */
+  | ({ readonly do: 'reserveSpace' } & HiddenSpace['restore'] & Omit<SpaceRecord, 'id' | 'isDropping'>)
+  | { readonly do: 'reservePartitions'; readonly space: SpaceId; readonly starts: readonly string[] }
+  /** Gives the restore's spaces their names, if it still has `count` of them. */
+  | { readonly do: 'publishSpaces'; readonly id: string; readonly count: number }
+  /** Drops the restore's spaces, unless they have been published. */
+  | { readonly do: 'abandonSpaces'; readonly id: string };
+
 /** A change of the directory. Each checks its own precondition, because it may be applied late or without its predecessor. */
 export type Command =
   | SpaceCommand
+  | RestoreCommand
   /** Adds or updates a node, and abandons what its earlier incarnations were seeding. */
   | ({ readonly do: 'announce' } & Omit<NodeRecord, 'isDraining' | 'isFull'>)
   | { readonly do: 'drain'; readonly node: NodeId; readonly isDraining: boolean }
@@ -135,7 +146,15 @@ const spaceShapes: Shapes<SpaceCommand> = {
   endSplit: { space: isCount, group: isCount },
 };
 
+const restoreShapes: Shapes<RestoreCommand> = {
+  reserveSpace: { id: isName, node: isCount, name: isName, kind: isName, placement, settings: isText, revision: isCount },
+  reservePartitions: { space: isCount, starts: setOf(isText) },
+  publishSpaces: { id: isName, count: isCount },
+  abandonSpaces: { id: isName },
+};
+
 const shapes: Shapes<Command> = {
+  ...restoreShapes,
   ...spaceShapes,
   announce: {
     id: isCount,
@@ -169,6 +188,10 @@ export function isCommand(value: unknown): value is Command {
 
 export function isSpaceCommand(command: Command): command is SpaceCommand {
   return Object.hasOwn(spaceShapes, command.do);
+}
+
+export function isRestoreCommand(command: Command): command is RestoreCommand {
+  return Object.hasOwn(restoreShapes, command.do);
 }
 
 /** Encodes the commands of one entry, or their results. */

@@ -1,11 +1,12 @@
 import { crc32 } from '@quorate/interface';
 import type { ApplySink, SnapshotReader, SnapshotSink, Stamp, StateMachine } from '@quorate/interface';
 import type { GroupId, NodeId } from '../identifiers.ts';
-import { decodeList, encodeJson, isCommand } from './commands.ts';
-import type { Refusal } from './commands.ts';
+import { decodeList, encodeJson, isCommand, isRestoreCommand } from './commands.ts';
+import type { Command, Refusal, Result } from './commands.ts';
 import { readSnapshot, restoreSnapshot } from './directory-snapshot.ts';
 import { DirectoryState } from './directory-state.ts';
-import type { DirectoryView, GroupRecord, NodeRecord, PartitionRecord, SpaceId, SpaceRecord } from './records.ts';
+import type { DirectoryView, GroupRecord, HiddenSpace, NodeRecord, PartitionRecord, SpaceId, SpaceRecord } from './records.ts';
+import { olderNodes } from './refusals.ts';
 
 const malformed: Refusal = { code: 'E_USAGE', text: 'the directory does not know this command. Run one release on all nodes.' };
 
@@ -37,6 +38,10 @@ export class DirectoryMachine implements StateMachine, DirectoryView {
     return this.state.spaces.byId;
   }
 
+  get hiddenSpaces(): ReadonlyMap<SpaceId, HiddenSpace> {
+    return this.state.spaces.hidden;
+  }
+
   get settingsLength(): number {
     return this.state.spaces.settingsLength;
   }
@@ -60,7 +65,7 @@ export class DirectoryMachine implements StateMachine, DirectoryView {
 
   apply(entry: Uint8Array, { ordinal }: Stamp, out: ApplySink): void {
     this.state.ordinal = ordinal;
-    const results = decodeList(entry).map((command) => (isCommand(command) ? this.state.apply(command) : malformed));
+    const results = decodeList(entry).map((command) => (isCommand(command) ? this.execute(command) : malformed));
     if (out.awaited) out.reply(encodeJson(results));
   }
 
@@ -88,6 +93,10 @@ export class DirectoryMachine implements StateMachine, DirectoryView {
     let hash = 0;
     for (let chunk = reader.next(65_536); chunk !== undefined; chunk = reader.next(65_536)) hash = crc32(chunk, hash);
     return hash;
+  }
+
+  private execute(command: Command): Result {
+    return this.versionInForce < 2 && isRestoreCommand(command) ? olderNodes : this.state.apply(command);
   }
 
   private adopt(state: DirectoryState): void {

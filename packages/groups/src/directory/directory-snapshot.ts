@@ -34,7 +34,7 @@ type Line = readonly [
 
 /** Returns a reader of the state as it is now. */
 export function readSnapshot(state: DirectoryState): SnapshotReader {
-  const spaces = state.spaces.byId;
+  const { spaces } = state;
   const head: Head = [
     state.ordinal,
     state.lastGroup,
@@ -43,7 +43,7 @@ export function readSnapshot(state: DirectoryState): SnapshotReader {
     state.groups.size,
     spaces.size,
   ];
-  const records = [...spaces.values(), ...state.groups.values()].values();
+  const records = [...spaces.byId.values(), ...spaces.hidden.values(), ...state.groups.values()].values();
   const positions = new Map<string, number>();
   const share = (value: unknown): Shared => {
     const key = JSON.stringify(value);
@@ -117,7 +117,7 @@ export function restoreSnapshot(done: (state: DirectoryState) => void): Snapshot
   let spaces = 0;
   let rest = new Uint8Array(0);
   const take = (line: unknown): void => {
-    if (state.spaces.byId.size < spaces) return state.spaces.put(line as SpaceRecord);
+    if (state.spaces.size < spaces) return state.spaces.put(line as SpaceRecord);
     if (groups !== undefined) return void state.put(groupOf(line as Line, resolve));
     let nodes: Head[3];
     [state.ordinal, state.lastGroup, state.lastMember, nodes, groups, spaces = 0] = line as Head;

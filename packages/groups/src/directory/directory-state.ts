@@ -1,9 +1,10 @@
 import type { Config, MemberId } from '@quorate/interface';
 import { replicaUrl } from '../identifiers.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
-import { isSpaceCommand, maxGroups } from './commands.ts';
+import { isRestoreCommand, isSpaceCommand, maxGroups } from './commands.ts';
 import type { Command, Refusal, Result } from './commands.ts';
 import { assertGroupChange } from './assert-group-change.ts';
+import { applyRestoreCommand } from './hidden-spaces.ts';
 import { isPartitionName } from './partition-names.ts';
 import type { GroupRecord, NodeRecord, PlacedReplica } from './records.ts';
 import { noGroup, noNode, outdated, partitionOnly, tooManyGroups } from './refusals.ts';
@@ -25,6 +26,7 @@ export class DirectoryState {
 
   apply(command: Command): Result {
     if (isSpaceCommand(command)) return this.spaces.apply(command);
+    if (isRestoreCommand(command)) return applyRestoreCommand(this, command);
     if (command.do === 'announce') return this.announce(command);
     if ('name' in command && isPartitionName(command.name)) return partitionOnly;
     if (command.do === 'create') return this.create(command);

@@ -88,6 +88,12 @@ export interface SpaceRecord {
   readonly isDropping?: true;
 }
 
+/** A space that a restore is still filling. It does not own its name yet. */
+export interface HiddenSpace extends SpaceRecord {
+  /** The node that runs the restore, and an id that no other restore has. */
+  readonly restore: { readonly node: NodeId; readonly id: string };
+}
+
 /** A node's copy of the directory, as far as it has applied the log. */
 export interface DirectoryView {
   /** The ordinal of the last command that this copy reflects. */
@@ -100,6 +106,8 @@ export interface DirectoryView {
   readonly nodes: ReadonlyMap<NodeId, NodeRecord>;
   readonly groups: ReadonlyMap<GroupId, GroupRecord>;
   readonly spaces: ReadonlyMap<SpaceId, SpaceRecord>;
+  /** These are not among `spaces`, but their partitions are among `groups`. */
+  readonly hiddenSpaces: ReadonlyMap<SpaceId, HiddenSpace>;
   spaceNamed(name: string): SpaceRecord | undefined;
   /** Returns the partitions of a space, in no particular order. */
   partitionsOf(space: SpaceId): PartitionRecord[];

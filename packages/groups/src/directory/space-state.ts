@@ -2,7 +2,7 @@ import type { GroupId } from '../identifiers.ts';
 import { maxGroups, maxSpaces } from './commands.ts';
 import type { Refusal, Result, SpaceCommand } from './commands.ts';
 import { partitionMachineKey, partitionName } from './partition-names.ts';
-import type { GroupRecord, PartitionRecord, SpaceId, SpaceRecord } from './records.ts';
+import type { GroupRecord, HiddenSpace, PartitionRecord, SpaceId, SpaceRecord } from './records.ts';
 import { outdated, tooManyGroups } from './refusals.ts';
 
 type Of<Kind extends SpaceCommand['do']> = Extract<SpaceCommand, { readonly do: Kind }>;
@@ -22,6 +22,7 @@ const noSpace: Refusal = { code: 'E_NO_SPACE', text: 'the space has been dropped
 export class SpaceState {
   readonly byId: Map<SpaceId, SpaceRecord> = new Map();
   readonly byName: Map<string, SpaceRecord> = new Map();
+  readonly hidden: Map<SpaceId, HiddenSpace> = new Map();
   /** The length of the settings of all spaces. */
   settingsLength = 0;
   /** Derived from the groups. */
@@ -32,8 +33,18 @@ export class SpaceState {
     this.state = state;
   }
 
-  put(space: SpaceRecord): void {
-    this.settingsLength += space.settings.length - (this.byId.get(space.id)?.settings.length ?? 0);
+  /** The number of spaces, including hidden ones. */
+  get size(): number {
+    return this.byId.size + this.hidden.size;
+  }
+
+  put(space: SpaceRecord | HiddenSpace): void {
+    this.settingsLength += space.settings.length - ((this.byId.get(space.id) ?? this.hidden.get(space.id))?.settings.length ?? 0);
+    if ('restore' in space) {
+      this.hidden.set(space.id, space);
+      return;
+    }
+    this.hidden.delete(space.id);
     this.byId.set(space.id, space);
     this.byName.set(space.name, space);
   }
@@ -50,11 +61,12 @@ export class SpaceState {
   }
 
   onDrop({ id, partition }: GroupRecord): void {
-    const space = partition && this.byId.get(partition.space);
+    const space = partition && (this.byId.get(partition.space) ?? this.hidden.get(partition.space));
     const partitions = space && this.partitions.get(space.id);
     if (space === undefined || partitions?.delete(id) !== true || partitions.size > 0) return;
     this.partitions.delete(space.id);
     this.settingsLength -= space.settings.length;
+    if (this.hidden.delete(space.id)) return;
     this.byId.delete(space.id);
     this.byName.delete(space.name);
   }
@@ -91,7 +103,7 @@ export class SpaceState {
     return this.addPartition(space, { start: '' });
   }
 
-  private addPartition({ id: space, kind, placement }: SpaceRecord, range: { start: string; splitFrom?: GroupId }): GroupId {
+  addPartition({ id: space, kind, placement }: SpaceRecord, range: { start: string; splitFrom?: GroupId }): GroupId {
     const id = ++this.state.lastGroup;
     const group = { id, name: partitionName(id), machine: partitionMachineKey(kind), placement, revision: 0, replicas: [] };
     return this.state.put({ ...group, partition: { space, ...range } });

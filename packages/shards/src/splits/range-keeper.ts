@@ -52,7 +52,7 @@ export class RangeKeeper {
     const { directory } = this.context.node;
     const group = directory.groups.get(this.hosted.description.group) as PartitionRecord | undefined;
     this.isBusy = false;
-    if (!this.hosted.isLeader || group === undefined) return;
+    if (!this.hosted.isLeader || group === undefined || directory.hiddenSpaces.has(group.partition.space)) return;
     const { state } = this.machine;
     const { space, start, splitFrom } = group.partition;
     if (directory.spaces.get(space)?.isDropping === true) {
