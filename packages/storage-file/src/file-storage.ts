@@ -10,24 +10,28 @@ import type {
   MemberId,
   IncarnationHistory,
   QuorumSizes,
+  ScrubEvent,
   SnapshotStore,
   Storage,
   StorageMark,
   StoredMember,
 } from '@quorate/interface';
-import { createFileJournal } from './journal/file-journal.ts';
+import { FileJournal } from './journal/file-journal.ts';
 import type { JournalContext } from './journal/segment.ts';
 import { createFileSnapshots } from './snapshots/file-snapshots.ts';
 import type { FileSnapshotStore } from './snapshots/file-snapshots.ts';
 import { checkIdentity, encodeIdentity, newIdentity } from './identity/identity-file.ts';
 import { decodeIncarnations, encodeIncarnations } from './identity/incarnations-file.ts';
 import { inOrder } from './io/loop.ts';
-import { readMember, writeGenesis, writeMark } from './identity/member-record.ts';
+import { encodeGenesis, readMember, writeGenesis, writeMark } from './identity/member-record.ts';
 import { resolveFileStorageOptions } from './options.ts';
 import type { FileStorageOptions } from './options.ts';
 import { DiskReserve } from './reserve/disk-reserve.ts';
 import { reservedDisk } from './reserve/reserved-disk.ts';
-import { readFile, replaceFile } from './io/whole-file.ts';
+import { Scrub } from './scrub/scrub.ts';
+import type { ScrubTarget } from './scrub/scrub.ts';
+import { SmallFiles } from './scrub/small-files.ts';
+import { readFile } from './io/whole-file.ts';
 import type { Done } from './io/whole-file.ts';
 
 /**
@@ -53,6 +57,7 @@ export class FileStorage implements Storage {
   protected readonly snapshotDisk: Disk;
   readonly #reserve: DiskReserve;
   readonly #options: Required<FileStorageOptions>;
+  readonly #smallFiles: SmallFiles;
   #journal: Journal | undefined;
   #snapshots: FileSnapshotStore | undefined;
   #identity: Identity | undefined;
@@ -70,6 +75,7 @@ export class FileStorage implements Storage {
     this.#reserve = new DiskReserve(options);
     this.#options = { ...options, disk: reservedDisk(options, this.#reserve, maxSpaceWaits) };
     this.snapshotDisk = reservedDisk(options, this.#reserve, 0);
+    this.#smallFiles = new SmallFiles(this.#options);
   }
 
   freeBytes(): number {
@@ -87,11 +93,22 @@ export class FileStorage implements Storage {
   }
 
   readMember(done: (member: StoredMember | Failure) => void): void {
-    readMember(this.#options, this.isShared, this.#begin(done));
+    const finish = this.#begin(done);
+    readMember(this.#options, this.isShared, (member) => {
+      if (!isFailure(member) && member.genesis !== undefined)
+        this.#smallFiles.remember('genesis.json', encodeGenesis(member.genesis, this.#options.disk.crc32));
+      finish(member);
+    });
   }
 
   rememberGenesis(genesis: Config, done: Done): void {
-    this.#rewrite(done, (finish) => writeGenesis(this.#options, genesis, finish));
+    const bytes = encodeGenesis(genesis, this.#options.disk.crc32);
+    this.#rewrite(done, (finish) =>
+      writeGenesis(this.#options, bytes, (failed) => {
+        if (failed === undefined) this.#smallFiles.remember('genesis.json', bytes);
+        finish(failed);
+      }),
+    );
   }
 
   setMark(mark: StorageMark, isSet: boolean, done: Done): void {
@@ -170,15 +187,39 @@ export class FileStorage implements Storage {
     disk.list(directory, (names) => {
       if (isFailure(names)) done(names);
       else if (!names.includes('lives')) done(undefined);
-      else readFile(disk, path, (bytes) => done(isFailure(bytes) ? bytes : decodeIncarnations(path, bytes, disk.crc32)));
+      else
+        readFile(disk, path, (bytes) => {
+          if (isFailure(bytes)) return done(bytes);
+          const lives = decodeIncarnations(path, bytes, disk.crc32);
+          if (!isFailure(lives)) this.#smallFiles.remember('lives', bytes);
+          done(lives);
+        });
     });
   }
 
   writeLives(lives: readonly IncarnationHistory[], written: Done): void {
-    const { directory, disk } = this.#options;
     this.#rewrite(written, (finish) =>
-      replaceFile(disk, { directory, name: 'lives' }, encodeIncarnations(lives, disk.crc32), finish),
+      this.#smallFiles.write('lives', encodeIncarnations(lives, this.#options.disk.crc32), finish),
     );
+  }
+
+  scrub(intervalMs: number, report: (event: ScrubEvent) => void): () => void {
+    const written: Done = (failed) => {
+      if (failed !== undefined) this.#options.report(`${failed.code}: a damaged file could not be written again: ${failed.text}`);
+    };
+    const targets = (): ScrubTarget[] => [
+      ...this.#smallFiles.targets((write) => this.#rewrite(written, write)),
+      ...this.journalTargets(this.#options.directory),
+    ];
+    const scrub = new Scrub(this.#options, targets, intervalMs, report);
+    scrub.begin();
+    return () => scrub.stop();
+  }
+
+  /** Returns the segments and snapshots that the scrub verifies. */
+  protected journalTargets(directory: string): ScrubTarget[] {
+    invariant(this.#journal instanceof FileJournal, 'the storage is not open');
+    return this.#journal.scrubTargets(`${directory}/snapshots`);
   }
 
   /** Runs `write` after all earlier rewrites. */
@@ -213,7 +254,7 @@ export class FileStorage implements Storage {
   }
 
   protected createJournal(context: JournalContext): Journal {
-    return createFileJournal(context);
+    return new FileJournal(context);
   }
 
   protected closeJournal(done: Done): void {
@@ -257,9 +298,8 @@ export class FileStorage implements Storage {
   }
 
   #write(identity: Identity, done: Done): void {
-    const { directory, disk } = this.#options;
-    const bytes = encodeIdentity(identity, this.#formatVersion, disk.crc32, this.isShared);
-    replaceFile(disk, { directory, name: 'identity' }, bytes, (failed) => {
+    const bytes = encodeIdentity(identity, this.#formatVersion, this.#options.disk.crc32, this.isShared);
+    this.#smallFiles.write('identity', bytes, (failed) => {
       if (failed === undefined) this.#identity = identity;
       done(failed);
     });

@@ -97,6 +97,12 @@ export interface Journal {
   /** Called once if a write or sync fails. No write is reported as durable afterwards. The replica sets this before `open`. */
   onFailure: (failure: Failure) => void;
   /**
+   * The replica sets this once it runs. A storage with {@link Storage.scrub} calls it if stored entries or the marked snapshot are
+   * damaged, and again from time to time until they are no longer needed. The replica then takes a new snapshot and compacts the log. If
+   * it cannot, it stops with `damage`.
+   */
+  onDamage?: ((damage: Failure) => void) | undefined;
+  /**
    * Reads entries of the range and verifies them: at most `maxBytes` of payload, but at least one entry. The result is
    * `'compacted'` if they were discarded. If the journal has just compared each payload with its own CRC-32, it may pass
    * `isChecked`, so that the caller skips that check.

@@ -68,6 +68,13 @@ export interface StoredMember {
   readonly directory?: string;
 }
 
+/** What {@link Storage.scrub} reports. Each `found` is followed by at most one `repaired`. */
+export type ScrubEvent =
+  /** A pass has ended, after reading this many bytes. */
+  | { readonly type: 'passed'; readonly bytes: number }
+  /** `text` is a line for the operator's log. `skipped` means that a file could not be checked in this pass. */
+  | { readonly type: 'found' | 'repaired' | 'skipped'; readonly text: string };
+
 /**
  * The durable storage of one member: its identity, its {@link Journal} and its snapshots. Create a new object for each start of
  * the member. `@quorate/storage-file` and `@quorate/storage-memory` implement it.
@@ -123,6 +130,12 @@ export interface Storage {
    * the next snapshot would not fit, the member refuses to grow. Without this optional method, it writes until the journal fails.
    */
   freeBytes?(): number;
+  /**
+   * Begins to verify all stored data in the background, with a pause of `intervalMs` before each pass, and to repair what is damaged (see
+   * {@link Journal.onDamage}). The replica calls it once it has started, and calls the returned function before `close`. A shared storage
+   * covers all its replicas. Without this optional method, damage is noticed only when the data is needed.
+   */
+  scrub?(intervalMs: number, report: (event: ScrubEvent) => void): () => void;
   /** The log. Like `snapshots`, it may be used once `open` has completed. */
   readonly journal: Journal;
   readonly snapshots: SnapshotStore;

@@ -128,7 +128,7 @@ export function createBatchEncoder(
     const { generation, sequence, chain, offset } = location;
     const { group, salt } = owner;
     const version = hasMet(content) ? metVersion : journalVersion;
-    const header = { version, group, salt, generation, sequence, bodyBytes, metaBytes, chain, bodyCrc, offset };
+    const header = { version, group, salt, generation, sequence, bodyBytes, metaBytes, chain, bodyCrc, structureCrc: 0, offset };
     const hash = writeHeader(staging, header, crc32);
     writeMark(staging.subarray(mark, mark + markBytes), { salt, generation, sequence, lastIndex, hash }, crc32);
     const stop = mark + markBytes + zeros;

@@ -54,6 +54,11 @@ export interface BatchHeader {
   /** The hash of the previous batch. */
   readonly chain: number;
   readonly bodyCrc: number;
+  /**
+   * The checksum of the body without its payloads, in a shared journal. It takes bytes that older programs write as zeros and never
+   * read, so it needs no new format version. 0 means that there is none.
+   */
+  readonly structureCrc: number;
   /** The offset at which the batch was meant to be written, for detecting a misdirected write. */
   readonly offset: number;
   /** The checksum of this header, which also serves as the batch's hash. */
@@ -83,7 +88,8 @@ export function writeHeader(
   view.setUint32(40, header.chain, true);
   view.setUint32(44, header.bodyCrc, true);
   view.setUint32(48, header.offset, true);
-  setU64(view, 52, 0);
+  view.setUint32(52, header.structureCrc, true);
+  view.setUint32(56, 0, true);
   const hash = crc32(bytes.subarray(0, 60), 0);
   view.setUint32(60, hash, true);
   return hash;
@@ -106,6 +112,7 @@ export function readHeader(bytes: Uint8Array, from: number, crc32: Crc32, newest
     chain: view.getUint32(40, true),
     bodyCrc: view.getUint32(44, true),
     offset: view.getUint32(48, true),
+    structureCrc: view.getUint32(52, true),
     hash,
   };
 }

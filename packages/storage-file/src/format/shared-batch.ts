@@ -2,7 +2,7 @@ import type { Crc32, MemberId } from '@quorate/interface';
 import { copyPayloads, createStaging, measureMeta, measurePayload, writeMeta } from './batch-encoder.ts';
 import type { BatchContent, BatchLocation, EncodedBatch } from './batch-encoder.ts';
 import { headerBytes, markBytes, padded, writeHeader, writeMark, zerosAfter } from './batch-format.ts';
-import type { JournalOwner } from './batch-format.ts';
+import type { BatchHeader, JournalOwner } from './batch-format.ts';
 import { getU64, setU64 } from './u64.ts';
 
 // The body of a shared journal's batch is the node's ordinal (u64), followed by sections:
@@ -54,6 +54,8 @@ export function createSharedEncoder(owner: JournalOwner, crc32: Crc32): SharedEn
 
     setU64(view, headerBytes, ordinal);
     let at = headerBytes + ordinalBytes;
+    let structureCrc = 0;
+    let covered = headerBytes;
     const placed = measured.map(({ section, meta, payload }) => {
       const { member, description, isDropped } = section;
       setU64(view, at, member);
@@ -66,12 +68,19 @@ export function createSharedEncoder(owner: JournalOwner, crc32: Crc32): SharedEn
       const offsets = { heads: [], payloads: [], recordsAt, payloadAt: recordsAt + meta };
       writeMeta(view, section, offsets);
       at = padded(copyPayloads(staging, offsets.payloadAt, section.batches));
+      if (payload > 0) {
+        structureCrc = crc32(staging.subarray(covered, offsets.payloadAt), structureCrc);
+        covered = at;
+      }
       return offsets;
     });
 
     const { generation, sequence, chain, offset } = location;
     const bodyCrc = crc32(staging.subarray(headerBytes, at), 0);
-    const hash = writeHeader(staging, { ...owner, generation, sequence, bodyBytes, metaBytes: 0, chain, bodyCrc, offset }, crc32);
+    if (covered === headerBytes) structureCrc = bodyCrc;
+    else if (covered < at) structureCrc = crc32(staging.subarray(covered, at), structureCrc);
+    const header = { ...owner, generation, sequence, bodyBytes, metaBytes: 0, chain, bodyCrc, structureCrc, offset };
+    const hash = writeHeader(staging, header, crc32);
     writeMark(staging.subarray(at, at + markBytes), { salt: owner.salt, generation, sequence, lastIndex: 0, hash }, crc32);
     return { chunks: [staging.subarray(0, stop)], bytes, hash, sections: placed };
   };
@@ -82,6 +91,19 @@ export interface FoundSection extends SectionHead {
   readonly records: Uint8Array;
   readonly recordsAt: number;
   readonly payloadBytes: number;
+}
+
+/** Returns true if everything in a batch but its payloads is intact. The checksums of its entries then locate any damage. */
+export function hasIntactStructure(batch: Uint8Array, header: BatchHeader, crc32: Crc32): boolean {
+  const found = header.structureCrc === 0 ? undefined : readSections(batch, header.bodyBytes);
+  if (found === undefined) return false;
+  let checksum = 0;
+  let from = headerBytes;
+  for (const { records, recordsAt, payloadBytes } of found.sections) {
+    checksum = crc32(batch.subarray(from, recordsAt + records.length), checksum);
+    from = recordsAt + records.length + padded(payloadBytes);
+  }
+  return checksum === header.structureCrc;
 }
 
 /** Splits a batch into its sections. Returns undefined if it is malformed even though its checksum matches. */

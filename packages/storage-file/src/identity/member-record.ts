@@ -1,5 +1,5 @@
 import { decodeConfig, decodeText, encodeConfig, encodeText, failure, isFailure } from '@quorate/interface';
-import type { Config, Disk, Failure, StorageMark, StoredMember } from '@quorate/interface';
+import type { Config, Crc32, Disk, Failure, StorageMark, StoredMember } from '@quorate/interface';
 import { advice } from '@quorate/interface/internal';
 import { decodeOwner } from './identity-file.ts';
 import { inOrder } from '../io/loop.ts';
@@ -31,7 +31,7 @@ export function readMember(
       const owner = identity && decodeOwner({ path: `${directory}/identity`, bytes: identity, isShared }, disk.crc32);
       if (isFailure(owner)) return done(owner);
       read(genesisName, (bytes) => {
-        const genesis = bytes === undefined || isFailure(bytes) ? undefined : decodeGenesis(bytes, disk);
+        const genesis = bytes === undefined || isFailure(bytes) ? undefined : decodeGenesis(bytes, disk.crc32);
         done({ owner, genesis, marks: allMarks.filter((mark) => names.includes(mark)), directory });
       });
     });
@@ -41,16 +41,20 @@ export function readMember(
 /**
  * Decodes `genesis.json`. Returns undefined if it is damaged, because the flags or the log can supply the configuration instead.
  */
-function decodeGenesis(bytes: Uint8Array, { crc32 }: Disk): Config | undefined {
+export function decodeGenesis(bytes: Uint8Array, crc32: Crc32): Config | undefined {
   const [line = '', checksum] = decodeText(bytes)?.split('\n') ?? [];
   const config = encodeText(line);
   return String(crc32(config, 0)) === checksum ? decodeConfig(config) : undefined;
 }
 
-/** Writes `genesis.json`: a line of JSON, and its CRC-32 in decimal. */
-export function writeGenesis({ disk, directory }: Location, genesis: Config, done: Done): void {
+/** Encodes `genesis.json`: a line of JSON, and its CRC-32 in decimal. */
+export function encodeGenesis(genesis: Config, crc32: Crc32): Uint8Array {
   const config = encodeConfig(genesis);
-  const bytes = encodeText(`${decodeText(config)}\n${disk.crc32(config, 0)}\n`);
+  return encodeText(`${decodeText(config)}\n${crc32(config, 0)}\n`);
+}
+
+/** Writes `genesis.json`, and creates the directory if it is missing. */
+export function writeGenesis({ disk, directory }: Location, bytes: Uint8Array, done: Done): void {
   inOrder(
     [(next) => makeDirectory(disk, directory, next), (next) => replaceFile(disk, { directory, name: genesisName }, bytes, next)],
     done,

@@ -3,6 +3,8 @@ import type { Failure, IndexRange, Journal, JournalBatch, IncarnationProgress, R
 import { createBatchEncoder, sizeOf } from '../format/batch-encoder.ts';
 import type { BatchContent, BatchLocation, EncodedBatch } from '../format/batch-encoder.ts';
 import { headerBytes, markBytes } from '../format/batch-format.ts';
+import type { ScrubTarget } from '../scrub/scrub.ts';
+import { segmentTargets, snapshotTargets } from '../scrub/targets.ts';
 import { describeLog } from './describe-log.ts';
 import type { ReadDone } from './journal-reader.ts';
 import { applyDurable, belowOf, commitOf, createJournalState } from './journal-state.ts';
@@ -21,10 +23,13 @@ export function createFileJournal(context: JournalContext): Journal {
   return new FileJournal(context);
 }
 
-class FileJournal implements Journal {
+/** The implementation of {@link createFileJournal}. */
+export class FileJournal implements Journal {
   onDurable: (write: WriteNumber) => void = () => undefined;
   onFailure: (failed: Failure) => void = () => undefined;
+  onDamage: Journal['onDamage'];
 
+  readonly #context: JournalContext;
   readonly #log: SegmentLog<JournalState, EncodedBatch>;
   readonly #encoder: ReturnType<typeof createBatchEncoder>;
 
@@ -38,13 +43,15 @@ class FileJournal implements Journal {
   #firstGeneration = 1;
   /** True if a compaction may have freed segments since the last check. */
   #compacted = true;
+  /** The newest segment in which the scrub has found damage, or 0. */
+  #damagedGeneration = 0;
 
   constructor(context: JournalContext) {
+    this.#context = context;
     this.#encoder = createBatchEncoder(context.owner, context.disk.crc32);
     this.#log = new SegmentLog(context, {
       createState: createJournalState,
-      // Only a further batch frees the segments of a compaction, and a member with a full disk may never write one.
-      hasQueued: () => this.#queue.length > 0 || (this.#canFreeSegments() && context.isShort?.(0) === true),
+      hasQueued: () => this.#queue.length > 0 || this.#needsEmptyBatch(),
       take: () => this.#take(),
       encode: (location) => this.#encode(location),
       apply: (encoded, location) => this.#apply(encoded, location),
@@ -99,6 +106,30 @@ class FileJournal implements Journal {
 
   close(done: (failed?: Failure) => void): void {
     this.#log.close(done);
+  }
+
+  /** Returns the segments, and the snapshot that the log continues from. */
+  scrubTargets(snapshotDirectory: string): ScrubTarget[] {
+    const { state } = this.#log;
+    const segments = segmentTargets(this.#context, this.#log, ({ generation }, damage) => {
+      this.#damagedGeneration = Math.max(this.#damagedGeneration, generation);
+      this.#compacted = true;
+      this.flush();
+      if ((state.index.oldestGeneration() ?? Infinity) <= generation) this.onDamage?.(damage);
+    });
+    const snapshots = snapshotTargets(
+      snapshotDirectory,
+      () => state.snapshot,
+      (damage) => this.onDamage?.(damage),
+    );
+    return [...snapshots, ...segments];
+  }
+
+  /** Only a further batch leaves a damaged segment or frees those of a compaction. An idle member, or one with a full disk, may never write one. */
+  #needsEmptyBatch(): boolean {
+    const { state, segments } = this.#log;
+    if (this.#damagedGeneration < state.firstGeneration) return this.#canFreeSegments() && this.#context.isShort?.(0) === true;
+    return segments.at(-1)?.damage !== undefined || this.#canFreeSegments();
   }
 
   #canFreeSegments(): boolean {

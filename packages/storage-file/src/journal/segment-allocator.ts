@@ -94,7 +94,7 @@ class Allocator implements SegmentAllocator {
   recycle(segments: readonly Segment[]): void {
     const reusable = this.#reusable;
     for (const [position, segment] of segments.entries()) {
-      const fits = segment.bytes === this.#context.segmentBytes && segment.used <= segment.bytes;
+      const fits = segment.bytes === this.#context.segmentBytes && segment.used <= segment.bytes && segment.damage === undefined;
       // The newest obsolete segment is removed to leave a gap in the generations, because recovery reads nothing before a gap.
       const isGap = position > 0 && position === segments.length - 1;
       if (fits && !isGap) reusable.push(segment);

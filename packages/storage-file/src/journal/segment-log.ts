@@ -200,7 +200,8 @@ export class SegmentLog<State extends ChainState, Encoded extends PhysicalBatch>
     const bytes = this.#source.take();
     const active = this.#segments.at(-1);
     const fresh = active === undefined || active.used === headerBytes;
-    if (active !== undefined && (fresh || active.used + bytes <= active.bytes)) return this.#write(active);
+    if (active !== undefined && active.damage === undefined && (fresh || active.used + bytes <= active.bytes))
+      return this.#write(active);
     this.#rotate();
   }
 

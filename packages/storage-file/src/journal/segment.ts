@@ -14,6 +14,8 @@ export interface Segment {
   readers: number;
   /** Set if the segment's header is damaged. Such a segment is recreated and used only if it certainly held no batch. */
   readonly fault?: Failure | undefined;
+  /** Set once damage is found in a segment that holds batches. It gets no further batch, and its file is not reused. */
+  damage?: Failure | undefined;
 }
 
 /** The settings and dependencies that all parts of one journal share. */

@@ -9,6 +9,40 @@ const fileSystems = new Set([0xef53, 0x58465342]);
 /** Node 20 has resizable buffers, but the ES2023 type definitions do not. */
 const ResizableBuffer = ArrayBuffer as new (bytes: number, options: { maxByteLength: number }) => ArrayBuffer;
 
+/** A resizable buffer gets its own memory mapping, so it is page-aligned, as O_DIRECT requires. */
+function alignedBuffer(bytes: number): Uint8Array {
+  return new Uint8Array(new ResizableBuffer(bytes, { maxByteLength: bytes }), 0, bytes);
+}
+
+function reopenDirect(fd: number, access: number): number | undefined {
+  if (process.platform !== 'linux') return undefined;
+  // The file is opened through /proc, because it may have been renamed.
+  const path = `/proc/self/fd/${fd}`;
+  try {
+    return fileSystems.has(fs.statfsSync(path).type) ? fs.openSync(path, access | fs.constants.O_DIRECT) : undefined;
+  } catch {
+    return undefined; // Without /proc or a free descriptor, the page cache is used.
+  }
+}
+
+/** Reads a part of the file of `fd` with O_DIRECT. Passes neither an error nor data if that is not possible. */
+export function readDirect(
+  fd: number,
+  { offset, bytes }: { readonly offset: number; readonly bytes: number },
+  done: (error?: NodeJS.ErrnoException, data?: Uint8Array) => void,
+): void {
+  const direct = reopenDirect(fd, fs.constants.O_RDONLY);
+  if (direct === undefined) return done();
+  const headBytes = offset % pageBytes;
+  const pages = alignedBuffer(Math.ceil((headBytes + bytes) / pageBytes) * pageBytes);
+  fs.read(direct, pages, 0, pages.length, offset - headBytes, (error, count) => {
+    fs.close(direct, () => undefined);
+    // EINVAL means that the device needs a larger alignment than a page.
+    if (error) done(error.code === 'EINVAL' ? undefined : error);
+    else done(undefined, pages.slice(headBytes, Math.min(count, headBytes + bytes)));
+  });
+}
+
 /**
  * Writes to a file with O_DIRECT. Going through the page cache costs an allocation, a copy and a write-back per page, and the
  * journal is rarely read back. Direct writes need whole pages in aligned memory, so a write that begins within a page rewrites
@@ -30,9 +64,7 @@ export class DirectFile {
   private constructor(fd: number, spare: Uint8Array[]) {
     this.fd = fd;
     this.#spare = spare;
-    // A resizable buffer gets its own memory mapping, so it is page-aligned, as O_DIRECT requires.
-    this.#buffer =
-      spare.pop() ?? new Uint8Array(new ResizableBuffer(bufferBytes, { maxByteLength: bufferBytes }), 0, bufferBytes);
+    this.#buffer = spare.pop() ?? alignedBuffer(bufferBytes);
   }
 
   /**
@@ -40,15 +72,8 @@ export class DirectFile {
    * of closed files for reuse.
    */
   static beside(fd: number, spare: Uint8Array[]): DirectFile | undefined {
-    if (process.platform !== 'linux') return undefined;
-    // The file is opened through /proc, because it may have been renamed.
-    const path = `/proc/self/fd/${fd}`;
-    try {
-      if (!fileSystems.has(fs.statfsSync(path).type)) return undefined;
-      return new DirectFile(fs.openSync(path, fs.constants.O_WRONLY | fs.constants.O_DIRECT), spare);
-    } catch {
-      return undefined; // Without /proc or a free descriptor, writes go through the page cache.
-    }
+    const direct = reopenDirect(fd, fs.constants.O_WRONLY);
+    return direct === undefined ? undefined : new DirectFile(direct, spare);
   }
 
   /**

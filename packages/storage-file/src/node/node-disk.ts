@@ -4,7 +4,7 @@ import zlib from 'node:zlib';
 import { at, invariant, isFailure } from '@quorate/interface';
 import type { Crc32, Disk, Failure } from '@quorate/interface';
 import { DescriptorReserve } from './descriptor-reserve.ts';
-import { DirectFile } from './direct-file.ts';
+import { DirectFile, readDirect } from './direct-file.ts';
 import { DirectoryNames } from './directory-names.ts';
 import { lockDirectory } from './directory-lock.ts';
 import type { DirectoryLock } from './directory-lock.ts';
@@ -187,6 +187,15 @@ class NodeDisk implements Disk {
         done(held === bytes ? buffer : buffer.subarray(0, held));
       });
     next();
+  }
+
+  readUncached(file: number, offset: number, bytes: number, done: (data: Uint8Array | Failure) => void): void {
+    const { fd, path } = this.#file(file);
+    readDirect(fd, { offset, bytes }, (error, data) => {
+      if (error !== undefined) done(diskFailure('read', path, error));
+      else if (data === undefined) this.read(file, offset, bytes, done);
+      else done(data);
+    });
   }
 
   sync(file: number, done: Done): void {

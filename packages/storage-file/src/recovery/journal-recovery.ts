@@ -52,6 +52,8 @@ export function recoverJournal(
       const newest = marker?.isLast === true ? marker.sequence : undefined;
       scanCheckingMarker(context, { segments: opened.segments, newest, createState }, (scanned) => {
         if (isFailure(scanned)) return close(scanned);
+        // Only a later batch proves that a damaged one was once durable.
+        if (scanned.end.damage !== undefined) return close(scanned.end.damage);
         const { segments, skipped, isCertain } = scanned;
         // The existing segments must include the oldest generation that the journal still needs.
         if (opened.firstGeneration > scanned.state.firstGeneration)

@@ -79,7 +79,8 @@ function openSegment(context: JournalContext, generation: number, done: (segment
   });
 }
 
-function wrongHeader(
+/** Returns what is wrong with the header of a segment that has `bytes` bytes, or undefined if it is right. */
+export function wrongHeader(
   context: JournalContext,
   head: Uint8Array,
   file: { path: string; generation: number; bytes: number },

@@ -31,7 +31,8 @@ export function rewriteSegment(
         disk.close(failed === undefined ? old.file : file);
         // The partial copy is removed, so that it does not keep a full disk full.
         if (failed !== undefined) disk.remove(temporary, () => undefined);
-        done(failed ?? { generation: old.generation, file, path: old.path, bytes, used: old.used, readers: 0 });
+        const { generation, path, used, damage } = old;
+        done(failed ?? { generation, file, path, bytes, used, readers: 0, damage });
       };
       const install = (failed?: Failure): void => {
         if (failed !== undefined) return finish(failed);

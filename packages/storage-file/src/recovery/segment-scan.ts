@@ -2,6 +2,7 @@ import { isFailure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import { batchBytes, headerBytes, markBytes, readHeader, readMark } from '../format/batch-format.ts';
 import type { BatchHeader, Mark } from '../format/batch-format.ts';
+import { hasIntactStructure } from '../format/shared-batch.ts';
 import type { FileWindow } from './file-window.ts';
 import { corrupt, foreignSegment, newerFormat } from '../journal/journal-failures.ts';
 import type { ChainState } from '../journal/journal-state.ts';
@@ -19,6 +20,8 @@ export interface ScanEnd {
   readonly why: 'clean' | 'invalid';
   /** Set if the last batch is intact but its end mark is not. Such a batch is accepted only if no other batch follows it. */
   readonly unmarked: { readonly offset: number; readonly mark: Mark } | undefined;
+  /** Set if payloads of the last batch are damaged. Such a batch is accepted only if another one follows it. */
+  readonly damage?: Failure | undefined;
 }
 
 /** The state from which a scan continues. */
@@ -31,7 +34,7 @@ export interface ScanStart {
   readonly newest: number | undefined;
 }
 
-/** Applies the valid batches of a segment to `state`, in order. */
+/** Applies the valid batches of a segment to `state`, in order. Damage that is confined to payloads is noted in `segment.damage`. */
 export function scanSegment(
   context: JournalContext,
   segment: Segment,
@@ -42,7 +45,8 @@ export function scanSegment(
   let offset = segment.used;
   let isFirstBatch = previousEnd === undefined;
   let unmarked: ScanEnd['unmarked'];
-  const stop = (why: ScanEnd['why']): void => done({ offset, why, unmarked });
+  let damage: Failure | undefined;
+  const stop = (why: ScanEnd['why']): void => done({ offset, why, unmarked, damage });
 
   loop((again) => {
     if (state.sequence === scan.newest) return stop('clean');
@@ -60,7 +64,12 @@ export function scanSegment(
       if (offset + batchBytes(header) > segment.bytes) return stop('invalid');
       window.at(segment.file, offset, batchBytes(header), (bytes) => {
         if (isFailure(bytes)) return done(bytes);
-        if (!bodyMatchesChecksum(context, header, bytes)) return stop('invalid');
+        const isIntact = bodyMatchesChecksum(context, header, bytes);
+        if (!isIntact && !isConfined(context, header, bytes)) return stop('invalid');
+        damage = isIntact
+          ? undefined
+          : corrupt({ path: segment.path, offset, after: undefined }, 'entries in a journal batch are damaged');
+        segment.damage ??= damage;
         if (unmarked !== undefined) {
           const location = { path: segment.path, offset: unmarked.offset, after: state.lastIndex() };
           return done(corrupt(location, 'the end mark of a journal batch is damaged'));
@@ -111,6 +120,12 @@ function misplaced(
 function bodyMatchesChecksum(context: JournalContext, header: BatchHeader, bytes: Uint8Array): boolean {
   const end = headerBytes + header.bodyBytes;
   return bytes.length === batchBytes(header) && context.disk.crc32(bytes.subarray(headerBytes, end), 0) === header.bodyCrc;
+}
+
+/** True if only payloads are damaged. Without its end mark the batch may be torn instead. */
+function isConfined(context: JournalContext, header: BatchHeader, bytes: Uint8Array): boolean {
+  const isMarked = checkMark(context, { header, offset: header.offset, lastIndex: 0 }, bytes) === undefined;
+  return isMarked && hasIntactStructure(bytes, header, context.disk.crc32);
 }
 
 /** Checks a batch's end mark. Returns undefined if it is valid, or else the mark that should be there. */

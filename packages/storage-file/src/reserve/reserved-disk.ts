@@ -65,6 +65,7 @@ export function reservedDisk(options: Required<FileStorageOptions>, reserve: Dis
     unlock: (path, done) => disk.unlock(path, done),
     ...(disk.bypassCache && { bypassCache: disk.bypassCache.bind(disk) }),
     ...(disk.readInto && { readInto: disk.readInto.bind(disk) }),
+    ...(disk.readUncached && { readUncached: disk.readUncached.bind(disk) }),
     ...(disk.removeDirectory && { removeDirectory: disk.removeDirectory.bind(disk) }),
   };
 }

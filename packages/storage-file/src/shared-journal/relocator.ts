@@ -1,5 +1,5 @@
 import { at, isFailure, sliceEntries } from '@quorate/interface';
-import type { EntryBatch, Failure, IndexRange } from '@quorate/interface';
+import type { EntryBatch, Failure, Index, IndexRange } from '@quorate/interface';
 import { entriesBytes } from '../format/batch-records.ts';
 import type { EncodedSharedBatch } from '../format/shared-batch.ts';
 import { endOf, matchesChecksums, parseRow } from '../journal/journal-reader.ts';
@@ -46,6 +46,8 @@ export class Relocator {
   /** True if a batch should be written even if no replica has queued one. */
   isDue = false;
   readonly counts = { liveBytes: 0, relocatedBytes: 0 };
+  /** The highest index of each replica that could not be copied intact. */
+  readonly #damagedTo = new WeakMap<ReplicaState, Index>();
   readonly #context: JournalContext;
   readonly #log: SegmentLog<SharedState, EncodedSharedBatch>;
   // What is left of the current round, last first.
@@ -94,10 +96,24 @@ export class Relocator {
     this.#schedule();
   }
 
-  /** Relocates all segments up to a damaged one, however much of them is live, because the node could not start with it. */
+  /** Relocates all segments up to a damaged one, however much of them is live, because the node might not start with it. */
   evacuate(generation: number): void {
     this.#damagedGeneration = Math.max(this.#damagedGeneration, generation);
     this.#needsSurvey = true;
+  }
+
+  /** Like `evacuate`, but does not wait for a replica to write, and tries again after reads have failed. */
+  evacuateNow(generation: number): void {
+    if (this.#isStopped || generation < this.#log.state.firstGeneration) return;
+    this.evacuate(generation);
+    this.#isBlocked = false;
+    this.isDue = true;
+    this.#log.flush();
+  }
+
+  /** True while a replica's log has entries that could not be copied intact. Only a compaction removes them. */
+  hasDamagedEntries(replica: ReplicaState): boolean {
+    return (this.#damagedTo.get(replica) ?? 0) >= replica.log.index.below;
   }
 
   stop(): void {
@@ -232,6 +248,7 @@ export class Relocator {
       this.#retries.push(copy);
       return undefined;
     }
+    this.#damagedTo.set(replica, Math.max(this.#damagedTo.get(replica) ?? 0, at(ranges, ranges.length - 1).to));
     const entries = `entries ${row.from} to ${row.to} of ${replica === this.#log.state.directory ? "the directory's replica" : `replica ${replica.member}`}`;
     if (isFailure(data)) {
       // The error may pass, so the only copy of the entries is not given up.

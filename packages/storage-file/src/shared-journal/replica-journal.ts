@@ -9,6 +9,7 @@ import type { ReplicaState } from './shared-state.ts';
 export class ReplicaJournal implements Journal, Appender {
   onDurable: (write: WriteNumber) => void = () => undefined;
   onFailure: (failed: Failure) => void = () => undefined;
+  onDamage: Journal['onDamage'];
   protected readonly shared: SharedJournal;
   protected replica: ReplicaState;
   #phase: 'new' | 'opening' | 'open' | 'closed' = 'new';

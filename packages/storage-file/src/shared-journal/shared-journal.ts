@@ -1,5 +1,14 @@
 import { at, failure, invariant, isFailure, payloadBytes } from '@quorate/interface';
-import type { EntryBatch, Failure, IndexRange, JournalBatch, MemberId, Recovered, StoredReplica } from '@quorate/interface';
+import type {
+  EntryBatch,
+  Failure,
+  IndexRange,
+  Journal,
+  JournalBatch,
+  MemberId,
+  Recovered,
+  StoredReplica,
+} from '@quorate/interface';
 import { sizeOf } from '../format/batch-encoder.ts';
 import type { BatchLocation } from '../format/batch-encoder.ts';
 import { headerBytes, sharedVersion } from '../format/batch-format.ts';
@@ -10,6 +19,8 @@ import { describeLog } from '../journal/describe-log.ts';
 import type { ReadDone } from '../journal/journal-reader.ts';
 import { mergedBytes, SegmentLog } from '../journal/segment-log.ts';
 import type { JournalContext } from '../journal/segment.ts';
+import type { ScrubTarget } from '../scrub/scrub.ts';
+import { segmentTargets, snapshotTargets } from '../scrub/targets.ts';
 import { BatchDraft } from './batch-draft.ts';
 import { adviseNode, adviseReplica, undescribed } from './shared-failures.ts';
 import { Relocator } from './relocator.ts';
@@ -23,6 +34,7 @@ export interface Appender {
   /** Reports the batches that were counted. */
   acknowledge(): void;
   fail(failed: Failure): void;
+  readonly onDamage: Journal['onDamage'];
 }
 
 /** A queued journal batch, creation or drop. A change without a description is a drop. */
@@ -89,6 +101,7 @@ export class SharedJournal {
           return described(undescribed(this.#context.directory, replica.member));
         replica.log.index.shrink();
       }
+      for (const { generation, damage } of this.#log.segments) if (damage !== undefined) this.relocator.evacuate(generation);
       prepare((failed) => (failed === undefined ? this.describe(directory, described) : described(failed)));
     };
     this.#log.open(describe, (result) => {
@@ -144,12 +157,32 @@ export class SharedJournal {
       // One read covers one segment, so the damage is in that of its first entry.
       const position = index.find(range.from);
       if (result.code === 'E_JOURNAL_CORRUPT' && position < index.count) this.relocator.evacuate(index.row(position).generation);
-      done(replica.member === directoryMember ? adviseNode(result) : adviseReplica(result));
+      done(advise(replica, result));
     });
   }
 
   stats(): Readonly<Record<string, number | string>> {
     return { ...this.#log.stats(), ...this.relocator.counts };
+  }
+
+  /** Returns the segments, and the snapshots of all replicas. A replica is asked to help only if its own data is damaged. */
+  scrubTargets(folderOf: (member: MemberId) => string): ScrubTarget[] {
+    const { replicas } = this.state;
+    const ask = (replica: ReplicaState, damage: Failure): void =>
+      this.#appenders.get(replica)?.onDamage?.(advise(replica, damage));
+    const affected = (): ReplicaState[] => [...replicas.values()].filter((one) => this.relocator.hasDamagedEntries(one));
+    const segments = segmentTargets(this.#context, this.#log, ({ generation }, damage) => {
+      this.relocator.evacuateNow(generation);
+      for (const replica of affected()) ask(replica, damage);
+    });
+    const snapshots = [...replicas.values()].flatMap((replica) =>
+      snapshotTargets(
+        folderOf(replica.member),
+        () => (this.#dropped.has(replica) ? undefined : replica.log.snapshot),
+        (damage) => ask(replica, damage),
+      ),
+    );
+    return [...snapshots, ...segments.map((target) => ({ ...target, lingers: () => affected().length > 0 }))];
   }
 
   close(done: Done): void {
@@ -234,6 +267,10 @@ export class SharedJournal {
     invariant(this.#draft !== undefined, 'no batch is being written');
     return this.#draft;
   }
+}
+
+function advise({ member }: ReplicaState, failed: Failure): Failure {
+  return member === directoryMember ? adviseNode(failed) : adviseReplica(failed);
 }
 
 /** Copies payloads out of a read that consisted mostly of other replicas' data, because a replica may keep them for long. */

@@ -5,9 +5,11 @@ import type { Done } from '../io/whole-file.ts';
 import type { JournalContext } from '../journal/segment.ts';
 import { resolveFileStorageOptions } from '../options.ts';
 import type { FileStorageOptions } from '../options.ts';
+import type { ScrubTarget } from '../scrub/scrub.ts';
 import { DirectoryJournal, ReplicaJournal } from './replica-journal.ts';
 import { SnapshotFolders } from './snapshot-folders.ts';
 import { SharedJournal } from './shared-journal.ts';
+import { directoryMember } from './shared-state.ts';
 
 /**
  * Creates the storage of a node in one directory. The replicas of all its groups share one journal, and their snapshots lie in
@@ -76,6 +78,12 @@ class FileSharedStorage extends FileStorage implements SharedStorage {
     const folders = new SnapshotFolders({ ...this.#options, disk: this.snapshotDisk });
     this.parts = { journal, folders };
     return new DirectoryJournal(journal, (done) => folders.open((member) => journal.state.replicas.has(member), done));
+  }
+
+  protected override journalTargets(directory: string): ScrubTarget[] {
+    return this.#openParts().journal.scrubTargets((member) =>
+      member === directoryMember ? `${directory}/snapshots` : `${directory}/replicas/${member}`,
+    );
   }
 
   protected override closeJournal(done: Done): void {

@@ -1,0 +1,66 @@
+import { failure, isFailure } from '@quorate/interface';
+import type { Crc32, Disk } from '@quorate/interface';
+import { parseChecked } from '../format/checked-json.ts';
+import { decodeGenesis } from '../identity/member-record.ts';
+import { readFile, replaceFile } from '../io/whole-file.ts';
+import type { Done } from '../io/whole-file.ts';
+import type { ScrubTarget } from './scrub.ts';
+
+type Name = 'identity' | 'lives' | 'genesis.json';
+
+const kinds: Record<Name, { code: string; decode: (bytes: Uint8Array, crc32: Crc32) => unknown }> = {
+  identity: { code: 'E_IDENTITY_DAMAGED', decode: parseChecked },
+  lives: { code: 'E_LIVES_DAMAGED', decode: parseChecked },
+  'genesis.json': { code: 'E_IDENTITY_DAMAGED', decode: decodeGenesis },
+};
+
+/** Keeps the content of the small files of a data directory in memory, so that the scrub can write a damaged one again. */
+export class SmallFiles {
+  readonly #location: { readonly disk: Disk; readonly directory: string };
+  /** Each write makes a new object, by which a target tells that its file was replaced. */
+  readonly #contents = new Map<Name, { readonly bytes: Uint8Array }>();
+
+  constructor(location: { readonly disk: Disk; readonly directory: string }) {
+    this.#location = location;
+  }
+
+  /** Notes what a file holds. */
+  remember(name: Name, bytes: Uint8Array): void {
+    this.#contents.set(name, { bytes });
+  }
+
+  /** Replaces a file atomically. */
+  write(name: Name, bytes: Uint8Array, done: Done): void {
+    const { disk, directory } = this.#location;
+    replaceFile(disk, { directory, name }, bytes, (failed) => {
+      if (failed === undefined) this.remember(name, bytes);
+      done(failed);
+    });
+  }
+
+  /** `enqueue` must run a write after all earlier ones. A missing file is not written again: its directory may have been wiped. */
+  targets(enqueue: (write: (done: Done) => void) => void): ScrubTarget[] {
+    return [...this.#contents].map(([name, content]) => {
+      const path = `${this.#location.directory}/${name}`;
+      const { code, decode } = kinds[name];
+      const isNeeded = (): boolean => this.#contents.get(name) === content;
+      let isQueued = false;
+      const check: ScrubTarget['check'] = (disk, done) =>
+        readFile(disk, path, (bytes) => {
+          if (isFailure(bytes)) done(bytes);
+          else if (decode(bytes, disk.crc32) !== undefined) done();
+          else done(failure(code, `the file ${path} does not match its checksum. Check the disk.`, 65));
+        });
+      const repair = (): void => {
+        if (isQueued) return;
+        isQueued = true;
+        enqueue((done) => {
+          isQueued = false;
+          if (isNeeded()) this.write(name, content.bytes, done);
+          else done();
+        });
+      };
+      return { path, isNeeded, check, repair };
+    });
+  }
+}
