@@ -50,6 +50,8 @@ export interface Disk {
    * reads.
    */
   readInto?(file: number, offset: number, target: Uint8Array, done: (data: Uint8Array | Failure) => void): void;
+  /** Like `read`, but from the device instead of the page cache where that is possible. The scrub uses this optional method. */
+  readUncached?(file: number, offset: number, bytes: number, done: (data: Uint8Array | Failure) => void): void;
   /**
    * Makes the file's data durable, with the metadata that is needed to read it back (`fdatasync`). After a failure the unsynced
    * content is unknown, even if a later sync succeeds.

@@ -97,6 +97,7 @@ async function startMachine<M>(
       advertiseClientUrl: options.advertiseClientUrl,
       stateMachine,
       snapshotCount,
+      scrubIntervalMs: options.scrubIntervalMs,
       compareStatesEvery,
       readFrom: options.readFrom ?? 'leader',
       ...(limits === undefined ? {} : { limits }),

@@ -9,3 +9,4 @@ export type { MemoryLevel } from './memory/memory-use.ts';
 export { isMembersOnlyRefusal } from './peers/parsed-refusals.ts';
 export { announcedRules, preferenceProblems } from './membership/announced-options.ts';
 export { singleVoterKind } from './backup/initial-snapshot-mark.ts';
+export { defaultScrubIntervalMs } from './replica-options.ts';

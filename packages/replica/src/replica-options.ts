@@ -111,6 +111,11 @@ export interface ReplicaOptions<M> {
    * 64 MiB of journal, but in either case not before the journal has grown by twice the size of the state.
    */
   readonly snapshotCount: number;
+  /**
+   * The pause before each pass of the scrub, which reads the stored data at up to 4 MiB/s and repairs damage from memory. 0 turns it
+   * off. Default: 3 600 000 ms.
+   */
+  readonly scrubIntervalMs?: number | undefined;
   /** Overrides of the resource limits. Default: {@link defaultReplicaLimits}. */
   readonly limits?: Partial<ReplicaLimits>;
   /**
@@ -168,6 +173,7 @@ export interface ResolvedOptions<M> extends ReplicaOptions<M> {
   readonly service: string;
   readonly compareStatesEvery: number;
   readonly graceMs: number;
+  readonly scrubIntervalMs: number;
   readonly tracing: boolean;
 }
 
@@ -179,6 +185,9 @@ export function resolveReplicaOptions<M>(options: ReplicaOptions<M>): ResolvedOp
   // The limits are read in every turn, and only a copy has fast properties in V8.
   return Object.assign(resolved, { limits: { ...resolved.limits } });
 }
+
+/** The default of {@link ReplicaOptions.scrubIntervalMs}. */
+export const defaultScrubIntervalMs = 3_600_000;
 
 const count = { wholeFrom: 1 };
 const countOrNone = { wholeFrom: 0 };
@@ -248,6 +257,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     newMemberId: undefined,
     shared: undefined,
     graceMs: 1000,
+    scrubIntervalMs: defaultScrubIntervalMs,
     compareStatesEvery: 0,
     limits: defaultReplicaLimits,
     readFrom: 'leader',
@@ -287,6 +297,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     versionLimit: { type: 'function' },
     graceMs: { from: 0, upTo: 3_600_000 },
     snapshotCount: count,
+    scrubIntervalMs: countOrNone,
     compareStatesEvery: countOrNone,
     limits: { options: limitRules(defaultReplicaLimits) },
     shared: { words: 'the result of shareResources', accepts: (value) => value instanceof ResourcePool },

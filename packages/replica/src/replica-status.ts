@@ -190,6 +190,12 @@ export interface ReplicaCounters {
   linksRefused: number;
   snapshotsTaken: number;
   snapshotsReceived: number;
+  /** The passes that the scrub has completed, and the bytes that they have read. */
+  scrubPasses?: number;
+  scrubBytes?: number;
+  /** The damaged files that were found, and those of them that were repaired. */
+  damageFound?: number;
+  damageRepaired?: number;
   /** The longest delay of the member's timer. `lateTurns` counts the delays above 100 ms. */
   worstLatenessMs: number;
   lateTurns: number;
@@ -221,6 +227,10 @@ export function newCounters(): Required<ReplicaCounters> {
     linksRefused: 0,
     snapshotsTaken: 0,
     snapshotsReceived: 0,
+    scrubPasses: 0,
+    scrubBytes: 0,
+    damageFound: 0,
+    damageRepaired: 0,
     worstLatenessMs: 0,
     lateTurns: 0,
   };

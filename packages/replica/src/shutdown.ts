@@ -10,6 +10,7 @@ import type { Membership } from './membership/membership.ts';
 import type { Proposals } from './commands/proposals.ts';
 import type { Reads } from './reads/reads.ts';
 import type { StopOptions } from './replica.ts';
+import type { DamageRepair } from './snapshots/damage-repair.ts';
 import type { SnapshotPull } from './snapshots/snapshot-pull.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
 import type { Startup } from './startup.ts';
@@ -27,6 +28,7 @@ export interface ShutdownParts<M> {
   readonly reads: Reads<M>;
   readonly membership: Membership<M>;
   readonly snapshots: Snapshots<M>;
+  readonly repair: DamageRepair<M>;
   readonly pull: SnapshotPull<M>;
   readonly clientServer: NativeClientServer<M> | undefined;
   readonly startup: Startup<M>;
@@ -140,6 +142,7 @@ export class Shutdown<M> {
     writer.finish(apply.applied);
     member.closing = true;
     member.share?.close();
+    this.parts.repair.stop();
     const closeStorage = (): void => storage.close((problem) => this.finish(problem));
     const closeClients = (): void => (clientTransport === undefined ? closeStorage() : clientTransport.close(closeStorage));
     if (startup.listening) transport.close(closeClients);

@@ -22,6 +22,7 @@ import type { Links } from './peers/links.ts';
 import type { JoinRequests } from './membership/join-requests.ts';
 import { MemberStop } from './member-stop.ts';
 import type { Member } from './member.ts';
+import type { DamageRepair } from './snapshots/damage-repair.ts';
 import { SnapshotRestore } from './snapshots/snapshot-restore.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
 
@@ -36,6 +37,7 @@ export interface StartupParts<M> {
   readonly joins: JoinRequests<M>;
   readonly apply: Apply<M>;
   readonly snapshots: Snapshots<M>;
+  readonly repair: DamageRepair<M>;
   readonly clientServer: NativeClientServer<M> | undefined;
   readonly listenToJournal: () => void;
   /** Puts a frame into the turn's inbox. The id of a client's link is negated, to tell it from a member's. */
@@ -214,6 +216,7 @@ export class Startup<M> {
   private ready(): void {
     const { member } = this.parts;
     if (member.state === 'starting') member.state = 'running';
+    this.parts.repair.begin();
     member.replay.started(this.storedTo, member.options.host.wallMs());
     this.done();
   }

@@ -16,6 +16,7 @@ import { DrainingLink } from './commands/draining-link.ts';
 import type { Proposals } from './commands/proposals.ts';
 import type { Reads } from './reads/reads.ts';
 import type { Shutdown } from './shutdown.ts';
+import type { DamageRepair } from './snapshots/damage-repair.ts';
 import type { SnapshotPull } from './snapshots/snapshot-pull.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
 import type { Startup } from './startup.ts';
@@ -36,6 +37,7 @@ export interface TurnParts<M> {
   readonly versions: VersionNegotiator<M>;
   readonly reads: Reads<M>;
   readonly snapshots: Snapshots<M>;
+  readonly repair: DamageRepair<M>;
   readonly pull: SnapshotPull<M>;
   readonly throttle: LearnerThrottle<M>;
   readonly clientServer: NativeClientServer<M> | undefined;
@@ -392,6 +394,7 @@ export class Turn<M> {
     member.state = 'failed';
     this.timer.cancel();
     member.share?.close();
+    this.parts.repair.stop();
     this.inbox = [];
     this.from = [];
     const { transport, clientTransport, storage } = member.options;

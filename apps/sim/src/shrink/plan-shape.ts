@@ -10,6 +10,7 @@ const optionalFields: Readonly<Record<OptionalKey<Plan>, true>> = {
   nodes: true,
   nodeShare: true,
   quiesce: true,
+  scrubIntervalMs: true,
   spares: true,
 };
 
@@ -33,6 +34,7 @@ export function shapedPlan(
     actionsProblem(plan.actions) ??
     callsProblem(plan.calls) ??
     quiesceProblem(plan.quiesce) ??
+    differenceOf(0, plan.scrubIntervalMs ?? 0, 'plan.scrubIntervalMs') ??
     nodesProblem(plan);
   return problem === undefined
     ? { plan, unknown: unknownFields({ ...defaults, ...optionalFields }, value, 'plan') }

@@ -31,6 +31,7 @@ const sharedWithMembers = [
   'allowJoin',
   'forceNewCluster',
   'snapshotCount',
+  'scrubIntervalMs',
   'insecure',
   'onFailure',
 ] as const;

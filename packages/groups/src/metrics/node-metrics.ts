@@ -121,12 +121,16 @@ function* clusterSamples(context: NodeContext): Iterable<MetricSample> {
     placementCounters.transfers,
   );
 
-  const { leader, ready, journal } = directoryReplica.status();
+  const { leader, ready, journal, counters } = directoryReplica.status();
   const statistic = (name: string): number => Number(journal[name] ?? Number.NaN);
   yield gauge('directory_has_leader', "Whether the directory's leader is known.", Number(leader !== undefined));
   yield gauge('directory_is_leader', 'Whether this node leads the directory.', Number(ready));
   yield counter('journal_syncs', 'Syncs of the journal, which all replicas share.', statistic('syncs'));
   yield counter('journal_bytes', 'Bytes written to the journal.', statistic('bytes'));
+  yield counter('scrub_passes', "Completed checks of this node's data directory.", counters.scrubPasses ?? 0);
+  yield counter('scrub_bytes', 'Bytes that those checks have read.', counters.scrubBytes ?? 0);
+  yield counter('damage_found', 'Damaged files that were found.', counters.damageFound ?? 0);
+  yield counter('damage_repaired', 'Damaged files that were repaired.', counters.damageRepaired ?? 0);
   yield gauge('journal_segments', 'Segment files of the journal.', statistic('segments'));
   yield gauge('journal_last_sync_seconds', 'The duration of the last sync.', statistic('lastSyncMs') / 1000);
 }

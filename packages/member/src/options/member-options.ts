@@ -99,6 +99,11 @@ export interface MemberOptions<M> {
    */
   readonly snapshotCount?: number;
   /**
+   * The pause before each pass of the scrub, which reads the stored data at up to 4 MiB/s and repairs damage from memory. 0 turns it
+   * off. Default: 3 600 000 ms.
+   */
+  readonly scrubIntervalMs?: number;
+  /**
    * Members compare hashes of their states (`stateMachine.stateHash`) after every this many commands. It must be the same on all
    * members. Default 0: never.
    */
@@ -162,6 +167,7 @@ const optional = {
   forceNewCluster: undefined,
   standbys: undefined,
   healAfterMs: undefined,
+  scrubIntervalMs: undefined,
   codec: undefined,
   clientTransport: undefined,
   clientGuard: undefined,
@@ -202,6 +208,7 @@ const rules = {
   },
   healAfterMs: { wholeFrom: 1 },
   snapshotCount: { wholeFrom: 1 },
+  scrubIntervalMs: { wholeFrom: 0 },
   compareStatesEvery: { wholeFrom: 0 },
   readFrom: { oneOf: ['leader', 'quorum'] },
   // The fields of `limits` are checked where they are used.

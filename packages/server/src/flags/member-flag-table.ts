@@ -1,6 +1,7 @@
 import { storageNames } from '../bootstrap/load-parts.ts';
 import type { FlagDefinition } from '../cli/flag-table.ts';
 import { defaultHealAfterMs } from '@quorate/member/assembly';
+import { defaultScrubIntervalMs } from '@quorate/replica/internal';
 import type { ServiceDefaults } from '../service/service-definition.ts';
 import { tlsFlags } from './tls-flags.ts';
 
@@ -152,6 +153,11 @@ const tuningFlags: readonly FlagDefinition[] = [
     'snapshot-count',
     { default: 10_000, min: 1, max: 1_000_000_000 },
     'number of log entries after which a snapshot is due; it is due earlier after 64 MiB of journal',
+  ),
+  integer(
+    'scrub-interval',
+    { default: defaultScrubIntervalMs, min: 0, max: 2_000_000_000 },
+    'milliseconds between two background checks of the data directory, which repair damage; 0 turns them off',
   ),
 ];
 

@@ -37,6 +37,8 @@ export interface MemberFlags {
   /** The leader lease for reads. If absent, reads use no lease. */
   readonly lease?: LeaseOptions;
   readonly snapshotCount: number;
+  /** The pause before each pass of the scrub; 0 turns it off. Default: an hour. */
+  readonly scrubIntervalMs?: number;
   readonly maxRequestBytes: number;
   readonly logFormat: 'text' | 'json';
   /** The lowest level that is logged. Default `info`. */

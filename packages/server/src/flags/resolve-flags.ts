@@ -72,6 +72,7 @@ export function resolveFlags(given: GivenFlags, schema: FlagSchema): ResolvedFla
     electionTimeoutMs: number('election-timeout'),
     ...(number('read-lease') > 0 && { lease: { durationMs: number('read-lease'), maxDrift: number('max-clock-drift') / 100 } }),
     snapshotCount: number('snapshot-count'),
+    scrubIntervalMs: number('scrub-interval'),
     maxRequestBytes: number('max-request-bytes'),
     logFormat: get('log-format') === 'json' ? 'json' : 'text',
     logLevel: logLevelOf(get('log-level')),

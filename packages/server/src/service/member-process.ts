@@ -222,6 +222,7 @@ class MemberProcess {
       service: this.#definition.name,
       graceMs: flags.electionTimeoutMs,
       snapshotCount: flags.snapshotCount,
+      scrubIntervalMs: flags.scrubIntervalMs,
       preferredLeaders: flags.preferredLeaders,
       notifyFollowersFirst: state.notifyFollowersFirst ?? false,
     });

@@ -115,6 +115,7 @@ export class SimMember {
       ...(parts.graceMs === undefined ? {} : { graceMs: parts.graceMs }),
       ...this.healing(parts),
       snapshotCount: parts.snapshotCount,
+      scrubIntervalMs: parts.scrubIntervalMs ?? 0,
       limits: plants?.limits?.(parts.limits, this.id) ?? parts.limits,
       tracing,
       onEvent: (event) => {

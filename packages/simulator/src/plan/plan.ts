@@ -25,6 +25,8 @@ export interface Plan {
   /** If present, the members quiesce after `afterMs` without work, and the leader reads from this lease. Default: neither. */
   readonly quiesce?: { readonly afterMs: number; readonly lease?: LeaseOptions };
   readonly snapshotCount: number;
+  /** The pause before each pass of the scrub. Default: no scrub. */
+  readonly scrubIntervalMs?: number;
   readonly segmentBytes: number;
   readonly limits: Partial<ReplicaLimits>;
   readonly loop: EventLoopModel;

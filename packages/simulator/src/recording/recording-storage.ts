@@ -22,6 +22,7 @@ export function recordingStorage(storage: Storage, ledger: Ledger, record: Membe
     ...(storage.rememberMachine === undefined
       ? {}
       : { rememberMachine: (machine, done) => storage.rememberMachine?.(machine, done) }),
+    ...(storage.scrub && { scrub: storage.scrub.bind(storage) }),
     get journal() {
       journal ??= new RecordingJournal(storage.journal, ledger, record);
       return journal;
@@ -91,6 +92,14 @@ class RecordingJournal implements Journal {
 
   set onFailure(listener: Journal['onFailure']) {
     this.journal.onFailure = listener;
+  }
+
+  get onDamage(): Journal['onDamage'] {
+    return this.journal.onDamage;
+  }
+
+  set onDamage(listener: Journal['onDamage']) {
+    this.journal.onDamage = listener;
   }
 
   read(range: Parameters<Journal['read']>[0], maxBytes: number, done: Parameters<Journal['read']>[2]): void {

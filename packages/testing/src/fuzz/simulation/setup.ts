@@ -68,6 +68,7 @@ export function assembly(
       stateHash: () => stateMachine.stateHash(),
       limits: plan.limits,
       snapshotCount: plan.snapshotCount,
+      scrubIntervalMs: plan.scrubIntervalMs,
       graceMs: plan.electionTimeoutMs,
       detector: fixedTimeout({ timeoutMs: plan.electionTimeoutMs }),
     };
