@@ -11,5 +11,6 @@ export { resolveShardNodeOptions, startShardNode } from './api/open-node.ts';
 // A node with callbacks.
 export { PartitionMachine } from './partition/partition-machine.ts';
 export type { RecordFunction } from './partition/record-function.ts';
+export type { RangeImage, SpaceImage, SpaceImages } from './snapshots/space-image.ts';
 export { startShards } from './start-shards.ts';
 export type { Shards } from './start-shards.ts';

@@ -6,6 +6,8 @@ import { PartitionClient } from './routing/partition-client.ts';
 import { RangeTable } from './routing/range-table.ts';
 import type { RoutingContext } from './routing/routing-context.ts';
 import type { ShardOptions } from './shard-options.ts';
+import { Snapshots } from './snapshots/snapshots.ts';
+import { WritePauses } from './snapshots/write-pauses.ts';
 import { serveVoting } from './transactions/recovery.ts';
 
 /** The spaces of a running node, with callbacks instead of promises. */
@@ -13,6 +15,7 @@ export interface Shards extends RoutingContext {
   readonly records: RecordCalls;
   readonly admin: SpaceAdmin;
   readonly partitions: HostedPartitions;
+  readonly snapshots: Snapshots;
 }
 
 /** Adds spaces to a node that has begun, whose machines include a `PartitionMachine` for each kind of record. They stop with the node. */
@@ -25,20 +28,25 @@ export function startShards(node: NodeContext, options: ShardOptions): Shards {
     client: new PartitionClient(node),
     counters,
     voting: new Set<number>(),
+    pauses: new WritePauses(node),
   };
   serveVoting(context);
+  const partitions = new HostedPartitions(context);
   const shards = {
     ...context,
     records: new RecordCalls(context),
     admin: new SpaceAdmin(context),
-    partitions: new HostedPartitions(context),
+    partitions,
+    snapshots: new Snapshots(context, partitions),
   };
-  node.beforeStop((deadlineMs, done) =>
+  node.beforeStop((deadlineMs, done) => {
+    shards.snapshots.stop();
+    shards.pauses.stop();
     shards.records.stop(Math.min(deadlineMs, node.host.monotonicMs() + node.electionTimeoutMs), () => {
       shards.client.stop();
       shards.partitions.stop();
       done();
-    }),
-  );
+    });
+  });
   return shards;
 }

@@ -1,4 +1,4 @@
-import type { SpaceRecord } from '@quorate/groups/assembly';
+import type { SpaceRecord, Until } from '@quorate/groups/assembly';
 import type { Page } from '../calls/reads.ts';
 import type { Done } from '../errors.ts';
 import type { Slice } from '../format/commands.ts';
@@ -9,8 +9,11 @@ export interface RangeImage extends Omit<Slice, 'entries'> {
   /** The size of the records, as `partitionBytes` counts it. */
   readonly bytes: number;
   readonly records: number;
-  /** Reads one page. The query must lie within the range. `done` is never called within this call. */
-  readPage(query: PageQuery, done: Done<Page>): void;
+  /**
+   * Reads one page. The query must lie within the range, and not be empty. `done` is never called within this call. `until` limits the
+   * wait for another node, by default to 30 election timeouts.
+   */
+  readPage(query: PageQuery, done: Done<Page>, until?: Until): void;
 }
 
 /** A read-only copy of a space. Snapshots and salvage produce it, and scans and backups read it. */
@@ -18,4 +21,11 @@ export interface SpaceImage {
   readonly space: SpaceRecord;
   /** The ranges in the order of their keys. They cover all keys, without gaps or overlaps. */
   readonly ranges: readonly RangeImage[];
+}
+
+/** Images of several spaces that belong to one moment. */
+export interface SpaceImages {
+  readonly images: readonly SpaceImage[];
+  /** Frees their memory on all nodes. It may be called more than once. */
+  close(): void;
 }
