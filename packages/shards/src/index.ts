@@ -9,6 +9,7 @@ export { openNode } from './api/open-node.ts';
 export type { NodeOptions, ShardNode, SpaceOptions } from './api/open-node.ts';
 export type { ByteRecordKind, RecordContext, RecordKind, RecordKinds, RecordResult } from './api/record-kinds.ts';
 export type { ScanEntry, ScanOptions } from './api/scan.ts';
+export type { Snapshot, SnapshotOptions, SpaceSnapshot } from './api/snapshot.ts';
 export type { Space, SpaceOf, SpaceUpdate, StepOptions, UpdateOptions } from './api/space.ts';
 export type { CreateSpaceOptions, SpaceCalls } from './api/space-calls.ts';
 export type { PartitionInfo, Range, SpaceInfo } from './api/space-info.ts';

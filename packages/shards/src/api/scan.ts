@@ -1,7 +1,9 @@
 import type { GroupReadOptions } from '@quorate/groups';
 import { anyValue, consistencyOf } from '@quorate/groups/assembly';
 import { toPromise } from '@quorate/replica';
-import type { Page } from '../calls/reads.ts';
+import type { Page, ReadSettings } from '../calls/reads.ts';
+import type { Done } from '../errors.ts';
+import type { PageQuery } from '../format/queries.ts';
 import { endOfKeys, prefixEnd } from '../keys.ts';
 import type { Key } from '../keys.ts';
 import { checkOptions } from './check-options.ts';
@@ -29,6 +31,9 @@ export interface ScanEntry<RecordKey, Value> {
   readonly version: number;
 }
 
+/** Reads the next page of a range, from a space or from a snapshot of it. */
+export type PageReader = (query: PageQuery & ReadSettings, done: Done<Page>) => void;
+
 const bounds = { start: anyValue, end: anyValue, prefix: anyValue };
 const rules = {
   ...bounds,
@@ -43,7 +48,8 @@ const [firstPageBytes, maxPageBytes] = [64 * 1024, 1024 * 1024];
 const maxPageEntries = 4096;
 
 export async function* scan(
-  { shards, id, encoding }: StepOwner,
+  { shards, encoding }: StepOwner,
+  readPage: PageReader,
   given: ScanOptions<unknown> | undefined,
 ): AsyncGenerator<ScanEntry<unknown, unknown>, void> {
   const options = checkOptions('scan', rules, given);
@@ -64,7 +70,7 @@ export async function* scan(
       maxEntries: Math.min(left, maxPageEntries),
       until: recordUntil(shards, options),
     };
-    const { entries, next } = await toPromise<Page>((done) => shards.records.readPage(id, query, done), false, options);
+    const { entries, next } = await toPromise<Page>((done) => readPage(query, done), false, options);
     for (const [key, { version, bytes }] of entries)
       yield { key: encoding.decodeKey(key), record: encoding.decodeValue(bytes), version };
     left -= entries.length;

@@ -10,8 +10,10 @@ import type { Shards } from '../start-shards.ts';
 import { checkOptions } from './check-options.ts';
 import { encodingOf } from './record-kinds.ts';
 import type { RecordKinds } from './record-kinds.ts';
+import { snapshot } from './snapshot.ts';
+import type { Snapshot, SnapshotOptions } from './snapshot.ts';
 import { spaceHandle } from './space.ts';
-import type { SpaceOf } from './space.ts';
+import type { Space, SpaceOf } from './space.ts';
 import { encodeSettings, spaceInfoOf } from './space-info.ts';
 import type { SpaceInfo } from './space-info.ts';
 import { readTogether, transact } from './steps.ts';
@@ -65,6 +67,18 @@ export interface SpaceCalls<Kinds extends RecordKinds = RecordKinds> {
     keys: Steps,
     options?: CallOptions,
   ): Promise<ResultsOf<Steps>>;
+  /**
+   * Resolves with a read-only view of whole spaces, as they all were at one moment during the call. If they keep changing, all nodes pause
+   * new writes to them briefly, so it suits exports and reports, not every request. It needs a quorum of the directory and of each
+   * partition. Rejects with `E_UNAVAILABLE` or `E_CONFLICT` at the timeout, and with `E_VERSION` while a node runs a release without snapshots.
+   *
+   * @example
+   * ```ts
+   * await using snapshot = await node.snapshot([accounts]);
+   * for await (const { key, record } of snapshot.spaces[0].scan()) console.log(key, record);
+   * ```
+   */
+  snapshot<const Spaces extends readonly Space<unknown>[]>(spaces: Spaces, options?: SnapshotOptions): Promise<Snapshot<Spaces>>;
 }
 
 const flag = { oneOf: [true, false] };
@@ -129,6 +143,7 @@ export function spaceCalls(shards: Shards, kinds: RecordKinds): SpaceCalls {
     },
     transact: (steps, options) => transact(shards, steps, options) as never,
     readTogether: (keys, options) => readTogether(shards, keys, options) as never,
+    snapshot: (spaces, options) => snapshot(shards, spaces, options) as never,
   };
 }
 

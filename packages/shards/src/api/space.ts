@@ -45,7 +45,7 @@ export interface Space<RecordKey = string, Value = unknown, Command = unknown, R
   execute(key: RecordKey, command: Command, options?: CallOptions & StepOptions): Promise<Reply>;
   /** Reads one record and its version. A `local` read needs no quorum, ignores locks, and may be stale. */
   read(key: RecordKey, options?: GroupReadOptions): Promise<Versioned<Value>>;
-  /** Iterates over a range in the order of the keys. It reads page by page, each at one moment, so the whole is no snapshot. */
+  /** Iterates over a range in the order of the keys. Each page shows one moment, but the whole does so only in a `snapshot`. */
   scan(options?: ScanOptions<RecordKey>): AsyncIterableIterator<ScanEntry<RecordKey, Value>>;
   /** Returns a step for `transact` that applies a command to a record. Do not modify a command in bytes afterwards. */
   step(key: RecordKey, command: Command, options?: StepOptions): Step<Reply>;
@@ -79,9 +79,12 @@ type ReplyOf<Result> = Result extends { readonly refuse: object | string | numbe
 
 const stepOptions = ['ifVersion'];
 const executeOptions = [...callOptions, ...stepOptions];
-const readOptions = [...callOptions, 'consistency'];
+export const readOptions: readonly string[] = [...callOptions, 'consistency'];
 const changeRules = { placement: anyValue, settings: anyValue };
 const updateRules = { ifRevision: { wholeFrom: 1 }, timeoutMs: anyValue, signal: anyValue };
+
+/** The space behind each handle. */
+export const ownerOf: WeakMap<object, StepOwner> = new WeakMap();
 
 /** Creates the handle of a space. It belongs to this one space, and not to a later one of the same name. */
 export function spaceHandle(owner: StepOwner): Space<unknown> {
@@ -96,7 +99,7 @@ export function spaceHandle(owner: StepOwner): Space<unknown> {
     checkNames(options, allowed);
     return new BoundStep(owner, key, command, options?.ifVersion);
   };
-  return {
+  const handle: Space<unknown> = {
     name,
     step: (key, command, options) => bind(key, encoding.encodeCommand(command), options, stepOptions) as never,
     key: (key, options) => bind(key, undefined, options, stepOptions) as never,
@@ -109,7 +112,7 @@ export function spaceHandle(owner: StepOwner): Space<unknown> {
         await toPromise<StepResult>((done) => records.read(step, settings, done), false, options),
       ) as Versioned<unknown>;
     },
-    scan: (options) => scan(owner, options),
+    scan: (options) => scan(owner, (query, done) => records.readPage(id, query, done), options),
     info() {
       const record = node.directory.spaces.get(id);
       if (record === undefined) throw finalError('shut');
@@ -139,4 +142,6 @@ export function spaceHandle(owner: StepOwner): Space<unknown> {
         return { start: encoding.decodeKey(start), ...(end !== endOfKeys && { end: encoding.decodeKey(end) }) };
       }),
   };
+  ownerOf.set(handle, owner);
+  return handle;
 }

@@ -82,7 +82,9 @@ export class PinnedSnapshot implements SpaceImages {
   private renew(): void {
     const { node, idleMs } = this;
     if (node.host.monotonicMs() >= this.lastReadMs + idleMs)
-      return this.end(notApplied('E_COMPACTED', `the snapshot has expired, because it was not read for ${idleMs} ms. Take a new one.`));
+      return this.end(
+        notApplied('E_COMPACTED', `the snapshot has expired, because it was not read for ${idleMs} ms. Take a new one.`),
+      );
     for (const { holder: to, snapshot } of this.pins)
       askNode(node, { to, name: 'renew', body: snapshot, timeoutMs: node.electionTimeoutMs });
     return this.renewLater();

@@ -98,7 +98,9 @@ export class SnapshotSearch {
     const nextMs = now + node.electionTimeoutMs / 500;
     if (nextMs >= this.deadline()) {
       const text = 'the spaces did not come to rest before the timeout. Try again.';
-      return this.retry(notApplied('E_CONFLICT', `${text} If that does not help, look for a partition without a quorum in listGroups.`));
+      return this.retry(
+        notApplied('E_CONFLICT', `${text} If that does not help, look for a partition without a quorum in listGroups.`),
+      );
     }
     if (this.pause !== undefined) {
       this.timer = node.host.at(nextMs, () => (this.previous === undefined ? this.pinAll() : this.start()));
