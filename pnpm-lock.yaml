@@ -1069,13 +1069,13 @@ importers:
         specifier: workspace:^
         version: link:../groups
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../interface
       '@quorate/member':
         specifier: workspace:*
         version: link:../member
       '@quorate/replica':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../replica
       sorted-btree:
         specifier: 'catalog:'

@@ -4,7 +4,7 @@ import type { PartitionState } from './partition/partition-state.ts';
 import type { Shards } from './start-shards.ts';
 
 /** Returns a function that renders the metrics of a node's spaces, summed over its replicas. */
-export function shardMetrics({ partitions, counters, options, node }: Shards): () => string {
+export function shardMetrics({ partitions, counters, options, node, snapshots, pauses }: Shards): () => string {
   const metrics = createMetrics();
   const sum = (of: (state: PartitionState) => number): number =>
     [...partitions.running.values()].reduce((total, { machine }) => total + of(machine.state), 0);
@@ -37,6 +37,14 @@ export function shardMetrics({ partitions, counters, options, node }: Shards): (
     ),
     counter('transaction_recoveries', 'Transactions whose outcome this node has found out as a leader.', counters.recoveries),
     counter('splits', 'Splits that this node has completed as a leader.', counters.splits),
+    counter('space_snapshots', 'Snapshots of spaces that this node has taken, also for backups.', snapshots.totals.taken),
+    counter('space_snapshot_failures', 'Those that it has tried to take in vain.', snapshots.totals.failed),
+    gauge('open_space_snapshots', 'Those that are open or being taken.', snapshots.open.size),
+    counter('write_pauses', "Pauses of this node's writes for the snapshots of any node.", pauses.totals.count),
+    counter('write_pause_seconds', 'Their length.', pauses.totals.ms / 1000),
+    gauge('pins', 'The images of partitions that this node holds for snapshots.', snapshots.pins.size),
+    gauge('pinned_bytes', 'The memory of the old records that only they still hold.', snapshots.pins.use.totalBytes),
+    counter('pin_evictions', 'Snapshots whose pins this node has given up for lack of memory.', snapshots.pins.evictions),
   ]);
   return metrics.render;
 }

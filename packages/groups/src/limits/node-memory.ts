@@ -47,6 +47,7 @@ export class NodeMemory {
   /** For other nodes, the use of the groups that they have in common with this one, as of this node's use `own`. */
   private common = { own: noMemory, dueMs: 0, byNode: new Map<NodeId, MemoryUse>() };
   private settingsBytes = 0;
+  private pinned = noMemory;
   private step = 0;
   private isAwake = false;
 
@@ -117,14 +118,25 @@ export class NodeMemory {
     });
   }
 
+  /** Counts the old records that only snapshots of spaces still hold, in place of the amount of the last call. */
+  setPinned(use: MemoryUse): void {
+    this.pinned = use;
+    this.countOther();
+  }
+
   stop(): void {
     this.alarm.stop();
   }
 
   private countSettings(): void {
     const bytes = bytesPerSettingsCharacter * this.context.directory.settingsLength;
-    if (bytes !== this.settingsBytes) this.budget.setOther({ heapBytes: bytes, totalBytes: bytes });
+    if (bytes === this.settingsBytes) return this.wake();
     this.settingsBytes = bytes;
+    return this.countOther();
+  }
+
+  private countOther(): void {
+    this.budget.setOther(addUse(this.pinned, { heapBytes: this.settingsBytes, totalBytes: this.settingsBytes }));
     this.wake();
   }
 

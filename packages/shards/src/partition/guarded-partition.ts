@@ -8,7 +8,7 @@ import { PartitionMachine } from './partition-machine.ts';
 import type { RecordFunction } from './record-function.ts';
 
 /** The heap of a record besides its key: its entry, its typed array and that array's buffer. */
-const recordHeapBytes = 288;
+export const recordHeapBytes = 288;
 
 /** A partition with the checks that its leader makes before it proposes a command. None of them changes the replicated state. */
 export class GuardedPartition extends PartitionMachine {

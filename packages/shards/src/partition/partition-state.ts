@@ -68,6 +68,8 @@ export class PartitionState {
   readonly fences: Map<NodeId, TransactionId> = new Map();
   /** The newest commit of each router that was forgotten without the router's knowledge. */
   readonly forgotten: Map<NodeId, TransactionId> = new Map();
+  /** Told of each record that is replaced or removed, because a pin may still hold it. They are no part of the replicated state. */
+  readonly discardListeners: Set<(key: Key, record: StoredRecord) => void> = new Set();
 
   /** True once the partition has adopted its first slice. */
   get isOpen(): boolean {
@@ -127,7 +129,8 @@ export class PartitionState {
 
   put(key: Key, record: StoredRecord): void {
     invariant(record.version <= this.lastVersion, 'the next version must be above that of every record');
-    this.bytes += sizeOf(key, record.bytes) - sizeOf(key, this.records.get(key)?.bytes);
+    this.discard(key, this.records.get(key));
+    this.bytes += sizeOf(key, record.bytes);
     if (this.records.set(key, record)) this.keyBytes += key.length;
   }
 
@@ -150,7 +153,7 @@ export class PartitionState {
       invariant(!this.locks.has(key), 'a locked key must not be written');
       this.lastVersion = version;
       if (record === null) {
-        this.bytes -= sizeOf(key, this.records.get(key)?.bytes);
+        this.discard(key, this.records.get(key));
         if (this.records.delete(key)) this.keyBytes -= key.length;
         this.lastDeletion = version;
       } else this.put(key, { version, bytes: record });
@@ -161,8 +164,8 @@ export class PartitionState {
   release({ to, start: lowest }: Handover, start: Key): void {
     const { records, handedOver, end } = this;
     invariant(this.servedEnd <= start && start < end, 'only closed keys without locks must be released');
-    records.forRange(start, end, false, (key, { bytes }) => {
-      this.bytes -= sizeOf(key, bytes);
+    records.forRange(start, end, false, (key, record) => {
+      this.discard(key, record);
       this.keyBytes -= key.length;
     });
     records.deleteRange(start, end, false);
@@ -171,5 +174,11 @@ export class PartitionState {
     this.handedOver = [...(isContinued ? handedOver.slice(0, -1) : handedOver), range];
     this.end = start;
     this.closing = start === lowest ? undefined : { start: lowest, end: start, to };
+  }
+
+  private discard(key: Key, record: StoredRecord | undefined): void {
+    if (record === undefined) return;
+    this.bytes -= sizeOf(key, record.bytes);
+    for (const listener of this.discardListeners) listener(key, record);
   }
 }

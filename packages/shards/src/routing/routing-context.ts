@@ -1,6 +1,7 @@
 import type { NodeContext } from '@quorate/groups/assembly';
 import type { TransactionId } from '../format/fields.ts';
 import type { ShardOptions } from '../shard-options.ts';
+import type { WritePauses } from '../snapshots/write-pauses.ts';
 import type { PartitionClient } from './partition-client.ts';
 import type { RangeTable } from './range-table.ts';
 
@@ -25,6 +26,7 @@ export interface RoutingContext {
   readonly counters: ShardCounters;
   /** The counters of this node's attempts that are collecting votes. */
   readonly voting: Set<number>;
+  readonly pauses: WritePauses;
 }
 
 export function newId({ node, counters }: RoutingContext): TransactionId {

@@ -86,7 +86,8 @@ export class RangeKeeper {
     const nodesOf = (group: number): number[] => directory.groups.get(group)?.replicas.map(({ node }) => node) ?? [];
     const own = nodesOf(this.hosted.description.group);
     // An adoption is never refused, so the split waits here while it would add records to a full node.
-    if (nodesOf(to).some((node) => !own.includes(node) && memory?.hasRoom(node) === false)) {
+    const lacksRoom = nodesOf(to).some((node) => !own.includes(node) && memory?.hasRoom(node) === false);
+    if (lacksRoom || this.context.pauses.isPaused(partition.space)) {
       this.begin();
       return this.end(false);
     }

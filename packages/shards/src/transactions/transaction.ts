@@ -45,6 +45,8 @@ export class Transaction {
   private readonly done: Done<TransactionOutcome>;
   private conflicts = 0;
   private overloads = 0;
+  /** A call waits for one pause at most, so that snapshots cannot starve it. */
+  private wasParked = false;
 
   constructor(
     context: RoutingContext,
@@ -66,10 +68,11 @@ export class Transaction {
 
   start(): void {
     const { context, until } = this;
+    if (this.park()) return undefined;
     const parts = context.ranges.divide(this.steps, this.order);
     if (parts === undefined) return this.done(finalError('shut'));
     const participants = parts.map(({ group, items }) => ({ group, steps: items, mayGrow: this.mayGrow(group) }));
-    const waitUntil = this.conflicts < optimisticAttempts ? undefined : this.retryUntil;
+    const waitUntil = this.conflicts < optimisticAttempts ? undefined : { ...this.retryUntil, watchPause: this.watchPause };
     if (parts.length === 1)
       return this.run(at(participants, 0), waitUntil, (answer) =>
         answer.is === 'done' ? this.succeed(parts, [answer]) : this.fail(parts, [answer]),
@@ -81,6 +84,15 @@ export class Transaction {
       finished: this.track(),
     }).start();
   }
+
+  private park(): boolean {
+    if (this.wasParked) return false;
+    this.wasParked = this.context.pauses.park(this.steps, this.retryUntil, (error) => (error ? this.done(error) : this.retry()));
+    return this.wasParked;
+  }
+
+  private readonly watchPause = (onPause: () => void): (() => void) | undefined =>
+    this.wasParked ? undefined : this.context.pauses.watch(this.steps, onPause);
 
   private run({ group, steps, mayGrow }: Participant, waitUntil: Until | undefined, done: (answer: Answer) => void): void {
     const { context, until } = this;

@@ -6,6 +6,7 @@ import { KeyWaits } from '../../src/hosting/key-waits.ts';
 import { endOfKeys } from '../../src/keys.ts';
 import { PartitionClient } from '../../src/routing/partition-client.ts';
 import { RangeTable } from '../../src/routing/range-table.ts';
+import { WritePauses } from '../../src/snapshots/write-pauses.ts';
 import { Transaction } from '../../src/transactions/transaction.ts';
 import { TestPartition, wholeSpace } from './machine.ts';
 
@@ -19,6 +20,7 @@ export class ScriptedSpace {
   readonly client = new PartitionClient(this.node);
   readonly counters = { ids: 0, attempts: 0, commits: 0, conflicts: 0, recoveries: 0, splits: 0 };
   readonly voting = new Set<number>();
+  readonly pauses = new WritePauses(this.node);
   readonly partitions: Record<number, TestPartition> = {};
   /** Each command and query so far, such as `prepare 2` or `get 1 local`. */
   readonly sent: string[] = [];
