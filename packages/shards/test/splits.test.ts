@@ -134,7 +134,7 @@ describe('a partition', () => {
   });
 
   test.each([
-    [false, { do: 'close', start: 'c', end: 'x', to: 9 }],
+    [false, { do: 'close', start: 'b', end: 'x', to: 9 }],
     [false, { do: 'close', start: 'x', end: 'x', to: 9 }],
     [false, { do: 'close', start: 'm', end: 'w', to: 9 }],
     [false, { do: 'close', start: 'm', end: 'y', to: 9 }],

@@ -18,7 +18,7 @@ export function assertGroupChange({ lastGroup, lastMember, groups, names }: Dire
   const before = groups.get(id);
   if (before === undefined) return;
   invariant(group.revision >= before.revision, "a group's revision must never fall");
-  invariant(group.partition?.start === before.partition?.start, "a partition's lowest key must never change");
+  invariant((group.partition?.start ?? '') <= (before.partition?.start ?? ''), "a partition's lowest key must never rise");
   invariant(replicas.length > 0 || before.replicas.length === 0, 'a placed group must keep a replica');
   for (const { member, node, genesis } of before.replicas) {
     const now = replicas.find((replica) => replica.member === member);

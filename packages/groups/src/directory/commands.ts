@@ -36,7 +36,11 @@ export type SpaceCommand =
   /** Adds an empty partition, to which `group` then hands its keys from `start` on. */
   | { readonly do: 'split'; readonly space: SpaceId; readonly group: GroupId; readonly start: string }
   /** Records that the new partition `group` owns its whole range. */
-  | { readonly do: 'endSplit'; readonly space: SpaceId; readonly group: GroupId };
+  | { readonly do: 'endSplit'; readonly space: SpaceId; readonly group: GroupId }
+  /** Lets `group` hand all its keys to `into`, which must be the next partition. It needs version 2. */
+  | { readonly do: 'merge'; readonly space: SpaceId; readonly group: GroupId; readonly into: GroupId }
+  /** Records that `group` has handed all its keys over and remembers no transaction, so that it may be dropped. It needs version 2. */
+  | { readonly do: 'endMerge'; readonly space: SpaceId; readonly group: GroupId };
 
 /** A step of a restore of spaces, which needs version 2. `id` is that of the restore. */
 export type RestoreCommand =
@@ -144,6 +148,8 @@ const spaceShapes: Shapes<SpaceCommand> = {
   dropSpace: { space: isCount, force: isFlag, ifRevision: optional(isCount) },
   split: { space: isCount, group: isCount, start: isText },
   endSplit: { space: isCount, group: isCount },
+  merge: { space: isCount, group: isCount, into: isCount },
+  endMerge: { space: isCount, group: isCount },
 };
 
 const restoreShapes: Shapes<RestoreCommand> = {
@@ -184,6 +190,11 @@ const shapes: Shapes<Command> = {
 export function isCommand(value: unknown): value is Command {
   const kind = (value as Partial<Command> | null)?.do;
   return typeof kind === 'string' && Object.hasOwn(shapes, kind) && matches(value, { do: isText, ...shapes[kind] });
+}
+
+/** Returns the version of the directory from which every node knows the command. */
+export function versionOf(command: Command): number {
+  return isRestoreCommand(command) || command.do === 'merge' || command.do === 'endMerge' ? 2 : 1;
 }
 
 export function isSpaceCommand(command: Command): command is SpaceCommand {

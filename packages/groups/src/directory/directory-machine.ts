@@ -1,7 +1,7 @@
 import { crc32 } from '@quorate/interface';
 import type { ApplySink, SnapshotReader, SnapshotSink, Stamp, StateMachine } from '@quorate/interface';
 import type { GroupId, NodeId } from '../identifiers.ts';
-import { decodeList, encodeJson, isCommand, isRestoreCommand } from './commands.ts';
+import { decodeList, encodeJson, isCommand, versionOf } from './commands.ts';
 import type { Command, Refusal, Result } from './commands.ts';
 import { readSnapshot, restoreSnapshot } from './directory-snapshot.ts';
 import { DirectoryState } from './directory-state.ts';
@@ -96,7 +96,7 @@ export class DirectoryMachine implements StateMachine, DirectoryView {
   }
 
   private execute(command: Command): Result {
-    return this.versionInForce < 2 && isRestoreCommand(command) ? olderNodes : this.state.apply(command);
+    return versionOf(command) > this.versionInForce ? olderNodes : this.state.apply(command);
   }
 
   private adopt(state: DirectoryState): void {

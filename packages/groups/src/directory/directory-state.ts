@@ -52,9 +52,7 @@ export class DirectoryState {
       case 'moved':
         return this.moved(group, command);
       default:
-        return group.partition && this.spaces.byId.get(group.partition.space)?.isDropping !== true
-          ? partitionOnly
-          : this.drop(group);
+        return this.spaces.needs(group) ? partitionOnly : this.drop(group);
     }
   }
 

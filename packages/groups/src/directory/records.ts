@@ -58,16 +58,20 @@ export interface GroupRecord {
   readonly partition?: PartitionRange;
 }
 
-/** A space's id, which is the group id of its first partition. It is never reused. */
+/** A space's id, which is the group id of the partition that it was created with. It is never reused. */
 export type SpaceId = number;
 
 /** The place of a partition in its space. Its range ends where the next one starts. */
 export interface PartitionRange {
   readonly space: SpaceId;
-  /** The lowest key, with one character for each byte. It never changes. */
+  /** The lowest key, with one character for each byte. It only falls, when the previous partition is merged into this one. */
   readonly start: string;
   /** The partition that is still handing this range over. Calls go there until the split has ended. */
   readonly splitFrom?: GroupId;
+  /** The next partition, to which this one is handing its whole range. Calls come here until the merge has ended. */
+  readonly mergeInto?: GroupId;
+  /** Present once the merge has ended. The group has no range any more, and only answers late calls until it is dropped. */
+  readonly isMerged?: true;
 }
 
 /** A group that is a partition of a space. */
@@ -109,7 +113,7 @@ export interface DirectoryView {
   /** These are not among `spaces`, but their partitions are among `groups`. */
   readonly hiddenSpaces: ReadonlyMap<SpaceId, HiddenSpace>;
   spaceNamed(name: string): SpaceRecord | undefined;
-  /** Returns the partitions of a space, in no particular order. */
+  /** Returns the partitions of a space, in no particular order, without those that have been merged. */
   partitionsOf(space: SpaceId): PartitionRecord[];
   /** Returns the group that owns a name. */
   named(name: string): GroupRecord | undefined;

@@ -1,6 +1,8 @@
+import { invariant } from '@quorate/interface';
 import type { GroupId } from '../identifiers.ts';
 import { maxGroups, maxSpaces } from './commands.ts';
 import type { Refusal, Result, SpaceCommand } from './commands.ts';
+import { isResizing, neighborsOf } from './neighbors.ts';
 import { partitionMachineKey, partitionName } from './partition-names.ts';
 import type { GroupRecord, HiddenSpace, PartitionRecord, SpaceId, SpaceRecord } from './records.ts';
 import { outdated, tooManyGroups } from './refusals.ts';
@@ -49,9 +51,14 @@ export class SpaceState {
     this.byName.set(space.name, space);
   }
 
-  /** Returns the partitions of a space, in no particular order. */
+  /** Returns the partitions of a space, in no particular order, without those that have been merged. */
   partitionsOf(space: SpaceId): PartitionRecord[] {
-    return [...(this.partitions.get(space)?.values() ?? [])];
+    return this.groupsOf(space).filter(({ partition }) => partition.isMerged !== true);
+  }
+
+  /** True if the group is a partition that its space cannot do without. */
+  needs({ partition }: GroupRecord): boolean {
+    return partition !== undefined && partition.isMerged !== true && this.byId.get(partition.space)?.isDropping !== true;
   }
 
   onPut(group: GroupRecord): void {
@@ -82,7 +89,13 @@ export class SpaceState {
     }
     if (command.do === 'dropSpace') return this.drop(space, command);
     if (command.do === 'updateSpace') return this.update(space, command);
+    if (command.do === 'merge') return this.merge(space, command);
+    if (command.do === 'endMerge') return this.endMerge(space, command);
     return command.do === 'split' ? this.split(space, command) : this.endSplit(space, command);
+  }
+
+  private groupsOf(space: SpaceId): PartitionRecord[] {
+    return [...(this.partitions.get(space)?.values() ?? [])];
   }
 
   private create({ name, kind, placement, settings, exclusive }: Of<'createSpace'>): Result {
@@ -117,7 +130,7 @@ export class SpaceState {
       settings: settings ?? space.settings,
     });
     if (placement !== undefined)
-      for (const { isPinned: _, ...group } of this.partitionsOf(space.id))
+      for (const { isPinned: _, ...group } of this.groupsOf(space.id))
         this.state.put({ ...group, placement, revision: group.revision + 1 });
     else this.state.onChange(space.id);
     return space.id;
@@ -126,24 +139,47 @@ export class SpaceState {
   private drop(space: SpaceRecord, { force }: Of<'dropSpace'>): Result {
     this.put({ ...space, isDropping: true });
     // A partition that was never placed has no transactions. Putting the others again tells their leaders to close them.
-    for (const group of this.partitionsOf(space.id))
+    for (const group of this.groupsOf(space.id))
       if (force || group.replicas.length === 0) this.state.drop(group);
       else this.state.put(group);
     return space.id;
   }
 
-  /** A partition takes part in one split at a time, and `start` must lie strictly inside its range. */
+  /** A partition takes part in one split or merge at a time, and `start` must lie strictly inside its range. */
   private split(space: SpaceRecord, { group, start }: Of<'split'>): Result {
-    const source = this.partitions.get(space.id)?.get(group)?.partition;
-    if (source === undefined || source.splitFrom !== undefined || start <= source.start) return outdated;
-    const isInTheWay = ({ partition }: PartitionRecord): boolean =>
-      partition.splitFrom === group || (partition.start > source.start && partition.start <= start);
-    if (this.partitionsOf(space.id).some(isInTheWay)) return outdated;
+    const partitions = this.partitionsOf(space.id);
+    const source = partitions.find(({ id }) => id === group);
+    if (source === undefined || start <= source.partition.start || isResizing(partitions, source)) return outdated;
+    const { next } = neighborsOf(partitions, source);
+    if (next !== undefined && next.partition.start <= start) return outdated;
     return this.state.groups.size >= maxGroups ? tooManyGroups : this.addPartition(space, { start, splitFrom: group });
   }
 
   private endSplit({ id: space }: SpaceRecord, { group: id }: Of<'endSplit'>): Result {
     const group = this.partitions.get(space)?.get(id);
-    return group === undefined ? outdated : this.state.put({ ...group, partition: { space, start: group.partition.start } });
+    if (group === undefined) return outdated;
+    // A repetition of this command must not cancel a merge that has begun since.
+    const { splitFrom: _, ...partition } = group.partition;
+    return this.state.put({ ...group, partition });
+  }
+
+  /** Keys only move to the next partition, which has never owned them. The previous one may have, and would still answer `moved`. */
+  private merge({ id: space }: SpaceRecord, { group, into }: Of<'merge'>): Result {
+    const partitions = this.partitionsOf(space);
+    const source = partitions.find(({ id }) => id === group);
+    const target = source && neighborsOf(partitions, source).next;
+    if (source === undefined || target?.id !== into || [source, target].some((one) => isResizing(partitions, one)))
+      return outdated;
+    return this.state.put({ ...source, partition: { ...source.partition, mergeInto: into } });
+  }
+
+  private endMerge({ id: space }: SpaceRecord, { group }: Of<'endMerge'>): Result {
+    const source = this.partitions.get(space)?.get(group);
+    if (source?.partition.mergeInto === undefined) return outdated;
+    const { start, mergeInto } = source.partition;
+    const target = this.partitions.get(space)?.get(mergeInto);
+    invariant(target !== undefined, 'the target of a merge must exist as long as its space is not being dropped');
+    this.state.put({ ...target, partition: { ...target.partition, start } });
+    return this.state.put({ ...source, partition: { space, start, isMerged: true } });
   }
 }

@@ -50,9 +50,9 @@ export type Command =
   | { readonly do: 'forget'; readonly id: TransactionId }
   /** Gives up a reservation. */
   | { readonly do: 'withdraw'; readonly id: TransactionId }
-  /** Step 1 of a handover: closes the top of the partition's range. */
+  /** Step 1 of a handover: closes the top of the partition's range, which in a merge may be all of it. */
   | ({ readonly do: 'close' } & Handover)
-  /** Step 2: extends the range of the new partition downwards. An empty slice of all keys opens the first partition of a space. */
+  /** Step 2: extends the range of the new owner downwards. An empty slice of all keys opens the first partition of a space. */
   | ({ readonly do: 'adopt' } & Slice)
   /** Step 3: deletes the keys from `start` on, which the partition `to` has adopted. */
   | { readonly do: 'release'; readonly start: Key; readonly to: GroupId }

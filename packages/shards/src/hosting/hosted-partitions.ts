@@ -10,8 +10,11 @@ import type { PartitionListener } from '../partition/partition-machine.ts';
 import type { WaitRequest } from '../routing/partition-client.ts';
 import type { RoutingContext } from '../routing/routing-context.ts';
 import { KeySample } from '../splits/key-sample.ts';
+import { MergePlanner } from '../splits/merge-planner.ts';
+import type { Usage } from '../splits/merge-planner.ts';
 import { RangeKeeper } from '../splits/range-keeper.ts';
 import { TransactionRecovery } from '../transactions/recovery.ts';
+import { DiskReclaimer } from './disk-reclaimer.ts';
 import { KeyWaits } from './key-waits.ts';
 import { QuotaMonitor } from './quota-monitor.ts';
 
@@ -22,6 +25,8 @@ export interface HostedPartition {
   readonly waits: KeyWaits;
   readonly recovery: TransactionRecovery;
   readonly keeper: RangeKeeper;
+  readonly planner: MergePlanner;
+  readonly reclaimer: DiskReclaimer;
   readonly sample: KeySample;
 }
 
@@ -48,13 +53,20 @@ export class HostedPartitions {
     for (const hosted of replicas.all()) if (hosted.state === 'running') this.onReplica(hosted, 'started');
     directory.watch((id) => {
       this.quota.wake();
-      if (id === undefined) for (const { keeper } of this.running.values()) keeper.wake();
-      else for (const group of [id, directory.groups.get(id)?.partition?.splitFrom ?? 0]) this.of(group)?.keeper.wake();
+      const changed =
+        id === undefined ? this.running.values() : [this.of(id), this.of(directory.groups.get(id)?.partition?.splitFrom ?? 0)];
+      for (const partition of changed) {
+        partition?.keeper.wake();
+        partition?.planner.wake();
+      }
     });
     network.watch((_node, isUp) => {
       if (!isUp) for (const { recovery } of this.running.values()) recovery.wake(0);
     });
     requests.serve<WaitRequest, boolean>('partition-wait', (request, reply, _from, bytes) => this.wait(request, bytes, reply));
+    requests.serve<GroupId, Usage>('partition-usage', (group, reply) =>
+      reply(this.of(group)?.planner.usage() ?? notApplied('E_NOT_READY', 'this node has no current replica of the partition.')),
+    );
   }
 
   /** Returns this node's replica of a partition. */
@@ -84,6 +96,7 @@ export class HostedPartitions {
     if (event === 'stopped' || event === 'fatal') this.remove(hosted);
     else if (event === 'role' || event === 'started') {
       partition.keeper.wake();
+      partition.planner.wake();
       partition.recovery.wake(0);
     }
   }
@@ -97,13 +110,15 @@ export class HostedPartitions {
       waits: new KeyWaits(host, machine),
       recovery: new TransactionRecovery(context, hosted, machine),
       keeper: new RangeKeeper(context, hosted, machine),
+      planner: new MergePlanner(context, hosted, machine),
+      reclaimer: new DiskReclaimer(context, hosted, machine),
       sample: new KeySample(),
     };
     this.running.set(hosted, partition);
     machine.listener = this.listenerOf(partition);
   }
 
-  private listenerOf({ waits, recovery, keeper, sample }: HostedPartition): PartitionListener {
+  private listenerOf({ waits, recovery, keeper, planner, reclaimer, sample }: HostedPartition): PartitionListener {
     return (command, freed) => {
       const changesRange = command === undefined || command.do === 'adopt' || command.do === 'release' || command.do === 'shut';
       waits.onChange(changesRange ? undefined : freed);
@@ -113,6 +128,8 @@ export class HostedPartitions {
       }
       if (changesRange || command.do === 'close') keeper.wake();
       else keeper.onCommand();
+      planner.onCommand();
+      reclaimer.wake();
       recovery.wake();
       this.quota.wake();
     };
@@ -123,7 +140,8 @@ export class HostedPartitions {
     if (partition === undefined) return;
     this.running.delete(hosted);
     partition.machine.listener = undefined;
-    for (const task of [partition.waits, partition.recovery, partition.keeper]) task.stop();
+    for (const task of [partition.waits, partition.recovery, partition.keeper, partition.planner, partition.reclaimer])
+      task.stop();
     this.quota.wake();
   }
 
@@ -152,7 +170,8 @@ export class HostedPartitions {
     const partitions = [...this.running.values()];
     const total = partitions.reduce((sum, { sample }) => sum + sample.commands, 0);
     const isBusy = total * 1000 >= options.splitCommandsPerSecond * loadPeriod * node.electionTimeoutMs;
-    for (const { sample, keeper, hosted } of partitions) {
+    for (const { sample, keeper, planner, hosted } of partitions) {
+      planner.onLoad((sample.commands * 1000) / (loadPeriod * node.electionTimeoutMs));
       keeper.hotKey = sample.endPeriod(isBusy && hosted.isLeader && 3 * sample.commands > 2 * total);
       if (keeper.hotKey !== undefined) keeper.wake();
     }

@@ -33,6 +33,8 @@ export class PartitionMachine implements StateMachine {
   /** The version of the record function that all replicas support. */
   activeVersion = 1;
   listener: PartitionListener | undefined;
+  /** By how much commands have shrunk the partition below its largest size. It is not replicated, and `DiskReclaimer` resets it. */
+  deletedBytes = 0;
   private readonly kind: RecordFunction;
   private freed = none;
 
@@ -48,11 +50,12 @@ export class PartitionMachine implements StateMachine {
     this.freed = none;
     for (const id of forget) this.forget(id);
     const { state } = this;
-    const { start, end, lastVersion, lastDeletion, generation } = state;
+    const { start, end, lastVersion, lastDeletion, generation, bytes } = state;
     const reply = this.execute(command, stamp);
     invariant(state.start <= start && state.end <= end, "a partition's bounds must never rise");
     invariant(state.lastVersion >= lastVersion && state.lastDeletion >= lastDeletion, "a partition's versions must never fall");
     invariant(state.generation >= generation, "a partition's generation must never fall");
+    if (command.do === 'run' || command.do === 'commit') this.deletedBytes = Math.max(0, this.deletedBytes + bytes - state.bytes);
     if (out.awaited) out.reply(encodeReply(reply));
     this.listener?.(command, this.freed);
   }
@@ -193,7 +196,7 @@ export class PartitionMachine implements StateMachine {
 
   private close({ start, end, to }: Handover): Reply {
     const { state } = this;
-    if (state.closing === undefined && end === state.end && state.start < start && start < end)
+    if (state.closing === undefined && end === state.end && state.start <= start && start < end)
       state.closing = { start, end, to };
     return ok;
   }

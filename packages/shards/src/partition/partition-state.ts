@@ -38,7 +38,8 @@ export function sizeOf(key: Key, bytes: Uint8Array | null | undefined): number {
  * The replicated state of a partition, which alone says what keys it owns.
  *
  * It owns the keys from `start` up to `end`. A new partition owns none. Adopting slices lowers `start`, and releasing them lowers `end`;
- * neither ever rises. So a partition never owns a key again, and a bound identifies a slice.
+ * neither ever rises. So a partition never owns a key again, and a bound identifies a slice. One that has been merged into the next
+ * has released all its keys, so its bounds are equal.
  */
 export class PartitionState {
   start: Key = endOfKeys;

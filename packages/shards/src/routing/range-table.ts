@@ -20,7 +20,7 @@ export interface Part<Item> {
 interface Table {
   /** The partitions that own their whole range, by their lowest key. Undefined after a change of the directory. */
   partitions: readonly { readonly start: Key; readonly group: GroupId }[] | undefined;
-  /** What partitions have said about their splits, by the source, until the directory says the same. */
+  /** What partitions have said about their splits and merges, by the source, until the directory says the same. */
   readonly handovers: Map<GroupId, Map<GroupId, Handover>>;
 }
 
@@ -75,6 +75,14 @@ export class RangeTable {
     if (earlier === undefined || handover.start < earlier.start) handovers?.set(source, known.set(handover.to, handover));
   }
 
+  /**
+   * True if a partition that has answered `shut` was dropped after a merge, and not with its space. The router has updated the directory
+   * before it gave that answer, so the next attempt finds the new owner.
+   */
+  wasMerged(space: SpaceId, group: GroupId): boolean {
+    return this.exists(space) && !this.directory.groups.has(group);
+  }
+
   private tableOf(space: SpaceId): Table | undefined {
     let table = this.tables.get(space);
     if (table === undefined && this.exists(space))
@@ -94,13 +102,11 @@ export class RangeTable {
   }
 
   private list(space: SpaceId, { handovers }: Table): NonNullable<Table['partitions']> {
-    const complete = this.directory.partitionsOf(space).filter(({ partition }) => partition.splitFrom === undefined);
-    const ids = new Set(complete.map(({ id }) => id));
-    for (const [source, known] of handovers) {
-      for (const to of known.keys()) if (ids.has(to)) known.delete(to);
-      if (known.size === 0) handovers.delete(source);
-    }
-    return complete
+    const all = this.directory.partitionsOf(space);
+    const sources = new Set(all.map(({ id, partition }) => (partition.mergeInto === undefined ? partition.splitFrom : id)));
+    for (const source of handovers.keys()) if (!sources.has(source)) handovers.delete(source);
+    return all
+      .filter(({ partition }) => partition.splitFrom === undefined)
       .map(({ id, partition }) => ({ start: partition.start, group: id }))
       .toSorted((a, b) => compareKeys(a.start, b.start));
   }

@@ -1,17 +1,20 @@
 import { Alarm, propose } from '@quorate/groups/assembly';
-import type { DirectoryCommand, HostedReplica, PartitionRecord } from '@quorate/groups/assembly';
+import type { DirectoryCommand, GroupId, HostedReplica, PartitionRecord } from '@quorate/groups/assembly';
 import type { Command } from '../format/commands.ts';
 import type { Handover } from '../format/fields.ts';
 import { endOfKeys } from '../keys.ts';
 import type { Key } from '../keys.ts';
 import type { PartitionMachine } from '../partition/partition-machine.ts';
 import type { RoutingContext } from '../routing/routing-context.ts';
+import { hasRoomFor } from './has-room-for.ts';
 import { middleKey, topSlice } from './split-keys.ts';
 
 const maxSliceBytes = 512 * 1024;
+/** A merged partition stays for so many election timeouts, because dropping it ends the calls still on their way with an unknown outcome. */
+const lingerTimeouts = 2;
 
 /**
- * Lets a partition's leader open, split and drop the partition. Each step follows from the partition's state and the directory alone, so any
+ * Lets a partition's leader open, split, merge and drop the partition. Each step follows from the partition's state and the directory alone, so any
  * leader can continue. Both may be stale: every command checks its own precondition.
  */
 export class RangeKeeper {
@@ -24,6 +27,7 @@ export class RangeKeeper {
   private isBusy = false;
   /** True while the directory shows no split of this partition, and none of its other steps is due. */
   private isIdle = false;
+  private dropAtMs: number | undefined;
 
   constructor(context: RoutingContext, hosted: HostedReplica, machine: PartitionMachine) {
     this.context = context;
@@ -54,25 +58,47 @@ export class RangeKeeper {
     this.isBusy = false;
     if (!this.hosted.isLeader || group === undefined || directory.hiddenSpaces.has(group.partition.space)) return;
     const { state } = this.machine;
-    const { space, start, splitFrom } = group.partition;
+    const { space, start, splitFrom, mergeInto, isMerged } = group.partition;
     if (directory.spaces.get(space)?.isDropping === true) {
       if (!state.isShut) this.submit({ do: 'shut' });
       else if (state.transactions.size === 0) this.propose({ do: 'drop', group: group.id });
-    } else if (!state.isOpen) {
+    } else if (isMerged === true) this.dropLater(group);
+    else if (!state.isOpen) {
       const all = { start, end: endOfKeys, entries: [], lastVersion: 0, lastDeletion: 0, kindVersion: 1 };
       if (start === '') this.submit({ do: 'adopt', ...all });
     } else if (state.closing !== undefined) {
       if (state.servedEnd !== state.end) this.handOver(state.closing);
-    } else if (splitFrom === undefined) this.split(group);
+    } else if (mergeInto !== undefined) this.merge(group, mergeInto);
+    else if (splitFrom === undefined) this.split(group);
   }
 
-  private split({ id, partition: { space } }: PartitionRecord): void {
+  /** Other participants may still ask for a commit that the partition remembers, and would take a dropped group for an abort. */
+  private merge(group: PartitionRecord, into: GroupId): void {
+    const { space, start } = group.partition;
+    const { end, transactions } = this.machine.state;
+    if (end > start) this.close(group, into, start);
+    else if (transactions.size === 0) this.propose({ do: 'endMerge', space, group: group.id });
+  }
+
+  private dropLater({ id }: PartitionRecord): void {
+    const { host, electionTimeoutMs } = this.context.node;
+    this.dropAtMs ??= host.monotonicMs() + lingerTimeouts * electionTimeoutMs;
+    if (host.monotonicMs() < this.dropAtMs) this.alarm.set(this.dropAtMs);
+    else this.propose({ do: 'drop', group: id });
+  }
+
+  private split(group: PartitionRecord): void {
+    const [{ id }, { space }] = [group, group.partition];
     const { node, options } = this.context;
     const { state } = this.machine;
-    const target = node.directory.partitionsOf(space).find(({ partition }) => partition.splitFrom === id);
+    const partitions = node.directory.partitionsOf(space);
+    const target = partitions.find(({ partition }) => partition.splitFrom === id);
     if (target !== undefined && state.end <= target.partition.start)
       return this.propose({ do: 'endSplit', space, group: target.id });
-    if (target !== undefined) return this.close(target);
+    if (target !== undefined) return this.close(group, target.id, target.partition.start);
+    // The end of the merge changes this partition's record, and so wakes it.
+    this.isIdle = partitions.some(({ partition }) => partition.mergeInto === id);
+    if (this.isIdle) return;
     const start = state.bytes > options.partitionBytes ? middleKey(state) : this.hotKey;
     this.hotKey = undefined;
     this.isIdle = start === undefined;
@@ -80,20 +106,15 @@ export class RangeKeeper {
   }
 
   /** A closed slice cannot be opened again, so it is closed only while its new owner has a leader that could adopt it. */
-  private close({ id: to, partition }: PartitionRecord): void {
+  private close({ id, partition }: PartitionRecord, to: GroupId, lowest: Key): void {
     const { machine } = this;
-    const { directory, memory } = this.context.node;
-    const nodesOf = (group: number): number[] => directory.groups.get(group)?.replicas.map(({ node }) => node) ?? [];
-    const own = nodesOf(this.hosted.description.group);
-    // An adoption is never refused, so the split waits here while it would add records to a full node.
-    const lacksRoom = nodesOf(to).some((node) => !own.includes(node) && memory?.hasRoom(node) === false);
-    if (lacksRoom || this.context.pauses.isPaused(partition.space)) {
+    if (!hasRoomFor(this.context.node, id, to) || this.context.pauses.isPaused(partition.space)) {
       this.begin();
       return this.end(false);
     }
     return this.context.client.read(to, { ask: 'status', isLocal: false }, { deadlineMs: this.begin() }, (answer) => {
       if (answer.is !== 'status' || answer.kindVersion < machine.activeVersion) return this.end(false);
-      const { start, end } = topSlice(machine, partition.start, this.sliceBytes());
+      const { start, end } = topSlice(machine, lowest, this.sliceBytes());
       return this.submit({ do: 'close', start, end, to });
     });
   }
@@ -120,6 +141,7 @@ export class RangeKeeper {
   private propose(command: DirectoryCommand): void {
     propose(this.context.node.directoryReplica, command, this.begin(), (error) => {
       if (error === undefined && command.do === 'endSplit') this.context.counters.splits += 1;
+      if (error === undefined && command.do === 'endMerge') this.context.counters.merges += 1;
       this.end(error === undefined);
     });
   }

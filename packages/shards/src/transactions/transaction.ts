@@ -122,8 +122,10 @@ export class Transaction {
     const error = (errors.find(isNo) ?? errors[0])?.error;
     if (!answers.some(isNo) && this.steps.some(({ command }) => command !== undefined)) return this.done(error ?? forgotten());
     // From here on the attempt has certainly changed nothing.
-    for (const is of ['shut', 'too-large'] as const)
-      if (answers.some((answer) => answer?.is === is)) return this.done(finalError(is));
+    const { ranges } = this.context;
+    if (parts.some(({ group, items }, i) => answers[i]?.is === 'shut' && !ranges.wasMerged(at(items, 0).space, group)))
+      return this.done(finalError('shut'));
+    if (answers.some((answer) => answer?.is === 'too-large')) return this.done(finalError('too-large'));
     if (error?.outcome === 'not-applied') return error.code === 'E_OVERLOADED' ? this.backOff(error) : this.done(error);
     if (error !== undefined && this.isLate())
       return this.done(
@@ -133,7 +135,7 @@ export class Transaction {
     let blocked: { readonly group: GroupId; readonly answer: Blocked } | undefined;
     for (const [i, { group, items, positions }] of parts.entries()) {
       const answer = answers[i];
-      if (answer?.is === 'moved') this.context.ranges.learn(at(items, 0).space, group, answer);
+      if (answer?.is === 'moved') ranges.learn(at(items, 0).space, group, answer);
       else if (answer?.is === 'blocked') blocked ??= { group, answer };
       else if (answer?.is === 'failed')
         for (const one of answer.failures) failures.push({ ...one, step: at(positions, one.step) });
