@@ -17,6 +17,7 @@ export const tooManyGroups: Refusal = {
   code: 'E_TOO_LARGE',
   text: `a cluster has at most ${maxGroups} groups. Drop some first.`,
 };
+/** The refusal of anything that needs version 2 of the directory before that is active. */
 export const olderNodes: Refusal = {
   code: 'E_VERSION',
   text: 'not all nodes support this yet. Start every node with this release, or remove those that are gone, and try again.',
