@@ -33,6 +33,7 @@ export type { Until } from './admin/waits.ts';
 export { Alarm } from './controller/alarm.ts';
 export { isName } from './directory/commands.ts';
 export type { Command as DirectoryCommand } from './directory/commands.ts';
+export { isResizing, neighborsOf } from './directory/neighbors.ts';
 export { partitionMachineKey, partitionName } from './directory/partition-names.ts';
 export { catchUp, propose } from './directory/propose.ts';
 export type { PartitionRecord, SpaceId, SpaceRecord } from './directory/records.ts';

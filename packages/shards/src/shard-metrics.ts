@@ -37,6 +37,7 @@ export function shardMetrics({ partitions, counters, options, node, snapshots, p
     ),
     counter('transaction_recoveries', 'Transactions whose outcome this node has found out as a leader.', counters.recoveries),
     counter('splits', 'Splits that this node has completed as a leader.', counters.splits),
+    counter('merges', 'Merges that this node has completed as a leader.', counters.merges),
     counter('space_snapshots', 'Snapshots of spaces that this node has taken, also for backups.', snapshots.totals.taken),
     counter('space_snapshot_failures', 'Those that it has tried to take in vain.', snapshots.totals.failed),
     gauge('open_space_snapshots', 'Those that are open or being taken.', snapshots.open.size),

@@ -2,7 +2,10 @@ import type { OptionRules } from '@quorate/interface';
 
 /** When partitions split, and how much a node holds. Give all nodes the same values, except for the quota. */
 export interface ShardOptions {
-  /** The size above which a partition is split. A record counts with its key, its value and 200 bytes. Default 64 MiB, at least 1 024. */
+  /**
+   * The size above which a partition is split. Two neighbours that together have at most half of it are merged. A record counts with its key,
+   * its value and 200 bytes. Default 64 MiB, at least 1 024.
+   */
   readonly partitionBytes: number;
   /** The rate of commands from which a node counts as busy. It then splits a partition that gets two thirds of them. Default 10 000. */
   readonly splitCommandsPerSecond: number;

@@ -34,7 +34,8 @@ export class VersionLimit {
   get(isLinked: (member: MemberId) => boolean): number | undefined {
     const { directory, network, host, electionTimeoutMs } = this.context;
     const group = directory.groups.get(this.description.group);
-    // The target of a split adopts no slice of a newer version than its own, and a closed slice serves nobody until it is adopted.
+    // The target of a split or merge adopts no slice of a newer version than its own, and a closed slice serves nobody until it is adopted.
+    if (group?.partition?.mergeInto !== undefined) return undefined;
     if (
       group?.partition &&
       directory.partitionsOf(group.partition.space).some(({ partition }) => partition.splitFrom === group.id)

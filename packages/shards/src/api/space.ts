@@ -139,6 +139,7 @@ export function spaceHandle(owner: StepOwner): Space<unknown> {
         const { hosted, machine } = shards.partitions.of(group.id) ?? {};
         if (hosted?.isLeader !== true || machine?.state.isOpen !== true) return [];
         const { start, end } = machine.state;
+        if (start === end) return [];
         return { start: encoding.decodeKey(start), ...(end !== endOfKeys && { end: encoding.decodeKey(end) }) };
       }),
   };

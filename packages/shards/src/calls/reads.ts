@@ -48,6 +48,7 @@ export function readKeys(
           ranges.learn(at(items, 0).space, group, answer);
           return read(positions, next);
         }
+        if (answer.is === 'shut' && ranges.wasMerged(at(items, 0).space, group)) return read(positions, next);
         replies += 1;
         if (answer.is === 'blocked') isBlocked = true;
         else if (answer.is !== 'read') error ??= errorOf(answer);
@@ -93,6 +94,7 @@ export function readPage(context: RoutingContext, space: SpaceId, page: PageQuer
   if (group === undefined) return done(finalError('shut'));
   return client.read(group, { ask: 'page', ...page }, page.until, (answer) => {
     if (answer.is === 'page') return done(undefined, answer);
+    if (answer.is === 'shut' && ranges.wasMerged(space, group)) return readPage(context, space, page, done);
     if (answer.is !== 'moved') return done(errorOf(answer));
     ranges.learn(space, group, answer);
     return readPage(context, space, page, done);

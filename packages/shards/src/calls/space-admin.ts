@@ -139,8 +139,8 @@ export class SpaceAdmin {
 
   /** Waits until the first partition serves calls. */
   private awaitOpen(id: SpaceId, until: Until, done: Done<SpaceRecord>): void {
-    const { node, client } = this.context;
-    client.read(id, { ask: 'get', isLocal: false, keys: [''] }, until, (answer) => {
+    const { node, client, ranges } = this.context;
+    client.read(ranges.find(id, '') ?? id, { ask: 'get', isLocal: false, keys: [''] }, until, (answer) => {
       const record = node.directory.spaces.get(id);
       if (answer.is === 'read' && record !== undefined) return done(undefined, record);
       if (answer.is !== 'error')

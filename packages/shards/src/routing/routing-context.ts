@@ -15,6 +15,7 @@ export interface ShardCounters {
   conflicts: number;
   recoveries: number;
   splits: number;
+  merges: number;
 }
 
 /** What the calls of a node and the tasks of its leaders reach partitions with. */
