@@ -44,7 +44,7 @@ export class Rounds {
   run(spaces: readonly SpaceRecord[], round: Round, done: Done<readonly PinnedSpace[]>): void {
     const { directory } = this.node;
     const found = spaces.map((space) => ({ space, pins: [] as HeldPin[] }));
-    const begun = new Set<GroupId>();
+    const targets = new Set<GroupId>();
     let failure: ConsensusError | undefined;
     let isLocked = false;
     const visit = (pins: HeldPin[], group: GroupId, next: () => void): void =>
@@ -52,18 +52,16 @@ export class Rounds {
         failure ??= error;
         isLocked ||= reply === 'locked';
         if (reply === undefined || reply === 'locked') return next();
-        const { mark, holder, next: neighbour } = reply;
+        const { mark, holder, next: neighbor } = reply;
         if (mark.start < mark.end) pins.push({ snapshot: round.snapshot, group, round: reply.round, holder, mark });
         // The target of a split is asked only once it has been given keys, because until then it may have no quorum.
-        if (neighbour === undefined || begun.has(neighbour)) return next();
-        begun.add(neighbour);
-        return visit(pins, neighbour, next);
+        return neighbor !== undefined && targets.delete(neighbor) ? visit(pins, neighbor, next) : next();
       });
     const visits = found.flatMap(({ space, pins }) =>
       directory.partitionsOf(space.id).flatMap(({ id, partition }) => {
-        if (partition.splitFrom !== undefined) return [];
-        begun.add(id);
-        return (next: () => void): void => visit(pins, id, next);
+        if (partition.splitFrom === undefined) return (next: () => void): void => visit(pins, id, next);
+        targets.add(id);
+        return [];
       }),
     );
     joinCallbacks(visits, () => {

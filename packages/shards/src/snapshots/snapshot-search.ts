@@ -96,16 +96,8 @@ export class SnapshotSearch {
     const { node, pauses } = this.context;
     const now = node.host.monotonicMs();
     const nextMs = now + node.electionTimeoutMs / 500;
-    if (nextMs >= this.deadline()) {
-      const text = 'the spaces did not come to rest before the timeout. Try again.';
-      return this.retry(
-        notApplied('E_CONFLICT', `${text} If that does not help, look for a partition without a quorum in listGroups.`),
-      );
-    }
-    if (this.pause !== undefined) {
-      this.timer = node.host.at(nextMs, () => (this.previous === undefined ? this.pinAll() : this.start()));
-      return undefined;
-    }
+    if (nextMs >= this.deadline()) return this.retry(notAtRest());
+    if (this.pause !== undefined) return void (this.timer = node.host.at(nextMs, () => this.start()));
     const ids = this.spaces.map(({ id }) => id);
     const resume = pauses.pauseAll(`${this.setting.snapshot}/${++this.pauses}`, ids);
     this.pause = { endMs: now + pauseTimeouts * node.electionTimeoutMs, resume };
@@ -118,9 +110,10 @@ export class SnapshotSearch {
     const { host, electionTimeoutMs } = this.context.node;
     const timeouts = this.pause === undefined ? 1 / 10 : pauseTimeouts * Math.min(this.pauses, 4);
     const retryMs = host.monotonicMs() + timeouts * electionTimeoutMs;
+    // The end of a pause cuts a request short, which says nothing about its partition.
+    if (retryMs >= this.setting.until.deadlineMs) return this.end(this.pause === undefined ? obstacle : notAtRest());
     this.resume();
-    if (retryMs >= this.setting.until.deadlineMs) this.end(obstacle);
-    else this.timer = host.at(retryMs, () => this.start());
+    this.timer = host.at(retryMs, () => this.start());
   }
 
   private resume(): void {
@@ -137,4 +130,9 @@ export class SnapshotSearch {
     if (this.setting.until.isCanceled?.() === true) this.end(notApplied('E_ABORTED', 'the caller stopped waiting.'));
     return this.done === undefined;
   }
+}
+
+function notAtRest(): ConsensusError {
+  const advice = 'Try again. If that does not help, look for a partition without a quorum in listGroups.';
+  return notApplied('E_CONFLICT', `the spaces kept changing, or stayed locked, until the timeout. ${advice}`);
 }
