@@ -12,6 +12,7 @@ import { stoppedLeaderClock } from './stopped-leader-clock.ts';
 import { recoveryBugs } from './recovery-bugs.ts';
 import { scenarioBugs } from './scenario-bugs.ts';
 import { shardBugs } from './shard-bugs.ts';
+import { spaceSnapshotBugs } from './space-snapshot-bugs.ts';
 import { doubleVote, durableEarly, keptTail } from './storage-bugs.ts';
 import { incarnationsNotCompared, lostFrame, swappedFrames } from './transport-bugs.ts';
 import { znodeBugs } from './znode-bugs.ts';
@@ -43,6 +44,7 @@ export const injectedBugs: readonly InjectedBug[] = [
   ...healthBugs,
   ...groupBugs,
   ...shardBugs,
+  ...spaceSnapshotBugs,
 ];
 
 /** Returns the injected bugs that apply to a protocol and a workload. */

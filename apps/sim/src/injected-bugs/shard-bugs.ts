@@ -14,7 +14,7 @@ interface Adopting {
 }
 
 /** Three nodes with short timeouts, and no faults other than one of these kinds every 400 ms. */
-function only(kinds: readonly NodeActionKind[], workload: Partial<Plan['workload']> = {}): InjectedBug['change'] {
+export function only(kinds: readonly NodeActionKind[], workload: Partial<Plan['workload']> = {}): InjectedBug['change'] {
   const times = Array.from({ length: 4 }, (_, i) => 400 + 400 * i);
   return (plan) =>
     baselinePlan(plan, {
@@ -25,7 +25,7 @@ function only(kinds: readonly NodeActionKind[], workload: Partial<Plan['workload
     });
 }
 
-function shardBug(name: string, text: string, change: InjectedBug['change'], bugs: ShardBugs): InjectedBug {
+export function shardBug(name: string, text: string, change: InjectedBug['change'], bugs: ShardBugs): InjectedBug {
   const seeds = Array.from({ length: 30 }, (_, i) => i + 1);
   return { name, text, seeds, seconds: 2, change, workload: 'shards', service: shardsUnderTest(bugs), plants: () => ({}) };
 }

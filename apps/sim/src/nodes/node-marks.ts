@@ -60,6 +60,11 @@ const ownShardMarks = [
   'snapshot with a prepared transaction restored',
   'router stopped before its commit',
   'leader stopped in a handover',
+  'snapshot of spaces read',
+  'snapshot of spaces abandoned',
+  'writes paused for a snapshot',
+  'partition pinned during a handover',
+  'node stopped during its snapshot',
 ] as const;
 
 /** A coverage point of spaces. */

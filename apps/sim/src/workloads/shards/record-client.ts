@@ -129,7 +129,8 @@ export class RecordClient {
     );
   }
 
-  private call(
+  /** Makes a call, which is pending until `run` finishes it. */
+  call(
     {
       what,
       keys,

@@ -23,6 +23,8 @@ export interface RecordCall {
   readonly process: number;
   readonly call: number;
   readonly note: string;
+  /** When it returned, if its result is known only later. */
+  readonly returned?: number;
   readonly appends: readonly (SpaceKey & { readonly value: number })[];
 }
 
@@ -87,8 +89,8 @@ export class RecordHistory {
     if (violation !== undefined) this.ledger.violate('serializable', describeListViolation(this.transactions, violation));
   }
 
-  private add({ appends, ...call }: RecordCall, outcome: ListTransaction['outcome'], reads: readonly ListStep[]): void {
+  private add({ appends, returned, ...call }: RecordCall, outcome: ListTransaction['outcome'], reads: readonly ListStep[]): void {
     const steps = [...reads, ...appends.map((step): ListStep => ({ op: 'append', key: nameOf(step), value: step.value }))];
-    this.transactions.push({ ...call, outcome, steps, return: outcome === 'unknown' ? Infinity : ++this.clock });
+    this.transactions.push({ ...call, outcome, steps, return: outcome === 'unknown' ? Infinity : (returned ?? ++this.clock) });
   }
 }

@@ -19,6 +19,7 @@ import { KeySet, listRecords, recordKind } from './list-records.ts';
 import { PartitionChecks } from './partition-checks.ts';
 import { RecordClient } from './record-client.ts';
 import { RecordHistory } from './record-history.ts';
+import { SnapshotClient } from './snapshot-client.ts';
 import { SpaceOperator } from './space-operator.ts';
 
 /** Decorators that inject known bugs into nodes with spaces. They change their argument. */
@@ -42,6 +43,7 @@ export class ShardsWorkload implements CheckedWorkload {
   private readonly keys: KeySet;
   private readonly partitions: PartitionChecks;
   private readonly history: RecordHistory;
+  private readonly snapshots: SnapshotClient;
   private readonly next: () => number;
   /** One for each process that has begun. */
   private readonly programs = new Map<NodeContext, RecordClient>();
@@ -72,6 +74,7 @@ export class ShardsWorkload implements CheckedWorkload {
     this.keys = new KeySet(scene.plan.workload.keys);
     this.partitions = new PartitionChecks(this.nodes, this.keys);
     this.history = new RecordHistory(scene.world.ledger, this.keys, this.partitions);
+    this.snapshots = new SnapshotClient({ nodes: this.nodes, keys: this.keys, history: this.history });
     this.faults = new CallFaults(this.nodes);
     this.operator = new SpaceOperator(this.nodes, (context) => this.programAt(context).shards, this.faults.actions);
   }
@@ -88,12 +91,14 @@ export class ShardsWorkload implements CheckedWorkload {
 
   begin(): void {
     this.operator.begin();
+    this.snapshots.begin();
     this.callLater();
   }
 
   rest(): void {
     this.phase = 'settling';
     this.faults.heal();
+    this.snapshots.rest();
   }
 
   recover(): SimulationResult['ending'] {
@@ -105,7 +110,8 @@ export class ShardsWorkload implements CheckedWorkload {
   }
 
   leftover(): string | undefined {
-    return this.pending > 0 ? `${this.pending} calls have not ended` : this.partitions.leftover(options.partitionBytes);
+    if (this.pending > 0) return `${this.pending} calls have not ended`;
+    return this.snapshots.leftover() ?? this.partitions.leftover(options.partitionBytes);
   }
 
   /** Appends to every list that exists, in two transactions that conflict, and then reads every key. All these calls must succeed, but writes in doubt are repeated. */
@@ -118,6 +124,7 @@ export class ShardsWorkload implements CheckedWorkload {
     const unknown = [...this.programs.values()].reduce((sum, program) => sum + program.unknown.length, 0);
     this.phase = this.phase === 'settling' || unknown > this.unknownBefore ? 'last writes' : 'last reads';
     this.unknownBefore = unknown;
+    this.snapshots.take(timeoutMs);
     const lists = spaces.flatMap((space) => keys.lists.flatMap((key) => (partitions.listOf(space, key) ? { space, key } : [])));
     if (this.phase === 'last reads')
       for (const space of spaces)
@@ -178,6 +185,7 @@ export class ShardsWorkload implements CheckedWorkload {
     countPaths(nodes, shards, (deadlineMs) => [...program.pending].some(({ readsUntilMs }) => readsUntilMs === deadlineMs));
     this.faults.attach(node, shards);
     bugs.shards?.(shards);
+    this.snapshots.attach(program);
     this.programs.set(node.context, program);
   }
 
