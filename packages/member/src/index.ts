@@ -7,6 +7,7 @@
 
 export { openMember } from './open-member.ts';
 export type { MemberOptions, StateMemberOptions } from './options/member-options.ts';
+export type { SelfRepairOptions } from './repair/repair-options.ts';
 export type { StateMember } from './state/state-member.ts';
 export type { Member } from './member.ts';
 export type { MemberContact, PeerStatus, SnapshotInfo } from '@quorate/replica';

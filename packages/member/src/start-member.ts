@@ -1,8 +1,8 @@
 import { protobufCodec } from '@quorate/codec-protobuf';
-import type { MessageCodec, StateMachine } from '@quorate/interface';
+import type { Failure, MessageCodec, StateMachine, Transport } from '@quorate/interface';
 import type { Replica, ReplicaEvent } from '@quorate/replica';
 import { limitMemory } from '@quorate/replica/internal';
-import type { MemorySource } from '@quorate/replica/internal';
+import type { MemorySource, RepairCheck } from '@quorate/replica/internal';
 import { assembleMember } from './bootstrap/assemble-member.ts';
 import type { AssembledMember } from './bootstrap/assemble-member.ts';
 import { forceNewCluster } from './bootstrap/force-new-cluster.ts';
@@ -20,6 +20,7 @@ import { joinRulesOf, joinSettingsOf } from './options/join-options.ts';
 import { clusterOf, exposureWarning, peerUrlOf, urlRulesOf, usage } from './options/member-addresses.ts';
 import type { UrlRules } from './options/member-addresses.ts';
 import type { ResolvedOptions } from './options/member-options.ts';
+import { SelfRepair } from './repair/self-repair.ts';
 import { runningMachines } from './running-machines.ts';
 import { plainMachine } from './state/plain-machine.ts';
 import type { PlainMachine } from './state/plain-machine.ts';
@@ -36,6 +37,8 @@ export interface Platform {
   readonly urlRules?: UrlRules;
   /** Creates a transport that only dials, with which a member that has `join` or `existing: true` asks the running members. */
   readonly joinTransport?: IdentityRequest['joinTransport'];
+  /** A node's check before it lets a damaged node be replaced. */
+  readonly checkRepair?: RepairCheck | undefined;
 }
 
 /** A member of either kind, and the replica inside it. */
@@ -70,7 +73,7 @@ async function startMachine<M>(
   const { checks, urlRules = urlRulesOf(transport, options.insecure) } = platform;
   const { cluster, own } = clusterOf(options, urlRules);
   const codec = codecOf(options);
-  const onEvent = eventHandlerOf(options);
+  const onEvent = eventHandlerOf(options, () => selfRepair);
   const report = (text: string): void => onEvent({ type: 'log', level: 'warn', text, peer: undefined });
   const join = joinSettingsOf(options, own, stateMachine, urlRules);
   const joinTransport = joinTransportOf(options, join !== undefined, platform);
@@ -81,6 +84,8 @@ async function startMachine<M>(
     report(warning);
     emitWarning(warning);
   }
+  const selfRepair: SelfRepair | undefined = selfRepairOf({ ...options, stateMachine }, request, platform);
+  orThrow(await selfRepair?.prepare({ examines: true, isForced: options.forceNewCluster === true }));
   let identity = orThrow(await resolveIdentity({ ...request, protocol: core.protocol }));
   const settings = { ...options, electionTimeoutMs: core.electionTimeoutMs ?? 1000 };
   const assemble = (): AssembledMember =>
@@ -92,6 +97,7 @@ async function startMachine<M>(
       ...(clientTransport === undefined ? {} : { clientTransport }),
       clientGuard: options.clientGuard,
       allowJoin: joinRulesOf(options, urlRules),
+      selfRepair,
       preferredLeader: options.preferredLeader,
       preferredLeaders: options.preferredLeaders,
       advertiseClientUrl: options.advertiseClientUrl,
@@ -114,7 +120,9 @@ async function startMachine<M>(
   const { replica } = assembled;
   limitMemory(replica, platform.memory, host, { isOneText: plain !== undefined });
   const observers = observeReplica(replica, plain, host);
-  orThrow(await assembled.start());
+  const failed = await assembled.start();
+  if (failed !== undefined) await selfRepair?.noteFailure(failed);
+  orThrow(failed);
   runningMachines().add(stateMachine);
   const onClosed = (): void => void runningMachines().delete(stateMachine);
   const urlOf = (url: string): string => peerUrlOf(url, 'the member', urlRules);
@@ -132,7 +140,10 @@ export function codecOf<M>({ core, codec }: Pick<ResolvedOptions<M>, 'core' | 'c
 }
 
 /** Returns the function that passes the replica's events to `onEvent` and `onFailure`, with advice that names options. */
-function eventHandlerOf<M>({ host, onEvent, onFailure }: ResolvedOptions<M>): (event: ReplicaEvent) => void {
+function eventHandlerOf<M>(
+  { host, onEvent, onFailure }: ResolvedOptions<M>,
+  repairOf: () => SelfRepair | undefined,
+): (event: ReplicaEvent) => void {
   return (event) => {
     if (event.type !== 'fatal') {
       onEvent?.(event.type === 'log' ? { ...event, text: inOptionTerms(event.text) } : event);
@@ -140,9 +151,26 @@ function eventHandlerOf<M>({ host, onEvent, onFailure }: ResolvedOptions<M>): (e
     }
     const failure = { ...event.failure, text: inOptionTerms(event.failure.text) };
     onEvent?.({ ...event, failure });
-    if (onFailure === undefined) throwLater(host, failure);
-    else onFailure(failure);
+    const report = (): void => (onFailure === undefined ? throwLater(host, failure) : onFailure(failure));
+    const repair = repairOf();
+    // The program may exit at once, so the damage is recorded first.
+    if (repair?.covers(failure) === true) void repair.noteFailure(event.failure).then(() => host.endOfTurn(report));
+    else report();
   };
+}
+
+function selfRepairOf<M>(
+  options: Omit<ResolvedOptions<M>, 'stateMachine'> & { readonly stateMachine: StateMachine },
+  request: IdentityRequest,
+  platform: Platform,
+): SelfRepair | undefined {
+  const { selfRepair = false, core, stateMachine, joinTransport, existing } = options;
+  if (selfRepair === false) return undefined;
+  const asksTwice = selfRepair !== true && selfRepair.wiped === true && request.joinTransport !== undefined;
+  if (asksTwice && typeof joinTransport === 'object' && typeof existing !== 'object')
+    throw usage('with selfRepair.wiped, a member that joins needs two transports: pass a function as the option "joinTransport"');
+  const dial = dialerOf(joinTransport, platform, 'to ask for a repair', 'joinTransport');
+  return new SelfRepair(request, { options: selfRepair, core, service: '', stateMachine, dial, check: platform.checkRepair });
 }
 
 function joinTransportOf<M>(
@@ -152,10 +180,19 @@ function joinTransportOf<M>(
 ): IdentityRequest['joinTransport'] {
   if (!joins && existing === false) return undefined;
   const given = typeof existing === 'object' ? existing : joinTransport;
-  if (given !== undefined) return () => Promise.resolve(given);
+  return dialerOf(given, platform, 'to join', joins ? 'joinTransport' : 'existing');
+}
+
+function dialerOf(
+  given: ResolvedOptions<never>['joinTransport'],
+  platform: Platform,
+  purpose: string,
+  option: string,
+): () => Promise<Transport | Failure> {
+  if (given !== undefined) return () => Promise.resolve(typeof given === 'function' ? given() : given);
   if (platform.joinTransport === undefined)
     throw usage(
-      `a transport can be started only once: to join with a custom transport, pass a second one as the option "${joins ? 'joinTransport' : 'existing'}"`,
+      `a transport can be started only once: ${purpose} with a custom transport, pass a second one as the option "${option}"`,
     );
   return platform.joinTransport;
 }

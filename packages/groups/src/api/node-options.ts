@@ -29,6 +29,7 @@ const sharedWithMembers = [
   'joinTimeoutMs',
   'joinTransport',
   'allowJoin',
+  'selfRepair',
   'forceNewCluster',
   'snapshotCount',
   'scrubIntervalMs',

@@ -84,8 +84,8 @@ export async function startNode(
     started.tasks?.close();
     (options.onFailure ?? ((failed) => throwLater(options.host, failed)))(translated(failure));
   };
-  const startAsMember = (parts: DirectoryParts): Promise<Replica> =>
-    startMember({ ...shared, ...parts, compareStatesEvery: 0, onFailure }, { ...platform, memory: undefined }).then(
+  const startAsMember = ({ checkRepair, ...parts }: DirectoryParts): Promise<Replica> =>
+    startMember({ ...shared, ...parts, compareStatesEvery: 0, onFailure }, { ...platform, memory: undefined, checkRepair }).then(
       ({ replica }) => replica,
       (error: unknown) => {
         if (error instanceof Error) error.message = inNodeTerms(error.message);

@@ -2,6 +2,7 @@ import { invariant } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import { shareResources } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
+import type { RepairCheck } from '@quorate/replica/internal';
 import { Admin } from '../admin/admin.ts';
 import { NodeRequests } from '../calls/node-requests.ts';
 import { Router } from '../calls/router.ts';
@@ -16,11 +17,15 @@ import { ReplicaSet } from '../replicas/replica-set.ts';
 import type { HostingContext } from './hosting-context.ts';
 import { joinCallbacks } from './join-callbacks.ts';
 import type { NodeContext } from './node-context.ts';
+import { repairProblem } from './repair-problem.ts';
 import type { NodeRuntimeOptions } from './runtime-options.ts';
 import { NodeMemory } from '../limits/node-memory.ts';
 
 /** The options of the directory's replica that the node supplies. */
-export type DirectoryParts = Pick<ReplicaOptions<unknown>, 'host' | 'transport' | 'storage' | 'stateMachine' | 'onEvent'>;
+export type DirectoryParts = Pick<ReplicaOptions<unknown>, 'host' | 'transport' | 'storage' | 'stateMachine' | 'onEvent'> & {
+  /** Says why a damaged node must not be replaced now. It is for self-repair, and no option of the replica. */
+  readonly checkRepair?: RepairCheck;
+};
 
 /**
  * One node, with callbacks instead of promises. The caller creates and starts the directory's replica from `directoryParts`, and then calls
@@ -78,6 +83,7 @@ class Runtime implements NodeRuntime {
       transport: this.network.directoryTransport,
       stateMachine: this.directory,
       onEvent: (event) => this.onDirectoryEvent(event),
+      checkRepair: (node, done) => repairProblem(this.context, node, done),
     };
   }
 

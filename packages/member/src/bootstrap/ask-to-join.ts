@@ -1,6 +1,6 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { decodeConfig, failure, parseFrame } from '@quorate/interface';
-import type { Failure, Host, StateMachine, Transport, TransportFailure, TransportHandlers } from '@quorate/interface';
+import type { Failure, Host, MemberId, StateMachine, Transport, TransportFailure, TransportHandlers } from '@quorate/interface';
 import { advice, splitCode } from '@quorate/interface/internal';
 import { isMembersOnlyRefusal } from '@quorate/replica/internal';
 import { anonymousHello } from './join-cluster.ts';
@@ -20,6 +20,14 @@ export interface JoinSettings {
 /** The outcome of asking once: an identity, a text of the form `E_NAME: text`, or undefined if the transport gave no reason. */
 type Answer = AssignedIdentity | string | undefined;
 
+/** Asks the member at one URL, and gives up at `untilMs` or when that member should have answered. */
+export type Ask = (url: string, untilMs: number) => Promise<Answer>;
+
+/** A request to join, or with `repair` to be replaced. */
+interface Petition extends Omit<JoinSettings, 'timeoutMs'> {
+  readonly repair?: { readonly cause: string; readonly member: MemberId; readonly clusterId: string; readonly service: string };
+}
+
 /** A member answers within 5 s, even if it has no quorum. */
 const answerMs = 7000;
 const retryMs = 200;
@@ -29,6 +37,8 @@ const finalRefusal = /^E_(?:PERMISSION|CLUSTER_ID|PROTOCOL|SERVICE|VERSION|TLS_I
 
 const oldRelease = `E_VERSION: the member runs a release that cannot let members join by themselves. Upgrade it and open it with { allowJoin: true }${advice.orAddMember.member}.`;
 
+const noRepairs = 'E_VERSION: the member runs a release that does not support repairs. Upgrade it.';
+
 const noLearners =
   'E_VERSION: the member runs a release that would make this one a voter. Upgrade it and open it with { allowJoin: true }, or call addMember with { learner: true } there and open this one with { existing: true }.';
 
@@ -36,15 +46,25 @@ const noLearners =
  * Asks the members at the given URLs in turn to add this one, until one does, all have refused for good, or the time is up.
  * Asking again is harmless, because a member that was already added gets the same id.
  */
-export async function askToJoin(
+export function askToJoin(
   request: IdentityRequest,
   settings: JoinSettings,
   transport: Transport,
 ): Promise<AssignedIdentity | Failure> {
+  return withAsker(request, settings, transport, (ask) => askInTurn(request, settings, ask));
+}
+
+/** Starts the transport, lets `use` send the request to one member at a time, and closes the transport. */
+export async function withAsker<Result>(
+  request: IdentityRequest,
+  settings: Petition,
+  transport: Transport,
+  use: (ask: Ask) => Promise<Result>,
+): Promise<Result | Failure> {
   let receive: (answer: Answer) => void = () => undefined;
   const ask = async (url: string, untilMs: number): Promise<Answer> => {
     const answer = new Promise<Answer>((resolve) => (receive = resolve));
-    const timer = request.host.at(untilMs, () => receive(undefined));
+    const timer = request.host.at(Math.min(untilMs, request.host.monotonicMs() + answerMs), () => receive(undefined));
     // Each URL has its own id, because a transport limits the rate of its warnings for each peer.
     transport.setPeers([{ id: settings.urls.indexOf(url) + 1, urls: [url] }]);
     await answer;
@@ -54,7 +74,7 @@ export async function askToJoin(
   };
   const handlers = handlersOf(request, settings, (answer) => receive(answer));
   const problem = await new Promise<TransportFailure | undefined>((resolve) => transport.start(handlers, resolve));
-  const result = problem === undefined ? await askInTurn(request, settings, ask) : failure(problem.code, problem.text, 78);
+  const result = problem === undefined ? await use(ask) : failure(problem.code, problem.text, 78);
   await new Promise<void>((resolve) => transport.close(resolve));
   return result;
 }
@@ -62,13 +82,13 @@ export async function askToJoin(
 async function askInTurn(
   { host, report }: IdentityRequest,
   { urls, timeoutMs }: JoinSettings,
-  ask: (url: string, untilMs: number) => Promise<Answer>,
+  ask: Ask,
 ): Promise<AssignedIdentity | Failure> {
   const deadlineMs = host.monotonicMs() + timeoutMs;
   const waiting = [...urls];
   const reasons = new Map<string, string>();
   for (let url = waiting.shift(); url !== undefined; url = waiting.shift()) {
-    const answer = await ask(url, Math.min(deadlineMs, host.monotonicMs() + answerMs));
+    const answer = await ask(url, deadlineMs);
     if (typeof answer === 'object') return answer;
     if (answer !== undefined && finalRefusal.test(answer)) {
       const { code = '', text } = splitCode(answer);
@@ -88,16 +108,17 @@ async function askInTurn(
   );
 }
 
-function pause(host: Host, delayMs: number): Promise<void> {
+/** Resolves after `delayMs`. */
+export function pause(host: Host, delayMs: number): Promise<void> {
   return new Promise((resolve) => void host.at(host.monotonicMs() + delayMs, resolve));
 }
 
 function handlersOf(
   { name, peerUrls, token }: IdentityRequest,
-  { protocol, stateMachine, asLearner = false }: JoinSettings,
+  { protocol, stateMachine, asLearner = false, repair }: Petition,
   receive: (answer: Answer) => void,
 ): TransportHandlers {
-  const machine = { service: '', name: stateMachine.name, version: stateMachine.version, versionInForce: 0 };
+  const machine = { service: repair?.service ?? '', name: stateMachine.name, version: stateMachine.version, versionInForce: 0 };
   const refused = (refuse: string): { readonly refuse: string } => {
     receive(refuse);
     return { refuse };
@@ -106,14 +127,16 @@ function handlersOf(
     self: 0,
     hello: runtimeCodec.encode({
       ...anonymousHello,
+      clusterId: repair?.clusterId ?? '',
       protocol,
       machine,
       presence: { name, peerUrls, configId: 0, ...(asLearner && { joinsAsLearner: true }) },
-      join: { token },
+      join: { token, ...(repair && { repair: { cause: repair.cause, member: repair.member } }) },
     }),
     admit(bytes) {
       const hello = runtimeCodec.decode(bytes);
       if (hello?.kind !== 'hello') return refused('E_PROTOCOL: no member answers at this address.');
+      if (repair !== undefined && hello.presence?.takesRepairs !== true) return refused(noRepairs);
       if (hello.takesJoins !== true) return refused(oldRelease);
       // A member acts on the request only once the link is up, so after this refusal it adds nobody.
       if (asLearner && hello.presence?.takesLearners !== true) return refused(noLearners);

@@ -3,6 +3,8 @@ import { fixedTimeout } from '@quorate/failure-detector';
 import type { Failure } from '@quorate/interface';
 import { createReplica } from '@quorate/replica';
 import type { Replica, ReplicaOptions } from '@quorate/replica';
+import { forgetRepair } from '../repair/repair-record.ts';
+import type { SelfRepair } from '../repair/self-repair.ts';
 import { persistIdentity, persistNewIdentity } from './member-identity.ts';
 import type { IdentityRequest, MemberIdentity } from './member-identity.ts';
 import { newDiskId, newIncarnationId } from './member-ids.ts';
@@ -14,8 +16,8 @@ export const defaultHealAfterMs = 300_000;
 /** The replica options that the caller of {@link assembleMember} supplies. */
 type MemberParts<M> = Omit<
   ReplicaOptions<M>,
-  keyof MemberIdentity | 'storage' | 'runtimeCodec' | 'newDiskId' | 'newLifeId' | 'healing'
->;
+  keyof MemberIdentity | 'storage' | 'runtimeCodec' | 'newDiskId' | 'newLifeId' | 'healing' | 'repairs'
+> & { readonly selfRepair?: SelfRepair | undefined };
 
 /** The flags or options that {@link assembleMember} reads. */
 interface MemberSettings {
@@ -37,13 +39,21 @@ export function assembleMember<M>(
   identity: MemberIdentity,
   request: IdentityRequest,
   settings: MemberSettings,
-  parts: MemberParts<M>,
+  { selfRepair, ...parts }: MemberParts<M>,
 ): AssembledMember {
   const { standbys = [], healAfterMs: afterMs = defaultHealAfterMs, electionTimeoutMs: timeoutMs } = settings;
   const diskId = newDiskId(parts.host);
-  const replica = createReplica<M>({
+  const replica: Replica = createReplica<M>({
     ...parts,
     ...identity,
+    ...(selfRepair && {
+      repairs: selfRepair.handler,
+      onEvent(event) {
+        // A configuration that arrives in a snapshot has no event of its own.
+        if (event.type === 'config' || event.type === 'snapshot') selfRepair.noteMembers(replica.status().config);
+        parts.onEvent(event);
+      },
+    }),
     storage: request.storage,
     runtimeCodec,
     newDiskId: diskId,
@@ -64,6 +74,9 @@ export function assembleMember<M>(
           );
         onStarted?.();
         await persistIdentity(request, identity, settings.forceNewCluster);
+        selfRepair?.noteMembers(replica.status().config);
+        const problem = selfRepair === undefined ? await forgetRepair(request.storage) : undefined;
+        if (problem !== undefined) request.report(`${problem.code}: ${problem.text}`);
       } else await persistNewIdentity(request, identity, diskId);
       return failed;
     },

@@ -7,6 +7,7 @@ import { askToJoin } from './ask-to-join.ts';
 import type { JoinSettings } from './ask-to-join.ts';
 import { joinCluster } from './join-cluster.ts';
 import type { MachineChecks } from './machine-checks.ts';
+import { repairedIdentity } from '../repair/repair-record.ts';
 import { missingMethods, readStored, rememberGenesis, setMark, unsupported } from './stored-member.ts';
 
 /** The identity of a member in its cluster, in the form of replica options. */
@@ -50,6 +51,9 @@ export async function resolveIdentity(request: IdentityRequest): Promise<MemberI
     addresses: new Map(),
   };
   if (stored.owner !== undefined) return storedIdentity(stored.owner, stored, fresh, request);
+  const repaired = await repairedIdentity(storage);
+  if (repaired !== undefined)
+    return isFailure(repaired) ? repaired : ((await rememberGenesis(storage, repaired.genesis)) ?? { ...fresh, ...repaired });
   if (joinTransport === undefined) return fresh;
   if (request.join !== undefined) {
     const transport = unsupported('the option "join"', storage) ?? (await joinTransport());

@@ -34,7 +34,11 @@ const rules: readonly (readonly [name: string, isIgnored: (given: Given) => bool
   ['healAfterMs', (given) => !given['standbys'] && !given['machines'], 'the option "standbys" is not set'],
   ['joinTimeoutMs', (given) => !given['join'], 'the option "join" is not set'],
   ['joinAsLearner', (given) => given['joinAsLearner'] === true && !given['join'], 'the option "join" is not set'],
-  ['joinTransport', (given) => !given['join'] && given['existing'] !== true, 'it needs the option "join", or existing: true'],
+  [
+    'joinTransport',
+    (given) => !given['join'] && given['existing'] !== true && !given['selfRepair'],
+    'it needs the option "join", or existing: true',
+  ],
   ['join', (given) => given['forceNewCluster'] === true, 'the option "forceNewCluster" is set'],
 ];
 

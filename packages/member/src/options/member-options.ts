@@ -12,6 +12,8 @@ import type {
 } from '@quorate/interface';
 import type { ClientGuard, ReplicaEvent, ReplicaLimits } from '@quorate/replica';
 import { announcedRules, preferenceProblems } from '@quorate/replica/internal';
+import { selfRepairRule } from '../repair/repair-options.ts';
+import type { SelfRepairOptions } from '../repair/repair-options.ts';
 import { plainProblem } from '../state/plain-data.ts';
 import type { StateDefinition } from '../state/state-definition.ts';
 import { reportIgnoredOptions } from './ignored-options.ts';
@@ -65,10 +67,17 @@ export interface MemberOptions<M> {
   /** How many milliseconds to keep asking the members in `join`. It does not limit catching up. Default 30 000. */
   readonly joinTimeoutMs?: number;
   /**
-   * A second transport that need not listen, with which to ask the members in `join`. It is required if you give a `transport`,
-   * because a transport can be started only once.
+   * A second transport that need not listen, with which to ask the members in `join`, or for a repair. It is required if you give a
+   * `transport`, because a transport can be started only once. A member that has both `selfRepair.wiped` and `join` or `existing` asks twice,
+   * and needs a function that returns a new one.
    */
-  readonly joinTransport?: Transport;
+  readonly joinTransport?: Transport | (() => Transport);
+  /**
+   * Has a healthy quorum replace this member with a new id if its data is corrupt, and does the same for others. Give it to all members. The
+   * repair happens while opening, which reads the data twice and waits for that quorum. Damage that is found later ends the member through
+   * `onFailure`: close it, and open it again. Opening fails with `E_USAGE` if the storage lacks `setAside`. Default false.
+   */
+  readonly selfRepair?: boolean | SelfRepairOptions;
   /**
    * Lets other processes add themselves to the cluster by naming this member in `join`. They need the same `token`, and must pass
    * the authentication of peers. Default false.
@@ -159,6 +168,7 @@ const optional = {
   join: undefined,
   joinTimeoutMs: undefined,
   joinTransport: undefined,
+  selfRepair: undefined,
   allowJoin: undefined,
   joinAsLearner: undefined,
   preferredLeader: undefined,
@@ -197,7 +207,11 @@ const rules = {
     accepts: (value) => [value].flat().every((url) => typeof url === 'string'),
   },
   joinTimeoutMs: { wholeFrom: 1 },
-  joinTransport: { having: ['start', 'close'] },
+  joinTransport: {
+    words: 'a transport, or a function that returns a new one',
+    accepts: (value) => typeof value === 'function' || typeof (value as Transport).start === 'function',
+  },
+  selfRepair: selfRepairRule,
   allowJoin: { oneOf: [true, false] },
   joinAsLearner: { oneOf: [true, false] },
   ...announcedRules,

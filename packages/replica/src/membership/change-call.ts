@@ -32,6 +32,8 @@ export class ChangeCall {
   isOver = false;
   /** If set, the call fails with `E_CONFIG_ID` instead of planning its change for any other configuration. */
   onlyConfigId: number | undefined;
+  /** If true, the call succeeds once its first step is committed. */
+  endsOnceBegun = false;
   /** The tokens of the attempts that no leader has refused. Each of them may still take effect. */
   readonly open: Set<number> = new Set();
   private readonly request: MemberRequest;
@@ -99,7 +101,8 @@ export class ChangeCall {
 
   private follow(config: Config): void {
     const left = [...(this.plan?.goals ?? [])].filter(([id, goal]) => roleOf(config, id) !== goal);
-    if (left.length === 0 || this.request.do === 'add' || this.request.do === 'update') return this.succeed(config);
+    if (left.length === 0 || this.endsOnceBegun || this.request.do === 'add' || this.request.do === 'update')
+      return this.succeed(config);
     this.hasBegun = true;
     const late = left
       .filter(([, goal]) => goal === 'voter')

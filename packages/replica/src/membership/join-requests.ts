@@ -1,5 +1,5 @@
 import { encodeConfig, frameHead, frameTypes } from '@quorate/interface';
-import type { Config, ConsensusError, LinkId, Presence, RuntimeMessage, TransportHandlers } from '@quorate/interface';
+import type { Config, ConsensusError, Hello, LinkId, Presence, RuntimeMessage, TransportHandlers } from '@quorate/interface';
 import { textOf } from '@quorate/interface/internal';
 import type { Member } from '../member.ts';
 import type { Links } from '../peers/links.ts';
@@ -8,6 +8,7 @@ import { nextJoinStep } from './join-rules.ts';
 import type { MemberRequest } from './member-calls.ts';
 import type { Membership } from './membership.ts';
 import type { Refusal } from './plan-change.ts';
+import type { Contacts, RepairHandler } from './repair-handler.ts';
 
 /** The limit for requests in progress, and for admitted requests whose links are not up yet. A joiner beyond it asks again. */
 const maxRequests = 16;
@@ -15,20 +16,22 @@ const timeoutMs = 5000;
 /** A joiner has no id yet. Its connection is admitted under a number above all member ids, by which its link is recognised. */
 const firstTicket = 2 ** 48;
 
+type JoinHello = Hello & { readonly presence: Presence };
+
 interface JoinRequest {
   readonly link: LinkId;
-  readonly presence: Presence;
+  readonly hello: JoinHello;
   readonly deadlineMs: number;
   call?: ChangeCall;
 }
 
 /**
- * Serves the processes that ask this member to add them to the cluster. The request is part of the hello, so it has passed the
+ * Serves the processes that ask this member to add them to the cluster, or to replace a damaged member. The request is part of the hello, so it has passed the
  * transport's authentication and `PeerAdmission` before anything is done for it.
  */
 export class JoinRequests<M> {
   private readonly parts: { readonly member: Member<M>; readonly links: Links<M>; readonly membership: Membership<M> };
-  private readonly admitted = new Map<number, Presence>();
+  private readonly admitted = new Map<number, JoinHello>();
   private readonly requests = new Map<LinkId, JoinRequest>();
   private nextTicket = firstTicket;
 
@@ -39,7 +42,7 @@ export class JoinRequests<M> {
   /** Returns handlers for the transport between members that serve joiners, and leave everything else to `others`. */
   handlers(others: TransportHandlers): TransportHandlers {
     const { member } = this.parts;
-    if (member.options.allowJoin === undefined) return others;
+    if (member.options.allowJoin === undefined && member.options.repairs === undefined) return others;
     return {
       ...others,
       admit: (bytes, credentials) => {
@@ -47,7 +50,7 @@ export class JoinRequests<M> {
         const hello = 'refuse' in verdict ? undefined : member.options.runtimeCodec.decode(bytes);
         if (hello?.kind !== 'hello' || hello.join === undefined || hello.presence === undefined) return verdict;
         this.admitted.delete(this.nextTicket - maxRequests);
-        this.admitted.set(this.nextTicket, hello.presence);
+        this.admitted.set(this.nextTicket, { ...hello, presence: hello.presence });
         return { ...verdict, peer: this.nextTicket++ };
       },
       linkUp: (peer, link, kind) =>
@@ -59,13 +62,27 @@ export class JoinRequests<M> {
   }
 
   private begin(ticket: number, link: LinkId): void {
-    const presence = this.admitted.get(ticket);
+    const hello = this.admitted.get(ticket);
     this.admitted.delete(ticket);
-    if (presence === undefined || this.requests.size >= maxRequests)
+    if (hello === undefined || this.requests.size >= maxRequests)
       return this.refuse(link, { code: 'E_OVERLOADED', text: 'too many processes are asking to join. Try again later.' });
-    const request = { link, presence, deadlineMs: this.parts.member.now() + timeoutMs };
+    const request = { link, hello, deadlineMs: this.parts.member.now() + timeoutMs };
     this.requests.set(link, request);
-    return this.call(request, { do: 'list' });
+    const refusal = this.repairsFor(hello)?.screen(hello, this.parts.member.roster.config, this.contacts);
+    return refusal === undefined ? this.call(request, { do: 'list' }) : this.refuse(link, refusal);
+  }
+
+  private repairsFor({ join }: Hello): RepairHandler | undefined {
+    return join?.repair === undefined ? undefined : this.parts.member.options.repairs;
+  }
+
+  private get contacts(): Contacts {
+    const { member, links } = this.parts;
+    return {
+      hasRun: (id) => member.identity?.peerDisks.has(id) === true,
+      isLinked: (id) => id === member.options.self || links.linkOf(id) !== undefined,
+      takesRepairs: (id) => member.roster.presences.get(id)?.takesRepairs === true,
+    };
   }
 
   /** Stops working for a joiner that has gone, so that it is not added when a quorum returns. */
@@ -86,15 +103,24 @@ export class JoinRequests<M> {
     };
     request.call = membership.begin(step, request.deadlineMs, (error, config) => member.post(() => done(error, config)));
     request.call.onlyConfigId = onlyConfigId;
+    // A replacement is complete only when the asker has caught up, for which it needs the answer.
+    request.call.endsOnceBegun = step.do === 'reconfigure';
   }
 
   private decide(request: JoinRequest, config: Config): void {
-    const { member, links } = this.parts;
-    const { link, presence } = request;
-    const step = nextJoinStep(config, presence, {
-      hasRun: (id) => member.identity?.peerDisks.has(id) === true,
-      isLinked: (id) => links.linkOf(id) !== undefined,
-    });
+    const { hello } = request;
+    const repairs = this.repairsFor(hello);
+    if (repairs === undefined) return this.take(request, config, nextJoinStep(config, hello.presence, this.contacts));
+    return repairs.decide(hello, config, this.contacts, (step) => this.parts.member.post(() => this.take(request, config, step)));
+  }
+
+  private take(request: JoinRequest, config: Config, step: MemberRequest | Refusal | undefined): void {
+    const { member } = this.parts;
+    const {
+      link,
+      hello: { presence },
+    } = request;
+    if (!this.requests.has(link)) return;
     if (step === undefined) {
       member.log('info', `${presence.name} at ${presence.peerUrls.join(',')} joins the cluster at its own request`);
       this.answer(link, { kind: 'members', clusterId: member.options.clusterId }, encodeConfig(config));
@@ -103,6 +129,8 @@ export class JoinRequests<M> {
   }
 
   private refuse(link: LinkId, refusal: Refusal): void {
+    const hello = this.requests.get(link)?.hello;
+    if (hello !== undefined) this.repairsFor(hello)?.refused(hello, refusal);
     this.answer(link, { kind: 'change-refused', token: 0, ...refusal });
   }
 

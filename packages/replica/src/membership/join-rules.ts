@@ -4,6 +4,7 @@ import type { ReplicaOptions } from '../replica-options.ts';
 import type { MemberRequest } from './member-calls.ts';
 import { memberName } from './member-name.ts';
 import type { Refusal } from './plan-change.ts';
+import type { Contacts } from './repair-handler.ts';
 import { isNewMember } from './request-check.ts';
 import { roleOf } from './steps.ts';
 
@@ -14,28 +15,24 @@ const maxJoiners = 8;
 export function joinProblem<M>(
   { role, member, protocol, presence, join }: Hello,
   listener: LinkKind,
-  { name, core, allowJoin }: ReplicaOptions<M>,
+  { name, core, allowJoin, repairs }: ReplicaOptions<M>,
 ): string | undefined {
   if (listener === 'client')
     return 'E_PROTOCOL: this address is for native clients. Set the option "join" to the peer URL of a member.';
-  if (allowJoin === undefined)
+  const rules = join?.repair === undefined ? allowJoin : repairs && { token: repairs.token, urlProblem: undefined };
+  if (rules === undefined && join?.repair !== undefined)
+    return `E_PERMISSION: ${name} does not replace damaged members. ${advice.allowRepair.operator}.`;
+  if (rules === undefined)
     return `E_PERMISSION: ${name} does not let members join by themselves. Open it with { allowJoin: true }${advice.orAddMember.member}.`;
-  if (join?.token !== allowJoin.token)
+  if (join?.token !== rules.token)
     return `E_CLUSTER_ID: ${name} has another cluster token. Check the address, and give both members the same option "token".`;
   if (protocol !== core.protocol)
     return `E_PROTOCOL: this cluster runs ${core.protocol} (got=${protocol}). Set the option "core" to that protocol.`;
   const { name: newName = '', peerUrls = [] } = presence ?? {};
   if (role !== 'client' || member !== 0 || newName === '' || !isNewMember({ name: newName, peerUrls }))
     return 'E_USAGE: a new member needs a name and 1 to 16 peer URLs, each of at most 512 characters.';
-  const problem = peerUrls.map((url) => allowJoin.urlProblem?.(url)).find((text) => text !== undefined);
+  const problem = peerUrls.map((url) => rules.urlProblem?.(url)).find((text) => text !== undefined);
   return problem === undefined ? undefined : `E_USAGE: ${name} does not accept the new member’s URL: ${problem}`;
-}
-
-/** What a member knows about another one from its own links. */
-interface Contacts {
-  /** True if the member has ever connected, so that it has had a storage. */
-  hasRun(id: MemberId): boolean;
-  isLinked(id: MemberId): boolean;
 }
 
 /**

@@ -42,6 +42,8 @@ export class Roster<M> {
       takesTransfers: true,
       ...(prefers && { prefers }),
       ...(url !== undefined && { clients: { url } }),
+      // The members of a node's groups are replaced by the placer.
+      ...(share === undefined && { takesRepairs: true }),
       // A node cannot ask to stay a learner.
       ...(allowJoin !== undefined && share === undefined && { takesLearners: true }),
     };

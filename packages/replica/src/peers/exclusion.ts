@@ -13,6 +13,7 @@ const wipedText =
   'E_MEMBER_WIPED: this is not the data directory that the other members know. It was emptied or replaced, so the votes and entries that this ' +
   `member acknowledged are gone, and the others refuse it. ${advice.ownPreviousDirectory.operator} ${noDataAdvice} ` +
   'If you restored this directory from the same backup a second time, restore the other members again too.';
+const wipedFailure = failure('E_MEMBER_WIPED', splitCode(wipedText).text, 65);
 
 /**
  * Handles the handshake refusals that tell this member that it cannot take part in the cluster: its disk was wiped, it was
@@ -37,12 +38,19 @@ export class Exclusion<M> {
       member.log('error', wipedText);
     }
     member.log(wiped ? 'error' : 'warn', text, peer);
-    if (removingConfigId(text, member.options.self) > admission.config.id) member.post(() => member.roster.onRemoved());
-    if (wiped) member.post(() => this.withdraw());
+    const isRemoved = removingConfigId(text, member.options.self) > admission.config.id;
+    // An empty directory takes the id of the first start, which an earlier repair has removed.
+    const isEmptied = isRemoved && this.replacesWiped && admission.config.id === 0 && member.identity?.peerDisks.size === 0;
+    if (isRemoved && !isEmptied) member.post(() => member.roster.onRemoved());
+    if (wiped || isEmptied) member.post(() => this.withdraw());
     if (isVersionRefusalOf(text, member.options.self))
       member.post(() => {
         throw new MemberStop(failure('E_VERSION', splitCode(text).text, 70));
       });
+  }
+
+  private get replacesWiped(): boolean {
+    return this.parts.member.options.repairs?.replacesWiped === true;
   }
 
   /**
@@ -54,9 +62,9 @@ export class Exclusion<M> {
     const { admission, member } = this.parts;
     // A single-member genesis commits without any peer. So with an empty directory this member has just created a second cluster,
     // and must stop.
-    if (member.options.genesis.members.length === 1 && member.identity?.peerDisks.size === 0)
-      throw new MemberStop(failure('E_MEMBER_WIPED', splitCode(wipedText).text, 65));
+    if (member.options.genesis.members.length === 1 && member.identity?.peerDisks.size === 0) throw new MemberStop(wipedFailure);
     if (admission.isExcluded || (member.core?.status().commit ?? 0) > 0) return;
+    if (this.replacesWiped) throw new MemberStop(wipedFailure);
     admission.isExcluded = true;
     this.endLinks();
   }

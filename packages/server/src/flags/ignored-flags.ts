@@ -32,6 +32,7 @@ const rules: readonly (readonly [names: readonly string[], applies: (start: Star
   [['data-dir'], ({ flags }) => flags.storage === 'memory', '--storage is memory'],
   [['max-clock-drift'], ({ flags }) => flags.lease === undefined, '--read-lease is off'],
   [['heal-after'], ({ flags, isNode }) => !isNode && flags.standbys?.length === 0, 'there are no --standbys'],
+  [['self-repair-wiped'], ({ flags }) => flags.selfRepair === undefined, '--self-repair is off'],
   [['listen-client-urls'], ({ defaults }) => defaults.clientDoor === false, 'this service does not listen there'],
 ];
 

@@ -126,6 +126,11 @@ const clusterFlags: readonly FlagDefinition[] = [
     { default: defaultHealAfterMs, min: 100, max: 86_400_000 },
     'milliseconds that a voter must be unreachable before one of --standbys replaces it',
   ),
+  flagSwitch(
+    'self-repair',
+    'if the data is corrupt, have a healthy quorum replace this member, and keep the old files; set it on all members',
+  ),
+  flagSwitch('self-repair-wiped', 'with --self-repair, do the same if the data directory is empty or a stale copy'),
 ];
 
 const tuningFlags: readonly FlagDefinition[] = [

@@ -32,6 +32,8 @@ export interface MemberFlags {
   /** The names of learners that may replace a dead voter. Self-healing is off if this is absent or empty. */
   readonly standbys?: readonly string[];
   readonly healAfterMs?: number;
+  /** Present with `--self-repair`. `wiped` is true with `--self-repair-wiped`. */
+  readonly selfRepair?: { readonly wiped: boolean };
   readonly heartbeatMs: number;
   readonly electionTimeoutMs: number;
   /** The leader lease for reads. If absent, reads use no lease. */

@@ -68,6 +68,7 @@ export function resolveFlags(given: GivenFlags, schema: FlagSchema): ResolvedFla
     ...(list('preferred-leaders').length > 0 && { preferredLeaders: list('preferred-leaders') }),
     standbys: list('standbys'),
     healAfterMs: number('heal-after'),
+    ...(values.get('self-repair') === true && { selfRepair: { wiped: values.get('self-repair-wiped') === true } }),
     heartbeatMs: number('heartbeat-interval'),
     electionTimeoutMs: number('election-timeout'),
     ...(number('read-lease') > 0 && { lease: { durationMs: number('read-lease'), maxDrift: number('max-clock-drift') / 100 } }),

@@ -1,4 +1,4 @@
-import { failure } from '@quorate/interface';
+import { failure, isFailure } from '@quorate/interface';
 import type { CoreKind, Failure, Storage, Transport } from '@quorate/interface';
 import { isLoopback, readStored } from '@quorate/member/assembly';
 import { ownerOf } from '../bootstrap/owner-of.ts';
@@ -76,7 +76,9 @@ function exposureRefusal({ exposure }: Transport, flags: MemberFlags, logger: Lo
 /** Prevents an empty start beside data that the built-in storage has written, for example in a restore by another program. */
 async function bypassedData(storage: Storage, directory: string): Promise<Failure | undefined> {
   if (storage.readMember === undefined || ownerOf(directory) === undefined) return undefined;
-  if (must(await readStored(storage)).owner !== undefined) return undefined;
+  const stored = await readStored(storage);
+  // The start reports a storage that cannot be read, or repairs it.
+  if (isFailure(stored) || stored.owner !== undefined) return undefined;
   const text = `${directory} holds a member in the built-in storage, but this program's own storage is empty. Restore a backup with this program into another --data-dir, or choose another one to start empty.`;
   return failure('E_DATA_DIR', text, 78);
 }

@@ -19,7 +19,7 @@ const garbageShare = 1 / 8;
 /**
  * Lets the heap accumulate more garbage while the member is starting or busy. V8 counts buffers as heap growth and lets a small
  * heap grow by only 8 MiB, so a member would otherwise pause for a full collection after every 8 MiB of frames and records. The
- * setting affects the whole process, so embedded members do not use it.
+ * setting affects the whole process, so embedded members do not use it. Returns a function that ends the tuning.
  */
 export function tuneHeapHeadroom(
   startedReplica: () => Pick<Replica, 'status'> | undefined,
@@ -28,7 +28,7 @@ export function tuneHeapHeadroom(
     setFlag: setFlagsFromString,
   },
   memoryBytes: number = processMemory().totalBytes,
-): void {
+): () => void {
   let before = { movedBytes: 0, percent: 0 };
   const check = (): void => {
     const status = startedReplica()?.status();
@@ -45,7 +45,8 @@ export function tuneHeapHeadroom(
     before = { movedBytes, percent };
   };
   check();
-  setInterval(check, checkEveryMs).unref();
+  const timer = setInterval(check, checkEveryMs).unref();
+  return () => clearInterval(timer);
 }
 
 function movedBytesOf({ counters, snapshot, journal }: ReplicaStatus): number {

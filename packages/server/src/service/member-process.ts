@@ -5,8 +5,10 @@ import type { Failure, MemberId, Storage, Transport } from '@quorate/interface';
 import { clientLinkBounds, linkBounds, memberName } from '@quorate/replica';
 import type { Replica, ReplicaLimits, ReplicaOptions } from '@quorate/replica';
 import { limitMemory } from '@quorate/replica/internal';
+import type { RepairCheck } from '@quorate/replica/internal';
 import { createMetrics, assembleMember, forceNewCluster, resolveIdentity } from '@quorate/member/assembly';
 import type { IdentityRequest, MemberIdentity } from '@quorate/member/assembly';
+import type { SelfRepair } from '@quorate/member/internal';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { loadStorage, loadTransport } from '../bootstrap/load-parts.ts';
 import type { ProtocolParts, TransportOptions } from '../bootstrap/load-parts.ts';
@@ -35,6 +37,7 @@ import type {
   ServiceDefinition,
   StateMachineContext,
 } from './service-definition.ts';
+import { prepareRepair } from './service-repair.ts';
 import { failureOf, must } from './start-failures.ts';
 import { waitForHealth } from './wait-for-health.ts';
 import { processMemorySource } from './state-memory.ts';
@@ -53,7 +56,9 @@ interface Network {
   readonly clientTransport?: Transport;
 }
 
-type ReplicaParts = ProtocolParts & Partial<Network> & Pick<ReplicaOptions<never>, 'host' | 'transport' | 'storage' | 'onEvent'>;
+type ReplicaParts = ProtocolParts &
+  Partial<Network> &
+  Pick<ReplicaOptions<never>, 'host' | 'transport' | 'storage' | 'onEvent'> & { readonly checkRepair?: RepairCheck };
 
 /** The part of a definition that concerns the replicated state. */
 type StateDefinition = Pick<
@@ -77,27 +82,36 @@ export async function runMember(
   output: MemberOutput,
   parts: OwnParts,
 ): Promise<number> {
-  const run = new MemberProcess(definition, flags, output, parts);
+  let run = new MemberProcess(definition, flags, output, parts);
   const unwatch = watchProcess({
     stop: (signal) => run.stop(signal),
     crashed: (text) => run.fail(failure('E_INTERNAL', text, 70)),
   });
   try {
-    run.begin();
-    return await run.exit;
+    for (;;) {
+      run.begin();
+      const exit = await run.exit;
+      if (exit !== 'repair') return exit;
+      run = new MemberProcess(definition, flags, output, parts);
+    }
   } finally {
     unwatch();
   }
 }
 
 class MemberProcess {
-  readonly exit: Promise<number>;
+  /** Resolves with the exit code, or with `repair` if the member has closed everything in order to be started again. */
+  readonly exit: Promise<number | 'repair'>;
   readonly #definition: ServiceDefinition | NodeServiceDefinition;
   #flags: MemberFlags;
   readonly #output: MemberOutput;
   readonly #parts: OwnParts;
   readonly #host: NodeHost = nodeHost();
-  #finish: (code: number) => void = () => undefined;
+  #finish: (code: number | 'repair') => void = () => undefined;
+  #starting: Promise<void> | undefined;
+  #selfRepair: SelfRepair | undefined;
+  #isDamaged = false;
+  #endTuning: (() => void) | undefined;
   #replica: Replica | undefined;
   #running: Running | undefined;
   #onSync: ((durationMs: number) => void) | undefined;
@@ -118,7 +132,7 @@ class MemberProcess {
   }
 
   begin(): void {
-    this.#start().catch((error: unknown) => this.fail(failureOf(error)));
+    this.#starting = this.#start().catch((error: unknown) => this.#failOrRepair(failureOf(error)));
   }
 
   /** Shuts down gracefully at the first signal, transferring leadership first. Exits immediately at the second signal. */
@@ -132,7 +146,7 @@ class MemberProcess {
     this.#stopping = true;
     this.#output.logger.info('stopping', { signal });
     notifySystemd('STOPPING=1', this.#output.logger);
-    if (this.#ready) void this.#stopGracefully();
+    if (this.#ready && !this.#isDamaged) void this.#stopGracefully();
   }
 
   /** Ends the process immediately, after logging one line with the reason. Nothing more is written. */
@@ -144,7 +158,27 @@ class MemberProcess {
     this.#end(exit);
   }
 
-  #end(code: number): void {
+  #failOrRepair(failed: Failure): void {
+    const repair = this.#selfRepair;
+    if (this.#isDamaged) return;
+    if (this.#finished || this.#flags.forceNewCluster === true || repair?.covers(failed) !== true) return this.fail(failed);
+    this.#isDamaged = true;
+    this.#closeForRepair(repair, failed).catch((error: unknown) => this.fail(failureOf(error)));
+  }
+
+  async #closeForRepair(repair: SelfRepair, failed: Failure): Promise<void> {
+    if (!(await repair.noteFailure(failed))) return this.fail(failed);
+    this.#output.logger.error(`${failed.code}: ${failed.text.split('. ')[0]}. This member stops serving, and repairs itself.`);
+    await this.#starting;
+    await this.#closeListeners();
+    await this.#running?.stop(0);
+    // A start that has failed late leaves the storage open.
+    await new Promise((resolve) => this.#replica?.stop({ handOver: false, deadlineMs: 0 }, resolve));
+    this.#endTuning?.();
+    return this.#stopping ? this.fail(failed) : this.#end('repair');
+  }
+
+  #end(code: number | 'repair'): void {
     this.#finished = true;
     this.#finish(code);
   }
@@ -167,6 +201,7 @@ class MemberProcess {
     if (!this.#stopping)
       this.#listeners = [...this.#listeners, await openMetricsListener(service, this.#listeners, definition.version)];
     this.#ready = true;
+    if (this.#isDamaged) return;
     if (this.#stopping) void this.#stopGracefully();
     else {
       this.#announce(context);
@@ -209,9 +244,19 @@ class MemberProcess {
   }
 
   /** Starts a member's replica, or that of a node's directory. */
-  async #startReplica(state: StateDefinition, { storage, ...parts }: ReplicaParts): Promise<StartedReplica> {
+  async #startReplica(state: StateDefinition, { storage, checkRepair, ...parts }: ReplicaParts): Promise<StartedReplica> {
     const flags = this.#flags;
-    const request = identityRequestOf(flags, storage, this.#host, this.#output.logger, this.#loadPeerTransport);
+    const dial = (): Promise<Transport | Failure> =>
+      this.#loadPeerTransport({ listen: [], tls: flags.peerTls, curve: flags.peerCurve, ...linkBounds({}) });
+    const request = identityRequestOf(flags, storage, this.#host, this.#output.logger, dial);
+    this.#selfRepair = await prepareRepair(flags, request, {
+      core: parts.core,
+      service: this.#definition.name,
+      createStateMachine: (identity) => state.createStateMachine(this.#stateContext(identity)),
+      dial,
+      check: checkRepair,
+      isCanceled: () => this.#stopping,
+    });
     const identity = must(await this.#resolveIdentity(state, request, parts));
     const context = this.#stateContext(identity);
     this.#onSync = state.observeSyncs?.(context);
@@ -220,6 +265,7 @@ class MemberProcess {
       stateMachine: state.createStateMachine(context),
       clientGuard: parts.clientTransport && state.createClientGuard?.(context),
       service: this.#definition.name,
+      selfRepair: this.#selfRepair,
       graceMs: flags.electionTimeoutMs,
       snapshotCount: flags.snapshotCount,
       scrubIntervalMs: flags.scrubIntervalMs,
@@ -230,7 +276,7 @@ class MemberProcess {
     this.#replica = replica;
     limitMemory(replica, processMemorySource(), this.#host, { limitsOwnMemory: state.limitsOwnMemory === true });
     let started: Replica | undefined;
-    tuneHeapHeadroom(() => started);
+    this.#endTuning = tuneHeapHeadroom(() => started);
     const failed = await member.start(() => {
       this.#logStarted(replica);
       started = replica;
@@ -324,7 +370,7 @@ class MemberProcess {
     // A removed member's state is still valid, and it may yet have to answer the request that removed it, so its listeners close
     // gracefully.
     else if (event.failure.code === 'E_REMOVED') void this.#closeListeners().then(() => this.fail(event.failure));
-    else this.fail(event.failure);
+    else this.#failOrRepair(event.failure);
   };
 
   readonly #nameOf = (id: MemberId): string =>
@@ -387,10 +433,9 @@ function identityRequestOf(
   storage: Storage,
   host: NodeHost,
   logger: Logger,
-  load: LoadTransport,
+  dial: () => Promise<Transport | Failure>,
 ): IdentityRequest {
   const { name, initialAdvertisePeerUrls: peerUrls, initialClusterToken: token, initialCluster: cluster } = flags;
-  const forPeers = { listen: [], tls: flags.peerTls, curve: flags.peerCurve, ...linkBounds({}) };
   return {
     name,
     peerUrls,
@@ -399,7 +444,7 @@ function identityRequestOf(
     storage,
     host,
     checks: nodeChecks,
-    joinTransport: flags.initialClusterState === 'existing' ? () => load(forPeers) : undefined,
+    joinTransport: flags.initialClusterState === 'existing' ? dial : undefined,
     report: (text) => logger.warn(text),
   };
 }

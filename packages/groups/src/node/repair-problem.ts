@@ -1,0 +1,55 @@
+import type { Refusal } from '@quorate/replica/internal';
+import { isUp, survey } from '../admin/lookups.ts';
+import type { Observations } from '../controller/observations.ts';
+import type { GroupRecord } from '../directory/records.ts';
+import type { NodeId } from '../identifiers.ts';
+import { majority } from '../placement/requirements.ts';
+import type { ControlContext } from './control-context.ts';
+
+/**
+ * Calls `done` with the reason why a damaged node must not be replaced now, if there is one. All its replicas go with it, so each of their
+ * groups must be working without it. This node's copy of the directory must be current.
+ */
+export function repairProblem(
+  context: ControlContext | undefined,
+  node: NodeId,
+  done: (refusal: Refusal | undefined) => void,
+): void {
+  if (context === undefined) return done({ code: 'E_NOT_READY', text: 'this node is starting.' });
+  const { directory, host, electionTimeoutMs } = context;
+  if (directory.versionInForce < 2)
+    return done({
+      code: 'E_NOT_READY',
+      text: 'some nodes are not known to run a release that supports repairs. Upgrade and start each of them.',
+    });
+  // The new id would not be draining, and would be given replicas again.
+  if (directory.nodes.get(node)?.isDraining === true)
+    return done({ code: 'E_PLACEMENT', text: 'the node is draining. Remove it, or end the drain.' });
+  return survey(context, host.monotonicMs() + electionTimeoutMs, (seen) => {
+    if (seen.isReached(node))
+      return done({ code: 'E_NOT_READY', text: 'the node is still connected. If it runs twice, stop one process.' });
+    const needy = [...directory.groups.values()].filter(
+      (group) =>
+        group.seeding === undefined &&
+        group.replicas.some((one) => one.node === node) &&
+        !worksWithout(context, seen, group, node),
+    );
+    if (needy.length === 0) return done(undefined);
+    const names = needy.slice(0, 3).map(({ name }) => JSON.stringify(name));
+    const more = needy.length > 3 ? ` and ${needy.length - 3} more` : '';
+    const text = `these groups have no working quorum without the node: ${names.join(', ')}${more}. Start the nodes that are down. A group that has no other replica must be dropped, and restored from a backup.`;
+    return done({ code: 'E_NO_QUORUM', text });
+  });
+}
+
+/** A group in the middle of a move may have either set of voters, so both must have a quorum. */
+function worksWithout(context: ControlContext, seen: Observations, group: GroupRecord, damaged: NodeId): boolean {
+  const { votersNeeded = majority } = context.options.core;
+  const { leader, replicas } = seen.groupOf(group);
+  const hasQuorumWithout = (change: string): boolean => {
+    const voters = replicas.filter((replica) => replica.change !== change);
+    const working = voters.filter(({ node, isFailed }) => node !== damaged && isUp(context, node) && isFailed === false);
+    return working.length >= votersNeeded(voters.length);
+  };
+  return leader !== undefined && hasQuorumWithout('joining') && hasQuorumWithout('leaving');
+}

@@ -1,0 +1,48 @@
+import type { Host } from '@quorate/interface';
+import { pause } from '../bootstrap/ask-to-join.ts';
+import type { Ask } from '../bootstrap/ask-to-join.ts';
+import type { AssignedIdentity } from '../bootstrap/join-cluster.ts';
+
+/** Whom a damaged member asks, and for how long. */
+export interface RepairPetition {
+  readonly host: Host;
+  readonly urls: readonly string[];
+  readonly deadlineMs: number;
+  /** True for an empty storage, which may as well belong to a new member. It waits only while a member says that it should. */
+  readonly isTentative: boolean;
+  readonly isCanceled: () => boolean;
+  readonly report: (text: string) => void;
+}
+
+const retryMs = 200;
+const roundMs = 1000;
+
+/** The refusals that speak for the whole cluster. */
+const ofCluster = /^E_(?:NOT_MEMBER|MEMBER_EXISTS|QUOTA|PLACEMENT|TOO_LARGE): /u;
+/** The refusals that one member would repeat, while another may agree. */
+const ofMember = /^E_(?:PERMISSION|CLUSTER_ID|PROTOCOL|SERVICE|VERSION|TLS_IDENTITY|USAGE): /u;
+const notYet = /^E_(?:NO_QUORUM|CHANGE_IN_PROGRESS|NOT_READY): /u;
+
+/** Asks the members in turn for a new id. Resolves with the reason if the refusal is final or the time is up. */
+export async function askForRepair(petition: RepairPetition, ask: Ask): Promise<AssignedIdentity | string> {
+  const { host, urls, deadlineMs, isTentative, isCanceled, report } = petition;
+  const reasons = new Map<string, string>();
+  for (;;) {
+    const answers: string[] = [];
+    for (const url of urls) {
+      if (isCanceled()) return 'the member is stopping.';
+      const answer = (await ask(url, deadlineMs)) ?? 'no answer.';
+      if (typeof answer === 'object') return answer;
+      if (!isTentative && ofCluster.test(answer)) return `${url} refuses with ${answer}`;
+      if (answer !== reasons.get(url) && (!isTentative || notYet.test(answer)))
+        report(`self-repair: waiting, because of ${url}: ${answer}`);
+      reasons.set(url, answer);
+      answers.push(answer);
+      // The pause also lets the events of the last connection pass, so that they are not taken for the next answer.
+      await pause(host, retryMs);
+    }
+    const isOver = isTentative ? !answers.some((one) => notYet.test(one)) : answers.every((one) => ofMember.test(one));
+    if (isOver || host.monotonicMs() >= deadlineMs) return [...reasons].map(([url, reason]) => `${url}: ${reason}`).join(' ');
+    await pause(host, roundMs);
+  }
+}

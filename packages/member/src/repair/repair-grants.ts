@@ -1,0 +1,159 @@
+import type { Config, Hello, Host, MemberId, MemberInfo } from '@quorate/interface';
+import { advice } from '@quorate/interface/internal';
+import type { MemberRequest } from '@quorate/replica';
+import { targetRoleOf } from '@quorate/replica/internal';
+import type { Contacts, Refusal, RepairCheck } from '@quorate/replica/internal';
+import { isRepairable } from './repair-options.ts';
+import type { SelfRepairOptions } from './repair-options.ts';
+
+interface GrantParts {
+  readonly self: string;
+  readonly options: Required<SelfRepairOptions>;
+  readonly host: Host;
+  readonly report: (text: string) => void;
+  /** A node's check of its groups, which also knows whether all nodes support repairs. */
+  readonly check: RepairCheck | undefined;
+}
+
+/** What is known here about the member with one name. */
+interface History {
+  id: MemberId;
+  replacedAtMs?: number;
+  grantedId?: MemberId;
+  /** A damaged member has no link, but its request shows that its release supports repairs. */
+  hasAsked?: boolean;
+  lastRefusal?: string;
+}
+
+/** The healthy side of self-repair: it decides whether a damaged member gets a new id. */
+export class RepairGrants {
+  readonly counts: { granted: number; refused: number } = { granted: 0, refused: 0 };
+  private readonly parts: GrantParts;
+  private histories = new Map<string, History>();
+
+  constructor(parts: GrantParts) {
+    this.parts = parts;
+  }
+
+  /** Every member notes replacements, so that the limit holds whichever one is asked, even by a member that has lost its own record. */
+  noteMembers({ members }: Config): void {
+    const histories = new Map<string, History>();
+    for (const { id, name } of members.filter(stays)) {
+      const history = this.histories.get(name) ?? { id };
+      if (history.id !== id) Object.assign(history, { id, replacedAtMs: this.parts.host.monotonicMs() });
+      histories.set(name, history);
+    }
+    this.histories = histories;
+  }
+
+  screen(hello: Hello, config: Config, contacts: Contacts): Refusal | undefined {
+    const { name, cause } = requestOf(hello);
+    const named = config.members.filter((info) => info.name === name);
+    // The members of a new cluster ask each other before there is a quorum.
+    if (cause === '' && !named.some((info) => hasRun(info, contacts))) return notMember(name);
+    const history = this.histories.get(name);
+    if (history !== undefined) history.hasAsked = true;
+    if (isRepairable(cause, this.parts.options)) return undefined;
+    return {
+      code: 'E_PERMISSION',
+      text: `${this.parts.self} replaces only members with corrupt data. ${advice.allowWiped.operator}.`,
+    };
+  }
+
+  decide(hello: Hello, config: Config, contacts: Contacts, done: (step: MemberRequest | Refusal | undefined) => void): void {
+    const { name, peerUrls, member } = requestOf(hello);
+    this.noteMembers(config);
+    const own = config.members.find((info) => stays(info) && info.name === name);
+    if (own?.peerUrls.toSorted().join() !== peerUrls.toSorted().join()) return done(notMember(name));
+    // A learner that has never run has promised nothing, so a repeated request gets the same one.
+    if (own.id !== member && config.learners.includes(own.id) && !hasRun(own, contacts)) {
+      this.granted(hello, own.id);
+      return done(undefined);
+    }
+    const refusal = this.refusal(own, member, contacts) ?? this.obstacle(own, config, contacts);
+    if (refusal !== undefined) return done(refusal);
+    // One change adds and removes, because fixed quorum sizes may not fit one voter fewer.
+    const withRole = (role: string): (MemberId | { name: string; peerUrls: readonly string[] })[] =>
+      config.members
+        .filter(({ id }) => targetRoleOf(config, id) === role)
+        .map(({ id }) => (id === own.id ? { name, peerUrls } : id));
+    const swap = {
+      do: 'reconfigure',
+      voters: withRole('voter'),
+      learners: withRole('learner'),
+      expectedConfigId: config.id,
+    } as const;
+    return this.parts.check === undefined ? done(swap) : this.parts.check(own.id, (problem) => done(problem ?? swap));
+  }
+
+  refused(hello: Hello, { code, text }: Refusal): void {
+    const { name, cause } = requestOf(hello);
+    if (cause === '' && code === 'E_NOT_MEMBER') return;
+    this.counts.refused++;
+    const history = this.histories.get(name);
+    if (history === undefined || history.lastRefusal === code) return;
+    history.lastRefusal = code;
+    this.parts.report(`self-repair: ${name} asks to be replaced, but is refused with ${code}: ${text}`);
+  }
+
+  private granted(hello: Hello, id: MemberId): void {
+    const { name, cause } = requestOf(hello);
+    const history = this.histories.get(name);
+    if (history === undefined || history.grantedId === id) return;
+    Object.assign(history, { grantedId: id, lastRefusal: undefined });
+    this.counts.granted++;
+    this.parts.report(`self-repair: ${name} is replaced by member ${id.toString(16)}, because of ${cause || 'an empty storage'}`);
+  }
+
+  private refusal({ id, name }: MemberInfo, asker: MemberId, contacts: Contacts): Refusal | undefined {
+    const { host, options } = this.parts;
+    if (asker !== 0 && asker !== id)
+      return {
+        code: 'E_MEMBER_EXISTS',
+        text: `${name} is member ${id.toString(16)}, but the data is that of member ${asker.toString(16)}.`,
+      };
+    if (contacts.isLinked(id))
+      return { code: 'E_NOT_READY', text: `${name} is still connected. If it runs twice, stop one process.` };
+    const text = tooSoon(host.monotonicMs() - (this.histories.get(name)?.replacedAtMs ?? Number.NEGATIVE_INFINITY), options);
+    return text === undefined ? undefined : { code: 'E_QUOTA', text };
+  }
+
+  private obstacle(own: MemberInfo, { members }: Config, contacts: Contacts): Refusal | undefined {
+    const others = members.filter(({ name }) => name !== own.name);
+    const swapped = others.find((old) => !stays(old) && others.some((one) => stays(one) && one.name === old.name));
+    if (swapped !== undefined)
+      return { code: 'E_CHANGE_IN_PROGRESS', text: `${swapped.name} is being replaced, and must catch up first.` };
+    const supports = ({ id, name }: MemberInfo): boolean =>
+      name === this.parts.self || contacts.takesRepairs(id) || this.histories.get(name)?.hasAsked === true;
+    const unknown = others.filter((info) => stays(info) && hasRun(info, contacts) && !supports(info)).map(({ name }) => name);
+    if (unknown.length === 0 || this.parts.check !== undefined) return undefined;
+    return {
+      code: 'E_NOT_READY',
+      text: `not known to run a release that supports repairs: ${unknown.join(', ')}. Upgrade and start, or remove, each of them.`,
+    };
+  }
+}
+
+/** Returns why a member that was replaced `agoMs` ago is not replaced again, or undefined if it may be. */
+export function tooSoon(agoMs: number, { minIntervalMs }: Required<SelfRepairOptions>): string | undefined {
+  // The wall clock may have been set back.
+  if (agoMs < 0 || agoMs >= minIntervalMs) return undefined;
+  const minutes = (ms: number): number => Math.ceil(ms / 60_000);
+  return `it was already replaced ${minutes(agoMs)} min ago, so its disk may be bad. The next repair is possible in ${minutes(minIntervalMs - agoMs)} min.`;
+}
+
+function requestOf({ presence, join }: Hello): { name: string; peerUrls: readonly string[]; cause: string; member: MemberId } {
+  return { name: '', peerUrls: [], cause: '', member: 0, ...presence, ...join?.repair };
+}
+
+function stays({ becomes }: MemberInfo): boolean {
+  return becomes?.leaves !== true;
+}
+
+function hasRun({ id, diskId }: MemberInfo, contacts: Contacts): boolean {
+  return diskId !== '' || contacts.hasRun(id) || contacts.isLinked(id);
+}
+
+function notMember(name: string): Refusal {
+  return { code: 'E_NOT_MEMBER', text: `the cluster has no member ${name} with these peer URLs.` };
+}

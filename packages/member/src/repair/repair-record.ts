@@ -1,0 +1,36 @@
+import { failure, isFailure } from '@quorate/interface';
+import type { Failure, RepairRecord, Storage } from '@quorate/interface';
+import { advice } from '@quorate/interface/internal';
+import type { AssignedIdentity } from '../bootstrap/join-cluster.ts';
+
+/** The record of a member that has never been repaired. */
+export const noRepairs: RepairRecord = { count: 0, lastAtMs: 0, peerUrls: [] };
+
+/** Reads a storage's record of repairs. */
+export async function readRepairRecord(storage: Storage): Promise<RepairRecord | Failure> {
+  const stored = await new Promise<RepairRecord | Failure | undefined>((resolve) =>
+    storage.readRepair ? storage.readRepair(resolve) : resolve(undefined),
+  );
+  return stored ?? noRepairs;
+}
+
+/** Replaces the record. The storage must have `writeRepair`. */
+export function writeRepairRecord(storage: Storage, record: RepairRecord): Promise<Failure | undefined> {
+  return new Promise((resolve) => storage.writeRepair?.(record, resolve));
+}
+
+/** Returns the identity that a repair has assigned to an empty storage, if any. One that a repair has only begun to empty is refused. */
+export async function repairedIdentity(storage: Storage): Promise<AssignedIdentity | Failure | undefined> {
+  const record = await readRepairRecord(storage);
+  if (isFailure(record)) return record;
+  if (record.pending === undefined) return record.assigned;
+  return failure(record.pending.code, `the repair of this member has not finished. ${advice.finishRepair.operator}.`, 65);
+}
+
+/** Forgets an unfinished repair, because the member has started all the same. */
+export async function forgetRepair(storage: Storage): Promise<Failure | undefined> {
+  const record = await readRepairRecord(storage);
+  if (isFailure(record)) return record;
+  const { pending, assigned, ...lasting } = record;
+  return (pending ?? assigned) === undefined ? undefined : writeRepairRecord(storage, lasting);
+}

@@ -1,0 +1,212 @@
+import { failure, isFailure } from '@quorate/interface';
+import type { Config, CoreKind, Failure, RepairRecord, StateMachine, Transport } from '@quorate/interface';
+import { advice } from '@quorate/interface/internal';
+import type { RepairCheck, RepairHandler } from '@quorate/replica/internal';
+import { withAsker } from '../bootstrap/ask-to-join.ts';
+import type { AssignedIdentity } from '../bootstrap/join-cluster.ts';
+import type { IdentityRequest } from '../bootstrap/member-identity.ts';
+import { newDiskId } from '../bootstrap/member-ids.ts';
+import { readStored, unsupported } from '../bootstrap/stored-member.ts';
+import { askForRepair } from './ask-for-repair.ts';
+import { findDamage } from './find-damage.ts';
+import { RepairGrants, tooSoon } from './repair-grants.ts';
+import { isRepairable, resolveRepairOptions } from './repair-options.ts';
+import type { SelfRepairOptions } from './repair-options.ts';
+import { noRepairs, readRepairRecord, writeRepairRecord } from './repair-record.ts';
+
+/** What self-repair needs to know about the program, besides the member's identity request. */
+export interface RepairSetup {
+  readonly options: true | SelfRepairOptions;
+  readonly core: Pick<CoreKind<never>, 'protocol' | 'formatVersion' | 'abilities'>;
+  readonly service: string;
+  readonly stateMachine: Pick<StateMachine, 'name' | 'version'>;
+  /** Creates a transport that only dials. */
+  readonly dial: () => Promise<Transport | Failure>;
+  readonly check?: RepairCheck | undefined;
+  readonly isCanceled?: () => boolean;
+}
+
+type Pending = NonNullable<RepairRecord['pending']>;
+
+/**
+ * The self-repair of one start of a member. Each step is durable before the next: the damage is recorded, so that the old id does not start
+ * again; the cluster commits a learner in its place; the old data is set aside; and the new identity is recorded. After a crash the member asks
+ * again, gets the same learner, and goes on.
+ */
+export class SelfRepair {
+  /** Serves the requests of other members. */
+  readonly handler: RepairHandler;
+  private readonly request: IdentityRequest;
+  private readonly setup: RepairSetup;
+  private readonly options: Required<SelfRepairOptions>;
+  private readonly grants: RepairGrants;
+  private record = noRepairs;
+  /** True if the storage holds a pending repair that was dropped. */
+  private isOutdated = false;
+
+  constructor(request: IdentityRequest, setup: RepairSetup) {
+    const { name: self, host, report, token } = request;
+    const options = resolveRepairOptions(setup.options);
+    const grants = new RepairGrants({ self, options, host, report, check: setup.check });
+    this.request = request;
+    this.setup = setup;
+    this.options = options;
+    this.grants = grants;
+    this.handler = {
+      token,
+      replacesWiped: options.wiped,
+      status: () => ({ own: this.record.count, lastAtMs: this.record.lastAtMs, ...grants.counts }),
+      screen: (...given) => grants.screen(...given),
+      decide: (...given) => grants.decide(...given),
+      refused: (...given) => grants.refused(...given),
+    };
+  }
+
+  /** Has the member replaced if that is due, before its identity is resolved. With `examines`, it reads all data to find out. */
+  async prepare({
+    examines,
+    isForced,
+  }: {
+    readonly examines: boolean;
+    readonly isForced: boolean;
+  }): Promise<Failure | undefined> {
+    const { storage, checks } = this.request;
+    const { protocol, abilities } = this.setup.core;
+    if (!abilities.reconfigure)
+      return failure('E_USAGE', `self-repair needs membership changes, which ${protocol} does not support.`, 64);
+    const record =
+      unsupported('self-repair', storage, 'readRepair', 'writeRepair', 'setAside') ?? (await readRepairRecord(storage));
+    if (isFailure(record)) return record;
+    // A repair is dropped if the options no longer allow it.
+    const { pending, ...rest } = record;
+    this.record = pending !== undefined && isRepairable(pending.code, this.options) && !isForced ? record : rest;
+    this.isOutdated = pending !== this.record.pending;
+    // A forced start is for a cluster that has no quorum to ask.
+    if (isForced) return undefined;
+    const stored = await readStored(storage, checks);
+    if (this.record.pending === undefined) {
+      const damage = isFailure(stored)
+        ? stored
+        : examines && stored.owner !== undefined
+          ? await this.examine(stored.owner)
+          : undefined;
+      if (damage !== undefined) await this.noteFailure(damage);
+    }
+    const urls = this.urlsToAsk(isFailure(stored) ? undefined : stored.genesis);
+    if (this.record.pending !== undefined) return this.repair(this.record.pending, urls);
+    const isEmpty = !isFailure(stored) && stored.owner === undefined && record.assigned === undefined;
+    if (!isEmpty || !this.options.wiped || urls.length === 0) return undefined;
+    const answer = await this.ask(undefined, urls);
+    return typeof answer === 'string' ? undefined : isFailure(answer) ? answer : this.adopt(answer);
+  }
+
+  /** True if a failure with this code calls for a repair. */
+  covers({ code }: Failure): boolean {
+    return isRepairable(code, this.options);
+  }
+
+  /** Records a failure that calls for a repair, which the next `prepare` then carries out. Returns false if it has not. */
+  async noteFailure(failed: Failure): Promise<boolean> {
+    if (!this.covers(failed)) return false;
+    const { storage, host } = this.request;
+    // The identity in a wiped storage is made up from the options, and says nothing about the member.
+    const stored = failed.code === 'E_MEMBER_WIPED' ? undefined : await readStored(storage);
+    const { member = 0, clusterId = '' } = (isFailure(stored) ? undefined : stored?.owner) ?? {};
+    const { assigned: _, ...lasting } = this.record;
+    const pending = { code: failed.code, text: failed.text, atMs: Math.floor(host.wallMs()), member, clusterId };
+    return this.save({ ...lasting, pending });
+  }
+
+  /** Must be given the running member's configuration, at its start and after each change. */
+  noteMembers(config: Config): void {
+    this.grants.noteMembers(config);
+    const { assigned, ...lasting } = this.record;
+    const peerUrls = this.othersIn(config.members);
+    if (this.isOutdated || assigned !== undefined || peerUrls.join() !== lasting.peerUrls.join())
+      void this.save({ ...lasting, peerUrls });
+  }
+
+  private examine({
+    clusterId,
+    member,
+    name,
+  }: {
+    clusterId: string;
+    member: number;
+    name: string;
+  }): Promise<Failure | undefined> {
+    const { core, service, stateMachine } = this.setup;
+    const { protocol, formatVersion } = core;
+    const machine = { service, name: stateMachine.name };
+    return findDamage(this.request.storage, {
+      clusterId,
+      member,
+      name,
+      protocol,
+      formatVersion,
+      machine,
+      newDiskId: newDiskId(this.request.host),
+    });
+  }
+
+  private async repair(pending: Pending, urls: readonly string[]): Promise<Failure | undefined> {
+    const { storage, host, report } = this.request;
+    const { code, text, atMs } = pending;
+    const refused = (why: string): Failure => failure(code, `${text} Self-repair is not possible: ${why}`, 65);
+    const obstacle = this.record.count > 0 ? tooSoon(host.wallMs() - this.record.lastAtMs, this.options) : undefined;
+    if (obstacle !== undefined) return refused(obstacle);
+    if (urls.length === 0) return refused(`${advice.nobodyToAsk.operator}.`);
+    report(`self-repair: asking the other members to replace this one, because of ${code}: ${text.split('. ')[0]}`);
+    const answer = await this.ask(pending, urls);
+    if (typeof answer === 'string') return refused(answer);
+    if (isFailure(answer)) return answer;
+    const problem = await new Promise<Failure | undefined>((resolve) => storage.setAside?.(atMs, resolve));
+    if (problem !== undefined) return problem;
+    report(`self-repair: the old data is kept as damaged-${atMs}`);
+    return this.adopt(answer);
+  }
+
+  private async ask(pending: Pending | undefined, urls: readonly string[]): Promise<AssignedIdentity | string | Failure> {
+    const { request, setup } = this;
+    const { host, report } = request;
+    const { core, service, stateMachine, isCanceled = () => false } = setup;
+    const transport = await setup.dial();
+    if (isFailure(transport)) return transport;
+    const repair = { cause: pending?.code ?? '', member: pending?.member ?? 0, clusterId: pending?.clusterId ?? '', service };
+    const deadlineMs = host.monotonicMs() + this.options.timeoutMs;
+    return withAsker(request, { urls, protocol: core.protocol, stateMachine, repair }, transport, (ask) =>
+      askForRepair({ host, urls, deadlineMs, isTentative: pending === undefined, isCanceled, report }, ask),
+    );
+  }
+
+  private async adopt(assigned: AssignedIdentity): Promise<Failure | undefined> {
+    const { storage, host, report } = this.request;
+    const peerUrls = this.othersIn(assigned.genesis.members);
+    this.record = { count: this.record.count + 1, lastAtMs: host.wallMs(), peerUrls, assigned };
+    const problem = await writeRepairRecord(storage, this.record);
+    if (problem === undefined)
+      report(`self-repair: this is now member ${assigned.self.toString(16)}, which copies the data from the others`);
+    return problem;
+  }
+
+  private async save(record: RepairRecord): Promise<boolean> {
+    this.record = record;
+    this.isOutdated = false;
+    const problem = await writeRepairRecord(this.request.storage, record);
+    if (problem !== undefined)
+      this.request.report(`self-repair: cannot write the record of repairs: ${problem.code}: ${problem.text}`);
+    return problem === undefined;
+  }
+
+  /** The options may name members that have moved since the record was written, so both count. */
+  private urlsToAsk(genesis: Config | undefined): readonly string[] {
+    const { cluster, join, peerUrls } = this.request;
+    const given = [...this.othersIn(cluster), ...(join?.urls ?? [])];
+    const known = this.record.peerUrls.length > 0 ? this.record.peerUrls : this.othersIn(genesis?.members ?? []);
+    return [...new Set([...known, ...given])].filter((url) => !peerUrls.includes(url));
+  }
+
+  private othersIn(members: readonly { readonly name: string; readonly peerUrls: readonly string[] }[]): string[] {
+    return [...new Set(members.filter(({ name }) => name !== this.request.name).flatMap(({ peerUrls }) => peerUrls))];
+  }
+}

@@ -1,0 +1,42 @@
+import type { Config, Hello, MemberId } from '@quorate/interface';
+import type { MemberRequest } from './member-calls.ts';
+import type { Refusal } from './plan-change.ts';
+
+/** What a member knows about another one from its own links. */
+export interface Contacts {
+  /** True if the member has ever connected, so that it has had a storage. */
+  hasRun(id: MemberId): boolean;
+  isLinked(id: MemberId): boolean;
+  /** True if the member's latest hello to this process said that its release supports repairs. */
+  takesRepairs(id: MemberId): boolean;
+}
+
+/** The repairs that a member has had, and has served. */
+export interface RepairStatus {
+  /** How often this member has been replaced, according to its storage. */
+  readonly own: number;
+  /** The wall-clock time of the last of those in milliseconds, or 0. */
+  readonly lastAtMs: number;
+  /** The replacements that this process has granted to other members. */
+  readonly granted: number;
+  /** The requests that it has refused or put off. A waiting member asks about once a second. */
+  readonly refused: number;
+}
+
+/** Decides on the requests of damaged members to be replaced. `@quorate/member` implements it for the option `selfRepair`. */
+export interface RepairHandler {
+  /** The cluster token that a request must carry. */
+  readonly token: string;
+  /** If true, this member fails with `E_MEMBER_WIPED` instead of withdrawing, so that it can be replaced. */
+  readonly replacesWiped: boolean;
+  status(): RepairStatus;
+  /** Returns a refusal that needs no quorum, if there is one. `config` may be outdated. */
+  screen(hello: Hello, config: Config, contacts: Contacts): Refusal | undefined;
+  /** Calls `done` with a membership change, a refusal, or nothing if the current configuration has a new id for the asker. */
+  decide(hello: Hello, config: Config, contacts: Contacts, done: (step: MemberRequest | Refusal | undefined) => void): void;
+  /** Is told of each refusal that is sent, including those of the leader. */
+  refused(hello: Hello, refusal: Refusal): void;
+}
+
+/** Calls `done` with the reason why the data of this member of a directory must not be given up now, if there is one. */
+export type RepairCheck = (member: MemberId, done: (refusal: Refusal | undefined) => void) => void;
