@@ -610,6 +610,9 @@ importers:
         specifier: workspace:^
         version: link:../../packages/testing
     devDependencies:
+      '@quorate/member':
+        specifier: workspace:^
+        version: link:../../packages/member
       '@quorate/multi-paxos':
         specifier: workspace:^
         version: link:../../packages/multi-paxos

@@ -59,6 +59,7 @@ export { frameHead, frameTypes, parseFrame } from './network/frame.ts';
 export type { Frame, FrameType } from './network/frame.ts';
 export type { Disk, Host } from './host.ts';
 export type { ExpectedIdentity, Identity, ScrubEvent, Storage, StorageMark, StoredMember } from './storage/storage.ts';
+export type { RepairRecord } from './storage/repair.ts';
 export type { ReplicaStorage, SharedStorage, StoredReplica } from './storage/shared-storage.ts';
 export { at, invariant, InvariantViolation } from './validation/invariant.ts';
 export { emptyRecovered } from './storage/journal.ts';

@@ -374,6 +374,7 @@ export class MemberRuntime<M> implements Replica {
       },
       ...this.versions.status(),
       ...member.memory.status(),
+      ...(member.options.repairs && { repairs: member.options.repairs.status() }),
       differing: this.comparison.differing,
       links: [...this.links.status(), ...(this.clientServer?.status() ?? [])],
       troubles: this.links.problems(),

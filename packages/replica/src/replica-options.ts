@@ -18,6 +18,7 @@ import type { ClientGuard } from './clients/client-guard.ts';
 import { machineProblems } from './apply/machine-problems.ts';
 import { announcedRules, preferenceProblems } from './membership/announced-options.ts';
 import type { NewMember } from './membership/member-calls.ts';
+import type { RepairHandler } from './membership/repair-handler.ts';
 import type { ReplicaEvent } from './replica-event.ts';
 import { defaultReplicaLimits, derivedLimits } from './replica-limits.ts';
 import type { ReplicaLimits } from './replica-limits.ts';
@@ -82,6 +83,8 @@ export interface ReplicaOptions<M> {
   readonly advertiseClientUrl?: string | undefined;
   /** Lets a process add itself to the cluster by asking this member. Default: such requests are refused. */
   readonly allowJoin?: JoinRules | undefined;
+  /** Serves damaged members that ask to be replaced. Default: such requests are refused. */
+  readonly repairs?: RepairHandler | undefined;
   /** Returns the id for an added member, which no member may ever have had. Default: 48 random bits. */
   readonly newMemberId?: (member: NewMember) => MemberId;
   /**
@@ -254,6 +257,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     preferredLeaders: undefined,
     advertiseClientUrl: undefined,
     allowJoin: undefined,
+    repairs: undefined,
     newMemberId: undefined,
     shared: undefined,
     graceMs: 1000,
@@ -290,6 +294,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     },
     ...announcedRules,
     allowJoin: { words: 'an object with a token', accepts: (value) => typeof (value as Partial<JoinRules>).token === 'string' },
+    repairs: { having: ['decide'] },
     newMemberId: { type: 'function' },
     newDiskId: text,
     newLifeId: countOrNone,

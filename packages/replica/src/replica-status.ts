@@ -9,6 +9,7 @@ import type {
   ReadReport,
   RoleChange,
 } from '@quorate/interface';
+import type { RepairStatus } from './membership/repair-handler.ts';
 
 /** The lifecycle state of a member. */
 export type ReplicaState = 'created' | 'starting' | 'running' | 'stopping' | 'stopped' | 'failed';
@@ -71,6 +72,8 @@ export interface ReplicaStatus {
   /** The known reasons why links to members are down. */
   readonly troubles: readonly LinkProblem[];
   readonly sessions: number;
+  /** The repairs that this member has had and served. Absent without the option `selfRepair`. */
+  readonly repairs?: RepairStatus;
   /**
    * The estimated memory of the state, and the lowest limit of any member: for the heap or for all memory, whichever is closer. A full
    * state refuses to grow with `E_QUOTA`. Absent unless `@quorate/server` runs the member.

@@ -11,6 +11,7 @@ import type {
   IncarnationHistory,
   QuorumSizes,
   ScrubEvent,
+  RepairRecord,
   SnapshotStore,
   Storage,
   StorageMark,
@@ -26,6 +27,8 @@ import { inOrder } from './io/loop.ts';
 import { encodeGenesis, readMember, writeGenesis, writeMark } from './identity/member-record.ts';
 import { resolveFileStorageOptions } from './options.ts';
 import type { FileStorageOptions } from './options.ts';
+import { readRepair, writeRepair } from './repair/repair-file.ts';
+import { setAside } from './repair/set-aside.ts';
 import { DiskReserve } from './reserve/disk-reserve.ts';
 import { reservedDisk } from './reserve/reserved-disk.ts';
 import { Scrub } from './scrub/scrub.ts';
@@ -98,6 +101,30 @@ export class FileStorage implements Storage {
       if (!isFailure(member) && member.genesis !== undefined)
         this.#smallFiles.remember('genesis.json', encodeGenesis(member.genesis, this.#options.disk.crc32));
       finish(member);
+    });
+  }
+
+  readRepair(done: (record: RepairRecord | undefined | Failure) => void): void {
+    readRepair(this.#options.disk, this.#options.directory, this.#begin(done));
+  }
+
+  writeRepair(record: RepairRecord, done: Done): void {
+    this.#rewriteLocked(done, (finish) => writeRepair(this.#options.disk, this.#options.directory, record, finish));
+  }
+
+  setAside(label: number, done: Done): void {
+    invariant(!this.#locked, 'the storage must be closed');
+    this.#rewriteLocked(done, (finish) => setAside(this.#options.disk, this.#options.directory, label, finish));
+  }
+
+  /** Like `#rewrite`, but a closed storage takes the lock meanwhile. */
+  #rewriteLocked(done: Done, write: (finish: Done) => void): void {
+    const { directory, disk } = this.#options;
+    const lock = `${directory}/lock`;
+    this.#rewrite(done, (finish) => {
+      if (this.#locked) return write(finish);
+      const writeAndUnlock = (next: Done): void => write((failed) => disk.unlock(lock, (stuck) => next(failed ?? stuck)));
+      inOrder([(next) => disk.makeDirectory(directory, next), (next) => disk.lock(lock, next), writeAndUnlock], finish);
     });
   }
 

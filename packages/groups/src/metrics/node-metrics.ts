@@ -1,7 +1,7 @@
 import { createMetrics } from '@quorate/member/assembly';
 import type { MetricLabels, MetricSample } from '@quorate/member/assembly';
 import type { ReplicaCounters, ReplicaStatus } from '@quorate/replica';
-import { memorySamples } from '@quorate/member/internal';
+import { memorySamples, repairSamples } from '@quorate/member/internal';
 import { nodesSeenBy } from '../admin/lookups.ts';
 import { Observations } from '../controller/observations.ts';
 import { reportOf } from '../controller/reporter.ts';
@@ -38,6 +38,7 @@ export function nodeMetrics(context: NodeContext): () => string {
   const metrics = createMetrics();
   metrics.collect(() => clusterSamples(context));
   metrics.collect(() => memorySamples(context.memory?.budget.status()));
+  metrics.collect(() => repairSamples(context.directoryReplica.status().repairs, 'quorate_node'));
   metrics.collect(function* () {
     const hosted = [...replicas.all()];
     const statuses = hosted.flatMap((one) => (ended.has(one) ? [] : (one.replica?.status() ?? [])));

@@ -43,6 +43,11 @@ export const advice = {
     member: 'start it without data and with the option "existing"',
   },
 
+  // Self-repair
+  allowRepair: { operator: 'Start it with --self-repair', member: 'Open it with the option "selfRepair"' },
+  allowWiped: { operator: 'Give it --self-repair-wiped too', member: 'Give it { selfRepair: { wiped: true } } too' },
+  finishRepair: { operator: 'To finish it, pass --self-repair', member: 'To finish it, pass the option "selfRepair"' },
+
   // The list of members
   nobodyToAsk: { operator: '--initial-cluster names no other member to ask', member: '"members" names no other member to ask' },
   nobodyReached: {

@@ -37,6 +37,8 @@ export interface Presence {
   readonly takesLearners?: boolean;
   /** Set beside `Hello.join` by a process that must stay a learner until it is promoted. */
   readonly joinsAsLearner?: boolean;
+  /** True if the member understands `Hello.join.repair`, whether or not it allows it. An older release would take it for a join. */
+  readonly takesRepairs?: boolean;
 }
 
 /** Announces the latest committed configuration that the sender knows. The encoded configuration follows as raw bytes. */

@@ -4,6 +4,7 @@ import type { Failure } from '../errors.ts';
 import type { Journal } from './journal.ts';
 import type { IncarnationHistory } from './incarnations.ts';
 import type { MachineName } from './machine-name.ts';
+import type { RepairRecord } from './repair.ts';
 import type { SnapshotStore } from './snapshot.ts';
 import type { MemberId } from '../identifiers.ts';
 
@@ -90,6 +91,20 @@ export interface Storage {
   readMember?(done: (member: StoredMember | Failure) => void): void;
   /** Durably records the configuration that this member starts with. It applies until the log contains a later one. */
   rememberGenesis?(genesis: Config, done: (failure?: Failure) => void): void;
+  /**
+   * Reads what `writeRepair` last stored, or undefined if there is nothing readable.
+   *
+   * `readRepair`, `writeRepair` and `setAside` are optional as a group; the option `selfRepair` needs them. The first two must work whether
+   * or not the storage is open. The last two fail with `E_DATA_LOCKED` if it is open elsewhere.
+   */
+  readRepair?(done: (record: RepairRecord | undefined | Failure) => void): void;
+  /** Durably replaces the record of repairs. */
+  writeRepair?(record: RepairRecord, done: (failure?: Failure) => void): void;
+  /**
+   * Durably empties a closed storage except for the record of repairs, and keeps the old data under `label` in place of any earlier one.
+   * The identity must go first. After a crash, a call with the same label completes the work.
+   */
+  setAside?(label: number, done: (failure?: Failure) => void): void;
   /** Durably sets or clears one mark. */
   setMark?(mark: StorageMark, isSet: boolean, done: (failure?: Failure) => void): void;
   /**
