@@ -2,6 +2,7 @@ import { ConsensusError } from '@quorate/interface';
 import type { GroupInfo } from '@quorate/groups';
 import { catchUp, joinCallbacks, partitionMachineKey, propose } from '@quorate/groups/assembly';
 import type { DirectoryCommand, PartitionRecord, SpaceId, SpaceRecord, Until } from '@quorate/groups/assembly';
+import { RestoreRegistry } from '../backups/restore-registry.ts';
 import { finalError, notApplied } from '../errors.ts';
 import type { Done } from '../errors.ts';
 import type { Reply } from '../format/replies.ts';
@@ -27,10 +28,12 @@ export interface PartitionReport {
 
 /** The calls that create, change and drop spaces, in callback form. Their arguments must be valid; `SpaceCalls` describes them. */
 export class SpaceAdmin {
+  readonly restores: RestoreRegistry;
   private readonly context: RoutingContext;
 
   constructor(context: RoutingContext) {
     this.context = context;
+    this.restores = new RestoreRegistry(context.node);
   }
 
   create(space: Fields<'createSpace'>, until: Until, done: Done<SpaceRecord>): void {
@@ -129,7 +132,7 @@ export class SpaceAdmin {
     });
   }
 
-  private settingsRefusal(settings: string, current: SpaceRecord | undefined): ConsensusError | undefined {
+  settingsRefusal(settings: string, current: SpaceRecord | undefined): ConsensusError | undefined {
     if (settings.length <= (current?.settings.length ?? smallSettingsLength)) return undefined;
     const full = this.context.node.memory?.nodeWithoutRoomForSettings(current === undefined);
     if (full === undefined) return undefined;
