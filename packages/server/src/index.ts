@@ -29,6 +29,8 @@ export type { NodeHost } from '@quorate/host/node';
 // Embedding a node, which runs many groups.
 export { openNode } from './embed/open-node.ts';
 export type { GroupNode, NodeOptions } from './embed/open-node.ts';
+export type { SpaceBackupOptions, SpaceRestoreOptions } from './backup/node-backups.ts';
+export type { BackupSpace } from './backup/space-summary.ts';
 export type { Group, Machines, Placement, StateGroup } from '@quorate/groups';
 export type { ByteRecordKind, RecordKind, RecordKinds, Space, Step } from '@quorate/shards';
 

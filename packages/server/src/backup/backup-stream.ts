@@ -85,7 +85,7 @@ export async function openBackup(
  * Writes a backup to a stream, such as an HTTP response, and ends the stream. On an error it destroys the stream and rejects; the
  * code is `E_TIMEOUT` if the receiver read nothing for a minute.
  */
-export async function sendBackup(backup: BackupStream, target: Writable): Promise<void> {
+export async function sendBackup(backup: Omit<BackupStream, 'info'>, target: Writable): Promise<void> {
   const stalled = new AbortController();
   const timer = setTimeout(() => stalled.abort(), stallMs);
   async function* watched(): AsyncGenerator<Uint8Array, void> {

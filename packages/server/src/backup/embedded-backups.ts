@@ -14,16 +14,20 @@ import type { PlainMachine } from '@quorate/member/assembly';
 import type { StateDefinition } from '@quorate/member';
 import { checkBackup, withBackup } from './backup-file.ts';
 import type { BackupReader } from './backup-file.ts';
+import { spacesMachine } from './backup-format.ts';
 import type { BackupInfo } from './backup-format.ts';
 import { seedOf } from './seed-of.ts';
 import { openBackup, sendBackup } from './backup-stream.ts';
 import type { BackupOptions, BackupStream } from './backup-stream.ts';
 import type { LoadedBackup } from './backup-definition.ts';
+import type { BackupSpace } from './space-summary.ts';
 
 /** A backup file that has passed its checks. */
 export interface VerifiedBackup extends BackupInfo {
   /** The checksum that ends the file, in hexadecimal. */
   readonly sha256: string;
+  /** Present for a backup of spaces. */
+  readonly spaces?: readonly BackupSpace[];
 }
 
 /** The result of {@link restoreBackup}. */
@@ -56,15 +60,24 @@ export async function saveTo(target: string | Writable, open: () => Promise<Back
 
 /**
  * Verifies the checksum of a backup file. Given `state` or a new `stateMachine`, it also checks that this program can restore the
- * backup. Rejects with an error whose `code` is `E_BACKUP_FILE`, `E_BACKUP_DAMAGED`, `E_BACKUP_FOREIGN` or `E_VERSION`.
+ * backup. Of a backup of spaces it checks every slice, and lists the spaces. Rejects with an error whose `code` is `E_BACKUP_FILE`, `E_BACKUP_DAMAGED`, `E_BACKUP_FOREIGN` or `E_VERSION`.
  */
 export async function verifyBackup<State extends object, Command, Reply>(
   path: string,
   program?: { readonly state: StateDefinition<State, Command, Reply> } | { readonly stateMachine: StateMachine },
 ): Promise<VerifiedBackup> {
-  if (program === undefined) return verified(await onFile(path, checkBackup));
+  if (program === undefined) return onFile(path, verifyAlone);
   const given = resolveDefinition(program, 'verifyBackup');
   return load(path, given.state === undefined ? given.stateMachine : plainMachine(given.state), verified);
+}
+
+async function verifyAlone(path: string): Promise<VerifiedBackup> {
+  const backup = verified(await checkBackup(path));
+  if (backup.stateMachine !== spacesMachine.name) return backup;
+  // Loaded on demand, so that a program with plain members starts no slower for it.
+  const { withSpaceBackup } = await import('./read-space-backup.ts');
+  const { summarize } = await import('./space-summary.ts');
+  return withSpaceBackup(path, backup.service, summarize);
 }
 
 /**
@@ -131,7 +144,7 @@ export function verified({ info, sha256 }: Pick<LoadedBackup, 'info' | 'sha256'>
   return { ...info, sha256 };
 }
 
-async function onFile<T>(path: unknown, use: (path: string) => Promise<T>): Promise<T> {
+export async function onFile<T>(path: unknown, use: (path: string) => Promise<T>): Promise<T> {
   if (typeof path !== 'string' || path === '') throw argumentError('the path of a backup must be a non-empty string.');
   try {
     return await use(path);

@@ -15,7 +15,7 @@ export interface SpaceBackup {
   readonly info: BackupInfo;
   readonly spaces: readonly SavedSpace[];
   /** Passes the slices to `take`, one at a time, and then verifies the checksum and resolves with it. Call it once. */
-  readSlices(take: (slice: SavedSlice) => unknown): Promise<string>;
+  readonly readSlices: (take: (slice: SavedSlice) => unknown) => Promise<string>;
 }
 
 /** Verifies the checksum of a backup file of spaces, and calls `use` while the file is open. */

@@ -1,15 +1,17 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { toPromise } from '@quorate/replica';
+import type { CallOptions } from '@quorate/replica';
 import { definitionFrames, sliceFrame, sliceQuery } from '@quorate/shards/internal';
-import type { Page, SpaceImage } from '@quorate/shards/internal';
+import type { Page, SpaceImage, SpaceImages } from '@quorate/shards/internal';
 import { backupEncoder, frameLengthBytes, spacesMachine } from './backup-format.ts';
 import type { BackupInfo } from './backup-format.ts';
 import type { BackupStream } from './backup-stream.ts';
 
 /** Returns the chunks of a backup file of spaces. It holds one slice at a time, and calls `close` when it is done with the images. */
 export function spaceBackup(
-  source: { readonly images: readonly SpaceImage[]; close(): void },
+  source: SpaceImages,
   { service, clusterId }: Pick<BackupInfo, 'service' | 'clusterId'>,
+  options?: CallOptions,
 ): BackupStream {
   const { name: stateMachine, version } = spacesMachine;
   const info = {
@@ -29,7 +31,7 @@ export function spaceBackup(
       try {
         const encoder = backupEncoder(info);
         yield encoder.head;
-        for await (const frame of framesOf(source.images)) {
+        for await (const frame of framesOf(source.images, options)) {
           const length = Buffer.alloc(frameLengthBytes);
           length.writeUInt32BE(frame.length);
           yield encoder.add(Buffer.concat([length, frame]));
@@ -44,13 +46,27 @@ export function spaceBackup(
   };
 }
 
-async function* framesOf(images: readonly SpaceImage[]): AsyncGenerator<Uint8Array, void> {
+async function* framesOf(images: readonly SpaceImage[], options: CallOptions | undefined): AsyncGenerator<Uint8Array, void> {
   yield* definitionFrames(images);
   for (const range of images.flatMap(({ ranges }) => ranges))
     for (let { end } = range; end > range.start;) {
       const query = sliceQuery(range, end);
-      const page = await toPromise<Page>((done) => range.readPage(query, done), false, undefined);
+      const page = await toPromise<Page>((done) => range.readPage(query, done), false, options);
       yield sliceFrame(page);
       end = page.next;
     }
+}
+
+/** Reads the records of an image whose keys are below `limit`, in their order. */
+export async function* pagesOf({ ranges }: SpaceImage, limit: string): AsyncGenerator<Page, void> {
+  for (const range of ranges) {
+    const end = range.end < limit ? range.end : limit;
+    for (let { start } = range; start < end;) {
+      const query = { ...sliceQuery(range, end), start, isReverse: false };
+      const page = await toPromise<Page>((done) => range.readPage(query, done), false, undefined);
+      yield page;
+      start = page.next;
+      await nextTurn();
+    }
+  }
 }

@@ -6,6 +6,7 @@ import type { SharedStorage } from '@quorate/interface';
 import type { RecordKinds, ShardNode, SpaceOptions } from '@quorate/shards';
 import type { BackupInfo } from '../backup/backup-format.ts';
 import type { VerifiedBackup } from '../backup/embedded-backups.ts';
+import type { SpaceBackupOptions, SpaceRestoreOptions } from '../backup/node-backups.ts';
 import { loadSharedStorage } from '../bootstrap/load-parts.ts';
 import { platformRules } from './member-options.ts';
 import type { MemberOptions } from './member-options.ts';
@@ -28,7 +29,7 @@ export interface NodeOptions<Kinds extends portable.Machines, M = never, Records
   readonly machine?: string;
 }
 
-/** A running node: the one of `@quorate/shards`, with backups of groups. */
+/** A running node: the one of `@quorate/shards`, with backups of groups and spaces. */
 export interface GroupNode<
   Kinds extends portable.Machines = portable.Machines,
   Records extends RecordKinds = RecordKinds,
@@ -47,6 +48,18 @@ export interface GroupNode<
    * writing of the state.
    */
   restoreGroup(name: string, path: string, options: portable.CreateGroupOptions<keyof Kinds & string>): Promise<VerifiedBackup>;
+  /**
+   * Writes a backup of spaces as they all were at one moment, to a new file or to a stream that it then ends. Writers may wait briefly, as
+   * for `snapshot`, whose errors it has. The file appears only once it is complete and synced, and `verifyBackup` reads it. Rejects with
+   * `E_BACKUP_FILE` if the file exists or cannot be written.
+   */
+  backupSpaces(target: string | Writable, options?: SpaceBackupOptions): Promise<BackupInfo>;
+  /**
+   * Creates spaces from a file of `backupSpaces`, in a cluster of any size and protocol. They appear all at once, or not at all. Rejects with
+   * the errors of `verifyBackup`, with `E_SPACE_EXISTS` if a name is taken, with `E_PLACEMENT`, with `E_QUOTA` if a node gets full, and with
+   * `E_VERSION` while a node runs an older release or an older version of the records.
+   */
+  restoreSpaces(path: string, options?: SpaceRestoreOptions): Promise<VerifiedBackup>;
 }
 
 /**
@@ -72,6 +85,7 @@ export async function openNode<Kinds extends portable.Machines, M = never, Recor
   // Loaded on demand, so that a program with plain members starts no slower for it.
   const { resolveShardNodeOptions, startShardNode } = await import('@quorate/shards/assembly');
   const { backupGroup, restoreGroup } = await import('../backup/group-backups.ts');
+  const { backupSpaces, restoreSpaces } = await import('../backup/node-backups.ts');
   const resolved = resolveShardNodeOptions(given, platformRules);
   const {
     name,
@@ -85,10 +99,12 @@ export async function openNode<Kinds extends portable.Machines, M = never, Recor
   const { core, transport, platform } = await peerPartsOf(peerOptions);
   const report = (text: string): void => optional.onEvent?.(storageWarning(text));
   const storage = optional.storage ?? (await loadSharedStorage('file', { directory, host, report }));
-  const { node, context } = await startShardNode({ ...resolved, host, machine, core, transport, storage }, platform);
-  const backups: Pick<GroupNode, 'backupGroup' | 'restoreGroup'> = {
+  const { node, context, shards } = await startShardNode({ ...resolved, host, machine, core, transport, storage }, platform);
+  const backups: Pick<GroupNode, 'backupGroup' | 'restoreGroup' | 'backupSpaces' | 'restoreSpaces'> = {
     backupGroup: (group, target, options) => backupGroup(context, group, target, options),
     restoreGroup: (group, path, options) => restoreGroup(context, group, path, options),
+    backupSpaces: (target, options) => backupSpaces(shards, target, options),
+    restoreSpaces: (path, options) => restoreSpaces(shards, path, options),
   };
   return Object.assign(node, backups) as unknown as GroupNode<Kinds, Records>;
 }
