@@ -9,6 +9,7 @@ import { apiRoute } from './api-route.ts';
 import { droppedFields } from './ignored-inputs.ts';
 import { sendApiError } from './responses.ts';
 import { clusterRoutes } from './routes/cluster-routes.ts';
+import { Uploads } from './routes/uploads.ts';
 import type { Authenticate, ServerContext } from './server-context.ts';
 import { settingsOf } from './table-flags.ts';
 import { requestLimits } from './request-memory.ts';
@@ -36,7 +37,8 @@ export async function openListener(context: ServerContext, version: string): Pro
     return api.call(operation, json);
   };
   const serveApi = apiRoute(context, { call, authenticate, onError, ...limits });
-  const serveCluster = clusterRoutes(context, { authenticate, isStatusSigned, onError });
+  const uploads = new Uploads(context);
+  const serveCluster = clusterRoutes(context, { authenticate, isStatusSigned, onError, uploads });
   const listener = await openServiceApi(context, {
     listenUrls: flags.listenClientUrls,
     version,
@@ -53,7 +55,7 @@ export async function openListener(context: ServerContext, version: string): Pro
   return {
     ...listener,
     async close(deadlineMs) {
-      await Promise.all([listener.close(deadlineMs), api.stop().catch(onError)]);
+      await Promise.all([listener.close(deadlineMs), api.stop().catch(onError), uploads.stop()]);
       keys?.stop();
     },
   };

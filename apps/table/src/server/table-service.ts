@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { NodeServiceDefinition } from '@quorate/server/service';
+import { backupCommands } from '../backup/commands.ts';
+import { serviceName } from '../backup/service-name.ts';
 import { commandBytes, recordKinds } from '../storage/record-kinds.ts';
 import { transferCommands } from '../transfer/commands.ts';
 import { openListener } from './open-listener.ts';
@@ -19,7 +21,7 @@ import { checkFlags, keysFlag, settingsOf, tableFlags } from './table-flags.ts';
 export function tableService(): NodeServiceDefinition<typeof recordKinds> {
   const { version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as { version: string };
   return {
-    name: 'quorate-table',
+    name: serviceName,
     version,
     description: "A node of a table service with DynamoDB's API, transactions across partitions, and placement by region.",
     defaults: {
@@ -29,7 +31,7 @@ export function tableService(): NodeServiceDefinition<typeof recordKinds> {
       maxRequestBytes: 16 * 2 ** 20,
       signingKeysFlag: keysFlag,
     },
-    commands: transferCommands,
+    commands: { ...backupCommands, ...transferCommands },
     extraFlags: tableFlags,
     checkFlags,
     nodeOptions(flags) {

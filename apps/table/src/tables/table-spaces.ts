@@ -13,7 +13,7 @@ function hasCode(error: unknown, code: ConsensusError['code']): error is Consens
   return error instanceof ConsensusError && error.code === code;
 }
 
-function checkLength(definition: TableDefinition): void {
+export function checkLength(definition: TableDefinition): void {
   const { length } = JSON.stringify(settingsOf(definition));
   if (length > maxDefinitionLength)
     throw invalid(

@@ -1,6 +1,12 @@
 import { connectionFlags, fileFlag } from '@quorate/server/internal';
 import type { FlagDefinition, OfflineCommand } from '@quorate/server/service';
 
+export const keysFileFlag: FlagDefinition = fileFlag(
+  'access-keys-file',
+  'sign with its first line ID SECRET, instead of AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY',
+);
+export const certificateHelp = "the CA certificate that verifies the nodes' certificates";
+
 const clientFlags = connectionFlags(
   { default: 'http://127.0.0.1:8000', help: 'client URLs of nodes; if one fails, the next is used' },
   [
@@ -12,9 +18,9 @@ const clientFlags = connectionFlags(
       max: 3_600_000,
       help: 'milliseconds for which to retry a call',
     },
-    fileFlag('access-keys-file', 'sign with its first line ID SECRET, instead of AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY'),
+    keysFileFlag,
   ],
-  ["the CA certificate that verifies the nodes' certificates"],
+  [certificateHelp],
 );
 
 export const exportFlags: readonly FlagDefinition[] = [
@@ -37,16 +43,13 @@ export const importFlags: readonly FlagDefinition[] = [
   ...clientFlags,
 ];
 
-export const consistencyNote =
-  'Each item is as it was at some moment of the export, and one that existed throughout appears exactly once. It is no snapshot across items.';
-
 /** The subcommands `export` and `import`, which are clients of a running cluster. */
 export const transferCommands: Readonly<Record<string, OfflineCommand>> = {
   export: {
     argument: 'TABLE',
     description: "saves a table of a running cluster as DynamoDB's JSON lines",
     flags: exportFlags,
-    notes: [consistencyNote],
+    notes: ['The items are a snapshot of one moment. If the nodes cannot provide one, the export goes on and says so.'],
     load: async () => (await import('./export-table.ts')).exportTable,
   },
   import: {

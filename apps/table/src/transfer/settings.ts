@@ -30,7 +30,7 @@ export async function openClient(flags: Flags): Promise<TableClient> {
     endpoints,
     secureContext,
     credentials: credentialsOf(flags),
-    patienceMs: Number(flags.get('patience')),
+    patienceMs: Number(flags.get('patience') ?? 0),
   });
 }
 

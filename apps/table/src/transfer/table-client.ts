@@ -15,6 +15,18 @@ export interface ClientOptions {
   readonly patienceMs: number;
 }
 
+/** A request to a node. `path` is appended to that of the endpoint. */
+export interface Request {
+  readonly method: string;
+  readonly path: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: string | Buffer;
+  /** How long the node may be silent. */
+  readonly timeoutMs?: number;
+}
+
+export const keyAdvice = ' Give a valid key with --access-keys-file, or in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.';
+
 /** A node answers within about 5 s even without a quorum, so one that is silent for this long has stalled. */
 const idleTimeoutMs = 15_000;
 const temporary = new Set(['ThrottlingException', 'TransactionConflictException']);
@@ -26,9 +38,7 @@ export class RefusedCall extends CommandError {
 
   constructor(operation: string, type: string, message: string) {
     const isDenied = denied.test(type);
-    const advice = isDenied
-      ? ' Give a valid key with --access-keys-file, or in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.'
-      : '';
+    const advice = isDenied ? keyAdvice : '';
     super(
       isDenied ? 'E_TABLE_DENIED' : 'E_TABLE',
       `${operation} failed with ${type}: ${message.replace(/\.?$/u, '.')}${advice}`,
@@ -46,6 +56,10 @@ export class TableClient {
 
   constructor(options: ClientOptions) {
     this.#options = options;
+  }
+
+  get endpoints(): readonly URL[] {
+    return this.#options.endpoints;
   }
 
   /** Resolves with the response. Rejects with a {@link RefusedCall}, or with `E_TABLE` once the patience has run out. */
@@ -86,7 +100,8 @@ export class TableClient {
   }
 
   async #attempt(url: URL, operation: string, body: string): Promise<object> {
-    const response = await this.#send(url, operation, body);
+    const headers = { 'Content-Type': 'application/x-amz-json-1.0', 'X-Amz-Target': `DynamoDB_20120810.${operation}` };
+    const response = await this.send(url, { method: 'POST', path: '', headers, body });
     const text = await readText(response);
     const status = response.statusCode ?? 0;
     if (response.headers['x-amzn-requestid'] === undefined) throw new Error(`status ${status}, but not from DynamoDB's API`);
@@ -98,15 +113,22 @@ export class TableClient {
     throw new RefusedCall(operation, type, String(json['message']));
   }
 
-  #send(url: URL, operation: string, body: string): Promise<IncomingMessage> {
+  /** Signs a request, and sends it once. */
+  send(url: URL, request: Request): Promise<IncomingMessage> {
     const { credentials, secureContext } = this.#options;
-    const unsigned = { 'Content-Type': 'application/x-amz-json-1.0', 'X-Amz-Target': `DynamoDB_20120810.${operation}` };
-    const target = { host: url.host, path: url.pathname, service: 'dynamodb', region: 'local' };
-    const { headers } = aws4.sign({ ...target, method: 'POST', headers: unsigned, body }, credentials);
+    const {
+      method,
+      body = '',
+      headers: unsigned = { 'Content-Type': 'application/octet-stream' },
+      timeoutMs = idleTimeoutMs,
+    } = request;
+    const path = request.path === '' ? url.pathname : url.pathname.replace(/\/$/u, '') + request.path;
+    const target = { host: url.host, path, service: 'dynamodb', region: 'local' };
+    const { headers } = aws4.sign({ ...target, method, headers: unsigned, body }, credentials);
     return new Promise((resolve, reject) => {
-      const options = { method: 'POST', headers, secureContext, timeout: idleTimeoutMs };
+      const options = { method, path, headers, secureContext, timeout: timeoutMs };
       const sent = (url.protocol === 'https:' ? requestHttps : requestHttp)(url, options, resolve);
-      sent.on('timeout', () => sent.destroy(new Error(`no data received for ${idleTimeoutMs} ms`))).on('error', reject);
+      sent.on('timeout', () => sent.destroy(new Error(`no data received for ${timeoutMs} ms`))).on('error', reject);
       sent.end(body);
     });
   }

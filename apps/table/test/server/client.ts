@@ -21,7 +21,9 @@ export async function send(url: string, { method = 'POST', operation, body, key 
   const request = { host, method, path: pathname + search, headers: own, body: text, service: 'dynamodb', region: 'anywhere' };
   const headers = (key === undefined ? own : aws4.sign(request, key).headers) as Record<string, string>;
   const response = await fetch(url, { method, headers, body: text === '' ? null : text });
-  return { status: response.status, body: (await response.json()) as Record<string, unknown> };
+  const isDownload = response.headers.get('content-type') === 'application/octet-stream';
+  const answer = isDownload ? { text: await response.text() } : await response.json();
+  return { status: response.status, body: answer as Record<string, unknown> };
 }
 
 /** Returns the calls of a client that expects them all to succeed. */

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
+import type { ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -24,6 +25,7 @@ export const byId = (items) => items.toSorted((a, b) => Number(a.id.N) - Number(
 /**
  * Serves a node in virtual time over HTTP, with the table `things`, and runs subcommands against it in this process. A test may replace
  * `faults.answer`, which gets each call and the function that executes one. If it resolves with undefined, the connection is cut.
+ * `faults.snapshot` answers the request for a snapshot, by default as an older release does.
  */
 export async function startTransfers() {
   const tables = await startTables({ nodes: { n1: {} } });
@@ -34,9 +36,12 @@ export async function startTransfers() {
     last = Promise.allSettled([result]);
     return result;
   };
-  const faults = { answer: call };
+  const snapshot = (response: ServerResponse): unknown =>
+    response.writeHead(404).end('{"code":"E_ROUTE","message":"E_ROUTE: no route."}');
+  const faults = { answer: call, snapshot };
   const server = createServer((request, response) => {
-    void json(request)
+    if (request.method === 'GET') return void faults.snapshot(response);
+    return void json(request)
       .then((body) => faults.answer(String(request.headers['x-amz-target']).split('.')[1], body))
       .then(
         (body) => (body === undefined ? response.destroy() : sendApiResponse(response, 200, body)),

@@ -49,7 +49,7 @@ test.each([
 
   expect(await run('export', 'first', '--file', file)).toEqual({
     code: 0,
-    output: expect.stringMatching(/items: 15\)[^]*no snapshot/),
+    output: expect.stringMatching(/items: 15\)[^]*no snapshot.*older release/),
   });
   expect(await run('import', 'second', '--file', file)).toEqual({
     code: 0,
@@ -83,6 +83,23 @@ test('an export goes on after lost answers and errors of the service, and writes
   expect((await run('export', 'things', '--file', join(directory, 'out'))).code).toBe(0);
   const lines = readFileSync(join(directory, 'out'), 'utf8').trim().split('\n');
   expect(byId(lines.map((line) => JSON.parse(line).Item))).toEqual(all);
+});
+
+test.each([
+  [1, 'a snapshot of one moment'],
+  [Number.POSITIVE_INFINITY, 'no snapshot across items, because the snapshot broke off'],
+])('after %d snapshots that break off, an export has each item once, and says that it is %s', async (breaks, note) => {
+  const { call, run, save, faults, directory } = await startTransfers();
+  await run('import', 'things', '--file', save('in', linesOf([0, 1, 2, 3].map((id) => itemOf(id)))));
+  const { Items } = await call('Scan', { TableName: 'things' });
+  let requests = 0;
+  faults.snapshot = (response) =>
+    response.end(++requests > breaks ? `${linesOf(Items)}{"Count":4}` : linesOf(Items.slice(0, 3)).slice(0, -5));
+  expect(await run('export', 'things', '--file', join(directory, 'out'))).toEqual({
+    code: 0,
+    output: expect.stringMatching(new RegExp(`items: 4\\)[^]*${note}`)),
+  });
+  expect(readFileSync(join(directory, 'out'), 'utf8')).toBe(linesOf(Items));
 });
 
 test('an export that fails leaves no file, and overwrites none', async () => {

@@ -61,7 +61,9 @@ test('a table is exported while it is written, splits and loses a node, and impo
   await nodes[0].end('SIGKILL');
   const output = text(exporter.child.stdout);
   while (exporter.child.exitCode === null) await expect.poll(() => write().then(() => true), polling).toBe(true);
-  expect(await exporter.ended).toEqual({ code: 0, stderr: expect.stringContaining('no snapshot across items') });
+  // The whole snapshot may have fitted into the connection's buffers before the node was killed.
+  const note = /a snapshot of one moment|no snapshot across items, because the snapshot broke off/u;
+  expect(await exporter.ended).toEqual({ code: 0, stderr: expect.stringMatching(note) });
 
   const lines = (await output).trim().split('\n');
   const exported = lines.map((line) => JSON.parse(line).Item).toSorted(byId);

@@ -2,33 +2,50 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { routeTable, sendError, sendJson } from '@quorate/server/internal';
 import { readBody, statusPageFiles } from '@quorate/server/service';
 import type { HttpTarget, ServiceApiOptions } from '@quorate/server/service';
+import { uploadChunkBytes } from '../../backup/commands.ts';
 import type { Authenticate, ServerContext } from '../server-context.ts';
+import { Downloads } from './downloads.ts';
 import { addMember, changeOptions, listMembers, nameOf } from './members.ts';
 import { RouteError, routeErrorOf } from './route-errors.ts';
 import { dropPartitions, gatherStatus, listPartitions } from './tables.ts';
+import type { Uploads } from './uploads.ts';
 import { unreadParts } from '../ignored-inputs.ts';
 
-type Answer = (given: { readonly id: string; readonly query: URLSearchParams; readonly body: Buffer }) => Promise<object>;
+type Answer = (given: {
+  readonly id: string;
+  readonly query: URLSearchParams;
+  readonly body: Buffer;
+  readonly response: ServerResponse;
+}) => Promise<object>;
+type Routes = readonly (readonly [method: string, path: string, serve: Answer])[];
 
 interface RouteOptions {
   readonly authenticate: Authenticate;
-  /** If false, only changes need a signature. */
+  /** If false, reading the status needs no signature. */
   readonly isStatusSigned: boolean;
   readonly onError: (error: unknown) => void;
+  readonly uploads: Uploads;
 }
 
-const maxBodyBytes = 16_384;
+const maxBodyBytes = ({ method }: IncomingMessage): number => (method === 'PUT' ? uploadChunkBytes : 16_384);
 /** Each read asks every node, and may need no signature. Changes are counted apart, so that reads cannot crowd them out. */
 const maxInFlight = 32;
 
-/** Returns the handler of the status page and of the routes that show and change the cluster. */
+/** Returns the handler of the status page and of the routes that show and change the cluster, and save and restore its tables. */
 export function clusterRoutes(
   context: ServerContext,
-  { authenticate, isStatusSigned, onError }: RouteOptions,
+  { authenticate, isStatusSigned, onError, uploads }: RouteOptions,
 ): ServiceApiOptions['serve'] {
   const page = statusPageFiles(new URL('../../../bin/status-page/', import.meta.url), ['page.mjs', 'lists.mjs', 'table.css']);
-  const find = routeTable(routesOf(context).map(([method, path, serve]) => ({ method, path, serve })));
-  const inFlight = { reads: 0, changes: 0 };
+  const find = routeTable([
+    ...routesOf(context).map(
+      ([method, path, serve]) => ({ method, path, serve, kind: method === 'GET' ? 'reads' : 'changes' }) as const,
+    ),
+    ...dataRoutes(new Downloads(context), uploads).map(
+      ([method, path, serve]) => ({ method, path, serve, kind: 'data' }) as const,
+    ),
+  ]);
+  const inFlight = { reads: 0, changes: 0, data: 0 };
 
   const answer = async (
     request: IncomingMessage,
@@ -47,9 +64,13 @@ export function clusterRoutes(
       throw new RouteError(405, 'E_METHOD', `this path does not support this method. Use ${allowed}.`);
     }
     if (body === undefined)
-      throw new RouteError(413, 'E_TOO_LARGE', `the request body is larger than ${maxBodyBytes} bytes. Send a smaller one.`);
-    const kind = method === 'GET' ? 'reads' : 'changes';
-    if (kind === 'changes' || isStatusSigned) authenticate(request, target, body);
+      throw new RouteError(
+        413,
+        'E_TOO_LARGE',
+        `the request body is larger than ${maxBodyBytes(request)} bytes. Send a smaller one.`,
+      );
+    const { kind } = route;
+    if (kind !== 'reads' || isStatusSigned) authenticate(request, target, body);
     if (inFlight[kind] >= maxInFlight)
       throw new RouteError(429, 'E_OVERLOADED', `this node is already answering ${maxInFlight} such requests. Try again later.`);
     const query = new URLSearchParams(target.query);
@@ -57,13 +78,13 @@ export function clusterRoutes(
     const unread = unreadParts(name, query, body).join(', ');
     if (unread !== '') context.logger.warn(`ignored: parts of ${name}`, { parts: unread.slice(0, 100) });
     inFlight[kind]++;
-    return route.serve({ id: found.values[1] ?? '', query, body }).finally(() => inFlight[kind]--);
+    return route.serve({ id: found.values[1] ?? '', query, body, response }).finally(() => inFlight[kind]--);
   };
 
   return (request, response, target) => {
     const sendFile = page.get(target.path);
     if (sendFile !== undefined && (request.method === 'GET' || request.method === 'HEAD')) return sendFile(response);
-    return readBody(request, response, maxBodyBytes, (body) => {
+    return readBody(request, response, maxBodyBytes(request), (body) => {
       answer(request, response, target, body).then(
         (result) => sendJson(response, 200, result),
         (error: unknown) => {
@@ -79,7 +100,17 @@ export function clusterRoutes(
   };
 }
 
-function routesOf(context: ServerContext): readonly (readonly [method: string, path: string, serve: Answer])[] {
+function dataRoutes(downloads: Downloads, uploads: Uploads): Routes {
+  return [
+    ['GET', '/v1/backup', ({ response, query }) => downloads.backup(response, query.getAll('table'))],
+    ['GET', '/v1/export', ({ response, query }) => downloads.export(response, query.get('table') ?? '')],
+    ['POST', '/v1/restores', async ({ body }) => uploads.begin(body)],
+    ['PUT', '/v1/restores/{id}', ({ id, query, body }) => uploads.add(id, query.get('offset'), body)],
+    ['DELETE', '/v1/restores/{id}', ({ id }) => uploads.cancel(id)],
+  ];
+}
+
+function routesOf(context: ServerContext): Routes {
   const { node } = context;
   const members = (): Promise<object> => listMembers(context);
   const remove: Answer = ({ id, query }) =>

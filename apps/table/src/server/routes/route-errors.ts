@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import { nodeAdvice, placementAdvice, translator } from '@quorate/interface/internal';
-import { httpErrorOf } from '@quorate/server/service';
+import { CommandError, httpErrorOf } from '@quorate/server/service';
 import type { HttpError } from '@quorate/server/service';
 import { ApiError } from '../../errors.ts';
 
@@ -23,6 +23,7 @@ const inTermsOfTags = translator(Object.values({ ...nodeAdvice, ...placementAdvi
 /** Converts what a route has thrown. Returns undefined for an error that nobody expected. */
 export function routeErrorOf(error: unknown): HttpError | undefined {
   if (error instanceof RouteError) return error;
+  if (error instanceof CommandError) return { status: 400, code: error.code, message: error.message, outcome: 'not-applied' };
   if (error instanceof ApiError)
     return new RouteError(
       403,
@@ -32,5 +33,10 @@ export function routeErrorOf(error: unknown): HttpError | undefined {
   if (!(error instanceof ConsensusError)) return undefined;
   const { status, ...fields } = httpErrorOf(error);
   const message = error.code === 'E_PLACEMENT' ? inTermsOfTags(error.message) : inTermsOfRoutes(error.message);
-  return { ...fields, message, status: ['E_USAGE', 'E_PLACEMENT', 'E_ABORTED'].includes(error.code) ? 409 : status };
+  if (error.code === 'E_NO_SPACE') return { ...fields, status: 404 };
+  return {
+    ...fields,
+    message,
+    status: ['E_USAGE', 'E_SPACE_EXISTS', 'E_PLACEMENT', 'E_ABORTED'].includes(error.code) ? 409 : status,
+  };
 }

@@ -1,0 +1,52 @@
+import type { IncomingMessage } from 'node:http';
+import { CommandError } from '@quorate/server/service';
+import { callAnyNode, RouteFailure } from './route-calls.ts';
+import type { TableClient } from './table-client.ts';
+
+/** Whole lines of an export, and their number. */
+export interface Lines {
+  readonly text: Buffer;
+  readonly count: number;
+}
+
+/** The download of a snapshot has broken off. Another cannot continue it. */
+export class BrokenSnapshot extends Error {}
+
+const ofOlderNodes = ['E_ROUTE', 'E_VERSION'];
+
+/** Resolves with the items of a table at one moment, or with undefined if a node runs an older release. */
+export async function snapshotLines(client: TableClient, table: string): Promise<AsyncIterable<Lines> | undefined> {
+  const request = { method: 'GET', path: `/v1/export?table=${encodeURIComponent(table)}` };
+  for (const backOff = client.backoff(); ;)
+    try {
+      return linesOf((await callAnyNode(client, request, ['E_NO_SPACE', 'E_PERMISSION', ...ofOlderNodes])).response);
+    } catch (error) {
+      if (!(error instanceof RouteFailure)) throw error;
+      if (ofOlderNodes.includes(error.code)) return undefined;
+      if (error.code === 'E_PERMISSION') throw new CommandError('E_TABLE_DENIED', error.message, 78);
+      if (error.code === 'E_NO_SPACE') throw deletedTable(table);
+      if (await backOff()) continue;
+      const text = `no node could take a snapshot (${error.message}). Without a quorum, only an export with --serializable works.`;
+      throw new CommandError('E_TABLE', text, 74);
+    }
+}
+
+export function deletedTable(table: string): CommandError {
+  return new CommandError('E_TABLE', `the table ${table} was deleted during the export. Export it again.`, 74);
+}
+
+async function* linesOf(response: IncomingMessage): AsyncIterable<Lines> {
+  let [rest, Count] = [Buffer.alloc(0), 0];
+  try {
+    for await (const chunk of response as AsyncIterable<Buffer>) {
+      const bytes = Buffer.concat([rest, chunk]);
+      let [end, count] = [0, 0];
+      for (let i = bytes.indexOf('\n', rest.length); i >= 0; i = bytes.indexOf('\n', end)) [end, count] = [i + 1, count + 1];
+      [rest, Count] = [bytes.subarray(end), Count + count];
+      if (count > 0) yield { text: bytes.subarray(0, end), count };
+    }
+  } catch (error) {
+    throw new BrokenSnapshot((error as Error).message);
+  }
+  if (rest.toString() !== JSON.stringify({ Count })) throw new BrokenSnapshot('its end is missing');
+}
