@@ -10,7 +10,7 @@ import { planned, row, started } from './cells.ts';
 import type { Subject } from './subject.ts';
 
 const origin = 'https://foreign.example';
-const privatePaths = ['/status.json', '/v1/members', '/v1/backup'];
+const privatePaths = ['/status.json', '/v1/members', '/v1/backup', '/v1/export'];
 
 /** Unlike `fetch`, this can set the Host header. */
 async function ask(method: string, url: string, headers: Record<string, string> = {}) {

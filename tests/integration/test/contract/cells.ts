@@ -52,4 +52,7 @@ export async function started(cell: Cell, options: LaunchOptions = {}, firstFlag
 /** Repeats a call until it succeeds, as a client does while a cluster elects a leader or frees space. */
 export const eventually = <T>(call: () => Promise<T>) => vi.waitFor(call, { timeout: 30_000, interval: 100 });
 
+/** Returns the description of each kind of backup that a subject has. */
+export const backupKinds = ({ backups }: Subject) => (typeof backups === 'string' ? backups : [backups].flat());
+
 export const small = (...keys: string[]): Entry[] => keys.map((key) => ({ key, bytes: 10 }));

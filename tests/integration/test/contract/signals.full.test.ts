@@ -1,10 +1,10 @@
-import { mkdirSync, readdirSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LaunchedMember } from '@quorate/processes';
 import { expect } from 'vitest';
 import { imageOf } from '../fixtures/kv-commands.ts';
 import { portOf, preload, runNode } from './calls.ts';
-import { eventually, planned, row, small, started, type Cell } from './cells.ts';
+import { backupKinds, eventually, planned, row, small, started, type Cell } from './cells.ts';
 
 /** A member with two records, and a path in an empty folder. */
 interface Scene extends Cell {
@@ -26,7 +26,30 @@ async function leavesNoFile(scene: Scene, moment: Record<string, string>, ...wor
   expect([end, readdirSync(scene.folder)], stderr).toEqual([moment['signal'], []]);
 }
 
+/** True if the subject's subcommands work on files and running clusters, and never on a data directory. */
+const isOnline = ({ subject }: Scene): boolean =>
+  [backupKinds(subject)].flat().some((kind) => typeof kind === 'object' && kind.restoresOnline);
+
+/** Two reads check the small file, and the next two upload it. So the signal comes when the node has all but the end. */
+async function cancelsRestore(scene: Scene) {
+  const { first: restored } = await planned(scene);
+  await restored.serve();
+  const words = ['restore', scene.file, `--endpoints=${restored.url}`];
+  const result = await interrupt(scene, { after: 'read', nth: '4', signal: 'SIGINT' }, ...words);
+  expect(result).toMatchObject({ end: 'SIGINT', stderr: expect.stringContaining('Nothing is restored') });
+  await expect(scene.subject.count(restored)).rejects.toThrow('ResourceNotFoundException');
+  await runNode(scene.subject.launch.program, ...words).output();
+  expect(await scene.subject.count(restored)).toBe(await scene.subject.count(scene.member));
+}
+
 const changesNothing = (name: string) => async (scene: Scene) => {
+  if (isOnline(scene)) {
+    const file = join(scene.folder, '../restore/saved');
+    const before = readFileSync(file);
+    await leavesNoFile(scene, { after: 'read', signal: 'SIGTERM' }, name, file);
+    expect(readFileSync(file)).toEqual(before);
+    return;
+  }
   const { directory } = scene.member.plan;
   await scene.member.end('SIGTERM');
   const before = imageOf(directory);
@@ -66,15 +89,17 @@ const checks: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
   async restore(scene) {
     const { subject, member, file } = scene;
     await runNode(subject.launch.program, 'backup', file, `--endpoints=${member.url}`).output();
+    if (isOnline(scene)) return cancelsRestore(scene);
     const { first: restored } = await planned(scene);
     const result = await interrupt(scene, { after: 'rename', signal: 'SIGTERM' }, 'restore', file, ...restored.flags());
     expect(result).toMatchObject({ end: 0, stderr: expect.stringContaining('SIGTERM: finishing') });
     await restored.serve();
-    expect(await subject.count(restored)).toBe(2);
+    return expect(await subject.count(restored)).toBe(2);
   },
   async backup(scene) {
     const { member, file } = scene;
     await leavesNoFile(scene, whileSaving, 'backup', file, `--endpoints=${member.url}`);
+    if (isOnline(scene)) return;
     expect(await member.end('SIGTERM')).toBe('exit code 0');
     await leavesNoFile(scene, { ...whileSaving, signal: 'SIGTERM' }, 'backup', file, `--data-dir=${member.plan.directory}`);
   },
@@ -102,11 +127,13 @@ row(
 
 row(
   'a signal to a program that saves a backup leaves no partial file',
-  ({ subcommands, backups }) => (subcommands.length > 0 ? 'only its subcommands save files' : backups),
-  async (cell, { flags = [] }) => {
-    const { cluster, first } = await started(cell, { flags, nodeFlags: [preload('interrupt', whileSaving)] });
-    const before = readdirSync(cluster.directory);
-    await runNode(cell.subject.launch.program, 'backup', join(cluster.directory, 'saved'), `--endpoints=${first.url}`).ended;
-    expect([await first.process.ended, readdirSync(cluster.directory)]).toEqual(['SIGINT', before]);
+  (subject) => (subject.subcommands.length > 0 ? 'only its subcommands save files' : backupKinds(subject)),
+  async (cell, kinds) => {
+    for (const { flags = [] } of kinds) {
+      const { cluster, first } = await started(cell, { flags, nodeFlags: [preload('interrupt', whileSaving)] });
+      const before = readdirSync(cluster.directory);
+      await runNode(cell.subject.launch.program, 'backup', join(cluster.directory, 'saved'), `--endpoints=${first.url}`).ended;
+      expect([await first.process.ended, readdirSync(cluster.directory)]).toEqual(['SIGINT', before]);
+    }
   },
 );

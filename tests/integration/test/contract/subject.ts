@@ -25,7 +25,7 @@ export interface Subject {
   readonly addMember: Call<unknown, [added: { readonly name: string; readonly peerUrls: readonly string[] }]>;
   readonly growth: Growth | Exemption;
   readonly requestLimit: RequestLimit | Exemption;
-  readonly backups: Backups | Exemption;
+  readonly backups: Backups | readonly Backups[] | Exemption;
   readonly login: Login | Exemption;
   /** The paths at which a POST changes something. */
   readonly postPaths: readonly string[] | Exemption;
@@ -52,9 +52,11 @@ interface RequestLimit {
   readonly refusal: RegExp;
 }
 
-interface Backups {
+export interface Backups {
   /** The flags with which the records are kept where a backup includes them. */
   readonly flags?: readonly string[];
+  /** True if `restore` is a client of a running cluster, and does not create a member. */
+  readonly restoresOnline?: boolean;
   /** Obtains a fencing token. It is called once after each start. */
   readonly token: Call<number> | Exemption;
 }

@@ -15,6 +15,12 @@ function inSpace(node) {
   const open = () => node.createSpace('records', { records: 'value', ...patiently });
   return {
     prepare: async () => void (await open()),
+    backup: (file) => node.backupSpaces(file, patiently),
+    async token() {
+      const space = await open();
+      await space.execute('a', 'token', patiently);
+      return (await space.read('a', patiently)).version;
+    },
     async change(changes) {
       const space = await open();
       await node.transact(
@@ -33,7 +39,8 @@ function inSpace(node) {
 await run({
   async restore(file) {
     const node = await start();
-    await node.restoreGroup('records', file, { machine: 'state' });
+    if (flag('keep-in') === 'group') await node.restoreGroup('records', file, { machine: 'state' });
+    else await node.restoreSpaces(file);
     await node.close();
   },
   async open() {

@@ -31,6 +31,7 @@ export const embeddedNode: Subject = {
   launch: { program: programPath('node') },
   prepare: (member) => json(member, 'POST /prepare'),
   requestLimit: { ...common.requestLimit, flags: ['--keep-in=group'] },
-  backups: { flags: ['--keep-in=group'], token },
+  // In a space, the version of a record serves as a fencing token.
+  backups: [{ flags: ['--keep-in=group'], token }, { token }],
   login: 'a node has no listener for clients',
 };

@@ -49,7 +49,7 @@ export const table: Subject = {
       }),
   },
   requestLimit: { flag: 'max-request-bytes', largeBytes: 300_000, refusal: /Request size exceeded/u },
-  backups: 'spaces have no backups, and the service issues no fencing tokens',
+  backups: { restoresOnline: true, token: 'the service issues no fencing tokens' },
   login: {
     flags: (file) => [`--access-keys-file=${file('keys', `${user.user} ${user.password}`)}`, '--require-signed-status'],
     enable: ({ url }) => clientOf(url, accessKey).create(TableName),
@@ -58,12 +58,14 @@ export const table: Subject = {
       http: [
         signedCall('/', { operation: 'Scan', body: { TableName } }),
         signedCall('/v1/members/n1/undrain', {}),
+        signedCall('/v1/restores', { body: {} }),
+        ...['/v1/backup', `/v1/export?table=${TableName}`].map((path) => signedCall(path, { method: 'GET' })),
         ...['/status.json', '/v1/members', `/v1/partitions?table=${TableName}`].map((path) =>
           signedCall(path, { method: 'GET' }),
         ),
       ],
     },
   },
-  postPaths: ['/', '/v1/members', '/v1/members/n1/drain'],
-  subcommands: ['export', 'import'],
+  postPaths: ['/', '/v1/members', '/v1/members/n1/drain', '/v1/restores'],
+  subcommands: ['backup', 'restore', 'inspect', 'verify', 'export', 'import'],
 };
