@@ -22,4 +22,8 @@ export { fieldProblems, isFunction, isObject, isOneOf, shown, type FieldRule } f
 export { servicePartsOf } from './parts/service-parts.ts';
 export { saveTo } from './backup/embedded-backups.ts';
 export { readSpaceBackup, withSpaceBackup, type SpaceBackup } from './backup/read-space-backup.ts';
-export { spaceBackup } from './backup/space-backup.ts';
+export { pagesOf, spaceBackup } from './backup/space-backup.ts';
+export { openSpaceBackup, restoreFrom, takeSnapshot } from './backup/node-backups.ts';
+export { summarize } from './backup/space-summary.ts';
+export { shardsOf } from './service/node-shards.ts';
+export type { SavedSpace, SpaceImage } from '@quorate/shards/internal';

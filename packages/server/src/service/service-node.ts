@@ -9,6 +9,7 @@ import { loadSharedStorage } from '../bootstrap/load-parts.ts';
 import type { ProtocolParts } from '../bootstrap/load-parts.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
 import type { OwnParts } from '../parts/own-parts.ts';
+import { serviceShards } from './node-shards.ts';
 import type { Running, StartedReplica } from './running.ts';
 import type { NodeServiceDefinition } from './service-definition.ts';
 import { failureOf, must } from './start-failures.ts';
@@ -43,7 +44,7 @@ export async function startServiceNode(
     snapshotCount,
   });
   let directory: StartedReplica | undefined;
-  const { node, context } = await startShardNode(options, {
+  const { node, context, shards } = await startShardNode(options, {
     // As with members, it is the added node that checks the protection of its own address.
     urlRules: { allowsOtherSchemes: false, missingSecurity: undefined },
     memory: processMemorySource(),
@@ -51,6 +52,7 @@ export async function startServiceNode(
   }).catch((error: unknown) => must<never>(nodeFailure(error, 78)));
   invariant(directory !== undefined, 'a node starts its directory');
   memoryGateOf(directory.replica).report = () => node.status().memory;
+  serviceShards.set(node, shards);
   const { metrics } = directory.context;
   let hasStarted = false;
   return {
