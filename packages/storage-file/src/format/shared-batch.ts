@@ -1,7 +1,7 @@
 import type { Crc32, MemberId } from '@quorate/interface';
 import { copyPayloads, createStaging, measureMeta, measurePayload, writeMeta } from './batch-encoder.ts';
 import type { BatchContent, BatchLocation, EncodedBatch } from './batch-encoder.ts';
-import { headerBytes, markBytes, padded, writeHeader, writeMark, zerosAfter } from './batch-format.ts';
+import { headerBytes, markBytes, padded, sharedVersion, writeHeader, writeMark, zerosAfter } from './batch-format.ts';
 import type { BatchHeader, JournalOwner } from './batch-format.ts';
 import { getU64, setU64 } from './u64.ts';
 
@@ -45,17 +45,21 @@ export function createSharedEncoder(owner: JournalOwner, crc32: Crc32): SharedEn
       payload: measurePayload(section.batches),
     }));
     let bodyBytes = ordinalBytes;
-    for (const { section, meta, payload } of measured)
+    let payloadBytes = 0;
+    for (const { section, meta, payload } of measured) {
       bodyBytes += sectionHeadBytes + padded(section.description?.length ?? 0) + meta + padded(payload);
+      payloadBytes += padded(payload);
+    }
     const bytes = headerBytes + bodyBytes + markBytes;
     const stop = bytes + zerosAfter(location.offset + bytes, location.segmentBytes);
-    const { staging, view } = reserve(stop);
+    const { staging, view } = reserve(stop + bodyBytes - payloadBytes);
     staging.fill(0, 0, stop);
 
     setU64(view, headerBytes, ordinal);
     let at = headerBytes + ordinalBytes;
-    let structureCrc = 0;
-    let covered = headerBytes;
+    // Everything but the payloads is gathered behind the batch, because one checksum call costs less than one for each section.
+    let gathered = stop;
+    let from = headerBytes;
     const placed = measured.map(({ section, meta, payload }) => {
       const { member, description, isDropped } = section;
       setU64(view, at, member);
@@ -68,20 +72,19 @@ export function createSharedEncoder(owner: JournalOwner, crc32: Crc32): SharedEn
       const offsets = { heads: [], payloads: [], recordsAt, payloadAt: recordsAt + meta };
       writeMeta(view, section, offsets);
       at = padded(copyPayloads(staging, offsets.payloadAt, section.batches));
-      if (payload > 0) {
-        structureCrc = crc32(staging.subarray(covered, offsets.payloadAt), structureCrc);
-        covered = at;
-      }
+      staging.copyWithin(gathered, from, offsets.payloadAt);
+      gathered += offsets.payloadAt - from;
+      from = at;
       return offsets;
     });
 
     const { generation, sequence, chain, offset } = location;
     const bodyCrc = crc32(staging.subarray(headerBytes, at), 0);
-    if (covered === headerBytes) structureCrc = bodyCrc;
-    else if (covered < at) structureCrc = crc32(staging.subarray(covered, at), structureCrc);
-    const header = { ...owner, generation, sequence, bodyBytes, metaBytes: 0, chain, bodyCrc, structureCrc, offset };
+    const structureCrc = payloadBytes === 0 ? bodyCrc : crc32(staging.subarray(stop, gathered), 0);
+    const { group, salt, version = sharedVersion } = owner;
+    const header = { version, group, salt, generation, sequence, bodyBytes, metaBytes: 0, chain, bodyCrc, structureCrc, offset };
     const hash = writeHeader(staging, header, crc32);
-    writeMark(staging.subarray(at, at + markBytes), { salt: owner.salt, generation, sequence, lastIndex: 0, hash }, crc32);
+    writeMark(staging.subarray(at, at + markBytes), { salt, generation, sequence, lastIndex: 0, hash }, crc32);
     return { chunks: [staging.subarray(0, stop)], bytes, hash, sections: placed };
   };
 }
