@@ -1,4 +1,4 @@
-import { at, failure, invariant, isFailure, payloadBytes } from '@quorate/interface';
+import { at, failure, invariant, isFailure, lastOf, payloadBytes } from '@quorate/interface';
 import type {
   EntryBatch,
   Failure,
@@ -14,6 +14,7 @@ import type { BatchLocation } from '../format/batch-encoder.ts';
 import { headerBytes, sharedVersion } from '../format/batch-format.ts';
 import { createSharedEncoder } from '../format/shared-batch.ts';
 import type { EncodedSharedBatch } from '../format/shared-batch.ts';
+import { inOrder, loop } from '../io/loop.ts';
 import type { Done } from '../io/whole-file.ts';
 import { describeLog } from '../journal/describe-log.ts';
 import type { ReadDone } from '../journal/journal-reader.ts';
@@ -102,7 +103,9 @@ export class SharedJournal {
         replica.log.index.shrink();
       }
       for (const { generation, damage } of this.#log.segments) if (damage !== undefined) this.relocator.evacuate(generation);
-      prepare((failed) => (failed === undefined ? this.describe(directory, described) : described(failed)));
+      inOrder([(next) => this.#checkDirectory(next), prepare], (failed) =>
+        failed === undefined ? this.describe(directory, described) : described(failed),
+      );
     };
     this.#log.open(describe, (result) => {
       if (isFailure(result)) this.#failure = adviseNode(result);
@@ -188,6 +191,23 @@ export class SharedJournal {
   close(done: Done): void {
     this.relocator.stop();
     this.#log.close(done);
+  }
+
+  /** A node cannot start without the entries of its directory, so their damage fails the recovery instead of the replay after it. */
+  #checkDirectory(done: Done): void {
+    if (this.#log.segments.every(({ damage }) => damage === undefined)) return done();
+    const { directory } = this.state;
+    const { index, snapshot } = directory.log;
+    let from = Math.max(index.below, (snapshot?.index ?? 0) + 1);
+    loop((again) =>
+      this.read(directory, { from, to: index.last }, mergedBytes, (runs) => {
+        if (isFailure(runs)) return done(runs);
+        const last = runs === 'compacted' ? undefined : runs.at(-1);
+        if (last === undefined) return done();
+        from = lastOf(last) + 1;
+        again();
+      }),
+    );
   }
 
   #change(member: MemberId, description: Uint8Array | undefined, ordinal: number, done: Done): void {

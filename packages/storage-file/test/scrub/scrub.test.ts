@@ -80,6 +80,7 @@ function node() {
   storage.journal.open(() => undefined);
   machine.advance(100);
   const [one, two, three] = [1, 2, 3].map((member) => addReplica(disk, storage, member)) as [Journal, Journal, Journal];
+  storage.journal.append({ entries: [entries(1, ['directory'])], commit: 1 });
   one.append({ entries: [entries(1, ['dead', 'first'])], commit: 0 });
   two.append({ entries: [entries(1, ['second'])], commit: 0, hardState: Uint8Array.of(7, 7, 7, 7) });
   machine.write(three, { entries: [entries(1, ['dropped'])] });
@@ -121,6 +122,7 @@ describe('a flipped bit at the start of a node', () => {
     ['a compacted entry', 'dead', ['first', 'second']],
     ['an entry of a dropped replica', 'dropped', ['first', 'second']],
     ['a live entry', 'second', ['E_JOURNAL_CORRUPT', 'first']],
+    ['a committed entry of the directory', 'directory', 'E_JOURNAL_CORRUPT'],
     ['a hard state', '\u0007\u0007\u0007\u0007', 'E_JOURNAL_CORRUPT'],
   ])('in %s', (_name, text, expected) => {
     const { machine } = node();
