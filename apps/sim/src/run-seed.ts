@@ -7,6 +7,8 @@ import { Coverage } from './coverage.ts';
 import type { CoverageCounts } from './coverage.ts';
 import type { ProtocolUnderTest } from './protocols.ts';
 import { protocolFor, quiesceObservers } from './quiesce/quiescing-run.ts';
+import { scrubObservers } from './scrub/scrub-observers.ts';
+import { withScrub } from './scrub/with-scrub.ts';
 import { kvUnderTest } from './services.ts';
 import type { ServiceUnderTest } from './services.ts';
 import type { CheckedWorkload, UnknownCall } from './workloads/workload.ts';
@@ -38,7 +40,7 @@ export interface SeedReport extends SimulationResult {
 /** Draws the plan of a seed (an integer from 0 to 2⁵³ − 1), with a fault phase of `seconds` virtual seconds. Pass the `service` unless it runs on plain members. */
 export function planOf(protocol: ProtocolUnderTest, seed: number, seconds: number, service?: ServiceUnderTest): Plan {
   const plan = drawnPlan(protocol, seed, seconds);
-  return service?.adaptPlan?.(plan) ?? plan;
+  return withScrub(service?.adaptPlan?.(plan) ?? plan);
 }
 
 /**
@@ -71,6 +73,7 @@ export function runSeed(run: SeedRun): SeedReport {
       ...protocol.invariants(scene).map(skipStaleMembers),
       coverage.observer(scene),
       ...quiesceObservers(scene, coverage.counts),
+      ...scrubObservers(scene),
       ...(watch?.(scene) ?? []),
     ],
     ...(plants === undefined ? {} : { plants }),

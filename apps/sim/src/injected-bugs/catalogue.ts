@@ -1,6 +1,7 @@
 import { baseWorkload } from '../nodes/heavy-plan.ts';
 import { kvUnderTest } from '../services.ts';
 import { commitGate, hastyRead, sendGates } from './core-bugs.ts';
+import { damageBugs } from './damage-bugs.ts';
 import { groupBugs } from './group-bugs.ts';
 import { healthBugs } from './health-bugs.ts';
 import type { InjectedBug } from './injected-bug.ts';
@@ -45,6 +46,7 @@ export const injectedBugs: readonly InjectedBug[] = [
   ...groupBugs,
   ...shardBugs,
   ...spaceSnapshotBugs,
+  ...damageBugs,
 ];
 
 /** Returns the injected bugs that apply to a protocol and a workload. */

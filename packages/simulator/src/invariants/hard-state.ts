@@ -15,11 +15,10 @@ export function hardState(ledger: Ledger): Observer {
       if (recovered.damaged.length > 0) return;
       const prefix = matchingPrefix(member, recovered);
       if (typeof prefix === 'string') {
-        if (!member.damaged)
-          ledger.violate(
-            'whole-recovery',
-            `member ${member.id} recovered a journal that matches no prefix of its writes: ${prefix}`,
-          );
+        ledger.violate(
+          'whole-recovery',
+          `member ${member.id} recovered a journal that matches no prefix of its writes: ${prefix}`,
+        );
         return;
       }
       member.latest = prefix;
