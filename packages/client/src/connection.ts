@@ -36,6 +36,10 @@ export class Connection {
   #dialUntilMs = Infinity;
   #startsAtMs = Infinity;
   #movedAtMs = -Infinity;
+  /** How long the last successful dial took. */
+  #dialMs = 0;
+  /** The number of members that have turned the client away since one last served it. */
+  #turnedAway = 0;
   #closed = false;
   /** The reason why the client refused the hello of the member that it is dialling, if it did. */
   #refusal: string | undefined;
@@ -123,6 +127,21 @@ export class Connection {
   }
 
   /**
+   * Fails over because the member has said that it cannot serve. Once all have said so, the whole cluster probably lacks a leader, and
+   * the client moves only once per second.
+   */
+  turnedAway(): void {
+    if (this.#turnedAway >= this.#endpoints.count && this.#now() < this.#movedAtMs + dwellMs) return;
+    this.#turnedAway++;
+    this.failOver('the member cannot reach a leader');
+  }
+
+  /** Notes that the member has served a request. */
+  served(): void {
+    this.#turnedAway = 0;
+  }
+
+  /**
    * Reconnects to the leader, at most once per second. If the leader's endpoint is not known, it tries one whose member is still
    * unknown.
    */
@@ -152,10 +171,20 @@ export class Connection {
     this.#movedAtMs = now;
     this.#startsAtMs = Infinity;
     this.#refusal = undefined;
-    this.#dialUntilMs = now + this.#options.dialTimeoutMs;
     this.attempts++;
+    this.#dialUntilMs = now + this.#dialTimeoutMs();
     this.#dialAlarm.by(this.#dialUntilMs);
     this.#options.transport.setPeers([{ id: position + 1, urls: [this.#endpoints.url(position)] }]);
+  }
+
+  /**
+   * A silent endpoint gets only a quarter of the timeout while others have not been tried, unless dials are known to take longer. Dials
+   * cannot overlap, because a hello does not say which endpoint it came from.
+   */
+  #dialTimeoutMs(): number {
+    const { dialTimeoutMs } = this.#options;
+    if (this.attempts >= this.#endpoints.count) return dialTimeoutMs;
+    return Math.min(dialTimeoutMs, Math.ceil(Math.max(dialTimeoutMs / 4, 2 * this.#dialMs)));
   }
 
   #dialNext(): void {
@@ -180,7 +209,7 @@ export class Connection {
     const now = this.#now();
     if (this.#startsAtMs <= now) return this.#dial(this.#position);
     if (this.#dialUntilMs <= now) {
-      const silence = `no answer within ${this.#options.dialTimeoutMs} ms`;
+      const silence = `no answer within ${this.#dialTimeoutMs()} ms`;
       return this.#dialFailed(this.#refusal ?? this.#lastErrors.get(this.#position) ?? silence);
     }
     this.#dialAlarm.by(Math.min(this.#startsAtMs, this.#dialUntilMs));
@@ -229,6 +258,7 @@ export class Connection {
       return;
     }
     this.#link = link;
+    this.#dialMs = this.#now() - this.#movedAtMs;
     this.#dialUntilMs = Infinity;
     this.#lastErrors.delete(this.#position);
     this.followsOutage = this.#linkedAt === this.#position || this.attempts > this.#endpoints.count;

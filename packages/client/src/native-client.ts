@@ -270,6 +270,7 @@ export class NativeClient {
     this.#commandProgress.began();
     if (message.session === 0) {
       this.#commandProgress.backoff.refused();
+      if (failoverCodes.has(message.code ?? '')) this.#connection.turnedAway();
     } else {
       this.#session = message.session;
       this.#sessionsOpened++;
@@ -296,11 +297,14 @@ export class NativeClient {
       stopped ||= code !== undefined && failoverCodes.has(code);
       // Only a final reply counts as progress, because a member in a minority partition also responds quickly, with retryable
       // errors.
-      if (!retryable) progress.progressed(sentOnce);
-      if (!retryable) this.#queries.saw(message.served?.applied);
+      progress.isRefused = code === 'E_NOT_READY' || code === 'E_UNAVAILABLE';
+      if (retryable) continue;
+      progress.progressed(sentOnce);
+      this.#queries.saw(message.served?.applied);
     }
     if (refused) progress.backoff.refused();
     else progress.backoff.accepted();
+    if (!refused && (message.of === 'commands' || this.#commands.pending === 0)) this.#connection.served();
     this.#callbacks.deliver();
     this.#afterResults(message, stopped);
   }
@@ -308,7 +312,7 @@ export class NativeClient {
   #afterResults(message: ClientResults, stopped: boolean): void {
     if (this.#closed) return;
     const { leader } = message;
-    if (stopped && this.#mayLeave()) this.#connection.failOver('the member cannot reach a leader');
+    if (stopped && this.#mayLeave()) this.#connection.turnedAway();
     else if (leader !== undefined && leader !== this.#connection.member && this.#mayLeave()) this.#connection.follow(leader);
     if (this.#pending() > 0) this.#scheduleFlush();
   }
@@ -342,12 +346,17 @@ export class NativeClient {
   #watchStall(now: number): void {
     if (this.#pending() === 0) return;
     const stalled = [
-      this.#isStalled(this.#commandProgress, this.#opening !== 0 || this.#commands.inFlight > 0, now),
-      this.#isStalled(this.#queryProgress, this.#queries.inFlight > 0 || this.#login.isWaiting, now),
+      this.#isStalled(this.#commandProgress, this.#opening !== 0 || this.#awaits(this.#commands, this.#commandProgress), now),
+      this.#isStalled(this.#queryProgress, this.#login.isWaiting || this.#awaits(this.#queries, this.#queryProgress), now),
     ];
     if (!stalled.includes(true) || !this.#connection.isUp || !this.#mayLeave()) return;
     this.#connection.failOver('the member does not answer');
     if (this.#options.transport.delivery === 'datagram') this.#sendAgain();
+  }
+
+  /** A member that keeps refusing at once has no operation in flight most of the time, and yet does not serve. */
+  #awaits({ inFlight, pending }: CommandWindow | QueryWindow, { isRefused }: ProgressTracker): boolean {
+    return inFlight > 0 || (pending > 0 && isRefused);
   }
 
   /**

@@ -33,8 +33,8 @@ export interface ClientOptions {
   /** The default timeout of `execute` and `read`, in milliseconds. Sensible values are 100 to 60 000. Default: 5000. */
   readonly timeoutMs?: number;
   /**
-   * How long to wait for a connection before trying the next endpoint, in milliseconds. Sensible values are 50 to 30 000.
-   * Default: 1000.
+   * How long to wait for a connection before trying the next endpoint, in milliseconds. While there are untried endpoints, the
+   * client waits only a quarter of it, or twice as long as its last connection took. Sensible values are 50 to 30 000. Default: 1000.
    */
   readonly dialTimeoutMs?: number;
   /**

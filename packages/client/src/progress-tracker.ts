@@ -13,6 +13,8 @@ const maxDoublings = 3;
  */
 export class ProgressTracker {
   readonly backoff: Backoff;
+  /** True if the last reply said that the member is not ready. */
+  isRefused = false;
   readonly #host: Pick<Host, 'monotonicMs' | 'random'>;
   readonly #stallMs: number;
   /** The monotonic time of the last reply, or of the start of the wait if that is later. */

@@ -1,0 +1,66 @@
+import type { ConsensusErrorCode } from '@quorate/interface';
+import { expect, test } from 'vitest';
+import type { MemberModel } from './fixtures/cluster-model.ts';
+import { scenario } from './fixtures/scenario.ts';
+
+const dialsOf = (members: readonly MemberModel[]) => members.reduce((sum, { dials }) => sum + dials, 0);
+
+function refuse(members: readonly MemberModel[], code: ConsensusErrorCode | undefined): void {
+  for (const member of members) {
+    member.verdict = () => (code === undefined ? { do: 'apply' } : { do: 'refuse', code });
+    member.openVerdict = () => code;
+  }
+}
+
+test('passes four silent endpoints in about one dial timeout', () => {
+  const { host, members, send } = scenario({ members: 5 });
+  for (const member of members.slice(0, 4)) member.dialMs = Number.POSITIVE_INFINITY;
+  const call = send('a');
+  host.run(1100);
+  expect([call.result, dialsOf(members)]).toEqual(['#1 a', 5]);
+});
+
+test('reaches members whose dials are slow, and then gives each dial that time', () => {
+  const { host, members, send, transport } = scenario({ members: 3 });
+  for (const member of members) member.dialMs = 400;
+  send('a');
+  host.run(2000);
+  const before = dialsOf(members);
+  transport.cut();
+  const call = send('b');
+  host.run(500);
+  expect([call.result, dialsOf(members) - before]).toEqual(['#2 b', 1]);
+});
+
+test('leaves a member at once that opens no session for lack of a leader', () => {
+  const { host, members, send } = scenario({ members: 3 });
+  refuse(members.slice(0, 2), 'E_NO_LEADER');
+  const call = send('a');
+  host.run(100);
+  expect(call.result).toBe('#1 a');
+});
+
+test('leaves a member that is never ready, and applies a command once', () => {
+  const { host, members, cluster, send } = scenario({ members: 2 });
+  const [first = expect.unreachable()] = members;
+  first.verdict = () => {
+    refuse([first], 'E_NOT_READY');
+    return { do: 'doubt', code: 'E_TIMEOUT', applies: true };
+  };
+  const call = send('a');
+  host.run(2600);
+  expect([call.result, cluster.applied]).toEqual(['#1 a', ['a']]);
+});
+
+test('connects about once per second while no member has a leader, and is served soon after', () => {
+  const { host, members, send } = scenario({ members: 3 });
+  send('a');
+  host.run(100);
+  refuse(members, 'E_NO_LEADER');
+  const call = send('b', 60_000);
+  host.run(20_000);
+  expect(dialsOf(members)).toBeLessThanOrEqual(24);
+  refuse(members, undefined);
+  host.run(600);
+  expect(call.result).toBe('#2 b');
+});
