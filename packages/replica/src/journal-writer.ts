@@ -48,6 +48,7 @@ export class JournalWriter<M> {
 
   /** Takes the journal's report of a durable write. */
   noteDurable(write: WriteNumber): void {
+    this.member.diskStall.reset();
     if (write >= this.commitInFlight) this.commitInFlight = 0;
     this.durable = write - this.commitWrites + Number(this.commitInFlight !== 0);
   }
@@ -57,8 +58,13 @@ export class JournalWriter<M> {
     this.configIndex = index;
   }
 
-  /** Stores `applied` as the commit index if that is due. Called once per turn. */
+  /** Stores `applied` as the commit index if that is due. Watches the writes in flight. Called once per turn. */
   proceed(now: number, applied: Index): void {
+    this.storeCommit(now, applied);
+    this.member.diskStall.proceed(now, this.durable < this.coreWrites || this.commitInFlight !== 0);
+  }
+
+  private storeCommit(now: number, applied: Index): void {
     if (applied <= this.stored || this.commitInFlight !== 0) return;
     if (this.configIndex <= this.stored || this.configIndex > applied) {
       // A member that waits for a slow sync is not idle.

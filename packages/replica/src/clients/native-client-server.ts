@@ -30,6 +30,7 @@ const maxRequestsPerFrame = 65_536;
  * of a rejection.
  */
 const overloaded = new ConsensusError('E_OVERLOADED', 'this member is overloaded. Try again later.', 'not-applied');
+const cutOff = new ConsensusError('E_NO_LEADER', 'this member reaches no leader. Ask another member.', 'not-applied');
 /** The sizes of the clients' send queues are checked each time this many bytes have been sent. */
 const queueCheckBytes = 1_048_576;
 
@@ -143,7 +144,7 @@ export class NativeClientServer<M> {
       commands.set(session, answers);
     }
     const deadlineMs = this.member.now() + message.deadlineMs;
-    const refusal = guard && (guard.admit() ?? this.sessions.refusal(session, guard));
+    const refusal = (guard && (guard.admit() ?? this.sessions.refusal(session, guard))) ?? this.cutOffRefusal();
     if (refusal === undefined) answers.owner = guard?.owner;
     // The client has moved past the rejected number, which an earlier link may have got applied. So that number no longer blocks
     // later ones.
@@ -179,7 +180,8 @@ export class NativeClientServer<M> {
     state.wantsReports ||= message.wantsReports === true;
     const after = message.after?.index;
     const level = after === undefined ? message.consistency : 'session';
-    const refusal = guard?.admit();
+    const needsLeader = level === 'linearizable' && this.member.options.readFrom !== 'quorum';
+    const refusal = guard?.admit() ?? (needsLeader ? this.cutOffRefusal() : undefined);
     let token = message.first;
     let start = 0;
     for (const length of message.lengths) {
@@ -200,6 +202,11 @@ export class NativeClientServer<M> {
     return true;
   }
 
+  /** A client that is told at once can turn to a member that has a leader, instead of waiting for its stall timeout. */
+  private cutOffRefusal(): ConsensusError | undefined {
+    return this.member.now() >= this.member.cutOffAtMs ? cutOff : undefined;
+  }
+
   private hasCredit(state: ClientLink, bytes: number): boolean {
     return state.bytes + bytes <= this.member.options.limits.clientBytes;
   }
@@ -212,8 +219,9 @@ export class NativeClientServer<M> {
   private openSession({ state, guard }: Client, { request }: SessionOpen): boolean {
     const answer = (session: number, error?: ConsensusError): void =>
       this.send(state, { kind: 'session-opened', request, session, code: error?.code }, []);
-    if (guard?.admit() === undefined) this.sessions.open(guard?.owner ?? '', answer);
-    else answer(refusedSession);
+    if (guard?.admit() !== undefined) answer(refusedSession);
+    else if (this.cutOffRefusal() === undefined) this.sessions.open(guard?.owner ?? '', answer);
+    else answer(0, cutOff);
     return true;
   }
 

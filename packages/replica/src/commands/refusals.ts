@@ -2,6 +2,7 @@ import { at } from '@quorate/interface';
 import type { ConsensusError, ConsensusErrorCode } from '@quorate/interface';
 import { textOf } from '@quorate/interface/internal';
 import type { Apply } from '../apply/apply.ts';
+import { stalledAdvice } from '../disk-stall.ts';
 import type { InDoubtCommands } from './in-doubt-commands.ts';
 import type { Forwarding } from './forwarding.ts';
 import { LoadLimit } from './load-limit.ts';
@@ -65,6 +66,7 @@ export class Refusals<M> {
     const { limits } = member.options;
     if (member.state !== 'running')
       return this.refuse(member.notRunningCode, `this member is ${member.state}. Ask another member.`);
+    if (member.diskStall.isStalled) return this.refuse('E_NO_LEADER', stalledAdvice);
     if (bytes > limits.commandBytes)
       return this.refuse('E_TOO_LARGE', `the command has ${bytes} bytes, but the limit is ${limits.commandBytes}. Split it.`);
     // A leader asks later, when the state machine can tell it what the command does.

@@ -4,6 +4,7 @@ import { memberName } from '../membership/member-name.ts';
 import type { MembershipParts } from '../membership/membership-parts.ts';
 import type { Refusal } from '../membership/plan-change.ts';
 import type { LeaderMove, LeaderMoved } from '../replica.ts';
+import { CutLink } from './cut-link.ts';
 import { hasFixedLeader, preferredNames } from './preference.ts';
 import { PreferredLeader } from './preferred-leader.ts';
 import { TransferCall } from './transfer-call.ts';
@@ -14,6 +15,7 @@ const maxCalls = 1024;
 /** Coordinates leadership transfers on one member: its callers' requests, those of its peers, and the preferred leaders. */
 export class Leadership<M> {
   readonly transfers: TransferLeader<M>;
+  readonly cutLink: CutLink<M>;
   private readonly parts: MembershipParts<M>;
   private readonly pollMs: number;
   private readonly wake: () => void;
@@ -28,6 +30,7 @@ export class Leadership<M> {
     this.pollMs = leader.poll.everyMs;
     this.wake = wake;
     this.transfers = new TransferLeader(parts, leader);
+    this.cutLink = new CutLink(parts, this);
     this.preferred = preferredNames(parts.member.options).map((name) => new PreferredLeader(parts, name, leader, this.transfers));
   }
 
@@ -52,6 +55,7 @@ export class Leadership<M> {
     const { member, links } = this.parts;
     const { token } = message;
     if (message.kind === 'transfer-refused') return this.refused(token, message);
+    if (token === 0 && message.to === member.options.self) return this.cutLink.takeOver();
     const refusal = this.transfers.start(message.to, member.now());
     return refusal && links.sendRuntime(link, 'control', { kind: 'transfer-refused', token, ...refusal }, []);
   }

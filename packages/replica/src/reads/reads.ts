@@ -2,6 +2,7 @@ import { ConsensusError } from '@quorate/interface';
 import type { Index, ReadChoice, ReadLevel, ReadMethod, ReadReport, ReadResult } from '@quorate/interface';
 import type { AnswerStream } from './answer-stream.ts';
 import type { Apply } from '../apply/apply.ts';
+import { stalledAdvice } from '../disk-stall.ts';
 import { StreamedAnswers } from './streamed-answers.ts';
 import type { GuardedAnswer } from '../apply/guarded-machine.ts';
 import type { Member } from '../member.ts';
@@ -122,6 +123,7 @@ export class Reads<M> {
       this.answerNow(query, query.request, level);
       return;
     }
+    if (member.diskStall.isStalled) return this.fail(query, member.error('E_NO_LEADER', stalledAdvice, 'not-applied'));
     if (this.unserved >= member.options.limits.pendingReads || member.share?.reads.take(1) === false) {
       member.counters.overloaded += 1;
       this.fail(

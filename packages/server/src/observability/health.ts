@@ -14,7 +14,7 @@ export interface HealthConditions {
 
 /**
  * Decides whether a member is healthy and ready; every probe uses this function. A member is healthy if its listeners are open,
- * it has joined, it knows a leader and has caught up with it, and its service can serve clients. Without a leader, the reason is
+ * its disk completes writes, it has joined, it knows a leader and has caught up with it, and its service can serve clients. Without a leader, the reason is
  * etcd's `RAFT NO LEADER`, followed by any problems with the links to other members.
  */
 export function healthOf(
@@ -29,12 +29,13 @@ export function healthOf(
 }
 
 function memberProblem(
-  { state, leader, troubles, joining, caughtUp }: ReplicaStatus,
+  { state, leader, troubles, joining, caughtUp, isDiskStalled }: ReplicaStatus,
   listeners: NonNullable<HealthConditions['listeners']>,
   nameOf: (id: MemberId) => string,
 ): string | undefined {
   if (state !== 'running') return `MEMBER ${state.toUpperCase()}`;
   if (listeners !== 'open') return `MEMBER ${listeners.toUpperCase()}`;
+  if (isDiskStalled === true) return 'DISK STALLED';
   if (leader === undefined) return noLeader(troubles, nameOf);
   if (joining === true) return 'MEMBER JOINING';
   return caughtUp === false ? 'MEMBER CATCHING UP' : undefined;

@@ -99,7 +99,8 @@ function* queueSamples({ queues, snapshot }: ReplicaStatus): Iterable<MetricSamp
   yield gauge('quorate_snapshot_bytes', 'Size of the current snapshot.', snapshot.bytes);
 }
 
-function* journalSamples({ journal }: ReplicaStatus): Iterable<MetricSample> {
+function* journalSamples({ journal, isDiskStalled }: ReplicaStatus): Iterable<MetricSample> {
+  yield gauge('quorate_disk_stalled', 'Whether the disk has stopped completing writes.', Number(isDiskStalled === true));
   for (const [name, value] of Object.entries(journal)) {
     // A string value, such as the sync mode, is exported as the label of a constant gauge.
     if (typeof value === 'string')

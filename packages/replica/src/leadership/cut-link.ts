@@ -1,0 +1,77 @@
+import type { MemberId } from '@quorate/interface';
+import { memberName } from '../membership/member-name.ts';
+import type { MembershipParts } from '../membership/membership-parts.ts';
+import type { Leadership } from './leadership.ts';
+import { hasFixedLeader, preferredNames, rankIn } from './preference.ts';
+
+/** After this many election timeouts without a link to a leader, waiting for an election no longer helps a native client. */
+const cutOffTimeouts = 2;
+/** A transfer delays all callers a little, so it is only for a cut that has outlasted restarts and reconnects by far. */
+const takeoverTimeouts = 30;
+const minTakeoverMs = 30_000;
+
+/**
+ * Works around a cut link between a member and the leader, which no protocol does while the leader has a quorum. The member asks its
+ * peers to take over, and one does if it is linked to all members. So leadership moves once: nobody is cut off from the new leader.
+ */
+export class CutLink<M> {
+  /** The time at which this member asks its peers, or Infinity. */
+  deadlineMs: number = Number.POSITIVE_INFINITY;
+  private readonly parts: MembershipParts<M>;
+  private readonly leadership: Leadership<M>;
+  private readonly timeoutMs: number;
+  private readonly takeoverMs: number;
+  private nextTakeoverMs = 0;
+
+  constructor(parts: MembershipParts<M>, leadership: Leadership<M>) {
+    this.parts = parts;
+    this.leadership = leadership;
+    this.timeoutMs = leadership.transfers.timeoutMs;
+    this.takeoverMs = Math.max(minTakeoverMs, takeoverTimeouts * this.timeoutMs);
+  }
+
+  /** Called once per turn. The groups of a node leave this to the placer. */
+  proceed(now: number): void {
+    const { member, links, roster } = this.parts;
+    if (member.share !== undefined) return;
+    const leader = member.role?.leader;
+    const hasLeader = leader !== undefined && this.reaches(leader);
+    member.cutOffAtMs = hasLeader ? Number.POSITIVE_INFINITY : Math.min(member.cutOffAtMs, now + cutOffTimeouts * this.timeoutMs);
+    // Time in isolation does not count, because the links of a member that returns come up one by one.
+    if (hasLeader || links.peers().length === 0 || roster.config.voters.every(this.reaches))
+      this.deadlineMs = Number.POSITIVE_INFINITY;
+    else if (now < this.deadlineMs) this.deadlineMs = Math.min(this.deadlineMs, now + this.takeoverMs);
+    else {
+      this.deadlineMs = now + this.takeoverMs;
+      for (const to of roster.config.voters) {
+        const link = roster.presences.get(to)?.takesTransfers === true ? links.linkOf(to) : undefined;
+        // Older releases refuse a transfer to its own receiver, which no caller asks for.
+        if (link !== undefined) links.sendRuntime(link, 'control', { kind: 'transfer-asked', token: 0, to }, []);
+      }
+    }
+  }
+
+  /** Handles the request of a member that cannot reach the leader. */
+  takeOver(): void {
+    const { member, roster } = this.parts;
+    const { options } = member;
+    const { config } = roster;
+    const [leader, now] = [member.role?.leader, member.now()];
+    if (leader === undefined || leader === options.self || now < this.nextTakeoverMs) return;
+    // Under ZAB a member follows only a leader that a majority vouches for, so it would gain nothing.
+    if (hasFixedLeader(options.core) || !options.core.abilities.electsThroughPartialLinks) return;
+    if (!config.voters.includes(options.self) || !config.members.every(({ id }) => this.reaches(id))) return;
+    // A preferred leader would get its leadership back, again and again.
+    const names = preferredNames(options);
+    if (rankIn(names, memberName(config, leader)) < rankIn(names, options.name)) return;
+    this.nextTakeoverMs = now + this.takeoverMs / 2;
+    const isCanceled = (): boolean => ![leader, options.self, undefined].includes(member.role?.leader);
+    this.leadership.begin({ to: options.self, isCanceled }, now + 4 * this.timeoutMs, (error) => {
+      const what = `leadership from ${memberName(config, leader)}, which another member cannot reach`;
+      member.log('warn', error === undefined ? `took over ${what}` : `could not take over ${what}: ${error.message}`);
+    });
+  }
+
+  private readonly reaches = (id: MemberId): boolean =>
+    id === this.parts.member.options.self || this.parts.links.linkOf(id) !== undefined;
+}
