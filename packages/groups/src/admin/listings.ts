@@ -16,6 +16,10 @@ export interface NodeInfo extends Partial<Locality> {
   readonly machines: readonly string[];
   /** True if the node that was asked is connected to it, directly or through one other node. */
   readonly isUp: boolean;
+  /** The names of the running nodes that it has no connection to. Absent if there are none. */
+  readonly cutFrom?: readonly string[];
+  /** Present while its disk completes no writes. It then refuses calls, and the other nodes treat it as down. */
+  readonly isDiskStalled?: true;
   readonly isDraining: boolean;
   /** True while its records exceed its option `quotaBytes`, or its replicas its memory limit. */
   readonly isFull: boolean;
@@ -79,7 +83,11 @@ function nodesOf(context: ControlContext, seen: Observations): NodeInfo[] {
     leaders.set(leaderNode, (leaders.get(leaderNode) ?? 0) + 1);
     for (const { node } of group.replicas) replicas.set(node, (replicas.get(node) ?? 0) + 1);
   }
+  const cuts = seen.cutLinks();
+  const stalled = stalledNodes(context);
   const infos = config.members.map(({ id, name, peerUrls }): NodeInfo => {
+    const ends = cuts.filter((cut) => cut.includes(id)).flat();
+    const cutFrom = config.members.flatMap((other) => (other.id !== id && ends.includes(other.id) ? other.name : []));
     const record = directory.nodes.get(id);
     const role = config.voters.includes(id) ? 'voter' : 'learner';
     return {
@@ -88,6 +96,8 @@ function nodesOf(context: ControlContext, seen: Observations): NodeInfo[] {
       peerUrls: [...peerUrls],
       machines: [...(record?.machines ?? [])],
       isUp: isUp(context, id) || seen.isReached(id),
+      ...(cutFrom.length > 0 && { cutFrom: cutFrom.toSorted() }),
+      ...(stalled.includes(id) && { isDiskStalled: true }),
       isDraining: record?.isDraining ?? false,
       isFull: record?.isFull ?? false,
       directoryRole: id === leader ? 'leader' : role,
@@ -103,6 +113,8 @@ function groupsOf(context: ControlContext, seen: Observations): GroupInfo[] {
   const nodes = placerNodes(directory.nodes, (node) => (isUp(context, node) || seen.isReached(node) ? 'up' : 'down'));
   const known = new Map<NodeId | undefined, (typeof nodes)[number]>(nodes.map((node) => [node.id, node]));
   const judge = healthJudge(nodes, options.core.votersNeeded);
+  const cuts = seen.cutLinks();
+  const stalled = stalledNodes(context);
   const records = [...directory.groups.values()].filter(
     ({ seeding, partition }) => seeding === undefined && !directory.hiddenSpaces.has(partition?.space ?? 0),
   );
@@ -118,9 +130,18 @@ function groupsOf(context: ControlContext, seen: Observations): GroupInfo[] {
     });
     const risks = record.replicas.flatMap(({ node, member }) => {
       const [cause, where] = [seen.stuckBy(node, member), known.get(node)?.name];
+      if (stalled.includes(node)) return `the disk of ${where} has stalled`;
       if (cause === undefined) return [];
       return cause === 'disk' ? `the disk of ${where} is nearly full` : `its snapshots fail on ${where}`;
     });
+    for (const ends of cuts)
+      if (ends.every((end) => record.replicas.some(({ node }) => node === end)))
+        risks.push(
+          `${ends
+            .map((end) => known.get(end)?.name ?? '')
+            .toSorted()
+            .join(' and ')} cannot reach each other`,
+        );
     return {
       name,
       machine,
@@ -132,6 +153,12 @@ function groupsOf(context: ControlContext, seen: Observations): GroupInfo[] {
       isPinned: record.isPinned === true,
     };
   });
+}
+
+/** A node whose disk has stalled gives that as the reason when it refuses a connection. */
+function stalledNodes({ directoryReplica, self }: ControlContext): NodeId[] {
+  const { troubles, isDiskStalled } = directoryReplica.status();
+  return isDiskStalled === true ? [self] : troubles.flatMap(({ peer, code }) => (code === 'E_DISK_STALLED' ? peer : []));
 }
 
 function withRisks(report: HealthReport, risks: readonly string[]): HealthReport {

@@ -5,14 +5,20 @@ import type { ControlContext } from '../node/control-context.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';
 import { decodeCall, encodeResult } from './call-format.ts';
 import type { Operation } from './call-format.ts';
+import { CutOffReplicas } from './cut-off-replicas.ts';
 import type { Serve } from './exchange.ts';
+
+/** Why a replica that is cut off takes no call. It travels as `E_NOT_READY`, at which older nodes also try the next replica. */
+export const reachesNoLeader = 'its replicas reach no leader';
 
 /** Runs calls on this node's replicas, for its own callers and for other nodes. */
 export class LocalCalls {
+  readonly cutOff: CutOffReplicas;
   private readonly context: ControlContext;
 
   constructor(context: ControlContext) {
     this.context = context;
+    this.cutOff = new CutOffReplicas(context);
   }
 
   /**
@@ -46,6 +52,8 @@ export class LocalCalls {
     if (call === undefined) return false;
     const hosted = this.serving(call.group);
     if (hosted === undefined) respond(this.refusal(call.group));
+    else if (call.operation !== 'local' && this.cutOff.stateOf(hosted) === 'cut-off')
+      respond(new ConsensusError('E_NOT_READY', reachesNoLeader, 'not-applied'));
     else
       this.run(hosted, call.operation, call.bytes, this.context.host.monotonicMs() + call.timeoutMs, (error, result) =>
         respond(error ?? encodeResult(hosted.leaderNode, result as Uint8Array)),

@@ -7,10 +7,11 @@ import type { GroupId, NodeId } from '../identifiers.ts';
 import { CallQuotas } from '../limits/call-quotas.ts';
 import { channels } from '../network/node-network.ts';
 import type { ControlContext } from '../node/control-context.ts';
+import type { HostedReplica } from '../replicas/hosted-replica.ts';
 import { decodeResult, encodeCall } from './call-format.ts';
 import type { Operation } from './call-format.ts';
 import { Exchange } from './exchange.ts';
-import { LocalCalls } from './local-calls.ts';
+import { LocalCalls, reachesNoLeader } from './local-calls.ts';
 import { Retries } from './retries.ts';
 
 interface Call {
@@ -36,8 +37,8 @@ const responseMs = 250;
 const nothing = new Uint8Array(0);
 
 /**
- * Takes a call for any group to this node's replica, or else to a node that has one. A command is sent again only after `not-applied`, so it
- * takes effect at most once. A stale directory costs attempts, but gives no wrong result, because calls name a group's id.
+ * Takes a call for any group to this node's replica, or else to a node that has one, as it does if its own is cut off from the leader. A
+ * command is sent again only after `not-applied`, so it takes effect at most once. A stale directory costs attempts, but gives no wrong result, because calls name a group's id.
  */
 export class Router {
   private readonly context: ControlContext;
@@ -45,7 +46,7 @@ export class Router {
   private readonly exchange: Exchange;
   private readonly quotas: CallQuotas;
   private readonly retries: Retries;
-  /** The node that last led each group without a replica here. */
+  /** For each group whose calls are forwarded, the node that last led it, or that took a call if the leader is out of reach. */
   private readonly leaders = new Map<GroupId, NodeId>();
   private pending = 0;
   private stopping: { readonly callbacks: (() => void)[]; readonly timers: { cancel(): void }[]; isOver: boolean } | undefined;
@@ -55,8 +56,9 @@ export class Router {
     this.context = context;
     this.local = new LocalCalls(context);
     this.retries = new Retries(host);
-    context.replicas.watch(({ description }, { type }) => {
-      if (type === 'started' || type === 'config') this.retries.wake(description.name);
+    context.replicas.watch(({ description, leaderNode }, { type }) => {
+      const hasNewLeader = type === 'role' && leaderNode !== undefined;
+      if (type === 'started' || type === 'config' || hasNewLeader) this.retries.wake(description.name);
     });
     this.quotas = new CallQuotas(context.shared, context.options.limits.peerQueueBytes);
     this.exchange = new Exchange(host, network, { channel: channels.calls, lane: 'log' }, this.local.serve);
@@ -88,8 +90,13 @@ export class Router {
   nodeFor(group: GroupRecord): NodeId | undefined {
     const { network, self } = this.context;
     const hosted = this.local.serving(group.id);
-    if (hosted === undefined) return this.targetsOf(group, false)[0];
+    if (hosted === undefined || this.isCutOff(hosted)) return this.targetsOf(group, false)[0];
     return hosted.leaderNode !== undefined && network.isUp(hosted.leaderNode) ? hosted.leaderNode : self;
+  }
+
+  /** True if this node's replica reaches no leader, so that its calls go through other replicas. */
+  isCutOff(hosted: HostedReplica): boolean {
+    return this.local.cutOff.stateOf(hosted) === 'cut-off';
   }
 
   /** Refuses new calls, and calls `done` once those in flight have ended or the deadline has passed. */
@@ -133,13 +140,18 @@ export class Router {
   }
 
   private attempt(call: Call): void {
-    const { directory, replicas } = this.context;
+    const { directory, directoryReplica, replicas } = this.context;
     if (this.stopping?.isOver === true) return this.end(call, stopped());
+    if (call.operation !== 'local' && directoryReplica.hooks?.diskStall?.isStalled === true) return this.end(call, stalled());
     if (!replicas.isOpen) return this.retry(call, 'this node is starting');
     const group = directory.named(call.name);
     if (group === undefined || group.machine !== (call.machine ?? group.machine)) return this.lookUp(call, group);
     const hosted = this.local.serving(group.id);
     if (hosted === undefined) return this.forward(call, group);
+    const state = call.operation === 'local' ? 'linked' : this.local.cutOff.stateOf(hosted);
+    // The call waits here, because a replica would not give it back before its deadline.
+    if (state === 'suspected') return this.retry(call, reachesNoLeader);
+    if (state === 'cut-off') return this.forward(call, group);
     const { onLocal } = call;
     this.quotas.remove(call);
     return this.local.run(
@@ -178,7 +190,7 @@ export class Router {
   }
 
   private forward(call: Call, group: GroupRecord): void {
-    const { host, self, replicas } = this.context;
+    const { host, self, replicas, directory, network } = this.context;
     const own = group.replicas.some(({ node }) => node === self) ? replicas.wanted(group.id) : undefined;
     const targets = this.targetsOf(group, call.operation === 'local');
     // Each other node has been asked, and so starts its replica next. Asking again would only slow them down.
@@ -197,7 +209,7 @@ export class Router {
       free();
       if (error !== undefined) return this.failed(call, error);
       const { leader, result } = decodeResult(response as Uint8Array);
-      if (leader !== 0 && this.context.directory.groups.has(group.id)) this.leaders.set(group.id, leader);
+      if (leader !== 0 && directory.groups.has(group.id)) this.leaders.set(group.id, network.isUp(leader) ? leader : node);
       return this.end(call, undefined, result);
     });
   }
@@ -238,7 +250,7 @@ export class Router {
       return;
     }
     const text = `no replica of the group ${JSON.stringify(call.name)} took the call in time: ${obstacle.replace(/\.$/u, '')}. See its health in listGroups.`;
-    this.end(call, refused('E_UNAVAILABLE', text));
+    this.end(call, refused(obstacle === reachesNoLeader ? 'E_NO_LEADER' : 'E_UNAVAILABLE', text));
   }
 }
 
@@ -260,6 +272,10 @@ function refused(code: ConsensusErrorCode, text: string): ConsensusError {
 
 function overloaded(): ConsensusError {
   return refused('E_OVERLOADED', "this group's calls in flight have used up its share of this node's limits. Try again later.");
+}
+
+function stalled(): ConsensusError {
+  return refused('E_UNAVAILABLE', 'the disk of this node does not complete writes. Call another node.');
 }
 
 function stopped(): ConsensusError {

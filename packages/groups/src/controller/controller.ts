@@ -81,6 +81,9 @@ export class Controller {
   private onReplicaEvent(hosted: HostedReplica, event: HostedEvent): void {
     const { type } = event;
     const { group } = hosted.description;
+    const directoryStall = this.context.directoryReplica.hooks?.diskStall;
+    // The directory may have nothing to write, and the node's connections end only with its links.
+    if (type === 'started' && directoryStall !== undefined) hosted.replica?.hooks?.diskStall?.delegate(directoryStall);
     if (type === 'started' || type === 'role' || type === 'config') this.mover.check(group);
     if (event.type === 'snapshot' && event.stage === 'failed') this.journalLimits.onSnapshotFailed(hosted);
     // The placer weighs groups in whole MiB, and every report makes it run.

@@ -2,6 +2,7 @@ import type { Config, MemberId } from '@quorate/interface';
 import type { GroupRecord, NodeRecord } from '../directory/records.ts';
 import type { NodeId } from '../identifiers.ts';
 import type { PlacerGroup, PlacerNode, PlacerReplica } from '../placement/placer/view.ts';
+import type { CutLink } from './cut-links.ts';
 import type { Report } from './reporter.ts';
 
 interface NodeState {
@@ -41,6 +42,16 @@ export class Observations {
   /** True if any node that has reported is connected to this one. */
   isReached(node: NodeId): boolean {
     return [...this.states.values()].some(({ reachable }) => reachable.includes(node));
+  }
+
+  /** Returns the pairs of running nodes that are not connected, as far as one of the two has reported. */
+  cutLinks(): CutLink[] {
+    const { states } = this;
+    const running = [
+      ...new Set([...states].flatMap(([node, { reachable }]) => (reachable.length > 0 ? [node, ...reachable] : []))),
+    ];
+    const lacks = (from: NodeId, to: NodeId): boolean => states.get(from)?.reachable.includes(to) === false;
+    return running.flatMap((a) => running.filter((b) => a < b && (lacks(a, b) || lacks(b, a))).map((b) => [a, b] as const));
   }
 
   /** Returns why a replica could not discard entries at its node's last full report. */

@@ -9,6 +9,7 @@ import type { PlacerGroup, PlacerNode, PlacerStep } from '../placement/placer/vi
 import { Alarm } from './alarm.ts';
 import { Backoff } from './backoff.ts';
 import { changeVoters, sameMembers } from './change-voters.ts';
+import { CutLinks } from './cut-links.ts';
 import { directoryGroup, directoryGroupOf, Observations, placerNodes } from './observations.ts';
 import type { Report } from './reporter.ts';
 
@@ -32,7 +33,11 @@ export class PlacementTask {
   private readonly transfers: Backoff<{ readonly to: NodeId; readonly isFirstElection?: true }>;
   /** Replacements of failed replicas, whose successors may well fail for the same reason. */
   private readonly replacements: Backoff<true>;
+  private readonly cutLinks: CutLinks;
   private readonly stopping = new Set<NodeId>();
+  /** The nodes that send reports by themselves. */
+  private readonly reporting = new Set<NodeId>();
+  private nextPollMs = 0;
   private deadNodes: readonly NodeId[] = [];
   private entriesInFlight = 0;
   private isChangingDirectory = false;
@@ -43,6 +48,7 @@ export class PlacementTask {
     this.alarm = new Alarm(context.host, () => this.run());
     this.transfers = new Backoff(2 * context.electionTimeoutMs);
     this.replacements = new Backoff(2 * context.electionTimeoutMs);
+    this.cutLinks = new CutLinks(context.electionTimeoutMs);
     this.wake();
   }
 
@@ -52,6 +58,11 @@ export class PlacementTask {
 
   /** Returns false if the node must send a full report. */
   onReport(node: NodeId, report: Report): boolean {
+    this.reporting.add(node);
+    return this.take(node, report);
+  }
+
+  private take(node: NodeId, report: Report): boolean {
     if (report.isStopping === true) this.stopping.add(node);
     for (const reached of report.reachable) this.silentSinceMs.delete(reached);
     this.wake();
@@ -62,6 +73,7 @@ export class PlacementTask {
     if (isUp) this.silentSinceMs.delete(node);
     else this.observations.forget(node);
     this.stopping.delete(node);
+    this.reporting.delete(node);
     this.transfers.resetAll();
     this.wake();
   }
@@ -78,7 +90,12 @@ export class PlacementTask {
     const departed = [...directory.nodes.keys()].filter((node) => !config.members.some(({ id }) => id === node));
     if (departed.length > 0) return this.propose(departed.map((node) => ({ do: 'remove', node })));
     this.watchNodes(config, now);
-    const nodes = placerNodes(directory.nodes, (node) => this.liveness(node));
+    this.alarm.set(this.cutLinks.update(this.observations.cutLinks(), now));
+    const nodes = placerNodes(directory.nodes, (node) => this.liveness(node)).map((node) => ({
+      ...node,
+      cutFrom: this.cutLinks.of(node.id, now),
+    }));
+    this.poll(nodes, now);
     // Until every node that is up has reported, the leaders and the failed replicas are only partly known.
     const isInformed = nodes.every(({ id, liveness }) => liveness !== 'up' || this.observations.has(id));
     const groups = [...directory.groups.values()]
@@ -89,11 +106,30 @@ export class PlacementTask {
     if (knowsAll && !this.isChangingDirectory && config.id > 0 && config.next === undefined)
       groups.unshift(directoryGroupOf(config, this.context.self));
     const steps = planSteps({ nodes, groups, votersNeeded: options.core.votersNeeded });
-    this.start(isInformed ? steps : steps.filter(({ type }) => type !== 'transfer'), config, now);
+    const suspected = new Set(nodes.flatMap(({ id }) => (this.cutLinks.isSuspected(id, now) ? id : [])));
+    const mayStart = (step: PlacerStep): boolean => step.type !== 'transfer' || (isInformed && !suspected.has(step.to));
+    this.start(steps.filter(mayStart), config, now);
     this.alarm.set(Math.min(this.transfers.nextMs(now), this.replacements.nextMs(now)));
     // A run takes time in proportion to the number of groups, so it is limited to a twentieth of this node's time.
     const endMs = host.monotonicMs();
     this.earliestRunMs = endMs + Math.max(electionTimeoutMs / 100, 19 * (endMs - now));
+  }
+
+  /** Under ZAB a node with a cut link may be unable to follow this leader, and so does not know where to report. */
+  private poll(nodes: readonly PlacerNode[], now: number): void {
+    const { requests, electionTimeoutMs } = this.context;
+    const mute = nodes.filter(
+      ({ id, liveness, cutFrom = [] }) => liveness === 'up' && cutFrom.length > 0 && !this.reporting.has(id),
+    );
+    if (mute.length === 0) return;
+    if (now >= this.nextPollMs) {
+      this.nextPollMs = now + electionTimeoutMs;
+      for (const { id } of mute)
+        requests.ask<Report>(id, 'status', null, this.nextPollMs, (_error, report) => {
+          if (report !== undefined && this.isUp(id) && !this.reporting.has(id)) this.take(id, report);
+        });
+    }
+    this.alarm.set(this.nextPollMs);
   }
 
   private isUp(node: NodeId): boolean {

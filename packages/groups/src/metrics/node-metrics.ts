@@ -121,11 +121,14 @@ function* clusterSamples(context: NodeContext): Iterable<MetricSample> {
     "Transfers that this node has asked for as the directory's leader.",
     placementCounters.transfers,
   );
+  yield* directorySamples(directoryReplica.status());
+}
 
-  const { leader, ready, journal, counters } = directoryReplica.status();
+function* directorySamples({ leader, ready, journal, counters, isDiskStalled }: ReplicaStatus): Iterable<MetricSample> {
   const statistic = (name: string): number => Number(journal[name] ?? Number.NaN);
   yield gauge('directory_has_leader', "Whether the directory's leader is known.", Number(leader !== undefined));
   yield gauge('directory_is_leader', 'Whether this node leads the directory.', Number(ready));
+  yield gauge('disk_stalled', 'Whether the disk has stopped completing writes.', Number(isDiskStalled === true));
   yield counter('journal_syncs', 'Syncs of the journal, which all replicas share.', statistic('syncs'));
   yield counter('journal_bytes', 'Bytes written to the journal.', statistic('bytes'));
   yield counter('scrub_passes', "Completed checks of this node's data directory.", counters.scrubPasses ?? 0);

@@ -49,6 +49,7 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
   readonly links = new Map<LinkId, VirtualLink>();
   readonly directoryTransport: DirectoryTransport;
   private readonly options: NodeNetworkOptions;
+  private readonly startedMs: number;
   private readonly detector: NodeDetector;
   private readonly nodes = new Map<NodeId, RemoteNode>();
   private readonly connections = new Map<LinkId, NodeConnection>();
@@ -68,6 +69,7 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
     const { host, electionTimeoutMs } = options;
     this.options = options;
     this.host = host;
+    this.startedMs = host.monotonicMs();
     this.transport = options.transport;
     this.peerQueueBytes = options.peerQueueBytes ?? 64 * 1_048_576;
     this.schedule = new PeerSchedule(host);
@@ -104,6 +106,11 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
 
   isUp(node: NodeId): boolean {
     return this.nodes.get(node)?.isUp === true;
+  }
+
+  hasJustLost(id: NodeId): boolean {
+    const changedMs = this.nodes.get(id)?.changedMs ?? this.startedMs;
+    return !this.isUp(id) && this.host.monotonicMs() - changedMs < 2 * this.options.electionTimeoutMs;
   }
 
   watch(listener: (node: NodeId, isUp: boolean) => void): () => void {
@@ -258,6 +265,7 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
   private report(node: RemoteNode, isUp: boolean): void {
     if (node.isUp === isUp) return;
     node.isUp = isUp;
+    node.changedMs = this.host.monotonicMs();
     for (const watcher of this.watchers) watcher(node.id, isUp);
   }
 }

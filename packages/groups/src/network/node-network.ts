@@ -36,6 +36,11 @@ export interface NodeNetwork {
   listen(channel: Channel, receive: (from: NodeId, bytes: Uint8Array) => boolean): void;
   /** True if there is an admitted connection to the node, and the failure detector trusts it. False for this node itself. */
   isUp(node: NodeId): boolean;
+  /**
+   * True if the node is not up, and was within the last two election timeouts. A call from a node that has been down for longer was
+   * passed on by a third, so that node runs.
+   */
+  hasJustLost(node: NodeId): boolean;
   /** Calls `listener` whenever `isUp` changes, which it does for every connection that ends. Returns a function that removes it. */
   watch(listener: (node: NodeId, isUp: boolean) => void): () => void;
   /** Writes what was queued. The node calls it once per turn, before the journal's sync. */

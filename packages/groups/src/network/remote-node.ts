@@ -10,6 +10,8 @@ export class RemoteNode {
   connection: NodeConnection | undefined;
   /** The last value of `NodeNetwork.isUp` that the watchers were told. */
   isUp = false;
+  /** When `isUp` last changed. */
+  changedMs: number | undefined;
   /** True from a failed dial, a silence or a restart until the node is up again. Replicas are told once in that time. */
   isUnreachable = false;
   /** The incarnation in the last hello that was admitted. */

@@ -24,8 +24,8 @@ describe('the router', () => {
     const calls = [];
     const run = (operation, done) => (calls.push(operation) === 1 && error ? done(error) : done(undefined, bytes));
     const replica = { submit: (_bytes, _ms, done) => run('command', done), query: (_bytes, how, _ms, done) => run(how, done) };
-    const hosted = { member: 1, staysVoter: true, replica };
-    node.replicas = { isOpen: true, of: () => hosted, wanted: () => hosted, watch() {} };
+    const hosted = { member: 1, description: { group: 1 }, staysVoter: true, replica };
+    node.replicas = { isOpen: true, of: () => hosted, wanted: () => hosted, all: () => [hosted], watch() {} };
     node.options.limits = defaultNodeLimits;
     node.shared = shareResources(defaultNodeLimits);
     const router = new Router(node);
@@ -63,6 +63,21 @@ describe('the router', () => {
     node.receive(3, node.wire.shift());
     node.receive(3, node.wire.shift());
     expect([calls, outcome.result]).toEqual([[operation], bytes]);
+  });
+
+  test('passes a call on if its replica is cut off from the leader, but not one that the replica has taken', () => {
+    const { call, calls, hosted, node } = routing();
+    hosted.replica.submit = (_bytes, _ms, done) => (
+      calls.push('command'),
+      node.host.at(1000, () => done(unknown('E_LINK_LOST')))
+    );
+    const taken = call('command');
+    node.setUp(3, false);
+    call('command');
+    expect(node.wire).toEqual([]);
+    node.advance(2000);
+    expect([taken.error.outcome, calls.length, node.wire.length]).toEqual(['unknown', 1, 1]);
+    expect(call('local').result).toEqual(bytes);
   });
 
   test('says that a group does not exist only with a current directory', () => {

@@ -126,7 +126,8 @@ export class PartitionClient {
   /** A command waits at the leader, which learns first that a key is free. */
   private nodeToWaitAt(id: GroupId, query: Query): number | undefined {
     const { directory, replicas, router, self } = this.node;
-    if (query.ask !== 'probe' && replicas.of(id)?.staysVoter === true) return self;
+    const own = replicas.of(id);
+    if (query.ask !== 'probe' && own?.staysVoter === true && !router.isCutOff(own)) return self;
     const group = directory.groups.get(id);
     return group && router.nodeFor(group);
   }

@@ -8,8 +8,8 @@ import type { PlacerGroup, PlacerNode } from './view.ts';
  * How a group is doing.
  *
  * - `ok`: all voters are up, and the group meets its placement.
- * - `at-risk`: all voters are up, but the group would not survive what it should, has a voter outside its regions, or has a
- *   replica with a full disk or failing snapshots.
+ * - `at-risk`: all voters are up, but the group would not survive what it should, has a voter outside its regions, has a
+ *   replica with a full disk or failing snapshots, or has two replicas whose nodes cannot reach each other.
  * - `under-replicated`: the group works, with fewer voters than it should have.
  * - `no-quorum`: too few voters are up for the group to work.
  */

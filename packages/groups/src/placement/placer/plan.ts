@@ -145,11 +145,11 @@ class Plan {
     this.steps.push({ type: 'place', group: group.id, nodes: [leader.id, ...others], leader: leader.id });
   }
 
-  /** Moves the leader off a draining node, or to its region. Returns false if it is where it should be. */
+  /** Moves the leader away from a cut link, off a draining node, or to its region. Returns false if it is where it should be. */
   private returnLeader(subject: Subject): boolean {
-    const { rule, leader } = subject;
+    const { leader } = subject;
     const best = bestLeader(subject);
-    if (leader === undefined || best === undefined || leaderRank(rule, best) >= leaderRank(rule, leader)) return false;
+    if (leader === undefined || best === undefined || leaderRank(subject, best) >= leaderRank(subject, leader)) return false;
     this.transfer(subject, leader, best);
     return true;
   }
@@ -242,17 +242,22 @@ function hasRoom(site: Site, group: PlacerGroup): boolean {
 }
 
 /** A lower rank is a better place for the leader. */
-function leaderRank({ eligible, placement }: Rule, site: Site): number {
-  return (eligible.has(site) ? 0 : 2) + (site.node?.region === placement.leaderRegion ? 0 : 1);
+function leaderRank({ rule, voters }: Pick<Subject, 'rule' | 'voters'>, site: Site): number {
+  const { eligible, placement, machine } = rule;
+  let cuts = 0;
+  // Every node has a copy of the directory.
+  for (const node of site.node?.cutFrom ?? []) if (machine === undefined || voters.some((one) => one.site.id === node)) cuts++;
+  return 4 * cuts + (eligible.has(site) ? 0 : 2) + (site.node?.region === placement.leaderRegion ? 0 : 1);
 }
 
-function bestLeader({ group, rule, voters }: Omit<Subject, 'leader'>): Site | undefined {
+function bestLeader(subject: Omit<Subject, 'leader'>): Site | undefined {
+  const { group, voters } = subject;
   const weight = (site: Site): number => weightOf(site, group.space, 'leaders');
   let best: Site | undefined;
   for (const { site, state } of voters)
     if (
       state === 'up' &&
-      (best === undefined || (leaderRank(rule, site) - leaderRank(rule, best) || weight(site) - weight(best)) < 0)
+      (best === undefined || (leaderRank(subject, site) - leaderRank(subject, best) || weight(site) - weight(best)) < 0)
     )
       best = site;
   return best;

@@ -10,6 +10,8 @@ export interface PlacerNode extends PlacementNode {
   readonly liveness: 'up' | 'down' | 'dead';
   /** A full node keeps its replicas and may lead, but gets no new ones, except of the directory. */
   readonly isFull?: boolean | undefined;
+  /** The running nodes that it cannot reach. A leader goes where the fewest of its group's replicas are among them. */
+  readonly cutFrom?: readonly NodeId[];
 }
 
 /** A replica, as the placer sees it. */
