@@ -35,7 +35,7 @@ groups:
         annotations:
           summary: '{{ $labels.job }} changes its leader frequently. Check the network and the CPU.'
       - alert: QuorateOverloaded
-        expr: rate(quorate_overloaded_total[2m]) > 0
+        expr: rate(quorate_overloaded_total[2m]) > 0 or rate(quorate_node_commands_overloaded_total[2m]) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -66,13 +66,15 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} uses more than 90 % of its memory. Raise its memory limit.'
       - alert: QuorateSlowDisk
-        expr: quantile_over_time(0.5, quorate_journal_last_sync_seconds[5m]) > 0.1 and changes(quorate_journal_syncs_total[2m]) > 0
+        expr: |
+          quantile_over_time(0.5, quorate_journal_last_sync_seconds[5m]) > 0.1 and changes(quorate_journal_syncs_total[2m]) > 0
+            or quantile_over_time(0.5, quorate_node_journal_last_sync_seconds[5m]) > 0.1 and changes(quorate_node_journal_syncs_total[2m]) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: 'Syncs of {{ $labels.instance }} take more than 100 ms. Check what else uses its disk.'
       - alert: QuorateApplyBacklog
-        expr: quorate_queue_unapplied > 1000
+        expr: quorate_queue_unapplied > 1000 or quorate_node_unapplied_entries > 1000
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -83,3 +85,71 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'Timers of {{ $labels.instance }} are more than 500 ms late. Give it more CPU.'
+      - alert: QuorateDiskStalled
+        expr: quorate_disk_stalled == 1 or quorate_node_disk_stalled == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: 'The disk of {{ $labels.instance }} completes no writes, so it refuses calls. Check that disk.'
+      - alert: QuorateDamageFound
+        expr: increase(quorate_damage_found_total[1h]) > 0 or increase(quorate_node_damage_found_total[1h]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.instance }} has found damaged data. Its log says whether that was repaired. Check its disk.'
+  - name: quorate-nodes
+    rules:
+      # A node counts the others that it cannot reach as down, so only what all nodes see is certain.
+      - alert: QuorateGroupsWithoutQuorum
+        expr: min by (job) (quorate_node_groups{health="no-quorum"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: 'Groups of {{ $labels.job }} have no quorum. Start the missing nodes.'
+      - alert: QuorateGroupsAtRisk
+        expr: max by (job) (sum without (health) (quorate_node_groups{health=~"at-risk|under-replicated"})) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Groups of {{ $labels.job }} would not survive what they should. The list of groups gives the reason.'
+      - alert: QuorateNoDirectoryLeader
+        expr: quorate_node_directory_has_leader == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: '{{ $labels.instance }} knows no leader of the directory, so it learns of no new groups. Check its links.'
+      - alert: QuorateNodeLinkMissing
+        expr: |
+          quorate_node_nodes{state="up"}
+            < on (job) group_left () count by (job) (quorate_node_nodes{state="up"})
+        for: 3m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.instance }} is not connected to all running nodes. The list of nodes names the others in cutFrom.'
+      - alert: QuorateReplicaFailed
+        expr: quorate_node_replicas{state="failed"} > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: 'A replica on {{ $labels.instance }} has failed, and has not been replaced. Check its log.'
+      - alert: QuorateNodeAlmostFull
+        expr: |
+          quorate_node_record_bytes / quorate_node_quota_bytes > 0.8
+            or (quorate_state_memory_used_bytes / quorate_state_memory_limit_bytes > 0.8 and quorate_node_leaders)
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.instance }} has used more than 80 % of its quota or memory. Delete data, or add a node.'
+      - alert: QuorateNodeFull
+        expr: quorate_node_is_full == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: '{{ $labels.instance }} refuses growth. Delete data, or give it more quota, memory or disk space.'
+      - alert: QuorateTableErrors
+        expr: |
+          sum by (job, instance) (rate(quorate_table_errors_total{error=~"InternalServerError|ServiceUnavailable"}[2m]))
+            / sum by (job, instance) (rate(quorate_table_requests_total[2m])) > 0.01
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'More than 1 % of the requests to {{ $labels.instance }} fail with a server error. Check its log.'

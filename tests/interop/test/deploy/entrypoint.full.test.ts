@@ -66,16 +66,22 @@ function answers({ url, output }: Container, path: string | undefined): Promise<
 const misnamed =
   /^(?:quorate_journal_(?:last|max)_sync_ms|etcd_debugging_mvcc_(?:keys|slow_watcher|watch_stream|watcher)_total|etcd_server_proposals_(?:applied|committed)_total)$/u;
 
-async function expectMonitoredMetrics({ url }: Container, service: 'kv' | 'lock'): Promise<void> {
+/** The metrics of the alerts and the dashboard that each service must have. */
+const ownMetrics = {
+  kv: /^(?!quorate_(?:lock|node|table)_)/u,
+  lock: /^(?!quorate_(?:kv|node|table)_|etcd_)/u,
+  table: /^(?:quorate_(?:node|table|state)|process|nodejs)_/u,
+};
+
+async function expectMonitoredMetrics({ url }: Container, service: keyof typeof ownMetrics): Promise<void> {
   const page = await (await fetch(`${url}/metrics`)).text();
   const text = textOf('deploy/prometheus/alerts.yaml') + textOf('deploy/grafana/dashboard.json');
-  const foreign = service === 'kv' ? /^quorate_lock_/u : /^(?:quorate_kv|etcd)_/u;
-  const used = (text.match(/\b(?:quorate|process|nodejs|etcd)_\w+/gu) ?? []).filter((name) => !foreign.test(name));
-  expect(used.filter((name) => !page.includes(`# TYPE ${name} `) || misnamed.test(name))).toEqual([]);
-  expect(page).toContain('# TYPE quorate_journal_syncs_total counter');
+  const used = (text.match(/\b(?:quorate|process|nodejs|etcd)_\w+/gu) ?? []).filter((name) => ownMetrics[service].test(name));
+  expect(used.filter((name) => !page.includes(`# TYPE ${name.replace(/_bucket$/u, '')} `) || misnamed.test(name))).toEqual([]);
+  expect(page).toContain(`# TYPE quorate_${service === 'table' ? 'node_' : ''}journal_syncs_total counter`);
   const { stderr } = spawnSync('promtool', ['check', 'metrics'], { input: page, encoding: 'utf8' });
   const lintWarnings = stderr.trim().split('\n');
-  expect(lintWarnings.filter((line) => !misnamed.test(line.split(' ')[0] ?? ''))).toEqual([]);
+  expect(lintWarnings.filter((line) => line !== '' && !misnamed.test(line.split(' ')[0] ?? ''))).toEqual([]);
 }
 
 describe.skipIf(process.platform === 'win32' /* needs sh */)('the entry script', () => {
@@ -154,6 +160,9 @@ describe.skipIf(process.platform === 'win32' /* needs sh */)('the entry script',
     for (const one of pods) await answers(one, container?.readinessProbe?.httpGet?.path);
     const members = ['a', 'b', 'c'].map((zone, i) => ({ name: `quorate-table-${i}`, region: 'eu', zone, machine: `host-${i}` }));
     expect(await (await fetch(`${pods[0].url}/v1/members`)).json()).toMatchObject({ members });
+    // The metrics of requests appear with the first one, which fails here because it is not signed.
+    await fetch(pods[0].url, { method: 'POST', body: '{}', headers: { 'x-amz-target': 'DynamoDB_20120810.ListTables' } });
+    await expectMonitoredMetrics(pods[0], 'table');
     const unplaced = await pod(0, '');
     expect([await unplaced.ended, unplaced.output()]).toEqual([64, expect.stringContaining('--zone needs a value')]);
   });

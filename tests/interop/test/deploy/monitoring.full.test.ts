@@ -24,11 +24,43 @@ const healthy: Variables = {
   quorate_lock_memory_limit_bytes: '100x12',
   process_resident_memory_bytes: '85x12',
   quorate_memory_limit_bytes: '100x12',
+  quorate_disk_stalled: '0x12',
+  quorate_damage_found_total: '2x12',
 };
-const down = { ...Object.fromEntries(Object.keys(healthy).map((name) => [name, '_x12'])), up: '0x12' };
+/** The same for a node of the table service. A key may have labels, without the closing brace. */
+const healthyNode: Variables = {
+  up: '1x12',
+  'quorate_node_groups{health="ok"': '9x12',
+  'quorate_node_groups{health="at-risk"': '0x12',
+  'quorate_node_groups{health="under-replicated"': '0x5 3 0x5',
+  'quorate_node_groups{health="no-quorum"': '0x12',
+  'quorate_node_nodes{state="up"': '3x12',
+  'quorate_node_replicas{state="failed"': '0x12',
+  quorate_node_leaders: '3x12',
+  quorate_node_directory_has_leader: '1x12',
+  quorate_node_disk_stalled: '0x12',
+  quorate_node_damage_found_total: '0x12',
+  quorate_node_record_bytes: '70x12',
+  quorate_node_quota_bytes: '100x12',
+  quorate_node_is_full: '0x12',
+  quorate_state_memory_used_bytes: '70x12',
+  quorate_state_memory_limit_bytes: '100x12',
+  quorate_node_commands_overloaded_total: '7x12',
+  quorate_node_journal_last_sync_seconds: '0.002x12',
+  quorate_node_journal_syncs_total: '0+50x12',
+  quorate_node_unapplied_entries: '3x12',
+  'quorate_table_requests_total{operation="PutItem"': '0+1000x12',
+  'quorate_table_errors_total{error="ConditionalCheckFailedException"': '0+500x12',
+  'quorate_table_errors_total{error="ServiceUnavailable"': '0+1x12',
+};
+const down = { ...Object.fromEntries(Object.keys({ ...healthy, ...healthyNode }).map((name) => [name, '_x12'])), up: '0x12' };
+const cutOff = { 'quorate_node_nodes{state="up"': '2x12', 'quorate_node_groups{health="under-replicated"': '9x12' };
+const noQuorum = { 'quorate_node_nodes{state="up"': '1x12', 'quorate_node_groups{health="no-quorum"': '9x12' };
+
+type Story = readonly [Readonly<Record<string, Variables>>, ...string[]];
 
 /** Each case gives how the members differ from a healthy one, and all alerts that must fire. */
-const stories: readonly (readonly [Readonly<Record<string, Variables>>, ...string[]])[] = [
+const memberStories: readonly Story[] = [
   [{}],
   [{ n1: down }, 'QuorateMemberDown'],
   [{ n1: down, n2: down }, 'QuorateMemberDown', 'QuorateNoMajority'],
@@ -45,13 +77,38 @@ const stories: readonly (readonly [Readonly<Record<string, Variables>>, ...strin
   [{ n1: { quorate_kv_nospace_alarm: '1x12' } }, 'QuorateStoreFull'],
   [{ n1: { quorate_lock_memory_used_bytes: '85x12' } }, 'QuorateLockServiceAlmostFull'],
   [{ n1: { process_resident_memory_bytes: '95x12' } }, 'QuorateMemoryHigh'],
+  [{ n1: { quorate_disk_stalled: '0x9 1x2' } }, 'QuorateDiskStalled'],
+  [{ n1: { quorate_damage_found_total: '0x5 1x6' } }, 'QuorateDamageFound'],
+  [{ n1: { quorate_state_memory_used_bytes: '85x12', quorate_state_memory_limit_bytes: '100x12' } }],
+];
+const nodeStories: readonly Story[] = [
+  [{}],
+  [{ n1: down, n2: cutOff, n3: cutOff }, 'QuorateMemberDown', 'QuorateGroupsAtRisk'],
+  [{ n1: down, n2: down, n3: noQuorum }, 'QuorateMemberDown', 'QuorateNoMajority', 'QuorateGroupsWithoutQuorum'],
+  [{ n1: cutOff, n3: cutOff }, 'QuorateNodeLinkMissing', 'QuorateGroupsAtRisk'],
+  [{ n1: { ...noQuorum, quorate_node_directory_has_leader: '0x12' } }, 'QuorateNodeLinkMissing', 'QuorateNoDirectoryLeader'],
+  [{ n1: { 'quorate_node_groups{health="at-risk"': '1x12' } }, 'QuorateGroupsAtRisk'],
+  [{ n1: { 'quorate_node_replicas{state="failed"': '1x12' } }, 'QuorateReplicaFailed'],
+  [{ n1: { quorate_node_disk_stalled: '0x9 1x2' } }, 'QuorateDiskStalled'],
+  [{ n1: { quorate_node_damage_found_total: '0x5 1x6' } }, 'QuorateDamageFound'],
+  [{ n1: { quorate_node_record_bytes: '85x12' } }, 'QuorateNodeAlmostFull'],
+  [{ n1: { quorate_state_memory_used_bytes: '85x12' } }, 'QuorateNodeAlmostFull'],
+  [{ n1: { quorate_node_is_full: '1x12' } }, 'QuorateNodeFull'],
+  [{ n1: { quorate_node_commands_overloaded_total: '0+9x12' } }, 'QuorateOverloaded'],
+  [{ n1: { quorate_node_journal_last_sync_seconds: '0.3x12' } }, 'QuorateSlowDisk'],
+  [{ n1: { quorate_node_unapplied_entries: '0+900x12' } }, 'QuorateApplyBacklog'],
+  [{ n1: { 'quorate_table_errors_total{error="ServiceUnavailable"': '0+50x12' } }, 'QuorateTableErrors'],
+];
+const stories = [
+  ...memberStories.map(([changes, ...fired]) => ({ usual: healthy, changes, fired })),
+  ...nodeStories.map(([changes, ...fired]) => ({ usual: healthyNode, changes, fired })),
 ];
 
 function seriesOf(member: string, values: Variables): { series: string; values: string }[] {
   const peers = members.filter((peer) => peer !== member).map((peer) => `,peer="${peer}"`);
   return Object.entries(values).flatMap(([name, text]) =>
     (name === 'quorate_peer_up' ? peers : ['']).map((peer) => ({
-      series: `${name}{job="quorate",instance="${member}"${peer}}`,
+      series: `${name}${name.includes('{') ? ',' : '{'}job="quorate",instance="${member}"${peer}}`,
       values: text,
     })),
   );
@@ -66,9 +123,9 @@ function promtool(verb: 'test' | 'check', content: unknown): void {
 }
 
 test.skipIf(lacks('promtool') /* comes with Prometheus */)('each failure fires its alerts, and no others', () => {
-  const tests = stories.map(([changes, ...fired]) => ({
+  const tests = stories.map(({ usual, changes, fired }) => ({
     interval: '1m',
-    input_series: members.flatMap((member) => seriesOf(member, { ...healthy, ...changes[member] })),
+    input_series: members.flatMap((member) => seriesOf(member, { ...usual, ...changes[member] })),
     promql_expr_test: [
       {
         expr: 'group by (alertname) (ALERTS{alertstate="firing"})',
@@ -89,6 +146,6 @@ test.skipIf(lacks('promtool') /* comes with Prometheus */)('Prometheus understan
 
 test('each alert has a test case, and a row in the metrics reference', () => {
   const names = new Set(alerts.map(({ alert }) => alert));
-  expect(new Set(stories.flatMap(([, ...fired]) => fired))).toEqual(names);
+  expect(new Set(stories.flatMap(({ fired }) => fired))).toEqual(names);
   expect(new Set(textOf('docs/reference/metrics.md').match(/Quorate[A-Z]\w+/gu))).toEqual(names);
 });
