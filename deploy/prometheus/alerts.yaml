@@ -96,6 +96,18 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.instance }} has found damaged data. Its log says whether that was repaired. Check its disk.'
+      - alert: QuorateSelfRepaired
+        expr: |
+          time() - (quorate_last_self_repair_timestamp_seconds > 0 or quorate_node_last_self_repair_timestamp_seconds > 0) < 3600
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.instance }} has had its damaged data replaced. Check its disk.'
+      - alert: QuorateRepairRefused
+        expr: increase(quorate_repairs_refused_total[5m]) > 0 or increase(quorate_node_repairs_refused_total[5m]) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.instance }} has refused or put off the repair of a peer. The log of that peer gives the reason.'
   - name: quorate-nodes
     rules:
       # A node counts the others that it cannot reach as down, so only what all nodes see is certain.

@@ -68,7 +68,8 @@ const misnamed =
 
 /** The metrics of the alerts and the dashboard that each service must have. */
 const ownMetrics = {
-  kv: /^(?!quorate_(?:lock|node|table)_)/u,
+  // It runs without --self-repair.
+  kv: /^(?!quorate_(?:lock|node|table)_|\w+repair)/u,
   lock: /^(?!quorate_(?:kv|node|table)_|etcd_)/u,
   table: /^(?:quorate_(?:node|table|state)|process|nodejs)_/u,
 };
@@ -116,7 +117,7 @@ describe.skipIf(process.platform === 'win32' /* needs sh */)('the entry script',
   test('starts the lock service from flags, which take precedence, and from quoted variables', async () => {
     const [a, b] = await freePorts(2);
     const cluster = `a=tcp://127.0.0.1:${a},b=tcp://127.0.0.1:${b}`;
-    const words = ['lock', '--election-timeout=300'];
+    const words = ['lock', '--election-timeout=300', '--self-repair'];
     const first = await enter({ QUORATE_NAME: 'b' }, ...words, '--name=a', '--initial-cluster', cluster);
     await enter({ QUORATE_NAME: '"b"\r', QUORATE_INITIAL_CLUSTER: `'${cluster}'` }, ...words);
     await answers(first, '/readyz');
@@ -154,7 +155,7 @@ describe.skipIf(process.platform === 'win32' /* needs sh */)('the entry script',
       const words = (container?.args ?? []).map((word) =>
         word.replace(/\$\((\w+)\)/u, (_, variable: string) => valueOf(variable)),
       );
-      return enter({ ...settings, HOSTNAME: `quorate-table-${position}` }, ...words);
+      return enter({ ...settings, HOSTNAME: `quorate-table-${position}` }, ...words, '--self-repair');
     };
     const pods = await Promise.all([pod(0, 'a'), pod(1, 'b'), pod(2, 'c')]);
     for (const one of pods) await answers(one, container?.readinessProbe?.httpGet?.path);

@@ -26,6 +26,8 @@ const healthy: Variables = {
   quorate_memory_limit_bytes: '100x12',
   quorate_disk_stalled: '0x12',
   quorate_damage_found_total: '2x12',
+  quorate_last_self_repair_timestamp_seconds: '0x12',
+  quorate_repairs_refused_total: '2x12',
 };
 /** The same for a node of the table service. A key may have labels, without the closing brace. */
 const healthyNode: Variables = {
@@ -77,6 +79,8 @@ const memberStories: readonly Story[] = [
   [{ n1: { quorate_kv_nospace_alarm: '1x12' } }, 'QuorateStoreFull'],
   [{ n1: { quorate_lock_memory_used_bytes: '85x12' } }, 'QuorateLockServiceAlmostFull'],
   [{ n1: { process_resident_memory_bytes: '95x12' } }, 'QuorateMemoryHigh'],
+  [{ n1: { quorate_last_self_repair_timestamp_seconds: '0x5 300x6' } }, 'QuorateSelfRepaired'],
+  [{ n1: { quorate_repairs_refused_total: '0+1x12' } }, 'QuorateRepairRefused'],
   [{ n1: { quorate_disk_stalled: '0x9 1x2' } }, 'QuorateDiskStalled'],
   [{ n1: { quorate_damage_found_total: '0x5 1x6' } }, 'QuorateDamageFound'],
   [{ n1: { quorate_state_memory_used_bytes: '85x12', quorate_state_memory_limit_bytes: '100x12' } }],
@@ -89,6 +93,8 @@ const nodeStories: readonly Story[] = [
   [{ n1: { ...noQuorum, quorate_node_directory_has_leader: '0x12' } }, 'QuorateNodeLinkMissing', 'QuorateNoDirectoryLeader'],
   [{ n1: { 'quorate_node_groups{health="at-risk"': '1x12' } }, 'QuorateGroupsAtRisk'],
   [{ n1: { 'quorate_node_replicas{state="failed"': '1x12' } }, 'QuorateReplicaFailed'],
+  [{ n1: { quorate_node_last_self_repair_timestamp_seconds: '0x5 300x6' } }, 'QuorateSelfRepaired'],
+  [{ n1: { quorate_node_repairs_refused_total: '0+1x12' } }, 'QuorateRepairRefused'],
   [{ n1: { quorate_node_disk_stalled: '0x9 1x2' } }, 'QuorateDiskStalled'],
   [{ n1: { quorate_node_damage_found_total: '0x5 1x6' } }, 'QuorateDamageFound'],
   [{ n1: { quorate_node_record_bytes: '85x12' } }, 'QuorateNodeAlmostFull'],
