@@ -86,8 +86,8 @@ function nodesOf(context: ControlContext, seen: Observations): NodeInfo[] {
   const cuts = seen.cutLinks();
   const stalled = stalledNodes(context);
   const infos = config.members.map(({ id, name, peerUrls }): NodeInfo => {
-    const ends = cuts.filter((cut) => cut.includes(id)).flat();
-    const cutFrom = config.members.flatMap((other) => (other.id !== id && ends.includes(other.id) ? other.name : []));
+    const ends = new Set(cuts.filter((cut) => cut.includes(id)).flat());
+    const cutFrom = config.members.flatMap((other) => (other.id !== id && ends.has(other.id) ? other.name : []));
     const record = directory.nodes.get(id);
     const role = config.voters.includes(id) ? 'voter' : 'learner';
     return {

@@ -154,7 +154,7 @@ describe.each(protocols)('under %s', (protocol, core) => {
   test('nodes whose disks all hang go on when they return', async () => {
     const { cluster, hanging, release, add } = await withHangingDisks(core);
     for (const name of cluster.running.keys()) hanging.add(name);
-    await expect(add('n1', 0)).rejects.toThrow();
+    await expect(add('n1', 0)).rejects.toThrow(/E_TIMEOUT|E_NO_LEADER/u);
     await cluster.advance(15_000);
     release();
     await cluster.advance(3000);
