@@ -151,6 +151,7 @@ export class MemberRuntime<M> implements Replica {
       peers: (deadlineMs, done) => survey.begin(deadlineMs, done),
       snapshot: (deadlineMs, done) => this.snapshots.calls.begin(apply.applied, deadlineMs, done),
       disk: this.snapshots.guard,
+      diskStall: member.diskStall,
       logError: (text) => member.log('error', text),
       progress: () => ({
         index: apply.visible,
@@ -359,6 +360,7 @@ export class MemberRuntime<M> implements Replica {
       leader: core?.isCutOff === true ? undefined : role?.leader,
       joining: member.joining,
       caughtUp: member.caughtUp,
+      ...(member.diskStall.isStalled && { isDiskStalled: true }),
       ready: member.leading,
       settled: member.leading && role?.settled === true,
       applied: apply.applied,

@@ -1,6 +1,7 @@
 import { ConsensusError, InvariantViolation } from '@quorate/interface';
 import type { ConsensusErrorCode, Core, CoreInput, Identity, MemberId, Outcome, RoleChange } from '@quorate/interface';
 import { GuardedMachine } from './apply/guarded-machine.ts';
+import { DiskStall } from './disk-stall.ts';
 import { Roster } from './membership/roster.ts';
 import type { ReplicaEvent } from './replica-event.ts';
 import type { ReplicaObserver } from './replica-hooks.ts';
@@ -42,6 +43,9 @@ export class Member<M> {
   joining = false;
   /** True once this member has applied everything that was committed when it last (re)connected to the leader. */
   caughtUp = false;
+  /** From this time on, this member has had no link to a leader for longer than an election takes. Infinity while it has one. */
+  cutOffAtMs: number = Number.POSITIVE_INFINITY;
+  readonly diskStall: DiskStall<M>;
   readonly replay: ReplayBoundary = new ReplayBoundary();
   observer: ReplicaObserver | undefined;
   /** Schedules a turn at the end of the current event loop iteration. */
@@ -53,6 +57,7 @@ export class Member<M> {
     this.options = options;
     this.machine = new GuardedMachine(this);
     this.roster = new Roster(this);
+    this.diskStall = new DiskStall(this);
     this.share = options.shared instanceof ResourcePool ? new ReplicaShare(this, options.shared) : undefined;
   }
 
@@ -88,7 +93,10 @@ export class Member<M> {
   }
 
   emit(event: ReplicaEvent): void {
-    if (event.type === 'fatal' || event.type === 'stopped') this.memory.replaced(0);
+    if (event.type === 'fatal' || event.type === 'stopped') {
+      this.memory.replaced(0);
+      this.diskStall.reset();
+    }
     if (event.type === 'fatal') this.observer?.stopped(event.failure);
     else if (event.type === 'stopped') this.observer?.stopped(undefined);
     try {

@@ -51,6 +51,12 @@ export interface ReplicaHooks {
     /** Refuses commands above `bytes` with `E_QUOTA` until the given time. */
     limitCommands(bytes: number, untilMs: number): void;
   };
+  /** What makes a member withdraw while its disk completes no writes. The replicas of a node delegate that to the directory's. */
+  readonly diskStall?: {
+    readonly isStalled: boolean;
+    delegate(target: { report(witness: object, isStalled: boolean): void }): void;
+    report(witness: object, isStalled: boolean): void;
+  };
   /** Reports an error as a `log` event. */
   logError(text: string): void;
   /** Returns the parts of the status that are cheap enough to read for each request. */

@@ -40,6 +40,8 @@ export interface ReplicaStatus {
    * start, a leader change or a lost link to the leader, and stays false while the member needs a snapshot.
    */
   readonly caughtUp?: boolean;
+  /** Present while the disk has completed no write for five election timeouts. The member then refuses calls, and has no links. */
+  readonly isDiskStalled?: true;
   readonly applied: Index;
   /** The number of commands applied up to `applied`. */
   readonly ordinal: number;

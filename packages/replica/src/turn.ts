@@ -7,6 +7,7 @@ import type { NativeClientServer } from './clients/native-client-server.ts';
 import type { ClusterClock } from './commands/cluster-clock.ts';
 import type { LearnerThrottle } from './snapshots/learner-throttle.ts';
 import { sendCoreMessages } from './peers/core-sends.ts';
+import { stalledReason } from './disk-stall.ts';
 import type { JournalWriter } from './journal-writer.ts';
 import type { Links } from './peers/links.ts';
 import { MemberStop } from './member-stop.ts';
@@ -160,11 +161,13 @@ export class Turn<M> {
     reads.expire(now);
     pull.expire(now);
     this.parts.throttle.proceed(now);
+    if (member.diskStall.isStalled) links.endAll(stalledReason);
     links.proceed(now);
     if (now >= this.coreDeadlineMs) member.step({ type: 'wake' });
     startup.proceed();
     versions.proceed(now);
     this.parts.membership.proceed(now);
+    this.parts.membership.leadership.cutLink.proceed(now);
     const isHeld = versions.holdsCommands();
     if (!isHeld) proposals.flush(now);
     reads.flush(now);
@@ -207,6 +210,8 @@ export class Turn<M> {
         shutdown.nextDeadlineMs(),
         this.draining.deadlineMs,
         this.parts.membership.deadlineMs,
+        this.parts.membership.leadership.cutLink.deadlineMs,
+        member.diskStall.deadlineMs,
         member.share?.deadlineMs ?? Number.POSITIVE_INFINITY,
       ),
       now,

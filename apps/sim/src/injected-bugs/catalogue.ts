@@ -3,6 +3,7 @@ import { kvUnderTest } from '../services.ts';
 import { commitGate, hastyRead, sendGates } from './core-bugs.ts';
 import { damageBugs } from './damage-bugs.ts';
 import { groupBugs } from './group-bugs.ts';
+import { halfFailureBugs } from './half-failure-bugs.ts';
 import { healthBugs } from './health-bugs.ts';
 import type { InjectedBug } from './injected-bug.ts';
 import { forgottenCommand, kvBugs } from './kv-bugs.ts';
@@ -44,6 +45,7 @@ export const injectedBugs: readonly InjectedBug[] = [
   ...recoveryBugs,
   ...healthBugs,
   ...groupBugs,
+  ...halfFailureBugs,
   ...shardBugs,
   ...spaceSnapshotBugs,
   ...damageBugs,

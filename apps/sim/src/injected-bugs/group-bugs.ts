@@ -11,7 +11,7 @@ interface Relocating {
 }
 
 /** Three nodes in three regions, without faults other than those in `change`. */
-function calmNodes(plan: Plan, change: Partial<Plan> = {}): Plan {
+export function calmNodes(plan: Plan, change: Partial<Plan> = {}): Plan {
   return {
     ...plan,
     learners: 0,
@@ -25,7 +25,8 @@ function calmNodes(plan: Plan, change: Partial<Plan> = {}): Plan {
   };
 }
 
-function nodeBug(bug: Pick<InjectedBug, 'name' | 'text' | 'seeds' | 'seconds' | 'change'>, bugs: NodeBugs): InjectedBug {
+/** Returns a bug that the workload of groups reveals. */
+export function nodeBug(bug: Pick<InjectedBug, 'name' | 'text' | 'seeds' | 'seconds' | 'change'>, bugs: NodeBugs): InjectedBug {
   return { ...bug, workload: 'groups', service: groupsUnderTest(() => bugs), plants: () => ({}) };
 }
 

@@ -28,6 +28,8 @@ export interface NodeBugs {
   readonly storage?: (storage: SharedStorage) => SharedStorage;
   /** Decorates a replica of a group other than the directory. */
   readonly replica?: (replica: Replica, record: () => GroupRecord | undefined) => Replica;
+  /** Changes a node that has just begun. */
+  readonly node?: (context: NodeContext) => void;
   /** Replaces the wrapper that lets the core of such a replica quiesce. */
   readonly wrapCore?: (core: CoreKind<never>) => CoreKind<never>;
 }
@@ -158,6 +160,7 @@ export class NodeCluster {
           if (isFailure(begun)) this.scene.world.ledger.violate('clean-end', `node ${machine.id} did not begin: ${begun.text}`);
           else if (machine.replica === replica) {
             this.contexts.set(machine, begun);
+            this.setup.bugs.node?.(begun);
             this.setup.onBegin?.({ machine, context: begun });
           }
         },

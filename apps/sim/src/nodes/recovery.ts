@@ -1,4 +1,5 @@
 import type { InvariantName, SimulationResult } from '@quorate/simulator';
+import { HalfFailures } from './half-failures.ts';
 import type { NodeCluster } from './node-cluster.ts';
 import type { Operator } from './operator.ts';
 import { describeGroup, unsettled } from './unsettled.ts';
@@ -40,7 +41,8 @@ export class Recovery {
     this.clients.rest();
     if (nemesis.copies.isDivided) return world.runUntil(world.time.nowMs + 10 * plan.electionTimeoutMs) ? 'divided' : 'violation';
     const triesStaleCopy = plan.seed % 3 === 0 && this.clients.leftover === undefined;
-    const isLive = this.settle() && this.serve() && this.fallSilent() && (!triesStaleCopy || this.refuseStaleCopy());
+    const isLive =
+      this.settle() && this.serve() && this.halfFail() && this.fallSilent() && (!triesStaleCopy || this.refuseStaleCopy());
     if (world.ledger.violations.length > 0) return 'violation';
     return isLive ? 'live' : 'halted';
   }
@@ -60,6 +62,11 @@ export class Recovery {
       this.clients.pending > 0 ? `${this.clients.pending} calls have not ended` : undefined;
     // The first command makes a broken state machine fail, so the cluster may have to settle again.
     return this.until('progress', () => this.operator.repair() ?? this.clients.unserved(sinceMs) ?? pending()) && this.settle();
+  }
+
+  private halfFail(): boolean {
+    if (this.clients.leftover !== undefined || !new HalfFailures(this.nodes, this.clients).run()) return true;
+    return this.nodes.scene.world.ledger.violations.length === 0 && this.serve();
   }
 
   /** A group may still be moved for balance, so this waits for a period without any frame or write. */

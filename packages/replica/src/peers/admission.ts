@@ -13,6 +13,7 @@ import type {
 } from '@quorate/interface';
 import { advice } from '@quorate/interface/internal';
 import { MemberStop } from '../member-stop.ts';
+import { stalledReason } from '../disk-stall.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 import { maxMembers } from '../membership/plan-change.ts';
@@ -164,7 +165,8 @@ export class PeerAdmission<M> {
     // A joining process with an empty data directory connects as a client to ask for the member list.
     if (hello.role === 'client' && hello.presence !== undefined) return undefined;
     if (hello.role !== listener) return wrongListenerRefusal(listener, hello.role);
-    return listener === 'client' ? undefined : this.memberProblem(hello);
+    if (listener === 'client') return undefined;
+    return this.memberProblem(hello) ?? (this.member.diskStall.isStalled ? stalledReason : undefined);
   }
 
   private memberProblem(hello: Hello): string | undefined {

@@ -157,7 +157,8 @@ export class Links<M> {
 
   private onWarning(peer: MemberId | undefined, text: string): void {
     const wiped = this.admission.namesOwnDisk(text);
-    if (peer !== undefined) this.lastProblems.set(peer, { peer, code: codeOf(text), wiped });
+    // While its disk is stalled this member refuses the links itself, which is no problem of the peer.
+    if (peer !== undefined && !this.member.diskStall.isStalled) this.lastProblems.set(peer, { peer, code: codeOf(text), wiped });
     this.exclusion.onWarning(peer, text);
   }
 
@@ -230,6 +231,12 @@ export class Links<M> {
     if (!this.byLink.has(link)) return;
     this.linkDown(link, reason);
     this.member.options.transport.closeLink(link, reason);
+  }
+
+  /** Closes all links for a reason that lies with this member. */
+  endAll(reason: string): void {
+    for (const link of this.byLink.keys()) this.end(link, reason);
+    this.lastProblems.clear();
   }
 
   endLater(link: LinkId, reason: string): void {

@@ -122,7 +122,7 @@ export class TransactionRecovery {
   private isRouterLost({ router, incarnation }: TransactionId): boolean {
     const { node } = this.context;
     if (router === node.self) return incarnation !== node.incarnation;
-    return !node.network.isUp(router) || (node.directory.nodes.get(router)?.incarnation ?? 0) > incarnation;
+    return node.network.hasJustLost(router) || (node.directory.nodes.get(router)?.incarnation ?? 0) > incarnation;
   }
 
   private resolve(held: HeldTransaction, done: () => void): void {
