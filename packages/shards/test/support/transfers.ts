@@ -7,10 +7,10 @@ export const metric = (node, name: string): number =>
 export const totalOf = async (space): Promise<number> => (await all(space.scan())).reduce((sum, { record }) => sum + record, 0);
 
 /**
- * Lets callers at all running nodes move money between the accounts of `startBank`. With `grows`, each transfer also opens an empty
- * account. Returns a function that stops them, and rejects if a transfer has failed.
+ * Lets callers at all running nodes move money between the accounts of `startBank`.
+ * Returns a function that stops them, and rejects if a transfer has failed.
  */
-export async function startTransfers({ cluster, at }, { accounts, callers, grows = false, names = [...cluster.running.keys()] }) {
+export async function startTransfers({ cluster, at }, { accounts, callers, names = [...cluster.running.keys()] }) {
   let [isRunning, count] = [true, 0];
   const spaces = [];
   for (const name of names) spaces.push([cluster.node(name), await at(name)]);
@@ -19,8 +19,7 @@ export async function startTransfers({ cluster, at }, { accounts, callers, grows
       if (!isRunning) return;
       const from = (count++ * 7) % accounts;
       const [a, b] = [keyAt(from), keyAt((from + accounts / 2) % accounts)];
-      const opened = grows ? [space.step(`${a}-${count}`, 0)] : [];
-      await node.transact([space.step(a, -1), space.step(b, 1), ...opened]);
+      await node.transact([space.step(a, -1), space.step(b, 1)]);
     }
   };
   const ended = Promise.allSettled(Array.from({ length: callers }, (_, i) => call(spaces[i % spaces.length])));
