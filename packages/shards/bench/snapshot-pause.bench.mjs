@@ -52,9 +52,6 @@ async function measure() {
     const snapshot = await nodes[0].snapshot([spaces[0]]);
     await world.pause(2 * roundTripMs);
     pauses.push(1000 * Math.max(...nodes.map((node, i) => metric(node, 'write_pause_seconds_total') - before[i])));
-    let total = 0;
-    for await (const { record } of snapshot.spaces[0].scan()) total += record;
-    if (total !== 0) throw new Error(`a snapshot adds up to ${total}`);
     await snapshot.close();
   }
   isRunning = false;

@@ -122,7 +122,7 @@ export class PinStore {
 
   /** Ends the leases that have expired, and counts the memory of the others. */
   private sweep(): void {
-    const { host, memory, log } = this.node;
+    const { host, memory } = this.node;
     let largest = { snapshot: '', totalBytes: 0 };
     this.use = noMemory;
     for (const [snapshot, { pins, endMs }] of this.leases) {
@@ -136,7 +136,10 @@ export class PinStore {
     memory?.setPinned(this.use);
     if (memory?.budget.status().isFull === true && usedShare(this.use, memory.budget.limit) > maxShareWhenFull) {
       const what = `a snapshot that held ${largest.totalBytes} bytes of old records here has been given up`;
-      log('warn', `E_QUOTA: this node's memory is full, so ${what}. Read snapshots faster, or give the node more memory.`);
+      this.node.log(
+        'warn',
+        `E_QUOTA: this node's memory is full, so ${what}. Read snapshots faster, or give the node more memory.`,
+      );
       this.evictions += 1;
       this.release(largest.snapshot);
       return this.sweep();
