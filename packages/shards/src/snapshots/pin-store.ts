@@ -88,8 +88,8 @@ export class PinStore {
       const key = this.writeLockIn(partition.machine);
       if (key === undefined) return reply(this.pin(request, partition.machine));
       if (!request.waitsForLocks) return reply('locked');
-      return partition.waits.add({ ask: 'get', isLocal: false, keys: [key] }, 0, deadlineMs, (answer) =>
-        answer === undefined || answer.is === 'shut' || answer.is === 'blocked' ? reply('locked') : pinWhenFree(),
+      return partition.waits.add({ ask: 'probe', key }, 0, deadlineMs, (answer) =>
+        answer?.is === 'ok' || answer?.is === 'moved' ? pinWhenFree() : reply('locked'),
       );
     };
     return partition.hosted.replica.query(encodeQuery({ ask: 'status', isLocal: false }), 'linearizable', deadlineMs, (error) =>
