@@ -53,6 +53,14 @@ test("the guide's programs run, and a partition is neither backed up nor restore
   await expect(payOnce('second')).rejects.toThrow(/overdrawn/u);
   expect((await accounts.read('ann')).record).toBe(10);
 
+  const snapshot = await node.snapshot([accounts, tokens]);
+  const [balances, payments] = snapshot.spaces;
+  let total = 0;
+  for await (const { record } of balances.scan()) total += record;
+  const { record: isPaid } = await payments.read('first');
+  await snapshot.close();
+  expect([total, isPaid]).toEqual([10, true]);
+
   const file = join(folder, 'partition.backup');
   await expect(node.backupGroup('partition/1', file)).rejects.toThrow(/break transactions/u);
   await expect(node.restoreGroup('copy', file, { machine: 'records/account' })).rejects.toMatchObject({ code: 'E_USAGE' });
