@@ -1,5 +1,5 @@
 import { decodeText } from '@quorate/interface';
-import type { Config, MemberId } from '@quorate/interface';
+import type { Config, MemberId, MemberInfo } from '@quorate/interface';
 import type { Done, ReplicaStatus } from '@quorate/replica';
 import { specialPaths } from '../../machine/znodes/znode-path.ts';
 import { treeCommands } from '../../machine/znodes/tree-commands.ts';
@@ -7,13 +7,17 @@ import type { ServerNumber } from '../../machine/server-numbers.ts';
 import { recoveryVersion, version3Commands } from '../../machine/version-3.ts';
 import type { ZnodeTree } from '../../machine/znodes/znode-tree.ts';
 import type { ZooKeeperServerOptions } from '../server-options.ts';
-import { assignServerNumbers, derivedServerNumbers } from './server-numbering.ts';
+import { assignServerNumbers, derivedServerNumbers, maxServerNumber, successorOf } from './server-numbering.ts';
 
 /** The part of the server that the member list uses. */
 interface MemberListContext {
   readonly options: Pick<ZooKeeperServerOptions, 'replica' | 'machine'>;
   readonly tree: ZnodeTree;
   readonly deadlineMs: number;
+}
+
+function addressOf({ peerUrls: [url = ''] }: MemberInfo): string {
+  return url.replace(/^\w+:\/\//u, '');
 }
 
 function configIdOf(listed: string): number {
@@ -48,10 +52,12 @@ export class MemberList {
    */
   text(config: Config): string {
     const numbers = this.numbers(config);
-    const lines = config.members.map(({ id, peerUrls: [url = ''] }) => {
-      const address = url.replace(/^\w+:\/\//u, '');
+    const lines = config.members.flatMap((info) => {
+      // A number may be listed only once.
+      if (this.storesNumbers && successorOf(config, info) !== undefined) return [];
+      const { id } = info;
       const role = config.voters.includes(id) ? 'participant' : 'observer';
-      return `server.${numbers.get(id) ?? id}=${address}:0:${role}`;
+      return `server.${numbers.get(id) ?? id}=${addressOf(info)}:0:${role}`;
     });
     return [...lines.toSorted(), `version=${config.id.toString(16)}`].join('\n');
   }
@@ -92,8 +98,16 @@ export class MemberList {
 
   private entries(config: Config): readonly ServerNumber[] {
     return this.storesNumbers
-      ? assignServerNumbers(config, this.server.options.machine.serverNumbers ?? [])
+      ? assignServerNumbers(config, this.server.options.machine.serverNumbers ?? [], (info) => this.listedNumber(info))
       : derivedServerNumbers(config);
+  }
+
+  private listedNumber(info: MemberInfo): number | undefined {
+    const { data } = this.server.tree.get(specialPaths.config) ?? {};
+    const line = (data && decodeText(data))?.split('\n').find((one) => one.includes(`=${addressOf(info)}:0:`));
+    const number = Number(/^server\.(\d+)=/u.exec(line ?? '')?.[1]);
+    // Before version 3, the list may show member ids.
+    return number <= maxServerNumber ? number : undefined;
   }
 
   private write(config: Config, done: Done): void {

@@ -1,4 +1,4 @@
-import type { Config, MemberId } from '@quorate/interface';
+import type { Config, MemberId, MemberInfo } from '@quorate/interface';
 import type { ServerNumber } from '../../machine/server-numbers.ts';
 
 /** The highest server number that can be derived from a member name. */
@@ -10,11 +10,24 @@ function numberInName(name: string): number | undefined {
   return digits === undefined ? undefined : Number(digits);
 }
 
+/** Returns the member that replaces a leaving one under the same name, if there is one. */
+export function successorOf({ members }: Config, { id, name, becomes }: MemberInfo): MemberInfo | undefined {
+  if (becomes?.leaves !== true || name === '') return undefined;
+  return members.find((other) => other.id !== id && other.name === name && other.becomes?.leaves !== true);
+}
+
 /**
  * Assigns a server number to each member. A member keeps its stored number; otherwise it gets the number in its name if that is
- * free, or else the lowest free one. A member without a name yet loses its number to a member whose name contains it.
+ * free, or else the lowest free one. A member without a name yet loses its number to a member whose name contains it. A member
+ * shares the number of the one that it replaces. That one may be gone already, so `listedAt` gives the number that a member's address has had.
  */
-export function assignServerNumbers({ members }: Config, stored: readonly ServerNumber[]): readonly ServerNumber[] {
+export function assignServerNumbers(
+  config: Config,
+  stored: readonly ServerNumber[],
+  listedAt: (member: MemberInfo) => number | undefined = () => undefined,
+): readonly ServerNumber[] {
+  const holders = new Map(config.members.map((info) => [info.id, (successorOf(config, info) ?? info).id]));
+  const members = config.members.filter(({ id }) => holders.get(id) === id);
   const numbers = new Map<MemberId, number>();
   const taken = new Set<number>();
   const assign = (member: MemberId, number: number | undefined): void => {
@@ -22,12 +35,19 @@ export function assignServerNumbers({ members }: Config, stored: readonly Server
     numbers.set(member, number);
     taken.add(number);
   };
-  const present = stored.filter(({ member }) => members.some(({ id }) => id === member));
+  const present = stored
+    .map((entry) => ({ ...entry, member: holders.get(entry.member) ?? 0 }))
+    .filter(({ member }) => member !== 0);
   for (const { member, number, isNamed } of present) if (isNamed) assign(member, number);
   for (const { id, name } of members) assign(id, numberInName(name));
   for (const { member, number } of present) assign(member, number);
+  for (const info of members) assign(info.id, listedAt(info));
   for (const { id } of members) for (let number = 1; !numbers.has(id); number++) assign(id, number);
-  return members.map(({ id, name }) => ({ member: id, number: numbers.get(id) ?? 0, isNamed: name !== '' }));
+  return config.members.map(({ id, name }) => ({
+    member: id,
+    number: numbers.get(holders.get(id) ?? id) ?? 0,
+    isNamed: name !== '',
+  }));
 }
 
 /**
