@@ -14,7 +14,7 @@ export type LeaderTask = (tenure: Tenure) => () => void;
 /** The state machine of the health-check service. Its member's listeners read `state` directly, after a read barrier. */
 export interface HealthStateMachine extends StateMachine {
   readonly state: HealthState;
-  /** The version that all members support. Version 3 adds the verb `get-or-empty` and the tagged addresses of services. */
+  /** The version that all members support. Version 3 adds the verb `get-or-empty` and tagged addresses, and keeps a repaired member's services. */
   readonly activeVersion: number;
   /** Calls `listener` with the events of each command, after it is applied. Returns a function that unsubscribes. */
   subscribe(listener: (events: readonly HealthEvent[]) => void): () => void;

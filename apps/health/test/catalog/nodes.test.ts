@@ -122,6 +122,21 @@ describe('nodes', () => {
     expect([catalogOf(member).isAlive('x'), catalogOf(member).servicesOn('x').length]).toEqual([true, 0]);
   });
 
+  it('keeps the services of a member that has repaired itself, but not its sessions', async () => {
+    const cluster = await startCluster();
+    const member = cluster.leader();
+    cluster.until(() => member.machine.activeVersion >= 3);
+    const node = { name: 'x', memberId: 1, clusterId: 'a', clientUrls: [], peerUrls: [] };
+    member.agent.node.stop();
+    member.execute({ op: 'announceNode', node });
+    member.execute({ op: 'registerService', node: 'x', service: instance('web'), checks: [], replaceChecks: false });
+    member.http('PUT /v1/session/create', { Node: 'x' });
+    expect(sessionsAt(member)).toHaveLength(1);
+    member.execute({ op: 'announceNode', node: { ...node, memberId: 2 }, isRepaired: true });
+    expect([catalogOf(member).node('x')?.memberId, catalogOf(member).servicesOn('x').length]).toEqual([2, 1]);
+    expect(sessionsAt(member)).toEqual([]);
+  });
+
   it('describes the cluster without a leader', async () => {
     const cluster = await startCluster();
     const [member] = cluster.followers();

@@ -31,7 +31,7 @@ export function startNode(member: Member, checks: Pick<ChecksAgent, 'whenVerifie
     isAnnounced && machine.state.catalog.node(self.name)?.memberId === self.id && machine.state.catalog.isAlive(self.name);
   const announce = (): void => {
     if (isAnnouncing || isListed()) return;
-    const { config, identity } = replica.status();
+    const { config, identity, repairs } = replica.status();
     // A member that has been removed must not bring its node back.
     const peerUrls = config.members.find(({ id }) => id === self.id)?.peerUrls;
     if (!peerUrls) return;
@@ -47,7 +47,7 @@ export function startNode(member: Member, checks: Pick<ChecksAgent, 'whenVerifie
       isAnnouncing = false;
       isAnnounced ||= error === undefined;
     };
-    submit(member, { op: 'announceNode', node }, done, true);
+    submit(member, { op: 'announceNode', node, ...((repairs?.own ?? 0) > 0 && { isRepaired: true }) }, done, true);
   };
   const poll = (): void => {
     timer = host.at(host.monotonicMs() + pollMs, poll);
@@ -77,8 +77,9 @@ function judgeNodes({ self, machine, replica }: Member, tenure: Tenure): () => v
     const earlier = silentPolls;
     silentPolls = new Map();
     for (const { name, memberId } of machine.state.catalog.nodes()) {
-      // After a restore a name may have another id. An added member has no name in the configuration at first.
-      const current = config.members.find((one) => (one.name === '' ? one.id === memberId : one.name === name));
+      // After a restore a name may have another id. An added member has no name in the configuration at first. One that replaces
+      // another of its name comes after it.
+      const current = config.members.findLast((one) => (one.name === '' ? one.id === memberId : one.name === name));
       if (!current) propose({ op: 'removeNode', name, memberId });
       if (!current || current.id === self.id || !machine.state.catalog.isAlive(name)) continue;
       const heardMs = Math.max(startMs, peers.find(({ id }) => id === current.id)?.heardAt ?? 0);

@@ -12,10 +12,17 @@ const serfCheck = { id: serfHealth, name: 'Serf Health Status', notes: '', servi
 type NodeOfMember = Pick<NodeDefinition, 'name' | 'memberId'>;
 
 /** Creates or updates the node of a member that has started, or that has found itself marked as failed. It is then alive. */
-export function announceNode(step: Step, { node }: { readonly node: NodeDefinition }): void {
+export function announceNode(
+  step: Step,
+  { node, isRepaired }: { readonly node: NodeDefinition; readonly isRepaired?: true },
+): void {
   const { catalog } = step.state;
   const known = catalog.node(node.name);
-  if (known?.clusterId === node.clusterId && known.memberId !== node.memberId) removeNode(step, known);
+  if (known?.clusterId === node.clusterId && known.memberId !== node.memberId) {
+    // A member that has repaired itself still runs beside its services. Sessions never outlive a member id.
+    if (isRepaired === true && (step.stamp.version ?? 1) >= 3) endSessionsOf(step, node.name);
+    else removeNode(step, known);
+  }
   const record = revised(step, catalog.node(node.name), node);
   if (record !== known) {
     catalog.nodeTable.set(record);
