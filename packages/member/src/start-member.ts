@@ -20,6 +20,7 @@ import { joinRulesOf, joinSettingsOf } from './options/join-options.ts';
 import { clusterOf, exposureWarning, peerUrlOf, urlRulesOf, usage } from './options/member-addresses.ts';
 import type { UrlRules } from './options/member-addresses.ts';
 import type { ResolvedOptions } from './options/member-options.ts';
+import { withRepairAdvice } from './repair/repair-options.ts';
 import { SelfRepair } from './repair/self-repair.ts';
 import { runningMachines } from './running-machines.ts';
 import { plainMachine } from './state/plain-machine.ts';
@@ -86,7 +87,8 @@ async function startMachine<M>(
   }
   const selfRepair: SelfRepair | undefined = selfRepairOf({ ...options, stateMachine }, request, platform);
   orThrow(await selfRepair?.prepare({ examines: true, isForced: options.forceNewCluster === true }));
-  let identity = orThrow(await resolveIdentity({ ...request, protocol: core.protocol }));
+  const advised = <T>(result: T | Failure): T | Failure => (selfRepair === undefined ? withRepairAdvice(result) : result);
+  let identity = orThrow(advised(await resolveIdentity({ ...request, protocol: core.protocol })));
   const settings = { ...options, electionTimeoutMs: core.electionTimeoutMs ?? 1000 };
   const assemble = (): AssembledMember =>
     assembleMember<M>(identity, request, settings, {
@@ -122,7 +124,7 @@ async function startMachine<M>(
   const observers = observeReplica(replica, plain, host);
   const failed = await assembled.start();
   if (failed !== undefined) await selfRepair?.noteFailure(failed);
-  orThrow(failed);
+  orThrow(advised(failed));
   runningMachines().add(stateMachine);
   const onClosed = (): void => void runningMachines().delete(stateMachine);
   const urlOf = (url: string): string => peerUrlOf(url, 'the member', urlRules);

@@ -50,7 +50,8 @@ export function assembleMember<M>(
       repairs: selfRepair.handler,
       onEvent(event) {
         // A configuration that arrives in a snapshot has no event of its own.
-        if (event.type === 'config' || event.type === 'snapshot') selfRepair.noteMembers(replica.status().config);
+        const status = event.type === 'config' || event.type === 'snapshot' ? replica.status() : undefined;
+        if (status?.state === 'running') selfRepair.noteMembers(status.config);
         parts.onEvent(event);
       },
     }),

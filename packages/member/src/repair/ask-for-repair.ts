@@ -23,17 +23,20 @@ const ofCluster = /^E_(?:NOT_MEMBER|MEMBER_EXISTS|QUOTA|PLACEMENT|TOO_LARGE): /u
 const ofMember = /^E_(?:PERMISSION|CLUSTER_ID|PROTOCOL|SERVICE|VERSION|TLS_IDENTITY|USAGE): /u;
 const notYet = /^E_(?:NO_QUORUM|CHANGE_IN_PROGRESS|NOT_READY): /u;
 
-/** Asks the members in turn for a new id. Resolves with the reason if the refusal is final or the time is up. */
-export async function askForRepair(petition: RepairPetition, ask: Ask): Promise<AssignedIdentity | string> {
+/**
+ * Asks the members in turn for a new id. Resolves with the reason if the refusal is final or the time is up, and with undefined if nobody
+ * knows the owner of an empty storage.
+ */
+export async function askForRepair(petition: RepairPetition, ask: Ask): Promise<AssignedIdentity | string | undefined> {
   const { host, urls, deadlineMs, isTentative, isCanceled, report } = petition;
   const reasons = new Map<string, string>();
   for (;;) {
     const answers: string[] = [];
     for (const url of urls) {
-      if (isCanceled()) return 'the member is stopping.';
+      if (isCanceled()) return isTentative ? undefined : 'the member is stopping.';
       const answer = (await ask(url, deadlineMs)) ?? 'no answer.';
       if (typeof answer === 'object') return answer;
-      if (!isTentative && ofCluster.test(answer)) return `${url} refuses with ${answer}`;
+      if (ofCluster.test(answer) && !(isTentative && answer.startsWith('E_NOT_MEMBER'))) return `${url} refuses with ${answer}`;
       if (answer !== reasons.get(url) && (!isTentative || notYet.test(answer)))
         report(`self-repair: waiting, because of ${url}: ${answer}`);
       reasons.set(url, answer);
@@ -41,7 +44,8 @@ export async function askForRepair(petition: RepairPetition, ask: Ask): Promise<
       // The pause also lets the events of the last connection pass, so that they are not taken for the next answer.
       await pause(host, retryMs);
     }
-    const isOver = isTentative ? !answers.some((one) => notYet.test(one)) : answers.every((one) => ofMember.test(one));
+    if (isTentative && !answers.some((one) => notYet.test(one))) return undefined;
+    const isOver = answers.every((one) => ofMember.test(one));
     if (isOver || host.monotonicMs() >= deadlineMs) return [...reasons].map(([url, reason]) => `${url}: ${reason}`).join(' ');
     await pause(host, roundMs);
   }

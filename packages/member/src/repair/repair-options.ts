@@ -1,4 +1,6 @@
-import type { OptionRule } from '@quorate/interface';
+import { isFailure } from '@quorate/interface';
+import type { Failure, OptionRule } from '@quorate/interface';
+import { advice } from '@quorate/interface/internal';
 
 /** The details of the option `selfRepair`. */
 export interface SelfRepairOptions {
@@ -56,4 +58,11 @@ const wrongData = new Set(['', 'E_MEMBER_WIPED', 'E_DATA_OLD', 'E_LOG_LOST', 'E_
  */
 export function isRepairable(code: string, { wiped }: { readonly wiped: boolean }): boolean {
   return corruption.has(code) || (wiped && wrongData.has(code));
+}
+
+/** Adds the hint at self-repair to an error about corrupt data, for a member that runs without it. Returns any other result as it is. */
+export function withRepairAdvice<Result>(result: Result | Failure): Result | Failure {
+  return isFailure(result) && corruption.has(result.code)
+    ? { ...result, text: `${result.text} ${advice.useRepair.operator}.` }
+    : result;
 }

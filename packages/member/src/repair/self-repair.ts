@@ -1,4 +1,4 @@
-import { failure, isFailure } from '@quorate/interface';
+import { failure, invariant, isFailure } from '@quorate/interface';
 import type { Config, CoreKind, Failure, RepairRecord, StateMachine, Transport } from '@quorate/interface';
 import { advice } from '@quorate/interface/internal';
 import type { RepairCheck, RepairHandler } from '@quorate/replica/internal';
@@ -97,7 +97,8 @@ export class SelfRepair {
     const isEmpty = !isFailure(stored) && stored.owner === undefined && record.assigned === undefined;
     if (!isEmpty || !this.options.wiped || urls.length === 0) return undefined;
     const answer = await this.ask(undefined, urls);
-    return typeof answer === 'string' ? undefined : isFailure(answer) ? answer : this.adopt(answer);
+    if (typeof answer === 'string') return refusal({ code: 'E_MEMBER_WIPED', text: 'this member has lost its data.' }, answer);
+    return answer === undefined || isFailure(answer) ? answer : this.adopt(answer);
   }
 
   /** True if a failure with this code calls for a repair. */
@@ -152,13 +153,13 @@ export class SelfRepair {
   private async repair(pending: Pending, urls: readonly string[]): Promise<Failure | undefined> {
     const { storage, host, report } = this.request;
     const { code, text, atMs } = pending;
-    const refused = (why: string): Failure => failure(code, `${text} Self-repair is not possible: ${why}`, 65);
     const obstacle = this.record.count > 0 ? tooSoon(host.wallMs() - this.record.lastAtMs, this.options) : undefined;
-    if (obstacle !== undefined) return refused(obstacle);
-    if (urls.length === 0) return refused(`${advice.nobodyToAsk.operator}.`);
+    if (obstacle !== undefined) return refusal(pending, obstacle);
+    if (urls.length === 0) return refusal(pending, `${advice.nobodyToAsk.operator}.`);
     report(`self-repair: asking the other members to replace this one, because of ${code}: ${text.split('. ')[0]}`);
     const answer = await this.ask(pending, urls);
-    if (typeof answer === 'string') return refused(answer);
+    invariant(answer !== undefined, 'a request for a known damage has an answer');
+    if (typeof answer === 'string') return refusal(pending, answer);
     if (isFailure(answer)) return answer;
     const problem = await new Promise<Failure | undefined>((resolve) => storage.setAside?.(atMs, resolve));
     if (problem !== undefined) return problem;
@@ -166,7 +167,10 @@ export class SelfRepair {
     return this.adopt(answer);
   }
 
-  private async ask(pending: Pending | undefined, urls: readonly string[]): Promise<AssignedIdentity | string | Failure> {
+  private async ask(
+    pending: Pending | undefined,
+    urls: readonly string[],
+  ): Promise<AssignedIdentity | string | Failure | undefined> {
     const { request, setup } = this;
     const { host, report } = request;
     const { core, service, stateMachine, isCanceled = () => false } = setup;
@@ -209,4 +213,8 @@ export class SelfRepair {
   private othersIn(members: readonly { readonly name: string; readonly peerUrls: readonly string[] }[]): string[] {
     return [...new Set(members.filter(({ name }) => name !== this.request.name).flatMap(({ peerUrls }) => peerUrls))];
   }
+}
+
+function refusal({ code, text }: Pick<Failure, 'code' | 'text'>, why: string): Failure {
+  return failure(code, `${text} Self-repair is not possible: ${why}`, 65);
 }

@@ -8,6 +8,7 @@ import { limitMemory } from '@quorate/replica/internal';
 import type { RepairCheck } from '@quorate/replica/internal';
 import { createMetrics, assembleMember, forceNewCluster, resolveIdentity } from '@quorate/member/assembly';
 import type { IdentityRequest, MemberIdentity } from '@quorate/member/assembly';
+import { withRepairAdvice } from '@quorate/member/internal';
 import type { SelfRepair } from '@quorate/member/internal';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { loadStorage, loadTransport } from '../bootstrap/load-parts.ts';
@@ -161,6 +162,7 @@ class MemberProcess {
   #failOrRepair(failed: Failure): void {
     const repair = this.#selfRepair;
     if (this.#isDamaged) return;
+    if (this.#flags.selfRepair === undefined) return this.fail(withRepairAdvice(failed));
     if (this.#finished || this.#flags.forceNewCluster === true || repair?.covers(failed) !== true) return this.fail(failed);
     this.#isDamaged = true;
     this.#closeForRepair(repair, failed).catch((error: unknown) => this.fail(failureOf(error)));

@@ -51,7 +51,8 @@ function moveAll(disk: Disk, { from, to }: { from: string; to: string }, names: 
 function removeTree(disk: Disk, path: string, done: Done): void {
   disk.list(path, (names) => {
     if (isFailure(names)) return disk.remove(path, done);
-    const removeEmpty = (next: Done): void => (disk.removeDirectory === undefined ? next() : disk.removeDirectory(path, next));
+    const removeEmpty = (next: Done): void =>
+      disk.removeDirectory === undefined ? disk.syncDirectory(path, next) : disk.removeDirectory(path, next);
     inOrder([...names.map((name) => (next: Done) => removeTree(disk, `${path}/${name}`, next)), removeEmpty], done);
   });
 }

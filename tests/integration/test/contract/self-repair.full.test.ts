@@ -1,0 +1,61 @@
+import { readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { createAuthority, fourLetterWord, type LaunchedMember } from '@quorate/processes';
+import { expect } from 'vitest';
+import { json, portOf, text, user } from './calls.ts';
+import { eventually, planned, row } from './cells.ts';
+import { flipBit, loginOf, metric } from './repairs.ts';
+
+const bearer = { authorization: `Bearer ${user.password}` };
+
+/** What a service attaches to a member, and must not lose with the member's id. */
+const belongings: Record<
+  string,
+  { create?(member: LaunchedMember): Promise<unknown>; check(member: LaunchedMember): Promise<void> }
+> = {
+  lock: {
+    async check(member) {
+      const settings = await fourLetterWord(portOf(member, 'zk'), 'conf');
+      expect(settings.match(/^server(?:Id=|\.)\d+/gmu)).toEqual(['serverId=3', 'server.1', 'server.2', 'server.3']);
+    },
+  },
+  health: {
+    create: (member) => text(member, 'PUT /v1/agent/service/register', { Name: 'web' }, bearer),
+    check: async (member) => expect(await json(member, 'GET /v1/health/service/web?passing', undefined, bearer)).toHaveLength(1),
+  },
+};
+
+row('self-repair: a member with a flipped bit serves again, with TLS and logins', loginOf, async (cell, login) => {
+  const { cluster, first } = await planned(cell, { size: 3 });
+  const issue = createAuthority(cluster.directory, 'peer');
+  const file = (name: string, content: string) => {
+    writeFileSync(join(cluster.directory, name), content);
+    return join(cluster.directory, name);
+  };
+  const loginFlags = login.flags(file);
+  const starts = cluster.members.map((member) => {
+    const { certFile, keyFile, trustedCaFile } = issue(member.name);
+    const tls = [`--peer-cert-file=${certFile}`, `--peer-key-file=${keyFile}`, `--peer-trusted-ca-file=${trustedCaFile}`];
+    return { member, flags: [...tls, ...loginFlags] };
+  });
+  await Promise.all(starts.map(({ member, flags }) => member.serve({ flags: [...flags, '--self-repair'] })));
+  const { member: victim, flags } = starts[2] ?? expect.unreachable();
+  await login.enable?.(first);
+  await belongings[cell.subject.name]?.create?.(victim);
+  await victim.end('SIGTERM');
+  const segment = flipBit(victim);
+
+  expect(await victim.start({ flags }).ended).toBe('exit code 65');
+  await victim.serve({ flags: [...flags, '--self-repair'] });
+  expect(await metric(victim, 'self_repairs_total')).toBe(1);
+  const granted = await Promise.all(cluster.members.map((member) => metric(member, 'repairs_granted_total')));
+  expect(granted).toContain(1);
+  expect(readdirSync(victim.plan.directory, { recursive: true })).toContainEqual(
+    expect.stringMatching(`^damaged-\\d+/${segment}$`),
+  );
+  for (const call of Object.values(login.calls).flatMap((calls) => (typeof calls === 'string' ? [] : calls))) {
+    await expect(call(victim, false)).rejects.toThrow(login.refusal);
+    await eventually(() => call(victim, true));
+  }
+  await eventually(async () => belongings[cell.subject.name]?.check(victim));
+});
