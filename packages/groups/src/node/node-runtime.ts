@@ -83,7 +83,7 @@ class Runtime implements NodeRuntime {
       transport: this.network.directoryTransport,
       stateMachine: this.directory,
       onEvent: (event) => this.onDirectoryEvent(event),
-      checkRepair: (node, done) => repairProblem(this.context, node, done),
+      checkRepair: (...given) => repairProblem(this.context, ...given),
     };
   }
 

@@ -13,15 +13,13 @@ import type { ControlContext } from './control-context.ts';
 export function repairProblem(
   context: ControlContext | undefined,
   node: NodeId,
+  older: Refusal | undefined,
   done: (refusal: Refusal | undefined) => void,
 ): void {
   if (context === undefined) return done({ code: 'E_NOT_READY', text: 'this node is starting.' });
   const { directory, host, electionTimeoutMs } = context;
-  if (directory.versionInForce < 2)
-    return done({
-      code: 'E_NOT_READY',
-      text: 'some nodes are not known to run a release that supports repairs. Upgrade and start each of them.',
-    });
+  // Version 2 vouches for nodes that are down. It cannot be required, because a damaged node may keep it from becoming active.
+  if (directory.versionInForce < 2 && older !== undefined) return done(older);
   // The new id would not be draining, and would be given replicas again.
   if (directory.nodes.get(node)?.isDraining === true)
     return done({ code: 'E_PLACEMENT', text: 'the node is draining. Remove it, or end the drain.' });

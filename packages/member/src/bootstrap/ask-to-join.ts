@@ -143,8 +143,12 @@ function handlersOf(
       return { peer: hello.member, kind: 'member', incarnation: hello.incarnation };
     },
     frame: (_link, bytes) => receive(answerIn(bytes, peerUrls)),
-    // The first release takes the request for a native client that has dialled the wrong port.
-    trouble: (_peer, text) => receive(isMembersOnlyRefusal(text) ? oldRelease : text),
+    // The first release takes the request for a native client that has dialled the wrong port, and later ones take a repair
+    // for a join.
+    trouble(_peer, text) {
+      if (repair === undefined) return receive(isMembersOnlyRefusal(text) ? oldRelease : text);
+      return receive(isMembersOnlyRefusal(text) || text.includes('does not let members join') ? noRepairs : text);
+    },
     unreachable: () => receive(undefined),
     linkDown: () => receive(undefined),
     linkUp: () => undefined,

@@ -11,7 +11,7 @@ interface GrantParts {
   readonly options: Required<SelfRepairOptions>;
   readonly host: Host;
   readonly report: (text: string) => void;
-  /** A node's check of its groups, which also knows whether all nodes support repairs. */
+  /** A node's check of its groups. */
   readonly check: RepairCheck | undefined;
 }
 
@@ -70,7 +70,7 @@ export class RepairGrants {
       this.granted(hello, own.id);
       return done(undefined);
     }
-    const refusal = this.refusal(own, member, contacts) ?? this.obstacle(own, config, contacts);
+    const refusal = this.refusal(own, member, contacts) ?? otherSwap(own, config);
     if (refusal !== undefined) return done(refusal);
     // One change adds and removes, because fixed quorum sizes may not fit one voter fewer.
     const withRole = (role: string): (MemberId | { name: string; peerUrls: readonly string[] })[] =>
@@ -83,7 +83,10 @@ export class RepairGrants {
       learners: withRole('learner'),
       expectedConfigId: config.id,
     } as const;
-    return this.parts.check === undefined ? done(swap) : this.parts.check(own.id, (problem) => done(problem ?? swap));
+    const older = this.versionRefusal(own, config, contacts);
+    return this.parts.check === undefined
+      ? done(older ?? swap)
+      : this.parts.check(own.id, older, (problem) => done(problem ?? swap));
   }
 
   refused(hello: Hello, { code, text }: Refusal): void {
@@ -118,20 +121,23 @@ export class RepairGrants {
     return text === undefined ? undefined : { code: 'E_QUOTA', text };
   }
 
-  private obstacle(own: MemberInfo, { members }: Config, contacts: Contacts): Refusal | undefined {
+  private versionRefusal(own: MemberInfo, { members }: Config, contacts: Contacts): Refusal | undefined {
     const others = members.filter(({ name }) => name !== own.name);
-    const swapped = others.find((old) => !stays(old) && others.some((one) => stays(one) && one.name === old.name));
-    if (swapped !== undefined)
-      return { code: 'E_CHANGE_IN_PROGRESS', text: `${swapped.name} is being replaced, and must catch up first.` };
     const supports = ({ id, name }: MemberInfo): boolean =>
       name === this.parts.self || contacts.takesRepairs(id) || this.histories.get(name)?.hasAsked === true;
     const unknown = others.filter((info) => stays(info) && hasRun(info, contacts) && !supports(info)).map(({ name }) => name);
-    if (unknown.length === 0 || this.parts.check !== undefined) return undefined;
+    if (unknown.length === 0) return undefined;
     return {
       code: 'E_NOT_READY',
       text: `not known to run a release that supports repairs: ${unknown.join(', ')}. Upgrade and start, or remove, each of them.`,
     };
   }
+}
+
+function otherSwap(own: MemberInfo, { members }: Config): Refusal | undefined {
+  const isSwapped = (old: MemberInfo): boolean => !stays(old) && members.some((one) => stays(one) && one.name === old.name);
+  const swapped = members.find((info) => info.name !== own.name && isSwapped(info));
+  return swapped && { code: 'E_CHANGE_IN_PROGRESS', text: `${swapped.name} is being replaced, and must catch up first.` };
 }
 
 /** Returns why a member that was replaced `agoMs` ago is not replaced again, or undefined if it may be. */

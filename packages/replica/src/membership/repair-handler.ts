@@ -38,5 +38,8 @@ export interface RepairHandler {
   refused(hello: Hello, refusal: Refusal): void;
 }
 
-/** Calls `done` with the reason why the data of this member of a directory must not be given up now, if there is one. */
-export type RepairCheck = (member: MemberId, done: (refusal: Refusal | undefined) => void) => void;
+/**
+ * Calls `done` with the reason why the data of this member of a directory must not be given up now, if there is one. `older` is the refusal
+ * for members whose hellos have not shown that they support repairs, which the directory may know better.
+ */
+export type RepairCheck = (member: MemberId, older: Refusal | undefined, done: (refusal: Refusal | undefined) => void) => void;
