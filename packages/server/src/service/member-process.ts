@@ -29,6 +29,7 @@ import { nodeHost } from '@quorate/host/node';
 import type { NodeHost } from '@quorate/host/node';
 import { watchProcess } from './process-events.ts';
 import { notifySystemd } from './notify-systemd.ts';
+import { readyLine } from './ready-line.ts';
 import type { Running, StartedReplica } from './running.ts';
 import type {
   ServiceListener,
@@ -38,7 +39,7 @@ import type {
   ServiceDefinition,
   StateMachineContext,
 } from './service-definition.ts';
-import { prepareRepair } from './service-repair.ts';
+import { prepareRepair } from './prepare-repair.ts';
 import { failureOf, must } from './start-failures.ts';
 import { waitForHealth } from './wait-for-health.ts';
 import { processMemorySource } from './state-memory.ts';
@@ -206,7 +207,7 @@ class MemberProcess {
     if (this.#isDamaged) return;
     if (this.#stopping) void this.#stopGracefully();
     else {
-      this.#announce(context);
+      this.#output.stdout(readyLine(context, definition, this.#listeners, this.#parts.scheme));
       waitForHealth(service, this.#flags.electionTimeoutMs, () => {
         if (!this.#stopping) notifySystemd('READY=1', this.#output.logger);
       });
@@ -377,42 +378,6 @@ class MemberProcess {
 
   readonly #nameOf = (id: MemberId): string =>
     this.#replica === undefined ? id.toString(16) : memberName(this.#replica.status().config, id);
-
-  #announce({ self, clusterId }: StateMachineContext): void {
-    const { listenApiUrls, listenNativeUrls, protocol, dataDir, storage, logFormat } = this.#flags;
-    const listenPeerUrls = this.#flags.listenPeerUrls.map((url) => url.replace(/^tcp/u, this.#parts.scheme ?? 'tcp'));
-    const { name: service, defaults } = this.#definition;
-    const served = this.#listeners.map((listener) => listener.clientUrls).filter((urls) => urls !== undefined);
-    const listenClientUrls = served.length > 0 || defaults.clientDoor === false ? served.flat() : this.#flags.listenClientUrls;
-    const id = self.id.toString(16);
-    if (logFormat === 'json') {
-      const line = {
-        ready: true,
-        service,
-        name: self.name,
-        id,
-        clusterId,
-        protocol,
-        listenClientUrls,
-        ...(listenApiUrls.length === 0 ? {} : { listenApiUrls }),
-        listenPeerUrls,
-        listenNativeUrls,
-      };
-      this.#output.stdout(`${JSON.stringify(line)}\n`);
-      return;
-    }
-    const listeners = [
-      ['clients', listenClientUrls],
-      ['API', listenApiUrls],
-      ['peers', listenPeerUrls],
-      ['native', listenNativeUrls],
-    ] as const;
-    const open = listeners.flatMap(([listener, urls]) => (urls.length === 0 ? [] : [`${listener} ${urls.join(',')}`])).join(', ');
-    const location = storage === 'file' ? `data in ${dataDir}` : 'data in memory';
-    this.#output.stdout(
-      `${service} ${self.name} is ready: ${protocol}, ${open}, ${location} (member ${id}, cluster ${clusterId})\n`,
-    );
-  }
 
   #closeListeners(): Promise<unknown> {
     return Promise.allSettled(this.#listeners.map((listener) => listener.close(this.#host.monotonicMs() + closeListenersMs)));

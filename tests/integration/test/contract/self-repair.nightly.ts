@@ -1,7 +1,7 @@
 import { cpSync, renameSync, rmSync } from 'node:fs';
 import { expect } from 'vitest';
-import { eventually, row, small, started } from '../contract/cells.ts';
-import { flipBit, loginOf, metric } from '../contract/repairs.ts';
+import { eventually, row, small, started } from './cells.ts';
+import { flipBit, loginOf, metric } from './repairs.ts';
 
 row('self-repair: a member that finds its data stale while it runs starts again', loginOf, async (cell) => {
   const { subject } = cell;
