@@ -8,6 +8,7 @@ data:
   QUORATE_INITIAL_CLUSTER_STATE: new
   QUORATE_PROTOCOL: raft
   QUORATE_LOG_FORMAT: json
+  # Add QUORATE_SELF_REPAIR: 'true' to have a healthy majority replace a pod's corrupt data. The volume then needs room for two copies.
   # Without compaction every store fills up, however few keys it has.
   QUORATE_AUTO_COMPACTION_RETENTION: 30m
   # 448 MiB. A member needs 128 MiB and four times the quota, so change it together with the memory limit.

@@ -31,7 +31,7 @@ export const nightlyParts = [
   files('redis', 'apps/health/'),
   files('bench', 'apps/bench/', 'tests/interop/'),
   files('benchmarks', 'tests/integration/test/benchmarks/'),
-  files('manual', 'tests/integration/test/operating/'),
+  files('manual', 'tests/integration/test/operating/', 'tests/integration/test/contract/'),
   ...['kv', 'lock', 'health', 'table'].map(clients),
   mutants('mutants-protocols', 'interface multi-paxos quorum raft zab'),
   mutants(

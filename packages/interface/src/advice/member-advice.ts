@@ -44,6 +44,10 @@ export const advice = {
   },
 
   // Self-repair
+  useRepair: {
+    operator: 'With --self-repair on all members, a healthy quorum replaces this one by itself',
+    member: 'With the option "selfRepair" on all members, a healthy quorum replaces this one by itself',
+  },
   allowRepair: { operator: 'Start it with --self-repair', member: 'Open it with the option "selfRepair"' },
   allowWiped: { operator: 'Give it --self-repair-wiped too', member: 'Give it { selfRepair: { wiped: true } } too' },
   finishRepair: { operator: 'To finish it, pass --self-repair', member: 'To finish it, pass the option "selfRepair"' },
