@@ -64,8 +64,9 @@ test('passes of the scrub leave quiescent groups asleep', async () => {
   const metric = (name: string): number =>
     Number(new RegExp(`^quorate_node_${name} (\\d+)`, 'mu').exec(cluster.program(2).node?.metrics() ?? '')?.[1]);
   await cluster.advance(15_000);
-  const [passes, sent, syncs] = ['scrub_passes_total', 'sent_bytes_total', 'journal_syncs_total'].map(metric);
-  await cluster.until(() => metric('scrub_passes_total') >= Number(passes) + 2);
+  const passes = metric('scrub_passes_total');
+  const [sent, syncs] = ['sent_bytes_total', 'journal_syncs_total'].map(metric);
+  await cluster.until(() => metric('scrub_passes_total') >= passes + 2);
   expect(['quiescent_replicas', 'sent_bytes_total', 'journal_syncs_total'].map(metric)).toEqual([3, sent, syncs]);
 });
 

@@ -62,7 +62,7 @@ class Machine {
   flip(file: string, where: number | string): void {
     const bytes = this.disk.content(file);
     const at = typeof where === 'number' ? where : Buffer.from(bytes).indexOf(where);
-    expect(bytes[at]).toBeDefined();
+    if (bytes[at] === undefined) throw new Error(`${file} has no ${where}`);
     this.disk.flip(file, at);
   }
 
@@ -254,9 +254,13 @@ describe('the scrub of a member', () => {
     storage.journal.onDamage = ({ code }) => void asked.push(code);
     const snapshot = (index: number, size: number): void => {
       const bytes = new Uint8Array(size);
-      const writer = now(machine.disk, (done) => storage.snapshots.writer(sampleMeta(index), false, done)) as SnapshotWriter;
+      const writer = now<SnapshotWriter | Failure>(machine.disk, (done) =>
+        storage.snapshots.writer(sampleMeta(index), false, done),
+      );
+      if (isFailure(writer)) throw new Error(writer.text);
       now(machine.disk, (done) => writer.write(bytes, done));
-      const snapshotMark = now(machine.disk, (done) => writer.finish(crc32(bytes, 0), done)) as SnapshotMeta;
+      const snapshotMark = now<SnapshotMeta | Failure>(machine.disk, (done) => writer.finish(crc32(bytes, 0), done));
+      if (isFailure(snapshotMark)) throw new Error(snapshotMark.text);
       machine.write(storage.journal, { snapshotMark, commit: index, compactBelow: index + 1 });
     };
     machine.write(storage.journal, { entries: [entries(1, ['one'])], hardState: Uint8Array.of(7) });
