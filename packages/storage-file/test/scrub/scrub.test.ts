@@ -300,7 +300,8 @@ it('a real disk reads any part of a file past the page cache', async () => {
   const content = Uint8Array.from({ length: 10_000 }, (_, i) => i % 251);
   fs.writeFileSync(path.join(root, 'file'), content);
   const disk = nodeDisk();
-  const file = (await new Promise((resolve) => disk.open(path.join(root, 'file'), 'read', resolve))) as number;
+  const file = await new Promise<number | Failure>((resolve) => disk.open(path.join(root, 'file'), 'read', resolve));
+  if (isFailure(file)) throw new Error(file.text);
   onTestFinished(() => disk.close(file));
   for (const offset of [0, 4095, 9990, 10_010]) {
     const data = await new Promise((resolve) => disk.readUncached?.(file, offset, 100, resolve));
