@@ -73,7 +73,6 @@ export class MemberRuntime<M> implements Replica {
     const admission = new PeerAdmission(member);
     const apply = new Apply(member);
     const clock = new ClusterClock();
-    const owner = new DataOwner(member);
     const tracker = new IncarnationTracker(member);
     const links = new Links({ member, admission, tracker });
     const forwarding = new Forwarding(member, links);
@@ -93,7 +92,7 @@ export class MemberRuntime<M> implements Replica {
     const membership = new Membership({ member, roster: member.roster, tracker, links, apply, reads });
     const joins = new JoinRequests({ member, links, membership });
     const repair = new DamageRepair({ member, apply, proposals, snapshots });
-    const startup = new Startup({ repair, admission, owner, joins, listenToJournal, receive, ...shared });
+    const startup = new Startup({ repair, admission, owner: new DataOwner(member), joins, listenToJournal, receive, ...shared });
     const parts = { repair, proposals, tenures, reads, pull, startup, membership, ...shared };
     const shutdown = new Shutdown({ forwarding, ...parts });
     const throttle = new LearnerThrottle(member, apply);
