@@ -7,7 +7,9 @@ import type { PageQuery } from '../format/queries.ts';
 import { commandHeadroom } from '../limits.ts';
 import type { SpaceKey } from '../routing/range-table.ts';
 import type { RoutingContext } from '../routing/routing-context.ts';
-import { readLocked, Transaction } from '../transactions/transaction.ts';
+import { Forwarding } from '../transactions/forwarding.ts';
+import type { Admit } from '../transactions/forwarding.ts';
+import { readLocked } from '../transactions/transaction.ts';
 import type { SpaceStep, Track, TransactionOutcome } from '../transactions/transaction.ts';
 import { readKeys, readPage, readTwice } from './reads.ts';
 import type { Page, ReadSettings } from './reads.ts';
@@ -17,9 +19,18 @@ const callBytes = 1024;
 /** The encoded size of a step besides its key and its command, at most. */
 const stepBytes = 16;
 
+type Sized = readonly Pick<Partial<SpaceStep>, 'key' | 'command'>[];
+
+function sizeOf(steps: Sized): number {
+  let bytes = 0;
+  for (const { key, command } of steps) bytes += stepBytes + (key?.length ?? 0) + (command?.length ?? 0);
+  return bytes;
+}
+
 /** The calls that read and write records, in callback form. Their arguments must be valid; `Space` and `SpaceCalls` describe them. */
 export class RecordCalls {
   private readonly context: RoutingContext;
+  private readonly forwarding: Forwarding;
   /** Calls that wait for a lock are in no group's queue, so they are counted here. */
   private pendingBytes = 0;
   private pending = 0;
@@ -28,11 +39,12 @@ export class RecordCalls {
 
   constructor(context: RoutingContext) {
     this.context = context;
+    this.forwarding = new Forwarding(context, this.track, this.admitTransaction);
   }
 
   transact(steps: readonly SpaceStep[], until: Until, done: Done<TransactionOutcome>): void {
-    const admitted = this.admit(steps, done);
-    if (admitted !== undefined) new Transaction(this.context, steps, { until, track: this.track }, admitted).start();
+    const call = this.admitTransaction({ steps, until, done });
+    if (call !== undefined) this.forwarding.transact(call);
   }
 
   read(key: SpaceKey, settings: ReadSettings, done: Done<StepResult>): void {
@@ -59,6 +71,7 @@ export class RecordCalls {
   stop(deadlineMs: number, done: () => void): void {
     const { host } = this.context.node;
     this.isStopping = true;
+    this.forwarding.stop();
     if (this.pending === 0 || host.monotonicMs() >= deadlineMs) return done();
     const finish = (): void => {
       timer.cancel();
@@ -78,13 +91,14 @@ export class RecordCalls {
     if (--this.pending === 0) this.onIdle?.();
   };
 
+  private readonly admitTransaction: Admit = ({ steps, until, done }) => {
+    const bytes = sizeOf(steps);
+    const admitted = this.admit(steps, done, bytes);
+    return admitted && { steps, bytes, until, done: admitted };
+  };
+
   /** Returns the callback that ends the call, or undefined after it has refused the call. */
-  private admit<Result>(
-    steps: readonly Pick<Partial<SpaceStep>, 'key' | 'command'>[],
-    done: Done<Result>,
-  ): Done<Result> | undefined {
-    let bytes = 0;
-    for (const { key, command } of steps) bytes += stepBytes + (key?.length ?? 0) + (command?.length ?? 0);
+  private admit<Result>(steps: Sized, done: Done<Result>, bytes = sizeOf(steps)): Done<Result> | undefined {
     const refusal = this.refusal(bytes);
     if (refusal !== undefined) {
       done(refusal);

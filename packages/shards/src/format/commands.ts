@@ -24,6 +24,8 @@ export interface Work {
   readonly mayGrow: boolean;
   /** The id under which the command reserves its keys if it is blocked. Without one it does not queue. */
   readonly claim?: TransactionId | undefined;
+  /** True if the steps are those of several calls, so that keys may recur. Older releases cannot run this, so it needs version 2 of the directory. */
+  readonly isBatch?: boolean | undefined;
 }
 
 /** Records that change hands, with what the new owner needs so that versions keep rising. */
@@ -97,6 +99,7 @@ export function encodeLogEntry({ command, forget }: LogEntry): Uint8Array {
     out.number(command.lastVersion).number(command.lastDeletion).number(command.kindVersion);
     if (command.generation !== undefined) out.number(command.generation);
   }
+  if ('steps' in command && command.isBatch === true) out.flag(true);
   return out.finish();
 }
 
@@ -107,19 +110,17 @@ export function decodeLogEntry(bytes: Uint8Array): LogEntry {
   return { forget: from.list(readId), command: readCommand(kind, from) };
 }
 
+function readWork(from: ByteReader): Work {
+  const work = { claim: readClaim(from), mayGrow: from.flag(), steps: from.list(readStep) };
+  return from.isAtEnd ? work : { ...work, isBatch: from.flag() };
+}
+
 function readCommand(kind: Command['do'], from: ByteReader): Command {
   switch (kind) {
     case 'run':
-      return { do: kind, claim: readClaim(from), mayGrow: from.flag(), steps: from.list(readStep) };
+      return { do: kind, ...readWork(from) };
     case 'prepare':
-      return {
-        do: kind,
-        id: readId(from),
-        participants: from.list(readNumber),
-        claim: readClaim(from),
-        mayGrow: from.flag(),
-        steps: from.list(readStep),
-      };
+      return { do: kind, id: readId(from), participants: from.list(readNumber), ...readWork(from) };
     case 'close':
       return { do: kind, ...readHandover(from) };
     case 'release':

@@ -20,6 +20,9 @@ export interface KeyStep {
   readonly command: Uint8Array | undefined;
 }
 
+/** Stands for the version of a record that an earlier step of the same batch has written. No reader ever sees that state. */
+export const intermediateVersion: number = Number.MAX_SAFE_INTEGER;
+
 /** The result of a step. */
 export interface StepResult {
   /** The version that the step found, which is 0 if there was no record. */

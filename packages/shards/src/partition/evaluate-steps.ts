@@ -2,8 +2,10 @@ import { describeValue, encodeText } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
 import { isStackOverflow } from '@quorate/member/internal';
 import type { Work } from '../format/commands.ts';
-import type { KeyStep, StepResult, StoredRecord } from '../format/fields.ts';
+import { intermediateVersion } from '../format/fields.ts';
+import type { KeyStep, StepResult } from '../format/fields.ts';
 import type { Reply, StepFailure } from '../format/replies.ts';
+import type { Key } from '../keys.ts';
 import { maxRecordBytes, maxResultBytes, maxWrittenBytes } from '../limits.ts';
 import { sizeOf } from './partition-state.ts';
 import type { PartitionState, Write } from './partition-state.ts';
@@ -19,11 +21,16 @@ export interface Evaluation {
 
 type Failure = Pick<StepFailure, 'cause' | 'bytes'>;
 
-/** Runs steps on different, free keys without changing the state. Returns what they would do, or why they must not. */
+const unversioned: Failure = { cause: 'version', bytes: undefined };
+
+/**
+ * Runs steps on free keys without changing the state. Returns what they would do, or why they must not. The keys differ, except in a batch,
+ * where each step finds what the earlier ones have written.
+ */
 export function evaluateSteps(
   state: PartitionState,
   kind: RecordFunction,
-  { steps, mayGrow }: Work,
+  { steps, mayGrow, isBatch }: Work,
   stamp: Stamp,
 ): Evaluation | Reply {
   const writes: Write[] = [];
@@ -31,16 +38,21 @@ export function evaluateSteps(
   const failures: StepFailure[] = [];
   let [growth, writtenBytes, resultBytes] = [0, 0, 0];
   let { generation } = state;
+  const batch = isBatch === true ? new Map<Key, Write['record']>() : undefined;
   for (const [i, step] of steps.entries()) {
     const { key } = step;
-    const stored = state.records.get(key);
+    const earlier = batch?.get(key);
+    const stored = earlier === undefined ? state.records.get(key) : { version: intermediateVersion, bytes: earlier ?? undefined };
     const version = stored?.version ?? 0;
-    const change = evaluate(kind, step, stored, stamp, state);
+    let change = evaluate(kind, step, stored, stamp, state);
+    // The later calls of a batch would not be held to a higher generation.
+    if (batch !== undefined && !('cause' in change) && (change.generation ?? 0) > generation) change = unversioned;
     if ('cause' in change) failures.push({ step: i, version, ...change });
     else {
       // Deleting an absent record changes nothing, so it must not disturb the readers of other absent keys.
-      const record = change.record === null && stored === undefined ? undefined : change.record;
-      writes.push({ key, record });
+      const record = change.record === null && stored?.bytes === undefined ? undefined : change.record;
+      if (batch === undefined) writes.push({ key, record });
+      else batch.set(key, record === undefined ? earlier : record);
       generation = Math.max(generation, change.generation ?? 0);
       results.push({ version, bytes: change.reply });
       if (record !== undefined) growth += sizeOf(key, record) - sizeOf(key, stored?.bytes);
@@ -50,19 +62,20 @@ export function evaluateSteps(
     if (writtenBytes > maxWrittenBytes || resultBytes > maxResultBytes) return { is: 'too-large' };
   }
   if (failures.length > 0) return { is: 'failed', failures };
+  for (const [key, record] of batch ?? []) writes.push({ key, record });
   return growth > 0 && !mayGrow ? { is: 'full' } : { is: 'evaluated', writes, results, generation };
 }
 
 function evaluate(
   kind: RecordFunction,
   step: KeyStep,
-  stored: StoredRecord | undefined,
+  stored: StepResult | undefined,
   stamp: Stamp,
   state: PartitionState,
 ): RecordChange | Failure {
   const { key, ifVersion, command } = step;
-  if (ifVersion !== undefined && ifVersion !== (stored?.version ?? 0)) return { cause: 'version', bytes: undefined };
-  if (command === undefined) return { reply: stored?.bytes };
+  if (ifVersion !== undefined && ifVersion !== (stored?.version ?? 0)) return unversioned;
+  if (command === undefined) return stored?.version === intermediateVersion ? unversioned : { reply: stored?.bytes };
   try {
     const change = kind.apply(stored?.bytes, command, key, stamp, state);
     if (change.refusal !== undefined) return { cause: 'refused', bytes: change.refusal };

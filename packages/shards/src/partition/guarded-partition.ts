@@ -50,15 +50,17 @@ export class GuardedPartition extends PartitionMachine {
   grows(entry: Uint8Array, stamp: Stamp): boolean {
     const { command } = decodeLogEntry(entry);
     if (!('steps' in command) || !command.mayGrow) return false;
-    return evaluateSteps(this.state, this.recordFunction, { steps: command.steps, mayGrow: false }, stamp).is === 'full';
+    return evaluateSteps(this.state, this.recordFunction, { ...command, mayGrow: false }, stamp).is === 'full';
   }
 
   /** Throws if a step would overflow the stack, and so stop every replica. */
   private tryCommand(entry: Uint8Array, stamp: Stamp): Uint8Array {
     const { command: work } = decodeLogEntry(entry);
     const { expected, state, recordFunction } = this;
-    const writes: [Key, Uint8Array | undefined][] = [];
+    const writes = new Map<Key, Uint8Array | undefined>();
     let writtenBytes = 0;
+    /** What the earlier steps of a batch have made of the stored record. */
+    const batch = 'steps' in work && work.isBatch === true ? new Map<Key, Uint8Array | undefined>() : undefined;
     for (const { key, command } of 'steps' in work ? work.steps : []) {
       if (command === undefined) continue;
       const tryOn = (record: Uint8Array | undefined): Uint8Array | null | undefined =>
@@ -66,12 +68,14 @@ export class GuardedPartition extends PartitionMachine {
           command.length + (record?.length ?? 0),
           () => recordFunction.apply(record, command, key, stamp, state).record,
         );
-      const [stored, ahead] = [state.records.get(key)?.bytes, expected.get(key)];
+      const stored = batch?.has(key) === true ? batch.get(key) : state.records.get(key)?.bytes;
+      const ahead = expected.get(key);
       // The commands ahead may yet fail, so this one must be safe with and without them.
       let record = tryOn(stored);
-      if (ahead !== undefined) record = tryOn(ahead.record);
+      if (record !== undefined) batch?.set(key, record ?? undefined);
+      if (ahead !== undefined) record = tryOn(writes.has(key) ? writes.get(key) : ahead.record);
       writtenBytes += record?.length ?? 0;
-      if (record !== undefined && writtenBytes <= maxWrittenBytes) writes.push([key, record ?? undefined]);
+      if (record !== undefined && writtenBytes <= maxWrittenBytes) writes.set(key, record ?? undefined);
     }
     for (const [key, record] of writes) {
       expected.delete(key);

@@ -123,9 +123,10 @@ export class PartitionMachine implements StateMachine {
   }
 
   /** Returns why steps cannot run now. A command with a claim keeps its reservation exactly as long as it is blocked. */
-  private admit({ steps, claim }: Work, isLocking: boolean): Reply | undefined {
+  private admit({ steps, claim, isBatch }: Work, isLocking: boolean): Reply | undefined {
     const { state } = this;
-    const keys = steps.map(({ key }) => key);
+    const all = steps.map(({ key }) => key);
+    const keys = isBatch === true ? [...new Set(all)] : all;
     const obstacle = state.commandObstacle(keys, isLocking, claim);
     if (claim === undefined) return obstacle;
     if (obstacle?.is !== 'blocked') return this.withdraw(claim, obstacle);

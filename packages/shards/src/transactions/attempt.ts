@@ -100,7 +100,7 @@ export class Attempt {
     const { id, groups } = this;
     const { client } = this.context;
     const { deadlineMs } = this.options.until;
-    const { group, steps, mayGrow } = at(this.participants, i);
+    const { group, steps, mayGrow, isBatch } = at(this.participants, i);
     const claim = this.options.waitUntil && id;
     const { host, electionTimeoutMs } = this.context.node;
     let isSettled = false;
@@ -119,7 +119,7 @@ export class Attempt {
       });
     // A replica that receives its own command inside a snapshot gets no reply, and would wait until the deadline.
     const overdue = host.at(host.monotonicMs() + overdueTimeouts * electionTimeoutMs, () => ask(undefined));
-    client.submit(group, { do: 'prepare', id, participants: groups, steps, mayGrow, claim }, deadlineMs, (answer) => {
+    client.submit(group, { do: 'prepare', id, participants: groups, steps, mayGrow, isBatch, claim }, deadlineMs, (answer) => {
       if (answer.is !== 'error' || isNo(answer)) settle(answer);
       else if (!isSettled) {
         overdue.cancel();

@@ -1,5 +1,5 @@
 import { at, ConsensusError } from '@quorate/interface';
-import type { GroupId, Until } from '@quorate/groups/assembly';
+import type { GroupId, SpaceId, Until } from '@quorate/groups/assembly';
 import { readTwice } from '../calls/reads.ts';
 import { finalError, gaveUp, notApplied, stopped } from '../errors.ts';
 import type { Done } from '../errors.ts';
@@ -24,6 +24,20 @@ export type TransactionOutcome = { readonly results: readonly StepResult[] } | {
 /** Counts work that goes on after its call was answered. Returns the function that ends it. */
 export type Track = () => () => void;
 
+interface TransactionOptions {
+  readonly until: Until;
+  readonly track: Track;
+  /** True if the steps are those of several calls. Its failures are then only the votes of the partitions. */
+  readonly isBatch?: boolean;
+  /** Learns that an attempt has met a blocked key and changed nothing. Returns true to take the call over. */
+  readonly onConflict?: (key: SpaceKey, conflicts: number) => boolean;
+}
+
+/** Returns when a call begins no further attempt. One that the deadline cut off would have an unknown outcome. */
+export function retryDeadline({ node }: RoutingContext, { deadlineMs }: Until): number {
+  return deadlineMs - Math.min(node.electionTimeoutMs / 2, (deadlineMs - node.host.monotonicMs()) / 10);
+}
+
 /** After so many conflicts, a transaction queues at its partitions, one after the other. */
 const optimisticAttempts = 2;
 /**
@@ -32,16 +46,17 @@ const optimisticAttempts = 2;
  */
 const maxOverloads = 6;
 
-/** Runs the steps of one call atomically, and tries again after conflicts and splits. The steps must be on different keys. */
+/** Runs the steps of one call atomically, and tries again after conflicts and splits. The steps must be on different keys, except in a batch. */
 export class Transaction {
   private readonly context: RoutingContext;
   private readonly steps: readonly SpaceStep[];
   /** The positions of the steps, in the order of their spaces and keys. */
   private readonly order: readonly number[];
   private readonly until: Until;
-  /** Ends a little before the deadline. An attempt that the deadline cut off would have an unknown outcome. */
   private readonly retryUntil: Until;
   private readonly track: Track;
+  private readonly isBatch: boolean;
+  private readonly onConflict: TransactionOptions['onConflict'];
   private readonly done: Done<TransactionOutcome>;
   private conflicts = 0;
   private overloads = 0;
@@ -51,27 +66,27 @@ export class Transaction {
   constructor(
     context: RoutingContext,
     steps: readonly SpaceStep[],
-    { until, track }: { until: Until; track: Track },
+    { until, track, isBatch = false, onConflict }: TransactionOptions,
     done: Done<TransactionOutcome>,
   ) {
-    const { host, electionTimeoutMs } = context.node;
-    const reserveMs = Math.min(electionTimeoutMs / 2, (until.deadlineMs - host.monotonicMs()) / 10);
     const compare = (a: SpaceStep, b: SpaceStep): number => a.space - b.space || compareKeys(a.key, b.key);
     this.context = context;
     this.steps = steps;
     this.order = steps.length === 1 ? [0] : [...steps.keys()].toSorted((a, b) => compare(at(steps, a), at(steps, b)));
     this.until = until;
-    this.retryUntil = { ...until, deadlineMs: until.deadlineMs - reserveMs };
+    this.retryUntil = { ...until, deadlineMs: retryDeadline(context, until) };
     this.track = track;
+    this.isBatch = isBatch;
+    this.onConflict = onConflict;
     this.done = done;
   }
 
   start(): void {
-    const { context, until } = this;
+    const { context, until, isBatch } = this;
     if (this.park()) return undefined;
     const parts = context.ranges.divide(this.steps, this.order);
     if (parts === undefined) return this.done(finalError('shut'));
-    const participants = parts.map(({ group, items }) => ({ group, steps: items, mayGrow: this.mayGrow(group) }));
+    const participants = parts.map(({ group, items }) => ({ group, steps: items, mayGrow: this.mayGrow(group), isBatch }));
     const waitUntil = this.conflicts < optimisticAttempts ? undefined : { ...this.retryUntil, watchPause: this.watchPause };
     if (parts.length === 1)
       return this.run(at(participants, 0), waitUntil, (answer) =>
@@ -94,12 +109,17 @@ export class Transaction {
   private readonly watchPause = (onPause: () => void): (() => void) | undefined =>
     this.wasParked ? undefined : this.context.pauses.watch(this.steps, onPause);
 
-  private run({ group, steps, mayGrow }: Participant, waitUntil: Until | undefined, done: (answer: Answer) => void): void {
+  private run(
+    { group, steps, mayGrow, isBatch }: Participant,
+    waitUntil: Until | undefined,
+    done: (answer: Answer) => void,
+  ): void {
     const { context, until } = this;
-    if (waitUntil === undefined) return context.client.submit(group, { do: 'run', steps, mayGrow }, until.deadlineMs, done);
+    if (waitUntil === undefined)
+      return context.client.submit(group, { do: 'run', steps, mayGrow, isBatch }, until.deadlineMs, done);
     const claim = newId(context);
     const send = (next: typeof done): void =>
-      context.client.submit(group, { do: 'run', steps, mayGrow, claim }, until.deadlineMs, next);
+      context.client.submit(group, { do: 'run', steps, mayGrow, isBatch, claim }, until.deadlineMs, next);
     return takeTurn(context, { group, claim, waitUntil, send }, done);
   }
 
@@ -132,20 +152,25 @@ export class Transaction {
         notApplied('E_TIMEOUT', 'a partition did not answer in time. See its health in listGroups, and try again.'),
       );
     const failures: StepFailure[] = [];
-    let blocked: { readonly group: GroupId; readonly answer: Blocked } | undefined;
+    let blocked: { readonly group: GroupId; readonly space: SpaceId; readonly answer: Blocked } | undefined;
     for (const [i, { group, items, positions }] of parts.entries()) {
       const answer = answers[i];
       if (answer?.is === 'moved') ranges.learn(at(items, 0).space, group, answer);
-      else if (answer?.is === 'blocked') blocked ??= { group, answer };
+      else if (answer?.is === 'blocked') blocked ??= { group, space: at(items, 0).space, answer };
       else if (answer?.is === 'failed')
         for (const one of answer.failures) failures.push({ ...one, step: at(positions, one.step) });
     }
-    if (blocked !== undefined) return this.retryWhenFree(blocked.group, blocked.answer);
+    if (blocked !== undefined) {
+      this.conflicts += 1;
+      this.context.counters.conflicts += 1;
+      const isTaken = this.onConflict?.({ space: blocked.space, key: blocked.answer.key }, this.conflicts);
+      return isTaken === true ? undefined : this.retryWhenFree(blocked.group, blocked.answer);
+    }
     // A failure is reported only once every step has run. A step that has not run might be the token that shows a repetition.
     if (!answers.every(hasRun)) return this.retry();
     if (failures.length === 0) return this.done(finalError('full'));
     // These two causes become an error about one step, which says nothing about the others.
-    if (parts.length === 1 || failures.some(({ cause }) => cause === 'threw' || cause === 'too-large'))
+    if (parts.length === 1 || this.isBatch || failures.some(({ cause }) => cause === 'threw' || cause === 'too-large'))
       return this.refuse(failures);
     const known = new Map<number, StepResult>(failures.map((failure) => [failure.step, failure]));
     for (const [i, answer] of answers.entries())
@@ -184,11 +209,9 @@ export class Transaction {
   }
 
   private retryWhenFree(group: GroupId, blocked: Blocked): void {
-    const { client, counters } = this.context;
+    const { client } = this.context;
     const probe = { ask: 'probe', key: blocked.key } as const;
     const next = (answer: Answer): void => (answer.is === 'error' ? this.done(answer.error) : this.retry());
-    this.conflicts += 1;
-    counters.conflicts += 1;
     client.wait(group, blocked, probe, this.retryUntil, (answer, isStalled) =>
       answer.is === 'blocked' && isStalled ? client.read(group, probe, this.retryUntil, next) : next(answer),
     );

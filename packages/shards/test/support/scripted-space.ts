@@ -18,7 +18,17 @@ export class ScriptedSpace {
   readonly options = { partitionBytes: 1_000_000 };
   readonly ranges = new RangeTable(this.node.directory);
   readonly client = new PartitionClient(this.node);
-  readonly counters = { ids: 0, attempts: 0, commits: 0, conflicts: 0, recoveries: 0, splits: 0, merges: 0 };
+  readonly counters = {
+    ids: 0,
+    attempts: 0,
+    commits: 0,
+    conflicts: 0,
+    recoveries: 0,
+    splits: 0,
+    merges: 0,
+    forwarded: 0,
+    batched: 0,
+  };
   readonly voting = new Set<number>();
   readonly pauses = new WritePauses(this.node);
   readonly partitions: Record<number, TestPartition> = {};
