@@ -36,6 +36,12 @@ export function shardMetrics({ partitions, counters, options, node, snapshots, p
       counters.conflicts,
     ),
     counter('transaction_recoveries', 'Transactions whose outcome this node has found out as a leader.', counters.recoveries),
+    counter(
+      'forwarded_transactions',
+      'Transactions on a hot key that this node has sent to the queue at another.',
+      counters.forwarded,
+    ),
+    counter('batched_transactions', 'Transactions on a hot key that this node has committed in batches.', counters.batched),
     counter('splits', 'Splits that this node has completed as a leader.', counters.splits),
     counter('merges', 'Merges that this node has completed as a leader.', counters.merges),
     counter('space_snapshots', 'Snapshots of spaces that this node has taken, also for backups.', snapshots.totals.taken),

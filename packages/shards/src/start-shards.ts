@@ -20,7 +20,17 @@ export interface Shards extends RoutingContext {
 
 /** Adds spaces to a node that has begun, whose machines include a `PartitionMachine` for each kind of record. They stop with the node. */
 export function startShards(node: NodeContext, options: ShardOptions): Shards {
-  const counters = { ids: 0, attempts: 0, commits: 0, conflicts: 0, recoveries: 0, splits: 0, merges: 0 };
+  const counters = {
+    ids: 0,
+    attempts: 0,
+    commits: 0,
+    conflicts: 0,
+    recoveries: 0,
+    splits: 0,
+    merges: 0,
+    forwarded: 0,
+    batched: 0,
+  };
   const context = {
     node,
     options,

@@ -13,6 +13,7 @@ import { lockModeBugs } from './lock-mode-bugs.ts';
 import { stoppedLeaderClock } from './stopped-leader-clock.ts';
 import { recoveryBugs } from './recovery-bugs.ts';
 import { scenarioBugs } from './scenario-bugs.ts';
+import { mergeBugs } from './merge-bugs.ts';
 import { shardBugs } from './shard-bugs.ts';
 import { spaceSnapshotBugs } from './space-snapshot-bugs.ts';
 import { doubleVote, durableEarly, keptTail } from './storage-bugs.ts';
@@ -47,6 +48,7 @@ export const injectedBugs: readonly InjectedBug[] = [
   ...groupBugs,
   ...halfFailureBugs,
   ...shardBugs,
+  ...mergeBugs,
   ...spaceSnapshotBugs,
   ...damageBugs,
 ];

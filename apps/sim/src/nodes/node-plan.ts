@@ -29,6 +29,10 @@ const spaceActionKinds = [
   'delay-reads',
   'stop-router',
   'stop-handover',
+  'merge-partitions',
+  'merge-before-commit',
+  'split-partition',
+  'contend',
 ] as const;
 
 /** The kinds that only the heavy workloads have. */

@@ -16,6 +16,9 @@ export interface ShardCounters {
   recoveries: number;
   splits: number;
   merges: number;
+  /** Transactions on hot keys that were sent to another node, and those that were committed here in batches. */
+  forwarded: number;
+  batched: number;
 }
 
 /** What the calls of a node and the tasks of its leaders reach partitions with. */

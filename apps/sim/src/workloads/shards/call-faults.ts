@@ -85,10 +85,11 @@ export class CallFaults {
     };
     // A leader that cannot reach a router recovers its transactions while it still runs them.
     const ask = requests.ask.bind(requests);
-    requests.ask = (to, kind, body, deadlineMs, done, ...rest) =>
-      kind === 'transaction-voting' && this.isDelayed('votes')
-        ? later(0, () => done(lost.error, undefined, new Uint8Array(0)))
-        : ask(to, kind, body, deadlineMs, done, ...rest);
+    requests.ask = (to, kind, body, deadlineMs, done, ...rest) => {
+      const lose = (): void => done(lost.error, undefined, new Uint8Array(0));
+      if (kind === 'transaction-voting' && this.isDelayed('votes')) return later(0, lose);
+      return ask(to, kind, body, deadlineMs, kind === 'transaction-forward' && this.strikes('votes') ? lose : done, ...rest);
+    };
     client.read = (...call) =>
       this.strikes('reads') ? later((this.next() * electionTimeoutMs) / 2, () => read(...call)) : read(...call);
   }

@@ -3,6 +3,7 @@ import type { PartitionMachine } from '@quorate/shards/assembly';
 import type { NodeCluster } from '../../nodes/node-cluster.ts';
 import { decodeList } from './list-records.ts';
 import type { KeySet } from './list-records.ts';
+import { pendingMerge } from './range-actions.ts';
 
 /** The bound above all keys. */
 export const endOfKeys = '\u0100';
@@ -84,7 +85,7 @@ export class PartitionChecks {
         if (state.bytes > partitionBytes && state.records.size > 1) return `g${id} has ${state.bytes} bytes, and is not split`;
       }
     }
-    return undefined;
+    return directory && pendingMerge(directory, (id) => this.partitions.get(id)?.machine.state.bytes ?? 0, partitionBytes);
   }
 
   private advanced(group: GroupId, machine: PartitionMachine): void {
@@ -94,6 +95,8 @@ export class PartitionChecks {
     if (space === undefined) return;
     // The commit that ends the last lock of a closing slice changes records which the partition no longer serves afterwards.
     const changedEnd = this.partitions.get(group)?.servedEnd ?? '';
+    if (changedEnd !== '' && state.servedEnd > changedEnd)
+      this.violate('one-owner', `g${group} has got keys back from ${changedEnd} on`);
     this.partitions.set(group, { space, machine, ordinal: state.ordinal, servedEnd: state.isOpen ? state.servedEnd : '' });
     for (const [id, other] of this.partitions) {
       const { start, end } = other.machine.state;

@@ -52,7 +52,11 @@ export class RecordHistory {
   succeeded(call: RecordCall, found: readonly Found[]): void {
     const reads = found.map(({ space, key, version, bytes }) => {
       const list = decodeList(bytes);
-      if (list.join() !== (version === 0 ? [] : this.partitions.listOf(space, key, version))?.join())
+      // A state within a batch has this stand-in for a version, and is judged only by its place in the history.
+      if (
+        version !== Number.MAX_SAFE_INTEGER &&
+        list.join() !== (version === 0 ? [] : this.partitions.listOf(space, key, version))?.join()
+      )
         this.ledger.violate(
           'rising-versions',
           `${call.note} found [${list.join()}] at ${key}, which is not its version ${version}`,

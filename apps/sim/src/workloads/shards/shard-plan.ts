@@ -3,6 +3,7 @@ import type { Action, NodeAction, Plan } from '@quorate/simulator';
 import { defaultNodes, nodePlan } from '../../nodes/node-plan.ts';
 import type { NodeActionKind } from '../../nodes/node-plan.ts';
 import { pick } from '../pick.ts';
+import { withRangeActions } from './range-actions.ts';
 
 /** A kind that is listed twice is drawn twice as often. A change gives every seed another plan. */
 const kinds: readonly NodeActionKind[] = [
@@ -35,7 +36,7 @@ export function shardPlan(plain: Plan): Plan {
     nodeActions.push({ id: nodeActions.length, atMs, kind: pick(chosen, next()), forMs: 200 + next() * 1000 });
   const scale = 300 / plan.electionTimeoutMs;
   const { regions, healAfterMs, quiesceAfterMs } = plan.nodes ?? defaultNodes;
-  return {
+  const result: Plan = {
     ...plan,
     electionTimeoutMs: 300,
     heartbeatMs: 100,
@@ -53,4 +54,5 @@ export function shardPlan(plain: Plan): Plan {
     ),
     nodeActions,
   };
+  return withRangeActions(result, calmMs);
 }

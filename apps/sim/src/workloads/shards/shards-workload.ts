@@ -15,8 +15,10 @@ import type { CheckedWorkload, HistoryCheckResult, UnknownCall } from '../worklo
 import { CallFaults } from './call-faults.ts';
 import { countPaths } from './count-paths.ts';
 import { drawCall, listsIn } from './draw-call.ts';
+import { LateCommits } from './late-commits.ts';
 import { KeySet, listRecords, recordKind } from './list-records.ts';
 import { PartitionChecks } from './partition-checks.ts';
+import { rangeActions } from './range-actions.ts';
 import { RecordClient } from './record-client.ts';
 import { RecordHistory } from './record-history.ts';
 import { SnapshotClient } from './snapshot-client.ts';
@@ -40,6 +42,7 @@ export class ShardsWorkload implements CheckedWorkload {
   private readonly nodes: NodeCluster;
   private readonly operator: SpaceOperator;
   private readonly faults: CallFaults;
+  private readonly lateCommits = new LateCommits();
   private readonly keys: KeySet;
   private readonly partitions: PartitionChecks;
   private readonly history: RecordHistory;
@@ -76,7 +79,12 @@ export class ShardsWorkload implements CheckedWorkload {
     this.history = new RecordHistory(scene.world.ledger, this.keys, this.partitions);
     this.snapshots = new SnapshotClient({ nodes: this.nodes, keys: this.keys, history: this.history });
     this.faults = new CallFaults(this.nodes);
-    this.operator = new SpaceOperator(this.nodes, (context) => this.programAt(context).shards, this.faults.actions);
+    const ranges = rangeActions(this.keys, () => this.nodes.running.map(({ context }) => this.programAt(context)));
+    this.operator = new SpaceOperator(this.nodes, (context) => this.programAt(context).shards, {
+      ...this.faults.actions,
+      ...this.lateCommits.actions,
+      ...ranges,
+    });
   }
 
   readonly observer: Observer = {
@@ -98,6 +106,7 @@ export class ShardsWorkload implements CheckedWorkload {
   rest(): void {
     this.phase = 'settling';
     this.faults.heal();
+    this.lateCommits.heal();
     this.snapshots.rest();
   }
 
@@ -156,6 +165,9 @@ export class ShardsWorkload implements CheckedWorkload {
     history.check();
     for (const { unknown, shards } of this.programs.values()) {
       nodes.count('partition split', shards.counters.splits);
+      nodes.count('partition merged', shards.counters.merges);
+      nodes.count('call on a hot key forwarded', shards.counters.forwarded);
+      nodes.count('call committed in a batch', shards.counters.batched);
       nodes.count('transaction over several partitions committed', shards.counters.commits);
       for (const { appends } of unknown)
         if (appends.some(({ space, key, value }) => partitions.listOf(space, key)?.includes(value)))
@@ -184,6 +196,7 @@ export class ShardsWorkload implements CheckedWorkload {
     const program = new RecordClient({ nodes, keys, history, nextValue: () => ++this.lastValue, mustSucceed }, node, shards);
     countPaths(nodes, shards, (deadlineMs) => [...program.pending].some(({ readsUntilMs }) => readsUntilMs === deadlineMs));
     this.faults.attach(node, shards);
+    this.lateCommits.attach(shards);
     bugs.shards?.(shards);
     this.snapshots.attach(program);
     this.programs.set(node.context, program);
