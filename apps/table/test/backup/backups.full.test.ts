@@ -47,7 +47,7 @@ test('the subcommands and routes refuse what they cannot do, and leave nothing b
   expect(await run('restore', file)).toEqual(fails(74, '"other" exists'));
 
   const begin = async () =>
-    `${url}/v1/restores/${(await send(`${url}/v1/restores`, { body: { tables: ['notes'] } })).body['id']}`;
+    `${url}/v1/restores/${String((await send(`${url}/v1/restores`, { body: { tables: ['notes'] } })).body['id'])}`;
   const put = async (route: string, offset: number, end: number) =>
     (await fetch(`${route}?offset=${offset}`, { method: 'PUT', body: bytes.subarray(offset, end) })).json();
   const [first, second] = [await begin(), await begin()];
