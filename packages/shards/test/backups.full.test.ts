@@ -4,12 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { zab } from '@quorate/zab';
 import { expect, onTestFinished, test } from 'vitest';
-import { account, all, keyAt, startBank, startCluster } from '../../../shards/test/support/cluster.ts';
-import { verifyBackup } from '../../src/backup/embedded-backups.ts';
-import { backupSpaces, restoreFrom, restoreSpaces } from '../../src/backup/node-backups.ts';
-import { readSpaceBackup } from '../../src/backup/read-space-backup.ts';
+import { account, all, keyAt, protocols, startBank, startCluster } from './support/cluster.ts';
+import { verifyBackup } from '../../server/src/backup/embedded-backups.ts';
+import { backupSpaces, restoreFrom, restoreSpaces } from '../../server/src/backup/node-backups.ts';
+import { readSpaceBackup } from '../../server/src/backup/read-space-backup.ts';
 
 type Cluster = Awaited<ReturnType<typeof startCluster>>;
 
@@ -74,7 +73,7 @@ test('spaces come back on another protocol and more nodes, and no version is iss
   };
   const lost = await versionAfterWrite(cluster, accounts);
 
-  const target = await startCluster({ core: zab });
+  const target = await startCluster({ core: new Map(protocols).get('zab') });
   expect((await restore(target, file, { placement: { replicas: 3 } })).spaces).toEqual(spaces);
   const restored = await open(target);
   expect(await target.run(all(restored.scan()))).toEqual(saved);
