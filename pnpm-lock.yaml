@@ -598,7 +598,7 @@ importers:
         specifier: workspace:*
         version: link:../../packages/server
       '@quorate/shards':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/shards
       '@quorate/simulator':
         specifier: workspace:^

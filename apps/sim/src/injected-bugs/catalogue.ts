@@ -14,6 +14,7 @@ import { stoppedLeaderClock } from './stopped-leader-clock.ts';
 import { recoveryBugs } from './recovery-bugs.ts';
 import { scenarioBugs } from './scenario-bugs.ts';
 import { mergeBugs } from './merge-bugs.ts';
+import { restoreBugs } from './restore-bugs.ts';
 import { shardBugs } from './shard-bugs.ts';
 import { spaceSnapshotBugs } from './space-snapshot-bugs.ts';
 import { doubleVote, durableEarly, keptTail } from './storage-bugs.ts';
@@ -51,6 +52,7 @@ export const injectedBugs: readonly InjectedBug[] = [
   ...mergeBugs,
   ...spaceSnapshotBugs,
   ...damageBugs,
+  ...restoreBugs,
 ];
 
 /** Returns the injected bugs that apply to a protocol and a workload. */

@@ -68,6 +68,8 @@ const ownShardMarks = [
   'writes paused for a snapshot',
   'partition pinned during a handover',
   'node stopped during its snapshot',
+  'spaces restored',
+  'node stopped during its restore',
 ] as const;
 
 /** A coverage point of spaces. */

@@ -95,6 +95,9 @@ const walkthroughs: Readonly<Record<string, Walkthrough>> = {
     expect(await run(next())).toContain('Saved a backup');
     await stopAll();
     expect(await run(next())).toMatch(/Restored.*raft/su);
+    await shell.start('npx quorate-table --data-dir tables.quorate', ready);
+    expect(await run(next())).toContain('is a sound backup');
+    expect(await run(next())).toContain('Restored tables.backup');
     expect(await run(next())).toContain('Saved a backup');
   },
 

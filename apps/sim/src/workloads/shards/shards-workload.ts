@@ -3,6 +3,7 @@ import type { NodeContext } from '@quorate/groups/assembly';
 import { invariant } from '@quorate/interface';
 import { PartitionMachine, startShards } from '@quorate/shards/assembly';
 import type { Shards } from '@quorate/shards/assembly';
+import type { SpaceRestore } from '@quorate/shards/internal';
 import { drawKinds } from '@quorate/simulator';
 import type { Assembly, Observer, SimulationContext, SimulationResult } from '@quorate/simulator';
 import type { CoverageCounts } from '../../coverage.ts';
@@ -21,6 +22,7 @@ import { PartitionChecks } from './partition-checks.ts';
 import { rangeActions } from './range-actions.ts';
 import { RecordClient } from './record-client.ts';
 import { RecordHistory } from './record-history.ts';
+import { RestoreClient } from './restore-client.ts';
 import { SnapshotClient } from './snapshot-client.ts';
 import { SpaceOperator } from './space-operator.ts';
 
@@ -28,6 +30,7 @@ import { SpaceOperator } from './space-operator.ts';
 export interface ShardBugs {
   readonly machine?: (machine: PartitionMachine) => void;
   readonly shards?: (shards: Shards) => void;
+  readonly restore?: (restore: SpaceRestore) => void;
 }
 
 /** A partition holds four records. */
@@ -47,6 +50,7 @@ export class ShardsWorkload implements CheckedWorkload {
   private readonly partitions: PartitionChecks;
   private readonly history: RecordHistory;
   private readonly snapshots: SnapshotClient;
+  private readonly restores: RestoreClient;
   private readonly next: () => number;
   /** One for each process that has begun. */
   private readonly programs = new Map<NodeContext, RecordClient>();
@@ -78,6 +82,7 @@ export class ShardsWorkload implements CheckedWorkload {
     this.partitions = new PartitionChecks(this.nodes, this.keys);
     this.history = new RecordHistory(scene.world.ledger, this.keys, this.partitions);
     this.snapshots = new SnapshotClient({ nodes: this.nodes, keys: this.keys, history: this.history });
+    this.restores = new RestoreClient(this.nodes, bugs.restore);
     this.faults = new CallFaults(this.nodes);
     const ranges = rangeActions(this.keys, () => this.nodes.running.map(({ context }) => this.programAt(context)));
     this.operator = new SpaceOperator(this.nodes, (context) => this.programAt(context).shards, {
@@ -100,6 +105,7 @@ export class ShardsWorkload implements CheckedWorkload {
   begin(): void {
     this.operator.begin();
     this.snapshots.begin();
+    this.restores.begin();
     this.callLater();
   }
 
@@ -108,6 +114,7 @@ export class ShardsWorkload implements CheckedWorkload {
     this.faults.heal();
     this.lateCommits.heal();
     this.snapshots.rest();
+    this.restores.rest();
   }
 
   recover(): SimulationResult['ending'] {
@@ -120,7 +127,7 @@ export class ShardsWorkload implements CheckedWorkload {
 
   leftover(): string | undefined {
     if (this.pending > 0) return `${this.pending} calls have not ended`;
-    return this.snapshots.leftover() ?? this.partitions.leftover(options.partitionBytes);
+    return this.snapshots.leftover() ?? this.restores.leftover() ?? this.partitions.leftover(options.partitionBytes);
   }
 
   /** Appends to every list that exists, in two transactions that conflict, and then reads every key. All these calls must succeed, but writes in doubt are repeated. */
@@ -199,6 +206,7 @@ export class ShardsWorkload implements CheckedWorkload {
     this.lateCommits.attach(shards);
     bugs.shards?.(shards);
     this.snapshots.attach(program);
+    this.restores.attach(program);
     this.programs.set(node.context, program);
   }
 
