@@ -1,0 +1,108 @@
+import { crc32, failure, invariant, isFailure } from '@quorate/interface';
+import type { ApplySink, Failure, Index, StateMachine } from '@quorate/interface';
+import { envelopeKinds, EnvelopeReader, SnapshotDecoder } from '@quorate/replica/internal';
+import { thrown, waitFor } from './coroutine.ts';
+import type { Coroutine } from './coroutine.ts';
+import { mergeLogs, readLog } from './stored-log.ts';
+import type { StoredLog, StoredReplica } from './stored-log.ts';
+
+/** What {@link replayGroup} needs besides the replicas. */
+export interface ReplayOptions {
+  readonly protocol: string;
+  readonly machine: StateMachine;
+  readonly warn: (text: string) => void;
+  /** Called once the machine has its snapshot, if there is one, with the commands that it covers and that a log still has. */
+  readonly onRestored?: (retained: readonly Uint8Array[]) => void;
+}
+
+/** How far a replay has come. */
+export interface Replay {
+  /** The wall-clock time of the last command, or 0. */
+  readonly wallMs: number;
+  /** The applied commands that no replica knows to be committed. */
+  readonly unconfirmed: number;
+}
+
+type Position = Record<'index' | 'ordinal' | 'clusterMs' | 'wallMs' | 'tenure' | 'version', number>;
+
+const readBytes = 1024 * 1024;
+const noCaller: ApplySink = { awaited: false, reply() {}, emit() {} };
+
+/**
+ * Brings a new state machine as far as the stopped replicas of a group can: from the newest snapshot up to the first entry that all of them
+ * lack. What follows such a hole may depend on it. Throws `E_VERSION` if the machine or this release is too old.
+ */
+export function* replayGroup(replicas: readonly StoredReplica[], options: ReplayOptions): Coroutine<Replay> {
+  const { machine, warn } = options;
+  const logs: StoredLog[] = [];
+  for (const replica of replicas) logs.push(yield* readLog(replica, warn));
+  const entryAt = mergeLogs(logs, options.protocol);
+  const position = yield* restoreNewest(logs, options);
+  const reader = new EnvelopeReader();
+  const isCommand = (envelope: Uint8Array | undefined): boolean => envelope !== undefined && reader.read(envelope) === 'ok';
+  const retained: Uint8Array[] = [];
+  for (let index = position.index, entry = entryAt(index); entry !== undefined; entry = entryAt(--index))
+    if (isCommand(entry.envelope) && reader.kind === envelopeKinds.command) retained.push(reader.command());
+  options.onRestored?.(retained.reverse());
+
+  const committed = Math.max(...logs.map(({ recovered }) => recovered.commit));
+  let unconfirmed = 0;
+  for (let entry = entryAt(++position.index); entry !== undefined; entry = entryAt(++position.index)) {
+    const check = entry.envelope && reader.read(entry.envelope);
+    if (check === 'version') throw tooOld('an entry was written by a newer release');
+    if (check !== 'ok') continue;
+    applyEnvelope(reader, machine, position);
+    if (position.index > committed) unconfirmed += 1;
+  }
+  const last: Index = Math.max(committed, ...logs.map(({ recovered }) => recovered.runs.at(-1)?.to ?? 0));
+  if (position.index <= last) warn(`entry ${position.index} is missing, so the entries up to ${last} were left out`);
+  return { wallMs: position.wallMs, unconfirmed };
+}
+
+function applyEnvelope(reader: EnvelopeReader, machine: StateMachine, position: Position): void {
+  const { kind, number } = reader;
+  invariant(kind !== envelopeKinds.openSession && kind !== envelopeKinds.sessionCommand, 'the groups of a node have no sessions');
+  position.ordinal += 1;
+  position.clusterMs = Math.max(position.clusterMs, reader.clusterMs);
+  position.wallMs = reader.wallMs;
+  if (kind === envelopeKinds.beginTenure) position.tenure = position.ordinal;
+  else if (kind === envelopeKinds.useVersion) {
+    if (number > position.version) activate(machine, (position.version = number));
+  } else if (kind === envelopeKinds.command || number === position.tenure)
+    machine.apply(reader.command(), { ...position }, noCaller);
+}
+
+function activate(machine: StateMachine, version: number): void {
+  if (version > machine.version) throw tooOld(`the data needs version ${version} of ${machine.name}, not ${machine.version}`);
+  machine.versionActivated?.(version);
+}
+
+function* restoreNewest(logs: readonly StoredLog[], { machine, warn }: ReplayOptions): Coroutine<Position> {
+  const indexOf = ({ recovered }: StoredLog): Index => recovered.snapshot?.index ?? 0;
+  for (const { node, snapshots, recovered } of logs.toSorted((a, b) => indexOf(b) - indexOf(a))) {
+    const meta = recovered.snapshot;
+    if (meta === undefined) break;
+    const chunks: Uint8Array[] = [];
+    const decoder = new SnapshotDecoder(crc32, (chunk) => void chunks.push(chunk.slice()));
+    for (let offset = 0; ;) {
+      const chunk = yield* waitFor<Uint8Array | Failure>((done) => snapshots.read(meta.id, offset, readBytes, done));
+      if (isFailure(chunk) || chunk.length === 0 || !decoder.write(chunk)) break;
+      offset += chunk.length;
+    }
+    if (decoder.state === undefined || !decoder.finish()) {
+      warn(`${node} has a snapshot that cannot be read`);
+      continue;
+    }
+    const { ordinal, clusterMs, wallMs, tenure, version } = decoder.state;
+    activate(machine, version);
+    const sink = machine.restore(meta.version);
+    for (const chunk of chunks) sink.write(chunk);
+    sink.finish();
+    return { index: meta.index, ordinal, clusterMs, wallMs, tenure, version };
+  }
+  return { index: 0, ordinal: 0, clusterMs: 0, wallMs: 0, tenure: 0, version: 1 };
+}
+
+function tooOld(cause: string): Error {
+  return thrown(failure('E_VERSION', `${cause}. Salvage with the newest program that the nodes have run.`, 78));
+}
