@@ -1,0 +1,61 @@
+import type { Writable } from 'node:stream';
+import { resolveOptions } from '@quorate/interface';
+import type { RecordKinds } from '@quorate/shards';
+import type { SalvageReport } from '@quorate/shards/internal';
+import { saveTo } from '../backup/embedded-backups.ts';
+import { CommandError } from '../offline/command-error.ts';
+
+/** The options of {@link salvageSpaces}. */
+export interface SalvageOptions {
+  /** The data directories of all surviving nodes, which must be stopped. Copies serve as well. */
+  readonly directories: readonly string[];
+  /** The kinds of records, as the nodes had them. Commands in the logs are applied with these functions. */
+  readonly records: RecordKinds;
+  /** Whether to write a backup in which the ranges that no survivor has are empty. Default: false. */
+  readonly acceptLostRanges?: boolean;
+}
+
+const rules = {
+  directories: {
+    words: 'a list of at least one path',
+    accepts: (value: unknown) =>
+      Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === 'string' && one !== ''),
+  },
+  records: {
+    words: 'the option "records" of the nodes',
+    accepts: (value: unknown) => typeof value === 'object' && value !== null,
+  },
+  acceptLostRanges: { oneOf: [true, false] },
+} as const;
+
+/**
+ * Saves all spaces of a cluster that has lost a majority for good, from the data directories of its stopped survivors, which it only reads.
+ * Writes a backup for `restoreSpaces` to a new file or to a stream, and resolves with a report. Writes that only the lost nodes had are lost,
+ * and transactions may be torn. All records must fit into this process's memory.
+ *
+ * Rejects with `E_RANGES_LOST` if no survivor has some range, `E_DATA_LOCKED` if a survivor runs, `E_CLUSTER_ID` if they belong to different
+ * clusters, `E_VERSION` if they ran a newer program, `E_BACKUP_FILE` if the file exists, and with the error of a journal that is damaged.
+ *
+ * @example
+ * ```ts
+ * const report = await salvageSpaces('salvaged.backup', { directories: ['./n1.quorate'], records });
+ * console.log(report.inDoubt, report.possiblyTorn);
+ * ```
+ */
+export async function salvageSpaces(target: string | Writable, given: SalvageOptions): Promise<SalvageReport> {
+  const table = { of: 'salvageSpaces', rules, defaults: { acceptLostRanges: false } };
+  const { directories, records, acceptLostRanges } = resolveOptions<SalvageOptions>(table, given);
+  // Loaded on demand, so that a program with plain members starts no slower for it.
+  const { decodeReport } = await import('@quorate/shards/internal');
+  const { openSalvage } = await import('./open-salvage.ts');
+  let report: SalvageReport | undefined;
+  await saveTo(target, async () => {
+    const salvage = await openSalvage(directories, records);
+    report = decodeReport(salvage, records);
+    if (report.lost.length === 0 || acceptLostRanges === true) return salvage.backup('');
+    const spaces = [...new Set(report.lost.map(({ space }) => space))].join(', ');
+    const advice = 'Add the directories of more survivors, or set acceptLostRanges to save the rest.';
+    throw new CommandError('E_RANGES_LOST', `no survivor has some of the keys of ${spaces}. ${advice}`, 65);
+  });
+  return report as SalvageReport;
+}
