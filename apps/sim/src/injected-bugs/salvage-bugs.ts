@@ -16,13 +16,13 @@ interface Choosing {
   newestOf(claimants: readonly unknown[]): unknown;
 }
 
-/** Three nodes without faults or snapshots. */
+/** Three nodes without faults or snapshots, whose partitions split early. */
 const change: InjectedBug['change'] = (plan) =>
   baselinePlan(plan, {
     distancesMs: [],
     snapshotCount: 1000,
     nodes: { regions: 3, healAfterMs: 10_000, quiesceAfterMs: 300 },
-    workload: { clients: 1, operationsPerSecond: 30, keys: 9 },
+    workload: { clients: 1, operationsPerSecond: 30, keys: 24 },
     nodeActions: [],
   });
 

@@ -43,7 +43,7 @@ export function* replayGroup(replicas: readonly StoredReplica[], options: Replay
   const retained: Uint8Array[] = [];
   for (let index = position.index, entry = entryAt(index); entry !== undefined; entry = entryAt(--index))
     if (isCommand(entry.envelope) && reader.kind === envelopeKinds.command) retained.push(reader.command());
-  options.onRestored?.(retained.reverse());
+  options.onRestored?.(retained.toReversed());
 
   const committed = Math.max(...logs.map(({ recovered }) => recovered.commit));
   let unconfirmed = 0;

@@ -14,18 +14,22 @@ async function open(...names: string[]) {
   const members = Object.fromEntries(names.map((name, i) => [name, `tcp://127.0.0.1:${ports[i]}`]));
   const options = { members, records, electionTimeoutMs: 300, partitionBytes: 4096 };
   const snapshotCountOf = (name: string): number => (name === 'west' ? 10 : 10_000);
-  return Promise.all(names.map((name) => openNode({ ...options, name, snapshotCount: snapshotCountOf(name), region: name, directory: path(name) })));
+  return Promise.all(
+    names.map((name) =>
+      openNode({ ...options, name, snapshotCount: snapshotCountOf(name), region: name, directory: path(name) }),
+    ),
+  );
 }
 
 /** Each of the two nodes is the only one with the space of its name. */
 beforeAll(async () => {
   const nodes = await open('east', 'west');
   const [node] = nodes;
-  await vi.waitFor(async () => expect((await node.listNodes()).map(({ region }) => region)).toEqual(['east', 'west']), 20_000);
+  await vi.waitUntil(async () => (await node.listNodes()).filter(({ name, region }) => name === region).length === 2, 20_000);
   const create = (name: string) => node.createSpace(name, { records: 'count', placement: { replicas: 1, regions: [name] } });
   const [east, west] = [await create('east'), await create('west')];
   await node.transact(Array.from({ length: 30 }, (_, i) => east.step(`key${i}`, i)));
-  await vi.waitFor(async () => expect((await east.partitions()).length).toBeGreaterThan(1), 20_000);
+  await vi.waitUntil(async () => (await east.partitions()).length > 1, 20_000);
   for (let i = 0; i < 12; i++) await node.transact([east.step('é', -1), west.step('w', 1)]);
   await Promise.all(nodes.map((one) => one.close()));
 }, 60_000);

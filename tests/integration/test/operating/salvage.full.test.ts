@@ -18,7 +18,7 @@ const balanceOf = (item): number => Number(item.balance.N);
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 async function start(protocol: string, size: number) {
-  const cluster = await startTableCluster({ protocol, size });
+  const cluster = await startTableCluster({ protocol, size, flagsOf: (i) => [`--region=r${i}`] });
   onTestFinished(() => cluster.close());
   return cluster;
 }
@@ -65,6 +65,8 @@ test.each(storyProtocols('multi-paxos'))(
     const [salvage = '', restore = ''] = blocksRunBy(import.meta.url, 'docs/operating/nodes.md');
     const { nodes, directory } = await start(protocol, 3);
     const [survivor, ...lost] = nodes;
+    const tags = Object.entries({ 'quorate:replicas': '1', 'quorate:regions': 'r0' }).map(([Key, Value]) => ({ Key, Value }));
+    await clientOf(survivor.url).create('local', tags);
     await openAccounts(survivor.url);
     let done = 0;
     const callers = Array.from({ length: 6 }, async (_, caller) => {
@@ -103,5 +105,12 @@ test.each(storyProtocols('multi-paxos'))(
 
     const all = `--data-dirs=${nodes.map(({ plan }) => plan.directory).join(',')}`;
     expect(await runNode(program, 'salvage', join(directory, 'all'), all).output()).toContain('Possibly torn: 0.');
+    const words = ['salvage', join(directory, 'part'), `--data-dirs=${lost[0].plan.directory}`];
+    const refused = runNode(program, ...words);
+    expect([await refused.ended, refused.seen.stderr]).toEqual([
+      65,
+      expect.stringContaining('no survivor has about 100 % of local'),
+    ]);
+    expect(await runNode(program, ...words, '--accept-lost-ranges').output()).toContain('local: 0 items; about 100 % of');
   },
 );

@@ -77,7 +77,7 @@ function isReported(
 function callsOf({ ended, pending }: Truth): Call[] {
   const finished = ended.map(({ steps, note = '', outcome }) => {
     const appends = steps.flatMap((step) => {
-      const [space, key = ''] = String(step.key).split('/');
+      const [space, key = ''] = step.key.split('/');
       return step.op === 'append' ? { space: Number(space), key, value: step.value } : [];
     });
     return { appends, note, outcome };

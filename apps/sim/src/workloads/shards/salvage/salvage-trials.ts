@@ -85,9 +85,9 @@ export class SalvageTrials {
     for (const { id, ledger } of [{ id: 0, ledger: scene.world.ledger }, ...ledgers])
       for (let index = 1; index <= ledger.committedTo; index++) {
         const own = logs.filter(({ group }) => group === id);
-        const found = own.map(({ recovered }) => entryIn(recovered, index, ledger.committed[index], isPaxos));
-        if (!found.includes('committed')) incomplete.add(id);
-        hasStaleEntries ||= found.includes('stale');
+        const found = new Set(own.map(({ recovered }) => entryIn(recovered, index, ledger.committed[index], isPaxos)));
+        if (!found.has('committed')) incomplete.add(id);
+        hasStaleEntries ||= found.has('stale');
       }
     const isComplete = incomplete.size === 0;
     if (isComplete) this.nodes.count('salvage had every committed entry');
