@@ -1,4 +1,4 @@
-import { crc32, failure, invariant, isFailure } from '@quorate/interface';
+import { crc32, failure, invariant, InvariantViolation, isFailure } from '@quorate/interface';
 import type { ApplySink, Failure, Index, StateMachine } from '@quorate/interface';
 import { envelopeKinds, EnvelopeReader, SnapshotDecoder } from '@quorate/replica/internal';
 import { thrown, waitFor } from './coroutine.ts';
@@ -51,11 +51,18 @@ export function* replayGroup(replicas: readonly StoredReplica[], options: Replay
     const check = entry.envelope && reader.read(entry.envelope);
     if (check === 'version') throw tooOld('an entry was written by a newer release');
     if (check !== 'ok') continue;
-    applyEnvelope(reader, machine, position);
+    try {
+      applyEnvelope(reader, machine, position);
+    } catch (error) {
+      // In Multi-Paxos a survivor may have a value that was not chosen, so what follows can lack its precondition, as after a hole.
+      if (position.index <= committed || !(error instanceof InvariantViolation)) throw error;
+      break;
+    }
     if (position.index > committed) unconfirmed += 1;
   }
   const last: Index = Math.max(committed, ...logs.map(({ recovered }) => recovered.runs.at(-1)?.to ?? 0));
-  if (position.index <= last) warn(`entry ${position.index} is missing, so the entries up to ${last} were left out`);
+  if (position.index <= last)
+    warn(`entry ${position.index} is missing or does not fit, so the entries up to ${last} were left out`);
   return { wallMs: position.wallMs, unconfirmed };
 }
 

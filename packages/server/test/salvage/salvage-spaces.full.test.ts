@@ -1,8 +1,10 @@
 import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { at } from '@quorate/interface';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { openNode, salvageSpaces } from '../../src/index.ts';
+import type { SalvageOptions } from '../../src/index.ts';
 import { freePorts } from '../fixtures/member.ts';
 
 const records = { count: { apply: (count: number | undefined, amount: number) => ({ record: (count ?? 0) + amount }) } };
@@ -24,7 +26,7 @@ async function open(...names: string[]) {
 /** Each of the two nodes is the only one with the space of its name. */
 beforeAll(async () => {
   const nodes = await open('east', 'west');
-  const [node] = nodes;
+  const node = at(nodes, 0);
   await vi.waitUntil(async () => (await node.listNodes()).filter(({ name, region }) => name === region).length === 2, 20_000);
   const create = (name: string) => node.createSpace(name, { records: 'count', placement: { replicas: 1, regions: [name] } });
   const [east, west] = [await create('east'), await create('west')];
@@ -44,7 +46,7 @@ test('survivors that each hold some partitions are salvaged into a backup that a
     inDoubt: [],
     warnings: [],
   });
-  const [node] = await open('new');
+  const node = at(await open('new'), 0);
   onTestFinished(() => node.close());
   await node.restoreSpaces(path('whole'), { placement: {} });
   const [east, west] = [await node.openSpace('east', { records: 'count' }), await node.openSpace('west', { records: 'count' })];
@@ -83,7 +85,7 @@ test.each([
   ['E_IDENTITY_MISSING', { directories: [path('nowhere')] }],
   ['E_SERVICE', { records: { count: { ...records.count, encoding: 'bytes' } } }],
 ])('is refused with %s for %j', async (code, options) => {
-  const salvage = salvageSpaces(path('refused'), { directories: [path('east')], records, ...options });
+  const salvage = salvageSpaces(path('refused'), { directories: [path('east')], records, ...options } as SalvageOptions);
   await expect(salvage).rejects.toMatchObject({ code });
   expect([existsSync(path('refused')), existsSync(path('nowhere'))]).toEqual([false, false]);
 });
