@@ -644,7 +644,7 @@ importers:
         specifier: workspace:*
         version: link:../../packages/server
       '@quorate/shards':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/shards
       aws4:
         specifier: 'catalog:'
@@ -1069,7 +1069,7 @@ importers:
   packages/shards:
     dependencies:
       '@quorate/groups':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../groups
       '@quorate/interface':
         specifier: workspace:*

@@ -13,3 +13,5 @@ export { targetRoleOf } from './membership/steps.ts';
 export { announcedRules, preferenceProblems } from './membership/announced-options.ts';
 export { singleVoterKind } from './backup/initial-snapshot-mark.ts';
 export { defaultScrubIntervalMs } from './replica-options.ts';
+export { envelopeKinds, EnvelopeReader } from './apply/envelope.ts';
+export { SnapshotDecoder } from './snapshots/snapshot-format.ts';

@@ -20,6 +20,9 @@ export { inspectBackup, restoreBackup, verifyBackup } from './backup/embedded-ba
 export type { RestoredMember, VerifiedBackup } from './backup/embedded-backups.ts';
 export type { BackupInfo } from './backup/backup-format.ts';
 export type { BackupOptions } from './backup/backup-stream.ts';
+export { salvageSpaces } from './salvage/salvage-spaces.ts';
+export type { SalvageOptions } from './salvage/salvage-spaces.ts';
+export type { SalvageReport } from '@quorate/shards/internal';
 export { tlsFetch } from '@quorate/transport-tcp';
 export type { TlsOptions } from '@quorate/transport-tcp';
 export type { CurveOptions } from './flags/member-flags.ts';

@@ -27,3 +27,4 @@ export { openSpaceBackup, restoreFrom, takeSnapshot } from './backup/node-backup
 export { summarize } from './backup/space-summary.ts';
 export { shardsOf } from './service/node-shards.ts';
 export type { SavedSpace, SpaceImage } from '@quorate/shards/internal';
+export { openSalvage } from './salvage/open-salvage.ts';

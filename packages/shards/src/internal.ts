@@ -5,3 +5,8 @@ export { FrameDecoder, type SavedSlice } from './backups/frame-decoder.ts';
 export { SpaceRestore, withoutEffect } from './backups/space-restore.ts';
 export type { Page } from './calls/reads.ts';
 export type { RangeImage, SpaceImage, SpaceImages } from './snapshots/space-image.ts';
+export type { SalvagedRange, SalvageReport, UnsettledTransaction } from './salvage/salvage-report.ts';
+export { imageOfSalvaged, type SalvagedSpace } from './salvage/salvaged-space.ts';
+export { SpaceSalvage, type Salvaged } from './salvage/space-salvage.ts';
+export { decodeReport, machinesOf } from './salvage/program-terms.ts';
+export { bytesOf, keyOf } from './keys.ts';

@@ -6,6 +6,7 @@ const storyTests = [
   'apps/examples/test/sqlite-storage/cluster.full.test.ts',
   'tests/integration/test/consistency/watch-histories.full.test.ts',
   'tests/integration/test/contract/',
+  'tests/integration/test/operating/salvage.full.test.ts',
   'tests/integration/test/real-clusters.test.ts',
 ];
 const files = (name, ...paths) => ({ name, script: 'setup/test.mjs', args: ['--mode=nightly', ...paths] });

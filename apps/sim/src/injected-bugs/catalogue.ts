@@ -12,6 +12,7 @@ import { lockBugs } from './lock-bugs.ts';
 import { lockModeBugs } from './lock-mode-bugs.ts';
 import { stoppedLeaderClock } from './stopped-leader-clock.ts';
 import { recoveryBugs } from './recovery-bugs.ts';
+import { salvageBugs } from './salvage-bugs.ts';
 import { scenarioBugs } from './scenario-bugs.ts';
 import { mergeBugs } from './merge-bugs.ts';
 import { restoreBugs } from './restore-bugs.ts';
@@ -53,6 +54,7 @@ export const injectedBugs: readonly InjectedBug[] = [
   ...spaceSnapshotBugs,
   ...damageBugs,
   ...restoreBugs,
+  ...salvageBugs,
 ];
 
 /** Returns the injected bugs that apply to a protocol and a workload. */

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { NodeServiceDefinition } from '@quorate/server/service';
 import { backupCommands } from '../backup/commands.ts';
 import { serviceName } from '../backup/service-name.ts';
+import { salvageCommand } from '../salvage/salvage-command.ts';
 import { commandBytes, recordKinds } from '../storage/record-kinds.ts';
 import { transferCommands } from '../transfer/commands.ts';
 import { openListener } from './open-listener.ts';
@@ -31,7 +32,7 @@ export function tableService(): NodeServiceDefinition<typeof recordKinds> {
       maxRequestBytes: 16 * 2 ** 20,
       signingKeysFlag: keysFlag,
     },
-    commands: { ...backupCommands, ...transferCommands },
+    commands: { ...backupCommands, ...transferCommands, salvage: salvageCommand },
     extraFlags: tableFlags,
     checkFlags,
     nodeOptions(flags) {

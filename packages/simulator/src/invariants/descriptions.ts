@@ -63,6 +63,8 @@ export const invariantDescriptions = {
   serializable: 'A single order of all transactions and reads of records, consistent with real time, explains every response.',
   'one-owner': 'No two partitions serve the same key.',
   'rising-versions': 'The versions of a key only rise, also across deletions and splits, and each names one value.',
+  'true-salvage':
+    'If the survivors hold every committed entry, a salvage loses and tears nothing. Otherwise it reports each tear that their logs show.',
   'spaces-settle':
     'After the faults end, no lock, remembered transaction or split is left, and the ranges tile each space as the directory says.',
   'primary-order': 'ZAB commits transactions in the order in which each leader proposed them, without gaps.',

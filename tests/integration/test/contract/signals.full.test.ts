@@ -96,6 +96,16 @@ const checks: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
     await restored.serve();
     return expect(await subject.count(restored)).toBe(2);
   },
+  async salvage(scene) {
+    const { member, file } = scene;
+    await member.end('SIGTERM');
+    const words = ['salvage', file, `--data-dirs=${member.plan.directory}`];
+    await leavesNoFile(scene, { ...whileSaving, nth: '2' }, ...words);
+    const late = await interrupt(scene, { after: 'promises.open', signal: 'SIGTERM', nth: '2' }, ...words);
+    expect(late).toMatchObject({ end: 0, stderr: expect.stringContaining('SIGTERM: finishing') });
+    expect(readdirSync(scene.folder)).toEqual(['saved', 'saved.report.json']);
+    await member.serve();
+  },
   async backup(scene) {
     const { member, file } = scene;
     await leavesNoFile(scene, whileSaving, 'backup', file, `--endpoints=${member.url}`);

@@ -3,6 +3,7 @@ import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { LaunchedMember } from '@quorate/processes';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { runNode } from '../contract/calls.ts';
 import { eventually, planned, small } from '../contract/cells.ts';
 import { embeddedNode } from '../contract/subjects/embedded.ts';
 import { health } from '../contract/subjects/health.ts';
@@ -52,5 +53,15 @@ describe.skipIf(lacksRelease(release))(`beside members of ${release}`, () => {
     await restart(n3);
     await restart(n2);
     await restart(n1);
+  });
+
+  test('the tables that it has stored are salvaged', async () => {
+    const { first, cluster } = await planned({ subject: table, protocol: 'multi-paxos' }, { flags: ['--snapshot-count=10'] });
+    await first.serve({ program: inRelease(table.launch.program) });
+    await table.prepare?.(first);
+    for (let i = 0; i < 15; i++) await table.write(first, small(`key${i}`));
+    await first.end('SIGKILL');
+    const words = ['salvage', join(cluster.directory, 'saved'), `--data-dirs=${first.plan.directory}`];
+    expect(await runNode(table.launch.program, ...words).output()).toContain('records: 15 items.');
   });
 });

@@ -24,6 +24,8 @@ import { RecordClient } from './record-client.ts';
 import { RecordHistory } from './record-history.ts';
 import { RestoreClient } from './restore-client.ts';
 import { SnapshotClient } from './snapshot-client.ts';
+import { SalvageTrials } from './salvage/salvage-trials.ts';
+import type { SalvageBugs } from './salvage/salvage-trials.ts';
 import { SpaceOperator } from './space-operator.ts';
 
 /** Decorators that inject known bugs into nodes with spaces. They change their argument. */
@@ -31,6 +33,7 @@ export interface ShardBugs {
   readonly machine?: (machine: PartitionMachine) => void;
   readonly shards?: (shards: Shards) => void;
   readonly restore?: (restore: SpaceRestore) => void;
+  readonly salvage?: SalvageBugs;
 }
 
 /** A partition holds four records. */
@@ -51,6 +54,7 @@ export class ShardsWorkload implements CheckedWorkload {
   private readonly history: RecordHistory;
   private readonly snapshots: SnapshotClient;
   private readonly restores: RestoreClient;
+  private readonly salvages: SalvageTrials;
   private readonly next: () => number;
   /** One for each process that has begun. */
   private readonly programs = new Map<NodeContext, RecordClient>();
@@ -83,6 +87,9 @@ export class ShardsWorkload implements CheckedWorkload {
     this.history = new RecordHistory(scene.world.ledger, this.keys, this.partitions);
     this.snapshots = new SnapshotClient({ nodes: this.nodes, keys: this.keys, history: this.history });
     this.restores = new RestoreClient(this.nodes, bugs.restore);
+    const pending = () => [...this.programs.values()].flatMap((program) => [...program.pending]);
+    const truth = { ended: this.history.transactions, pending, keys: this.keys, partitions: this.partitions };
+    this.salvages = new SalvageTrials(this.nodes, truth, bugs);
     this.faults = new CallFaults(this.nodes);
     const ranges = rangeActions(this.keys, () => this.nodes.running.map(({ context }) => this.programAt(context)));
     this.operator = new SpaceOperator(this.nodes, (context) => this.programAt(context).shards, {
@@ -243,6 +250,7 @@ export class ShardsWorkload implements CheckedWorkload {
     world.time.at(world.time.nowMs + (next() * 3000) / plan.workload.operationsPerSecond, () => {
       if (this.phase !== 'faults') return;
       const used = Math.min(keys.lists.length, 5 + Math.floor(((keys.lists.length - 3) * world.time.nowMs) / plan.chaosMs));
+      this.salvages.maybeRun();
       this.createLists(used);
       for (let calls = pick([1, 1, 1, 3], next()); calls > 0; calls--) {
         const program = this.anyProgram();

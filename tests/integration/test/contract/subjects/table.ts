@@ -67,5 +67,5 @@ export const table: Subject = {
     },
   },
   postPaths: ['/', '/v1/members', '/v1/members/n1/drain', '/v1/restores'],
-  subcommands: ['backup', 'restore', 'inspect', 'verify', 'export', 'import'],
+  subcommands: ['backup', 'restore', 'inspect', 'verify', 'export', 'import', 'salvage'],
 };
