@@ -36,13 +36,17 @@ async function totalIn(file: string): Promise<number> {
   return total;
 }
 
-/** Takes backups while money moves between two tables that keep splitting, and restores the last one to a cluster of another kind. */
-export async function expectBackupsToAddUp(count: number, from: string, to: { protocol: string; size: number }): Promise<void> {
-  const folder = scratch();
-  writeFileSync(join(folder, 'keys'), `${key.accessKeyId} ${key.secretAccessKey}\n`);
-  const access = `--access-keys-file=${join(folder, 'keys')}`;
-  const nodes = await startNodes(from, 3, [access, '--partition-bytes=65536']);
-  const source = clientOf(nodes[0].url, key);
+const add = (TableName: string, id: number, amount: number) => ({
+  Update: {
+    TableName,
+    Key: { id: { S: `${id % accounts}` } },
+    UpdateExpression: 'ADD balance :n',
+    ExpressionAttributeValues: { ':n': { N: `${amount}` } },
+  },
+});
+
+/** Creates the tables, and returns a transfer that has been made with a token. */
+async function openAccounts(source: ReturnType<typeof clientOf>): Promise<object> {
   for (const TableName of tables) {
     await source.create(TableName, [
       { Key: 'quorate:replicas', Value: '3' },
@@ -57,16 +61,19 @@ export async function expectBackupsToAddUp(count: number, from: string, to: { pr
     TableName: 'left',
     TimeToLiveSpecification: { Enabled: true, AttributeName: 'until' },
   });
-  const add = (TableName: string, id: number, amount: number) => ({
-    Update: {
-      TableName,
-      Key: { id: { S: `${id % accounts}` } },
-      UpdateExpression: 'ADD balance :n',
-      ExpressionAttributeValues: { ':n': { N: `${amount}` } },
-    },
-  });
   const once = { ClientRequestToken: 'once', TransactItems: [add('left', 0, -5), add('right', 0, 5)] };
   await source.call('TransactWriteItems', once);
+  return once;
+}
+
+/** Takes backups while money moves between two tables that keep splitting, and restores the last one to a cluster of another kind. */
+export async function expectBackupsToAddUp(count: number, from: string, to: { protocol: string; size: number }): Promise<void> {
+  const folder = scratch();
+  writeFileSync(join(folder, 'keys'), `${key.accessKeyId} ${key.secretAccessKey}\n`);
+  const access = `--access-keys-file=${join(folder, 'keys')}`;
+  const nodes = await startNodes(from, 3, [access, '--partition-bytes=65536']);
+  const source = clientOf(nodes[0].url, key);
+  const once = await openAccounts(source);
 
   const load = { isRunning: true, transfers: 0, padding: 0 };
   const callers = nodes.map(async ({ url }, first) => {
@@ -110,6 +117,11 @@ export async function expectBackupsToAddUp(count: number, from: string, to: { pr
   expect(partitions.at(-1)).toBeGreaterThan(partitions[0]);
   await Promise.all(nodes.map((node) => node.end('SIGKILL')));
 
+  await expectRestore(file, to, access, once);
+}
+
+async function expectRestore(file: string, to: { protocol: string; size: number }, access: string, once: object): Promise<void> {
+  const folder = scratch();
   const [{ url }] = await startNodes(to.protocol, to.size, [access]);
   const restore = (...flags: string[]) => command('restore', file, `--endpoints=${url}`, ...flags);
   expect(await restore()).toEqual({ code: 78, output: expect.stringContaining('--access-keys-file') });
