@@ -4,7 +4,7 @@ import type { GroupId, NodeId } from '../identifiers.ts';
 import { isRestoreCommand, isSpaceCommand, maxGroups } from './commands.ts';
 import type { Command, Refusal, Result } from './commands.ts';
 import { assertGroupChange } from './assert-group-change.ts';
-import { applyRestoreCommand } from './hidden-spaces.ts';
+import { applyRestoreCommand } from './apply-restore-command.ts';
 import { isPartitionName } from './partition-names.ts';
 import type { GroupRecord, NodeRecord, PlacedReplica } from './records.ts';
 import { noGroup, noNode, outdated, partitionOnly, tooManyGroups } from './refusals.ts';
