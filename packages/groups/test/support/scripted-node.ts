@@ -68,6 +68,7 @@ export class ScriptedNode {
 
   readonly network = {
     isUp: (node) => node !== this.self && !this.down.has(node),
+    hasJustLost: (node) => this.down.has(node),
     watch: (watcher) => void this.#watchers.push(watcher),
   };
 

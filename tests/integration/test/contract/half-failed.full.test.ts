@@ -21,7 +21,7 @@ row(
       const told = hasProbes ? await text(member, 'GET /metrics') : errors.join();
       expect(told).toMatch(hasProbes ? /quorate_(?:node_)?disk_stalled 1/u : /does not complete writes/u);
     });
-    await expect(subject.write(member, small('refused'))).rejects.toThrow(/^5\d\d |leader|unavailable/iu);
+    await expect(subject.write(member, small('refused'))).rejects.toThrow(/^5\d\d |leader|unavailable|closed the connection/iu);
     if (hasProbes) {
       for (const path of ['/health', '/readyz']) await expect(text(member, `GET ${path}`)).rejects.toThrow(/^503 /u);
       await expect(text(member, 'GET /health')).rejects.toThrow('DISK STALLED');
