@@ -158,7 +158,7 @@ describe('a repair is refused', () => {
 
   test('for a storage that cannot set its data aside', async () => {
     const cluster = new RepairCluster(members);
-    const { host, transport } = cluster.world.boot(1, expect.unreachable);
+    const { host, transport } = cluster.world.boot(1, (error) => expect.unreachable(String(error)));
     const storage = { open: expect.unreachable, close: expect.unreachable } as never;
     const parts = { core: raft(), transport: transport('sim://n1'), joinTransport: transport(), storage, host };
     const opening = openMember({ name: 'n1', members: { n1: 'sim://n1' }, state: list, selfRepair: true, ...parts });

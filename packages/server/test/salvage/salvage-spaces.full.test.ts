@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { at } from '@quorate/interface';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { openNode, salvageSpaces } from '../../src/index.ts';
-import type { SalvageOptions } from '../../src/index.ts';
 import { freePorts } from '../fixtures/member.ts';
 
 const records = { count: { apply: (count: number | undefined, amount: number) => ({ record: (count ?? 0) + amount }) } };
@@ -85,7 +84,7 @@ test.each([
   ['E_IDENTITY_MISSING', { directories: [path('nowhere')] }],
   ['E_SERVICE', { records: { count: { ...records.count, encoding: 'bytes' } } }],
 ])('is refused with %s for %j', async (code, options) => {
-  const salvage = salvageSpaces(path('refused'), { directories: [path('east')], records, ...options } as SalvageOptions);
+  const salvage = salvageSpaces(path('refused'), { directories: [path('east')], records, ...options });
   await expect(salvage).rejects.toMatchObject({ code });
   expect([existsSync(path('refused')), existsSync(path('nowhere'))]).toEqual([false, false]);
 });

@@ -45,7 +45,8 @@ export function rangeActions(keys: KeySet, programs: () => readonly RecordClient
     contend: ({ directory, scene }, _action, next) => {
       const space = directory?.spaceNamed(spaceNames[0])?.id;
       if (space === undefined) return;
-      for (const program of programs())
+      // A program can open the space only once its own node knows it.
+      for (const program of programs().filter(({ node }) => node.context.directory.spaces.has(space)))
         for (let calls = 3; calls > 0; calls--) {
           const spared = pick(keys.lists.slice(0, 3), next());
           const steps = keys.lists.slice(0, 3).flatMap((key) => (key === spared ? [] : { space, key }));
