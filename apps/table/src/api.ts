@@ -1,5 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
+import type { Shards } from '@quorate/shards/assembly';
 import type { TableNode } from './context.ts';
 import { ApiError, invalid } from './errors.ts';
 import { Expiry } from './expiry.ts';
@@ -16,9 +17,12 @@ import { Catalog } from './storage/catalog.ts';
 import { Writer } from './storage/writer.ts';
 import { tableCalls } from './tables/table-calls.ts';
 import type { TableContext } from './tables/table-calls.ts';
+import { Diverted, WriteForwarding } from './write-forwarding.ts';
 
 export interface TableApiOptions {
   readonly node: TableNode;
+  /** The parts behind `node`. */
+  readonly shards: Shards;
   readonly host: Host;
   /** Receives errors that are defects of the service. */
   readonly onError: (error: unknown) => void;
@@ -37,7 +41,9 @@ export interface TableApi {
   stop(): Promise<void>;
 }
 
-const calls: { readonly [Op in Operation]: (context: ItemContext & TableContext, request: Requests[Op]) => Promise<object> } = {
+type Context = ItemContext & TableContext;
+
+const calls: { readonly [Op in Operation]: (context: Context, request: Requests[Op]) => Promise<object> } = {
   ...tableCalls,
   GetItem: getItem,
   PutItem: putItem,
@@ -51,29 +57,52 @@ const calls: { readonly [Op in Operation]: (context: ItemContext & TableContext,
   TransactWriteItems: transactWriteItems,
 };
 
-export function startTableApi({ node, host, onError, maxBatchBytes }: TableApiOptions): TableApi {
+function run<Op extends Operation>(context: Context, operation: Op, json: unknown): Promise<object> {
+  return calls[operation](context, checkRequest(operation, json));
+}
+
+/** Each of these is one atomic write, so it has had no effect when that is diverted. */
+const forwardable: ReadonlySet<string> = new Set<Operation>(['PutItem', 'UpdateItem', 'DeleteItem', 'TransactWriteItems']);
+
+export function startTableApi({ node, shards, host, onError, maxBatchBytes }: TableApiOptions): TableApi {
   const catalog = new Catalog(node);
   const indexer = new Indexer({ node, host, catalog }, onError);
-  const context = { node, host, maxBatchBytes, catalog, indexer, writer: new Writer(node, host, catalog) };
+  const writer = new Writer(node, host, catalog);
+  const context: Context = { node, host, maxBatchBytes, catalog, indexer, writer };
   const expiry = new Expiry(context, onError);
-  const run = <Op extends Operation>(operation: Op, request: Requests[Op]): Promise<object> => calls[operation](context, request);
-  return {
-    async call(operation, json) {
+  const guarded =
+    (serve: (operation: Operation, json: unknown) => Promise<object>): TableApi['call'] =>
+    async (operation, json) => {
       if (!isOperation(operation))
         throw new ApiError('UnknownOperationException', `quorate-table does not support the operation ${operation.slice(0, 64)}`);
       try {
-        return await run(operation, checkRequest(operation, json));
+        return await serve(operation, json);
       } catch (error) {
         const known = apiErrorOf(error);
         if (known === undefined) onError(error);
         throw known ?? new ApiError('InternalServerError', 'The call failed unexpectedly. See the log of the node.');
       }
-    },
+    };
+  const forwarding = new WriteForwarding(
+    shards,
+    guarded((operation, json) => run(context, operation, json)),
+  );
+  const diverting: Context = { ...context, writer: { write: (writes, token) => writer.write(writes, token, forwarding.divert) } };
+  return {
+    call: guarded((operation, json) =>
+      forwardable.has(operation)
+        ? run(diverting, operation, json).catch(async (error: unknown) => {
+            if (!(error instanceof Diverted)) throw error;
+            return (await forwarding.forward(error.node, operation, json)) ?? run(context, operation, json);
+          })
+        : run(context, operation, json),
+    ),
     catalog,
     get expiredItems() {
       return expiry.expiredItems;
     },
     async stop() {
+      forwarding.stop();
       await Promise.all([expiry.stop(), indexer.stop()]);
     },
   };

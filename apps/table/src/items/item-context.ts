@@ -4,7 +4,7 @@ import type { Table } from '../tables/definition.ts';
 
 /** What the calls for items work with. */
 export interface ItemContext extends CallContext {
-  readonly writer: Writer;
+  readonly writer: Pick<Writer, 'write'>;
   readonly maxBatchBytes?: number | undefined;
 }
 

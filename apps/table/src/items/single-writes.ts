@@ -70,7 +70,7 @@ export function wantedOf(
   );
 }
 
-export async function writeOne(writer: Writer, write: Write): Promise<Written> {
+export async function writeOne(writer: Pick<Writer, 'write'>, write: Write): Promise<Written> {
   const outcome = await writer.write([write]);
   if (outcome.is === 'written') return at(outcome.results, 0);
   const rejection = (outcome as { rejections: readonly Rejection[] }).rejections[0] as Rejection;

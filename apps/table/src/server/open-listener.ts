@@ -1,4 +1,4 @@
-import { sendError, spareMemory } from '@quorate/server/internal';
+import { sendError, shardsOf, spareMemory } from '@quorate/server/internal';
 import { openServiceApi, processMemory } from '@quorate/server/service';
 import type { ServiceListener } from '@quorate/server/service';
 import { startTableApi } from '../api.ts';
@@ -27,7 +27,7 @@ export async function openListener(context: ServerContext, version: string): Pro
   const onError = (error: unknown): void =>
     logger.error('E_INTERNAL: a request has failed', { cause: error instanceof Error ? error.stack : String(error) });
   const limits = requestLimits(spareMemory(processMemory()).heapBytes);
-  const api = startTableApi({ node, host, onError, maxBatchBytes: limits.maxBatchBytes });
+  const api = startTableApi({ node, shards: shardsOf(node), host, onError, maxBatchBytes: limits.maxBatchBytes });
   const help = 'Items that this node has deleted because their time to live had passed.';
   metrics.collect(() => [{ kind: 'counter', name: 'quorate_table_expired_items_total', help, value: api.expiredItems }]);
 

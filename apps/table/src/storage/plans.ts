@@ -1,4 +1,4 @@
-import { invariant } from '@quorate/interface';
+import { at, invariant } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
 import type { Step, Versioned } from '@quorate/shards';
 import { invalid } from '../errors.ts';
@@ -15,6 +15,7 @@ import type { ChangeReply } from './commands.ts';
 import { fencedStep } from './fence.ts';
 import { entryChanges } from './indexes.ts';
 import type { EntryChange } from './indexes.ts';
+import { tokenKey } from './keys.ts';
 
 /** A change of one item of a table, whose keys have been checked. */
 export interface Write extends Change {
@@ -22,6 +23,12 @@ export interface Write extends Change {
   readonly key: Uint8Array;
   /** The bits of `Wanted`. */
   readonly wanted: number;
+}
+
+/** What makes a transaction idempotent: the client's token, and the hash of its request. */
+export interface Token {
+  readonly text: string;
+  readonly hash: Uint8Array;
 }
 
 export interface Written extends ChangeReply {
@@ -72,19 +79,28 @@ export async function planWrites(
   const plans: Plan[] = [];
   for (const [i, write] of writes.entries()) {
     const old = found[i];
+    invariant(
+      old === undefined || (old.record === undefined) === (old.version === 0),
+      'exactly the absent items must have the version 0',
+    );
     plans.push(old === undefined ? forPartition(write) : await planHere(host, write, old));
   }
   return plans;
 }
 
-async function planHere(
+/** Returns the step that stores the token of a transaction, and refuses a repetition. */
+export function tokenStep(writes: readonly Write[], { text, hash }: Token): Step {
+  return at(writes, 0).table.space.step(tokenKey(text), concat(Uint8Array.of(Opcode.token), hash));
+}
+
+/** Evaluates a write on an item as given, and demands the given version of the stored item. */
+export async function planHere(
   host: Host,
   write: Write,
   { record: oldRecord, version: ifVersion }: Versioned<Uint8Array>,
 ): Promise<Plan> {
   const { table } = write;
   const { space, definition } = table;
-  invariant((oldRecord === undefined) === (ifVersion === 0), 'exactly the absent items must have the version 0');
   const oldSize = sizeOf(oldRecord);
   if (oldSize > largeItemBytes) await nextTurn(host);
   const before = oldRecord && { record: oldRecord, item: decodeItem(oldRecord) };

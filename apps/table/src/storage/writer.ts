@@ -4,22 +4,16 @@ import { isRefused } from '@quorate/shards';
 import type { Refusal } from '@quorate/shards';
 import { callTimeoutMs } from '../context.ts';
 import type { TableNode } from '../context.ts';
-import { pause } from '../waits.ts';
-import { concat, mapKey } from './bytes.ts';
+import { backOff, minAttemptMs } from './attempt-timing.ts';
 import type { Catalog } from './catalog.ts';
 import type { Rejection } from './change.ts';
-import { decodeRejection, decodeReply, Opcode, Reason } from './commands.ts';
+import { decodeRejection, decodeReply, Reason } from './commands.ts';
 import { isOutdated } from './fence.ts';
-import { KeyQueues } from './key-queues.ts';
-import { tokenKey } from './keys.ts';
-import { isIndexed, planWrites } from './plans.ts';
-import type { Plan, Write, Written } from './plans.ts';
-
-/** What makes a transaction idempotent: the client's token, and the hash of its request. */
-export interface Token {
-  readonly text: string;
-  readonly hash: Uint8Array;
-}
+import { HotItems } from './hot-items.ts';
+import { recordName } from './plan-batch.ts';
+import { isIndexed, planWrites, tokenStep } from './plans.ts';
+import type { Plan, Token, Write, Written } from './plans.ts';
+import { WriteQueue } from './write-queue.ts';
 
 /** Only `written` has changed anything. `repeated` and `other-request` mean that the token is in use. */
 export type Outcome =
@@ -31,33 +25,49 @@ export type Outcome =
 /** Why another attempt is needed: an item has changed since it was read or is too large for its partition to evaluate, or its table's indexes have changed. */
 type Obstacle = 'changed' | 'large' | 'outdated';
 
-/** An attempt that starts later than this before the deadline could be cut off, which would leave its outcome unknown. */
-const minAttemptMs = 500;
-const maxBackoffMs = 200;
-
 /** Runs writes atomically, and begins again if an item has changed since this node read it. */
 export class Writer {
   readonly #node: TableNode;
   readonly #host: Host;
   readonly #catalog: Catalog;
-  readonly #queues = new KeyQueues();
+  readonly #hotItems: HotItems;
+  readonly #queue: WriteQueue;
 
   constructor(node: TableNode, host: Host, catalog: Catalog) {
     this.#catalog = catalog;
     this.#node = node;
     this.#host = host;
+    this.#hotItems = new HotItems(host);
+    this.#queue = new WriteQueue(node, host, this.#hotItems);
   }
 
-  /** The writes must be on different items. Rejects with the errors of a transaction, and with `E_CONFLICT` if the items keep changing. */
-  write(writes: readonly Write[], token?: Token): Promise<Outcome> {
+  /**
+   * The writes must be on different items. Rejects with the errors of a transaction, and with `E_CONFLICT` if the items keep changing. While
+   * other calls compete for some items, `divert` gets their writes before each attempt. If it throws, the call ends without an effect.
+   */
+  write(writes: readonly Write[], token?: Token, divert?: (hot: readonly Write[]) => void): Promise<Outcome> {
     const deadlineMs = this.#host.monotonicMs() + callTimeoutMs;
-    const keys = writes.filter(isIndexed).map(({ table, key }) => `${table.name}/${mapKey(key)}`);
-    // Of the writes that have read one version, only one can succeed. Queues keep those of this node from competing.
-    const run = (): Promise<Outcome> => this.#attempts(writes, token, deadlineMs);
-    return keys.length === 0 ? run() : this.#queues.run(keys, run);
+    const keys = writes.filter(isIndexed).map(recordName);
+    if (keys.length === 0) return this.#attempts(writes, token, deadlineMs);
+    const beforeAttempt = (): void => {
+      const hot = divert === undefined ? [] : this.#hotItems.among(writes);
+      // Another node begins a new timeout, so a call that has waited long stays here.
+      if (hot.length > 0 && deadlineMs - this.#host.monotonicMs() > callTimeoutMs / 2) divert?.(hot);
+    };
+    return new Promise((resolve, fail) => {
+      beforeAttempt();
+      const runAlone = (): Promise<void> => this.#attempts(writes, token, deadlineMs, beforeAttempt).then(resolve, fail);
+      const succeed = (results: readonly Written[]): void => resolve({ is: 'written', results });
+      this.#queue.add({ writes, token, keys, deadlineMs, beforeAttempt, runAlone, fail, succeed });
+    });
   }
 
-  async #attempts(given: readonly Write[], token: Token | undefined, deadlineMs: number): Promise<Outcome> {
+  async #attempts(
+    given: readonly Write[],
+    token: Token | undefined,
+    deadlineMs: number,
+    beforeRetry?: () => void,
+  ): Promise<Outcome> {
     const host = this.#host;
     let writes = given;
     let readsAll = false;
@@ -72,7 +82,11 @@ export class Writer {
       if (typeof outcome === 'object') return outcome;
       if (outcome === 'large') readsAll = true;
       else if (outcome === 'outdated') writes = await this.#refreshed(writes);
-      else await pause(host, host.random() * Math.min((host.monotonicMs() - startMs) * Math.min(attempt, 3), maxBackoffMs));
+      else {
+        this.#hotItems.add(writes);
+        beforeRetry?.();
+        await backOff(host, startMs, attempt);
+      }
     }
   }
 
@@ -104,8 +118,7 @@ export class Writer {
     // The steps of the items come first, so that the position of a refusal is that of its write.
     const steps = plans.map((plan) => at(plan.steps, 0));
     for (const plan of plans) steps.push(...plan.steps.slice(1));
-    if (token !== undefined)
-      steps.push(at(writes, 0).table.space.step(tokenKey(token.text), concat(Uint8Array.of(Opcode.token), token.hash)));
+    if (token !== undefined) steps.push(tokenStep(writes, token));
     try {
       const replies = await this.#node.transact(steps, {
         timeoutMs: Math.max(Math.floor(deadlineMs - this.#host.monotonicMs()), minAttemptMs),

@@ -23,8 +23,9 @@ export async function startTables({ options = {}, ...rest } = {}) {
   });
   /** Returns the API of a node. That of a restarted node starts with its first use. */
   const api = (name = [...cluster.running.keys()][0]) => {
-    const { node, context } = cluster.get(name);
-    if (!apis.has(node)) apis.set(node, startTableApi({ node, host: context.host, onError: (error) => defects.push(error) }));
+    const { node, context, shards } = cluster.get(name);
+    if (!apis.has(node))
+      apis.set(node, startTableApi({ node, shards, host: context.host, onError: (error) => defects.push(error) }));
     return apis.get(node);
   };
   for (const name of cluster.running.keys()) api(name);
