@@ -1,6 +1,6 @@
 import { neighborsOf, propose } from '@quorate/groups/assembly';
-import type { NodeActionKind } from '../nodes/node-plan.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { NodeActionKind } from '../../nodes/node-plan.ts';
+import type { InjectedBug } from '../injected-bug.ts';
 import { only, shardBug } from './shard-bugs.ts';
 
 /** The faults of `only`, and besides them one of these actions every 100 ms. */

@@ -1,7 +1,7 @@
 import type { PartitionMachine, Shards } from '@quorate/shards/assembly';
-import type { ShardBugs } from '../workloads/shards/shards-workload.ts';
-import type { Pinning } from '../workloads/shards/snapshot-faults.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { ShardBugs } from '../../workloads/shards/shards-workload.ts';
+import type { Pinning } from '../../workloads/shards/snapshot-faults.ts';
+import type { InjectedBug } from '../injected-bug.ts';
 import { only, shardBug } from './shard-bugs.ts';
 
 type Answered = (error: unknown, reply?: unknown) => void;

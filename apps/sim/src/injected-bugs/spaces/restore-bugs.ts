@@ -1,4 +1,4 @@
-import type { InjectedBug } from './injected-bug.ts';
+import type { InjectedBug } from '../injected-bug.ts';
 import { only, shardBug } from './shard-bugs.ts';
 
 /** Bugs in restores of spaces. */

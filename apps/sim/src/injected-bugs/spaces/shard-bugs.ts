@@ -1,12 +1,12 @@
 import { ConsensusError } from '@quorate/interface';
 import type { PartitionMachine } from '@quorate/shards/assembly';
 import type { Plan } from '@quorate/simulator';
-import type { NodeActionKind } from '../nodes/node-plan.ts';
-import { shardsUnderTest } from '../services.ts';
-import type { Answer, Command } from '../workloads/shards/call-faults.ts';
-import type { ShardBugs } from '../workloads/shards/shards-workload.ts';
-import { baselinePlan } from './baseline-plan.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { NodeActionKind } from '../../nodes/node-plan.ts';
+import { shardsUnderTest } from '../../services.ts';
+import type { Answer, Command } from '../../workloads/shards/call-faults.ts';
+import type { ShardBugs } from '../../workloads/shards/shards-workload.ts';
+import { baselinePlan } from '../baseline-plan.ts';
+import type { InjectedBug } from '../injected-bug.ts';
 
 /** The private method of a partition that takes a slice. */
 interface Adopting {

@@ -1,10 +1,10 @@
 import { at, noops } from '@quorate/interface';
 import type { Journal } from '@quorate/interface';
-import { shardsUnderTest } from '../services.ts';
-import type { SalvageBugs } from '../workloads/shards/salvage/salvage-trials.ts';
-import { changeLog, without } from '../workloads/shards/salvage/survivor-copy.ts';
-import { baselinePlan } from './baseline-plan.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import { shardsUnderTest } from '../../services.ts';
+import type { SalvageBugs } from '../../workloads/shards/salvage/salvage-trials.ts';
+import { changeLog, without } from '../../workloads/shards/salvage/survivor-copy.ts';
+import { baselinePlan } from '../baseline-plan.ts';
+import type { InjectedBug } from '../injected-bug.ts';
 
 /** The private method that decides a transaction. */
 interface Deciding {
