@@ -186,13 +186,13 @@ describe('whole-recovery', () => {
     expect(it.broken).toEqual(['whole-recovery']);
   });
 
-  test('a deliberately corrupted disk may recover anything', () => {
+  test('a corrupted disk must be refused, and not recover less than was durable', () => {
     const it = harness();
     it.append(it.one, written);
     it.durable(it.one);
     it.one.damaged = true;
     it.restart(it.one, {});
-    expect(it.broken).toEqual([]);
+    expect(it.broken).toEqual(['whole-recovery']);
   });
 });
 

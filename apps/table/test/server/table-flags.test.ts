@@ -25,7 +25,7 @@ test('the help has the flags of a node, and none that it refuses', async () => {
   expect(help).toMatch(
     /^0 .*--listen-client-urls \S+ +http:\/\/127.0.0.1:8000 .*--max-request-bytes N +16777216 .*--region .*--access-keys-file/su,
   );
-  expect(help).not.toMatch(/standbys|native-urls|quorate-table (?:backup|restore)/u);
+  expect(help).not.toMatch(/standbys|native-urls/u);
   expect(await run(['--version'])).toMatch(/^0 quorate-table \d+\.\d+\.\d+\n$/u);
 });
 

@@ -30,6 +30,11 @@ type Given = Readonly<Record<string, unknown>>;
 /** The options of `openMember` and `openNode` that have no effect beside, or without, certain others. */
 const rules: readonly (readonly [name: string, isIgnored: (given: Given) => boolean, reason: string])[] = [
   ['directory', (given) => Boolean(given['storage']), 'the option "storage" decides where the data is'],
+  [
+    'scrubIntervalMs',
+    ({ storage }) => typeof storage === 'object' && storage !== null && !('scrub' in storage),
+    'the storage has no scrub',
+  ],
   ['clientGuard', (given) => !given['clientUrl'] && !given['clientTransport'], 'the member has no listener for clients'],
   ['healAfterMs', (given) => !given['standbys'] && !given['machines'], 'the option "standbys" is not set'],
   ['joinTimeoutMs', (given) => !given['join'], 'the option "join" is not set'],

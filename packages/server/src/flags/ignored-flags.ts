@@ -29,7 +29,7 @@ const rules: readonly (readonly [names: readonly string[], applies: (start: Star
   ],
   [['transport'], ({ parts }) => parts.transport !== undefined, 'this program has its own transport'],
   [['storage'], ({ parts }) => parts.storage !== undefined, 'this program has its own storage'],
-  [['data-dir'], ({ flags }) => flags.storage === 'memory', '--storage is memory'],
+  [['data-dir', 'scrub-interval'], ({ flags }) => flags.storage === 'memory', '--storage is memory'],
   [['max-clock-drift'], ({ flags }) => flags.lease === undefined, '--read-lease is off'],
   [['heal-after'], ({ flags, isNode }) => !isNode && flags.standbys?.length === 0, 'there are no --standbys'],
   [['self-repair-wiped'], ({ flags }) => flags.selfRepair === undefined, '--self-repair is off'],

@@ -57,7 +57,8 @@ describe('flags beside own parts', () => {
     initial-advertise-peer-urls initial-cluster initial-cluster-token initial-cluster-state force-new-cluster standbys heal-after
     snapshot-count max-request-bytes log-format log-level log-outputs cors host-whitelist insecure cert-file key-file trusted-ca-file
     client-cert-auth client-cert-allowed-hostname client-crl-file client-cert-file client-key-file auto-tls peer-auto-tls
-    peer-client-cert-auth cipher-suites tls-min-version tls-max-version preferred-leaders`.split(/\s+/u);
+    peer-client-cert-auth cipher-suites tls-min-version tls-max-version preferred-leaders
+    scrub-interval self-repair self-repair-wiped`.split(/\s+/u);
 
   test('every flag is ignored, refused, or independent of the parts', () => {
     const classified = [...Object.keys(ignored), ...Object.keys(refused), ...independent];
@@ -73,6 +74,7 @@ describe('flags beside own parts', () => {
 
   test.each([
     [['--data-dir=unused', '--storage=memory'], ['--data-dir']],
+    [['--scrub-interval=5000', '--storage=memory'], ['--scrub-interval']],
     [
       ['--heal-after=500', '--max-clock-drift=1'],
       ['--heal-after', '--max-clock-drift'],

@@ -47,7 +47,10 @@ export class WritePauses {
     const resumes = [...node.directory.nodes.keys()].map((to) => {
       // A relay could let the end of a pause overtake its beginning, so it waits for the reply too.
       let awaited = 2;
-      const resume = (): void => void (--awaited === 0 && askNode(node, { to, name: 'resume', body: id, timeoutMs }));
+      const resume = (): void => {
+        awaited -= 1;
+        if (awaited === 0) askNode(node, { to, name: 'resume', body: id, timeoutMs });
+      };
       askNode(node, { to, name: 'pause', body: { id, spaces }, timeoutMs }, resume);
       return resume;
     });

@@ -24,6 +24,7 @@ export const scripts: Readonly<Record<string, TinyRun>> = {
   'packages/http2-server/bench/unary.bench.mjs': { args: '1' },
   'packages/linearizability/bench/list-append.bench.mjs': {},
   'packages/raft/bench/core.bench.mjs': {},
+  'packages/shards/bench/snapshot-pause.bench.mjs': { args: '4' },
   'tests/browser/bench/playground.bench.mjs': { args: '--rounds 1' },
   [`${services}/etcd.bench.mjs`]: { args: '--etcd etcd --rounds 1 --keys 1000' },
   [`${services}/failover.bench.mjs`]: { args: '--trials 1 --protocols raft' },
