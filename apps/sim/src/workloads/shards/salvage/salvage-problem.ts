@@ -67,7 +67,8 @@ function isReported(
   const writes = [...inDoubt, ...possiblyTorn].flatMap((transaction) => transaction.writes);
   return appends.some(
     ({ name, key, value, isPresent }) =>
-      writes.some(({ values }) => decodeList(values?.after).at(-1) === value) ||
+      // A batch of calls on a hot key is one transaction, which appends several values.
+      writes.some(({ values }) => decodeList(values?.after).includes(value) && !decodeList(values?.before).includes(value)) ||
       [...outdated, ...(isPresent ? [] : lost)].some(
         ({ space, start, end }) => space === name && start <= key && (end === undefined || key < end),
       ),
