@@ -8,6 +8,7 @@ data:
   QUORATE_INITIAL_CLUSTER_STATE: new
   QUORATE_PROTOCOL: raft
   QUORATE_LOG_FORMAT: json
+  # Add QUORATE_SELF_REPAIR: 'true' to have a healthy majority replace a pod's corrupt data. The volume then needs room for two copies.
   # 448 MiB. A node keeps its partitions in memory, so change it together with the memory limit.
   QUORATE_QUOTA_BACKEND_BYTES: '469762048'
   QUORATE_ACCESS_KEYS_FILE: /etc/quorate/access-keys
