@@ -104,6 +104,21 @@ test('damage and truncation anywhere are refused, and a slice that lies is refus
   await expect(read(Buffer.concat([body, createHash('sha256').update(body).digest()]))).rejects.toThrow('invalid key');
 });
 
+test('a restore needs no more than a quorum, also for records of a later version', async () => {
+  const options = { records: { account: { ...account, version: 2 } } };
+  const { file } = await saveBank({ options });
+  const cluster = await startCluster({ options });
+  const { directory } = cluster.get('n1').context;
+  await cluster.until(() => [...directory.nodes.values()].filter(({ versions }) => versions).length === 3);
+  // A partition that n3 does not share says nothing about the version of n3.
+  cluster.crash('n3');
+  const placement = { replicas: 1 } as const;
+  const other = await cluster.run(cluster.node('n1').createSpace('other', { records: 'account', placement, timeoutMs: 30_000 }));
+  await cluster.run(other.execute('a', 1));
+  await restore(cluster, file);
+  expect(await cluster.run(all((await open(cluster)).scan()))).toHaveLength(12);
+});
+
 test('a restore that cannot succeed leaves nothing behind', async () => {
   const { file } = await saveBank({ options: { records: { account: { ...account, version: 2 } } } });
   const records = { account: { ...account, version: 2 } };

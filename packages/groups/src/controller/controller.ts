@@ -1,10 +1,9 @@
 import { sameEpoch } from '@quorate/interface';
 import type { Epoch, RoleChange } from '@quorate/interface';
 import type { ReplicaEvent } from '@quorate/replica';
-import { propose } from '../directory/propose.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import type { HostedEvent, HostedReplica } from '../replicas/hosted-replica.ts';
-import { Alarm } from './alarm.ts';
+import { Announcer } from './announcer.ts';
 import { JournalLimits } from './journal-limits.ts';
 import { Mover } from './mover.ts';
 import { PlacementTask } from './placement-task.ts';
@@ -21,7 +20,7 @@ export class Controller {
   private readonly reporter: Reporter;
   private readonly mover: Mover;
   private readonly journalLimits: JournalLimits;
-  private readonly announcement: Alarm;
+  private readonly announcer: Announcer;
   private readonly unwatch: readonly (() => void)[];
   private leading: { readonly epoch: Epoch; readonly task: PlacementTask } | undefined;
   private isStopped = false;
@@ -32,10 +31,10 @@ export class Controller {
     this.reporter = new Reporter(context);
     this.mover = new Mover(context);
     this.journalLimits = new JournalLimits(context);
-    this.announcement = new Alarm(host, () => this.announce());
-    this.announcement.setIn(0);
+    this.announcer = new Announcer(context);
     this.unwatch = [
       directory.watch((group) => {
+        if (group === undefined) this.announcer.check();
         this.mover.check(group);
         this.leading?.task.wake();
       }),
@@ -66,7 +65,7 @@ export class Controller {
   stop(): void {
     this.isStopped = true;
     for (const unwatch of this.unwatch) unwatch();
-    for (const part of [this.reporter, this.mover, this.journalLimits, this.announcement, this.leading?.task]) part?.stop();
+    for (const part of [this.reporter, this.mover, this.journalLimits, this.announcer, this.leading?.task]) part?.stop();
     this.leading = undefined;
   }
 
@@ -90,13 +89,5 @@ export class Controller {
     const isLarge = event.type === 'snapshot' && event.stage === 'taken' && event.meta.bytes >= 2 ** 20;
     const leads = hosted.isLeader && (type === 'started' || isLarge);
     if (leads || type === 'role' || type === 'fatal' || type === 'stopped') this.reporter.onReplica(hosted);
-  }
-
-  private announce(): void {
-    const { directoryReplica, options, self, incarnation, host, electionTimeoutMs } = this.context;
-    const node = { id: self, name: options.name, ...options.locality, machines: [...options.machines.keys()], incarnation };
-    propose(directoryReplica, { do: 'announce', ...node }, host.monotonicMs() + 4 * electionTimeoutMs, (error) => {
-      if (error !== undefined) this.announcement.setIn(electionTimeoutMs / 10);
-    });
   }
 }

@@ -169,6 +169,7 @@ const shapes: Shapes<Command> = {
     zone: isText,
     machine: isText,
     machines: setOf(isText),
+    versions: optional((value) => typeof value === 'object' && value !== null && Object.values(value).every(isCount)),
     incarnation: isCount,
   },
   drain: { node: isCount, isDraining: isFlag },
@@ -194,7 +195,7 @@ export function isCommand(value: unknown): value is Command {
 
 /** Returns the version of the directory from which every node knows the command. */
 export function versionOf(command: Command): number {
-  return isRestoreCommand(command) || command.do === 'merge' || command.do === 'endMerge' ? 2 : 1;
+  return isRestoreCommand(command) || command.do === 'merge' || command.do === 'endMerge' || 'versions' in command ? 2 : 1;
 }
 
 export function isSpaceCommand(command: Command): command is SpaceCommand {

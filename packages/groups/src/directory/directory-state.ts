@@ -78,10 +78,11 @@ export class DirectoryState {
     return id;
   }
 
-  private announce({ id, name, region, zone, machine, machines, incarnation }: Of<'announce'>): Result {
+  private announce({ id, name, region, zone, machine, machines, versions, incarnation }: Of<'announce'>): Result {
     const known = this.nodes.get(id);
     if (known !== undefined && known.incarnation > incarnation) return 0;
-    this.nodes.set(id, { id, name, region, zone, machine, machines, incarnation, isDraining: false, ...marksOf(known) });
+    const node = { id, name, region, zone, machine, machines, incarnation, isDraining: false };
+    this.nodes.set(id, { ...node, ...marksOf(known), ...(versions && { versions }) });
     this.abandonSeeding(id, incarnation);
     this.onChange(undefined);
     return 0;

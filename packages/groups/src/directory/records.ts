@@ -10,6 +10,8 @@ export interface NodeRecord extends Locality {
   readonly name: string;
   /** The keys of the node's option `machines`. It gets replicas only of those. */
   readonly machines: readonly string[];
+  /** The versions above 1 of its kinds of records, by their keys in `machines`. They need version 2 of the directory. */
+  readonly versions?: Readonly<Record<string, number>>;
   readonly isDraining: boolean;
   /** Present while the node's records exceed its quota. It then takes no new replicas, and its partitions do not grow. */
   readonly isFull?: true;

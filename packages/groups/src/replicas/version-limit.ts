@@ -65,9 +65,11 @@ export class VersionLimit {
     return others.length < 2 ? [] : others.map(({ id }) => id);
   }
 
-  /** Infers a node's version from the groups of the same kind in which it votes beside this node. */
+  /** Returns the version that a node has announced, or infers it from the groups of the same kind in which it votes beside this node. */
   private estimate({ machine, partition }: GroupRecord, node: NodeId): number {
-    const { groups } = this.context.directory;
+    const { groups, nodes } = this.context.directory;
+    const announced = nodes.get(node)?.versions?.[machine];
+    if (announced !== undefined) return announced;
     const unused = new Set<GroupId>();
     let shared = 0;
     for (const { description, replica } of this.localReplicas()) {

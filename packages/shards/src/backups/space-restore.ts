@@ -160,9 +160,18 @@ export class SpaceRestore {
       if (answer.start <= slice.start) return done(undefined);
       // A new partition takes no slice until all its replicas have shown that they support the version of its records.
       const retryMs = node.host.monotonicMs() + node.electionTimeoutMs / 10;
-      if (client.isStopped || retryMs >= until.deadlineMs) return done(client.isStopped ? stopped() : newerRecords());
+      if (client.isStopped || retryMs >= until.deadlineMs) return done(client.isStopped ? stopped() : this.versionRefusal(group));
       return void node.host.at(retryMs, () => this.adopt(group, slice, until, done));
     });
+  }
+
+  private versionRefusal(group: GroupId): ConsensusError {
+    const { directory, network, self } = this.shards.node;
+    const down = directory.groups.get(group)?.replicas.filter(({ node }) => node !== self && !network.isUp(node)) ?? [];
+    if (down.length === 0) return newerRecords();
+    const names = down.map(({ node }) => directory.nodes.get(node)?.name).join(', ');
+    const text = `these nodes are down, and are not known to support the version of the backup's records: ${names}. Start or remove them.`;
+    return notApplied('E_UNAVAILABLE', text);
   }
 
   /** A partition never refuses a slice. Other nodes say that they are full a moment late, as they do for writes. */
