@@ -1,5 +1,5 @@
 import { failure, isFailure } from '@quorate/interface';
-import type { Failure, Identity, Recovered, ReplicaStorage, SharedStorage, StoredMember } from '@quorate/interface';
+import type { Failure, Identity, MemberId, Recovered, ReplicaStorage, SharedStorage, StoredMember } from '@quorate/interface';
 import { DirectoryMachine } from '../directory/directory-machine.ts';
 import type { DirectoryView } from '../directory/records.ts';
 import type { GroupId } from '../identifiers.ts';
@@ -31,6 +31,8 @@ export class StoppedNodes {
   readonly warnings: string[] = [];
   clusterId = '';
   private protocol = '';
+  /** The disk id of each member, as far as the storages know it, and the storage that has told it. */
+  private readonly disks = new Map<MemberId, { readonly id: string; readonly path: string }>();
   private readonly opened: SharedStorage[] = [];
   private readonly held = new Map<GroupId, Held[]>();
 
@@ -78,9 +80,11 @@ export class StoppedNodes {
     const must = <T>(result: T | Failure): T => {
       if (!isFailure(result)) return result;
       // The storage's own advice, to replace the node, would destroy what is left of it.
-      const text =
-        result.exit === 65 ? `${path} is damaged, so leave it out. The cause: ${result.text.split('. ')[0]}.` : result.text;
-      throw thrown({ ...result, text });
+      const [cause] = result.text.split('. ');
+      if (result.code === 'E_DATA_LOCKED') throw thrown({ ...result, text: `${cause}. Stop that node first.` });
+      throw thrown(
+        result.exit === 65 ? { ...result, text: `${path} is damaged, so leave it out. The cause: ${cause}.` } : result,
+      );
     };
     const { owner } = must(yield* waitFor<StoredMember | Failure>((done) => storage.readMember?.(done)));
     if (owner === undefined)
@@ -93,8 +97,9 @@ export class StoppedNodes {
     }
     // The format is that of the protocol's own data, which is not read here.
     const expected = { ...owner, formatVersion: 2 ** 31, newDiskId: '' };
-    must(yield* waitFor<Identity | Failure>((done) => storage.open(expected, done)));
+    const identity = must(yield* waitFor<Identity | Failure>((done) => storage.open(expected, done)));
     this.opened.push(storage);
+    this.checkSameCluster(path, identity);
     this.names.push(owner.name);
     [this.clusterId, this.protocol] = [owner.clusterId, owner.protocol];
     const directory = must(yield* openReplica(owner.name, storage));
@@ -103,6 +108,16 @@ export class StoppedNodes {
       this.held.set(description.group, [...(this.held.get(description.group) ?? []), { node: owner.name, storage, description }]);
     }
     return directory;
+  }
+
+  /** Clusters that were founded with the same flags have the same id, but their members have other disks. */
+  private checkSameCluster(path: string, { member, diskId, peerDisks }: Identity): void {
+    for (const [id, disk] of [...peerDisks, [member, diskId] as const]) {
+      const known = this.disks.get(id) ?? { id: disk, path };
+      const text = `${path} and ${known.path} belong to different clusters with the same id, or one was wiped. Leave one of them out.`;
+      if (known.id !== disk) throw thrown(failure('E_CLUSTER_ID', text, 78));
+      this.disks.set(id, known);
+    }
   }
 }
 

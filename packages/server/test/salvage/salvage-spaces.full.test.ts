@@ -70,6 +70,17 @@ test('a range that no survivor has needs consent, and its transactions are repor
   await expect(salvageSpaces(path('half'), options)).rejects.toMatchObject({ code: 'E_BACKUP_FILE' });
 });
 
+test('the directories of two clusters with the same id are refused', async () => {
+  const members = { twin: `tcp://127.0.0.1:${at(await freePorts(1), 0)}` };
+  const directories = [path('first twin'), path('second twin')];
+  for (const directory of directories) {
+    const node = await openNode({ name: 'twin', members, records, directory });
+    await node.createSpace('counts', { records: 'count' });
+    await node.close();
+  }
+  await expect(salvageSpaces(path('refused'), { directories, records })).rejects.toThrow(/E_CLUSTER_ID: .* with the same id/u);
+});
+
 test('a damaged snapshot is taken from another directory', async () => {
   cpSync(path('west'), path('damaged'), { recursive: true });
   const files = readdirSync(path('damaged/replicas'), { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
