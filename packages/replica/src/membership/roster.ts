@@ -5,6 +5,7 @@ import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { isUrls } from './request-check.ts';
 import { nameTaken, removedFailure, unrelatedDirectory, unknownGenesis } from './error-texts.ts';
+import { isReplacedInPlace } from './same-address.ts';
 
 /**
  * This member's view of the cluster's members and their addresses, gathered from its log, from peers' announcements and from
@@ -128,7 +129,8 @@ export class Roster<M> {
     const { members, next } = this.config;
     const urls = new Map([...members, ...(next?.members ?? [])].map((info) => [info.id, this.listedUrls(info)]));
     for (const id of this.presences.keys()) urls.set(id, this.moves.get(id)?.peerUrls ?? this.info(id)?.peerUrls ?? []);
-    urls.delete(this.member.options.self);
+    const { self } = this.member.options;
+    for (const id of urls.keys()) if (id === self || isReplacedInPlace(this.config, id, self)) urls.delete(id);
     return [...urls].map(([id, all]) => ({ id, urls: all }));
   }
 }

@@ -11,6 +11,7 @@ import { IncarnationGossip } from '../incarnations/incarnation-gossip.ts';
 import type { Member } from '../member.ts';
 import { Outbox } from './outbox.ts';
 import type { LinkStatus, LinkProblem } from '../replica-status.ts';
+import { isAnsweredBySuccessor } from '../membership/same-address.ts';
 
 /** One link to another member. */
 interface MemberLink {
@@ -156,6 +157,7 @@ export class Links<M> {
   }
 
   private onWarning(peer: MemberId | undefined, text: string): void {
+    if (isAnsweredBySuccessor(this.admission.config, text)) return;
     const wiped = this.admission.namesOwnDisk(text);
     // While its disk is stalled this member refuses the links itself, which is no problem of the peer.
     if (peer !== undefined && !this.member.diskStall.isStalled) this.lastProblems.set(peer, { peer, code: codeOf(text), wiped });

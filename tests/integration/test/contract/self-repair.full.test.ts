@@ -1,4 +1,4 @@
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createAuthority, fourLetterWord, type LaunchedMember } from '@quorate/processes';
 import { expect } from 'vitest';
@@ -58,4 +58,6 @@ row('self-repair: a member with a flipped bit serves again, with TLS and logins'
     await eventually(() => call(victim, true));
   }
   await eventually(async () => belongings[cell.subject.name]?.check(victim));
+  // The old and the new id share an address until the swap ends, which is no mistake of the operator.
+  expect(readFileSync(join(cluster.directory, `${victim.name}.log`), 'utf8')).not.toMatch(/E_DUP_NODE|E_PEER_ID/u);
 });
