@@ -39,7 +39,9 @@ function explain(error: unknown): never {
   const advice =
     error.code === ''
       ? 'Check that --endpoints lists client URLs, and for TLS --cacert, --cert and --key.'
-      : 'A backup needs this release on every node, and a quorum of every partition.';
+      : error.code === 'E_VERSION'
+        ? 'A backup needs this release on every node.'
+        : 'A backup needs a quorum of every partition. If a majority of the nodes is lost for good, use "quorate-table salvage".';
   const text = error.code === 'E_NO_SPACE' ? error.message : `no node could send a backup (${error.message}). ${advice}`;
   throw new CommandError('E_SOURCE', `${text} Nothing was saved.`, 74);
 }

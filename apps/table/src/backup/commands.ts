@@ -31,7 +31,7 @@ export const inspectFlags: readonly FlagDefinition[] = [
 /** The largest part of a backup that one request of a restore carries. */
 export const uploadChunkBytes: number = 1024 * 1024;
 
-const readOnly = ['FILE is only read. The exit code is 65 if it is damaged.'];
+const readOnly = ['FILE is a backup, not a data directory, and is only read. The exit code is 65 if it is damaged.'];
 
 /** The subcommands for backups. Unlike those of a service with one group, `restore` is a client of a running cluster. */
 export const backupCommands: Readonly<Record<string, OfflineCommand>> = {

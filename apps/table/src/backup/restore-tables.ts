@@ -17,6 +17,12 @@ const exits = new Map<string, 65 | 78>([
   ['E_BACKUP_DAMAGED', 65],
   ['E_PLACEMENT', 78],
   ['E_VERSION', 78],
+  ['E_SPACE_EXISTS', 78],
+  ['E_NO_SPACE', 78],
+]);
+const flagAdvice = new Map([
+  ['E_PLACEMENT', ' --placement replaces the placement of the backup.'],
+  ['E_SPACE_EXISTS', ' --tables names those to restore.'],
 ]);
 
 export async function restoreTables(path: string, argv: readonly string[], print: (line: string) => void): Promise<void> {
@@ -80,6 +86,5 @@ async function upload(client: TableClient, url: URL, route: string, path: string
 function explained({ code, message, isNotApplied }: RouteFailure, url: URL, isSent: boolean): CommandError {
   const outcome = isSent && !isNotApplied ? 'Either all tables are restored or none: call ListTables.' : 'Nothing was restored.';
   if (code === '') return new CommandError('E_TABLE', `${url.origin} stopped answering (${message}). ${outcome}`, 74);
-  const advice = code === 'E_PLACEMENT' ? ' --placement replaces the placement of the backup.' : '';
-  return new CommandError(code, `${message}${advice} ${outcome}`, exits.get(code) ?? 74);
+  return new CommandError(code, `${message}${flagAdvice.get(code) ?? ''} ${outcome}`, exits.get(code) ?? 74);
 }

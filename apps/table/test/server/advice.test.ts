@@ -32,6 +32,12 @@ const administration: readonly (readonly [ConsensusErrorCode, string])[] = [
   ...placement.map((text) => ['E_PLACEMENT', `n1 cannot be drained: ${text}`] as const),
 ];
 
+test('advice about a partition without a quorum names the route', () => {
+  const texts = ['See its health in listGroups.', 'If that does not help, look for a partition without a quorum in listGroups.'];
+  for (const text of texts)
+    expect(routeErrorOf(new ConsensusError('E_UNAVAILABLE', text, 'not-applied'))?.message).toMatch(/ in \/v1\/partitions\.$/u);
+});
+
 test('the API words a placement that cannot be met in terms of tags and flags', () => {
   const errors = placement.map((text) => unmetPlacement(`E_PLACEMENT: ${text}`));
   expect(errors.map(({ type, message }) => `${type}: ${message}`)).toMatchInlineSnapshot(`

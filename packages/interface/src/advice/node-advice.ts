@@ -8,6 +8,8 @@ export const nodeAdvice = {
     node: 'call listGroups to see why, or undrain',
     operator: 'ask again to keep waiting, see /v1/partitions for the reason, or POST to /v1/members/ID/undrain',
   },
+  seeHealth: { node: 'See its health in listGroups', operator: 'See its health in /v1/partitions' },
+  findPartition: { node: 'without a quorum in listGroups', operator: 'without a quorum in /v1/partitions' },
   listNodes: { node: 'Call listNodes', operator: 'GET /v1/members' },
   forceRemoval: {
     node: 'pass { force: true }, and then revive, restore or drop those groups.',

@@ -66,7 +66,8 @@ async function readHead(input: Input, name: string, service: string): Promise<Ba
     commonFormat.info(JSON.parse(head.toString('utf8', magic.length)) as Record<string, unknown>, new Uint8Array(0)),
   );
   if (info.stateMachine !== spacesMachine.name || info.service !== service) {
-    const theirs = describeMachine({ service: info.service, name: info.stateMachine });
+    const isOwnSpaces = info.stateMachine === spacesMachine.name && info.service === '';
+    const theirs = isOwnSpaces ? "a program's spaces" : describeMachine({ service: info.service, name: info.stateMachine });
     const wanted = service === '' ? 'backupSpaces()' : `"${service} backup"`;
     throw new CommandError('E_BACKUP_FOREIGN', `${name} is a backup of ${theirs}. Use a file written by ${wanted}.`, 65);
   }
