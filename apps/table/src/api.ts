@@ -57,8 +57,9 @@ const calls: { readonly [Op in Operation]: (context: Context, request: Requests[
   TransactWriteItems: transactWriteItems,
 };
 
-function run<Op extends Operation>(context: Context, operation: Op, json: unknown): Promise<object> {
-  return calls[operation](context, checkRequest(operation, json));
+function run(context: Context, operation: Operation, json: unknown): Promise<object> {
+  const serve = <Op extends Operation>(name: Op, request: Requests[Op]): Promise<object> => calls[name](context, request);
+  return serve(operation, checkRequest(operation, json));
 }
 
 /** Each of these is one atomic write, so it has had no effect when that is diverted. */

@@ -65,7 +65,7 @@ export class WriteForwarding {
     return new Promise((resolve, reject) => {
       if (bytes.length > maxBytes) return resolve(undefined);
       const answered = (error: ConsensusError | undefined, reply: Reply | undefined): void => {
-        if (reply === undefined) return error?.outcome === 'not-applied' ? resolve(undefined) : reject(error as Error);
+        if (reply === undefined) return error?.outcome === 'not-applied' ? resolve(undefined) : reject(error);
         if ('result' in reply) return resolve(reply.result);
         return reject(new ApiError(reply.error.type, reply.error.message, reply.error.fields));
       };
