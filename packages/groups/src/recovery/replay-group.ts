@@ -68,10 +68,12 @@ export function* replayGroup(replicas: readonly StoredReplica[], options: Replay
 
 function applyEnvelope(reader: EnvelopeReader, machine: StateMachine, position: Position): void {
   const { kind, number } = reader;
-  invariant(kind !== envelopeKinds.openSession && kind !== envelopeKinds.sessionCommand, 'the groups of a node have no sessions');
+  invariant(kind !== envelopeKinds.sessionCommand, 'the groups of a node have no native clients');
   position.ordinal += 1;
   position.clusterMs = Math.max(position.clusterMs, reader.clusterMs);
   position.wallMs = reader.wallMs;
+  // An idle replica opens an unused session when it needs a new snapshot to repair damage.
+  if (kind === envelopeKinds.openSession) return;
   if (kind === envelopeKinds.beginTenure) position.tenure = position.ordinal;
   else if (kind === envelopeKinds.useVersion) {
     if (number > position.version) activate(machine, (position.version = number));
