@@ -38,6 +38,7 @@ test('a member logs the options that have no effect', async () => {
 
 test.each([
   ['directory', { storage: {} }, {}],
+  ['scrubIntervalMs', { storage: {} }, { storage: { scrub() {} } }],
   ['clientGuard', {}, { clientUrl: 'url' }],
   ['healAfterMs', {}, { standbys: ['d'] }],
   ['healAfterMs', {}, { machines: {} }],
