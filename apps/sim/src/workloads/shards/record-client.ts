@@ -42,6 +42,7 @@ export class RecordClient {
   readonly pending: Set<PendingCall> = new Set();
   readonly unknown: PendingCall[] = [];
   private readonly setting: ClientSetting;
+  private hasEnded = false;
 
   constructor(setting: ClientSetting, node: RunningNode, shards: Shards) {
     this.setting = setting;
@@ -51,6 +52,7 @@ export class RecordClient {
 
   /** A call ends with its node's process. */
   ended(): void {
+    this.hasEnded = true;
     for (const call of this.pending) this.lost(call, 'its node ended');
     this.pending.clear();
   }
@@ -139,6 +141,8 @@ export class RecordClient {
     }: { what: string; keys: readonly SpaceKey[]; appends: RecordCall['appends']; timeoutMs: number },
     run: (call: PendingCall, until: Until, finish: Finish) => void,
   ): void {
+    // An earlier call of the same action may have crashed the process.
+    if (this.hasEnded) return;
     const { machine, context } = this.node;
     const { process } = machine;
     const calledMs = this.setting.nodes.scene.world.time.nowMs;
