@@ -4,6 +4,8 @@ import process from 'node:process';
 // The ports are below the ephemeral range (from 32768 on Linux), or an outgoing connection could take a member's port during a
 // restart.
 const lowest = 10_000;
+/** The only port in the range to which `fetch` and browsers refuse to connect. */
+const blockedPort = 10_080;
 const blockSize = 50;
 const blocks = 300;
 
@@ -34,7 +36,7 @@ async function findPorts(count: number): Promise<number[]> {
     const first = port - (next % blockSize);
     next = (next + 1) % range;
     if (port === first) await reserve(first);
-    else if (reserved.has(first) && (await isFree(port))) ports.push(port);
+    else if (port !== blockedPort && reserved.has(first) && (await isFree(port))) ports.push(port);
   }
   return ports;
 }
