@@ -9,7 +9,11 @@ import { SqliteSnapshots } from './snapshots.mjs';
 /** @type {typeof import('quorate-storage-sqlite').sqliteStorage} */
 export const sqliteStorage = ({ directory }) => new SqliteStorage(resolve(directory));
 
-/** A member's identity, and the owner of its journal and snapshots. @implements {Required<Omit<Storage, 'freeBytes'>>} */
+/**
+ * A member's identity, and the owner of its journal and snapshots.
+ *
+ * @implements {Required<Omit<Storage, 'freeBytes' | 'scrub' | 'readRepair' | 'writeRepair' | 'setAside'>>}
+ */
 class SqliteStorage {
   #database;
   /** Held from `open` to `close`. @type {{ close(): unknown } | undefined} */

@@ -44,7 +44,7 @@ test('the subcommands and routes refuse what they cannot do, and leave nothing b
       fails(65, 'E_BACKUP_DAMAGED'),
     );
   expect(await run('restore', file, '--placement=replica=1')).toEqual(fails(78, 'quorate:replica is unknown'));
-  expect(await run('restore', file)).toEqual(fails(74, '"other" exists'));
+  expect(await run('restore', file)).toEqual(fails(78, '"other" exists'));
 
   const begin = async () =>
     `${url}/v1/restores/${String((await send(`${url}/v1/restores`, { body: { tables: ['notes'] } })).body['id'])}`;

@@ -47,7 +47,7 @@ test('the API and changes need a signature; monitoring and the layout of the clu
   for (const path of ['', 'health', 'livez', 'readyz', 'version', 'status.json', 'v1/members'])
     expect(await statusOf(path), path).toBe(200);
   const refused = ['v1/backup', 'v1/partitions', 'v1/partitions?table=none', 'v1/members/n3/drain'];
-  expect(await Promise.all(refused.map((path) => statusOf(path)))).toEqual([404, 400, 404, 405]);
+  expect(await Promise.all(refused.map((path) => statusOf(path)))).toEqual([403, 400, 404, 405]);
   expect(await (await fetch(`${first.url}/metrics`)).text()).toMatch(
     /operation="PutItem"\} 20\n.*expired_items_total 0\n.*\nquorate_node_records /su,
   );
