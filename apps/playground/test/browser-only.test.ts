@@ -1,3 +1,4 @@
+// @module-tag large
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'vite';
 import { describe, expect, test } from 'vitest';

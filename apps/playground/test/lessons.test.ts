@@ -1,3 +1,4 @@
+// @module-tag large
 import { beforeAll, describe, expect, test } from 'vitest';
 import { lessons } from '../src/lessons/lessons.ts';
 import type { Scenario } from '../src/scenario/scenario.ts';

@@ -1,3 +1,4 @@
+// @module-tag large
 import { encodeText, type MessageCodec } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
 import { codecSuite, type CodecSubject } from '../src/codec/index.ts';

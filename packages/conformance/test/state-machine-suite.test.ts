@@ -1,3 +1,4 @@
+// @module-tag large
 import { decodeText, encodeText } from '@quorate/interface';
 import type { AnswerReader, ApplySink, SnapshotReader, SnapshotSink, Tenure } from '@quorate/interface';
 import { expect, test } from 'vitest';

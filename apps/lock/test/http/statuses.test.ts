@@ -1,3 +1,4 @@
+// @module-tag large
 import { ConsensusError } from '@quorate/interface';
 import type { ConsensusErrorCode } from '@quorate/interface';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag large
 import { expect, test } from 'vitest';
 import { baselinePlan } from '../../src/injected-bugs/baseline-plan.ts';
 import { protocolNamed } from '../../src/protocols.ts';

@@ -1,3 +1,4 @@
+// @module-tag large
 import { describe, expect, test } from 'vitest';
 import { type ArrivalTrace, generateTrace, type Scenario, standardScenarios, type TraceSize } from '../../src/index.ts';
 import { createRandom } from '../fixtures/random.ts';

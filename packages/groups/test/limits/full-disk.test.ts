@@ -1,3 +1,4 @@
+// @module-tag large
 import { crc32 } from 'node:zlib';
 import { failure, isFailure } from '@quorate/interface';
 import type { CoreKind, Disk, Failure } from '@quorate/interface';
