@@ -3,4 +3,5 @@ export { advice, earlierAdvice, sharedStorageAdvice } from './advice/member-advi
 export { nodeAdvice, placementAdvice, placementCauses } from './advice/node-advice.ts';
 export { splitCode, textOf } from './advice/split-code.ts';
 export { filled, translator } from './advice/translator.ts';
+export { checkpointPrefix, isCheckpointId } from './durable/checkpoint-id.ts';
 export { invalidOptions } from './validation/options.ts';

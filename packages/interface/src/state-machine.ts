@@ -1,3 +1,4 @@
+import type { DurableState } from './durable/durable-state.ts';
 import type { Index } from './identifiers.ts';
 
 /** The log position and time of a command, which are the same on every member. A state machine must read no other clock. */
@@ -28,7 +29,8 @@ export interface Stamp {
  * The application state that a cluster replicates. Every member applies the same commands in the same order, so the state machine
  * must be deterministic: it may use no clock, randomness or I/O. All methods are synchronous.
  *
- * Only `name`, `version`, `apply`, `query`, `snapshot` and `restore` are required.
+ * Only `name`, `version`, `apply`, `query`, `snapshot` and `restore` are required. Without `durable`, it must start empty, because each
+ * start restores a snapshot and replays the log.
  *
  * @example
  * ```ts
@@ -63,6 +65,8 @@ export interface StateMachine {
    * instead of applying anything of a later version.
    */
   readonly version: number;
+  /** The engine of a state on disk. With it, the replica takes checkpoints, and never calls `snapshot`. */
+  readonly durable?: DurableState | undefined;
   /**
    * Rewrites a command before it is proposed, for example to add a timestamp or a generated id. It runs on the leader only, and
    * must not change the state. If it throws, the command fails with `E_STATE_MACHINE` and is not proposed.

@@ -13,5 +13,6 @@ export { targetRoleOf } from './membership/steps.ts';
 export { announcedRules, preferenceProblems } from './membership/announced-options.ts';
 export { singleVoterKind } from './backup/initial-snapshot-mark.ts';
 export { defaultScrubIntervalMs } from './replica-options.ts';
+export { engineKey, engineStart } from './checkpoints/engine-start.ts';
 export { envelopeKinds, EnvelopeReader } from './apply/envelope.ts';
 export { SnapshotDecoder } from './snapshots/snapshot-format.ts';

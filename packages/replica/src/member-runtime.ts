@@ -115,7 +115,7 @@ export class MemberRuntime<M> implements Replica {
     this.forwarding = forwarding;
     this.proposals = proposals;
     this.reads = reads;
-    this.captures = new StateCapture(member, apply, reads);
+    this.captures = new StateCapture(member, apply, reads, snapshots.checkpoints?.exports);
     this.snapshots = snapshots;
     this.pull = pull;
     this.serve = new SnapshotServe(member, links, snapshots, throttle);

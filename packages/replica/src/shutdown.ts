@@ -68,7 +68,7 @@ export class Shutdown<M> {
     if (member.state === 'failed') {
       // A failed member sends nothing more, so it is safe to release its data directory for the next process.
       if (member.identity === undefined) done();
-      else member.options.storage.close(() => done());
+      else this.parts.startup.closeStorage(() => done());
       return;
     }
     this.callbacks.push(done);
@@ -129,7 +129,7 @@ export class Shutdown<M> {
 
   private close(): void {
     const { member, writer, apply, proposals, tenures, reads, snapshots, pull, clientServer, links, startup } = this.parts;
-    const { transport, clientTransport, storage } = member.options;
+    const { transport, clientTransport } = member.options;
     tenures.end();
     proposals.refusals.giveUpAll('this member stopped');
     reads.giveUpAll('This member stopped');
@@ -143,7 +143,7 @@ export class Shutdown<M> {
     member.closing = true;
     member.share?.close();
     this.parts.repair.stop();
-    const closeStorage = (): void => storage.close((problem) => this.finish(problem));
+    const closeStorage = (): void => startup.closeStorage((problem) => this.finish(problem));
     const closeClients = (): void => (clientTransport === undefined ? closeStorage() : clientTransport.close(closeStorage));
     if (startup.listening) transport.close(closeClients);
     else closeStorage();

@@ -10,9 +10,11 @@ import type {
   SnapshotMeta,
   TransportFailure,
 } from '@quorate/interface';
-import { textOf } from '@quorate/interface/internal';
+import { isCheckpointId, textOf } from '@quorate/interface/internal';
 import type { PeerAdmission } from './peers/admission.ts';
 import type { Apply } from './apply/apply.ts';
+import type { Checkpoints } from './checkpoints/checkpoints.ts';
+import { committedUpTo, engineStart } from './checkpoints/engine-start.ts';
 import type { NativeClientServer } from './clients/native-client-server.ts';
 import type { DataOwner } from './apply/data-owner.ts';
 import { versionedDiskId } from './versions/disk-version.ts';
@@ -81,6 +83,14 @@ export class Startup<M> {
     options.storage.open(expected, (identity) => member.post(() => this.opened(identity)));
   }
 
+  /** Closes what the start has opened: the state machine's engine, and then the storage, whose lock covers both. */
+  closeStorage(done: (problem?: Failure) => void): void {
+    const { storage } = this.parts.member.options;
+    const { checkpoints } = this.parts.snapshots;
+    if (checkpoints === undefined) storage.close(done);
+    else checkpoints.close((first) => storage.close((second) => done(first ?? second)));
+  }
+
   /** Reports the result to the caller of `start`. Later calls do nothing. */
   done(problem?: Failure): void {
     const { report } = this;
@@ -108,7 +118,7 @@ export class Startup<M> {
   }
 
   private listed(recovered: Recovered, metas: readonly SnapshotMeta[] | Failure): void {
-    const { member, snapshots, apply } = this.parts;
+    const { member, snapshots } = this.parts;
     if (isFailure(metas)) throw new MemberStop(metas);
     const marked = recovered.snapshot;
     // Delete finished snapshots that the journal does not mark. If there are none, delete nothing, so that an unfinished download
@@ -117,12 +127,33 @@ export class Startup<M> {
       member.options.storage.snapshots.removeAllBut(marked === undefined ? [] : [marked.id]);
     }
     snapshots.begin(marked);
+    const hasFile = metas.some(({ id }) => id === marked?.id);
+    if (snapshots.checkpoints === undefined) this.restore(marked, hasFile);
+    else this.openEngine(snapshots.checkpoints, recovered, hasFile);
+  }
+
+  private openEngine(checkpoints: Checkpoints<M>, recovered: Recovered, hasFile: boolean): void {
+    const { member } = this.parts;
+    const { stateMachine, storage } = member.options;
+    const log = { identity: member.identity as Identity, isOnNode: member.share !== undefined, stateMachine, recovered, hasFile };
+    checkpoints.engine.open((found) => {
+      const head = engineStart(found, { ...log, sequence: storage.journal.sequence });
+      if (isFailure(head)) throw new MemberStop(head);
+      if (head === undefined) return this.restore(recovered.snapshot, hasFile);
+      this.recovered = committedUpTo(recovered, head.index);
+      checkpoints.adopt(head);
+      return this.replay();
+    });
+  }
+
+  private restore(marked: SnapshotMeta | undefined, hasFile: boolean): void {
+    const { member, snapshots, apply } = this.parts;
     if (marked === undefined) {
       this.replay();
       return;
     }
-    if (!metas.some(({ id }) => id === marked.id)) return this.explain(marked);
-    new SnapshotRestore(member, marked, 'stored', (state) => {
+    if (!hasFile) return this.explain(marked);
+    new SnapshotRestore(member, marked, { origin: 'stored', checkpoints: snapshots.checkpoints }, (state) => {
       apply.restored(marked.index, state);
       this.replay();
     }).begin();
@@ -134,6 +165,7 @@ export class Startup<M> {
    */
   private explain(marked: SnapshotMeta): void {
     const { member } = this.parts;
+    if (isCheckpointId(marked.id, member.options.self)) throw new MemberStop(needsEngine);
     member.options.storage.snapshots.read(marked.id, 0, 1, (found) =>
       member.post(() => {
         const isThere = isFailure(found) && (found.code === 'E_SNAP_DAMAGED' || found.code === 'E_VERSION');
@@ -145,6 +177,8 @@ export class Startup<M> {
   private replay(): void {
     this.parts.apply.commit(this.recovered?.commit ?? 0, 0, 0);
     this.replaying = true;
+    const { checkpoints } = this.parts.snapshots;
+    if (checkpoints !== undefined) checkpoints.hasState = true;
   }
 
   /** Replays recovered entries for one time slice, and continues the startup when all are applied. Called once per turn. */
@@ -231,6 +265,12 @@ function createCore<M>(kind: CoreKind<M>, setup: CoreSetup): Core<M> {
     throw new MemberStop(failure('E_QUORUM_SIZES', `${textOf(error as Error)} A size that is not set is a majority.`, 78));
   }
 }
+
+const needsEngine = failure(
+  'E_SERVICE',
+  'the state of this data directory is in an engine on disk, but the state machine has none. Start it with that engine. The data was not changed.',
+  78,
+);
 
 function missing(meta: SnapshotMeta): Failure {
   const text = `snapshot ${meta.id}, which the journal continues from, is missing. ${lostDataAdvice}`;

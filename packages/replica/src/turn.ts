@@ -402,7 +402,7 @@ export class Turn<M> {
     this.parts.repair.stop();
     this.inbox = [];
     this.from = [];
-    const { transport, clientTransport, storage } = member.options;
+    const { transport, clientTransport } = member.options;
     if (!starting || startup.listening) {
       transport.close(() => {});
       clientTransport?.close(() => {});
@@ -413,6 +413,7 @@ export class Turn<M> {
       reads.giveUpAll('This member failed');
       this.parts.membership.giveUpAll();
       this.parts.snapshots.calls.giveUpAll();
+      this.parts.snapshots.checkpoints?.exports.giveUpAll();
     } catch {
       // A caller's callback threw. The member has failed already, and the first reason is the one to report.
     }
@@ -423,7 +424,7 @@ export class Turn<M> {
     };
     // A member that fails during startup has acknowledged nothing. Release its lock first, so that the callback can start a new
     // member on the same storage.
-    if (starting && member.identity !== undefined) storage.close(notifyCallers);
+    if (starting && member.identity !== undefined) startup.closeStorage(notifyCallers);
     else notifyCallers();
   }
 }

@@ -44,6 +44,8 @@ export class Apply<M> {
   readonly listeners: Set<EventListener> = new Set();
   /** True while a snapshot is about to replace the state, so that no entries may be applied. */
   paused = false;
+  /** True while the state machine's engine has too many changes to take more. */
+  isHeld = false;
   /** The callers that wait for replies. `MemberRuntime` sets this before the first entry is applied. */
   waiters: Waiters | undefined;
   /** Called with the ordinal of each command that the state machine has applied. */
@@ -117,7 +119,7 @@ export class Apply<M> {
   }
 
   get due(): boolean {
-    return !this.paused && !this.fetching && this.applied < this.open;
+    return !this.paused && !this.isHeld && !this.fetching && this.applied < this.open;
   }
 
   commit(index: Index, gate: WriteNumber, durable: WriteNumber): void {

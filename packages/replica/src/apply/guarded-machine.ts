@@ -3,6 +3,7 @@ import type {
   AnswerReader,
   ApplySink,
   ConsensusError,
+  DurableState,
   Failure,
   MemoryUse,
   SnapshotReader,
@@ -20,6 +21,8 @@ import type { Member } from '../member.ts';
  * snapshot is retried later. Only an error that could make this member's state diverge stops the member.
  */
 export class GuardedMachine<M> {
+  /** What the state machine's engine has reported. It is the cause of any exception that follows. */
+  engineFailure: Failure | undefined;
   private readonly member: Member<M>;
   private readonly machine: StateMachine;
   /** The methods for which a failed request has already been logged. */
@@ -47,7 +50,18 @@ export class GuardedMachine<M> {
       );
     }
     if (result !== undefined && isPromise(result)) throw this.stop('apply', this.promiseProblem(result), synchronousAdvice);
+    // The state machine may have caught the engine's error, and made a reply of it.
+    if (this.engineFailure !== undefined) throw new MemberStop(this.engineFailure);
     this.member.memory.applied(command.length);
+  }
+
+  pressure(durable: DurableState): number {
+    return this.step('durable.pressure', () => durable.pressure(), 'they continue from their checkpoints');
+  }
+
+  /** Returns the failure for an exception of the state machine's engine. */
+  faultOf(method: string, error: unknown): Failure {
+    return this.fault(method, threw(error, ''), 'Fix the cause, and start the member again.', error);
   }
 
   /** Returns the memory of the state, or undefined if the state machine does not tell. After an error it is not asked again. */
@@ -202,10 +216,10 @@ export class GuardedMachine<M> {
     return false;
   }
 
-  /** Begins a snapshot. Returns undefined if the state machine fails. */
-  snapshot(): GuardedReader | undefined {
+  /** Begins a snapshot of the state, or of an exported checkpoint. Returns undefined if the state machine fails. */
+  snapshot(source: Pick<StateMachine, 'snapshot'> = this.machine): GuardedReader | undefined {
     let reader: SnapshotReader | undefined;
-    const isTaken = this.contain('snapshot', () => (reader = this.machine.snapshot(this.member.versionInForce)));
+    const isTaken = this.contain('snapshot', () => (reader = source.snapshot(this.member.versionInForce)));
     return isTaken && reader !== undefined ? this.readerOf(reader) : undefined;
   }
 
@@ -293,6 +307,8 @@ export class GuardedMachine<M> {
 
   private refusal(method: string, what: string, cause?: unknown): ConsensusError {
     rethrowInternal(cause);
+    if (this.engineFailure !== undefined)
+      return this.member.error('E_STOPPED', "this member's engine has failed. Ask another member.", 'not-applied');
     const error = this.member.error('E_STATE_MACHINE', `${this.name(method)} ${what}.`, 'not-applied');
     // Clients can trigger this at any rate, so only the first error of each method is logged.
     if (!this.loggedMethods.has(method))
@@ -305,7 +321,7 @@ export class GuardedMachine<M> {
   }
 
   private stop(method: string, what: string, advice: string, cause?: unknown): MemberStop {
-    return new MemberStop(this.fault(method, what, advice, cause));
+    return new MemberStop(this.engineFailure ?? this.fault(method, what, advice, cause));
   }
 
   private logError(method: string, what: string, advice: string, cause?: unknown): void {

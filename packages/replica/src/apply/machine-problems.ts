@@ -13,6 +13,7 @@ const methods = [
   'memoryUse',
   'grows',
 ] as const;
+const engineMethods = ['open', 'pressure', 'checkpoint', 'export', 'close', 'clear'];
 
 /** Returns the problems of a state machine that can be found without calling it, as clauses for an options error. */
 export function machineProblems(machine: StateMachine): readonly string[] {
@@ -28,11 +29,15 @@ export function machineProblems(machine: StateMachine): readonly string[] {
     const kind = Object.prototype.toString.call(machine[method]);
     if (/Async|Generator/u.test(kind)) problems.push(`stateMachine.${method} must be a synchronous function, but is async`);
   }
+  const durable: object | null | undefined = machine.durable;
+  for (const method of durable === undefined ? [] : engineMethods)
+    if (typeof (durable as Record<string, unknown> | null)?.[method] !== 'function')
+      problems.push(`stateMachine.durable.${method} must be a function`);
   return problems;
 }
 
 /** Returns the end of an error text about a state machine version that this member does not support. */
-export function upgradeAdvice({ version }: StateMachine): string {
+export function upgradeAdvice({ version }: Pick<StateMachine, 'version'>): string {
   return `, but this program supports only versions up to ${version}. Upgrade this member and start it again. The data was not changed.`;
 }
 

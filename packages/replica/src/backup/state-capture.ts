@@ -1,5 +1,7 @@
 import { ConsensusError, isFailure } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
+import type { GuardedReader } from '../apply/guarded-machine.ts';
+import type { CheckpointExports } from '../checkpoints/checkpoint-exports.ts';
 import type { Member } from '../member.ts';
 import { barrierRequest } from '../reads/reads.ts';
 import type { Reads } from '../reads/reads.ts';
@@ -12,18 +14,22 @@ export class StateCapture<M> {
   private readonly member: Member<M>;
   private readonly apply: Apply<M>;
   private readonly reads: Reads<M>;
+  private readonly exports: CheckpointExports<M> | undefined;
 
-  constructor(member: Member<M>, apply: Apply<M>, reads: Reads<M>) {
+  constructor(member: Member<M>, apply: Apply<M>, reads: Reads<M>, exports: CheckpointExports<M> | undefined) {
     this.member = member;
     this.apply = apply;
     this.reads = reads;
+    this.exports = exports;
   }
 
   begin(consistency: 'linearizable' | 'local', deadlineMs: number, done: CaptureDone, evenIfJoining: boolean): void {
+    const answer = (result: CapturedState | ConsensusError): void =>
+      result instanceof ConsensusError ? done(result, undefined) : done(undefined, result);
     const finish = (error?: ConsensusError): void => {
-      const result = error ?? this.open(evenIfJoining);
-      if (result instanceof ConsensusError) done(result, undefined);
-      else done(undefined, result);
+      const refusal = error ?? this.refusal(evenIfJoining);
+      if (refusal === undefined) this.open(deadlineMs, answer);
+      else answer(refusal);
     };
     // Do not use a local read here, because after a restart that waits for the peers. A backup is needed most when the peers are
     // gone.
@@ -31,8 +37,8 @@ export class StateCapture<M> {
     else this.reads.query({ request: barrierRequest, deadlineMs, receiver: finish, token: 0 }, consistency);
   }
 
-  private open(evenIfJoining: boolean): CapturedState | ConsensusError {
-    const { member, apply, replacements } = this;
+  private refusal(evenIfJoining: boolean): ConsensusError | undefined {
+    const { member } = this;
     if (member.state !== 'running')
       return member.error(member.notRunningCode, `this member is ${member.state}. Ask another member.`, 'not-applied');
     if (member.joining && !evenIfJoining)
@@ -41,22 +47,43 @@ export class StateCapture<M> {
         'this member is still joining and does not have all data yet. Ask another member.',
         'not-applied',
       );
-    const reader = member.machine.snapshot();
+    return undefined;
+  }
+
+  private open(deadlineMs: number, done: (result: CapturedState | ConsensusError) => void): void {
+    const { member, apply, exports } = this;
+    const { visible: index, clusterMs } = apply;
+    const ordinal = apply.midCommand ? apply.ordinal - 1 : apply.ordinal;
+    if (exports === undefined)
+      return done(this.stateOf({ index, ordinal, clusterMs, version: member.versionInForce }, member.machine.snapshot()));
+    return exports.backUp({
+      index,
+      deadlineMs,
+      done: (result) => done(result instanceof ConsensusError ? result : this.stateOf(result.checkpoint, result.reader)),
+    });
+  }
+
+  private stateOf(
+    { index, ordinal, clusterMs, version }: Pick<CapturedState, 'index' | 'ordinal' | 'clusterMs' | 'version'>,
+    reader: GuardedReader | undefined,
+  ): CapturedState | ConsensusError {
+    const { member, replacements } = this;
     const unreadable = "the state machine's snapshot failed. The member's log has the cause.";
     if (reader === undefined) return member.error('E_STATE_MACHINE', unreadable, 'not-applied');
     let isOpen = true;
     return {
-      index: apply.visible,
-      ordinal: apply.midCommand ? apply.ordinal - 1 : apply.ordinal,
-      clusterMs: apply.clusterMs,
+      index,
+      ordinal,
+      clusterMs,
       version: reader.version,
-      versionInForce: member.versionInForce,
+      versionInForce: version,
       next: (maxBytes) => {
         if (!isOpen) throw member.error('E_ABORTED', 'the backup was closed before it was read to the end.', 'not-applied');
         if (this.replacements !== replacements)
           throw member.error('E_NOT_READY', "a peer's snapshot replaced the state during the backup. Try again.", 'not-applied');
         const chunk = reader.next(maxBytes);
-        if (isFailure(chunk)) throw member.error('E_STATE_MACHINE', chunk.text, 'not-applied');
+        if (isFailure(chunk))
+          throw member.error(chunk.code === 'E_NOT_READY' ? chunk.code : 'E_STATE_MACHINE', chunk.text, 'not-applied');
         return chunk;
       },
       close: () => {

@@ -36,9 +36,9 @@ export class StateMeter {
 
   /** For an unknown state, it reads a snapshot until that explains `examineUpToBytes` of memory. 0 reads none. */
   measure(examineUpToBytes: number): void {
-    const { machine, share, state } = this.member;
+    const { machine, share, state, options } = this.member;
     const hasEnded = state === 'stopped' || state === 'failed';
-    const use = hasEnded ? noMemory : machine.memoryUse();
+    const use = hasEnded ? noMemory : (machine.memoryUse() ?? (options.stateMachine.durable && noMemory));
     this.reported = addUse(use ?? noMemory, replicaUse, share === undefined || hasEnded ? 0 : 1);
     this.isUnknown = use === undefined;
     if (this.isUnknown && examineUpToBytes > 0 && this.addedBytes > 0) {

@@ -51,7 +51,11 @@ export class DiskGuard<M> {
     if (this.asked !== undefined && member.now() >= this.asked.untilMs) this.asked = undefined;
     if (member.state !== 'running' || storage.freeBytes === undefined || !snapshots.isBetweenCommands) return;
     const grownBytes = storage.journal.grownBytes();
-    const nextBytes = stateMachine.snapshotBytes?.() ?? (snapshots.current?.bytes ?? 0) + grownBytes;
+    // A checkpoint writes only what has changed.
+    const nextBytes =
+      stateMachine.durable === undefined
+        ? (stateMachine.snapshotBytes?.() ?? (snapshots.current?.bytes ?? 0) + grownBytes)
+        : grownBytes;
     const roomBytes = storage.freeBytes() - Math.max(0, nextBytes - snapshots.doneBytes);
     this.isTight = roomBytes <= grownBytes;
     if (this.isFull === roomBytes <= 0) return;

@@ -1,5 +1,6 @@
 import { isFailure } from '@quorate/interface';
 import type { LinkId, MemberId, SnapshotChunk, SnapshotMeta, SnapshotWriter } from '@quorate/interface';
+import { isCheckpointId } from '@quorate/interface/internal';
 import type { Links } from '../peers/links.ts';
 import type { Member } from '../member.ts';
 import { snapshotResidue } from './snapshot-format.ts';
@@ -36,6 +37,11 @@ export class SnapshotPull<M> {
   private readonly links: Links<M>;
   private readonly snapshots: Pick<Snapshots<M>, 'known' | 'arriving'>;
   private pull: Pull | undefined;
+  /**
+   * On a node: until when the slot is kept after a superseded checkpoint was denied. The author has pinned the one that is offered next, and
+   * would release it while this replica waits for a slot again.
+   */
+  private slotKeptUntilMs = Number.POSITIVE_INFINITY;
 
   constructor(member: Member<M>, links: Links<M>, snapshots: Pick<Snapshots<M>, 'known' | 'arriving'>) {
     this.member = member;
@@ -58,7 +64,7 @@ export class SnapshotPull<M> {
       this.ask(this.pull);
       return;
     }
-    this.cancel();
+    this.cancel(Number.isFinite(this.slotKeptUntilMs));
     const pull: Pull = {
       meta,
       writer: undefined,
@@ -95,11 +101,12 @@ export class SnapshotPull<M> {
     );
   }
 
-  cancel(): void {
+  cancel(keepsSlot = false): void {
     this.pull?.writer?.abort();
     this.pull = undefined;
     this.snapshots.arriving = undefined;
-    this.member.share?.pool.receiving.release(this.member);
+    this.slotKeptUntilMs = Number.POSITIVE_INFINITY;
+    if (!keepsSlot) this.member.share?.pool.receiving.release(this.member);
   }
 
   /** False while a node's other downloads go first. One that has no source must not keep them waiting. */
@@ -157,7 +164,8 @@ export class SnapshotPull<M> {
       pull.without.add(peer);
       if (this.source(pull) !== undefined) this.ask(pull);
       // If a write is in flight, its completion asks all members once more, so do not give up yet.
-      else if (!pull.writing) this.giveUp(pull, 'E_SNAP_GONE: no connected member still has this snapshot');
+      else if (!pull.writing)
+        this.giveUp(pull, 'E_SNAP_GONE: no connected member still has this snapshot', isCheckpointId(pull.meta.id));
       return true;
     }
     const fits = bytes.length > 0 && bytes.length <= member.options.limits.snapshotChunkBytes;
@@ -207,10 +215,14 @@ export class SnapshotPull<M> {
     );
   }
 
-  private giveUp(pull: Pull, why: string): void {
+  private giveUp(pull: Pull, why: string, isSuperseded = false): void {
     if (this.pull !== pull) return;
-    this.cancel();
-    this.member.log('warn', `${why}. The download of snapshot ${pull.meta.id} is abandoned; the leader will offer another one.`);
+    this.cancel(isSuperseded);
+    if (isSuperseded) this.slotKeptUntilMs = this.member.now() + this.member.options.limits.snapshotPatienceMs;
+    this.member.log(
+      isSuperseded ? 'info' : 'warn',
+      `${why}. The download of snapshot ${pull.meta.id} is abandoned; the leader will offer another one.`,
+    );
     this.member.emit({ type: 'snapshot', stage: 'failed', meta: pull.meta });
     this.member.step({ type: 'snapshotFailed', meta: pull.meta });
   }
@@ -232,6 +244,7 @@ export class SnapshotPull<M> {
    */
   expire(now: number): void {
     const { pull, member } = this;
+    if (now >= this.slotKeptUntilMs) this.cancel();
     if (pull?.hasBegun === false) this.begin(pull);
     else if (pull !== undefined && member.share !== undefined) this.ask(pull);
     if (pull === undefined || pull.link === 0 || now < this.nextDeadlineMs()) return;
@@ -244,7 +257,7 @@ export class SnapshotPull<M> {
 
   nextDeadlineMs(): number {
     const { pull } = this;
-    if (pull === undefined || pull.link === 0) return Number.POSITIVE_INFINITY;
+    if (pull === undefined || pull.link === 0) return this.slotKeptUntilMs;
     return pull.askedAtMs + this.member.options.limits.snapshotPatienceMs;
   }
 }

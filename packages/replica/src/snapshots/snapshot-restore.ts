@@ -1,6 +1,7 @@
 import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
 import type { Failure, SnapshotMeta, SnapshotSink, StateMachine } from '@quorate/interface';
 import { upgradeAdvice } from '../apply/machine-problems.ts';
+import type { Checkpoints } from '../checkpoints/checkpoints.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { guardInstall } from '../memory/install-guard.ts';
@@ -17,6 +18,12 @@ interface Chunk {
   readonly checksum: number | undefined;
 }
 
+/** Where a snapshot comes from, and the checkpoints of a state on disk. */
+interface RestoreSetting<M> {
+  readonly origin: 'stored' | 'received';
+  readonly checkpoints: Checkpoints<M> | undefined;
+}
+
 /** Restores the state machine from a stored snapshot, in time slices. The old state stays in place until the restore finishes. */
 export class SnapshotRestore<M> {
   doneBytes = 0;
@@ -24,27 +31,37 @@ export class SnapshotRestore<M> {
   private readonly meta: SnapshotMeta;
   private readonly done: (state: RestoredState) => void;
   private readonly decoder: SnapshotDecoder;
-  private readonly target: SnapshotSink;
+  private readonly setting: RestoreSetting<M>;
+  private target: SnapshotSink | undefined;
   private chunk: Uint8Array = new Uint8Array(0);
   /** The read-ahead chunk, which waits here until the state machine has consumed the current one. */
   private ahead: Chunk | undefined;
   private over = false;
 
   /** `done` is called inside a turn. A corrupt snapshot stops the member, because it has no other copy of the state. */
-  constructor(member: Member<M>, meta: SnapshotMeta, origin: 'stored' | 'received', done: (state: RestoredState) => void) {
+  constructor(member: Member<M>, meta: SnapshotMeta, setting: RestoreSetting<M>, done: (state: RestoredState) => void) {
     this.member = member;
     this.meta = meta;
     this.done = done;
     const { stateMachine, host } = member.options;
     if (meta.stateMachine !== stateMachine.name) throw new MemberStop(foreign(meta, stateMachine.name));
     if (meta.version > stateMachine.version) throw new MemberStop(newer(meta, stateMachine));
-    const sink = member.machine.restore(meta.version);
-    const limit = origin === 'received' ? member.memory.installLimit : undefined;
-    this.target = limit === undefined ? sink : guardInstall(sink, meta, limit);
-    this.decoder = new SnapshotDecoder(host.crc32, (bytes) => this.target.write(bytes));
+    this.setting = setting;
+    this.decoder = new SnapshotDecoder(host.crc32, (bytes) => this.target?.write(bytes));
   }
 
   begin(): void {
+    const { checkpoints } = this.setting;
+    if (checkpoints === undefined) this.open();
+    else checkpoints.beforeRestore(() => this.open());
+  }
+
+  private open(): void {
+    if (this.over) return;
+    const { member, meta } = this;
+    const sink = member.machine.restore(meta.version);
+    const limit = this.setting.origin === 'received' ? member.memory.installLimit : undefined;
+    this.target = limit === undefined ? sink : guardInstall(sink, meta, limit);
     this.read();
   }
 
@@ -79,6 +96,11 @@ export class SnapshotRestore<M> {
 
   private feed(): void {
     if (this.over) return;
+    const { checkpoints } = this.setting;
+    if (checkpoints !== undefined && checkpoints.pressure() >= 2) {
+      checkpoints.resume = () => this.feed();
+      return;
+    }
     const until = this.member.now() + this.member.options.limits.sliceMs;
     while (this.chunk.length > 0) {
       const bytes = this.chunk.subarray(0, feedBytes);
@@ -100,7 +122,7 @@ export class SnapshotRestore<M> {
     }
     const { stateMachine } = this.member.options;
     if (state.version > stateMachine.version) throw new MemberStop(newer({ ...this.meta, version: state.version }, stateMachine));
-    this.target.finish();
+    this.target?.finish();
     this.done(state);
   }
 }

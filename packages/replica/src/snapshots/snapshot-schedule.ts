@@ -6,6 +6,8 @@ const journalBytes = 64 * 1024 * 1024;
  * log.
  */
 const growthFactor = 2;
+/** A snapshot that a peer is downloading is kept for this long after the last request, even if there is a newer one. */
+export const keepServedMs = 30_000;
 
 /** The options that decide when a snapshot is due. */
 export interface ScheduleOptions {

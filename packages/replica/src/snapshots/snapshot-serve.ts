@@ -1,5 +1,6 @@
 import { isFailure } from '@quorate/interface';
 import type { LinkId, SnapshotRead } from '@quorate/interface';
+import { isCheckpointId } from '@quorate/interface/internal';
 import type { LearnerThrottle } from './learner-throttle.ts';
 import type { Links } from '../peers/links.ts';
 import type { Member } from '../member.ts';
@@ -36,6 +37,17 @@ export class SnapshotServe<M> {
   private answer(link: LinkId, request: SnapshotRead, spent: (bytes: number) => void): void {
     const { member, snapshots } = this;
     const { limits, storage, host } = member.options;
+    const send = (chunk: Uint8Array, total: number, checksum = host.crc32(chunk, 0)): void => {
+      spent(chunk.length);
+      const { id, offset } = request;
+      this.links.sendRuntime(link, 'bulk', { kind: 'snapshot-chunk', id, offset, total, checksum }, [chunk]);
+    };
+    const peer = this.links.peerOf(link);
+    if (snapshots.checkpoints !== undefined && peer !== undefined && isCheckpointId(request.id, member.options.self)) {
+      const done = (chunk?: Uint8Array, total = 0): void => (chunk === undefined ? this.deny(link, request) : send(chunk, total));
+      snapshots.checkpoints.exports.read(peer, { ...request, done });
+      return;
+    }
     const meta = snapshots.known.get(request.id);
     if (meta === undefined) {
       this.deny(link, request);
@@ -52,10 +64,7 @@ export class SnapshotServe<M> {
           this.deny(link, request);
           return;
         }
-        spent(chunk.length);
-        const { id, offset } = request;
-        const checksum = known ?? host.crc32(chunk, 0);
-        this.links.sendRuntime(link, 'bulk', { kind: 'snapshot-chunk', id, offset, total: meta.bytes, checksum }, [chunk]);
+        send(chunk, meta.bytes, known);
       }),
     );
   }

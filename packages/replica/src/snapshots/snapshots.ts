@@ -2,20 +2,20 @@ import { isChanged, isFailure } from '@quorate/interface';
 import type { CoreLimits, Failure, Index, SnapshotMeta, SnapshotWriter, WriteNumber } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
 import type { GuardedReader } from '../apply/guarded-machine.ts';
+import { Checkpoints } from '../checkpoints/checkpoints.ts';
 import type { Member } from '../member.ts';
 import { DiskGuard } from './disk-guard.ts';
+import { replicaStateOf } from './replica-state-of.ts';
 import { SnapshotCalls } from './snapshot-calls.ts';
 import { encodeReplicaState, snapshotResidue } from './snapshot-format.ts';
 import { SnapshotRestore } from './snapshot-restore.ts';
-import { SnapshotSchedule } from './snapshot-schedule.ts';
+import { keepServedMs, SnapshotSchedule } from './snapshot-schedule.ts';
 import { SnapshotSlices } from './snapshot-slices.ts';
 
 /** While commands are being applied, taking a snapshot uses at most 1 / `timeShareDivisor` of the time. */
 const timeShareDivisor = 4;
 /** If no command was applied for this long, a snapshot is taken at full speed. */
 const idleMs = 100;
-/** A snapshot that a peer is downloading is kept for this long after the last request, even if there is a newer one. */
-const keepServedMs = 30_000;
 
 /** The state of a snapshot that is being written. */
 interface Taking {
@@ -53,6 +53,8 @@ export class Snapshots<M> {
   readonly coreLimits: CoreLimits & { tailBytes: number };
   readonly guard: DiskGuard<M>;
   readonly calls: SnapshotCalls<M>;
+  /** Defined if the state is on disk. It then takes the place of the snapshots that this class would write. */
+  readonly checkpoints: Checkpoints<M> | undefined;
   private readonly member: Member<M>;
   private readonly apply: Apply<M>;
   private readonly schedule: SnapshotSchedule;
@@ -75,13 +77,15 @@ export class Snapshots<M> {
     this.coreLimits = member.share?.coreLimits ?? { ...member.options.limits.core };
     this.guard = new DiskGuard(member, this);
     this.calls = new SnapshotCalls(member);
-    const { host, snapshotCount, limits } = member.options;
+    const { host, snapshotCount, limits, stateMachine } = member.options;
+    this.checkpoints = stateMachine.durable && new Checkpoints(member, apply, this, stateMachine.durable);
     const { snapshotGrowthBytes } = limits;
     this.schedule = new SnapshotSchedule({ snapshotCount, snapshotGrowthBytes, random: () => host.random() });
   }
 
   get doing(): 'nothing' | 'taking' | 'restoring' {
-    return this.restoring !== undefined ? 'restoring' : this.taking === undefined ? 'nothing' : 'taking';
+    if (this.restoring !== undefined) return 'restoring';
+    return this.taking !== undefined || this.checkpoints?.isTaking === true ? 'taking' : 'nothing';
   }
 
   /** True if the state machine may be asked about its state. */
@@ -103,6 +107,7 @@ export class Snapshots<M> {
   /** Starts a snapshot that is due, or continues one. Called once per turn. */
   work(pulling: boolean): void {
     this.calls.proceed(this.current);
+    if (this.checkpoints !== undefined) return this.checkpoints.work();
     if (this.taking !== undefined) return this.pull(this.taking);
     const slots = this.member.share?.pool.taking;
     if (!pulling && this.isDue()) {
@@ -126,10 +131,11 @@ export class Snapshots<M> {
     if (taking !== undefined) return wantsSlice(taking) ? taking.pausedUntilMs : Number.POSITIVE_INFINITY;
     // If that time has passed, the snapshot waits for something that causes a turn anyway.
     const atMs = this.guard.earlySnapshotAtMs(this.apply.applied > this.lastIndex);
-    return atMs > now ? atMs : Number.POSITIVE_INFINITY;
+    const later = this.checkpoints?.nextDeadlineMs(now) ?? Number.POSITIVE_INFINITY;
+    return atMs > now ? Math.min(atMs, later) : later;
   }
 
-  private isDue(): boolean {
+  isDue(): boolean {
     const { member, apply } = this;
     const entries = apply.applied - this.lastIndex;
     if (this.restoring !== undefined || this.marks.length > 0 || member.state !== 'running') return false;
@@ -141,7 +147,11 @@ export class Snapshots<M> {
     if (this.unreadable > (this.current?.index ?? 0) && this.unreadable <= apply.applied) return true;
     const { storage, stateMachine } = member.options;
     const journalBytes = storage.journal.grownBytes();
-    const snapshotBytes = Math.min(this.current?.bytes ?? 0, stateMachine.snapshotBytes?.() ?? Infinity);
+    // Of a checkpoint, only the replica's section is written whole each time.
+    const snapshotBytes =
+      this.checkpoints === undefined
+        ? Math.min(this.current?.bytes ?? 0, stateMachine.snapshotBytes?.() ?? Infinity)
+        : (this.checkpoints.last?.section.length ?? 0);
     const growth = { entries, bytes: journalBytes - this.triedBytes, journalBytes, snapshotBytes };
     const { share } = member;
     if (share === undefined) return this.schedule.isDue(growth);
@@ -151,43 +161,42 @@ export class Snapshots<M> {
     );
   }
 
-  private take(): void {
+  /** Describes a snapshot of the state as it is now, under the id that the next one gets. Returns undefined if none can be taken. */
+  nextMeta(prefix: string): SnapshotMeta | undefined {
     const { member, apply } = this;
     const { core, identity } = member;
-    if (core === undefined || identity === undefined) return;
-    const { stateMachine, storage, self } = member.options;
-    const base = core.metaAt(apply.applied);
+    if (core === undefined || identity === undefined) return undefined;
+    const { stateMachine, self } = member.options;
+    const { index, epoch, configs, core: data } = core.metaAt(apply.applied);
     // A member that joined later does not know the cluster's initial configuration until it has applied the entry that records
     // it. It cannot take a snapshot before that.
-    if (base.configs[0]?.id === 0 && isChanged(member.options.genesis)) return;
+    if (configs[0]?.id === 0 && isChanged(member.options.genesis)) return undefined;
+    const id = `${prefix}${index}-m${self}-i${identity.incarnation}-n${this.count + 1}`;
+    const { name, version } = stateMachine;
+    return { id, index, epoch, ordinal: apply.ordinal, configs, core: data, stateMachine: name, version, bytes: 0 };
+  }
+
+  /** Starts the schedule anew, because a snapshot at `index` was begun. */
+  begun(index: Index): void {
+    const { member } = this;
     this.count += 1;
     this.guard.snapshotBegun();
-    const reader = member.machine.snapshot();
-    const meta: SnapshotMeta = {
-      id: `s${base.index}-m${self}-i${identity.incarnation}-n${this.count}`,
-      index: base.index,
-      epoch: base.epoch,
-      ordinal: apply.ordinal,
-      configs: base.configs,
-      core: base.core,
-      stateMachine: stateMachine.name,
-      version: reader?.version ?? stateMachine.version,
-      bytes: 0,
-    };
-    const head = encodeReplicaState({
-      ordinal: apply.ordinal,
-      clusterMs: apply.clusterMs,
-      wallMs: apply.wallMs,
-      tenure: apply.tenure,
-      tokens: apply.tokens,
-      version: member.versionInForce,
-      sessions: apply.sessions.list(),
-    });
-    this.lastIndex = base.index;
+    this.lastIndex = index;
     this.unreadable = 0;
-    this.triedBytes = storage.journal.grownBytes();
+    this.triedBytes = member.options.storage.journal.grownBytes();
     this.schedule.draw();
     member.share?.pool.journal.reset(member.share.journal);
+  }
+
+  private take(): void {
+    const { member, apply } = this;
+    const next = this.nextMeta('s');
+    if (next === undefined) return;
+    const { storage } = member.options;
+    this.begun(next.index);
+    const reader = member.machine.snapshot();
+    const meta = { ...next, version: reader?.version ?? next.version };
+    const head = encodeReplicaState(replicaStateOf(apply, member.versionInForce));
     if (reader === undefined) {
       this.guard.snapshotEnded();
       member.emit({ type: 'snapshot', stage: 'failed', meta });
@@ -265,16 +274,22 @@ export class Snapshots<M> {
           return;
         }
         this.taking = undefined;
-        this.guard.snapshotEnded(result.bytes);
-        this.coreLimits.tailBytes = member.options.limits.core.tailBytes;
-        this.settleShare(result.index);
-        if (this.calls.written(result.index) || this.guard.isTight) this.coreLimits.tailBytes = 0;
-        this.known.set(result.id, result);
-        member.counters.snapshotsTaken += 1;
-        member.emit({ type: 'snapshot', stage: 'taken', meta: result });
-        member.step({ type: 'snapshotTaken', meta: result });
+        this.taken(result);
       }),
     );
+  }
+
+  /** Tells the core of a durable snapshot, which it then marks. */
+  taken(meta: SnapshotMeta): void {
+    const { member } = this;
+    this.guard.snapshotEnded(meta.bytes);
+    this.coreLimits.tailBytes = member.options.limits.core.tailBytes;
+    this.settleShare(meta.index);
+    if (this.calls.written(meta.index) || this.guard.isTight) this.coreLimits.tailBytes = 0;
+    this.known.set(meta.id, meta);
+    member.counters.snapshotsTaken += 1;
+    member.emit({ type: 'snapshot', stage: 'taken', meta });
+    member.step({ type: 'snapshotTaken', meta });
   }
 
   /** On a node: frees the slot, and accounts for the entries that stay in the journal besides a new snapshot at `index`. */
@@ -340,7 +355,7 @@ export class Snapshots<M> {
     // Cancel any restore of an older snapshot, which could otherwise finish later and overwrite the newer state.
     this.restore?.cancel();
     this.restoring = meta;
-    this.restore = new SnapshotRestore(this.member, meta, 'received', (state) => {
+    this.restore = new SnapshotRestore(this.member, meta, { origin: 'received', checkpoints: this.checkpoints }, (state) => {
       this.restoring = undefined;
       this.restore = undefined;
       this.apply.restored(meta.index, state);

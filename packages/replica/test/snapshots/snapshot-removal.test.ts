@@ -31,7 +31,7 @@ class Scenario {
       now: () => this.nowMs,
       post: (task: () => void) => task(),
       roster: { config: { learners: [] } },
-      options: { storage: { snapshots: files }, host, limits, snapshotCount: 10 },
+      options: { stateMachine: {}, storage: { snapshots: files }, host, limits, snapshotCount: 10 },
     } as unknown as Member<object>;
     this.snapshots = new Snapshots(member, { applied: 1000 } as Apply<object>);
     const links = { peerOf: () => 2, sendRuntime: () => {} } as unknown as Links<object>;

@@ -1,5 +1,6 @@
 import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
+import { isCheckpointId } from '@quorate/interface/internal';
 import { headerBytes } from '../format/batch-format.ts';
 import { loop } from '../io/loop.ts';
 import type { Done } from '../io/whole-file.ts';
@@ -52,6 +53,8 @@ export function snapshotTargets(
         store.close();
         if (!isFailure(chunk)) return done();
         const isMissing = chunk.code === 'E_DISK_MISSING';
+        // The bytes of a member's own checkpoint are in its state machine's engine.
+        if (isMissing && isCheckpointId(meta.id)) return done();
         done(isMissing ? failure('E_SNAP_MISSING', `the snapshot ${path} is missing. ${lostDataAdvice}`, 65) : chunk);
       }),
     );

@@ -1,0 +1,197 @@
+import { failure, isFailure } from '@quorate/interface';
+import type { Checkpoint, DurableState, Failure, Index, SnapshotMeta } from '@quorate/interface';
+import { checkpointPrefix } from '@quorate/interface/internal';
+import type { Apply } from '../apply/apply.ts';
+import type { Member } from '../member.ts';
+import { MemberStop } from '../member-stop.ts';
+import { replicaStateOf } from '../snapshots/replica-state-of.ts';
+import { encodeReplicaState, snapshotTrailerBytes } from '../snapshots/snapshot-format.ts';
+import { CheckpointExports } from './checkpoint-exports.ts';
+import { encodeHead } from './checkpoint-head.ts';
+import { Engine } from './engine.ts';
+import { ownerOf } from './engine-start.ts';
+import type { StartingHead } from './engine-start.ts';
+import type { StoredCheckpoint } from './stored-checkpoint.ts';
+
+/** Changes wait at most this long for a checkpoint, so that an idle member has nothing to replay and no changes in memory. */
+const maxUnsavedMs = 30_000;
+
+/** What `Checkpoints` shares with the snapshots of a state in memory: the schedule, the ids, and the way to the journal's mark. */
+interface Marking {
+  readonly current: SnapshotMeta | undefined;
+  readonly calls: { readonly deadlineMs: number; written(index: Index): boolean };
+  readonly isBetweenCommands: boolean;
+  isDue(): boolean;
+  nextMeta(prefix: string): SnapshotMeta | undefined;
+  begun(index: Index): void;
+  taken(meta: SnapshotMeta): void;
+}
+
+/**
+ * Takes the checkpoints of a state on disk. To the core a checkpoint is a snapshot, whose bytes are produced only if somebody asks for them.
+ *
+ * The journal marks a checkpoint only after the engine has synced it, so the engine is never behind the mark. While a checkpoint is pinned,
+ * later ones are not marked. The core then keeps offering the pinned one and keeps the entries after it, however long a download takes.
+ */
+export class Checkpoints<M> {
+  readonly engine: Engine<M>;
+  readonly exports: CheckpointExports<M>;
+  /** The engine's checkpoint, unless a restored state is about to replace it. */
+  last: StoredCheckpoint | undefined;
+  /** True from the beginning of a checkpoint until its result is handled. */
+  isTaking = false;
+  /** False until the start has adopted or restored a state. */
+  hasState = false;
+  /** Continues a restore that waits for the engine. */
+  resume: (() => void) | undefined;
+  private readonly member: Member<M>;
+  private readonly apply: Apply<M>;
+  private readonly marking: Marking;
+  private unmarked: SnapshotMeta | undefined;
+  /** The position of the last checkpoint that was begun. The index is -1 after a restore, which the engine must be told to keep. */
+  private begun = { index: 0, ordinal: 0 };
+  private dueAtMs = Number.POSITIVE_INFINITY;
+
+  constructor(member: Member<M>, apply: Apply<M>, marking: Marking, durable: DurableState) {
+    this.member = member;
+    this.apply = apply;
+    this.marking = marking;
+    this.engine = new Engine(member, durable);
+    this.exports = new CheckpointExports(member, this.engine);
+  }
+
+  /** Continues from the checkpoint that the engine has at the start. */
+  adopt({ index, id, section, state }: StartingHead): void {
+    const { current } = this.marking;
+    const { ordinal, clusterMs, version } = state;
+    this.last = { index, section, ordinal, clusterMs, version, meta: current?.id === id ? current : undefined };
+    this.begun = { index, ordinal };
+    this.apply.restored(index, state);
+    this.member.memory.replaced(0);
+  }
+
+  /** Calls `begin` inside a turn, once the engine may be given a snapshot. */
+  beforeRestore(begin: () => void): void {
+    this.resume = undefined;
+    this.engine.whenIdle(() =>
+      this.member.post(() => {
+        this.exports.release();
+        this.last = this.unmarked = undefined;
+        this.begun = { index: -1, ordinal: 0 };
+        begin();
+      }),
+    );
+  }
+
+  pressure(): number {
+    return this.member.machine.pressure(this.engine.durable);
+  }
+
+  nextDeadlineMs(now: number): number {
+    return Math.min(this.dueAtMs > now ? this.dueAtMs : Number.POSITIVE_INFINITY, this.exports.deadlineMs);
+  }
+
+  /** Called once per turn. */
+  work(): void {
+    if (!this.engine.isOpen) return;
+    const { member, apply, marking, exports, resume } = this;
+    const pressure = this.pressure();
+    // Only a checkpoint relieves the engine, and none can begin in the middle of a command.
+    apply.isHeld = pressure >= 2 && !apply.midCommand && apply.applied > (this.last?.index ?? 0);
+    if (resume !== undefined && pressure < 2) {
+      this.resume = undefined;
+      member.post(resume);
+    }
+    if (!this.hasState) return;
+    const isFree = (): boolean => !this.isTaking && !exports.isOpening && !apply.paused && marking.isBetweenCommands;
+    exports.proceed(isFree() ? this.last : undefined, Number.isFinite(marking.calls.deadlineMs));
+    this.mark();
+    if (apply.ordinal !== this.begun.ordinal) this.dueAtMs = Math.min(this.dueAtMs, member.now() + maxUnsavedMs);
+    if (isFree() && this.isDue(pressure)) this.take();
+  }
+
+  /** Takes a last checkpoint if the member is healthy, and closes the engine. */
+  close(done: (failure?: Failure) => void): void {
+    const { member, apply, engine, exports } = this;
+    exports.giveUpAll();
+    engine.whenIdle(() => {
+      exports.release();
+      const isHealthy = member.state === 'stopping' && member.core !== undefined && member.machine.engineFailure === undefined;
+      if (!isHealthy || !this.marking.isBetweenCommands || apply.applied <= this.begun.index) return engine.close(done);
+      return this.store(undefined, (stored) => engine.close((problem) => done(isFailure(stored) ? stored : problem)));
+    });
+  }
+
+  private isDue(pressure: number): boolean {
+    const { last, apply, member } = this;
+    if (this.exports.needsCheckpoint(last)) return true;
+    // The marked checkpoint may be gone, and then peers need another to be offered.
+    if (last !== undefined && last.meta === undefined && this.canMark() && this.marking.nextMeta('') !== undefined) return true;
+    if (apply.applied <= this.begun.index) return false;
+    return this.begun.index < 0 || pressure >= 1 || member.now() >= this.dueAtMs || this.marking.isDue();
+  }
+
+  private canMark(): boolean {
+    return this.member.core !== undefined && this.apply.applied > (this.marking.current?.index ?? 0);
+  }
+
+  private take(): void {
+    const { member, marking } = this;
+    this.isTaking = true;
+    marking.begun(this.apply.applied);
+    this.store(this.canMark() ? marking.nextMeta(checkpointPrefix) : undefined, (stored) =>
+      member.post(() => {
+        if (isFailure(stored)) throw new MemberStop(stored);
+        this.isTaking = false;
+        this.last = stored;
+        if (stored.meta === undefined) return;
+        this.unmarked = stored.meta;
+        marking.calls.written(stored.index);
+        this.mark();
+      }),
+    );
+  }
+
+  private store(meta: SnapshotMeta | undefined, done: (stored: StoredCheckpoint | Failure) => void): void {
+    const { member, apply, engine } = this;
+    const { stateMachine, storage, host } = member.options;
+    const { applied: index } = apply;
+    const state = replicaStateOf(apply, member.versionInForce);
+    const section = encodeReplicaState(state);
+    const identity = member.identity as NonNullable<typeof member.identity>;
+    const head = encodeHead(
+      {
+        owner: ownerOf(identity, member.share !== undefined),
+        stateMachine: stateMachine.name,
+        id: meta?.id ?? '',
+        index,
+        incarnation: identity.incarnation,
+        sequence: storage.journal.sequence ?? 0,
+        section,
+      },
+      host.crc32,
+    );
+    const { ordinal, clusterMs, version } = state;
+    this.begun = { index, ordinal };
+    this.dueAtMs = Number.POSITIVE_INFINITY;
+    engine.call<Checkpoint | Failure>(
+      'checkpoint',
+      (finish) => engine.durable.checkpoint(head, finish),
+      (result) => {
+        if (isFailure(result)) return done(result);
+        if (!Number.isSafeInteger((result as Partial<Checkpoint> | undefined)?.bytes))
+          return done(failure('E_STATE_MACHINE', `a checkpoint of ${stateMachine.name} must end with { bytes }.`, 70));
+        const bytes = section.length + result.bytes + snapshotTrailerBytes;
+        const sized = meta && { ...meta, bytes, version: result.version ?? meta.version };
+        return done({ index, section, ordinal, clusterMs, version, meta: sized });
+      },
+    );
+  }
+
+  private mark(): void {
+    const { unmarked } = this;
+    if (unmarked === undefined || this.exports.pin !== undefined) return;
+    this.unmarked = undefined;
+    this.marking.taken(unmarked);
+  }
+}

@@ -1,0 +1,84 @@
+import { crc32 } from 'node:zlib';
+import { decodeText, isFailure } from '@quorate/interface';
+import type { ConsensusError } from '@quorate/interface';
+import { describe, expect, test } from 'vitest';
+import { ExportCursor } from '../../src/checkpoints/export-cursor.ts';
+import type { CapturedState } from '../../src/index.ts';
+import { snapshotResidue } from '../../src/snapshots/snapshot-format.ts';
+import { kinds } from '../fixtures/cluster.ts';
+import { durableCluster } from '../fixtures/durable-cluster.ts';
+
+describe.each(kinds)('exports over %s', (_name, kind) => {
+  test.each([[[]], [[3]], [[1, 2]]])('a member catches up during writes, with %j in memory', (inMemory: number[]) => {
+    const { cluster, write, machine } = durableCluster(kind, { snapshotCount: 5, limits: { snapshotChunkBytes: 512 } }, inMemory);
+    cluster.start().elected();
+    cluster.crash(3);
+    write(120, 'v'.repeat(50));
+    cluster.restart(3);
+    for (let i = 0; i < 200 && cluster.node(3).machine.restores === 0; i++) write(1);
+    expect(cluster.node(3).machine.restores).toBeGreaterThan(0);
+    cluster.level();
+    cluster.restart(3);
+    write(1);
+    cluster.level();
+    expect(cluster.node(3).machine.applied).toEqual(cluster.node(1).machine.applied);
+    cluster.world.pass(31_000);
+    expect([1, 2, 3].map((id) => machine(id).opened)).toEqual([0, 0, 0]);
+  });
+
+  test('a backup has all acknowledged commands, and holds back marks and later backups but no checkpoints', () => {
+    const { cluster, write, machine } = durableCluster(kind, { members: 1, snapshotCount: 5 });
+    const { replica } = cluster.start().elected();
+    const capture = (): CapturedState | ConsensusError => {
+      let result: CapturedState | ConsensusError | undefined;
+      replica.capture?.('linearizable', cluster.world.nowMs + 1000, (error, state) => (result = error ?? state));
+      cluster.world.until(() => result !== undefined, 'a backup');
+      return result!;
+    };
+    write(3);
+    const state = capture() as CapturedState;
+    write(40);
+    expect(capture()).toMatchObject({ code: 'E_NOT_READY' });
+    expect(machine(1).saved).toBeGreaterThan(20);
+    expect(replica.status().snapshot.index).toBe(state.index);
+    expect(JSON.parse(decodeText(state.next(1000)!)!).applied).toHaveLength(3);
+    state.close();
+    const later = capture() as CapturedState;
+    expect(later.ordinal).toBe(state.ordinal + 40);
+    expect(replica.status().snapshot.index).toBe(later.index);
+    later.close();
+    cluster.world.pass(1);
+    expect(machine(1).opened).toBe(0);
+  });
+});
+
+describe('an export cursor', () => {
+  const [section, state] = [Uint8Array.of(1, 2, 3), Uint8Array.from({ length: 300_000 }, (_, i) => i % 251)];
+  const total = section.length + state.length + 4;
+  function readerAt(size: number) {
+    let [position, now] = [0, 0];
+    const next = (max: number) => (position < state.length ? state.subarray(position, (position += max)) : undefined);
+    const cursor = new ExportCursor({ version: 1, next, close() {} }, section, size, { crc32, monotonicMs: () => ++now });
+    return (offset: number, maxBytes: number) => {
+      for (;;) {
+        const chunk = cursor.read({ id: '', offset, maxBytes, done() {} }, now + 1);
+        if (chunk !== undefined) return chunk;
+      }
+    };
+  }
+
+  test('resumes anywhere with the checksum of all bytes, and repeats the last chunk', () => {
+    const whole = readerAt(total)(0, total + 1) as Uint8Array;
+    expect([whole.length, crc32(whole)]).toEqual([total, snapshotResidue]);
+    for (const offset of [1, 3, 65_536, 200_001, total - 5, total - 1]) {
+      const read = readerAt(total);
+      const first = read(offset, 70_000) as Uint8Array;
+      expect(crc32(first)).toBe(crc32(whole.subarray(offset, offset + 70_000)));
+      expect(crc32(read(offset, 70_000) as Uint8Array)).toBe(crc32(first));
+    }
+  });
+
+  test.each([-70_000, -4, -1, 1])('fails if the size is off by %i', (error) => {
+    expect(isFailure(readerAt(total + error)(0, 2 * total))).toBe(true);
+  });
+});
