@@ -10,3 +10,4 @@ export { imageOfSalvaged, type SalvagedSpace } from './salvage/salvaged-space.ts
 export { SpaceSalvage, type Salvaged } from './salvage/space-salvage.ts';
 export { decodeReport, machinesOf } from './salvage/program-terms.ts';
 export { bytesOf, keyOf } from './keys.ts';
+export type { DatabaseBatch, DatabaseView, RecordDatabase } from './engine/record-database.ts';
