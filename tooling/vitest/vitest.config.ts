@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import process from 'node:process';
 import { defineConfig, mergeConfig, type ViteUserConfig } from 'vitest/config';
 import { root, workspaceFolders } from '../setup/repository.mjs';
+import { rocksdbPool } from './rocksdb-pool.ts';
 import { testSettings } from './test-settings.ts';
 
 const services = ['apps/health', 'apps/kv', 'apps/lock', 'apps/table', 'packages/server'];
@@ -10,7 +11,9 @@ const integration = ['apps/bench', 'apps/examples', 'tests/browser', 'tests/inte
 // All tests of the repository, in one run. `npm test -- --filter` passes the chosen packages in QUORATE_TEST_FOLDERS.
 export default defineConfig(({ mode }) => {
   const chosen = process.env['QUORATE_TEST_FOLDERS']?.split(',') ?? workspaceFolders();
-  const library = chosen.filter((folder) => ![...services, ...integration].includes(folder));
+  // `npm test` needs no second Node, so the engine's quick tests must not open a database.
+  const engine = mode === 'test' ? [] : ['packages/engine-rocksdb'];
+  const library = chosen.filter((folder) => ![...services, ...integration, ...engine].includes(folder));
   const project = (name: string, folders: readonly string[], test: ViteUserConfig['test']) => {
     const included = folders.filter((folder) => chosen.includes(folder));
     return mergeConfig(testSettings(mode, included), { root, test: { name, ...test } });
@@ -28,6 +31,7 @@ export default defineConfig(({ mode }) => {
         project('library', library, {}),
         project('integration', integration, timed),
         project('services', services, timed),
+        project('engine', engine, { ...timed, pool: rocksdbPool }),
       ],
     },
   };

@@ -58,6 +58,8 @@ export const software = {
   node20: () => own('QUORATE_TEST_NODE20') ?? node('20.20.2'),
   node22: () => own('QUORATE_TEST_NODE22') ?? node('22.22.3'),
   node24: () => own('QUORATE_TEST_NODE24') ?? node('24.16.0'),
+  // The binding of RocksDB declares ^22.18.0 || >=24.
+  nodeForRocksdb: () => (Number.parseInt(process.versions.node, 10) >= 24 ? process.execPath : software.node24()),
   bun: () => own('QUORATE_TEST_BUN') ?? npmProgram('bun', '1.5.0'),
   deno: () => own('QUORATE_TEST_DENO') ?? npmProgram('deno', '2.9.6'),
 };
