@@ -17,8 +17,8 @@ export interface Outcome {
 /** Runs a state machine as a replica does. */
 export class MachineDriver {
   readonly machine: StateMachine;
+  protected ordinal = 0;
   private readonly subject: StateMachineSubject;
-  private ordinal = 0;
 
   constructor(subject: StateMachineSubject) {
     this.subject = subject;

@@ -1,4 +1,5 @@
 import type { ConformanceCase } from '../conformance-case.ts';
+import { expectThat } from '../expectation.ts';
 import { applyCases } from './apply-cases.ts';
 import { snapshotCases } from './snapshot-cases.ts';
 import { stepCases } from './step-cases.ts';
@@ -6,7 +7,7 @@ import type { StateMachineCapability, StateMachineSubject } from './state-machin
 
 /**
  * Returns the conformance cases for a `StateMachine`. They check that it is deterministic and that a snapshot contains its whole
- * state.
+ * state. They fail for a state machine with `durable`, which `durableSuite` tests.
  *
  * @example
  * ```ts
@@ -21,6 +22,10 @@ export function stateMachineSuite(subject: StateMachineSubject): readonly Confor
     needs,
     skipReason: () => skipReason?.(subject),
     // `run` is async so that a failed check rejects its promise instead of throwing synchronously.
-    run: async () => check(subject),
+    run: async () => {
+      const advice = 'test a state on disk with durableSuite from @quorate/conformance/durable';
+      expectThat(subject.create().durable === undefined, `the state machine has no durable; ${advice}`);
+      check(subject);
+    },
   }));
 }
