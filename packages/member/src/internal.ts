@@ -5,3 +5,7 @@ export { repairSamples } from './repair/repair-samples.ts';
 export { SelfRepair } from './repair/self-repair.ts';
 export { isStackOverflow, tryWithLessStack } from './state/memory/stack-trial.ts';
 export { callOptionNames, reportIgnoredOptions, warnOfUnknown } from './options/ignored-options.ts';
+export { callEngine } from './engine/call-engine.ts';
+export { engineResult } from './engine/engine-result.ts';
+export { readingContext } from './engine/reading-context.ts';
+export type { OpenedEngine } from './engine/reading-context.ts';

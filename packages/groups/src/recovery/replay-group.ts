@@ -1,6 +1,7 @@
 import { crc32, failure, invariant, InvariantViolation, isFailure } from '@quorate/interface';
 import type { ApplySink, Failure, Index, StateMachine } from '@quorate/interface';
-import { envelopeKinds, EnvelopeReader, SnapshotDecoder } from '@quorate/replica/internal';
+import { committedUpTo, envelopeKinds, EnvelopeReader, SnapshotDecoder } from '@quorate/replica/internal';
+import type { StartingHead } from '@quorate/replica/internal';
 import { thrown, waitFor } from './coroutine.ts';
 import type { Coroutine } from './coroutine.ts';
 import { mergeLogs, readLog } from './stored-log.ts';
@@ -9,6 +10,7 @@ import type { StoredLog, StoredReplica } from './stored-log.ts';
 /** What {@link replayGroup} needs besides the replicas. */
 export interface ReplayOptions {
   readonly protocol: string;
+  /** It keeps its state in memory, even if that comes from a replica's engine. */
   readonly machine: StateMachine;
   readonly warn: (text: string) => void;
   /** Called once the machine has its snapshot, if there is one, with the commands that it covers and that a log still has. */
@@ -25,17 +27,21 @@ export interface Replay {
 
 type Position = Record<'index' | 'ordinal' | 'clusterMs' | 'wallMs' | 'tenure' | 'version', number>;
 
+/** A log, with the checkpoint of its engine if that can be used. */
+type Survivor = StoredLog & { readonly head?: StartingHead };
+
 const readBytes = 1024 * 1024;
 const noCaller: ApplySink = { awaited: false, reply() {}, emit() {} };
 
 /**
- * Brings a new state machine as far as the stopped replicas of a group can: from the newest snapshot up to the first entry that all of them
+ * Brings a new state machine as far as the stopped replicas of a group can: from the newest snapshot or checkpoint up to the first entry that all of them
  * lack. What follows such a hole may depend on it. Throws `E_VERSION` if the machine or this release is too old.
  */
 export function* replayGroup(replicas: readonly StoredReplica[], options: ReplayOptions): Coroutine<Replay> {
   const { machine, warn } = options;
-  const logs: StoredLog[] = [];
-  for (const replica of replicas) logs.push(yield* readLog(replica, warn));
+  invariant(machine.durable === undefined, 'a replay must not write to an engine');
+  const logs: Survivor[] = [];
+  for (const replica of replicas) logs.push(yield* withCheckpoint(yield* readLog(replica, warn), warn));
   const entryAt = mergeLogs(logs, options.protocol);
   const position = yield* restoreNewest(logs, options);
   const reader = new EnvelopeReader();
@@ -86,9 +92,31 @@ function activate(machine: StateMachine, version: number): void {
   machine.versionActivated?.(version);
 }
 
-function* restoreNewest(logs: readonly StoredLog[], { machine, warn }: ReplayOptions): Coroutine<Position> {
-  const indexOf = ({ recovered }: StoredLog): Index => recovered.snapshot?.index ?? 0;
-  for (const { node, snapshots, recovered } of logs.toSorted((a, b) => indexOf(b) - indexOf(a))) {
+function* withCheckpoint(log: StoredLog, warn: ReplayOptions['warn']): Coroutine<Survivor> {
+  const head = log.engine && (yield* log.engine.head(log));
+  if (head === undefined) return log;
+  if (!isFailure(head)) return { ...log, head, recovered: committedUpTo(log.recovered, head.index) };
+  if (head.code === 'E_VERSION') throw tooOld(`the engine of ${log.node} was written by a newer program`);
+  warn(unusable(log.node, head));
+  return log;
+}
+
+function unusable(node: string, { code, text }: Failure): string {
+  return `${node} has an engine that cannot be used (${code}: ${text.split('. ')[0]})`;
+}
+
+function* restoreNewest(logs: readonly Survivor[], { machine, warn }: ReplayOptions): Coroutine<Position> {
+  const indexOf = ({ recovered, head }: Survivor): Index => (head ?? recovered.snapshot)?.index ?? 0;
+  for (const { node, snapshots, recovered, head, engine } of logs.toSorted((a, b) => indexOf(b) - indexOf(a))) {
+    if (head !== undefined && engine !== undefined) {
+      const problem = yield* engine.copyTo(machine);
+      if (problem === undefined) {
+        activate(machine, head.state.version);
+        return positionOf(head.index, head.state);
+      }
+      warn(unusable(node, problem));
+      continue;
+    }
     const meta = recovered.snapshot;
     if (meta === undefined) break;
     const chunks: Uint8Array[] = [];
@@ -102,14 +130,17 @@ function* restoreNewest(logs: readonly StoredLog[], { machine, warn }: ReplayOpt
       warn(`${node} has a snapshot that cannot be read`);
       continue;
     }
-    const { ordinal, clusterMs, wallMs, tenure, version } = decoder.state;
-    activate(machine, version);
+    activate(machine, decoder.state.version);
     const sink = machine.restore(meta.version);
     for (const chunk of chunks) sink.write(chunk);
     sink.finish();
-    return { index: meta.index, ordinal, clusterMs, wallMs, tenure, version };
+    return positionOf(meta.index, decoder.state);
   }
   return { index: 0, ordinal: 0, clusterMs: 0, wallMs: 0, tenure: 0, version: 1 };
+}
+
+function positionOf(index: Index, { ordinal, clusterMs, wallMs, tenure, version }: Omit<Position, 'index'>): Position {
+  return { index, ordinal, clusterMs, wallMs, tenure, version };
 }
 
 function tooOld(cause: string): Error {

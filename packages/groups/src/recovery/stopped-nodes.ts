@@ -1,5 +1,14 @@
 import { failure, isFailure } from '@quorate/interface';
-import type { Failure, Identity, MemberId, Recovered, ReplicaStorage, SharedStorage, StoredMember } from '@quorate/interface';
+import type {
+  Failure,
+  Identity,
+  MemberId,
+  Recovered,
+  ReplicaStorage,
+  SharedStorage,
+  StateMachine,
+  StoredMember,
+} from '@quorate/interface';
 import { DirectoryMachine } from '../directory/directory-machine.ts';
 import type { DirectoryView } from '../directory/records.ts';
 import type { GroupId } from '../identifiers.ts';
@@ -9,6 +18,7 @@ import { thrown, waitFor } from './coroutine.ts';
 import type { Coroutine } from './coroutine.ts';
 import { replayGroup } from './replay-group.ts';
 import type { Replay, ReplayOptions } from './replay-group.ts';
+import { StoppedEngine } from './stopped-engine.ts';
 import type { StoredReplica } from './stored-log.ts';
 
 /** The storage of a stopped node, which is not open. Opening it writes, so it must be a copy or keep its changes in memory. */
@@ -20,6 +30,9 @@ export interface StoppedNode {
 
 interface Held {
   readonly node: string;
+  readonly path: string;
+  /** The node's. */
+  readonly identity: Identity;
   readonly storage: SharedStorage;
   readonly description: ReplicaDescription;
 }
@@ -51,20 +64,25 @@ export class StoppedNodes {
     throw thrown(failure('E_DATA_DAMAGED', text, 65));
   }
 
-  /** Replays a group into a new state machine. Returns undefined if no node has a replica of it. */
+  /**
+   * Replays a group into a new state machine. Returns undefined if no node has a replica of it. `machineAt` returns a state machine
+   * as the node with that `path` creates it. If that has `durable`, its checkpoint is exported into `machine`, and its engine is not changed.
+   */
   *replay(
     { id, name }: { readonly id: GroupId; readonly name: string },
-    options: Pick<ReplayOptions, 'machine' | 'onRestored'>,
+    options: Pick<ReplayOptions, 'machine' | 'onRestored'> & { readonly machineAt?: (path: string) => StateMachine | undefined },
   ): Coroutine<(Replay & { readonly nodes: readonly string[] }) | undefined> {
     const warn = (text: string): void => void this.warnings.push(`${name}: ${text}`);
     const replicas: StoredReplica[] = [];
-    for (const { node, storage, description } of this.held.get(id) ?? []) {
+    for (const { node, path, identity, storage, description } of this.held.get(id) ?? []) {
       const written = description.stateMachine.name;
       if (written !== options.machine.name)
         throw thrown(failure('E_SERVICE', `${name} holds ${written}, not ${options.machine.name}. Use the nodes' program.`, 78));
       const replica = yield* openReplica(node, storage.storageOf(description.member));
+      const own = options.machineAt?.(path);
+      const owner = { ...identity, clusterId: `${identity.clusterId}/${id}`, member: description.member };
       if (isFailure(replica)) warn(`the replica of ${node} cannot be read (${replica.code})`);
-      else replicas.push(replica);
+      else replicas.push({ ...replica, engine: own?.durable && new StoppedEngine(own, own.durable, owner) });
     }
     if (replicas.length === 0) return undefined;
     const replay = yield* replayGroup(replicas, { ...options, protocol: this.protocol, warn });
@@ -105,7 +123,10 @@ export class StoppedNodes {
     const directory = must(yield* openReplica(owner.name, storage));
     for (const stored of storage.replicas()) {
       const description = must(decodeDescription(stored));
-      this.held.set(description.group, [...(this.held.get(description.group) ?? []), { node: owner.name, storage, description }]);
+      this.held.set(description.group, [
+        ...(this.held.get(description.group) ?? []),
+        { node: owner.name, path, identity, storage, description },
+      ]);
     }
     return directory;
   }

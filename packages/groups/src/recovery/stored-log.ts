@@ -2,11 +2,13 @@ import { compareEpochs, isFailure, lastOf, payloadOf } from '@quorate/interface'
 import type { Epoch, Index, Recovered, ReplicaStorage } from '@quorate/interface';
 import { waitFor } from './coroutine.ts';
 import type { Coroutine } from './coroutine.ts';
+import type { StoppedEngine } from './stopped-engine.ts';
 
 /** A replica on a stopped node, whose journal is open. */
 export interface StoredReplica extends ReplicaStorage {
   readonly node: string;
   readonly recovered: Recovered;
+  readonly engine?: StoppedEngine | undefined;
 }
 
 /** An entry of a log. Only commands have an `envelope`. */

@@ -1,13 +1,15 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { failure, invariant, isFailure } from '@quorate/interface';
 import type { Failure, MemberId, StateMachine, Storage } from '@quorate/interface';
+import { callEngine } from '@quorate/member/internal';
 import { createReplica } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
+import { engineKey } from '@quorate/replica/internal';
 import { parseReplicaUrl, replicaUrl } from '../identifiers.ts';
 import type { NodeId } from '../identifiers.ts';
 import { hostedReplicaLimits } from '../limits/node-limits.ts';
 import type { HostingContext } from '../node/hosting-context.ts';
-import { machineFor } from './create-machine.ts';
+import { createMachine, machineFor } from './create-machine.ts';
 import type { ReplicaDescription } from './replica-description.ts';
 import { replicaStorage } from './replica-storage.ts';
 import { VersionLimit } from './version-limit.ts';
@@ -40,6 +42,8 @@ export class HostedReplica {
   /** True if the group is new, and the placer has chosen this replica to lead it. */
   isFirstLeader = false;
   private releaseMemory: (() => void) | undefined;
+  /** While the engine is being cleared, the calls of `stop` that wait for that. */
+  private afterClearing: (() => void)[] | undefined;
   private readonly context: HostingContext;
   private readonly versionLimit: VersionLimit;
   private readonly notify: (hosted: HostedReplica, event: HostedEvent) => void;
@@ -84,6 +88,7 @@ export class HostedReplica {
   /** Stops the replica for good, and closes its journal. */
   stop(options: StopOptions, done: () => void): void {
     this.mayStart = false;
+    if (this.afterClearing !== undefined) return void this.afterClearing.push(done);
     if (this.replica === undefined) return done();
     if (this.state === 'starting' || this.state === 'running') this.state = 'stopping';
     // A failure during the shutdown also arrives as a `fatal` event, which reports it.
@@ -93,6 +98,22 @@ export class HostedReplica {
       if (this.state === 'stopping') this.state = 'closed';
       return done();
     });
+  }
+
+  /** Deletes what the state machine keeps on disk for this replica, which must have stopped. */
+  clearEngine(done: (failure?: Failure) => void): void {
+    const machine = this.machine ?? createMachine(this.context.options, this.description);
+    const durable = isFailure(machine) ? undefined : machine.durable;
+    if (durable === undefined) return done();
+    const waiting: (() => void)[] = (this.afterClearing = []);
+    return callEngine<Failure | undefined>(
+      (cleared) => durable.clear(engineKey(this.member, true), cleared),
+      (problem) => {
+        this.afterClearing = undefined;
+        done(problem);
+        for (const resume of waiting) resume();
+      },
+    );
   }
 
   /** Marks the replica as failed. The other replicas of the node go on. */

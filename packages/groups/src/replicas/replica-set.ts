@@ -225,8 +225,11 @@ export class ReplicaSet {
     this.busy.add(hosted);
     hosted.stop({ handOver: false, deadlineMs: 0 }, () => {
       // A node that is stopping closes its storage next, and drops the replica after its restart.
-      if (this.unstored.delete(hosted) || this.isStopped) forget();
-      else storage.dropReplica(hosted.member, directory.ordinal, forget);
+      if (this.unstored.delete(hosted) || this.isStopped) return forget();
+      // The engine goes first: after a crash or a failure, only the stored replica tells the next start that there is data to delete.
+      return hosted.clearEngine((problem) =>
+        problem !== undefined || this.isStopped ? forget(problem) : storage.dropReplica(hosted.member, directory.ordinal, forget),
+      );
     });
   }
 }

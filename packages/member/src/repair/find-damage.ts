@@ -1,6 +1,13 @@
 import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
-import type { ExpectedIdentity, Failure, Recovered, SnapshotMeta, Storage } from '@quorate/interface';
+import type { ExpectedIdentity, Failure, Identity, Recovered, SnapshotMeta, StateMachine, Storage } from '@quorate/interface';
+import { isCheckpointId } from '@quorate/interface/internal';
+import { engineKey, engineStart } from '@quorate/replica/internal';
 import { withOpenStorage } from '../bootstrap/stored-member.ts';
+import { engineResult } from '../engine/engine-result.ts';
+import { readingContext } from '../engine/reading-context.ts';
+import type { OpenedEngine } from '../engine/reading-context.ts';
+
+type Machine = Pick<StateMachine, 'name' | 'version' | 'durable'>;
 
 const chunkBytes = 1_048_576;
 
@@ -8,27 +15,59 @@ const chunkBytes = 1_048_576;
  * Reads what a start would read, and returns the first failure. A start that fails has used up the program's transport and state machine, so
  * an embedded member must find damage before it.
  */
-export async function findDamage(storage: Storage, expected: ExpectedIdentity): Promise<Failure | undefined> {
-  const result = await withOpenStorage(storage, expected, async () => {
+export async function findDamage(storage: Storage, expected: ExpectedIdentity, machine: Machine): Promise<Failure | undefined> {
+  const result = await withOpenStorage(storage, expected, async (identity) => {
     const recovered = await new Promise<Recovered | Failure>((resolve) => storage.journal.open(resolve));
     if (isFailure(recovered)) return recovered;
     if (recovered.damaged.length > 0) return failure('E_DATA_DAMAGED', `the journal has corrupt entries. ${lostDataAdvice}`, 65);
     const lives = await new Promise((resolve) => (storage.readLives ? storage.readLives(resolve) : resolve(undefined)));
-    return isFailure(lives) ? lives : recovered.snapshot && snapshotDamage(storage, recovered.snapshot);
+    return isFailure(lives) ? lives : stateDamage(storage, identity, recovered, machine);
   });
   return isFailure(result) ? result : undefined;
 }
 
+async function stateDamage(
+  storage: Storage,
+  identity: Identity,
+  recovered: Recovered,
+  stateMachine: Machine,
+): Promise<Failure | undefined> {
+  const { durable } = stateMachine;
+  const marked = recovered.snapshot;
+  const listed = await new Promise<readonly SnapshotMeta[] | Failure>((resolve) => storage.snapshots.list(resolve));
+  if (isFailure(listed)) return listed;
+  const hasFile = listed.some(({ id }) => id === marked?.id);
+  if (durable !== undefined) {
+    const found = await engineResult<OpenedEngine>((done) =>
+      durable.open(readingContext(engineKey(identity.member, false)), done),
+    );
+    const unclosed = isFailure(found) ? undefined : await engineResult((done) => durable.close(done));
+    const head = engineStart(found, {
+      identity,
+      isOnNode: false,
+      stateMachine,
+      recovered,
+      sequence: storage.journal.sequence,
+      hasFile,
+    });
+    if (head !== undefined || unclosed !== undefined) return isFailure(head) ? head : unclosed;
+  }
+  // A program that has lost its engine is no damage. The start says what is wrong.
+  if (marked === undefined || (!hasFile && isCheckpointId(marked.id, identity.member))) return undefined;
+  return snapshotDamage(storage, marked, hasFile);
+}
+
 /** The store verifies what it reads. */
-async function snapshotDamage({ snapshots }: Storage, { id, bytes }: SnapshotMeta): Promise<Failure | undefined> {
+async function snapshotDamage(
+  { snapshots }: Storage,
+  { id, bytes }: SnapshotMeta,
+  isListed: boolean,
+): Promise<Failure | undefined> {
   const missing = failure(
     'E_SNAP_MISSING',
     `snapshot ${id}, which the journal continues from, is missing. ${lostDataAdvice}`,
     65,
   );
-  const listed = await new Promise<readonly SnapshotMeta[] | Failure>((resolve) => snapshots.list(resolve));
-  if (isFailure(listed)) return listed;
-  const isListed = listed.some((meta) => meta.id === id);
   for (let offset = 0; offset < bytes; offset += chunkBytes) {
     const chunk = await new Promise<Uint8Array | Failure>((resolve) => snapshots.read(id, offset, chunkBytes, resolve));
     if (isFailure(chunk)) return isListed || chunk.code === 'E_SNAP_DAMAGED' || chunk.code === 'E_VERSION' ? chunk : missing;

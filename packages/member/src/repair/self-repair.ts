@@ -1,12 +1,14 @@
 import { failure, invariant, isFailure } from '@quorate/interface';
 import type { Config, CoreKind, Failure, RepairRecord, StateMachine, Transport } from '@quorate/interface';
 import { advice } from '@quorate/interface/internal';
+import { engineKey } from '@quorate/replica/internal';
 import type { RepairCheck, RepairHandler } from '@quorate/replica/internal';
 import { withAsker } from '../bootstrap/ask-to-join.ts';
 import type { AssignedIdentity } from '../bootstrap/join-cluster.ts';
 import type { IdentityRequest } from '../bootstrap/member-identity.ts';
 import { newDiskId } from '../bootstrap/member-ids.ts';
 import { readStored, unsupported } from '../bootstrap/stored-member.ts';
+import { engineResult } from '../engine/engine-result.ts';
 import { askForRepair } from './ask-for-repair.ts';
 import { findDamage } from './find-damage.ts';
 import { RepairGrants, tooSoon } from './repair-grants.ts';
@@ -19,7 +21,7 @@ export interface RepairSetup {
   readonly options: true | SelfRepairOptions;
   readonly core: Pick<CoreKind<never>, 'protocol' | 'formatVersion' | 'abilities'>;
   readonly service: string;
-  readonly stateMachine: Pick<StateMachine, 'name' | 'version'>;
+  readonly stateMachine: Pick<StateMachine, 'name' | 'version' | 'durable'>;
   /** Creates a transport that only dials. */
   readonly dial: () => Promise<Transport | Failure>;
   readonly check?: RepairCheck | undefined;
@@ -30,7 +32,7 @@ type Pending = NonNullable<RepairRecord['pending']>;
 
 /**
  * The self-repair of one start of a member. Each step is durable before the next: the damage is recorded, so that the old id does not start
- * again; the cluster commits a learner in its place; the old data is set aside; and the new identity is recorded. After a crash the member asks
+ * again; the cluster commits a learner in its place; the old data is set aside, and the engine cleared; and the new identity is recorded. After a crash the member asks
  * again, gets the same learner, and goes on.
  */
 export class SelfRepair {
@@ -139,15 +141,8 @@ export class SelfRepair {
     const { core, service, stateMachine } = this.setup;
     const { protocol, formatVersion } = core;
     const machine = { service, name: stateMachine.name };
-    return findDamage(this.request.storage, {
-      clusterId,
-      member,
-      name,
-      protocol,
-      formatVersion,
-      machine,
-      newDiskId: newDiskId(this.request.host),
-    });
+    const expected = { clusterId, member, name, protocol, formatVersion, machine, newDiskId: newDiskId(this.request.host) };
+    return findDamage(this.request.storage, expected, stateMachine);
   }
 
   private async repair(pending: Pending, urls: readonly string[]): Promise<Failure | undefined> {
@@ -185,6 +180,9 @@ export class SelfRepair {
 
   private async adopt(assigned: AssignedIdentity): Promise<Failure | undefined> {
     const { storage, host, report } = this.request;
+    const { durable } = this.setup.stateMachine;
+    const uncleared = durable && (await engineResult((done) => durable.clear(engineKey(assigned.self, false), done)));
+    if (uncleared !== undefined) return uncleared;
     const peerUrls = this.othersIn(assigned.genesis.members);
     this.record = { count: this.record.count + 1, lastAtMs: host.wallMs(), peerUrls, assigned };
     const problem = await writeRepairRecord(storage, this.record);

@@ -29,7 +29,7 @@ export async function prepareRepair(
   const repair = new SelfRepair(request, {
     ...parts,
     options: selfRepair,
-    // Only a request needs the name and version, which do not depend on the identity.
+    // Only a repair needs the name, the version and the engine, which do not depend on the identity.
     get stateMachine() {
       const ids = { self: memberId(token, request), clusterId: clusterIdOf(token, cluster), genesis: genesisOf(token, cluster) };
       return createStateMachine({ name, peerUrls, addresses: new Map(), ...ids });

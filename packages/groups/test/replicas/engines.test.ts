@@ -1,0 +1,69 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { decodeText, failure } from '@quorate/interface';
+import type { DurableState, StateMachine } from '@quorate/interface';
+import { memorySharedStorage } from '@quorate/storage-memory';
+import { webHost } from '../../../host/src/index.ts';
+import { expect, it, onTestFinished } from 'vitest';
+import { durableNotes, keysIn } from '../../../../tests/support/durable-notes.ts';
+import { runCoroutine, StoppedNodes } from '../../src/internal.ts';
+import { notes, stored, write } from '../recovery/notes.ts';
+import { TestCluster } from '../support/cluster.ts';
+
+const names = ['n1', 'n2', 'n3'];
+
+async function setUp() {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-engines-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const machinesOf = (name: string, changes: Partial<DurableState> = {}) => ({
+    notes(): StateMachine {
+      const machine = durableNotes(join(folder, name));
+      Object.assign(machine.durable, changes);
+      return machine;
+    },
+  });
+  const nodes = Object.fromEntries(names.map((name) => [name, { machines: machinesOf(name) }]));
+  const cluster = await TestCluster.start<{ notes: typeof notes }>({ nodes });
+  await cluster.run(cluster.node('n1').createGroup('g', { machine: 'notes' }));
+  await write(cluster, 'n1', 'a');
+  await cluster.until(() => cluster.holders('g').length === 3);
+  return { cluster, folder, machinesOf, keys: (name: string) => keysIn(join(folder, name)) };
+}
+
+it('clears the engine of a dropped replica, even one that has failed, has not started, or could not be cleared at first', async () => {
+  const { cluster, folder, machinesOf, keys } = await setUp();
+  for (const name of ['n2', 'n3']) await cluster.close(name);
+  writeFileSync(join(folder, 'n2', keys('n2').join()), 'garbage');
+  await cluster.restart('n2');
+  await cluster.restart('n3', { machines: machinesOf('n3', { clear: (_key, done) => done(failure('E_IO', 'no way.', 74)) }) });
+  await cluster.until(() => JSON.stringify(cluster.get('n2').events).includes('is corrupt'));
+  await cluster.run(cluster.node('n1').dropGroup('g'));
+  await cluster.until(() => JSON.stringify(cluster.get('n3').events).includes('cannot delete a replica: no way'));
+  expect(stored(cluster, 'n3')).toHaveLength(1);
+  await cluster.close('n3');
+  await cluster.restart('n3');
+  await cluster.until(() => names.every((name) => stored(cluster, name).length === 0));
+  expect(names.flatMap(keys)).toEqual([]);
+});
+
+it('replays a stopped group from the newest checkpoint that can be read, and the entries after it', async () => {
+  const { cluster, folder, machinesOf, keys } = await setUp();
+  await cluster.advance(31_000);
+  await write(cluster, 'n1', 'b');
+  await cluster.advance(200);
+  await cluster.close('n1');
+  await write(cluster, 'n2', 'c');
+  for (const name of ['n2', 'n3']) cluster.crash(name);
+  writeFileSync(join(folder, 'n2', keys('n2').join()), 'garbage');
+  const [nodes, machine] = [new StoppedNodes(), notes()];
+  const storageOf = (name: string) => memorySharedStorage({ host: webHost(), medium: cluster.machine(name).medium });
+  function* replay() {
+    const directory = yield* nodes.open(names.map((path) => ({ path, storage: storageOf(path) })));
+    const machineAt = (path: string) => machinesOf(path, { checkpoint: () => expect.unreachable() }).notes();
+    for (const group of directory.groups.values()) yield* nodes.replay(group, { machine, machineAt });
+  }
+  expect(await new Promise((resolve) => runCoroutine(replay(), resolve))).toBeUndefined();
+  expect(decodeText(machine.query(new Uint8Array(0)))).toBe('a,b,c');
+  expect(nodes.warnings).toEqual([expect.stringContaining('n2 has an engine that cannot be used (E_DATA_DAMAGED')]);
+});
