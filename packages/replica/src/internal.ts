@@ -13,6 +13,7 @@ export { targetRoleOf } from './membership/steps.ts';
 export { announcedRules, preferenceProblems } from './membership/announced-options.ts';
 export { singleVoterKind } from './backup/initial-snapshot-mark.ts';
 export { defaultScrubIntervalMs } from './replica-options.ts';
-export { engineKey, engineStart } from './checkpoints/engine-start.ts';
+export { committedUpTo, engineKey, engineStart } from './checkpoints/engine-start.ts';
+export type { StartingHead } from './checkpoints/engine-start.ts';
 export { envelopeKinds, EnvelopeReader } from './apply/envelope.ts';
 export { SnapshotDecoder } from './snapshots/snapshot-format.ts';
