@@ -22,6 +22,7 @@ const declarations = [
 export function wireFormatSource() {
   const modules = new Map();
   for (const name of ['reader_buffer', 'writer_buffer']) collect(name, modules);
+  modules.set('util/minimal', withoutUnusedHelpers(modules));
   const { version } = JSON.parse(read('package.json'));
   const types = read('index.d.ts');
   return `// @ts-nocheck
@@ -30,7 +31,6 @@ export function wireFormatSource() {
 
 ${read('LICENSE').trim()}
 */
-import importedLong from 'long';
 
 declare namespace protobuf {
 ${declarations.map((head) => declarationOf(head, types)).join('\n')}
@@ -50,9 +50,14 @@ export const Reader: typeof protobuf.Reader = load('reader');
 export type Writer = protobuf.Writer;
 export const Writer: typeof protobuf.Writer = load('writer');
 
-load('util/longbits')._configure(load('util/minimal').Long);
+/** Sets the class that protobufjs's own 64-bit methods return and parse with. The codecs use none of those. */
+export function useLong(Long: unknown): void {
+  load('util/longbits')._configure((load('util/minimal').Long = Long));
+  Reader._configure(load('reader_buffer'));
+}
+
 Writer._configure(load('writer_buffer'));
-Reader._configure(load('reader_buffer'));
+useLong(undefined);
 `;
 }
 
@@ -62,14 +67,24 @@ function collect(name, modules) {
   modules.set(name, '');
   const code = read(`src/${name}.js`)
     .replaceAll(/^[ \t]*\/\*\*[^]*?\*\/\r?\n/gmu, '')
+    // Every runtime has typed arrays, and a minifier can then drop the code that does without them.
+    .replaceAll(/typeof Float\d+Array !== "undefined"/gu, 'true')
     .replaceAll(/\brequire\("([^"]+)"\)/gu, (_call, path) => {
-      if (path === 'long') return 'importedLong';
+      if (path === 'long') return 'undefined';
       const required = posix.join(posix.dirname(name), path);
       if (unused.has(required)) return 'undefined';
       collect(required, modules);
       return `load('${required}')`;
     });
   modules.set(name, code);
+}
+
+/** Returns `util/minimal` without the helpers that only protobufjs's reflection and generated code use. */
+function withoutUnusedHelpers(modules) {
+  const all = [...modules.values()].join('\n');
+  const isUsed = (name) => all.split(new RegExp(`\\butil\\.${name}\\b`, 'u')).length > 2;
+  const assignment = /^util\.(\w+) = (?:.*;(?: \/\/.*)?$|(?:function|\{)[^]*?^\};)/gmu;
+  return modules.get('util/minimal').replaceAll(assignment, (statement, name) => (isUsed(name) ? statement : ''));
 }
 
 function declarationOf(head, types) {

@@ -207,3 +207,8 @@ test('a server can read and write fields directly, without objects', () => {
     [24, 7],
   ]);
 });
+
+test("protobufjs's own 64-bit methods lose no precision", () => {
+  const bytes = createWriter().uint64('18446744073709551615').finish();
+  expect(new ProtobufReader(bytes).uint64()).toMatchObject({ low: -1, high: -1, unsigned: true });
+});
