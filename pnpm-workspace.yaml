@@ -10,9 +10,12 @@ linkWorkspacePackages: false
 strictDepBuilds: true
 allowBuilds:
   better-sqlite3: false
+  msgpackr-extract: false
   zeromq: false
   protobufjs: false
 minimumReleaseAge: 4320
+# pnpm skips optional packages whose `engines` exclude this version. So RocksDB's binding is installed under Node 20 too, for tests on a newer one.
+nodeVersion: 24.16.0
 
 # TypeDoc needs the compiler API of TypeScript 6, so it gets its own copy. The build uses the catalog's version.
 overrides:
@@ -22,6 +25,7 @@ catalog:
   '@arethetypeswrong/core': 0.18.5
   '@changesets/cli': 2.31.1
   '@grafana/schema': 13.2.3
+  '@harperfast/rocksdb-js': 2.15.0
   '@noble/hashes': 2.5.1
   '@node-rs/crc32': 1.10.8
   '@seriousme/openapi-schema-validator': 2.11.0
@@ -75,6 +79,7 @@ catalog:
 publicHoistPattern:
   - '@changesets/cli'
   - '@quorate/bench'
+  - '@quorate/engine-rocksdb'
   - '@quorate/health'
   - '@quorate/kv'
   - '@quorate/lock'

@@ -1,0 +1,62 @@
+import { createRequire } from 'node:module';
+import process from 'node:process';
+
+// These are the parts of the binding that we use. They are declared here, so that the package builds where the binding is not installed.
+
+/** What a database and a transaction have in common. */
+export interface NativeView {
+  getBinarySync(key: string): Uint8Array | undefined;
+  getRange(range: object): Iterable<{ readonly key: string; readonly value: Uint8Array }>;
+}
+
+/** A transaction serves as a batch, or as a snapshot. */
+export interface NativeTransaction extends NativeView {
+  putSync(key: string, value: Uint8Array): void;
+  removeSync(key: string): void;
+  commit(): Promise<unknown>;
+  commitSync(): void;
+  abort(): void;
+}
+
+/** An open database. */
+export interface NativeDatabase extends NativeView {
+  readonly store: object;
+  syncWal(): Promise<void>;
+  syncWalSync(): void;
+  compact(options: { readonly bottommost: boolean }): Promise<void>;
+  getDBIntProperty(name: string): number | undefined;
+  close(): void;
+}
+
+/** The module `@harperfast/rocksdb-js`. */
+export interface Binding {
+  readonly RocksDatabase: { open(path: string, options: object): NativeDatabase; config(options: object): void };
+  readonly Transaction: new (store: object, options?: { readonly disableSnapshot: boolean }) => NativeTransaction;
+}
+
+/** Loads the binding. Throws `E_ENGINE` if Node is too old for it, or if it is not installed. */
+export function loadBinding(
+  node: string = process.versions.node,
+  load: () => unknown = () => createRequire(import.meta.url)('@harperfast/rocksdb-js'),
+): Binding {
+  const [major = 0, minor = 0] = node.split('.').map(Number);
+  // A package manager leaves the binding out under an older Node, and does not always add it to an existing installation.
+  const reinstall = 'delete node_modules, and install again with optional dependencies (in a checkout: npm run build)';
+  if (major < 24 && (major !== 22 || minor < 18))
+    throw unusable(`RocksDB needs Node 22.18 or 24 and later, and this is ${node}. Upgrade Node, ${reinstall}.`);
+  try {
+    return load() as Binding;
+  } catch (error) {
+    const [cause = ''] = (error as Error).message.split('\n');
+    if (cause.startsWith('Cannot find'))
+      throw unusable(`the package @harperfast/rocksdb-js is not installed (${cause}). With this Node, ${reinstall}.`);
+    const platforms = 'There are binaries for Linux, macOS and Windows on x64 and arm64';
+    throw unusable(
+      `RocksDB's binary for ${process.platform} on ${process.arch} cannot be loaded (${cause}). ${platforms}: on such a machine, ${reinstall}.`,
+    );
+  }
+}
+
+function unusable(text: string): Error {
+  return Object.assign(new Error(`E_ENGINE: ${text}`), { code: 'E_ENGINE' });
+}

@@ -1,0 +1,109 @@
+import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import process from 'node:process';
+import { failure, resolveOptions } from '@quorate/interface';
+import type { Failure } from '@quorate/interface';
+import type { RecordEngine } from '@quorate/shards';
+import type { EngineDatabase, EngineRequest } from '@quorate/shards/internal';
+import { loadBinding } from './binding.ts';
+import type { Binding } from './binding.ts';
+import { failureOf } from './failure-of.ts';
+import { RocksDatabase } from './rocks-database.ts';
+
+/** The options of {@link rocksdb}. */
+export interface RocksdbOptions {
+  /** The directory for the database, which no other node may use. Default: `engine` in the node's data directory. */
+  readonly directory?: string | undefined;
+  /** The size of the block cache. All nodes of a process share one, and the last to open sets its size. Default 64 MiB, at least 1 MiB. */
+  readonly cacheBytes?: number;
+}
+
+const table = {
+  of: 'rocksdb',
+  rules: {
+    directory: { words: 'a path', accepts: (value: unknown) => typeof value === 'string' && value !== '' },
+    cacheBytes: { wholeFrom: 1024 * 1024 },
+  },
+  defaults: { directory: undefined, cacheBytes: 64 * 1024 * 1024 },
+};
+/** A database's folder is named after its owner, so a foreign one is recognised without being opened. */
+const prefix = 'node-';
+
+/**
+ * Returns the engine that keeps a node's records in RocksDB, for the option `engine`. It opens nothing yet. Throws `E_ENGINE` unless Node is
+ * 22.18 or 24 and later and `@harperfast/rocksdb-js` is installed, and `E_USAGE` for invalid options.
+ *
+ * @example
+ * ```ts
+ * const node = await openNode({ name: 'n1', members: { n1: 'tcp://127.0.0.1:7001' }, records, engine: rocksdb() });
+ * ```
+ */
+export function rocksdb(options: RocksdbOptions = {}): RecordEngine {
+  const { directory, cacheBytes } = resolveOptions<RocksdbOptions>(table, options);
+  const binding = loadBinding();
+  return {
+    name: 'rocksdb',
+    directory,
+    open(request) {
+      binding.RocksDatabase.config({ blockCacheSize: cacheBytes });
+      return open(binding, request);
+    },
+    setAside,
+  };
+}
+
+function open(binding: Binding, request: EngineRequest): EngineDatabase | Failure {
+  const { directory, owner, mode } = request;
+  const own = `${prefix}${encodeURIComponent(owner)}`;
+  const path = resolve(directory, own);
+  try {
+    const foreign = mode === 'read' ? undefined : databasesIn(directory).find((name) => name !== own);
+    if (foreign !== undefined) {
+      const text = `${join(directory, foreign)} is the database of another node, or of an earlier data directory. Move it away, or use another directory; it was not changed.`;
+      return failure('E_MEMBER_ID', text, 78);
+    }
+    // RocksDB would create an empty database, and delete the files that it does not know.
+    if (mode !== 'create' && !existsSync(join(path, 'CURRENT')))
+      throw new Error('it does not exist or has lost its file CURRENT, although this node has used it; check its path');
+    if (mode === 'create') makeDurably(path);
+    return new RocksDatabase(binding, path, request);
+  } catch (error) {
+    return failureOf(path, error);
+  }
+}
+
+function setAside(directory: string): Failure | undefined {
+  const target = join(directory, 'damaged');
+  try {
+    for (const name of databasesIn(directory)) {
+      rmSync(target, { recursive: true, force: true });
+      renameSync(join(directory, name), target);
+      syncDirectory(directory);
+    }
+    return undefined;
+  } catch (error) {
+    return failureOf(directory, error);
+  }
+}
+
+function databasesIn(directory: string): string[] {
+  return existsSync(directory) ? readdirSync(directory).filter((name) => name.startsWith(prefix)) : [];
+}
+
+/** RocksDB syncs its own directory, but not that directory's entry in its parent. */
+function makeDurably(path: string): void {
+  const parent = dirname(path);
+  if (!existsSync(parent)) makeDurably(parent);
+  if (!existsSync(path)) mkdirSync(path, { mode: 0o700 });
+  syncDirectory(parent);
+}
+
+function syncDirectory(path: string): void {
+  if (process.platform === 'win32') return;
+  const descriptor = openSync(path, 'r');
+  try {
+    fsyncSync(descriptor);
+  } finally {
+    closeSync(descriptor);
+  }
+}

@@ -1,0 +1,137 @@
+import { Buffer } from 'node:buffer';
+import { randomBytes } from 'node:crypto';
+import { cpSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
+import { isFailure } from '@quorate/interface';
+import type { Failure } from '@quorate/interface';
+import type { DatabaseView, EngineDatabase, EngineRequest } from '@quorate/shards/internal';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { rocksdb } from '../src/index.ts';
+import { filesIn, flip, scratch } from './scratch.ts';
+
+type Changes = readonly (readonly [string, Uint8Array | null])[];
+
+function tryOpen(directory: string, mode: EngineRequest['mode'], owner = 'a'): EngineDatabase | Failure {
+  return rocksdb().open({ directory, owner, mode, warn: expect.unreachable, onFailure: ({ text }) => expect.unreachable(text) });
+}
+
+function open(directory: string, mode: EngineRequest['mode'] = 'create'): EngineDatabase {
+  const database = tryOpen(directory, mode);
+  if (isFailure(database)) throw new Error(database.text);
+  return database;
+}
+
+function close(database: EngineDatabase): void {
+  database.close((failed) => expect(failed).toBeUndefined());
+}
+
+function stage(database: EngineDatabase, changes: Changes): () => Promise<unknown> {
+  const batch = database.batch();
+  for (const [key, value] of changes) {
+    if (value === null) batch.delete(key);
+    else batch.put(key, value);
+  }
+  return () => new Promise((resolve) => batch.commit(resolve));
+}
+
+const hex = (value: Uint8Array | null | undefined): string | undefined =>
+  value ? Buffer.from(value).toString('hex') : undefined;
+
+function expectSame(view: DatabaseView, model: ReadonlyMap<string, Uint8Array | null>, bounds: readonly string[]): void {
+  for (const key of [...model.keys(), ...bounds]) expect(hex(view.get(key))).toBe(hex(model.get(key)));
+  const [start = '', end = ''] = bounds.toSorted();
+  if (start === end) return;
+  const keys = [...model.keys()].filter((key) => model.get(key) !== null && start <= key && key < end).toSorted();
+  const expected = keys.map((key) => [key, hex(model.get(key))]);
+  const read = (isReverse: boolean) => [...view.range(start, end, isReverse)].map(([key, value]) => [key, hex(value)]);
+  expect(read(false)).toEqual(expected);
+  expect(read(true)).toEqual(expected.toReversed());
+}
+
+test('behaves like a sorted map, with pins, staged batches and restarts', async () => {
+  const letters = fc.array(fc.constantFrom('\0', 'a', 'n', '\u00FF'), { maxLength: 2 });
+  const key = fc.tuple(fc.constantFrom('', 'a'.repeat(1098)), letters).map(([long, rest]) => long + rest.join(''));
+  const value = fc.oneof(
+    fc.uint8Array(),
+    fc.constant(null),
+    fc.constantFrom(3000, 70_000).map((size) => Buffer.alloc(size, size)),
+  );
+  const step = fc.record({ changes: fc.array(fc.tuple(key, value)), bounds: fc.tuple(key, key), restarts: fc.boolean() });
+  const run = fc.asyncProperty(fc.array(step, { minLength: 4 }), async (steps) => {
+    const directory = scratch();
+    let database = open(directory);
+    let model = new Map<string, Uint8Array | null>();
+    for (const { changes, bounds, restarts } of steps) {
+      const [before, pin] = [model, database.pin()];
+      const commit = stage(database, changes);
+      expectSame(database, before, bounds);
+      expect(await commit()).toBeUndefined();
+      model = new Map([...model, ...changes]);
+      expectSame(pin, before, bounds);
+      if (restarts) {
+        stage(database, [[bounds[0], Uint8Array.of(1)]]);
+        close(database);
+        database = open(directory, 'write');
+      }
+      expectSame(database, model, bounds);
+    }
+    close(database);
+  });
+  await fc.assert(run, { numRuns: 8, seed: 1 });
+});
+
+test("refuses another node's database, and a missing one, without changing a file", () => {
+  const directory = scratch();
+  close(open(directory));
+  const contents = () => filesIn(directory).map((path) => [path, hex(readFileSync(path))]);
+  const before = contents();
+  expect(tryOpen(directory, 'create', 'b')).toMatchObject({ code: 'E_MEMBER_ID' });
+  close(open(directory, 'read'));
+  expect(contents()).toEqual(before);
+  rmSync(filesIn(directory, /CURRENT/u).join());
+  expect(tryOpen(directory, 'write')).toMatchObject({ code: 'E_DATA_DAMAGED' });
+  expect(contents()).toEqual(before.filter(([path]) => !path?.endsWith('CURRENT')));
+});
+
+test.each([
+  ['sst', 100],
+  ['blob', 3000],
+])('throws instead of passing over a corrupt %s file', async (kind, size) => {
+  const directory = scratch();
+  const written = open(directory);
+  const keys = Array.from({ length: 300 }, (_, i) => `k${i}`);
+  await stage(
+    written,
+    keys.map((key) => [key, randomBytes(size)]),
+  )();
+  close(written);
+  flip(filesIn(directory, new RegExp(`${kind}$`, 'u')).join(), (bits) => bits / 2);
+  const database = open(directory, 'write');
+  for (const view of [database, database.pin()]) {
+    const reads = [
+      () => [...view.range('k', 'l', false)],
+      () => [...view.range('k', 'l', true)],
+      () => keys.map((key) => view.get(key)),
+    ];
+    for (const read of reads)
+      expect(read).toThrow(expect.toSatisfy((error: unknown) => database.failureOf(error).code === 'E_DATA_DAMAGED') as Error);
+  }
+  close(database);
+});
+
+test('refuses a database whose manifest has forgotten a file, although newer batches are in the log', async () => {
+  const [directory, copy] = [scratch(), scratch()];
+  const database = open(directory);
+  await stage(database, [['old', Uint8Array.of(1)]])();
+  const manifestBytes = statSync(filesIn(directory, /MANIFEST/u).join()).size;
+  database.reclaim(0);
+  await expect.poll(() => filesIn(directory, /^0+4\.log$/u)).toEqual([]);
+  await stage(database, [['new', Uint8Array.of(2)]])();
+  await expect.poll(() => cpSync(directory, copy, { recursive: true })).toBeUndefined();
+  close(database);
+  truncateSync(filesIn(copy, /MANIFEST/u).join(), manifestBytes + 3);
+  expect(tryOpen(copy, 'write')).toMatchObject({
+    code: 'E_DATA_DAMAGED',
+    text: expect.stringContaining('batches are missing') as string,
+  });
+});
