@@ -7,6 +7,7 @@
 
 export { openNode } from './api/open-node.ts';
 export type { NodeOptions, ShardNode, SpaceOptions } from './api/open-node.ts';
+export type { RecordEngine } from './engine/record-engine.ts';
 export type { ByteRecordKind, RecordContext, RecordKind, RecordKinds, RecordResult } from './api/record-kinds.ts';
 export type { ScanEntry, ScanOptions } from './api/scan.ts';
 export type { Snapshot, SnapshotOptions, SpaceSnapshot } from './api/snapshot.ts';

@@ -11,3 +11,4 @@ export { SpaceSalvage, type Salvaged } from './salvage/space-salvage.ts';
 export { decodeReport, machinesOf } from './salvage/program-terms.ts';
 export { bytesOf, keyOf } from './keys.ts';
 export type { DatabaseBatch, DatabaseView, RecordDatabase } from './engine/record-database.ts';
+export type { EngineDatabase, EngineRequest } from './engine/record-engine.ts';

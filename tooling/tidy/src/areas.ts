@@ -19,7 +19,7 @@ const belowServer = [
   'simulator',
   'conformance',
 ];
-const belowTools = [...belowServer, 'testing', 'server', 'service', 'playground'];
+const belowTools = [...belowServer, 'testing', 'server', 'engine', 'service', 'playground'];
 
 /** The level rule, which docs/concepts/architecture.md explains. */
 export const kinds: Readonly<Record<string, Kind>> = {
@@ -42,7 +42,8 @@ export const kinds: Readonly<Record<string, Kind>> = {
   conformance: { runtime: ['interface', 'linearizability', 'simulator'], development: [] },
   testing: { runtime: belowServer, development: [] },
   server: { runtime: [...belowServer, 'links'], development: [] },
-  service: { runtime: [...belowServer, 'server'], development: ['tooling'] },
+  engine: { runtime: ['interface', 'shards'], development: [...belowServer, 'server'] },
+  service: { runtime: [...belowServer, 'server', 'engine'], development: ['tooling'] },
   playground: { runtime: [...belowServer, 'testing'], development: [] },
   tool: { runtime: belowTools, development: ['tooling'] },
   'link-tooling': { runtime: ['interface', 'links', 'conformance'], development: [] },
@@ -72,6 +73,7 @@ const kindOfFolder: Readonly<Record<string, string>> = {
   'packages/conformance': 'conformance',
   'packages/testing': 'testing',
   'packages/server': 'server',
+  'packages/engine-rocksdb': 'engine',
   'apps/health': 'service',
   'apps/kv': 'service',
   'apps/lock': 'service',
@@ -138,6 +140,6 @@ export function isPure(path: string): boolean {
   if (bindingOf(path) === 'node') return false;
   const folder = packageFolder(path);
   if (folder === undefined || !path.startsWith(`${folder}/src/`)) return false;
-  if (['packages/server', 'packages/http2-server', 'packages/host'].includes(folder)) return false;
+  if (['packages/server', 'packages/http2-server', 'packages/host', 'packages/engine-rocksdb'].includes(folder)) return false;
   return folder.startsWith('packages/') || pureAppFolders.test(path);
 }

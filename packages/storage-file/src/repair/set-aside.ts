@@ -4,7 +4,7 @@ import { inOrder } from '../io/loop.ts';
 import type { Done } from '../io/whole-file.ts';
 
 /** What belongs to the member besides `identity`. The lock, the reserve and the operator's own files stay. */
-const ownNames = ['journal', 'snapshots', 'replicas', 'lives', 'genesis.json', 'forced', 'restored'];
+const ownNames = ['journal', 'snapshots', 'replicas', 'engine', 'lives', 'genesis.json', 'forced', 'restored'];
 
 /**
  * Moves the member's files into the subdirectory `damaged-LABEL`, and deletes earlier such subdirectories. A repeated call completes one that a
