@@ -1,4 +1,6 @@
 import type { MemberRecord, Observer, SimulationContext } from '@quorate/simulator';
+import { engineMarks } from './engines/engine-marks.ts';
+import type { EngineMark } from './engines/engine-marks.ts';
 import { baseWorkload } from './nodes/heavy-plan.ts';
 import { nodeMarks, releaseMarks, shardMarks } from './nodes/node-marks.ts';
 import type { NodeMark, ShardMark } from './nodes/node-marks.ts';
@@ -177,6 +179,7 @@ export type CoveragePoint =
   | LockMark
   | ZooKeeperMark
   | HealthMark
+  | EngineMark
   | NodeMark
   | ShardMark;
 
@@ -211,6 +214,7 @@ const ownMarks: Readonly<Record<string, readonly CoveragePoint[]>> = {
 export const marks: readonly CoveragePoint[] = [
   ...new Set([...commonMarks, ...Object.values(ownMarks).flat(), ...kvMarks, ...Object.values(workloadMarks).flat()]),
   ...quiesceMarks,
+  ...engineMarks,
 ];
 
 /**

@@ -4,7 +4,10 @@ import { simulate, skipStaleMembers } from '@quorate/simulator';
 import type { BugInjectors, Observer, Plan, SimulationContext, SimulationResult } from '@quorate/simulator';
 import { planOf as drawnPlan, simulationSetup } from '@quorate/testing/seeds';
 import { Coverage } from './coverage.ts';
-import type { CoverageCounts } from './coverage.ts';
+import type { CoverageCounts, CoveragePoint } from './coverage.ts';
+import { Engines } from './engines/engines.ts';
+import { withEngines } from './engines/with-engines.ts';
+import { baseWorkload } from './nodes/heavy-plan.ts';
 import type { ProtocolUnderTest } from './protocols.ts';
 import { protocolFor, quiesceObservers } from './quiesce/quiescing-run.ts';
 import { scrubObservers } from './scrub/scrub-observers.ts';
@@ -40,7 +43,9 @@ export interface SeedReport extends SimulationResult {
 /** Draws the plan of a seed (an integer from 0 to 2⁵³ − 1), with a fault phase of `seconds` virtual seconds. Pass the `service` unless it runs on plain members. */
 export function planOf(protocol: ProtocolUnderTest, seed: number, seconds: number, service?: ServiceUnderTest): Plan {
   const plan = drawnPlan(protocol, seed, seconds);
-  return withScrub(service?.adaptPlan?.(plan) ?? plan);
+  const adapted = withScrub(service?.adaptPlan?.(plan) ?? plan);
+  // Partitions have a database of their own.
+  return baseWorkload(service?.name ?? '') === 'shards' ? adapted : withEngines(adapted);
 }
 
 /**
@@ -59,14 +64,17 @@ export function runSeed(run: SeedRun): SeedReport {
   const coverage = new Coverage();
   const workloads: CheckedWorkload[] = [];
   const setup = simulationSetup(protocol, plan, service);
+  let { assembly } = setup;
   const result = simulate({
     ...setup,
-    assembly: (context) => (workloads[0]?.assembly ?? setup.assembly)(context),
+    assembly: (context) => assembly(context),
     crc32,
     tracing: true,
     workload: (scene) => {
       const workload = service.workload(scene, protocol);
       workloads.push(workload);
+      const count = (mark: CoveragePoint): void => void (coverage.counts[mark] += 1);
+      assembly = workload.assembly ?? (plan.engines && new Engines(scene, plan.engines, count).assembly(assembly)) ?? assembly;
       return workload;
     },
     observers: (scene) => [

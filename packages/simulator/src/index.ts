@@ -9,7 +9,7 @@ export { simulate, simulateFaultPhase } from './simulation.ts';
 export type { SimulationContext, SimulationResult, SimulationSetup, Workload } from './simulation.ts';
 export { drawPlan, referencePlan } from './plan/draw-plan.ts';
 export type { PlanChoice } from './plan/draw-plan.ts';
-export type { DiskPlan, NodeAction, NodesPlan, Plan, PlannedCall, WorkloadPlan } from './plan/plan.ts';
+export type { DiskPlan, EnginesPlan, NodeAction, NodesPlan, Plan, PlannedCall, WorkloadPlan } from './plan/plan.ts';
 export { faultKinds } from './plan/action.ts';
 export type { Action, FaultKind } from './plan/action.ts';
 export type { Violation } from './recording/ledger.ts';

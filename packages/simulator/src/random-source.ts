@@ -83,6 +83,7 @@ export const drawKinds = {
   members: 22,
   nodes: 23,
   nodeAction: 24,
+  engine: 25,
 } as const;
 
 /** Selects an item by a random number in [0, 1). */

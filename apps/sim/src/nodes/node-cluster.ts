@@ -15,6 +15,8 @@ import type { Assembly, AssemblyContext, MemberParts, NodesPlan, SimMember, Simu
 import { fileSharedStorage } from '@quorate/storage-file';
 import { assembly } from '@quorate/testing/seeds';
 import type { CoverageCounts } from '../coverage.ts';
+import type { EngineMark } from '../engines/engine-marks.ts';
+import { Engines } from '../engines/engines.ts';
 import { decorateSend } from '../injected-bugs/decorate.ts';
 import { protocolNamed } from '../protocols.ts';
 import type { ProtocolUnderTest } from '../protocols.ts';
@@ -72,6 +74,7 @@ export class NodeCluster {
   private readonly plain: Assembly;
   private readonly contexts = new Map<SimMember, NodeContext>();
   private readonly lifetimes: ReplicaLifetimes;
+  private readonly engines: Engines | undefined;
   /** The newest event of a directory's replica, which its node passes on with its own. */
   private directoryEvent: ReplicaEvent | undefined;
   private newest: DirectoryView | undefined;
@@ -81,6 +84,7 @@ export class NodeCluster {
     this.setup = setup;
     this.settings = plan.nodes ?? defaultNodes;
     this.lifetimes = new ReplicaLifetimes(this);
+    this.engines = plan.engines && new Engines(scene, plan.engines, (mark) => this.count(mark));
     this.plain = assembly(setup.protocol, plan, {
       stateMachine: () => setup.createMachine(1),
       storage: ({ disk, host, report }) =>
@@ -118,7 +122,7 @@ export class NodeCluster {
     return this.newest;
   }
 
-  count(mark: NodeMark | ShardMark, times = 1): void {
+  count(mark: NodeMark | ShardMark | EngineMark, times = 1): void {
     this.marks[mark] = (this.marks[mark] ?? 0) + times;
   }
 
@@ -190,7 +194,7 @@ export class NodeCluster {
       host,
       transport,
       storage: bugs.storage?.(storage) ?? storage,
-      machines: new Map([[machineKey, () => createMachine(version)]]),
+      machines: new Map([[machineKey, () => this.engines?.attach(machine, createMachine(version)) ?? createMachine(version)]]),
       electionTimeoutMs: plan.electionTimeoutMs,
       healAfterMs: this.settings.healAfterMs,
       snapshotCount: plan.snapshotCount,
@@ -216,6 +220,9 @@ export class NodeCluster {
     if (description.genesis.id > 0 && this.groups.get(description.group)?.machineOf(self) === undefined)
       this.count('replica joined a group');
     const stateMachine = watchMachine(options.stateMachine, machine.record.isCopy ? undefined : description);
+    const group = this.groupOf(description);
+    const record = machine.record.isCopy ? undefined : group.ledger.member(self);
+    this.engines?.attach(machine, stateMachine, record);
     const apply = stateMachine.apply.bind(stateMachine);
     stateMachine.apply = (...command) => {
       if (this.broken.has(self)) throw new Error('this state machine was broken by a fault');
@@ -230,14 +237,17 @@ export class NodeCluster {
       ...options,
       stateMachine,
       transport: decorateSend(transport, send),
+      runtimeCodec: this.engines?.countDownloads(options.runtimeCodec) ?? options.runtimeCodec,
       limits: { ...options.limits, ...plan.limits },
     };
-    return this.groupOf(description).createReplica(machine, watched, (recorded) => {
+    const replica = group.createReplica(machine, watched, (recorded) => {
       const core = this.countQuiescence(
         quiescing(recorded, options.codec, { afterMs: this.settings.quiesceAfterMs }).core as CoreKind<never>,
       );
       return bugs.wrapCore?.(recorded) ?? core;
     });
+    if (record !== undefined) this.engines?.reportFailedStart(replica, machine, group.ledger, record);
+    return replica;
   }
 
   private countQuiescence(kind: CoreKind<never>): CoreKind<never> {

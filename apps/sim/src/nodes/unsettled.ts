@@ -1,5 +1,6 @@
 import type { DirectoryView, GroupRecord } from '@quorate/groups/assembly';
 import type { Config, MemberId } from '@quorate/interface';
+import { storedKeys } from '../engines/engine-files.ts';
 import type { NodeCluster, RunningNode } from './node-cluster.ts';
 
 /** Returns the first thing that a cluster without faults still has to do, or undefined if it has settled. */
@@ -29,12 +30,14 @@ export function hasQuorum({ voters, next }: Config, isAvailable: (member: Member
   return 2 * voters.filter(isAvailable).length > voters.length && (next === undefined || hasQuorum(next, isAvailable));
 }
 
-function nodeProblem({ context }: RunningNode, directory: DirectoryView): string | undefined {
+function nodeProblem({ context, machine }: RunningNode, directory: DirectoryView): string | undefined {
   if (context.directory.ordinal !== directory.ordinal)
     return `has the directory of ${context.directory.ordinal}, not ${directory.ordinal}`;
   const placed = [...directory.groups.values()].flatMap(({ replicas }) => replicas.filter(({ node }) => node === context.self));
   const extra = context.storage.replicas().find((stored) => !placed.some(({ member }) => member === stored.member));
-  return extra === undefined ? undefined : `stores member ${extra.member}, which the directory has dropped`;
+  if (extra !== undefined) return `stores member ${extra.member}, which the directory has dropped`;
+  const key = storedKeys(machine.medium).find((stored) => !placed.some(({ member }) => stored === `r${member}`));
+  return key === undefined ? undefined : `has the engine data ${key} of a replica that the directory has dropped`;
 }
 
 function groupProblem(nodes: NodeCluster, { id, replicas, seeding, goal }: GroupRecord): string | undefined {

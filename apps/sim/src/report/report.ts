@@ -6,6 +6,7 @@ import type { Failure } from '../campaign/task.ts';
 import type { Totals } from '../campaign/totals.ts';
 import { marksOf } from '../coverage.ts';
 import type { CoverageCounts, CoveragePoint } from '../coverage.ts';
+import { engineMarksOf } from '../engines/engine-marks.ts';
 import type { BugDetectionReport } from '../injected-bugs/detect.ts';
 import { baseWorkload } from '../nodes/heavy-plan.ts';
 import { runsOnNodes } from '../nodes/node-plan.ts';
@@ -135,7 +136,8 @@ export function reportOf(totals: Totals, facts: RunFacts): Report {
     facts;
   const { events } = totals;
   const { config, shard, quiesce } = facts;
-  const own = marksOf(protocol, config === undefined ? workload : undefined, quiesce);
+  const onDisk = totals.marks['checkpoint committed'] > 0 ? engineMarksOf(workload) : [];
+  const own = [...marksOf(protocol, config === undefined ? workload : undefined, quiesce), ...onDisk];
   const simulatedSeconds = totals.simulatedMs / 1000;
   const report = {
     protocol,

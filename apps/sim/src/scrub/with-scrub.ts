@@ -10,12 +10,17 @@ const share = 1 / 3;
 /** The checks of these scenarios assume that no other fault is near. */
 const scenarios: ReadonlySet<FaultKind> = new Set(['overload', 'large-reads', 'late-member', 'cut-off-leader', 'dead-voter']);
 
+/** True if a plan has a scenario whose check assumes that no other fault is near. */
+export function hasScenario({ enabled }: Plan): boolean {
+  return enabled.some((kind) => scenarios.has(kind));
+}
+
 /** Turns the scrub on in one plan in three, and flips bits for it to find. Some flips are followed by a crash during their repair. */
 export function withScrub(plan: Plan): Plan {
   const next = createRandomSource(plan.seed).stream(drawKinds.plan, 200);
   if (plan.seed < firstSeed || isPinned(plan.seed) || next() >= share) return plan;
   const scrubIntervalMs = pick([20, 100, 300], next());
-  if (plan.atlas.length === 0 || plan.enabled.some((kind) => scenarios.has(kind))) return { ...plan, scrubIntervalMs };
+  if (plan.atlas.length === 0 || hasScenario(plan)) return { ...plan, scrubIntervalMs };
   const added: Action[] = [];
   for (let atMs = 600 + next() * 600; atMs < plan.chaosMs; atMs += 200 + next() * 1200) {
     const fault = { member: pick(plan.atlas, next()), peer: pick([1, 2], next()), forMs: 50 };

@@ -6,6 +6,7 @@ import { defaultNodes, isNodeActionKind } from '../nodes/node-plan.ts';
 const optionalFields: Readonly<Record<OptionalKey<Plan>, true>> = {
   calls: true,
   distancesMs: true,
+  engines: true,
   nodeActions: true,
   nodes: true,
   nodeShare: true,
@@ -34,6 +35,7 @@ export function shapedPlan(
     actionsProblem(plan.actions) ??
     callsProblem(plan.calls) ??
     quiesceProblem(plan.quiesce) ??
+    enginesProblem(plan.engines) ??
     differenceOf(0, plan.scrubIntervalMs ?? 0, 'plan.scrubIntervalMs') ??
     nodesProblem(plan);
   return problem === undefined
@@ -83,6 +85,11 @@ function quiesceProblem(quiesce: Plan['quiesce']): string | undefined {
   if (quiesce === undefined) return undefined;
   const lease = quiesce?.lease === undefined ? {} : { lease: { durationMs: 0, maxDrift: 0 } };
   return differenceOf({ afterMs: 0, ...lease }, quiesce, 'plan.quiesce');
+}
+
+function enginesProblem(engines: Plan['engines']): string | undefined {
+  const like = { fromIncarnation: [], delayMs: 0, capacity: 0, failureRate: 0, wrongDataRate: 0 };
+  return engines === undefined ? undefined : differenceOf(like, engines, 'plan.engines');
 }
 
 function callsProblem(calls: unknown = []): string | undefined {

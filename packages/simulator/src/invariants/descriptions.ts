@@ -23,6 +23,8 @@ export const invariantDescriptions = {
   overload: 'Overload alone deposes no leader, no rejected request is applied, and all clients are served soon afterwards.',
   'large-reads': 'A streamed response reflects a single point in time, and the number of open ones is bounded.',
   'older-copies': 'A member with a stale data directory is rejected, and never causes committed entries to be overwritten.',
+  'true-engines':
+    'A replica keeps the rules of `DurableState`, and restores or refuses an engine that does not continue its journal.',
   'founding-version':
     'A new cluster runs every command in the version that its members have installed, even while one is absent.',
   'leader-told': 'A leader that is cut off notices within two election timeouts, and stops its leader tasks.',

@@ -49,9 +49,10 @@ export function failStop(
     },
   };
 
-  function checkFailure({ id, isCopy }: MemberRecord, code: string, text: string): void {
+  function checkFailure({ id, isCopy, expectedCode }: MemberRecord, code: string, text: string): void {
     // The supervisor checks that the member was removed.
     if (code === 'E_REMOVED') return;
+    if (code === expectedCode) return;
     if (code === 'E_INTERNAL' || code === 'E_DIVERGED') ledger.violate('clean-end', `member ${id} failed with ${code}: ${text}`);
     else if (!mayFail(id, code))
       ledger.violate('clean-end', `member ${id} failed with ${code} although its disk had no fault: ${text}`);

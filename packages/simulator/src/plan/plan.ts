@@ -56,6 +56,24 @@ export interface Plan {
   readonly nodes?: NodesPlan;
   /** The faults and the operator's calls that exist only in a cluster of nodes. Default: none. */
   readonly nodeActions?: readonly NodeAction[];
+  /** Present if some machines keep their state on disk. Default: all keep it in memory. */
+  readonly engines?: EnginesPlan;
+}
+
+/** The settings of the simulated storage engines. */
+export interface EnginesPlan {
+  /** For each machine, the first incarnation that has an engine, or 0 if none has. */
+  readonly fromIncarnation: readonly number[];
+  /** An operation takes effect within this time, and is reported within the same time again. */
+  readonly delayMs: number;
+  /** The number of unsaved commands at which a checkpoint is due. */
+  readonly capacity: number;
+  /** The probability that a commit fails. */
+  readonly failureRate: number;
+  /** The probability that a start finds older, newer, foreign or no data. */
+  readonly wrongDataRate: number;
+  /** The time in which a member must catch up after each fault, while clients write. Default: that is not checked. */
+  readonly catchUpMs?: number;
 }
 
 /** The settings of a cluster of nodes. */

@@ -46,6 +46,8 @@ export interface MemberRecord {
   role: RoleChange | undefined;
   /** True while the state machine runs its leader tasks. */
   hasDuties?: boolean;
+  /** The error code with which a fault may end the current incarnation. */
+  expectedCode?: string | undefined;
   /** True if a fault corrupted (`damaged`) or emptied (`wiped`) the disk, so that it may not hold what was written. */
   damaged: boolean;
   wiped: boolean;
@@ -140,6 +142,7 @@ export class Ledger {
     record.ordinal = 0;
     record.role = undefined;
     record.hasDuties = false;
+    record.expectedCode = undefined;
   }
 
   /** Records the content that a journal found when it was opened. */

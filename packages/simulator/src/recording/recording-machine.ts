@@ -23,6 +23,7 @@ export function recordingMachine(machine: StateMachine, watch: MachineRecorder):
   return {
     name: machine.name,
     version: machine.version,
+    ...(machine.durable && { durable: machine.durable }),
     ...(machine.prepare && { prepare: machine.prepare.bind(machine) }),
     ...(machine.recognizes && { recognizes: machine.recognizes.bind(machine) }),
     ...(machine.duties && {
@@ -43,7 +44,11 @@ export function recordingMachine(machine: StateMachine, watch: MachineRecorder):
       return machine.query(request);
     },
     ...recordingRead(machine, spend),
-    snapshot: (version) => machine.snapshot(version),
+    snapshot: (version) => {
+      if (machine.durable !== undefined)
+        ledger.violate('true-engines', `member ${record.id} asked a state on disk for a snapshot`);
+      return machine.snapshot(version);
+    },
     ...(machine.snapshotBytes && { snapshotBytes: machine.snapshotBytes.bind(machine) }),
     restore: (version) => {
       const sink = machine.restore(version);
