@@ -44,6 +44,8 @@ export class Checkpoints<M> {
   hasState = false;
   /** Continues a restore that waits for the engine. */
   resume: (() => void) | undefined;
+  /** The pressure from which a restore waits. */
+  restoreLimit = 2;
   private readonly member: Member<M>;
   private readonly apply: Apply<M>;
   private readonly marking: Marking;
@@ -75,7 +77,11 @@ export class Checkpoints<M> {
     this.resume = undefined;
     this.engine.whenIdle(() =>
       this.member.post(() => {
+        const { apply } = this;
         this.exports.release();
+        // No checkpoint will relieve the engine of the commands that the restore replaces.
+        const hasUnsaved = apply.midCommand || apply.applied > (this.last?.index ?? 0);
+        this.restoreLimit = hasUnsaved ? Math.max(2, this.pressure() + 1) : 2;
         this.last = this.unmarked = undefined;
         this.begun = { index: -1, ordinal: 0 };
         begin();
@@ -98,7 +104,7 @@ export class Checkpoints<M> {
     const pressure = this.pressure();
     // Only a checkpoint relieves the engine, and none can begin in the middle of a command.
     apply.isHeld = pressure >= 2 && !apply.midCommand && apply.applied > (this.last?.index ?? 0);
-    if (resume !== undefined && pressure < 2) {
+    if (resume !== undefined && pressure < this.restoreLimit) {
       this.resume = undefined;
       member.post(resume);
     }

@@ -97,7 +97,7 @@ export class SnapshotRestore<M> {
   private feed(): void {
     if (this.over) return;
     const { checkpoints } = this.setting;
-    if (checkpoints !== undefined && checkpoints.pressure() >= 2) {
+    if (checkpoints !== undefined && checkpoints.pressure() >= checkpoints.restoreLimit) {
       checkpoints.resume = () => this.feed();
       return;
     }

@@ -44,7 +44,9 @@ export class SnapshotServe<M> {
     };
     const peer = this.links.peerOf(link);
     if (snapshots.checkpoints !== undefined && peer !== undefined && isCheckpointId(request.id, member.options.self)) {
-      const done = (chunk?: Uint8Array, total = 0): void => (chunk === undefined ? this.deny(link, request) : send(chunk, total));
+      // Exports are read after a turn has flushed its links, so the next turn sends the chunk.
+      const done = (chunk?: Uint8Array, total = 0): void =>
+        member.post(() => (chunk === undefined ? this.deny(link, request) : send(chunk, total)));
       snapshots.checkpoints.exports.read(peer, { ...request, done });
       return;
     }

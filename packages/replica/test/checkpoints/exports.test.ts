@@ -26,6 +26,26 @@ describe.each(kinds)('exports over %s', (_name, kind) => {
     expect([1, 2, 3].map((id) => machine(id).opened)).toEqual([0, 0, 0]);
   });
 
+  test('commands that were never saved do not hold back a restore', () => {
+    const { cluster, write, machine } = durableCluster(kind, { snapshotCount: 5 });
+    const leader = cluster.start().elected();
+    const { id } = cluster.follower();
+    Object.assign(machine(id), { capacity: 1, commitMs: 3000 });
+    write(1);
+    cluster.level();
+    for (let i = 0; i < 9; i++) cluster.submit(leader, 'append k x');
+    cluster.world.until(() => machine(id).applied.length > 3, 'commands during the checkpoint');
+    cluster.network.blocked = (a, b) => a === `m${id}` || b === `m${id}`;
+    cluster.network.cut(cluster.network.blocked, 'partition');
+    for (let i = 0; i < 120; i++) {
+      cluster.wait(cluster.submit(leader, `set k ${'v'.repeat(50)}`));
+      cluster.world.pass(1);
+    }
+    cluster.network.blocked = () => false;
+    cluster.world.until(() => machine(id).applied.length === 130, 'the restore');
+    expect(machine(id).restores).toBe(1);
+  });
+
   test('a backup has all acknowledged commands, and holds back marks and later backups but no checkpoints', () => {
     const { cluster, write, machine } = durableCluster(kind, { members: 1, snapshotCount: 5 });
     const { replica } = cluster.start().elected();
