@@ -16,7 +16,7 @@ export type { MemberContact, PeerStatus, SnapshotInfo } from '@quorate/member';
 export { connect } from './embed/connect.ts';
 export type { ConnectOptions } from './embed/connect.ts';
 export type { StateClient } from '@quorate/member';
-export { inspectBackup, restoreBackup, verifyBackup } from './backup/embedded-backups.ts';
+export { importState, inspectBackup, restoreBackup, verifyBackup } from './backup/embedded-backups.ts';
 export type { RestoredMember, VerifiedBackup } from './backup/embedded-backups.ts';
 export type { BackupInfo } from './backup/backup-format.ts';
 export type { BackupOptions } from './backup/backup-stream.ts';

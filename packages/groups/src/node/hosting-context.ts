@@ -15,6 +15,8 @@ export interface HostingContext {
   readonly self: NodeId;
   /** The start counter of the data directory. */
   readonly incarnation: number;
+  /** The id of the data directory, to which the engines of its replicas belong. */
+  readonly diskId?: string;
   readonly clusterId: string;
   readonly electionTimeoutMs: number;
   /** The protocol of all groups but the directory. */

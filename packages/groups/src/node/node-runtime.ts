@@ -100,6 +100,7 @@ class Runtime implements NodeRuntime {
       host,
       self: identity.member,
       incarnation: identity.incarnation,
+      diskId: identity.diskId,
       clusterId: identity.clusterId,
       electionTimeoutMs: this.electionTimeoutMs,
       protocol: (options.wrapCore ?? quiescing)(options.core, options.codec),

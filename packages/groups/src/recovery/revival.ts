@@ -111,8 +111,9 @@ export class Revival {
     const { name, machine, placement } = group;
     const captured: CaptureDone = (error, state) => {
       if (state === undefined) return reply(error ?? replaced());
-      const { tenure, tokenOffset, core, leader: lastLeader } = replica.status();
-      const { version, versionInForce, ordinal, clusterMs } = state;
+      const { tenure: lastTenure, tokenOffset, core, leader: lastLeader } = replica.status();
+      // A checkpoint arrives later than it was taken, when the replica may have applied the beginning of another tenure.
+      const { version, versionInForce, ordinal, clusterMs, tenure = lastTenure } = state;
       const finish = (result: RevivedGroup | ConsensusError): void => {
         state.close();
         reply(result);
@@ -144,7 +145,7 @@ export class Revival {
       });
     };
     // A new voter counts as joining until a quorum has confirmed it, which can no longer happen.
-    return replica.capture('local', 0, captured, true);
+    return replica.capture('local', host.monotonicMs() + timeoutMs, captured, true);
   }
 }
 

@@ -1,9 +1,9 @@
 import { isFailure } from '@quorate/interface';
-import type { CheckpointExport, DurableState, Failure, Identity, StateMachine } from '@quorate/interface';
+import type { CheckpointExport, DurableState, Failure, StateMachine } from '@quorate/interface';
 import { callEngine, readingContext } from '@quorate/member/internal';
 import type { OpenedEngine } from '@quorate/member/internal';
 import { engineKey, engineStart } from '@quorate/replica/internal';
-import type { StartingHead } from '@quorate/replica/internal';
+import type { EngineOwner, StartingHead } from '@quorate/replica/internal';
 import { thrown, waitFor } from './coroutine.ts';
 import type { Coroutine } from './coroutine.ts';
 import type { StoredReplica } from './stored-log.ts';
@@ -14,10 +14,9 @@ const chunkBytes = 64 * 1024;
 export class StoppedEngine {
   private readonly durable: DurableState;
   private readonly machine: StateMachine;
-  private readonly identity: Identity;
+  private readonly identity: EngineOwner;
 
-  /** `identity` is the replica's. */
-  constructor(machine: StateMachine, durable: DurableState, identity: Identity) {
+  constructor(machine: StateMachine, durable: DurableState, identity: EngineOwner) {
     this.machine = machine;
     this.durable = durable;
     this.identity = identity;

@@ -80,7 +80,7 @@ export class StoppedNodes {
         throw thrown(failure('E_SERVICE', `${name} holds ${written}, not ${options.machine.name}. Use the nodes' program.`, 78));
       const replica = yield* openReplica(node, storage.storageOf(description.member));
       const own = options.machineAt?.(path);
-      const owner = { ...identity, clusterId: `${identity.clusterId}/${id}`, member: description.member };
+      const owner = { ...identity, nodeDiskId: identity.diskId, member: description.member };
       if (isFailure(replica)) warn(`the replica of ${node} cannot be read (${replica.code})`);
       else replicas.push({ ...replica, engine: own?.durable && new StoppedEngine(own, own.durable, owner) });
     }

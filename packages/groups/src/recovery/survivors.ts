@@ -1,5 +1,6 @@
 import { ConsensusError, decodeConfig, isFailure, lastOf, payloadOf } from '@quorate/interface';
 import type { Config, EntryBatch, Index, MemberId } from '@quorate/interface';
+import { barrierRequest } from '@quorate/replica/internal';
 import { nodeNamed, refusal } from '../admin/lookups.ts';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
@@ -105,7 +106,13 @@ export function serveCensus(context: ControlContext): void {
         });
       });
     if (leader === undefined) return describeLog();
-    return replica.capture?.('linearizable', host.monotonicMs() + 2 * electionTimeoutMs, (_error, state) => {
+    const deadlineMs = host.monotonicMs() + 2 * electionTimeoutMs;
+    // The capture of a state on disk would take a checkpoint, and fails behind a backup although there is a quorum.
+    if (hosted.machine?.durable !== undefined)
+      return replica.query(barrierRequest, 'linearizable', deadlineMs, (error) =>
+        error === undefined ? reply({ ...known, hasQuorum: true }) : describeLog(),
+      );
+    return replica.capture?.('linearizable', deadlineMs, (_error, state) => {
       state?.close();
       return state === undefined ? describeLog() : reply({ ...known, hasQuorum: true });
     });

@@ -104,7 +104,8 @@ export class HostedReplica {
   clearEngine(done: (failure?: Failure) => void): void {
     const machine = this.machine ?? createMachine(this.context.options, this.description);
     const durable = isFailure(machine) ? undefined : machine.durable;
-    if (durable === undefined) return done();
+    // Data that the start has refused as somebody else's is not this replica's to delete.
+    if (durable === undefined || ['E_MEMBER_ID', 'E_SERVICE'].includes(this.failure?.code ?? '')) return done();
     const waiting: (() => void)[] = (this.afterClearing = []);
     return callEngine<Failure | undefined>(
       (cleared) => durable.clear(engineKey(this.member, true), cleared),

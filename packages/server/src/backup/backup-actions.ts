@@ -1,4 +1,6 @@
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { at } from '@quorate/interface';
 import type { StateMachine } from '@quorate/interface';
 import type { FlagDefinition } from '../cli/flag-table.ts';
@@ -12,15 +14,15 @@ import { examineDirectory } from '../offline/examine-directory.ts';
 import type { ExaminedDirectory } from '../offline/examine-directory.ts';
 import { firstStartFlags, firstStartMember } from '../flags/first-start-flags.ts';
 import { markOwnStorage } from '../parts/own-parts.ts';
-import { deferSignals } from '../offline/interruption.ts';
+import { deferSignals, onInterruption } from '../offline/interruption.ts';
 import { withNewFile } from '../offline/new-file.ts';
 import { seedDirectory } from '../offline/seed-directory.ts';
 import type { FlagSources } from '../cli/parse-flags.ts';
 import type { ServiceDefinition, ServiceParts } from '../service/service-definition.ts';
-import type { BackupFacts } from './backup-definition.ts';
+import type { BackupFacts, LoadedBackup } from './backup-definition.ts';
 import { checkBackup, withBackup } from './backup-file.ts';
 import type { BackupReader } from './backup-file.ts';
-import { encodeBackup, snapshotChunks } from './backup-format.ts';
+import { saveDirectory } from './save-directory.ts';
 import { seedOf } from './seed-of.ts';
 
 /** One invocation of a backup subcommand. `flags` is the table of that subcommand's own flags. */
@@ -43,45 +45,22 @@ export async function backup({ service, parts, path, argv, flags, print }: Call)
       '--data-dir backs up a stopped member and cannot be combined with the flags for a running one. Use one or the other.',
       64,
     );
-  const chunks = async (): Promise<Iterable<Uint8Array> | AsyncIterable<Uint8Array>> => {
-    if (directory !== '') return backupOfDirectory(service, await partsFor(service, parts, values), directory);
+  const chunks = async (): Promise<AsyncIterable<Uint8Array>> => {
     if (values.get('parts') !== '') print('ignored: --parts, because a running member reads its own data');
     if (download !== undefined) return download.open(values);
     throw new CommandError('E_FLAG_MISSING', '--data-dir is missing. Set it to the data directory of a stopped member.', 64);
   };
   const { info } = await withNewFile(path, async (save, partial) => {
-    await save(await chunks());
+    if (directory === '') await save(await chunks());
+    else {
+      const member = { service, parts: await partsFor(service, parts, values), directory };
+      await withReaders(service, flagsAt(service, directory), ({ machine }, { machine: spare }) =>
+        saveDirectory({ ...member, machine, spare }, save),
+      );
+    }
     return checkBackup(partial, format, 'the received backup');
   });
   print(`Saved a backup of cluster ${info.clusterId} in ${path} (${statSync(path).size} bytes).`);
-}
-
-async function backupOfDirectory(
-  service: ServiceDefinition,
-  parts: ServiceParts,
-  directory: string,
-): Promise<Iterable<Uint8Array>> {
-  const { machine } = readerOf(service);
-  const look = ({ clusterId, status }: ExaminedDirectory): Iterable<Uint8Array> => {
-    const { ordinal, clusterMs, tokenOffset } = status;
-    const { versionInForce } = status.machine;
-    const reader = machine.snapshot(versionInForce);
-    const owner = { service: service.name, stateMachine: machine.name, clusterId, wallMs: Date.now() };
-    const info = {
-      ...owner,
-      version: reader.version ?? machine.version,
-      versionInForce,
-      ordinal,
-      clusterMs,
-      ...(tokenOffset !== undefined && { tokenOffset }),
-    };
-    return encodeBackup(info, snapshotChunks(reader), service.backup?.format);
-  };
-  // The whole log is applied, because the commit index on disk lags behind the acknowledged writes, even after a graceful
-  // shutdown.
-  return orThrow(
-    await examineDirectory(directory, { service: service.name, stateMachine: machine, parts, wholeLog: true }, look),
-  );
 }
 
 /** Runs `restore`: creates the data directory of one member of a new cluster from a backup file. */
@@ -91,7 +70,7 @@ export async function restore({ service, parts: own, path, argv, env, flags: mor
   for (const part of ['protocol', 'storage'] as const)
     if (parts[part] !== undefined && flags.given?.has(part) === true && (part === 'storage' || parts.coreFollows !== 'flags'))
       print(`ignored: --${part}, because this program has its own ${part}`);
-  await withBackup(path, readerOf(service, flags), async (loaded) => {
+  await withLoaded(service, flags, path, async (loaded) => {
     const plan = service.backup?.restore?.(loaded, flags);
     const seed = { ...seedOf(service.name, loaded), ...plan?.seed };
     // A storage has no call that undoes a restore, and the slow part, checking the backup, is over.
@@ -139,19 +118,19 @@ function labelOf(name: string): string {
 }
 
 async function factsOf(service: ServiceDefinition, parts: ServiceParts, path: string): Promise<BackupFacts> {
-  const reader = readerOf(service);
-  const describe = (): BackupFacts | undefined => service.backup?.describe?.(reader.machine);
+  const describe = (machine: StateMachine): BackupFacts | undefined => service.backup?.describe?.(machine);
   // An own storage may use --data-dir only as a name, and keep its data elsewhere.
   if ((parts.storage !== undefined && !existsSync(path)) || statSync(path).isDirectory()) {
-    const look = (found: ExaminedDirectory): BackupFacts => ({ ...memberFacts(found), ...describe() });
-    return orThrow(await examineDirectory(path, { service: service.name, stateMachine: reader.machine, parts }, look));
+    const { machine } = readerOf(service, flagsAt(service, path));
+    const look = (found: ExaminedDirectory): BackupFacts => ({ ...memberFacts(found), ...describe(machine) });
+    return orThrow(await examineDirectory(path, { service: service.name, stateMachine: machine, parts }, look));
   }
-  return withBackup(path, reader, ({ kind = 'backup', info, sha256 }) => ({
+  return withLoaded(service, flagsAt(service), path, ({ kind = 'backup', info, sha256, machine }) => ({
     kind,
     clusterId: info.clusterId,
     madeAt: info.wallMs === 0 ? 'unknown' : new Date(info.wallMs).toISOString(),
     digest: sha256,
-    ...(describe() ?? { stateMachine: info.stateMachine, versionInForce: info.versionInForce, commands: info.ordinal }),
+    ...(describe(machine) ?? { stateMachine: info.stateMachine, versionInForce: info.versionInForce, commands: info.ordinal }),
   }));
 }
 
@@ -173,10 +152,41 @@ function memberFacts({ clusterId, member, name, protocol, status, repairs }: Exa
   };
 }
 
-function readerOf(
+/** Returns the default flags, except for the data directory, from which a state machine may derive the path of its engine. */
+function flagsAt(service: ServiceDefinition, dataDir?: string): MemberFlags {
+  const { flags } = firstStartFlags(service, { argv: [], env: {} });
+  return { ...flags, dataDir: dataDir ?? flags.dataDir };
+}
+
+function withLoaded<T>(
   service: ServiceDefinition,
-  flags: MemberFlags = firstStartFlags(service, { argv: [], env: {} }).flags,
-): BackupReader<StateMachine> {
+  flags: MemberFlags,
+  path: string,
+  use: (backup: LoadedBackup) => T | Promise<T>,
+): Promise<T> {
+  return withReaders(service, flags, (_own, spare) => withBackup(path, spare, use));
+}
+
+/** `spare` may be given any state. It is `own`, unless that has an engine: then it has a temporary data directory. */
+async function withReaders<T>(
+  service: ServiceDefinition,
+  flags: MemberFlags,
+  use: (own: BackupReader<StateMachine>, spare: BackupReader<StateMachine>) => Promise<T>,
+): Promise<T> {
+  const own = readerOf(service, flags);
+  if (own.machine.durable === undefined) return use(own, own);
+  const dataDir = mkdtempSync(join(tmpdir(), 'quorate-scratch-'));
+  const remove = (): void => rmSync(dataDir, { recursive: true, force: true });
+  const cancel = onInterruption(remove);
+  try {
+    return await use(own, readerOf(service, { ...flags, dataDir }));
+  } finally {
+    cancel();
+    remove();
+  }
+}
+
+function readerOf(service: ServiceDefinition, flags: MemberFlags): BackupReader<StateMachine> {
   const own = service.backup;
   return {
     service: service.name,

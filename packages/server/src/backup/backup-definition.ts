@@ -40,7 +40,7 @@ export interface RestorePlan {
 export interface BackupDefinition<Machine extends StateMachine = StateMachine> {
   /**
    * Creates an empty state machine for these subcommands. Default: the service's `createStateMachine`. Except in a restore,
-   * `flags` holds the default values.
+   * `flags` holds the default values. `dataDir` is the directory that is read, or a temporary one if an engine is to hold a backup.
    */
   createStateMachine?(flags: MemberFlags): Machine;
   /** Returns additional fields about the state for `inspect` to print. */

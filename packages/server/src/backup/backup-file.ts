@@ -4,6 +4,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describeMachine, isSameMachine } from '@quorate/interface';
 import type { StateMachine } from '@quorate/interface';
 import { CommandError, orThrow } from '../offline/command-error.ts';
+import { ScratchEngine } from '../offline/scratch-engine.ts';
 import { foreignData } from '../bootstrap/foreign-data.ts';
 import type { BackupDefinition, LoadedBackup } from './backup-definition.ts';
 import { blockBytes, commonFormat, digestBytes, inBlocks, sizeFieldBytes } from './backup-format.ts';
@@ -41,10 +42,47 @@ export function withBackup<Machine extends StateMachine, T>(
 ): Promise<T> {
   return withFile(path, async (file, head) => {
     const format = formatOf(head, reader.format);
-    if (format !== undefined) return use(await load(path, await check(path, file, format), reader));
-    const other = await reader.readOtherFormat?.(path, head, reader.machine);
-    if (other === undefined) throw unreadable(path, head, reader);
-    return use(other);
+    const checked = format && (await check(path, file, format));
+    const scratch = new ScratchEngine(reader.machine);
+    return scratch.during(async () => {
+      await scratch.open();
+      if (checked !== undefined) return use(await load(path, checked, reader, scratch));
+      const other = await reader.readOtherFormat?.(path, head, reader.machine);
+      if (other === undefined) throw unreadable(path, head, reader);
+      return use(other);
+    });
+  });
+}
+
+/** Like {@link withBackup}, for a file that holds nothing but a snapshot in the state machine's newest format. */
+export function withSnapshot<T>(path: string, machine: StateMachine, use: (backup: LoadedBackup) => Promise<T>): Promise<T> {
+  return withFile(path, (file) => {
+    const { size } = fstatSync(file);
+    const { name, version } = machine;
+    const info = {
+      service: '',
+      stateMachine: name,
+      clusterId: '',
+      wallMs: 0,
+      version,
+      versionInForce: version,
+      ordinal: 0,
+      clusterMs: 0,
+    };
+    const state = (): Iterable<Uint8Array> => chunksAt(file, 0, size);
+    const scratch = new ScratchEngine(machine);
+    return scratch.during(async () => {
+      const sha256 = await digestOf(state());
+      await scratch.open();
+      await scratch.restore(version, state()).catch((error: unknown) => {
+        throw new CommandError(
+          'E_BACKUP_FOREIGN',
+          `${name} cannot restore ${path} (${String(error)}). Pass a file in the format of its snapshots.`,
+          65,
+        );
+      });
+      return use({ machine, info, sha256, state, recovered: true });
+    });
   });
 }
 
@@ -76,12 +114,7 @@ function formatOf(head: Buffer, own: BackupFormat | undefined): BackupFormat | u
 async function check(path: string, file: number, format: BackupFormat): Promise<CheckedFile> {
   const end = fstatSync(file).size - digestBytes;
   if (end < 2 * blockBytes || end % blockBytes !== 0) throw damaged(path, 'it is truncated');
-  const hash = createHash('sha256');
-  for (const chunk of chunksAt(file, 0, end)) {
-    hash.update(chunk);
-    await nextTurn();
-  }
-  const sha256 = hash.digest('hex');
+  const sha256 = await digestOf(chunksAt(file, 0, end));
   if (sha256 !== bytesAt(file, end, digestBytes).toString('hex')) throw damaged(path, 'its SHA-256 does not match');
   const stateBytes = Number(bytesAt(file, end - sizeFieldBytes, sizeFieldBytes).readBigUInt64BE());
   const headBytes = end - inBlocks(stateBytes + sizeFieldBytes);
@@ -95,10 +128,20 @@ async function check(path: string, file: number, format: BackupFormat): Promise<
   }
 }
 
+async function digestOf(chunks: Iterable<Uint8Array>): Promise<string> {
+  const hash = createHash('sha256');
+  for (const chunk of chunks) {
+    hash.update(chunk);
+    await nextTurn();
+  }
+  return hash.digest('hex');
+}
+
 async function load<Machine extends StateMachine>(
   path: string,
   checked: CheckedFile,
   { service, machine, onName, mismatch = otherProgram }: BackupReader<Machine>,
+  scratch: ScratchEngine,
 ): Promise<LoadedBackup<Machine>> {
   const { info } = checked;
   onName?.(info.stateMachine);
@@ -110,12 +153,7 @@ async function load<Machine extends StateMachine>(
   }
   if (Math.max(info.version, info.versionInForce) > machine.version) throw newer(path);
   try {
-    const sink = machine.restore(info.version);
-    for (const chunk of checked.state()) {
-      sink.write(chunk);
-      await nextTurn();
-    }
-    sink.finish();
+    await scratch.restore(info.version, checked.state());
   } catch (error) {
     throw damaged(path, error instanceof Error ? error.message : String(error));
   }

@@ -12,7 +12,7 @@ import { directoryRefusal, seedMember } from '../offline/seed-directory.ts';
 import { plainMachine, resolveDefinition, usage, runningMachines } from '@quorate/member/assembly';
 import type { PlainMachine } from '@quorate/member/assembly';
 import type { StateDefinition } from '@quorate/member';
-import { checkBackup, withBackup } from './backup-file.ts';
+import { checkBackup, withBackup, withSnapshot } from './backup-file.ts';
 import type { BackupReader } from './backup-file.ts';
 import { spacesMachine } from './backup-format.ts';
 import type { BackupInfo } from './backup-format.ts';
@@ -88,10 +88,14 @@ export async function inspectBackup<State extends object, Command, Reply>(
   path: string,
   program: { readonly state: StateDefinition<State, Command, Reply> },
 ): Promise<VerifiedBackup & { readonly state: State }>;
-/** Checks a backup file as {@link verifyBackup} does, and loads it into a new state machine, which you can query afterwards. */
+/** Checks a backup file as {@link verifyBackup} does, and loads it into a new state machine in memory, which you can query afterwards. */
 export async function inspectBackup(path: string, program: { readonly stateMachine: StateMachine }): Promise<VerifiedBackup>;
 export async function inspectBackup(path: string, program: object): Promise<VerifiedBackup & { readonly state?: object }> {
   const given = resolveDefinition(program, 'inspectBackup');
+  if (given.stateMachine?.durable !== undefined)
+    throw usage(
+      'a state on disk cannot be queried without a member. Call verifyBackup, or restore the backup into a temporary directory',
+    );
   if (given.state === undefined) return load(path, given.stateMachine, verified);
   return load(path, plainMachine(given.state), (backup) => ({ ...verified(backup), state: backup.machine.state() }));
 }
@@ -107,9 +111,34 @@ export async function inspectBackup(path: string, program: object): Promise<Veri
  * const member = await openMember(options);
  * ```
  */
-export async function restoreBackup<State extends object, Command, Reply, M = never>(
+export function restoreBackup<State extends object, Command, Reply, M = never>(
   path: string,
   given: StateMemberOptions<State, Command, Reply, M> | MemberOptions<M>,
+): Promise<RestoredMember> {
+  return createMember(given, (machine, seed) => load(path, machine, seed));
+}
+
+/**
+ * Creates the first member of a new cluster from existing data, such as a database. The file is only read, and must be in the format that
+ * `stateMachine.restore` takes. Pass the options with which `openMember` will open the member; others can then join. Rejects with
+ * `E_BACKUP_FOREIGN` if `restore` throws, `E_BACKUP_FILE` if the file cannot be read, and `E_DATA_DIR` if the target is not empty.
+ *
+ * @example
+ * ```ts
+ * await importState('orders.db', options);
+ * const member = await openMember(options);
+ * ```
+ */
+export async function importState<M = never>(path: string, given: MemberOptions<M>): Promise<Pick<RestoredMember, 'clusterId'>> {
+  if (resolveDefinition(given, 'importState').state !== undefined)
+    throw usage('importState needs the option "stateMachine". A plain state starts from its "initial" value');
+  const { clusterId } = await createMember(given, (machine, seed) => onFile(path, () => withSnapshot(path, idle(machine), seed)));
+  return { clusterId };
+}
+
+async function createMember<State extends object, Command, Reply, M>(
+  given: StateMemberOptions<State, Command, Reply, M> | MemberOptions<M>,
+  read: (machine: StateMachine, seed: (backup: LoadedBackup) => Promise<RestoredMember>) => Promise<RestoredMember>,
 ): Promise<RestoredMember> {
   const options = resolveServerOptions<M>(given);
   const { name, token, existing = false, forceNewCluster = false } = options;
@@ -120,7 +149,7 @@ export async function restoreBackup<State extends object, Command, Reply, M = ne
   const core = await coreOf(options);
   const { storage, directory } = await storageOf(options, options.host ?? nodeHost());
   if (directory !== undefined) partOrThrow(directoryRefusal(directory, 'directory'));
-  return load(path, stateMachine, async (backup) => {
+  return read(stateMachine, async (backup) => {
     const target = { storage, core: core as unknown as CoreKind<never>, name, token, cluster };
     const { clusterId } = partOrThrow(await seedMember(target, seedOf('', backup)));
     return { clusterId, backup: verified(backup) };
@@ -134,10 +163,13 @@ export function load<Machine extends StateMachine, T>(
   use: (backup: LoadedBackup<Machine>) => T | Promise<T>,
   texts: Pick<BackupReader<Machine>, 'sources' | 'mismatch'> = { sources: "a member's backup()" },
 ): Promise<T> {
-  if (runningMachines().has(machine))
-    throw usage('the given stateMachine belongs to a running member, whose state the backup would replace. Pass a new instance');
-  const { adoptName: onName } = machine as Partial<PlainMachine<object>>;
+  const { adoptName: onName } = idle(machine) as Partial<PlainMachine<object>>;
   return onFile(path, () => withBackup(path, { service: '', machine, onName, ...texts }, use));
+}
+
+function idle(machine: StateMachine): StateMachine {
+  if (!runningMachines().has(machine)) return machine;
+  throw usage('the given stateMachine belongs to a running member, whose state the backup would replace. Pass a new instance');
 }
 
 export function verified({ info, sha256 }: Pick<LoadedBackup, 'info' | 'sha256'>): VerifiedBackup {

@@ -1,6 +1,7 @@
 import { at, failure, isFailure, lastOf } from '@quorate/interface';
 import type { EntryBatch, ExpectedIdentity, Failure, Host, Journal, Recovered } from '@quorate/interface';
 import type { SnapshotMeta, SnapshotStore, SnapshotWriter, Storage } from '@quorate/interface';
+import { isCheckpointId } from '@quorate/interface/internal';
 import { withOpenStorage } from '@quorate/member/assembly';
 import { memoryStorage } from '@quorate/storage-memory';
 import { failureOf, must } from '../service/start-failures.ts';
@@ -13,20 +14,29 @@ const chunkBytes = 1024 * 1024;
  */
 export async function copyToMemory(source: Storage, expected: ExpectedIdentity, host: Host): Promise<Storage | Failure> {
   const copy = memoryStorage({ host });
-  const result = await withOpenStorage(source, expected, async ({ diskId }) => {
-    const fill = (): Promise<Failure | undefined> => copyContent(source, copy, host).catch(failureOf);
+  const result = await withOpenStorage(source, expected, async ({ diskId, incarnation, member }) => {
+    const fill = (): Promise<Failure | undefined> => copyContent(source, copy, member, host).catch(failureOf);
     const filled = await withOpenStorage(copy, { ...expected, newDiskId: diskId }, fill);
+    // A state machine's engine is refused if it is newer than its storage, so the copy must not count its starts and writes anew.
+    const open = copy.open.bind(copy);
+    copy.open = (wanted, done) =>
+      open(wanted, (found) => {
+        if (isFailure(found)) return done(found);
+        Object.defineProperty(copy.journal, 'sequence', { value: undefined });
+        return done({ ...found, incarnation });
+      });
     return isFailure(filled) ? filled : undefined;
   });
   return isFailure(result) ? result : copy;
 }
 
-async function copyContent(source: Storage, copy: Storage, host: Host): Promise<Failure | undefined> {
+async function copyContent(source: Storage, copy: Storage, member: number, host: Host): Promise<Failure | undefined> {
   const { damaged, snapshot, hardState, commit, runs } = await openJournal(source.journal);
   if (damaged.length > 0)
     return failure('E_DATA_DAMAGED', 'the journal has corrupt entries. Use the data of another member.', 65);
   await openJournal(copy.journal);
-  if (snapshot !== undefined) await copySnapshot(snapshot, source.snapshots, copy.snapshots, host);
+  if (snapshot !== undefined && !isCheckpointId(snapshot.id, member))
+    await copySnapshot(snapshot, source.snapshots, copy.snapshots, host);
   const entries: EntryBatch[] = [];
   for (const run of runs) {
     for (let { from } = run; from <= run.to; from = lastOf(at(entries, entries.length - 1)) + 1) {

@@ -12,6 +12,7 @@ import type { ProtocolParts } from '../bootstrap/load-parts.ts';
 import type { ServiceParts } from '../service/service-definition.ts';
 import { newDiskId, newIncarnationId, readStored, unsupported, withOpenStorage } from '@quorate/member/assembly';
 import { nodeHost } from '@quorate/host/node';
+import { examinedMachine } from './examined-machine.ts';
 
 /** What a member would find if it started from a data directory. */
 export interface ExaminedDirectory extends Pick<Identity, 'clusterId' | 'member' | 'name' | 'protocol'> {
@@ -31,9 +32,18 @@ interface Program {
 /**
  * Recovers a data directory as a start does, but without a network and without changing any file. `look` is called once the state
  * machine has applied the entries that the directory records as committed. With `wholeLog` it has applied all entries, as after
- * `--force-new-cluster`.
+ * `--force-new-cluster`. A state machine's engine is open during `look`, and gets no checkpoint.
  */
-export async function examineDirectory<T>(
+export function examineDirectory<T>(
+  directory: string,
+  program: Program,
+  look: (found: ExaminedDirectory) => T,
+): Promise<T | Failure> {
+  return recoverDirectory(directory, { ...program, stateMachine: examinedMachine(program.stateMachine) }, look);
+}
+
+/** Implements {@link examineDirectory} for a result of `examinedMachine`. */
+export async function recoverDirectory<T>(
   directory: string,
   program: Program,
   look: (found: ExaminedDirectory) => T,
@@ -78,9 +88,8 @@ export async function examineDirectory<T>(
     },
   });
   const failed = await new Promise<Failure | undefined>((resolve) => replica.start(resolve));
-  if (failed !== undefined) return failed;
   await new Promise((resolve) => replica.stop({ handOver: false, deadlineMs: host.monotonicMs() }, resolve));
-  return fatal ?? at(results, 0);
+  return failed ?? fatal ?? at(results, 0);
 }
 
 interface WorkingCopy {

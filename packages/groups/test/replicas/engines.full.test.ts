@@ -2,18 +2,18 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { decodeText, failure } from '@quorate/interface';
-import type { DurableState, StateMachine } from '@quorate/interface';
+import type { CoreKind, DurableState, StateMachine } from '@quorate/interface';
 import { memorySharedStorage } from '@quorate/storage-memory';
 import { webHost } from '../../../host/src/index.ts';
 import { expect, it, onTestFinished } from 'vitest';
 import { durableNotes, keysIn } from '../../../../tests/support/durable-notes.ts';
 import { runCoroutine, StoppedNodes } from '../../src/internal.ts';
-import { notes, stored, write } from '../recovery/notes.ts';
-import { TestCluster } from '../support/cluster.ts';
+import { backUp, grown, notes, read, stored, write } from '../recovery/notes.ts';
+import { protocols, TestCluster } from '../support/cluster.ts';
 
 const names = ['n1', 'n2', 'n3'];
 
-async function setUp() {
+async function setUp(core?: () => CoreKind<unknown>) {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-engines-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const machinesOf = (name: string, changes: Partial<DurableState> = {}) => ({
@@ -24,7 +24,7 @@ async function setUp() {
     },
   });
   const nodes = Object.fromEntries(names.map((name) => [name, { machines: machinesOf(name) }]));
-  const cluster = await TestCluster.start<{ notes: typeof notes }>({ nodes });
+  const cluster = await TestCluster.start<{ notes: typeof notes }>({ nodes, ...(core && { core }) });
   await cluster.run(cluster.node('n1').createGroup('g', { machine: 'notes' }));
   await write(cluster, 'n1', 'a');
   await cluster.until(() => cluster.holders('g').length === 3);
@@ -66,4 +66,19 @@ it('replays a stopped group from the newest checkpoint that can be read, and the
   expect(await new Promise((resolve) => runCoroutine(replay(), resolve))).toBeUndefined();
   expect(decodeText(machine.query(new Uint8Array(0)))).toBe('a,b,c');
   expect(nodes.warnings).toEqual([expect.stringContaining('n2 has an engine that cannot be used (E_DATA_DAMAGED')]);
+});
+
+it.each(protocols)('backs up a group, and revives it from its engine after forceNewCluster: %s', async (_name, core) => {
+  const { cluster, machinesOf, keys } = await setUp(core);
+  const { state } = await backUp(cluster, 'n1');
+  expect(Buffer.concat(state).toString()).toBe('["a"]');
+  await write(cluster, 'n1', 'b');
+  for (const name of names) cluster.crash(name);
+  const old = keys('n1');
+  await cluster.restart('n1', { forceNewCluster: true });
+  expect(await cluster.run(cluster.node('n1').reviveGroup('g'))).toMatchObject({ from: 'n1' });
+  for (const name of ['n4', 'n5']) await cluster.join(name, { machines: machinesOf(name) });
+  await grown(cluster, 'n1', 'g', 3);
+  expect(await read(cluster, 'n5')).toBe('a,b,(force)');
+  expect(keys('n1')).toEqual([expect.not.stringMatching(`^${old.join()}$`)]);
 });
