@@ -14,6 +14,7 @@ export { announcedRules, preferenceProblems } from './membership/announced-optio
 export { singleVoterKind } from './backup/initial-snapshot-mark.ts';
 export { defaultScrubIntervalMs } from './replica-options.ts';
 export { committedUpTo, engineKey, engineStart } from './checkpoints/engine-start.ts';
-export type { StartingHead } from './checkpoints/engine-start.ts';
+export type { EngineOwner, StartingHead } from './checkpoints/engine-start.ts';
+export { barrierRequest } from './reads/reads.ts';
 export { envelopeKinds, EnvelopeReader } from './apply/envelope.ts';
 export { SnapshotDecoder } from './snapshots/snapshot-format.ts';

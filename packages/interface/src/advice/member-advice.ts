@@ -89,6 +89,11 @@ export const advice = {
     operator: 'Start the member with the data directory that it had before (--data-dir).',
     member: 'Start the member with the data directory that it had before ("directory").',
   },
+  moveEngineData: {
+    operator: "Move it out of the engine's place",
+    member: 'Move it away. To start from it, call importState with an empty "directory"',
+    node: 'Move it away',
+  },
   repeatFirstStart: {
     operator:
       'Start the member once with the --name, peer URLs, --initial-cluster and --initial-cluster-token of its first start, or use another --data-dir.',

@@ -11,6 +11,8 @@ export interface CapturedState {
   /** The version of the snapshot's format. */
   readonly version: number;
   readonly versionInForce: number;
+  /** The tenure at `index`, for `InitialState.tenure`. Present if the state is a checkpoint, which may be older than the status. */
+  readonly tenure?: number | undefined;
   /**
    * Returns the next chunk of the snapshot, which is valid until the next call, or undefined at the end. Throws `E_ABORTED` after
    * `close`, `E_NOT_READY` if a peer's snapshot has replaced the state, and `E_STATE_MACHINE` if the state machine fails.

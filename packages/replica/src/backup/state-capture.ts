@@ -64,7 +64,7 @@ export class StateCapture<M> {
   }
 
   private stateOf(
-    { index, ordinal, clusterMs, version }: Pick<CapturedState, 'index' | 'ordinal' | 'clusterMs' | 'version'>,
+    { index, ordinal, clusterMs, version, tenure }: Pick<CapturedState, 'index' | 'ordinal' | 'clusterMs' | 'version' | 'tenure'>,
     reader: GuardedReader | undefined,
   ): CapturedState | ConsensusError {
     const { member, replacements } = this;
@@ -77,6 +77,7 @@ export class StateCapture<M> {
       clusterMs,
       version: reader.version,
       versionInForce: version,
+      tenure,
       next: (maxBytes) => {
         if (!isOpen) throw member.error('E_ABORTED', 'the backup was closed before it was read to the end.', 'not-applied');
         if (this.replacements !== replacements)

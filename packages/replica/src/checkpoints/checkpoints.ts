@@ -65,8 +65,8 @@ export class Checkpoints<M> {
   /** Continues from the checkpoint that the engine has at the start. */
   adopt({ index, id, section, state }: StartingHead): void {
     const { current } = this.marking;
-    const { ordinal, clusterMs, version } = state;
-    this.last = { index, section, ordinal, clusterMs, version, meta: current?.id === id ? current : undefined };
+    const { ordinal, clusterMs, version, tenure } = state;
+    this.last = { index, section, ordinal, clusterMs, version, tenure, meta: current?.id === id ? current : undefined };
     this.begun = { index, ordinal };
     this.apply.restored(index, state);
     this.member.memory.replaced(0);
@@ -167,7 +167,7 @@ export class Checkpoints<M> {
     const identity = member.identity as NonNullable<typeof member.identity>;
     const head = encodeHead(
       {
-        owner: ownerOf(identity, member.share !== undefined),
+        owner: ownerOf(identity),
         stateMachine: stateMachine.name,
         id: meta?.id ?? '',
         index,
@@ -177,7 +177,7 @@ export class Checkpoints<M> {
       },
       host.crc32,
     );
-    const { ordinal, clusterMs, version } = state;
+    const { ordinal, clusterMs, version, tenure } = state;
     this.begun = { index, ordinal };
     this.dueAtMs = Number.POSITIVE_INFINITY;
     engine.call<Checkpoint | Failure>(
@@ -189,7 +189,7 @@ export class Checkpoints<M> {
           return done(failure('E_STATE_MACHINE', `a checkpoint of ${stateMachine.name} must end with { bytes }.`, 70));
         const bytes = section.length + result.bytes + snapshotTrailerBytes;
         const sized = meta && { ...meta, bytes, version: result.version ?? meta.version };
-        return done({ index, section, ordinal, clusterMs, version, meta: sized });
+        return done({ index, section, ordinal, clusterMs, version, tenure, meta: sized });
       },
     );
   }

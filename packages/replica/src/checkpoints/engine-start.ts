@@ -1,12 +1,15 @@
 import { failure, isFailure, lastOf, lostDataAdvice, sliceEntries } from '@quorate/interface';
 import type { Failure, Identity, Index, MemberId, Recovered, StateMachine } from '@quorate/interface';
-import { isCheckpointId } from '@quorate/interface/internal';
+import { advice, isCheckpointId, sharedStorageAdvice } from '@quorate/interface/internal';
 import { upgradeAdvice } from '../apply/machine-problems.ts';
 import { decodeHead } from './checkpoint-head.ts';
 
+/** The replicas of a node have no disk id of their own, so their identity has the node's too. */
+export type EngineOwner = Identity & { readonly nodeDiskId?: string | undefined };
+
 /** What an engine is compared with at a start. */
 export interface StoredLog {
-  readonly identity: Identity;
+  readonly identity: EngineOwner;
   readonly isOnNode: boolean;
   readonly stateMachine: Pick<StateMachine, 'name' | 'version'>;
   readonly recovered: Recovered;
@@ -25,9 +28,15 @@ export function engineKey(member: MemberId, isOnNode: boolean): string {
   return isOnNode ? `r${member}` : 'member';
 }
 
-/** A forced new cluster changes a member's cluster id, and the replicas of nodes have no disk id of their own. */
-export function ownerOf({ clusterId, diskId, member }: Identity, isOnNode: boolean): string {
-  return `${isOnNode ? clusterId : diskId}/${member}`;
+/** It leaves out the cluster id, which a forced new cluster changes. */
+export function ownerOf({ nodeDiskId, diskId, member }: EngineOwner): string {
+  return `${nodeDiskId ?? diskId}/${member}`;
+}
+
+function lostAdvice({ isOnNode }: StoredLog): string {
+  return isOnNode
+    ? sharedStorageAdvice.replica
+    : `${lostDataAdvice} Copy or delete the engine's data together with the directory.`;
 }
 
 /**
@@ -42,9 +51,13 @@ export function engineStart(
   const { recovered, identity, stateMachine } = log;
   const engine = `the engine of the state machine ${stateMachine.name}`;
   if (found === 'unknown')
-    return failure('E_SERVICE', `${engine} holds data that no member has written. Move that data away, or import it.`, 78);
+    return failure(
+      'E_SERVICE',
+      `${engine} holds data that no member has written. ${advice.moveEngineData[log.isOnNode ? 'node' : 'operator']}.`,
+      78,
+    );
   const head = found === 'empty' ? undefined : decodeHead(found);
-  if (head === 'damaged') return failure('E_DATA_DAMAGED', `${engine} has a corrupt checkpoint. ${lostDataAdvice}`, 65);
+  if (head === 'damaged') return failure('E_DATA_DAMAGED', `${engine} has a corrupt checkpoint. ${lostAdvice(log)}`, 65);
   if (head === 'newer') return failure('E_VERSION', `${engine} was written by a newer release. Upgrade this member.`, 65);
   const refusal = head && refusalOf(head, log, engine);
   if (refusal !== undefined) return refusal;
@@ -52,7 +65,7 @@ export function engineStart(
   if (head !== undefined && head.index >= (marked?.index ?? 0)) return head;
   if (marked === undefined || log.hasFile || !isCheckpointId(marked.id, identity.member)) return undefined;
   const has = head === undefined ? 'is empty' : `ends at entry ${head.index}`;
-  const text = `${engine} ${has}, but the log continues after entry ${marked.index}. Check the path of the engine's data. ${lostDataAdvice}`;
+  const text = `${engine} ${has}, but the log continues after entry ${marked.index}. Check the path of the engine's data. ${lostAdvice(log)}`;
   return failure('E_DATA_DAMAGED', text, 65);
 }
 
@@ -60,12 +73,12 @@ function refusalOf(head: StartingHead, log: StoredLog, engine: string): Failure 
   const { identity, stateMachine, recovered, sequence = Number.POSITIVE_INFINITY } = log;
   if (head.stateMachine !== stateMachine.name)
     return failure('E_SERVICE', `${engine} holds the state of ${head.stateMachine}. ${pairAdvice}`, 78);
-  if (head.owner !== ownerOf(identity, log.isOnNode))
+  if (head.owner !== ownerOf(identity))
     return failure('E_MEMBER_ID', `${engine} belongs to another data directory. ${pairAdvice}`, 78);
   if (head.state.version > stateMachine.version)
     return failure('E_VERSION', `${engine} needs version ${head.state.version}${upgradeAdvice(stateMachine)}`, 65);
   if (head.incarnation < identity.incarnation && head.sequence <= sequence && holdsUpTo(recovered, head.index)) return undefined;
-  const text = `${engine} has applied entry ${head.index}, and is newer than the data directory. ${lostDataAdvice}`;
+  const text = `${engine} has applied entry ${head.index}, and is newer than the data directory. ${lostAdvice(log)}`;
   return failure('E_DATA_OLD', text, 65);
 }
 

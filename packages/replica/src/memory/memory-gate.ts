@@ -47,9 +47,9 @@ export class MemoryGate<M = unknown> {
     this.replaced(0);
   }
 
-  /** The limit for this member's hello. Nodes tell each other theirs once for all groups. */
+  /** The limit for this member's hello. Nodes tell each other theirs once for all groups, and a state on disk has none. */
   get announcedLimit(): MemoryUse | undefined {
-    return this.otherNodes === undefined ? this.budget?.limit : undefined;
+    return this.otherNodes === undefined && !this.member.options.stateMachine.durable ? this.budget?.limit : undefined;
   }
 
   /** This replica's part of the budget's last measurement. */
