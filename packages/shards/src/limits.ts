@@ -5,6 +5,8 @@ export const maxSteps = 10_000;
 export const maxSettingsLength: number = 64 * 1024;
 /** What a command needs besides its steps: the participants of a transaction, and the transactions to forget. */
 export const commandHeadroom: number = 64 * 1024;
+/** The heap of a record besides its key: its entry, its typed array and that array's buffer. */
+export const recordHeapBytes = 288;
 
 // State machines apply the following numbers, so they are part of the format.
 

@@ -1,7 +1,9 @@
 import type { NodeContext } from '@quorate/groups/assembly';
 import { RecordCalls } from './calls/record-calls.ts';
 import { SpaceAdmin } from './calls/space-admin.ts';
+import type { RecordStore } from './engine/record-store.ts';
 import { HostedPartitions } from './hosting/hosted-partitions.ts';
+import { GuardedPartition } from './partition/guarded-partition.ts';
 import { PartitionClient } from './routing/partition-client.ts';
 import { RangeTable } from './routing/range-table.ts';
 import type { RoutingContext } from './routing/routing-context.ts';
@@ -19,7 +21,7 @@ export interface Shards extends RoutingContext {
 }
 
 /** Adds spaces to a node that has begun, whose machines include a `PartitionMachine` for each kind of record. They stop with the node. */
-export function startShards(node: NodeContext, options: ShardOptions): Shards {
+export function startShards(node: NodeContext, options: ShardOptions, store?: RecordStore): Shards {
   const counters = {
     ids: 0,
     attempts: 0,
@@ -42,6 +44,11 @@ export function startShards(node: NodeContext, options: ShardOptions): Shards {
   };
   serveVoting(context);
   const partitions = new HostedPartitions(context);
+  if (store !== undefined)
+    node.memory?.keepRecordsOnDisk((group) => {
+      const machine = partitions.of(group)?.machine;
+      return machine instanceof GuardedPartition ? machine.useInMemory() : undefined;
+    });
   const shards = {
     ...context,
     records: new RecordCalls(context),

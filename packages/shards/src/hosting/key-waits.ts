@@ -3,6 +3,7 @@ import type { Query } from '../format/queries.ts';
 import type { Reply } from '../format/replies.ts';
 import type { Key } from '../keys.ts';
 import type { PartitionMachine } from '../partition/partition-machine.ts';
+import { readTimer, unlessReadFails } from '../partition/records.ts';
 
 interface Waiter {
   readonly query: Query;
@@ -19,6 +20,8 @@ interface Waiter {
 
 /** A read of several keys may never find them all free. After so many tries, its caller should queue for them instead. */
 const maxReadTries = 4;
+/** Once reading from the disk has taken this long after a command, the other waiters are sent away to ask again. */
+const maxReadMs = 20;
 
 /**
  * The queries that wait at one replica for a key that is locked, reserved or changes hands. Each is answered within the command that frees its
@@ -47,9 +50,11 @@ export class KeyWaits {
   /** Must be called after each command, with the keys that it has freed, or with undefined if the partition's range may have changed. */
   onChange(freed: readonly Key[] | undefined): void {
     const { queues, early, machine } = this;
-    if (queues.size > 0)
-      for (const waiter of (freed ?? [...queues.keys()]).flatMap((key) => [...(queues.get(key) ?? [])])) this.evaluate(waiter);
-    if (early.size > 0) for (const waiter of early) if (machine.state.ordinal >= waiter.ordinal) this.evaluate(waiter);
+    if (queues.size + early.size === 0) return;
+    const isOver = readTimer(machine.state.records, maxReadMs);
+    for (const waiter of (freed ?? [...queues.keys()]).flatMap((key) => [...(queues.get(key) ?? [])]))
+      this.evaluate(waiter, isOver);
+    for (const waiter of early) if (machine.state.ordinal >= waiter.ordinal) this.evaluate(waiter, isOver);
   }
 
   /** Sends all waiters away. */
@@ -57,11 +62,12 @@ export class KeyWaits {
     for (const queue of [this.early, ...this.queues.values()]) for (const waiter of queue) this.end(waiter, undefined, false);
   }
 
-  private evaluate(waiter: Waiter): void {
+  private evaluate(waiter: Waiter, isOver?: () => boolean): void {
     const { query } = waiter;
-    const reply = this.machine.answer(query);
+    const isLate = query.ask !== 'probe' && isOver?.() === true;
+    const reply = isLate ? undefined : unlessReadFails(() => this.machine.answerSoon(query));
     waiter.tries += 1;
-    if (reply.is !== 'blocked' || (query.ask === 'get' && waiter.tries >= maxReadTries)) return this.end(waiter, reply, false);
+    if (reply?.is !== 'blocked' || (query.ask === 'get' && waiter.tries >= maxReadTries)) return this.end(waiter, reply, false);
     if (reply.key === waiter.key) return;
     this.dequeue(waiter);
     waiter.key = reply.key;

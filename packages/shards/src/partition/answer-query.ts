@@ -6,12 +6,16 @@ import { successor } from '../keys.ts';
 import type { Key, KeyRange } from '../keys.ts';
 import { maxResultBytes } from '../limits.ts';
 import type { PartitionState } from './partition-state.ts';
+import { readTimer, scan } from './records.ts';
 
-const absent: StepResult = { version: 0, bytes: undefined };
+/** A page of records on disk ends after this time, if it has passed so many entries. */
+const [maxPageMs, minScanned] = [5, 8];
+
+export const absent: StepResult = { version: 0, bytes: undefined };
 
 /** Answers a query from the current state. `kindVersion` is the active version of the record function. */
 export function answerQuery(state: PartitionState, query: Query, kindVersion: number): Reply {
-  if (query.ask === 'get') return get(state, query.keys, query.isLocal);
+  if (query.ask === 'get') return firstObstacle(state, query.keys, query.isLocal) ?? get(state, query.keys);
   if (query.ask === 'page') return page(state, query);
   if (query.ask === 'probe') return probe(state, query.key, query.claim) ?? { is: 'ok' };
   return { is: 'status', start: state.start, bytes: state.bytes, records: state.records.size, kindVersion };
@@ -23,17 +27,25 @@ function probe(state: PartitionState, key: Key, claim: TransactionId | undefined
   return reservation && state.commandObstacle(reservation.keys, reservation.isLocking, claim);
 }
 
-function get(state: PartitionState, keys: readonly Key[], isLocal: boolean): Reply {
-  const results: StepResult[] = [];
-  let bytes = 0;
+/** Returns why keys cannot be read now. */
+export function firstObstacle(state: PartitionState, keys: readonly Key[], isLocal: boolean): Reply | undefined {
   for (const key of keys) {
     const obstacle = state.obstacle(key, isLocal ? 'local' : 'read');
     if (obstacle !== undefined) return obstacle;
+  }
+  return undefined;
+}
+
+function get(state: PartitionState, keys: readonly Key[]): Reply {
+  const results: StepResult[] = [];
+  let bytes = 0;
+  for (const key of keys) {
     const result = state.records.get(key) ?? absent;
     results.push(result);
     bytes += result.bytes?.length ?? 0;
+    if (bytes > maxResultBytes) return { is: 'too-large' };
   }
-  return bytes > maxResultBytes ? { is: 'too-large' } : { is: 'read', results, lastDeletion: state.lastDeletion };
+  return { is: 'read', results, lastDeletion: state.lastDeletion };
 }
 
 /** A page ends before the first key that is blocked. So a scan waits for one lock at a time, and advances under any traffic. */
@@ -64,13 +76,18 @@ function firstLock({ locks }: PartitionState, { start, end }: KeyRange, isRevers
 
 function entriesIn({ records }: PartitionState, { start, end }: KeyRange, { isReverse, maxEntries, maxBytes }: PageQuery): Reply {
   const entries: StoredEntry[] = [];
-  let bytes = 0;
-  for (const entry of isReverse ? records.entriesReversed(end, undefined, true) : records.entries(start)) {
+  const isOver = readTimer(records, maxPageMs);
+  let [bytes, scanned] = [0, 0];
+  for (const entry of scan(records, { start, end }, isReverse)) {
     const [key, record] = entry;
     if (key < start || key >= end) break;
-    entries.push(entry);
-    bytes += key.length + record.bytes.length;
-    if (entries.length >= maxEntries || bytes >= maxBytes) return { is: 'page', entries, next: isReverse ? key : successor(key) };
+    if (record !== null) {
+      entries.push(entry as StoredEntry);
+      bytes += key.length + record.bytes.length;
+    }
+    const isFull = record !== null && (entries.length >= maxEntries || bytes >= maxBytes);
+    if (isFull || (++scanned >= minScanned && isOver?.() === true))
+      return { is: 'page', entries, next: isReverse ? key : successor(key) };
   }
   return { is: 'page', entries, next: isReverse ? start : end };
 }

@@ -1,19 +1,16 @@
 import type { ApplySink, MemoryUse, Stamp, StateMachine } from '@quorate/interface';
 import { tryWithLessStack } from '@quorate/member/internal';
 import { decodeLogEntry } from '../format/commands.ts';
+import type { LogEntry } from '../format/commands.ts';
 import type { Key } from '../keys.ts';
-import { maxWrittenBytes } from '../limits.ts';
+import { maxWrittenBytes, recordHeapBytes } from '../limits.ts';
 import { evaluateSteps } from './evaluate-steps.ts';
 import { PartitionMachine } from './partition-machine.ts';
 import type { RecordFunction } from './record-function.ts';
 
-/** The heap of a record besides its key: its entry, its typed array and that array's buffer. */
-export const recordHeapBytes = 288;
-
 /** A partition with the checks that its leader makes before it proposes a command. None of them changes the replicated state. */
 export class GuardedPartition extends PartitionMachine {
   readonly prepare?: NonNullable<StateMachine['prepare']>;
-  private readonly recordFunction: RecordFunction;
   /** What the commands in flight are expected to write, oldest first. Two of them may overflow the stack only together. */
   private readonly expected = new Map<Key, { readonly record: Uint8Array | undefined; readonly clusterMs: number }>();
   private appliedMs = 0;
@@ -23,12 +20,11 @@ export class GuardedPartition extends PartitionMachine {
 
   constructor(recordFunction: RecordFunction, triesCommands: boolean) {
     super(recordFunction);
-    this.recordFunction = recordFunction;
     if (triesCommands) this.prepare = (entry, stamp) => this.tryCommand(entry, { ordinal: 0, index: 0, ...stamp });
   }
 
-  override apply(entry: Uint8Array, stamp: Stamp, out: ApplySink): void {
-    super.apply(entry, stamp, out);
+  protected override applyEntry(entry: LogEntry, stamp: Stamp, out: ApplySink): void {
+    super.applyEntry(entry, stamp, out);
     const { expected, state } = this;
     const isDrained = stamp.clusterMs >= this.newestMs && --this.newestCount <= 0;
     if (expected.size === 0 || (!isDrained && stamp.clusterMs === this.appliedMs)) return;
@@ -41,6 +37,11 @@ export class GuardedPartition extends PartitionMachine {
   }
 
   memoryUse(): MemoryUse {
+    return this.useInMemory();
+  }
+
+  /** The memory that the records need on a node without an engine. */
+  useInMemory(): MemoryUse {
     const { records, keyBytes, storedBytes } = this.state;
     const overhead = recordHeapBytes * records.size;
     return { heapBytes: overhead + keyBytes, totalBytes: overhead + storedBytes };
@@ -50,13 +51,13 @@ export class GuardedPartition extends PartitionMachine {
   grows(entry: Uint8Array, stamp: Stamp): boolean {
     const { command } = decodeLogEntry(entry);
     if (!('steps' in command) || !command.mayGrow) return false;
-    return evaluateSteps(this.state, this.recordFunction, { ...command, mayGrow: false }, stamp).is === 'full';
+    return evaluateSteps(this.state, this.kind, { ...command, mayGrow: false }, stamp).is === 'full';
   }
 
   /** Throws if a step would overflow the stack, and so stop every replica. */
   private tryCommand(entry: Uint8Array, stamp: Stamp): Uint8Array {
     const { command: work } = decodeLogEntry(entry);
-    const { expected, state, recordFunction } = this;
+    const { expected, state, kind } = this;
     const writes = new Map<Key, Uint8Array | undefined>();
     let writtenBytes = 0;
     /** What the earlier steps of a batch have made of the stored record. */
@@ -64,10 +65,7 @@ export class GuardedPartition extends PartitionMachine {
     for (const { key, command } of 'steps' in work ? work.steps : []) {
       if (command === undefined) continue;
       const tryOn = (record: Uint8Array | undefined): Uint8Array | null | undefined =>
-        tryWithLessStack(
-          command.length + (record?.length ?? 0),
-          () => recordFunction.apply(record, command, key, stamp, state).record,
-        );
+        tryWithLessStack(command.length + (record?.length ?? 0), () => kind.apply(record, command, key, stamp, state).record);
       const stored = batch?.has(key) === true ? batch.get(key) : state.records.get(key)?.bytes;
       const ahead = expected.get(key);
       // The commands ahead may yet fail, so this one must be safe with and without them.

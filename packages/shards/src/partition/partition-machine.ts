@@ -2,7 +2,7 @@ import { crc32, invariant } from '@quorate/interface';
 import type { ApplySink, SnapshotReader, SnapshotSink, Stamp, StateMachine } from '@quorate/interface';
 import type { NodeId } from '@quorate/groups/assembly';
 import { decodeLogEntry } from '../format/commands.ts';
-import type { Command, Slice, Work } from '../format/commands.ts';
+import type { Command, LogEntry, Slice, Work } from '../format/commands.ts';
 import { isUpTo, nameOf } from '../format/fields.ts';
 import type { Handover, TransactionId } from '../format/fields.ts';
 import { decodeQuery } from '../format/queries.ts';
@@ -35,7 +35,7 @@ export class PartitionMachine implements StateMachine {
   listener: PartitionListener | undefined;
   /** By how much commands have shrunk the partition below its largest size. It is not replicated, and `DiskReclaimer` resets it. */
   deletedBytes = 0;
-  private readonly kind: RecordFunction;
+  readonly kind: RecordFunction;
   private freed = none;
 
   constructor(kind: RecordFunction) {
@@ -45,7 +45,10 @@ export class PartitionMachine implements StateMachine {
   }
 
   apply(entry: Uint8Array, stamp: Stamp, out: ApplySink): void {
-    const { command, forget } = decodeLogEntry(entry);
+    this.applyEntry(decodeLogEntry(entry), stamp, out);
+  }
+
+  protected applyEntry({ command, forget }: LogEntry, stamp: Stamp, out: ApplySink): void {
     this.state.ordinal = stamp.ordinal;
     this.freed = none;
     for (const id of forget) this.forget(id);
@@ -68,6 +71,19 @@ export class PartitionMachine implements StateMachine {
     return answerQuery(this.state, query, this.activeVersion);
   }
 
+  /** Like `answer`, but returns undefined instead of waiting long for the disk. */
+  answerSoon(query: Query): Reply | undefined {
+    return this.answer(query);
+  }
+
+  /**
+   * Returns true if the highest records, down to `lowest` or until they reach `maxBytes`, can be read without waiting for the disk.
+   * Otherwise it has loaded some more of them.
+   */
+  loadTop(_lowest: Key, _maxBytes: number): boolean {
+    return true;
+  }
+
   versionActivated(version: number): void {
     this.activeVersion = version;
   }
@@ -81,10 +97,7 @@ export class PartitionMachine implements StateMachine {
   }
 
   restore(): SnapshotSink {
-    return restoreSnapshot((state) => {
-      this.state = state;
-      this.listener?.(undefined, none);
-    });
+    return restoreSnapshot((state) => this.replaceState(state));
   }
 
   stateHash(): number {
@@ -92,6 +105,11 @@ export class PartitionMachine implements StateMachine {
     let hash = 0;
     for (let chunk = reader.next(65_536); chunk !== undefined; chunk = reader.next(65_536)) hash = crc32(chunk, hash);
     return hash;
+  }
+
+  protected replaceState(state: PartitionState): void {
+    this.state = state;
+    this.listener?.(undefined, none);
   }
 
   private execute(command: Command, stamp: Stamp): Reply {

@@ -12,9 +12,11 @@ import {
   writeNumber,
   writeResult,
 } from '../format/fields.ts';
-import type { StoredEntry } from '../format/fields.ts';
+import type { StoredEntry, StoredRecord } from '../format/fields.ts';
+import type { Key } from '../keys.ts';
 import { PartitionState } from './partition-state.ts';
 import type { HeldTransaction, Write } from './partition-state.ts';
+import { isOnDisk } from './records.ts';
 import type { Reservation } from './reservations.ts';
 
 // A snapshot is a sequence of blocks, each with its length in front (u32, little-endian) and its kind as the first field: the head, one block
@@ -25,9 +27,50 @@ const kinds = ['head', 'transaction', 'records', 'end'] as const;
 const formats = [1, 2] as const;
 const blockBytes = 64 * 1024;
 
-/** Returns a reader of the state as it is now. */
+const shared = new ByteWriter();
+const begin = (kind: (typeof kinds)[number]): ByteWriter => shared.number(kinds.indexOf(kind));
+
+/** Returns a reader of the state as it is now. If its records are on disk, it must be read at once. */
 export function readSnapshot(state: PartitionState): SnapshotReader {
-  const blocks = blocksOf(headOf(state), [...state.transactions.values()], state.records.clone().entries());
+  const { records } = state;
+  return readerOf(blocksOf(leadingBlocks(state), isOnDisk(records) ? records.entries() : records.clone().entries()));
+}
+
+/** Returns a reader of a snapshot with a block for each record. Its size is a sum over the records, and so is known without a scan. */
+export function readLoneRecords(leading: readonly Uint8Array[], records: Iterable<StoredEntry>): SnapshotReader {
+  function* blocks(): Generator<Uint8Array, undefined> {
+    yield* leading;
+    for (const entry of records) yield writeEntry(begin('records').number(1), entry).finish();
+    yield begin('end').finish();
+  }
+  return readerOf(blocks());
+}
+
+/** Returns what a record adds to the size of {@link readLoneRecords}. */
+export function loneRecordBytes(key: Key, { version, bytes }: StoredRecord): number {
+  return 6 + numberBytes(key.length + 1) + key.length + numberBytes(version) + numberBytes(bytes.length + 1) + bytes.length;
+}
+
+/** Returns the size of {@link readLoneRecords}, given the sum over its records. */
+export function loneRecordsBytes(leading: readonly Uint8Array[], recordBytes: number): number {
+  return leading.reduce((sum, { length }) => sum + 4 + length, recordBytes + 5);
+}
+
+function numberBytes(value: number): number {
+  return value < 0x80 ? 1 : 1 + numberBytes(Math.floor(value / 0x80));
+}
+
+/** Returns the blocks that precede the records, for the state as it is now. */
+export function leadingBlocks(state: PartitionState): Iterable<Uint8Array> {
+  return headAndTransactions(headOf(state), [...state.transactions.values()]);
+}
+
+/** Gives a new state what {@link leadingBlocks} has returned. */
+export function restoreBlocks(leading: readonly Uint8Array[], state: PartitionState): void {
+  for (const block of leading) readBlock(new ByteReader(block), state);
+}
+
+function readerOf(blocks: Iterator<Uint8Array, undefined>): SnapshotReader {
   let rest: Uint8Array = new Uint8Array(0);
   return {
     next(maxBytes) {
@@ -46,21 +89,19 @@ export function readSnapshot(state: PartitionState): SnapshotReader {
   };
 }
 
-function* blocksOf(
-  head: Uint8Array,
-  held: readonly HeldTransaction[],
-  records: Iterable<StoredEntry>,
-): Generator<Uint8Array, undefined> {
-  const out = new ByteWriter();
-  const begin = (kind: (typeof kinds)[number]): ByteWriter => out.number(kinds.indexOf(kind));
+function* headAndTransactions(head: Uint8Array, held: readonly HeldTransaction[]): Generator<Uint8Array> {
   yield head;
   for (const { id, participants, results, writes } of held) {
     writeId(begin('transaction'), id).list(participants, writeNumber).list(results, writeResult);
-    yield out
+    yield shared
       .flag(writes !== undefined)
       .list(writes ?? [], writeWrite)
       .finish();
   }
+}
+
+function* blocksOf(leading: Iterable<Uint8Array>, records: Iterable<StoredEntry>): Generator<Uint8Array, undefined> {
+  yield* leading;
   let [entries, bytes]: [StoredEntry[], number] = [[], 0];
   for (const entry of records) {
     entries.push(entry);
@@ -75,7 +116,7 @@ function* blocksOf(
 
 function headOf(state: PartitionState): Uint8Array {
   const format = state.generation === 0 ? 1 : 2;
-  const out = new ByteWriter().number(kinds.indexOf('head')).number(formats.indexOf(format));
+  const out = begin('head').number(formats.indexOf(format));
   out.key(state.start).key(state.end).flag(state.isShut);
   out.list(state.closing === undefined ? [] : [state.closing], writeHandover).list(state.handedOver, writeHandover);
   out.list([...state.reservations.all.values()], writeReservation);
@@ -133,8 +174,10 @@ function readBlock(from: ByteReader, state: PartitionState): boolean {
 }
 
 /** Returns a sink that passes the state in a snapshot to `done`. It throws if the snapshot is malformed, incomplete or of a newer format. */
-export function restoreSnapshot(done: (state: PartitionState) => void): SnapshotSink {
-  const state = new PartitionState();
+export function restoreSnapshot(
+  done: (state: PartitionState) => void,
+  state: PartitionState = new PartitionState(),
+): SnapshotSink {
   const length = new Uint8Array(4);
   let [target, filled, isComplete] = [length, 0, false];
   return {

@@ -6,6 +6,8 @@ import type { Blocked, Obstacle } from '../format/replies.ts';
 import { covers, endOfKeys } from '../keys.ts';
 import type { Key } from '../keys.ts';
 import { recordOverheadBytes } from '../limits.ts';
+import { scan } from './records.ts';
+import type { Records } from './records.ts';
 import { Reservations } from './reservations.ts';
 import { sortedMap } from './sorted-map.ts';
 import type { SortedMap } from './sorted-map.ts';
@@ -60,7 +62,7 @@ export class PartitionState {
   bytes = 0;
   /** The part of `bytes` that is keys, which are on the heap. */
   keyBytes = 0;
-  readonly records: SortedMap<StoredRecord> = sortedMap();
+  readonly records: Records;
   readonly transactions: Map<string, HeldTransaction> = new Map();
   /** Derived from the prepared transactions. The value is true if the transaction changes the record. */
   readonly locks: SortedMap<boolean> = sortedMap();
@@ -71,6 +73,10 @@ export class PartitionState {
   readonly forgotten: Map<NodeId, TransactionId> = new Map();
   /** Told of each record that is replaced or removed, because a pin may still hold it. They are no part of the replicated state. */
   readonly discardListeners: Set<(key: Key, record: StoredRecord) => void> = new Set();
+
+  constructor(records: Records = sortedMap()) {
+    this.records = records;
+  }
 
   /** True once the partition has adopted its first slice. */
   get isOpen(): boolean {
@@ -165,11 +171,12 @@ export class PartitionState {
   release({ to, start: lowest }: Handover, start: Key): void {
     const { records, handedOver, end } = this;
     invariant(this.servedEnd <= start && start < end, 'only closed keys without locks must be released');
-    records.forRange(start, end, false, (key, record) => {
+    for (const [key, record] of Array.from(scan(records, { start, end }, false))) {
+      if (record === null || key >= end) continue;
       this.discard(key, record);
       this.keyBytes -= key.length;
-    });
-    records.deleteRange(start, end, false);
+      records.delete(key);
+    }
     const isContinued = handedOver.at(-1)?.to === to;
     const range = { start, end: isContinued ? at(handedOver, handedOver.length - 1).end : end, to };
     this.handedOver = [...(isContinued ? handedOver.slice(0, -1) : handedOver), range];

@@ -2,9 +2,12 @@ import type { GroupId, GroupRecord, PartitionRecord, SpaceRecord } from '@quorat
 import { runCoroutine, StoppedNodes } from '@quorate/groups/internal';
 import type { Coroutine, StoppedNode } from '@quorate/groups/internal';
 import { at } from '@quorate/interface';
+import { DurablePartition } from '../engine/durable-partition.ts';
+import type { RecordStore } from '../engine/record-store.ts';
 import { compareKeys, endOfKeys } from '../keys.ts';
 import type { Key, KeyRange } from '../keys.ts';
 import type { PartitionMachine } from '../partition/partition-machine.ts';
+import { scan } from '../partition/records.ts';
 import { sortedMap } from '../partition/sorted-map.ts';
 import type { SalvagedRange, SalvageReport, UnsettledTransaction } from './salvage-report.ts';
 import type { SalvagedSpace } from './salvaged-space.ts';
@@ -32,6 +35,9 @@ interface Piece extends KeyRange {
   readonly owner: Partition | undefined;
 }
 
+/** A stopped node, with its database if it has one. */
+type Survivor = StoppedNode & { readonly store?: RecordStore | undefined };
+
 /** Rebuilds all spaces of a cluster, in memory, from the storages of some of its stopped nodes. It may be run once. */
 export class SpaceSalvage {
   readonly evidence: TransactionEvidence = new TransactionEvidence();
@@ -44,18 +50,18 @@ export class SpaceSalvage {
   }
 
   /** Opens and closes the storages. `done` gets the result, or whatever a storage or a state machine has thrown. */
-  run(survivors: readonly StoppedNode[], done: (error: unknown, result?: Salvaged) => void): void {
+  run(survivors: readonly Survivor[], done: (error: unknown, result?: Salvaged) => void): void {
     runCoroutine(this.salvage(survivors), (error, result) =>
       runCoroutine(this.nodes.close(), (unclosed) => done(error ?? unclosed, result)),
     );
   }
 
-  private *salvage(survivors: readonly StoppedNode[]): Coroutine<Salvaged> {
+  private *salvage(survivors: readonly Survivor[]): Coroutine<Salvaged> {
     const directory = yield* this.nodes.open(survivors);
     // Partitions that were merged or are being dropped have no records to save, but may know that a transaction was committed.
     for (const record of directory.groups.values()) {
       const space = record.partition && directory.spaces.get(record.partition.space);
-      if (space !== undefined) yield* this.replay(record, space);
+      if (space !== undefined) yield* this.replay(record, space, survivors);
     }
     const findings = this.evidence.settle();
     const wanted = [...directory.spaces.values()].filter(({ isDropping }) => isDropping !== true);
@@ -64,10 +70,14 @@ export class SpaceSalvage {
     return { spaces, report: this.report(spaces, tiles.flat(), findings) };
   }
 
-  private *replay(group: GroupRecord, space: SpaceRecord): Coroutine<void> {
+  private *replay(group: GroupRecord, space: SpaceRecord, survivors: readonly Survivor[]): Coroutine<void> {
     const machine = this.createMachine(space);
     const onRestored = (retained: readonly Uint8Array[]): void => this.evidence.watch(group.id, machine, retained);
-    const replay = yield* this.nodes.replay(group, { machine, onRestored });
+    const machineAt = (path: string): DurablePartition | undefined => {
+      const store = survivors.find((survivor) => survivor.path === path)?.store;
+      return store && new DurablePartition(machine.kind, false, store);
+    };
+    const replay = yield* this.nodes.replay(group, { machine, onRestored, machineAt });
     if (space.isDropping !== true) this.partitions.set(group.id, { id: group.id, space, machine, replay, start: '', end: '' });
   }
 
@@ -148,7 +158,10 @@ function assemble(space: SpaceRecord, pieces: readonly Piece[]): SalvagedSpace {
   const records: SalvagedSpace['records'] = sortedMap();
   let [lastVersion, kindVersion] = [0, 1];
   for (const { owner, start, end } of pieces) {
-    owner?.machine.state.records.forRange(start, end, false, (key, record) => void records.set(key, record));
+    for (const [key, record] of owner === undefined ? [] : scan(owner.machine.state.records, { start, end }, false)) {
+      if (key >= end) break;
+      if (record !== null) records.set(key, record);
+    }
     lastVersion = Math.max(lastVersion, owner?.machine.state.lastVersion ?? 0);
     kindVersion = Math.max(kindVersion, owner?.machine.activeVersion ?? 1);
   }

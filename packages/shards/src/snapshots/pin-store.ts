@@ -9,6 +9,7 @@ import { encodeReply } from '../format/replies.ts';
 import type { HostedPartitions } from '../hosting/hosted-partitions.ts';
 import type { Key } from '../keys.ts';
 import type { PartitionMachine } from '../partition/partition-machine.ts';
+import { isOnDisk, unlessReadFails } from '../partition/records.ts';
 import { Pin } from './pin.ts';
 
 /** Names a pin at its node. */
@@ -54,9 +55,15 @@ export class PinStore {
     this.alarm = new Alarm(node.host, () => this.sweep());
     node.requests.serve<PinRequest, PinReply>('snapshot-pin', (request, reply) => this.serve(request, reply));
     node.requests.serve<PinId & { readonly query: PageQuery }, boolean>('snapshot-page', (request, reply) => {
-      const pin = this.leases.get(request.snapshot)?.pins.get(request.group);
-      if (pin?.round === request.round) reply(true, encodeReply(pin.readPage(request.query)));
-      else reply(false);
+      const find = (): Pin | undefined => this.leases.get(request.snapshot)?.pins.get(request.group);
+      const answer = (): void => {
+        const pin = find();
+        const page = pin?.round === request.round ? unlessReadFails(() => pin.readPage(request.query)) : undefined;
+        reply(page !== undefined, page && encodeReply(page));
+      };
+      // The node's loop spreads its callbacks over time slices.
+      if (find()?.isOnDisk === true) node.host.endOfTurn(answer);
+      else answer();
     });
     node.requests.serve<string, boolean>('snapshot-renew', (snapshot, reply) => {
       const lease = this.leases.get(snapshot);
@@ -84,9 +91,17 @@ export class PinStore {
     const partition = this.partitions.of(request.group);
     if (partition?.hosted.replica === undefined || !(partition.hosted.staysVoter || partition.hosted.isLeader))
       return reply(notApplied('E_NOT_READY', `${this.node.options.name} has no running voter of the partition.`));
+    const pinWhenLoaded = (): void => {
+      const { machine, hosted } = partition;
+      const tryPin = (): PinReply | false => machine.loadTop(machine.state.servedEnd, Infinity) && this.pin(request, machine);
+      const isGone = isOnDisk(machine.state.records) && !this.partitions.running.has(hosted);
+      const pinned = isGone ? undefined : unlessReadFails(tryPin);
+      if (pinned === false) this.node.host.endOfTurn(pinWhenFree);
+      else reply(pinned ?? notApplied('E_NOT_READY', `the replica of ${this.node.options.name} has stopped.`));
+    };
     const pinWhenFree = (): void => {
       const key = this.writeLockIn(partition.machine);
-      if (key === undefined) return reply(this.pin(request, partition.machine));
+      if (key === undefined) return pinWhenLoaded();
       if (!request.waitsForLocks) return reply('locked');
       return partition.waits.add({ ask: 'probe', key }, 0, deadlineMs, (answer) =>
         answer?.is === 'ok' || answer?.is === 'moved' ? pinWhenFree() : reply('locked'),
@@ -107,8 +122,9 @@ export class PinStore {
     let pin = pins.get(group);
     // A request that comes late or twice must not replace a pin that its snapshot has accepted.
     if (pin === undefined || pin.round < round) {
-      pin?.detach();
+      const old = pin;
       pins.set(group, (pin = new Pin(round, machine.state, machine.activeVersion)));
+      old?.close();
     }
     this.leases.set(snapshot, { pins, endMs: this.leaseEnd() });
     this.sweepLater();
@@ -116,7 +132,7 @@ export class PinStore {
   }
 
   private release(snapshot: string): void {
-    for (const pin of this.leases.get(snapshot)?.pins.values() ?? []) pin.detach();
+    for (const pin of this.leases.get(snapshot)?.pins.values() ?? []) pin.close();
     this.leases.delete(snapshot);
   }
 

@@ -4,9 +4,10 @@ import type { StoredRecord } from '../format/fields.ts';
 import type { PageQuery } from '../format/queries.ts';
 import type { Reply } from '../format/replies.ts';
 import type { Key } from '../keys.ts';
+import { recordHeapBytes } from '../limits.ts';
 import { answerQuery } from '../partition/answer-query.ts';
-import { recordHeapBytes } from '../partition/guarded-partition.ts';
 import { PartitionState, sizeOf } from '../partition/partition-state.ts';
+import { isOnDisk, scan } from '../partition/records.ts';
 import type { RangeImage } from './space-image.ts';
 
 /** Identifies the state of the range that a partition serves. A partition never returns to an earlier mark. */
@@ -29,23 +30,39 @@ export class Pin {
     const { start, servedEnd, lastVersion, lastDeletion, generation } = state;
     // The new owner of a closed slice may be serving it already.
     const end = state.isShut ? start : servedEnd;
-    let [bytes, records] = [state.bytes, state.records.size];
-    for (const [key, record] of state.records.entries(end)) [bytes, records] = [bytes - sizeOf(key, record.bytes), records - 1];
+    let [bytes, records] = end === start ? [0, 0] : [state.bytes, state.records.size];
+    for (const [key, record] of end === start ? [] : scan(state.records, { start: end, end: state.end }, false))
+      if (record !== null) [bytes, records] = [bytes - sizeOf(key, record.bytes), records - 1];
     const overhead = recordHeapBytes * state.records.size;
     this.round = round;
     this.mark = { start, end, lastVersion, lastDeletion, kindVersion, ...(generation > 0 && { generation }), bytes, records };
     this.next = (servedEnd < state.end ? state.closing : state.handedOver.at(-1))?.to;
     this.image = Object.assign(new PartitionState(), { start, end, records: state.records.clone() });
-    this.wholeUse = { heapBytes: overhead + state.keyBytes, totalBytes: overhead + state.storedBytes };
-    this.source = state;
-    state.discardListeners.add(this.onDiscard);
+    if (isOnDisk(state.records)) {
+      // The database keeps the old records, and the pin only those that were not stored yet.
+      const { bytes: unstored } = state.records.owner;
+      this.use = this.wholeUse = { heapBytes: unstored, totalBytes: unstored };
+    } else {
+      this.wholeUse = { heapBytes: overhead + state.keyBytes, totalBytes: overhead + state.storedBytes };
+      this.source = state;
+      state.discardListeners.add(this.onDiscard);
+    }
+  }
+
+  get isOnDisk(): boolean {
+    return isOnDisk(this.image.records);
   }
 
   readPage(query: PageQuery): Reply {
     return answerQuery(this.image, { ...query, ask: 'page', isLocal: true }, this.mark.kindVersion);
   }
 
-  /** Must be called when the replica's state is gone, and when the pin is. */
+  close(): void {
+    this.detach();
+    if (isOnDisk(this.image.records)) this.image.records.close();
+  }
+
+  /** Must be called when the replica's state is gone. */
   detach(): void {
     this.source?.discardListeners.delete(this.onDiscard);
     this.source = undefined;

@@ -5,9 +5,11 @@ import type { Handover } from '../format/fields.ts';
 import { endOfKeys } from '../keys.ts';
 import type { Key } from '../keys.ts';
 import type { PartitionMachine } from '../partition/partition-machine.ts';
+import { unlessReadFails } from '../partition/records.ts';
 import type { RoutingContext } from '../routing/routing-context.ts';
 import { hasRoomFor } from './has-room-for.ts';
 import { middleKey, topSlice } from './split-keys.ts';
+import type { MiddleSearch } from './split-keys.ts';
 
 const maxSliceBytes = 512 * 1024;
 /** A merged partition stays for so many election timeouts, because dropping it ends the calls still on their way with an unknown outcome. */
@@ -28,12 +30,14 @@ export class RangeKeeper {
   /** True while the directory shows no split of this partition, and none of its other steps is due. */
   private isIdle = false;
   private dropAtMs: number | undefined;
+  /** It is kept only from one step to the next. */
+  private search: MiddleSearch | undefined;
 
   constructor(context: RoutingContext, hosted: HostedReplica, machine: PartitionMachine) {
     this.context = context;
     this.hosted = hosted;
     this.machine = machine;
-    this.alarm = new Alarm(context.node.host, () => this.run());
+    this.alarm = new Alarm(context.node.host, () => unlessReadFails(() => this.run()));
   }
 
   /** Must be called when the directory or the replica's role has changed. */
@@ -55,7 +59,8 @@ export class RangeKeeper {
   private run(): void {
     const { directory } = this.context.node;
     const group = directory.groups.get(this.hosted.description.group) as PartitionRecord | undefined;
-    this.isBusy = false;
+    const { search } = this;
+    [this.isBusy, this.search] = [false, undefined];
     if (!this.hosted.isLeader || group === undefined || directory.hiddenSpaces.has(group.partition.space)) return;
     const { state } = this.machine;
     const { space, start, splitFrom, mergeInto, isMerged } = group.partition;
@@ -69,7 +74,7 @@ export class RangeKeeper {
     } else if (state.closing !== undefined) {
       if (state.servedEnd !== state.end) this.handOver(state.closing);
     } else if (mergeInto !== undefined) this.merge(group, mergeInto);
-    else if (splitFrom === undefined) this.split(group);
+    else if (splitFrom === undefined) this.split(group, search);
   }
 
   /** Other participants may still ask for a commit that the partition remembers, and would take a dropped group for an abort. */
@@ -87,7 +92,7 @@ export class RangeKeeper {
     else this.propose({ do: 'drop', group: id });
   }
 
-  private split(group: PartitionRecord): void {
+  private split(group: PartitionRecord, search: MiddleSearch = { below: 0 }): void {
     const [{ id }, { space }] = [group, group.partition];
     const { node, options } = this.context;
     const { state } = this.machine;
@@ -99,7 +104,11 @@ export class RangeKeeper {
     // The end of the merge changes this partition's record, and so wakes it.
     this.isIdle = partitions.some(({ partition }) => partition.mergeInto === id);
     if (this.isIdle) return;
-    const start = state.bytes > options.partitionBytes ? middleKey(state) : this.hotKey;
+    const start = state.bytes > options.partitionBytes ? middleKey(state, search) : this.hotKey;
+    if (start === false) {
+      this.search = search;
+      return this.goOn();
+    }
     this.hotKey = undefined;
     this.isIdle = start === undefined;
     if (start !== undefined) this.propose({ do: 'split', space, group: id, start });
@@ -112,14 +121,19 @@ export class RangeKeeper {
       this.begin();
       return this.end(false);
     }
+    if (!machine.loadTop(lowest, this.sliceBytes())) return this.goOn();
     return this.context.client.read(to, { ask: 'status', isLocal: false }, { deadlineMs: this.begin() }, (answer) => {
       if (answer.is !== 'status' || answer.kindVersion < machine.activeVersion) return this.end(false);
-      const { start, end } = topSlice(machine, lowest, this.sliceBytes());
-      return this.submit({ do: 'close', start, end, to });
+      const slice = unlessReadFails(
+        () => machine.loadTop(lowest, this.sliceBytes()) && topSlice(machine, lowest, this.sliceBytes()),
+      );
+      if (slice === undefined || slice === false) return this.goOn();
+      return this.submit({ do: 'close', start: slice.start, end: slice.end, to });
     });
   }
 
   private handOver({ start, end, to }: Handover): void {
+    if (!this.machine.loadTop(start, this.sliceBytes())) return this.goOn();
     // The slice may have grown while it waited for its locks, and then needs more than one command.
     const slice = topSlice(this.machine, start, this.sliceBytes());
     this.context.client.submit(to, { do: 'adopt', ...slice }, this.begin(), (answer) => {
@@ -144,6 +158,12 @@ export class RangeKeeper {
       if (error === undefined && command.do === 'endMerge') this.context.counters.merges += 1;
       this.end(error === undefined);
     });
+  }
+
+  /** Repeats a step that has more to read from the disk. */
+  private goOn(): void {
+    this.begin();
+    this.end(true);
   }
 
   /** Begins a step, and returns its deadline. */

@@ -1,22 +1,39 @@
 import type { Slice } from '../format/commands.ts';
 import type { StoredEntry } from '../format/fields.ts';
-import { separator } from '../keys.ts';
+import { separator, successor } from '../keys.ts';
 import type { Key } from '../keys.ts';
 import type { PartitionMachine } from '../partition/partition-machine.ts';
 import { sizeOf } from '../partition/partition-state.ts';
 import type { PartitionState } from '../partition/partition-state.ts';
+import { readTimer, scan } from '../partition/records.ts';
 
-/** Returns a key with about half of the partition's bytes on either side, or undefined if it has fewer than two records. */
-export function middleKey({ records, bytes }: PartitionState): Key | undefined {
-  let below = 0;
-  let previous: Key | undefined;
-  for (const [key, record] of records.entries()) {
-    const size = sizeOf(key, record.bytes);
-    if (previous !== undefined && 2 * below + size >= bytes) return separator(previous, key);
-    below += size;
-    previous = key;
+/** How far a search for the middle of a partition has come. */
+export interface MiddleSearch {
+  /** The last key that it has passed, and the last of a record. */
+  passed?: Key | undefined;
+  previous?: Key | undefined;
+  below: number;
+}
+
+/**
+ * Returns a key with about half of the partition's bytes on either side, or undefined if it has fewer than two records. Returns false if the
+ * records are on disk and its time slice is over. The next call with the same `search` then goes on.
+ */
+export function middleKey({ records, bytes, end }: PartitionState, search: MiddleSearch = { below: 0 }): Key | undefined | false {
+  const { passed } = search;
+  const isOver = readTimer(records, 2);
+  for (const [key, record] of scan(records, { start: passed === undefined ? '' : successor(passed), end }, false)) {
+    const size = sizeOf(key, record?.bytes);
+    if (size > 0 && search.previous !== undefined && 2 * search.below + size >= bytes) return separator(search.previous, key);
+    search.below += size;
+    search.passed = key;
+    if (size > 0) search.previous = key;
+    if (isOver?.() === true) return false;
   }
-  return undefined;
+  if (passed === undefined || records.size < 2) return undefined;
+  // The partition has grown behind the search.
+  Object.assign(search, { passed: undefined, previous: undefined, below: 0 });
+  return false;
 }
 
 /** Returns the top of a partition's range, from `lowest` at most: the fewest records that reach `maxBytes`. */
@@ -24,10 +41,10 @@ export function topSlice({ state, activeVersion }: PartitionMachine, lowest: Key
   const { end, lastVersion, lastDeletion } = state;
   const entries: StoredEntry[] = [];
   let [start, bytes] = [lowest, 0];
-  for (const entry of state.records.entriesReversed()) {
-    const [key, record] = entry;
+  for (const [key, record] of scan(state.records, { start: lowest, end }, true)) {
     if (key < lowest) break;
-    entries.push(entry);
+    if (record === null) continue;
+    entries.push([key, record]);
     bytes += sizeOf(key, record.bytes);
     if (bytes < maxBytes) continue;
     start = key;

@@ -6,7 +6,7 @@ import { endOfKeys } from '../../src/keys.ts';
 import { PartitionMachine } from '../../src/partition/partition-machine.ts';
 
 /** Stores the command as the record. An empty command deletes it, and `if absent` is refused if there is one. */
-const store = {
+export const store = {
   name: 'store',
   version: 2,
   apply: (record, command) =>
@@ -22,9 +22,10 @@ export const wholeSpace = { start: '', end: endOfKeys, entries: [], lastVersion:
 
 /** One replica of a partition, which is called through the encoded formats. */
 export class TestPartition {
-  readonly machine = new PartitionMachine(store);
+  readonly machine: PartitionMachine;
 
-  constructor({ isOpen = true } = {}) {
+  constructor({ isOpen = true, machine = new PartitionMachine(store) } = {}) {
+    this.machine = machine;
     if (isOpen) this.apply({ do: 'adopt', ...wholeSpace });
   }
 
