@@ -9,3 +9,4 @@ export { callEngine } from './engine/call-engine.ts';
 export { engineResult } from './engine/engine-result.ts';
 export { readingContext } from './engine/reading-context.ts';
 export type { OpenedEngine } from './engine/reading-context.ts';
+export { sha256 } from '@noble/hashes/sha2.js';

@@ -20,7 +20,7 @@ interface Context {
   readonly directory: DirectoryMachine;
 }
 
-type Report = Pick<MemoryLevel, 'use' | 'limit'> & { readonly reserved: MemoryUse };
+type Report = Pick<MemoryLevel, 'use' | 'limit'> & { readonly reserved: MemoryUse; readonly isOnDisk?: true };
 
 /** A node reports its use whenever that has crossed one of so many steps up to its limit. */
 const steps = 32;
@@ -37,6 +37,8 @@ export class NodeMemory {
   readonly budget: MemoryBudget;
   /** Called when the use has crossed a step. */
   onStep: () => void = () => {};
+  /** Returns the memory of a partition's records on a node without an engine. It is set only on a node that has one. */
+  private useInMemory: ((group: GroupId) => MemoryUse | undefined) | undefined;
   private readonly context: Context;
   private readonly alarm: Alarm;
   private readonly replicas = new Map<GroupId, Replica>();
@@ -84,6 +86,13 @@ export class NodeMemory {
     return undefined;
   }
 
+  /** Tells all nodes that partitions need no memory for their records here. */
+  keepRecordsOnDisk(useInMemory: (group: GroupId) => MemoryUse | undefined): void {
+    this.useInMemory = useInMemory;
+    this.told.clear();
+    this.wake();
+  }
+
   /** Counts a replica that has not started yet. Returns the function to call when it has ended. */
   add(group: GroupId, replica: Replica): () => void {
     memoryGateOf(replica).limitBy(this.budget, () => this.levelsOf(group));
@@ -95,7 +104,7 @@ export class NodeMemory {
   hasRoom(node: NodeId, group?: GroupId): boolean {
     const use = this.budget.use();
     const level = node === this.context.self ? { use, limit: this.budget.limit } : this.levelOf(node);
-    const added = group === undefined ? (this.reports.get(node)?.reserved ?? noMemory) : this.useOf(group);
+    const added = group === undefined ? (this.reports.get(node)?.reserved ?? noMemory) : this.useOf(group, node);
     return (
       level === undefined || usedShare(addUse(level.use, added), level.limit) < (group === undefined ? 1 : maxShareAfterMove)
     );
@@ -110,7 +119,12 @@ export class NodeMemory {
     const [first, ...rest] = added;
     const tooSmall = added.find(({ node }) => !this.hasRoom(node, group));
     if (first === undefined || tooSmall !== undefined) return done(tooSmall);
-    const reservation: Reservation = { group, member: first.member, use: this.useOf(group), ordinal: directory.ordinal };
+    const reservation: Reservation = {
+      group,
+      member: first.member,
+      use: this.useOf(group, first.node),
+      ordinal: directory.ordinal,
+    };
     const deadlineMs = host.monotonicMs() + 4 * electionTimeoutMs;
     return requests.ask<boolean>(first.node, 'reserve-memory', reservation, deadlineMs, (error, isGranted) => {
       if (isGranted === false || error?.code === 'E_TIMEOUT') done(first);
@@ -141,6 +155,7 @@ export class NodeMemory {
   }
 
   private grant(reservation: Reservation): boolean {
+    if (this.isOnDisk(reservation.group, this.context.self)) return true;
     const taken = addUse(this.budget.use(), this.reservations.outstanding(reservation.member));
     if (usedShare(addUse(taken, reservation.use), this.budget.limit) >= maxShareAfterMove) return false;
     this.reservations.add(reservation);
@@ -148,9 +163,17 @@ export class NodeMemory {
     return true;
   }
 
-  private useOf(group: GroupId): MemoryUse {
+  /** Returns what a copy of this node's replica of a group needs on a node. */
+  private useOf(group: GroupId, node: NodeId): MemoryUse {
     const replica = this.replicas.get(group);
-    return replica === undefined ? noMemory : memoryGateOf(replica).use;
+    if (replica === undefined || this.isOnDisk(group, node)) return noMemory;
+    return this.useInMemory?.(group) ?? memoryGateOf(replica).use;
+  }
+
+  private isOnDisk(group: GroupId, node: NodeId): boolean {
+    const { self, directory } = this.context;
+    const hasEngine = node === self ? this.useInMemory !== undefined : this.reports.get(node)?.isOnDisk === true;
+    return hasEngine && directory.groups.get(group)?.partition !== undefined;
   }
 
   private readonly wake = (): void => {
@@ -164,7 +187,12 @@ export class NodeMemory {
     const { budget, reports, told } = this;
     for (const node of reports.keys()) if (!directory.nodes.has(node) && !network.isUp(node)) reports.delete(node);
     budget.lowestLimit = [...reports.values()].reduce((lowest, { limit }) => lowerUse(lowest, limit), budget.limit);
-    const report: Report = { use: budget.use(), limit: budget.limit, reserved: this.reservations.outstanding() };
+    const report: Report = {
+      use: budget.use(),
+      limit: budget.limit,
+      reserved: this.reservations.outstanding(),
+      ...(this.useInMemory && { isOnDisk: true }),
+    };
     const step = Math.floor(steps * usedShare(report.use, report.limit));
     const news = `${step}/${Math.floor(steps * usedShare(addUse(report.use, report.reserved), report.limit))}`;
     if (step !== this.step) this.onStep();
@@ -219,7 +247,7 @@ export class NodeMemory {
       for (const group of this.replicas.keys())
         for (const replica of directory.groups.get(group)?.replicas ?? [])
           if (replica.genesis !== undefined)
-            byNode.set(replica.node, addUse(byNode.get(replica.node) ?? noMemory, this.useOf(group)));
+            byNode.set(replica.node, addUse(byNode.get(replica.node) ?? noMemory, this.useOf(group, replica.node)));
       this.common = { own, dueMs: host.monotonicMs() + electionTimeoutMs / 4, byNode };
     }
     return this.common.byNode.get(node) ?? noMemory;

@@ -23,6 +23,11 @@ export interface DurableState {
    */
   pressure(): number;
   /**
+   * Reads ahead, for a few milliseconds at most, what `StateMachine.prepare` and `grows` will read for a command. A leader calls it with
+   * the same command in each turn until it returns true, so that slow reads do not delay its heartbeats.
+   */
+  preload?(command: Uint8Array): boolean;
+  /**
    * Stores the state as it is at this call, together with `head`, atomically and durably. Commands are applied meanwhile, and belong to the
    * next checkpoint. A restored state too replaces the stored one only here. A failure stops the member.
    */

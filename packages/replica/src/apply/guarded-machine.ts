@@ -59,6 +59,16 @@ export class GuardedMachine<M> {
     return this.step('durable.pressure', () => durable.pressure(), 'they continue from their checkpoints');
   }
 
+  /** An exception ends the loading. `prepare` meets it again, and fails the command. */
+  preload(command: Uint8Array): boolean {
+    try {
+      return this.machine.durable?.preload?.(command) !== false;
+    } catch (error) {
+      rethrowInternal(error);
+      return true;
+    }
+  }
+
   /** Returns the failure for an exception of the state machine's engine. */
   faultOf(method: string, error: unknown): Failure {
     return this.fault(method, threw(error, ''), 'Fix the cause, and start the member again.', error);

@@ -78,6 +78,8 @@ export class Proposals<M> {
   private holdUntilMs = 0;
   /** True once the current leader has refused a batch with `E_NOT_READY`. */
   private gotNotReady = false;
+  /** True if the next command waits for `DurableState.preload` in the next turn. */
+  private isLoading = false;
 
   constructor(parts: ProposalParts<M>) {
     this.parts = parts;
@@ -151,10 +153,14 @@ export class Proposals<M> {
   flush(now: number): void {
     const { member, forwarding } = this.parts;
     if (!this.waiters.hasWaiting || now < this.holdUntilMs) return;
+    this.isLoading = false;
     if (member.leading) {
-      while (this.waiters.hasWaiting && this.collect(member.memory.beginBatch(true))) this.propose(now);
+      const preloads = member.options.stateMachine.durable?.preload !== undefined;
+      const untilMs = preloads ? member.now() + member.options.limits.sliceMs : undefined;
+      while (this.waiters.hasWaiting && this.collect(member.memory.beginBatch(true), untilMs)) this.propose(now);
+      if (this.isLoading) member.request();
       // The rest waits until the commands in flight have shown how much memory they need.
-      if (this.waiters.hasWaiting) this.holdUntilMs = now + memoryRetryMs;
+      else if (this.waiters.hasWaiting) this.holdUntilMs = now + memoryRetryMs;
       return;
     }
     const link = forwarding.leaderLink();
@@ -167,8 +173,8 @@ export class Proposals<M> {
   }
 
   /** Collects the next queued commands into `batch`, up to the size of one frame. Returns false if there are none. */
-  private collect(maxBytes: number): boolean {
-    if (maxBytes === 0) return false;
+  private collect(maxBytes: number, loadUntilMs?: number): boolean {
+    if (maxBytes === 0 || this.isLoading) return false;
     const { waiters, batch } = this;
     const { forwardBytes } = this.parts.member.options.limits;
     batch.length = 0;
@@ -179,12 +185,25 @@ export class Proposals<M> {
       if (waiters.states[slot] !== waiterStates.waiting) continue;
       bytes += waiters.lengths[slot] as number;
       if (batch.length > 0 && (bytes > forwardBytes || bytes + batch.length * commandOverheadBytes > maxBytes)) break;
+      this.isLoading = loadUntilMs !== undefined && !this.preload(slot, batch.length > 0 ? loadUntilMs : Infinity);
+      if (this.isLoading) break;
       batch.push(sequence);
     }
     waiters.firstWaiting = sequence;
     if (batch.length === 0) return false;
     this.inDoubt.dispatched(batch.at(batch.length - 1));
     return true;
+  }
+
+  private preload(slot: number, untilMs: number): boolean {
+    const { member, disk, forwarding } = this.parts;
+    const { stateMachine } = member.options;
+    if (stateMachine.prepare === undefined && !member.memory.isFull && !disk.isLimiting) return true;
+    const start = at(this.waiters.starts, slot);
+    const envelope = (this.waiters.chunks[slot] as Uint8Array).subarray(start, start + at(this.waiters.lengths, slot));
+    const kind = envelope[1] as EnvelopeKind;
+    if (kind === envelopeKinds.openSession || isLeaderOnly(kind)) return true;
+    return member.now() < untilMs && member.machine.preload(envelope.subarray(forwarding.commandAt(envelope)));
   }
 
   private propose(now: number): void {

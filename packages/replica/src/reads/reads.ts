@@ -80,6 +80,8 @@ export class Reads<M> {
   private lowestIndex = Number.POSITIVE_INFINITY;
   /** The number of reads that are waiting to be served. */
   private unserved = 0;
+  /** The time that local reads of a state on disk have taken since the last turn. Beyond a time slice, they wait for the next. */
+  private diskMs = 0;
   private readonly streamed: StreamedAnswers<M>;
   private readonly buffered: BufferedAnswers<M>;
 
@@ -119,8 +121,8 @@ export class Reads<M> {
     }
     member.counters.reads += 1;
     const after = query.after ?? 0;
-    if (level !== 'linearizable' && this.mayServe && after <= this.applied) {
-      this.answerNow(query, query.request, level);
+    if (level !== 'linearizable' && this.mayServe && after <= this.applied && this.hasDiskTime) {
+      this.timed(() => this.answerNow(query, query.request, level));
       return;
     }
     if (member.diskStall.isStalled) return this.fail(query, member.error('E_NO_LEADER', stalledAdvice, 'not-applied'));
@@ -197,6 +199,7 @@ export class Reads<M> {
 
   /** Serves every read whose index is applied, in order of arrival. */
   answer(): void {
+    this.diskMs = 0;
     if (this.applied >= this.lowestAfter && this.mayServe) this.serveWaitingLocal();
     if (this.apply.applied < this.lowestIndex) return;
     const { applied } = this.apply;
@@ -236,9 +239,25 @@ export class Reads<M> {
 
   private serveWaitingLocal(): void {
     const { waitingLocal, applied } = this;
-    this.waitingLocal = waitingLocal.filter(({ after }) => after > applied);
+    this.waitingLocal = [];
+    for (const query of waitingLocal) {
+      if (query.after <= applied && this.hasDiskTime) this.timed(() => this.serve([query], query.level));
+      else this.waitingLocal.push(query);
+    }
     this.lowestAfter = this.waitingLocal.reduce((lowest, { after }) => Math.min(lowest, after), Number.POSITIVE_INFINITY);
-    for (const query of waitingLocal) if (query.after <= applied) this.serve([query], query.level);
+    if (this.lowestAfter <= applied) this.member.request();
+  }
+
+  private get hasDiskTime(): boolean {
+    return this.diskMs < this.member.options.limits.sliceMs;
+  }
+
+  private timed(read: () => void): void {
+    const { member } = this;
+    if (member.options.stateMachine.durable === undefined) return read();
+    const startMs = member.now();
+    read();
+    this.diskMs += member.now() - startMs;
   }
 
   private serve(queries: readonly PendingRead[], method: ReadReport['method']): void {
