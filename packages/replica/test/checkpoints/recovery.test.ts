@@ -5,7 +5,7 @@ import type { MemoryBudget } from '../../src/memory/memory-budget.ts';
 import { kinds } from '../fixtures/cluster.ts';
 import { durableCluster } from '../fixtures/durable-cluster.ts';
 
-const kind = kinds[0]![1];
+const kind = kinds.at(0)![1];
 
 test('a captured checkpoint has its own tenure, although a later one has begun meanwhile', () => {
   const { cluster, write, machine } = durableCluster(kind);

@@ -33,7 +33,7 @@ export function examinedMachine(source: StateMachine, copy?: ScratchEngine): Sta
     return problem ?? unclosed ?? found;
   };
   const durable: DurableState = {
-    open: (context, done) => void open(context).catch(unreadable).then(done),
+    open: (context, report) => void open(context).catch(unreadable).then(report),
     pressure: () => (mayBeRestoring ? (machine.durable?.pressure() ?? 0) : 0),
     checkpoint(_head, done) {
       mayBeRestoring = false;
