@@ -741,6 +741,9 @@ importers:
         specifier: workspace:*
         version: link:../shards
     devDependencies:
+      '@quorate/groups':
+        specifier: workspace:^
+        version: link:../groups
       '@quorate/host':
         specifier: workspace:^
         version: link:../host
@@ -753,6 +756,9 @@ importers:
       '@quorate/server':
         specifier: workspace:^
         version: link:../server
+      '@quorate/storage-memory':
+        specifier: workspace:^
+        version: link:../storage-memory
       '@quorate/zab':
         specifier: workspace:^
         version: link:../zab

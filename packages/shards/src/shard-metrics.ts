@@ -1,13 +1,22 @@
 import { createMetrics } from '@quorate/member/assembly';
 import type { MetricSample } from '@quorate/member/assembly';
+import type { NodeEngine } from './engine/node-engine.ts';
 import type { PartitionState } from './partition/partition-state.ts';
+import { noQuota } from './shard-options.ts';
 import type { Shards } from './start-shards.ts';
 
 /** Returns a function that renders the metrics of a node's spaces, summed over its replicas. */
-export function shardMetrics({ partitions, counters, options, node, snapshots, pauses }: Shards): () => string {
+export function shardMetrics(
+  { partitions, counters, options, node, snapshots, pauses }: Shards,
+  engine?: NodeEngine,
+): () => string {
   const metrics = createMetrics();
   const sum = (of: (state: PartitionState) => number): number =>
     [...partitions.running.values()].reduce((total, { machine }) => total + of(machine.state), 0);
+  const quotaBytes = (): number =>
+    options.quotaBytes === noQuota && engine !== undefined
+      ? Math.min(noQuota, partitions.bytes() + engine.freeBytes())
+      : options.quotaBytes;
   metrics.collect(() => [
     gauge('partitions', "This node's running replicas of partitions.", partitions.running.size),
     gauge(
@@ -16,7 +25,7 @@ export function shardMetrics({ partitions, counters, options, node, snapshots, p
       sum(({ records }) => records.size),
     ),
     gauge('record_bytes', 'Their size, as the quota counts it.', partitions.bytes()),
-    gauge('quota_bytes', "This node's quota.", options.quotaBytes),
+    gauge('quota_bytes', "This node's quota.", quotaBytes()),
     gauge(
       'is_full',
       'Whether this node has used up its quota, memory or disk.',
@@ -52,6 +61,10 @@ export function shardMetrics({ partitions, counters, options, node, snapshots, p
     gauge('pins', 'The images of partitions that this node holds for snapshots.', snapshots.pins.size),
     gauge('pinned_bytes', 'The memory of the old records that only they still hold.', snapshots.pins.use.totalBytes),
     counter('pin_evictions', 'Snapshots whose pins this node has given up for lack of memory.', snapshots.pins.evictions),
+    gauge('engine_disk_bytes', "The size of the engine's files.", engine?.database?.diskBytes() ?? 0),
+    gauge('engine_pending_bytes', 'Changes that wait in memory for a checkpoint.', engine?.store?.overlayBytes ?? 0),
+    counter('engine_reads', 'Reads from the engine.', engine?.store?.totals.reads ?? 0),
+    counter('engine_commits', 'Batches that the engine has stored.', engine?.store?.totals.batches ?? 0),
   ]);
   return metrics.render;
 }

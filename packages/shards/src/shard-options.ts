@@ -9,9 +9,15 @@ export interface ShardOptions {
   readonly partitionBytes: number;
   /** The rate of commands from which a node counts as busy. It then splits a partition that gets two thirds of them. Default 10 000. */
   readonly splitCommandsPerSecond: number;
-  /** The size of this node's partitions above which it takes no new replicas, and they refuse to grow with `E_QUOTA`. Default 2 GiB. */
+  /**
+   * The size of this node's partitions above which it takes no new replicas, and they refuse to grow with `E_QUOTA`. Default 2 GiB, and with
+   * an `engine` as much as its disk has room for.
+   */
   readonly quotaBytes: number;
 }
+
+/** The default `quotaBytes` of a node with an engine, which only its disk limits. */
+export const noQuota: number = Number.MAX_SAFE_INTEGER;
 
 export const defaultShardOptions: ShardOptions = {
   partitionBytes: 64 * 1024 * 1024,

@@ -1,12 +1,17 @@
 import { resolveOptions } from '@quorate/interface';
-import type { OptionRules } from '@quorate/interface';
+import type { Failure, OptionRules } from '@quorate/interface';
 import type * as groups from '@quorate/groups';
 import { isName, partitionMachineKey, resolveNodeOptions, startNode } from '@quorate/groups/assembly';
 import type { ResolvedNodeOptions, StartedNode } from '@quorate/groups/assembly';
+import { errorOf } from '@quorate/member/assembly';
+import { DurablePartition } from '../engine/durable-partition.ts';
+import { NodeEngine } from '../engine/node-engine.ts';
+import { engineRule } from '../engine/record-engine.ts';
+import type { RecordEngine } from '../engine/record-engine.ts';
 import { notApplied } from '../errors.ts';
 import { GuardedPartition } from '../partition/guarded-partition.ts';
 import { shardMetrics } from '../shard-metrics.ts';
-import { shardOptionRules } from '../shard-options.ts';
+import { noQuota, shardOptionRules } from '../shard-options.ts';
 import type { ShardOptions } from '../shard-options.ts';
 import { startShards } from '../start-shards.ts';
 import type { Shards } from '../start-shards.ts';
@@ -21,6 +26,11 @@ export interface SpaceOptions<Records extends RecordKinds, Kinds extends groups.
   readonly records?: Records;
   /** The kinds of groups that this node can run besides. Default: none. */
   readonly machines?: Kinds;
+  /**
+   * Keeps this node's records on disk, such as `rocksdb()` of `@quorate/engine-rocksdb`. Nodes with and without it may be mixed, but once a
+   * node has had it, opening that node without it fails with `E_ENGINE`. Default: the records are in memory.
+   */
+  readonly engine?: RecordEngine | undefined;
 }
 
 /** The options of {@link openNode}: those of `@quorate/groups`, and those for spaces. */
@@ -58,12 +68,14 @@ export async function openNode<Records extends RecordKinds, Kinds extends groups
 }
 
 /** The options of a node with spaces, with their defaults filled in. */
-export type ResolvedShardNodeOptions = ResolvedNodeOptions & ShardOptions & { readonly records: RecordKinds };
+export type ResolvedShardNodeOptions = ResolvedNodeOptions &
+  ShardOptions & { readonly records: RecordKinds; readonly engine?: RecordEngine | undefined };
 
 const isTable = (value: unknown): value is object =>
   typeof value === 'object' && !Array.isArray(value) && Object.keys(value as object).length <= 255;
 const rules = {
   ...shardOptionRules.rules,
+  engine: engineRule,
   records: {
     words: 'an object with up to 255 kinds of records, such as { account: { apply } }, whose names have 1 to 240 characters',
     accepts: (value: unknown) =>
@@ -86,9 +98,10 @@ export function resolveShardNodeOptions(
   given: object,
   more: OptionRules<Record<string, unknown>> = { rules: {}, defaults: {} },
 ): ResolvedShardNodeOptions {
+  const quota = (given as Partial<ResolvedShardNodeOptions> | undefined)?.engine === undefined ? {} : { quotaBytes: noQuota };
   const options = resolveNodeOptions(given, {
     rules: { ...rules, ...more.rules },
-    defaults: { ...shardOptionRules.defaults, records: {}, machines: {}, ...more.defaults },
+    defaults: { ...shardOptionRules.defaults, ...quota, records: {}, machines: {}, engine: undefined, ...more.defaults },
   }) as ResolvedShardNodeOptions;
   const error = (text: string): Error => notApplied('E_USAGE', text);
   for (const [name, kind] of Object.entries(options.records))
@@ -98,16 +111,30 @@ export function resolveShardNodeOptions(
 
 /** Implements `openNode` for options that have been validated. */
 export async function startShardNode(
-  { records, partitionBytes, splitCommandsPerSecond, quotaBytes, ...options }: ResolvedShardNodeOptions,
+  { records, partitionBytes, splitCommandsPerSecond, quotaBytes, engine: chosen, ...options }: ResolvedShardNodeOptions,
   platform?: Parameters<typeof startNode>[1],
 ): Promise<StartedNode & { readonly node: ShardNode; readonly shards: Shards }> {
+  const engine = chosen && new NodeEngine(chosen, options.storage, { host: options.host });
   const machines = Object.entries(records).map(([name, kind]) => {
-    const recordFunction = recordFunctionOf(name, kind);
-    return [partitionMachineKey(name), () => new GuardedPartition(recordFunction, kind.trial ?? true)] as const;
+    const [recordFunction, isTried] = [recordFunctionOf(name, kind), kind.trial ?? true];
+    const create = (): GuardedPartition =>
+      engine === undefined
+        ? new GuardedPartition(recordFunction, isTried)
+        : new DurablePartition(recordFunction, isTried, engine.openStore());
+    return [partitionMachineKey(name), create] as const;
   });
-  const { node, context } = await startNode(options, platform, new Map(machines));
-  const shards = startShards(context, { partitionBytes, splitCommandsPerSecond, quotaBytes });
-  const metrics = [node.metrics.bind(node), shardMetrics(shards)];
+  const { node, context } = await startNode(
+    { ...options, storage: engine?.storage ?? options.storage },
+    platform,
+    new Map(machines),
+  );
+  const shards = startShards(context, { partitionBytes, splitCommandsPerSecond, quotaBytes }, engine?.store);
+  const failed = engine && (await new Promise<Failure | undefined>((resolve) => engine.begin(shards, resolve)));
+  if (failed !== undefined) {
+    await Promise.allSettled([node.close()]);
+    throw errorOf(failed);
+  }
+  const metrics = [node.metrics.bind(node), shardMetrics(shards, engine)];
   const calls = { ...spaceCalls(shards, records), metrics: () => metrics.map((render) => render()).join('') };
   return { node: Object.assign(node, calls), context, shards };
 }

@@ -1,0 +1,105 @@
+import { existsSync, readdirSync, readFileSync, renameSync } from 'node:fs';
+import { join } from 'node:path';
+import { nodeHost } from '@quorate/host/node';
+import { raft } from '@quorate/raft';
+import { salvageSpaces } from '@quorate/server';
+import { memorySharedStorage } from '@quorate/storage-memory';
+import { expect, test } from 'vitest';
+import { rocksdb } from '../src/index.ts';
+import { flipBits } from './bit-flips.ts';
+import { child } from './child.ts';
+import { moveToRocksdb, threeNodes } from './cluster.ts';
+import { membersOf, metric, open, records, round, textsOf, timing, write } from './nodes.ts';
+import { filesIn, flip, scratch } from './scratch.ts';
+
+const slow = { timeout: 120_000 };
+
+async function stoppedNode(): Promise<{ directory: string; members: Record<string, string> }> {
+  const [directory, members] = [scratch(), await membersOf('n1')];
+  await using node = await open(directory, members);
+  await write(node, round(0));
+  return { directory, members };
+}
+
+test('a cluster moves to RocksDB node by node, with keys of 16 KiB', slow, () => moveToRocksdb(() => raft(timing) as never));
+
+test('a killed node has applied each acknowledged transaction once', slow, async () => {
+  const [directory, members] = [scratch(), await membersOf('n1')];
+  const { lines, kill } = child('counting-node', [directory, ...Object.values(members)]);
+  let acknowledged = 0;
+  for await (const line of lines) if ((acknowledged = Number(line)) === 45) void kill();
+  await kill();
+  await using node = await open(directory, members);
+  const counts = await node.openSpace('counts', { records: 'counter' });
+  const keys = ['total', ...Array.from({ length: 16 }, (_, i) => `part${i}`)];
+  const [total = 0, ...parts] = (
+    await node.transact(
+      keys.map((key) => counts.key(key)),
+      { timeoutMs: 60_000 },
+    )
+  ).map(({ record }) => record ?? 0);
+  expect(acknowledged).toBeGreaterThanOrEqual(45);
+  expect([acknowledged, acknowledged + 1]).toContain(total);
+  expect(parts.reduce((sum, part) => sum + part)).toBe(total);
+  expect(metric(node, 'engine_reads_total')).toBeGreaterThan(0);
+});
+
+test('a node refuses to open without its engine or its database, or with that of another, and loses nothing', slow, async () => {
+  const { directory, members } = await stoppedNode();
+  const [engine, away] = [join(directory, 'engine'), scratch()];
+  await expect(open(directory, members, { engine: undefined })).rejects.toThrow(/^E_ENGINE: .*engine: rocksdb\(\)/u);
+  renameSync(engine, away);
+  await expect(open(directory, members)).rejects.toThrow(/^E_DATA_DAMAGED: .*does not exist/u);
+  const moved = { engine: rocksdb({ directory: away }) };
+  await expect(open(scratch(), members, moved)).rejects.toThrow(/^E_MEMBER_ID: .*database of another node/u);
+  await using node = await open(directory, members, moved);
+  await expect(open(directory, await membersOf('n1'), moved)).rejects.toThrow(/^E_DATA_LOCKED/u);
+  expect(await textsOf(node)).toEqual(round(0));
+});
+
+test('a storage without a directory needs one for the engine, and an explicit quota applies', slow, async () => {
+  const members = await membersOf('n1');
+  const inMemory = () => ({ directory: undefined, storage: memorySharedStorage({ host: nodeHost() }) });
+  await expect(open('', members, inMemory())).rejects.toThrow(/^E_USAGE: .*rocksdb\(\{ directory \}\)/u);
+  await using node = await open('', members, { ...inMemory(), engine: rocksdb({ directory: scratch() }), quotaBytes: 1000 });
+  await write(node, round(0, 2));
+  await expect.poll(() => metric(node, 'is_full'), slow).toBe(1);
+  await expect(write(node, round(2, 2))).rejects.toThrow(/^E_QUOTA/u);
+  expect(metric(node, 'quota_bytes')).toBe(1000);
+});
+
+test('a salvage reads the database, and changes nothing', slow, async () => {
+  const { directory, members } = await stoppedNode();
+  const [backup, options] = [join(scratch(), 'backup'), { directories: [directory], records }];
+  const contents = () => filesIn(join(directory, 'engine')).map((path) => [path, readFileSync(path, 'base64')]);
+  const before = contents();
+  await expect(salvageSpaces(backup, options)).rejects.toThrow(/^E_ENGINE/u);
+  expect(await salvageSpaces(backup, { ...options, engine: rocksdb() })).toMatchObject({ lost: [], warnings: [] });
+  expect(contents()).toEqual(before);
+  await using node = await open(scratch(), members);
+  await node.restoreSpaces(backup);
+  expect(await textsOf(node)).toEqual(round(0));
+});
+
+test('self-repair replaces nodes whose databases do not open, and sets those aside', slow, async () => {
+  const apart = scratch();
+  const cluster = await threeNodes((name) => ({
+    selfRepair: true,
+    ...(name === 'n2' && { engine: rocksdb({ directory: apart }) }),
+  }));
+  await write(cluster.get('n3'), round(0));
+  for (const [name, engine] of Object.entries({ n1: join(cluster.root, 'n1/engine'), n2: apart })) {
+    await cluster.healthy('n3');
+    await cluster.get(name).close();
+    flip(filesIn(engine, /^MANIFEST/u).join(), () => 100);
+    const node = await cluster.start(name);
+    await expect.poll(() => metric(node, 'records'), slow).toBe(round(0).size);
+  }
+  const [damaged = ''] = readdirSync(join(cluster.root, 'n1')).filter((name) => name.startsWith('damaged-'));
+  expect(filesIn(join(cluster.root, 'n1', damaged, 'engine'), /^MANIFEST/u)).toHaveLength(1);
+  expect(existsSync(join(apart, 'damaged/CURRENT'))).toBe(true);
+});
+
+test('a flipped bit stops the replica, also where RocksDB drops synced batches in silence', slow, async () => {
+  expect(await flipBits([/\.log$/u, /\.blob$/u], () => 0.3)).toEqual(['E_DATA_DAMAGED', 'E_DATA_DAMAGED']);
+});

@@ -1,0 +1,157 @@
+import { encodeText, failure, invariant, isFailure } from '@quorate/interface';
+import type { Failure, Host, Journal, SharedStorage } from '@quorate/interface';
+import type { Shards } from '../start-shards.ts';
+import type { EngineDatabase, RecordEngine } from './record-engine.ts';
+import { RecordStore } from './record-store.ts';
+
+type Done = (failure?: Failure) => void;
+
+/**
+ * A stored replica with this id, which no directory hands out, says that the node uses an engine. No release starts with a replica whose
+ * format it does not know, so a node without the engine refuses as a whole before any replica has missed its records.
+ */
+const markerMember = 2 ** 48 - 1;
+/** A disk counts as full from the first amount of room until it has the second, so that it does not change with each write. */
+const [fullBytes, resumeBytes] = [4 * 1024 * 1024, 16 * 1024 * 1024];
+
+interface Setup {
+  readonly host: Host;
+  /** For a salvage, which opens a database only if the node has used one. */
+  readonly isReadOnly?: boolean;
+}
+
+/**
+ * Ties an engine to a node's storage. The database opens with the journal and closes before the storage, so it is under the storage's
+ * lock, and its failures, its need for space and its repair are those of the storage.
+ */
+export class NodeEngine {
+  /** The storage that the node must use. */
+  readonly storage: SharedStorage;
+  /** Defined while the database is open. */
+  store: RecordStore | undefined;
+  database: EngineDatabase | undefined;
+  private shards: Shards | undefined;
+  private readonly engine: RecordEngine;
+  private readonly inner: SharedStorage;
+  private readonly setup: Setup;
+  private isFull = false;
+  private closing: Done[] = [];
+
+  constructor(engine: RecordEngine, inner: SharedStorage, setup: Setup) {
+    this.engine = engine;
+    this.inner = inner;
+    this.setup = setup;
+    let owner = '';
+    let journal: Journal | undefined;
+    const open: Journal['open'] = (done) =>
+      inner.journal.open((found) => (isFailure(found) ? done(found) : this.open(owner, (failed) => done(failed ?? found))));
+    this.storage = overriding(inner, {
+      open: (expected, done) =>
+        inner.open(expected, (identity) => {
+          if (!isFailure(identity)) [owner, journal] = [identity.diskId, overriding(inner.journal, { open })];
+          done(identity);
+        }),
+      get journal() {
+        return journal ?? inner.journal;
+      },
+      replicas: () => inner.replicas().filter(({ member }) => member !== markerMember),
+      freeBytes: () => this.freeBytes(),
+      close: (done) => this.close(done),
+      ...(inner.setAside && { setAside: (label, done) => this.setAside(label, done) }),
+    });
+  }
+
+  /** Returns the store for a new partition. */
+  openStore(): RecordStore {
+    invariant(this.store !== undefined, 'the database must be open');
+    return this.store;
+  }
+
+  /** Records for good that the node, which has just started, uses the engine. The journal stores that before the mark of any checkpoint. */
+  begin(shards: Shards, done: Done): void {
+    this.shards = shards;
+    shards.node.beforeStop((_, next) => {
+      this.database?.stopWaiting();
+      next();
+    });
+    if (this.isMarked()) return done();
+    const description = encodeText(JSON.stringify({ format: 2, engine: this.engine.name }));
+    return this.inner.createReplica({ member: markerMember, description }, this.inner.ordinal, done);
+  }
+
+  /** The space by which the node's data may still grow. */
+  freeBytes(): number {
+    const { database, store, inner } = this;
+    const ownBytes = inner.freeBytes?.() ?? Number.POSITIVE_INFINITY;
+    if (database === undefined || store === undefined) return ownBytes;
+    const roomBytes = Math.min(ownBytes, database.roomBytes(store.overlayBytes));
+    this.isFull = roomBytes < (this.isFull ? resumeBytes : fullBytes);
+    if (this.isFull && this.shards !== undefined) database.reclaim(this.shards.partitions.bytes());
+    return this.isFull ? 0 : roomBytes;
+  }
+
+  private isMarked(): boolean {
+    return this.inner.replicas().some(({ member }) => member === markerMember);
+  }
+
+  private open(owner: string, done: Done): void {
+    const { host, isReadOnly = false } = this.setup;
+    invariant(this.store === undefined, 'the database must be closed');
+    if (isReadOnly && !this.isMarked()) return done();
+    const mode = isReadOnly ? 'read' : this.isMarked() ? 'write' : 'create';
+    const { journal } = this.inner;
+    const warn = (text: string): void => this.shards?.node.log('warn', text);
+    return this.locate(done, (directory) => {
+      const database = this.engine.open({ directory, owner, mode, warn, onFailure: (failed) => journal.onFailure(failed) });
+      if (isFailure(database)) return done(database);
+      this.store = new RecordStore(database, host, undefined, { isReadOnly });
+      this.store.onWarning = warn;
+      this.database = database;
+      return done();
+    });
+  }
+
+  private locate(fail: Done, found: (directory: string) => void): void {
+    const { engine, inner } = this;
+    const text = `the storage has no data directory for the engine. Give it one, as in ${engine.name}({ directory }), or use files as the storage.`;
+    if (engine.directory !== undefined) return found(engine.directory);
+    if (inner.readMember === undefined) return fail(failure('E_USAGE', text, 64));
+    return inner.readMember((stored) => {
+      if (isFailure(stored)) fail(stored);
+      else if (stored.directory === undefined) fail(failure('E_USAGE', text, 64));
+      else found(`${stored.directory}/engine`);
+    });
+  }
+
+  /** The storage goes first, because it takes along a database in its directory. After a crash the repair calls both again. */
+  private setAside(label: number, done: Done): void {
+    this.inner.setAside?.(label, (failed) =>
+      failed === undefined ? this.locate(done, (directory) => done(this.engine.setAside(directory))) : done(failed),
+    );
+  }
+
+  private close(done: Done): void {
+    if (this.closing.push(done) > 1) return;
+    const { store, database } = this;
+    const closeStorage: Done = (first) =>
+      this.inner.close((second) => {
+        for (const waiting of this.closing.splice(0)) waiting(first ?? second);
+      });
+    [this.store, this.database] = [undefined, undefined];
+    database?.stopWaiting();
+    if (store === undefined) closeStorage();
+    else store.close(closeStorage);
+  }
+}
+
+/** Returns a view of `target` in which some members are replaced. A storage has optional methods, so a class could not delegate them all. */
+function overriding<T extends object>(target: T, overrides: Partial<T>): T {
+  return new Proxy(target, {
+    get(_, name) {
+      if (Object.hasOwn(overrides, name)) return overrides[name as keyof T];
+      const value: unknown = target[name as keyof T];
+      return typeof value === 'function' ? (value.bind(target) as unknown) : value;
+    },
+    set: (_, name, value) => Reflect.set(target, name, value),
+  });
+}
