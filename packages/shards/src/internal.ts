@@ -15,3 +15,5 @@ export type { EngineDatabase, EngineRequest } from './engine/record-engine.ts';
 export { DurablePartition } from './engine/durable-partition.ts';
 export { RecordStore } from './engine/record-store.ts';
 export { sortedMap, type SortedMap } from './partition/sorted-map.ts';
+export { NodeEngine } from './engine/node-engine.ts';
+export { engineRule } from './engine/record-engine.ts';

@@ -24,10 +24,15 @@ export function encodeDescription({ member, ...fields }: ReplicaDescription): St
   return { member, description: encodeText(JSON.stringify({ format, ...fields })) };
 }
 
-/** Decodes a description. The storage has verified its checksum. */
+/** Decodes a description. The storage has verified its checksum. A node's engine hides the one that marks its use. */
 export function decodeDescription({ member, description }: StoredReplica): ReplicaDescription | Failure {
   const { format: found, ...fields } = JSON.parse(decodeText(description) ?? '') as ReplicaDescription & { format: number };
   if (found === format) return { ...fields, member };
+  if (found === 2 && 'engine' in fields) {
+    const engine = String(fields.engine);
+    const text = `this node keeps its records in the engine ${engine}. Pass the option engine: ${engine}(), or the flag --engine ${engine}. To return to memory, replace the node. The data was not changed.`;
+    return failure('E_ENGINE', text, 78);
+  }
   const text = `a newer release has written this data directory (replica format ${found}, supported: ${format}). Upgrade this node.`;
   return failure('E_VERSION', text, 78);
 }

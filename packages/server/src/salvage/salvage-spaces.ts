@@ -1,6 +1,6 @@
 import type { Writable } from 'node:stream';
 import { resolveOptions } from '@quorate/interface';
-import type { RecordKinds } from '@quorate/shards';
+import type { RecordEngine, RecordKinds } from '@quorate/shards';
 import type { SalvageReport } from '@quorate/shards/internal';
 import { saveTo } from '../backup/embedded-backups.ts';
 import { CommandError } from '../offline/command-error.ts';
@@ -11,6 +11,8 @@ export interface SalvageOptions {
   readonly directories: readonly string[];
   /** The kinds of records, as the nodes had them. Commands in the logs are applied with these functions. */
   readonly records: RecordKinds;
+  /** The option `engine` of the nodes, if any of them had it. Their databases are only read. Default: none. */
+  readonly engine?: RecordEngine | undefined;
   /** Whether to write a backup in which the ranges that no survivor has are empty. Default: false. */
   readonly acceptLostRanges?: boolean;
 }
@@ -34,7 +36,8 @@ const rules = {
  * and transactions may be torn. All records must fit into this process's memory.
  *
  * Rejects with `E_RANGES_LOST` if no survivor has some range, `E_DATA_LOCKED` if a survivor runs, `E_CLUSTER_ID` if they belong to different
- * clusters, `E_VERSION` if they ran a newer program, `E_BACKUP_FILE` if the file exists, and with the error of a journal that is damaged.
+ * clusters, `E_VERSION` if they ran a newer program, `E_ENGINE` if one needs `engine`,
+ * `E_BACKUP_FILE` if the file exists, and with the error of a journal that is damaged.
  *
  * @example
  * ```ts
@@ -43,14 +46,18 @@ const rules = {
  * ```
  */
 export async function salvageSpaces(target: string | Writable, given: SalvageOptions): Promise<SalvageReport> {
-  const table = { of: 'salvageSpaces', rules, defaults: { acceptLostRanges: false } };
-  const { directories, records, acceptLostRanges } = resolveOptions<SalvageOptions>(table, given);
   // Loaded on demand, so that a program with plain members starts no slower for it.
-  const { decodeReport } = await import('@quorate/shards/internal');
+  const { decodeReport, engineRule } = await import('@quorate/shards/internal');
+  const table = {
+    of: 'salvageSpaces',
+    rules: { ...rules, engine: engineRule },
+    defaults: { acceptLostRanges: false, engine: undefined },
+  };
+  const { directories, records, acceptLostRanges, engine } = resolveOptions<SalvageOptions>(table, given);
   const { openSalvage } = await import('./open-salvage.ts');
   let report: SalvageReport | undefined;
   await saveTo(target, async () => {
-    const salvage = await openSalvage(directories, records);
+    const salvage = await openSalvage(directories, records, engine);
     report = decodeReport(salvage, records);
     if (report.lost.length === 0 || acceptLostRanges === true) return salvage.backup('');
     const spaces = [...new Set(report.lost.map(({ space }) => space))].join(', ');

@@ -89,7 +89,16 @@ export interface NodeServiceDefinition<Records extends RecordKinds = RecordKinds
   openDoors(context: ServiceContext & { readonly node: ShardNode<Records, Kinds> }): Promise<readonly ServiceListener[]>;
 }
 
-type OwnNodeOptions = 'records' | 'machines' | 'region' | 'zone' | 'machine' | 'limits' | 'partitionBytes' | 'quotaBytes';
+type OwnNodeOptions =
+  | 'records'
+  | 'machines'
+  | 'region'
+  | 'zone'
+  | 'machine'
+  | 'limits'
+  | 'partitionBytes'
+  | 'quotaBytes'
+  | 'engine';
 
 /** Creates a member's replaceable parts in code; `--parts` does so from a module. A function that throws or rejects stops the member with `E_INTERNAL`. */
 export interface ServiceParts {
