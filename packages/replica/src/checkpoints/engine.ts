@@ -60,8 +60,9 @@ export class Engine<M> {
       finish(this.member.machine.faultOf(`durable.${method}`, error));
     };
     try {
-      const result = run(finish);
-      if (result instanceof Promise) result.catch(failed);
+      // An engine may use async functions, whose rejections would otherwise end the process.
+      const result = run(finish) as { then?(fulfilled: undefined, rejected: typeof failed): unknown } | undefined;
+      result?.then?.(undefined, failed);
     } catch (error) {
       failed(error);
     }
