@@ -58,7 +58,11 @@ const broken: readonly (readonly [string, string, string, Spoil])[] = [
     'saves when it closes',
     'discards',
     'the state after open',
-    (shelf) => (shelf.durable.close = (done) => done(void shelf.overwrite(shelf.image()))),
+    (shelf) =>
+      (shelf.durable.close = (done) => {
+        shelf.overwrite(shelf.image());
+        done();
+      }),
   ],
   [
     'takes the state after the call of checkpoint',
@@ -126,7 +130,10 @@ const broken: readonly (readonly [string, string, string, Spoil])[] = [
     'deletes its data when a restore begins',
     'keeps the stored',
     'the state after open',
-    restoring((shelf) => ({ ...void shelf.overwrite(emptyImage) })),
+    restoring((shelf, sink) => {
+      shelf.overwrite(emptyImage);
+      return sink;
+    }),
   ],
   [
     'continues a superseded restore',
@@ -137,7 +144,13 @@ const broken: readonly (readonly [string, string, string, Spoil])[] = [
       let sink: SnapshotSink | undefined;
       shelf.restore = () => {
         const current = (sink ??= restore());
-        return { write: (chunk) => current.write(chunk), finish: () => (sink = void current.finish()) };
+        return {
+          write: (chunk) => current.write(chunk),
+          finish() {
+            sink = undefined;
+            current.finish();
+          },
+        };
       };
     },
   ],
