@@ -1,6 +1,7 @@
 import { checkCallback, checkMilliseconds, ConsensusError } from '@quorate/interface';
 import type { SimMachines } from '@quorate/simulator';
 import type { TimeDriver } from '@quorate/simulator/internal';
+import type { RealEngines } from '../engines/real-engines.ts';
 import type { TestCluster } from './cluster-types.ts';
 import { usage } from './options.ts';
 import type { RunningProgram } from './running-program.ts';
@@ -37,13 +38,15 @@ export class ClusterControls<Of extends Machine> {
   readonly #noun: string;
   readonly #machines: SimMachines;
   readonly #driver: TimeDriver;
+  readonly #engines: RealEngines;
   readonly #sleepers = new Set<() => void>();
   #isClosed = false;
 
-  constructor(noun: 'member' | 'node', machines: SimMachines, driver: TimeDriver) {
+  constructor(noun: 'member' | 'node', machines: SimMachines, driver: TimeDriver, engines: RealEngines) {
     this.#noun = noun;
     this.#machines = machines;
     this.#driver = driver;
+    this.#engines = engines;
   }
 
   calls(): SharedCalls {
@@ -54,7 +57,7 @@ export class ClusterControls<Of extends Machine> {
       advance: (ms) => this.#advance(ms),
       until: (condition, limit) => this.until(condition, 'the condition was not true', limit?.timeoutMs),
       now: () => this.#machines.time.nowMs,
-      close: async () => this.close(),
+      close: () => this.close(),
     };
   }
 
@@ -63,7 +66,7 @@ export class ClusterControls<Of extends Machine> {
     try {
       await Promise.all(this.all.map(start));
     } catch (error) {
-      this.#stop();
+      await this.#stop();
       throw error;
     }
   }
@@ -95,16 +98,18 @@ export class ClusterControls<Of extends Machine> {
     if (this.#isClosed) throw new ConsensusError('E_STOPPED', closedText, 'not-applied');
   }
 
-  close(): void {
-    this.#stop();
+  async close(): Promise<void> {
+    await this.#stop();
     for (const failure of this.failures.splice(0)) throw failure;
   }
 
-  #stop(): void {
+  async #stop(): Promise<void> {
     this.#isClosed = true;
     for (const machine of this.all) machine.stop(closedText);
     for (const client of this.clients) client.end(closedText);
     for (const wake of this.#sleepers) wake();
+    const closed = this.#engines.closed();
+    if (closed !== undefined) await this.#driver.call(closed);
   }
 
   #partition(groups: readonly (readonly Chosen[])[]): void {

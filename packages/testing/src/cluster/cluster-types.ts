@@ -1,6 +1,6 @@
 import type { Client } from '@quorate/client';
-import type { StateMachine } from '@quorate/interface';
 import type { Closable, ConnectOptions, Member, StateClient, StateDefinition, StateMember } from '@quorate/member';
+import type { StateMachineFactory } from '../engines/machine-factory.ts';
 import type { TestMemberOptions } from './options.ts';
 
 type Names = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8', 'n9'];
@@ -26,7 +26,7 @@ export interface TestCluster<Of, Connection, Name extends string = string, Chang
   leader(options?: { readonly timeoutMs?: number }): Promise<Named<Of, Name>>;
   /**
    * Cuts a member's power. It loses its memory and a random part of its unsynced writes. Its pending calls reject with `E_STOPPED`, its
-   * iterators end, and its leader tasks are aborted.
+   * iterators end, and its leader tasks are aborted. The engine of a state on disk is closed without a last checkpoint.
    */
   crash(member: Name | { readonly name: Name }): void;
   /**
@@ -49,7 +49,7 @@ export interface TestCluster<Of, Connection, Name extends string = string, Chang
   now(): number;
   /** Creates a client of all members, on a machine of its own. It is closed with the cluster. */
   connect(options?: Omit<ConnectOptions, 'transport' | 'host' | 'bytes'>): Connection;
-  /** Stops all members and clients at once. Rejects if a member has failed, unless the option `onFailure` was given. */
+  /** Stops all members and clients at once, and waits until their engines are closed. Rejects if a member has failed, unless the option `onFailure` was given. */
   close(): Promise<void>;
 }
 
@@ -66,5 +66,5 @@ export type MachineTestCluster<Size extends number = 3> = TestCluster<
   Member,
   Client & Closable,
   MemberName<Size>,
-  Omit<TestMemberOptions, 'core' | 'codec'> & { readonly stateMachine?: () => StateMachine }
+  Omit<TestMemberOptions, 'core' | 'codec'> & { readonly stateMachine?: StateMachineFactory }
 >;

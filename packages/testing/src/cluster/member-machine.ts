@@ -6,6 +6,8 @@ import type { ReplicaStatus } from '@quorate/replica';
 import type { SimMachines } from '@quorate/simulator';
 import type { TimeDriver } from '@quorate/simulator/internal';
 import { fileStorage } from '@quorate/storage-file';
+import { createFor } from '../engines/machine-factory.ts';
+import type { RealEngines } from '../engines/real-engines.ts';
 import type { Named } from './cluster-types.ts';
 import { checkMemberOptions } from './options.ts';
 import type { GivenMemberOptions } from './options.ts';
@@ -15,6 +17,7 @@ import { forwarded, RunningProgram, segmentBytes } from './running-program.ts';
 export interface ClusterContext {
   readonly machines: SimMachines;
   readonly driver: TimeDriver;
+  readonly engines: RealEngines;
   readonly names: readonly string[];
   readonly onStart: (member: object) => void;
   /** Receives the failures that the test does not expect. */
@@ -67,7 +70,7 @@ export class MemberMachine {
 
   async start(changes: GivenMemberOptions = {}): Promise<void> {
     const { name } = this;
-    const { machines, driver, names, onStart, failed } = this.#context;
+    const { machines, driver, engines, names, onStart, failed } = this.#context;
     const { stateMachine, core = raft(), onEvent, onFailure, ...others } = { ...this.#options, ...checkMemberOptions(changes) };
     this.#options = { ...this.#options, ...changes };
     this.crash();
@@ -75,7 +78,7 @@ export class MemberMachine {
       failed(error);
       running.end(`${name} threw ${String(error)}`);
     });
-    const running = (this.#running = new RunningProgram(boot, driver));
+    const running = (this.#running = new RunningProgram(boot, driver, () => engines.crash(name, machines.time)));
     const exit = (failure: Failure): void => {
       const { code, text } = failure;
       const reason = `${name} has stopped with ${code}: ${text}`;
@@ -87,7 +90,7 @@ export class MemberMachine {
     try {
       const options = {
         ...others,
-        ...(stateMachine && { stateMachine: stateMachine() }),
+        ...(stateMachine && { stateMachine: engines.track(name, createFor(stateMachine, name)) }),
         ...(onEvent && { onEvent: (event) => onEvent(event, name) }),
         name,
         members: Object.fromEntries(names.map((each) => [each, peerUrlOf(each)])),

@@ -1,7 +1,8 @@
 import { ConsensusError, resolveOptions } from '@quorate/interface';
-import type { CoreKind, Failure, OptionTable, StateMachine } from '@quorate/interface';
+import type { CoreKind, Failure, OptionTable } from '@quorate/interface';
 import type { MemberOptions, StateDefinition } from '@quorate/member';
 import type { ReplicaEvent } from '@quorate/replica';
+import type { StateMachineFactory } from '../engines/machine-factory.ts';
 
 /** The options of `openMember` that a test cluster sets itself. */
 const supplied = ['name', 'members', 'transport', 'clientTransport', 'storage', 'host', 'existing', 'forceNewCluster'] as const;
@@ -32,7 +33,7 @@ export interface TestClusterOptions<Member, Size extends number = 3, M = never> 
 /** The options of one member as they are checked here. `openMember` checks the others. */
 export interface GivenMemberOptions extends TestMemberOptions {
   readonly state?: StateDefinition<object, unknown, unknown>;
-  readonly stateMachine?: () => StateMachine;
+  readonly stateMachine?: StateMachineFactory;
 }
 
 interface OwnOptions {

@@ -25,12 +25,14 @@ export function forwarded<T extends object>(shape: T, call: (method: keyof T, gi
 export class RunningProgram {
   readonly #boot: SimBoot;
   readonly #driver: TimeDriver;
+  readonly #onEnd: (() => void) | undefined;
   readonly #pending = new Set<(error: Error) => void>();
   #program: Program | undefined;
   /** Why the program has ended, as a sentence. */
   #end: string | undefined;
 
-  constructor(boot: SimBoot, driver: TimeDriver) {
+  constructor(boot: SimBoot, driver: TimeDriver, onEnd?: () => void) {
+    this.#onEnd = onEnd;
     this.#boot = boot;
     this.#driver = driver;
   }
@@ -60,6 +62,7 @@ export class RunningProgram {
     if (this.#end !== undefined) return;
     this.#end = reason;
     this.#boot.powerOff();
+    this.#onEnd?.();
     // A real crash also ends the code that waits for the member. Here `close` ends its tasks and iterators, and can do nothing else.
     this.#program?.close().catch(() => undefined);
     for (const reject of this.#pending) reject(new ConsensusError('E_STOPPED', reason, 'unknown'));

@@ -1,10 +1,11 @@
 import { crc32 } from '@quorate/interface';
-import type { StateMachine } from '@quorate/interface';
 import { connect } from '@quorate/member';
 import type { ConnectOptions, Member, StateDefinition, StateMember } from '@quorate/member';
 import { closable } from '@quorate/member/assembly';
 import { createMachines } from '@quorate/simulator';
 import { TimeDriver } from '@quorate/simulator/internal';
+import type { StateMachineFactory } from '../engines/machine-factory.ts';
+import { RealEngines } from '../engines/real-engines.ts';
 import { ClusterControls } from './cluster-controls.ts';
 import type { MachineTestCluster, MemberName, Named, StateTestCluster, TestCluster } from './cluster-types.ts';
 import { clientUrlOf, MemberMachine } from './member-machine.ts';
@@ -42,7 +43,7 @@ export async function testCluster<
 ): Promise<StateTestCluster<State, Command, Reply, Event, Size>>;
 /** Starts a cluster with a state machine. The function is called for each start of a member, and must return a new one. */
 export async function testCluster<const Size extends number = 3, M = never>(
-  options: { readonly stateMachine: () => StateMachine } & TestClusterOptions<NoInfer<Named<Member, MemberName<Size>>>, Size, M>,
+  options: { readonly stateMachine: StateMachineFactory } & TestClusterOptions<NoInfer<Named<Member, MemberName<Size>>>, Size, M>,
 ): Promise<MachineTestCluster<Size>>;
 export async function testCluster(options: object): Promise<object> {
   const cluster = new Cluster(options);
@@ -72,11 +73,12 @@ class Cluster {
   constructor(options: object) {
     const { size, seed, onStart, shared } = splitOptions(options);
     const machines = createMachines(seed, crc32);
-    const driver = new TimeDriver(machines.time);
-    const names = Array.from({ length: size }, (_, i) => `n${i + 1}`);
-    this.controls = new ClusterControls('member', machines, driver);
     const failed = (error: unknown): void => void this.controls.failures.push(error);
-    this.#context = { machines, driver, names, onStart, failed };
+    const engines = new RealEngines(failed);
+    const driver = new TimeDriver(machines.time, { step: (time, endMs) => engines.step(time, endMs) });
+    const names = Array.from({ length: size }, (_, i) => `n${i + 1}`);
+    this.controls = new ClusterControls('member', machines, driver, engines);
+    this.#context = { machines, driver, engines, names, onStart, failed };
     this.controls.all.push(...names.map((name) => new MemberMachine(name, this.#context, shared)));
     this.#usesBytes = shared.state === undefined;
   }

@@ -1,8 +1,9 @@
 import { at, crc32, encodeText } from '@quorate/interface';
-import type { Crc32, StateMachine } from '@quorate/interface';
+import type { Crc32 } from '@quorate/interface';
 import { wholeState } from '@quorate/member/assembly';
 import { referencePlan, simulate } from '@quorate/simulator';
 import type { Observer, Plan, SimulationContext, SimulationResult } from '@quorate/simulator';
+import type { StateMachineFactory } from '../engines/machine-factory.ts';
 import { FuzzRun } from './checks/fuzz-run.ts';
 import { noop, numbered } from './checks/numbered-machine.ts';
 import { machineSubject, plainSubject } from './checks/subject.ts';
@@ -39,7 +40,7 @@ export class Fuzzer {
     const options = resolveFuzzOptions(given);
     const { state, stateMachine } = options;
     this.options = options;
-    this.subject = state === undefined ? machineSubject(stateMachine as () => StateMachine) : plainSubject(state);
+    this.subject = state === undefined ? machineSubject(stateMachine as StateMachineFactory) : plainSubject(state);
     this.name = this.subject.name;
     this.protocols = options.protocols.map(simulated);
     for (const protocol of this.protocols) {
@@ -85,21 +86,31 @@ export class Fuzzer {
     const { subject, options } = this;
     // The simulator creates the workload before it starts a member.
     let run!: FuzzRun;
-    const result = simulate({
-      ...simulationSetup(protocol, plan, {
-        stateMachine: () => run.stateMachine(),
-        storage: options.storage,
-        // The run tells repeated commands by their numbers.
-        isUnique: () => false,
-        loadCommand: (ordinal, bytes) => numbered(noop, encodeText(String(ordinal).padEnd(bytes))),
-        ...(subject.isPlain && { wholeRead: () => wholeState }),
-      }),
-      prepareMayThrow: true,
-      crc32: extra.crc32 ?? crc32,
-      tracing: extra.watch !== undefined,
-      workload: (scene) => (run = new FuzzRun(subject, options, scene)),
-      observers: extra.watch ?? (() => []),
+    let starting = '';
+    const setup = simulationSetup(protocol, plan, {
+      stateMachine: () => run.stateMachine(starting),
+      storage: options.storage,
+      // The run tells repeated commands by their numbers.
+      isUnique: () => false,
+      loadCommand: (ordinal, bytes) => numbered(noop, encodeText(String(ordinal).padEnd(bytes))),
+      ...(subject.isPlain && { wholeRead: () => wholeState }),
     });
-    return { ...result, applied: run.applied, calls: run.history(), describe: () => runText(run) };
+    try {
+      const result = simulate({
+        ...setup,
+        assembly(context) {
+          starting = `n${context.member}`;
+          return setup.assembly(context);
+        },
+        prepareMayThrow: true,
+        crc32: extra.crc32 ?? crc32,
+        tracing: extra.watch !== undefined,
+        workload: (scene) => (run = new FuzzRun(subject, options, scene)),
+        observers: extra.watch ?? (() => []),
+      });
+      return { ...result, applied: run.applied, calls: run.history(), describe: () => runText(run) };
+    } finally {
+      subject.release?.();
+    }
   }
 }

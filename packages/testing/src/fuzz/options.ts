@@ -1,6 +1,7 @@
 import type { CoreKind, MessageCodec, Stamp, StateMachine, Storage } from '@quorate/interface';
 import type { ReplyTo, StateDefinition } from '@quorate/member';
 import type { AssemblyContext, FaultKind } from '@quorate/simulator';
+import type { StateMachineFactory } from '../engines/machine-factory.ts';
 import type { Random } from './random.ts';
 
 /**
@@ -95,8 +96,8 @@ export interface StateFuzzOptions<State extends object, Command, Reply> extends 
 
 /** The argument of `fuzz` for a state machine, whose commands and replies are bytes. The checks get the machine as the state. */
 export interface MachineFuzzOptions<Machine extends StateMachine> extends FuzzOptions<Machine, Uint8Array, Uint8Array> {
-  /** Returns a new state machine at each call. */
-  readonly stateMachine: () => Machine;
+  /** Returns a new state machine at each call. With `durable`, each name needs empty storage of its own, and the engine must call back at once. */
+  readonly stateMachine: StateMachineFactory<Machine>;
 }
 
 /** The result of a `fuzz` that found no failure. */

@@ -1,15 +1,16 @@
 import { resolveOptions } from '@quorate/interface';
-import type { CoreKind, OptionTable, OptionTest, StateMachine } from '@quorate/interface';
+import type { CoreKind, OptionTable, OptionTest } from '@quorate/interface';
 import type { StateDefinition } from '@quorate/member';
 import { resolveDefinition } from '@quorate/member/assembly';
 import { faultKinds } from '@quorate/simulator';
+import type { StateMachineFactory } from '../engines/machine-factory.ts';
 import type { FuzzOptions, FuzzProtocol } from './options.ts';
 import { builtInProtocols } from './simulation/protocols.ts';
 import type { SimulatedProtocol } from './simulation/protocols.ts';
 
 type Given = FuzzOptions<unknown, unknown, unknown> & {
   readonly state?: StateDefinition<object, unknown, unknown>;
-  readonly stateMachine?: () => StateMachine;
+  readonly stateMachine?: StateMachineFactory;
 };
 
 /** The options of `fuzz` with their defaults. */

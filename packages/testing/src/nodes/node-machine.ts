@@ -5,11 +5,13 @@ import type { Machine } from '../cluster/cluster-controls.ts';
 import { usage } from '../cluster/options.ts';
 import { forwarded, RunningProgram, segmentBytes } from '../cluster/running-program.ts';
 import type { Program } from '../cluster/running-program.ts';
+import type { RealEngines } from '../engines/real-engines.ts';
 import type { TestNodeParts } from './node-types.ts';
 
 /** What the machine of a node is made from. */
 export interface NodeSetup extends Pick<TestNodeParts, 'name' | 'region' | 'core'> {
   readonly nodes: VirtualNodes<Program>;
+  readonly engines: RealEngines;
   readonly open: (parts: TestNodeParts) => Promise<Program>;
   /** Receives the failures that the test does not expect. */
   readonly failed: (error: unknown) => void;
@@ -48,8 +50,8 @@ export class NodeMachine implements Machine {
 
   /** Opens the node on a machine that has just booted. */
   async open({ members, host, transport }: NetworkOptions, boot: SimBoot): Promise<Program> {
-    const { name, region, core, nodes, open, failed } = this.#setup;
-    const running = (this.#running = new RunningProgram(boot, nodes));
+    const { name, region, core, nodes, engines, open, failed } = this.#setup;
+    const running = (this.#running = new RunningProgram(boot, nodes, () => engines.crash(name, nodes.machines.time)));
     const storage = fileSharedStorage({ directory: name, disk: boot.disk, host, reserve: false, segmentBytes });
     const onFailure: TestNodeParts['onFailure'] = ({ code, text }) => {
       const reason = `${name} has stopped with ${code}: ${text}`;
@@ -62,9 +64,9 @@ export class NodeMachine implements Machine {
     const tick = (): void => void (isOpening && nodes.machines.time.at(nodes.nowMs + 1, tick));
     tick();
     try {
-      const node = await running.call(
-        Promise.resolve(open({ name, members, region, core, host, transport, storage, onFailure })),
-      );
+      const track: TestNodeParts['track'] = (machine) => engines.track(name, machine);
+      const parts = { name, members, region, core, host, transport, storage, onFailure, track };
+      const node = await running.call(Promise.resolve(open(Object.defineProperty(parts, 'track', { enumerable: false }))));
       if (typeof node?.close !== 'function') throw usage('the option "open" must return the result of openNode.');
       return running.drive(node);
     } catch (error) {

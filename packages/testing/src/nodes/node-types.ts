@@ -1,4 +1,4 @@
-import type { CoreKind, Failure, Host, SharedStorage, Transport } from '@quorate/interface';
+import type { CoreKind, Failure, Host, SharedStorage, StateMachine, Transport } from '@quorate/interface';
 import type { Closable } from '@quorate/member';
 import type { TestCluster } from '../cluster/cluster-types.ts';
 
@@ -14,6 +14,11 @@ export interface TestNodeParts {
   readonly storage: SharedStorage;
   /** Makes the cluster's `close` reject with the node's failure. Replace it in a test that expects one. */
   readonly onFailure: (failure: Failure) => void;
+  /**
+   * Wraps a state machine with `durable`, as in `machines: { orders: () => parts.track(createOrders(path)) }`. The cluster then waits for
+   * its engine, and closes it at a crash. This is no option of `openNode`, so `...parts` leaves it out.
+   */
+  readonly track: <Machine extends StateMachine>(machine: Machine) => Machine;
 }
 
 /** The options of `testNodes`. */

@@ -7,6 +7,7 @@ import { ClusterControls } from '../cluster/cluster-controls.ts';
 import type { MemberName } from '../cluster/cluster-types.ts';
 import { usage } from '../cluster/options.ts';
 import type { Program } from '../cluster/running-program.ts';
+import { RealEngines } from '../engines/real-engines.ts';
 import { NodeMachine } from './node-machine.ts';
 import type { TestNodes, TestNodesOptions } from './node-types.ts';
 
@@ -59,8 +60,10 @@ export async function testNodes<
     throw usage(`testNodes: ${regions.length} regions need at least as many nodes. Raise the option "size".`);
   const founders = Array.from({ length: size }, (_, i) => ({ name: `n${i + 1}`, region: at(regions, i % regions.length) }));
   const failed = (error: unknown): void => void controls.failures.push(error);
+  const engines = new RealEngines(failed);
   const nodes: VirtualNodes<Program> = new VirtualNodes({
     seed,
+    step: (time, endMs) => engines.step(time, endMs),
     founders: founders.map(({ name }) => name),
     distancesMs: founders.map((from) => founders.map((to) => (from.region === to.region ? 0 : roundTripMs / 2))),
     open: (network, boot) => controls.find(network.name).open(network, boot),
@@ -69,8 +72,8 @@ export async function testNodes<
       controls.find(name).stop(`${name} threw ${String(error)}`);
     },
   });
-  const controls: ClusterControls<NodeMachine> = new ClusterControls('node', nodes.machines, nodes);
-  controls.all.push(...founders.map((founder) => new NodeMachine({ ...founder, core, nodes, open, failed })));
+  const controls: ClusterControls<NodeMachine> = new ClusterControls('node', nodes.machines, nodes, engines);
+  controls.all.push(...founders.map((founder) => new NodeMachine({ ...founder, core, nodes, engines, open, failed })));
   await controls.start(({ name }) => nodes.open(name));
   return closable({
     ...controls.calls(),

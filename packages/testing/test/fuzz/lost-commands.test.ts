@@ -33,7 +33,7 @@ test.each<[string, (machine: StateMachine) => StateMachine['apply'], RegExp]>([
 ])('a member that %s is found', (_name, applyOf, text) => {
   const fuzzer = new Fuzzer({ stateMachine, command: () => Uint8Array.of(1) });
   const protocol = fuzzer.protocolOf(16);
-  const service = { stateMachine: () => run.stateMachine(), isUnique: () => false, loadCommand: () => new Uint8Array(0) };
+  const service = { stateMachine: () => run.stateMachine('n1'), isUnique: () => false, loadCommand: () => new Uint8Array(0) };
   let run: FuzzRun;
   const { violations } = simulate({
     ...simulationSetup(protocol, fuzzer.planOf(protocol, 16, 1), service),

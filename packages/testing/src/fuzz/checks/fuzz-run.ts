@@ -95,8 +95,8 @@ export class FuzzRun implements Workload {
   }
 
   /** Creates the state machine of one member. */
-  stateMachine(): StateMachine & { stateHash(): number } {
-    const machine = this.subject.create();
+  stateMachine(name: string): StateMachine & { stateHash(): number } {
+    const machine = this.subject.create(name);
     const hash = (): number | undefined => attempt('whole-snapshots', 'hashing the state', () => machine.stateHash?.());
     return {
       ...numberedMachine(machine, (id, command, stamp) => this.guarded(() => this.applying(id, command, stamp))),

@@ -48,9 +48,9 @@ export class Model {
   constructor(subject: Subject, invariant: ResolvedFuzzOptions['invariant']) {
     this.subject = subject;
     this.invariant = invariant;
-    this.reference = subject.create();
-    this.twin = withLaterClock(() => subject.create());
-    this.shown = subject.create();
+    this.reference = subject.create('reference');
+    this.twin = withLaterClock(() => subject.create('twin'));
+    this.shown = subject.create('shown');
   }
 
   /** The state for the user's checks. */
@@ -153,7 +153,7 @@ export class Model {
     this.open = undefined;
     const chunks = chunksOf(reader);
     this.snapshotBytes = chunks.reduce((sum, { length }) => sum + length, 0);
-    const machine = this.subject.create();
+    const machine = this.subject.create('restored');
     attempt('whole-snapshots', 'restore', () => {
       const sink = machine.restore(reader.version ?? machine.version);
       for (const chunk of chunks) sink.write(chunk);

@@ -1,3 +1,4 @@
+import { invariant } from '@quorate/interface';
 import type { Stamp, StateMachine, Tenure } from '@quorate/interface';
 
 const headBytes = 4;
@@ -24,6 +25,7 @@ export function numberedMachine(
   machine: StateMachine,
   applying: (id: number, command: Uint8Array, stamp: Stamp) => void,
 ): StateMachine {
+  invariant(machine.durable === undefined, 'a state on disk must be given as one of EngineCopies');
   const prepare = machine.prepare?.bind(machine);
   const duties = machine.duties?.bind(machine);
   return {

@@ -2,13 +2,19 @@ import { argumentError, decodeText, describeValue, isBytes } from '@quorate/inte
 import type { StateMachine } from '@quorate/interface';
 import type { StateDefinition } from '@quorate/member';
 import { decodeReply, encodeCommand, plainMachine } from '@quorate/member/assembly';
+import { createFor } from '../../engines/machine-factory.ts';
+import type { StateMachineFactory } from '../../engines/machine-factory.ts';
+import { EngineCopies } from './engine-copies.ts';
 
 /** A plain state or a state machine, as the checks see it. */
 export interface Subject {
   readonly name: string;
   /** True for a plain state, whose fingerprint is its JSON. */
   readonly isPlain: boolean;
-  create(): StateMachine;
+  /** Returns an empty state machine. The last one with this name is not used any more. */
+  create(name: string): StateMachine;
+  /** Ends a run. */
+  release?(): void;
   /** Returns what the user's checks get as the state. */
   stateOf(machine: StateMachine): unknown;
   /** Returns a text that is equal for equal states, or undefined if states cannot be compared. */
@@ -36,17 +42,20 @@ export function plainSubject(definition: StateDefinition<object, unknown, unknow
 }
 
 /** The subject for the option `stateMachine`. Throws `E_USAGE` unless `create` returns a new state machine at each call. */
-export function machineSubject(create: () => StateMachine): Subject {
-  const first = create() as Partial<StateMachine> | undefined;
+export function machineSubject(factory: StateMachineFactory): Subject {
+  const create = (name: string): StateMachine => createFor(factory, name);
+  const first = create('n1') as Partial<StateMachine> | undefined;
   const missing = (['apply', 'query', 'snapshot', 'restore'] as const).filter((name) => typeof first?.[name] !== 'function');
   if (missing.length > 0)
     throw argumentError(`stateMachine must return a state machine, but its result has no ${missing.join(', ')}.`);
-  if (create() === first)
+  if (create('n2') === first)
     throw argumentError('stateMachine must return a new state machine at each call: each member needs its own.');
+  const engines = first?.durable && new EngineCopies(factory);
   return {
     name: String(first?.name),
     isPlain: false,
-    create,
+    create: (name) => engines?.create(name) ?? create(name),
+    release: () => engines?.release(),
     stateOf: (machine) => machine,
     fingerprint: (machine) => machine.stateHash?.().toString(),
     encodeCommand(command) {
