@@ -1,4 +1,4 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
-export { TimeDriver } from './awaiting/time-driver.ts';
+export { nextInstant, TimeDriver } from './awaiting/time-driver.ts';
 export { nodeUrl, VirtualNodes } from './awaiting/virtual-nodes.ts';
 export type { NetworkOptions } from './awaiting/virtual-nodes.ts';

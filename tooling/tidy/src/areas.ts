@@ -106,6 +106,7 @@ export const bindingFiles: Readonly<Record<string, 'node' | 'promises'>> = {
   'packages/transport-tcp/src/tls/': 'node',
   'packages/transport-zeromq/src/sockets/': 'node',
   'apps/lock/src/zookeeper/sockets/': 'node',
+  'packages/testing/src/engines/real-engines.ts': 'node',
   'packages/testing/src/fuzz/checks/later-clock.ts': 'node',
   'packages/replica/src/membership/member-calls.ts': 'promises',
   'packages/replica/src/replica-facade.ts': 'promises',

@@ -18,7 +18,8 @@ export interface DurableState {
   open(context: DurableContext, done: (head: Uint8Array | 'empty' | 'unknown' | Failure) => void): void;
   /**
    * Returns the amount of changes that wait for the disk, as a share of what the engine wants to hold. From 1 on a checkpoint is due. From
-   * 2 on, commands and the bytes of a restore are held back. A restore has no checkpoints, so the engine must write those bytes by itself.
+   * 2 on, commands and the bytes of a restore are held back. A restore has no checkpoints, so the engine must write those bytes by itself,
+   * and must bring the pressure below 2 even if it comes from changes that the restore will replace.
    * It is called in each turn, so it must be cheap.
    */
   pressure(): number;
