@@ -1,47 +1,13 @@
-import { fork } from 'node:child_process';
-import { once } from 'node:events';
 import { join } from 'node:path';
 import { freePorts } from '@quorate/processes';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { storyProtocols } from '../../../../tests/support/story-protocols.ts';
+import { startMember, type MemberProcess } from '../start-member.ts';
 import { needsAddon, scratch } from './example.ts';
 
 needsAddon();
 
-interface MemberProcess {
-  call(name: 'add' | 'read' | 'snapshots' | 'addMember' | 'backup', argument?: unknown): Promise<unknown>;
-  kill(): Promise<void>;
-}
-
-/** Starts member.mjs. Rejects with its error output if it exits before the member is open. */
-async function start(settings: object): Promise<MemberProcess> {
-  const child = fork(new URL('member.mjs', import.meta.url), [JSON.stringify(settings)], { execArgv: [], silent: true });
-  let errors = '';
-  child.stderr?.on('data', (chunk) => (errors += String(chunk)));
-  const ended = once(child, 'close');
-  const waiting = new Map<number, (reply: { result?: unknown; error?: string }) => void>();
-  child.on('message', (reply: { id: number; result?: unknown; error?: string }) => waiting.get(reply.id)?.(reply));
-  const replyTo = (id: number): Promise<unknown> =>
-    new Promise((resolve, reject) => {
-      waiting.set(id, ({ result, error }) => (error === undefined ? resolve(result) : reject(new Error(error))));
-      void ended.then(() => reject(new Error(`the member exited: ${errors}`)));
-    });
-  const kill = async (): Promise<void> => {
-    child.kill('SIGKILL');
-    await ended;
-  };
-  onTestFinished(kill);
-  await replyTo(0);
-  return {
-    kill,
-    call(call, argument) {
-      const id = waiting.size;
-      // A send to a killed process fails, and so does its reply.
-      child.send({ id, call, argument }, () => {});
-      return replyTo(id);
-    },
-  };
-}
+const start = (settings: object): Promise<MemberProcess> => startMember(new URL('member.mjs', import.meta.url), settings);
 
 test.each(storyProtocols('multi-paxos'))(
   'a cluster on SQLite keeps every acknowledged write through kill -9, snapshot transfers, an added member and a restore: %s',
