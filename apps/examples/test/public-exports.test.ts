@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
-const plugIns = ['sqlite-storage', 'websocket-transport'];
+const plugIns = ['sqlite-state', 'sqlite-storage', 'websocket-transport'];
 
 test.each(plugIns)('%s imports only Node, its own files, and the main entries of the packages in its manifest', (folder) => {
   const example = fileURLToPath(new URL(`../${folder}`, import.meta.url));
@@ -17,6 +17,6 @@ test.each(plugIns)('%s imports only Node, its own files, and the main entries of
       ...readFileSync(join(example, 'src', file), 'utf8').matchAll(/\b(?:from|import|require) ?\(?'([^']+)'/gu),
     ])
     .map(([, specifier = '']) => specifier)
-    .filter((specifier) => !/^(?:node:|\.\/[\w-]+\.mjs$)/u.test(specifier) && specifier !== name);
+    .filter((specifier) => !/^(?:node:|\.\/[\w-]+\.(?:mjs|d\.mts)$)/u.test(specifier) && specifier !== name);
   expect(new Set(imported)).toEqual(new Set(Object.keys({ ...dependencies, ...peerDependencies })));
 });
