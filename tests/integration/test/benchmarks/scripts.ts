@@ -12,6 +12,7 @@ export interface TinyRun {
 
 /** Every benchmark script that the manual or a README names. etcd, etcdctl, Redis and Chromium are those of `.ci/install`. */
 export const scripts: Readonly<Record<string, TinyRun>> = {
+  'apps/examples/bench/sqlite-state.bench.mjs': { args: '--seconds 0.2 --rows 2000' },
   'apps/health/bench/consul.bench.mjs': { rival: software.consul, args: '--rounds 1 --seconds 0.2' },
   'apps/health/bench/redis-failover.bench.mjs': { args: '--trials 1 --systems sentinel,raft --faults kill,requested' },
   'apps/kv/bench/capacity.bench.mjs': { nodeFlags: ['--expose-gc'], args: '--keys 2000' },
