@@ -680,6 +680,10 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    optionalDependencies:
+      '@quorate/engine-rocksdb':
+        specifier: workspace:^
+        version: link:../../packages/engine-rocksdb
 
   packages/client:
     dependencies:

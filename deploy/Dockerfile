@@ -5,6 +5,9 @@ COPY . .
 RUN mkdir /packed \
   && npm pack --pack-destination /packed \
   && npm install --global --ignore-scripts --prefix /opt/quorate /packed/quorate-*.tgz
+# RocksDB is an optional dependency, which npm leaves out in silence if it cannot get it.
+RUN cd /opt/quorate/lib/node_modules/quorate \
+  && node --input-type=module --eval "(await import('quorate/engine-rocksdb')).rocksdb()"
 
 FROM node:24-bookworm-slim
 COPY --from=build /opt/quorate /opt/quorate

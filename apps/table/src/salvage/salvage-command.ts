@@ -1,5 +1,6 @@
 import { fileFlag } from '@quorate/server/internal';
 import type { FlagDefinition, OfflineCommand } from '@quorate/server/service';
+import { engineFlag } from '../server/table-flags.ts';
 
 export const salvageFlags: readonly FlagDefinition[] = [
   {
@@ -9,6 +10,7 @@ export const salvageFlags: readonly FlagDefinition[] = [
     placeholder: 'DIR,...',
     help: 'data directories of all surviving nodes, which must be stopped; they are only read',
   },
+  { ...engineFlag, help: 'rocksdb if any of the survivors has run with it; all items must fit into memory even so' },
   fileFlag('report', 'the new file for the report in JSON; without it, FILE plus .report.json'),
   {
     name: 'accept-lost-ranges',

@@ -4,6 +4,7 @@ import { deferSignals, openSalvage, withSpaceBackup } from '@quorate/server/inte
 import { CommandError, readCommandFlags, withNewFile } from '@quorate/server/service';
 import { factsOf } from '../backup/examine-backup.ts';
 import { serviceName } from '../backup/service-name.ts';
+import { loadRocksdb } from '../storage/load-rocksdb.ts';
 import { recordKinds } from '../storage/record-kinds.ts';
 import { rebuildIndexes } from './rebuild-indexes.ts';
 import { salvageFlags } from './salvage-command.ts';
@@ -25,10 +26,11 @@ export async function salvageTables(path: string, argv: readonly string[], print
     );
   if (resolve(reportPath) === resolve(path))
     throw new CommandError('E_FLAG_CONFLICT', '--report names the file of the backup. Choose another name.', 64);
+  const engine = flags.get('engine') === 'rocksdb' ? await loadRocksdb() : undefined;
   let release: (() => void) | undefined;
   const report = await withNewFile(reportPath, (saveReport) =>
     withNewFile(path, async (save, partial) => {
-      const salvage = await openSalvage(directories, recordKinds);
+      const salvage = await openSalvage(directories, recordKinds, engine);
       const found = tableReport(salvage);
       if (flags.get('accept-lost-ranges') !== true) refuseLosses(found);
       for (const space of salvage.spaces) rebuildIndexes(space);

@@ -7,6 +7,14 @@ const maxPlaceLength = 255;
 export const keysFlag = 'access-keys-file';
 const signedStatusFlag = 'require-signed-status';
 
+export const engineFlag: FlagDefinition = {
+  name: 'engine',
+  kind: 'choice',
+  choices: ['memory', 'rocksdb'],
+  default: 'memory',
+  help: 'where this node keeps its partitions; rocksdb needs Node 22.18, and a node cannot return from it to memory',
+};
+
 export const tableFlags: readonly FlagDefinition[] = [
   {
     name: 'region',
@@ -29,13 +37,14 @@ export const tableFlags: readonly FlagDefinition[] = [
     max: Number.MAX_SAFE_INTEGER,
     help: 'size in bytes above which a partition is split; the same on all nodes',
   },
+  engineFlag,
   {
     name: 'quota-backend-bytes',
     kind: 'integer',
-    default: `${2048 * mib}`,
-    min: 1,
+    default: '0',
+    min: 0,
     max: Number.MAX_SAFE_INTEGER,
-    help: "size in bytes of this node's partitions above which they refuse to grow; all of it is kept in memory",
+    help: "size in bytes of this node's partitions above which they refuse to grow; 0 stands for 2 GiB in memory, and for what the disk holds with rocksdb",
   },
   {
     name: keysFlag,
@@ -54,7 +63,8 @@ export const tableFlags: readonly FlagDefinition[] = [
 
 interface Settings {
   readonly place: { readonly region: string; readonly zone: string; readonly machine: string };
-  readonly sizes: { readonly partitionBytes: number; readonly quotaBytes: number };
+  readonly sizes: { readonly partitionBytes: number; readonly quotaBytes?: number };
+  readonly isOnRocksdb: boolean;
   /** Empty if requests need no signature. */
   readonly keysFile: string;
   readonly isStatusSigned: boolean;
@@ -63,9 +73,11 @@ interface Settings {
 /** Returns the values of the service's own flags. */
 export function settingsOf({ name, extra }: MemberFlags): Settings {
   const text = (flag: string): string => String(extra.get(flag));
+  const quotaBytes = Number(extra.get('quota-backend-bytes'));
   return {
     place: { region: text('region') || 'default', zone: text('zone') || 'default', machine: text('machine') || name },
-    sizes: { partitionBytes: Number(extra.get('partition-bytes')), quotaBytes: Number(extra.get('quota-backend-bytes')) },
+    sizes: { partitionBytes: Number(extra.get('partition-bytes')), ...(quotaBytes > 0 && { quotaBytes }) },
+    isOnRocksdb: extra.get('engine') === 'rocksdb',
     keysFile: text(keysFlag),
     isStatusSigned: extra.get(signedStatusFlag) === true,
   };
@@ -73,11 +85,13 @@ export function settingsOf({ name, extra }: MemberFlags): Settings {
 
 /** Checks the service's own flags, before the node creates anything. */
 export function checkFlags(flags: MemberFlags, problems: Problem[]): void {
-  const { place, keysFile, isStatusSigned } = settingsOf(flags);
+  const { place, keysFile, isStatusSigned, isOnRocksdb } = settingsOf(flags);
   const refuse = (text: string): void => void problems.push({ code: 'E_FLAG_VALUE', text, exit: 78 });
   for (const [flag, value] of Object.entries(place))
     if (value.length > maxPlaceLength) refuse(`--${flag} has ${value.length} characters. Use at most ${maxPlaceLength}.`);
   if (isStatusSigned && keysFile === '') refuse(`--${signedStatusFlag} needs access keys. Set --${keysFlag}.`);
+  if (isOnRocksdb && flags.storage !== 'file')
+    refuse('--engine rocksdb needs a log that outlives the process. Use --storage file.');
   const keys = keysFile === '' ? undefined : readAccessKeys(keysFile);
   if (typeof keys === 'string') refuse(keys);
 }

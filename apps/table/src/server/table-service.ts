@@ -3,6 +3,7 @@ import type { NodeServiceDefinition } from '@quorate/server/service';
 import { backupCommands } from '../backup/commands.ts';
 import { serviceName } from '../backup/service-name.ts';
 import { salvageCommand } from '../salvage/salvage-command.ts';
+import { loadRocksdb } from '../storage/load-rocksdb.ts';
 import { commandBytes, recordKinds } from '../storage/record-kinds.ts';
 import { transferCommands } from '../transfer/commands.ts';
 import { openListener } from './open-listener.ts';
@@ -39,6 +40,7 @@ export function tableService(): NodeServiceDefinition<typeof recordKinds> {
       const { place, sizes } = settingsOf(flags);
       return { ...place, ...sizes, records: recordKinds, limits: { commandBytes } };
     },
+    loadEngine: async (flags) => (settingsOf(flags).isOnRocksdb ? loadRocksdb() : undefined),
     openDoors: async (context) => [await openListener(context, version)],
   };
 }

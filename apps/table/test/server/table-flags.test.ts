@@ -38,6 +38,8 @@ test("members' flags that do not apply are refused by name", async () => {
 
 test('its own flags are checked', async () => {
   expect(await run(['--partition-bytes', '65535'])).toMatch(/^78 E_FLAG_RANGE: --partition-bytes/u);
+  expect(await run(['--engine', 'sqlite'])).toMatch(/^78 \S+ --engine must be one of memory, rocksdb/u);
+  expect(await run(['--engine=rocksdb', '--storage=memory'])).toMatch(/^78 E_FLAG_VALUE: --engine rocksdb .*--storage file/mu);
   expect(await run(['--zone', 'z'.repeat(256)])).toMatch(/^78 E_FLAG_VALUE: --zone has 256 characters/u);
 });
 
