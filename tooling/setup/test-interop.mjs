@@ -1,5 +1,6 @@
 // npm run test:interop: installs the services' stock clients into .cache/interop and runs them against three members of each protocol.
 //   --service lock          the clients of that service: kv, lock, health or table
+//   --engine rocksdb        the clients that run against that engine: memory or rocksdb
 //   --clients etcdctl,go    those clients
 //   --protocols raft,zab    those protocols
 //   --http2-server node     the store's members speak gRPC through that server: own or node

@@ -11,6 +11,6 @@ import { runSteps } from './testing/run-steps.mjs';
 await runMain(() => {
   const args = process.argv.slice(2);
   if (!args.includes('--list')) return runSteps(chooseParts(args));
-  process.stdout.write(nightlyParts.map(({ name }) => `${name}\n`).join(''));
+  process.stdout.write([...new Set(nightlyParts.map(({ name }) => `${name}\n`))].join(''));
   return 0;
 });

@@ -3,12 +3,37 @@ import { Problem } from '../problem.mjs';
 
 export const protocols = ['raft', 'multi-paxos', 'zab'];
 export const services = ['kv', 'lock', 'health', 'table'];
+const engines = ['memory', 'rocksdb'];
 const http2Servers = ['own', 'node'];
+
+const tableClients = [
+  { name: 'aws-sdk', service: 'table', title: 'AWS SDK for JavaScript', needs: ['awsSdk'], quick: ['raft'] },
+  { name: 'transfers', service: 'table', needs: ['awsSdk'], quick: [] },
+  { name: 'electrodb', service: 'table', title: 'npm `electrodb`', needs: ['electroDb'], quick: [] },
+  { name: 'dynamoose', service: 'table', title: 'npm `dynamoose`', needs: ['dynamoose'], quick: [] },
+  { name: 'boto3', service: 'table', title: 'Python `boto3`', needs: ['boto3'], quick: [] },
+  { name: 'pynamodb', service: 'table', title: 'Python `pynamodb`', needs: ['boto3'], quick: [] },
+  { name: 'aws-cli', service: 'table', title: 'AWS CLI', needs: ['awsCli'], quick: [] },
+  { name: 'dynalite', service: 'table', needs: ['dynalite'], quick: [] },
+];
+
+/** The same client against nodes with `--engine rocksdb`. CI has the transfers, which kill each node. */
+const onRocksdb = ({ name, service, needs }) => ({
+  name: `${name}-rocksdb`,
+  service,
+  engine: 'rocksdb',
+  files: [name],
+  needs: [...needs, 'nodeForRocksdb'],
+  quick: name === 'transfers' ? ['multi-paxos'] : [],
+});
 
 /**
  * What can be run. `service`: 'kv' unless given. `needs`: names in software.mjs. `quick`: its protocols under --quick. The tests of a
  * client are in tests/interop/test/clients/{etcd,zookeeper,health,dynamodb}/NAME.interop.ts, or under the names of its `files`. Those with
  * `tests` need a real etcd or ZooKeeper and choose their protocols themselves.
+ *
+ * @type {readonly { name: string, needs: string[], quick: string[], title?: string, service?: string, engine?: string, files?: string[],
+ *   tests?: { folder: string, pattern: string, mode?: string } }[]}
  */
 export const clients = [
   { name: 'etcdctl', title: 'etcdctl', needs: ['etcdctl'], quick: protocols, files: ['etcdctl', 'etcdctl-secured'] },
@@ -50,14 +75,8 @@ export const clients = [
   { name: 'node-redis', service: 'health', title: 'npm `redis` (node-redis)', needs: ['redis', 'nodeRedis'], quick: [] },
   { name: 'redis-py', service: 'health', title: 'Python `redis` (redis-py)', needs: ['redis', 'redisPy'], quick: [] },
   { name: 'go-redis', service: 'health', title: 'Go `go-redis`', needs: ['redis', 'goRedis'], quick: [] },
-  { name: 'aws-sdk', service: 'table', title: 'AWS SDK for JavaScript', needs: ['awsSdk'], quick: ['raft'] },
-  { name: 'transfers', service: 'table', needs: ['awsSdk'], quick: [] },
-  { name: 'electrodb', service: 'table', title: 'npm `electrodb`', needs: ['electroDb'], quick: [] },
-  { name: 'dynamoose', service: 'table', title: 'npm `dynamoose`', needs: ['dynamoose'], quick: [] },
-  { name: 'boto3', service: 'table', title: 'Python `boto3`', needs: ['boto3'], quick: [] },
-  { name: 'pynamodb', service: 'table', title: 'Python `pynamodb`', needs: ['boto3'], quick: [] },
-  { name: 'aws-cli', service: 'table', title: 'AWS CLI', needs: ['awsCli'], quick: [] },
-  { name: 'dynalite', service: 'table', needs: ['dynalite'], quick: [] },
+  ...tableClients,
+  ...tableClients.map(onRocksdb),
   { name: 'oracle', needs: ['etcdctl', 'etcd'], quick: protocols, tests: { folder: 'tests/interop', pattern: 'test/oracle/' } },
   {
     name: 'migration',
@@ -83,6 +102,7 @@ export const clients = [
 
 const options = {
   service: { type: 'string' },
+  engine: { type: 'string' },
   clients: { type: 'string' },
   protocols: { type: 'string' },
   'http2-server': { type: 'string' },
@@ -98,7 +118,10 @@ export const serviceOf = (client) => client.service ?? 'kv';
 export function readPlan(args) {
   const flags = readFlags(args);
   const chosenServices = choose('service', flags.service, services);
-  const offered = clients.filter((client) => chosenServices.includes(serviceOf(client)));
+  const chosenEngines = choose('engine', flags.engine, engines);
+  const offered = clients.filter(
+    (client) => chosenServices.includes(serviceOf(client)) && chosenEngines.includes(client.engine ?? 'memory'),
+  );
   const names = choose(
     flags.service === undefined ? 'client' : `client of ${chosenServices.join(',')}`,
     flags.clients,

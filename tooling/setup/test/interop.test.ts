@@ -27,6 +27,8 @@ test('flags choose clients and protocols, and never nothing', () => {
 test('--service chooses the clients and the table of one service', () => {
   expect(planned('--service kv')).toContain('go raft,multi-paxos,zab');
   expect(() => planned('--service lock --clients go')).toThrow('no client of lock called "go"');
+  expect(planned('--engine rocksdb --quick')).toEqual(['transfers-rocksdb multi-paxos']);
+  expect(planned('--engine memory').join()).not.toContain('rocksdb');
   expect(() => planned('--service queue')).toThrow('no service called "queue"');
   expect(readPlan(['--service', 'kv', '--update-table']).tables).toEqual(['kv']);
   expect(readPlan(['--update-table']).tables).toEqual(['kv', 'lock', 'health', 'table']);
@@ -51,15 +53,19 @@ test("a user's AWS credentials and endpoints do not reach the clients", ({ onTes
   expect(inherited.filter((name) => names.includes(name))).toEqual([]);
 });
 
-test('each file of tests is run by exactly one client', () => {
+test('each file of tests is run by exactly one client, and those of the table service once more on RocksDB', () => {
   const files = readdirSync(new URL('../../../tests/interop/test/clients', import.meta.url), {
     recursive: true,
     encoding: 'utf8',
   })
     .filter((file) => file.endsWith('.interop.ts'))
     .map((file) => `test/clients/${file}`);
-  const filters = clients.filter((client) => client.tests === undefined).flatMap((client) => testFiles(client));
+  const filters = clients
+    .filter((client) => client.tests === undefined && client.engine === undefined)
+    .flatMap((client) => testFiles(client));
   expect(filters.flatMap((filter) => files.filter((file) => file.includes(filter))).toSorted()).toEqual(files.toSorted());
+  const onRocksdb = clients.filter(({ engine }) => engine === 'rocksdb').flatMap((client) => testFiles(client));
+  expect(onRocksdb.toSorted()).toEqual(files.filter((file) => file.includes('/dynamodb/')).toSorted());
 });
 
 test.each([

@@ -13,12 +13,13 @@ const files = (name, ...paths) => ({ name, script: 'setup/test.mjs', args: ['--m
 const clients = (service) => ({
   name: `clients-${service}`,
   script: 'setup/test-interop.mjs',
-  args: [`--service=${service}`, '--without-quick'],
+  args: [`--service=${service}`, '--engine=memory', '--without-quick'],
 });
 const mutants = (name, areas) => ({ name, script: 'mutation/mutate.mjs', args: [`--area=${areas.replaceAll(' ', ',')}`] });
 
 /**
- * The nightly tier, in parts that can run on different machines. `script` is below `tooling`. A test checks that the parts cover
+ * The nightly tier, in parts that can run on different machines. Entries with the same name are one part. `script` is below `tooling`.
+ * A test checks that the parts cover
  * every nightly file, client and mutant once.
  *
  * @type {readonly { name: string, script: string, args: readonly string[], env?: NodeJS.ProcessEnv }[]}
@@ -34,6 +35,9 @@ export const nightlyParts = [
   files('benchmarks', 'tests/integration/test/benchmarks/'),
   files('manual', 'tests/integration/test/operating/', 'tests/integration/test/contract/'),
   ...['kv', 'lock', 'health', 'table'].map(clients),
+  { name: 'engine', script: 'setup/test.mjs', args: ['--mode=engine'], env: { QUORATE_TEST_PROTOCOLS: 'all' } },
+  { name: 'engine', script: 'setup/test-interop.mjs', args: ['--engine=rocksdb', '--without-quick'] },
+  files('engine', 'tests/integration/test/engine/'),
   mutants('mutants-protocols', 'interface multi-paxos quorum raft zab'),
   mutants(
     'mutants-runtime',
@@ -49,7 +53,8 @@ export function chooseParts(args) {
   const names = nightlyParts.map(({ name }) => name);
   const { part, from } = readFlags(args);
   const unknown = [...(part?.split(',') ?? []), from].find((name) => name !== undefined && !names.includes(name));
-  if (unknown !== undefined) throw new Problem(`There is no part called "${unknown}".`, `name some of ${names.join(',')}.`);
+  if (unknown !== undefined)
+    throw new Problem(`There is no part called "${unknown}".`, `name some of ${[...new Set(names)].join(',')}.`);
   const rest = nightlyParts.slice(from === undefined ? 0 : names.indexOf(from));
   return rest.filter(({ name }) => part?.split(',').includes(name) ?? true);
 }

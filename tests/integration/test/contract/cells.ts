@@ -1,4 +1,4 @@
-import { createCluster, type LaunchOptions } from '@quorate/processes';
+import { createCluster, tableEngine, type LaunchOptions } from '@quorate/processes';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { storyProtocols } from '../../../support/story-protocols.ts';
 import type { Entry, Exemption, Subject } from './subject.ts';
@@ -9,7 +9,8 @@ import { kv } from './subjects/kv.ts';
 import { lock } from './subjects/lock.ts';
 import { table } from './subjects/table.ts';
 
-export const subjects: readonly Subject[] = [kv, lock, health, table, example, embeddedMember, embeddedNode];
+export const subjects: readonly Subject[] =
+  tableEngine === undefined ? [kv, lock, health, table, example, embeddedMember, embeddedNode] : [table];
 
 const protocols = ['raft', 'multi-paxos', 'zab'] as const;
 

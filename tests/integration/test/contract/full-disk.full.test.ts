@@ -4,8 +4,6 @@ import { preload } from './calls.ts';
 import { planned, row } from './cells.ts';
 import { fill, largeValues, restartAndDelete, writeAgain } from './fill.ts';
 
-const capacityBytes = 64 * 2 ** 20;
-
 function resizeDisk({ plan: { directory } }: LaunchedMember, bytes: number): void {
   writeFileSync(`${directory}.next`, String(bytes));
   renameSync(`${directory}.next`, `${directory}.capacity`);
@@ -15,6 +13,8 @@ row(
   'with a full disk, refuses growth, restarts and deletes',
   ({ growth }) => growth,
   async (cell, growth) => {
+    // An engine keeps room for its own log and for compactions.
+    const capacityBytes = (growth.isOnDisk === true ? 128 : 64) * 2 ** 20;
     const { first: member } = await planned(cell, { nodeFlags: [preload('small-disk', {})] });
     resizeDisk(member, capacityBytes);
     await member.serve();

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { json, preload, text } from './calls.ts';
-import { row, started } from './cells.ts';
+import { eventually, row, started } from './cells.ts';
 import { fill, largeValues, restartAndDelete, writeAgain } from './fill.ts';
 import { embeddedMember } from './subjects/embedded.ts';
 
@@ -22,7 +22,7 @@ const resources = [
 for (const { name, nodeFlags, ...resource } of resources)
   row(
     `with a full ${name}, refuses growth, shows its use, restarts and deletes`,
-    ({ growth }) => growth,
+    ({ growth }) => (typeof growth === 'object' && growth.isOnDisk === true ? 'its records fill no memory' : growth),
     async (cell, growth) => {
       const { first: member } = await started(cell, { nodeFlags });
       const batch = name === 'heap' && growth.hasKeysOffHeap === true ? manyKeys : resource.batch;
@@ -40,3 +40,17 @@ for (const { name, nodeFlags, ...resource } of resources)
       await writeAgain(filling);
     },
   );
+
+row(
+  'with records on disk, stores more than its heap and its container hold, and restarts',
+  ({ growth }) => (typeof growth === 'object' && growth.isOnDisk === true ? growth : 'its records are in memory'),
+  async (cell) => {
+    const { subject } = cell;
+    const { first: member } = await started(cell, { nodeFlags: resources.flatMap(({ nodeFlags }) => nodeFlags) });
+    // In memory, a node with these limits refuses records long before they have 50 MB.
+    const batches = Array.from({ length: 50 }, (_, round) => [0, 1, 2, 3, 4].flatMap((i) => largeValues(5 * round + i)));
+    for (const batch of batches) await subject.write(member, batch);
+    await member.restart();
+    expect(await eventually(() => subject.count(member))).toBe(batches.flat().length);
+  },
+);

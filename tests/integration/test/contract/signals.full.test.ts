@@ -99,7 +99,7 @@ const checks: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
   async salvage(scene) {
     const { member, file } = scene;
     await member.end('SIGTERM');
-    const words = ['salvage', file, `--data-dirs=${member.plan.directory}`];
+    const words = ['salvage', file, `--data-dirs=${member.plan.directory}`, ...(scene.subject.launch.flags ?? [])];
     await leavesNoFile(scene, { ...whileSaving, nth: '2' }, ...words);
     const late = await interrupt(scene, { after: 'promises.open', signal: 'SIGTERM', nth: '2' }, ...words);
     expect(late).toMatchObject({ end: 0, stderr: expect.stringContaining('SIGTERM: finishing') });

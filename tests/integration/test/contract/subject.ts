@@ -39,6 +39,8 @@ interface Growth {
   readonly remove: Call<unknown, [keys: readonly string[]]>;
   /** True if keys are stored in buffers, so that only their number fills the heap. */
   readonly hasKeysOffHeap?: boolean;
+  /** True if the records are on disk, so that they fill no memory. */
+  readonly isOnDisk?: boolean;
   /** What the manual tells an operator to do after deleting. */
   readonly reclaim?: Call;
 }

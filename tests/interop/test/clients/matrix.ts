@@ -36,7 +36,10 @@ type TableSoftware = 'awsSdk' | 'electroDb' | 'dynamoose' | 'dynalite' | 'boto3'
 
 interface Plan {
   readonly protocols: readonly string[];
-  readonly paths: Readonly<Record<Software | LockSoftware | HealthSoftware | TableSoftware, string>>;
+  readonly paths: Readonly<Record<Software | LockSoftware | HealthSoftware | TableSoftware, string>> & {
+    /** Set if the table service runs on RocksDB. */
+    readonly nodeForRocksdb?: string;
+  };
   /** The user to run PostgreSQL as. Empty if it can run as the user of this process. */
   readonly databaseUser: { readonly uid?: number; readonly gid?: number };
 }

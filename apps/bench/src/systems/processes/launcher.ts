@@ -10,6 +10,8 @@ export interface ServiceProgram {
   readonly program: string;
   /** The client listeners besides HTTP: `native`, or a URL scheme such as `zk` or `dns`. Default: none. */
   readonly listeners?: readonly string[];
+  /** Flags that every member gets. Default: none. */
+  readonly flags?: readonly string[];
   /** Returns the whole command line, for a program that lacks Quorate's flags. */
   readonly command?: (cluster: ClusterPlan, member: MemberPlan) => readonly string[];
 }
@@ -19,6 +21,8 @@ export interface StartOptions extends Partial<ClusterPlan> {
   readonly flags?: readonly string[];
   /** Flags for Node itself, such as `--max-old-space-size=64`. */
   readonly nodeFlags?: readonly string[];
+  /** The path of Node. Default: the running one. */
+  readonly node?: string | undefined;
 }
 
 /** Options of {@link createCluster}. Default: three members with Raft, TCP and file storage. */
@@ -84,7 +88,7 @@ export async function createCluster(service: ServiceProgram, options: LaunchOpti
   const plan = await planCluster(directory, service, options);
   const launch = (own: MemberPlan, known: readonly MemberPlan[], flags: readonly string[] = []): LaunchedMember => {
     const extraFlags = [...plan.extraFlags, ...(options.flagsOf?.(known.indexOf(own)) ?? []), ...flags];
-    return launchedMember(service, { ...plan, members: known, extraFlags }, own, options.nodeFlags);
+    return launchedMember(service, { ...plan, members: known, extraFlags }, own, options);
   };
   const members = plan.members.map((own) => launch(own, plan.members));
   const endAll = (signal: NodeJS.Signals) => Promise.all(members.map((member) => member.end(signal)));
@@ -125,7 +129,7 @@ export async function createCluster(service: ServiceProgram, options: LaunchOpti
 export async function planCluster(directory: string, service: ServiceProgram, options: LaunchOptions): Promise<ClusterPlan> {
   const { size = 3, protocol = 'raft', transport = 'tcp', storage = 'file', flags = [] } = options;
   const members = await Promise.all(Array.from({ length: size }, (_, i) => planMember(directory, i, service, options)));
-  return { program: service.program, members, protocol, transport, storage, extraFlags: flags };
+  return { program: service.program, members, protocol, transport, storage, extraFlags: [...(service.flags ?? []), ...flags] };
 }
 
 async function planMember(
@@ -152,7 +156,7 @@ function launchedMember(
   service: ServiceProgram,
   cluster: ClusterPlan,
   plan: MemberPlan,
-  nodeFlags: readonly string[] = [],
+  { node = process.execPath, nodeFlags = [] }: LaunchOptions,
 ): LaunchedMember {
   let latest: MemberProcess | undefined;
   const member: LaunchedMember = {
@@ -166,8 +170,8 @@ function launchedMember(
     },
     flags: (options = {}) => [...memberFlags({ ...cluster, ...options }, plan), ...(options.flags ?? [])],
     start(options = {}) {
-      const node = [process.execPath, ...nodeFlags, ...(options.nodeFlags ?? []), options.program ?? cluster.program];
-      latest = spawnMember(service.command?.(cluster, plan) ?? [...node, ...member.flags(options)], plan);
+      const head = [options.node ?? node, ...nodeFlags, ...(options.nodeFlags ?? []), options.program ?? cluster.program];
+      latest = spawnMember(service.command?.(cluster, plan) ?? [...head, ...member.flags(options)], plan);
       return latest;
     },
     serve: (options) => member.start(options).untilHealthy(healthyWithinMs),

@@ -1,10 +1,14 @@
-import { serviceProgram, type LaunchedMember } from '@quorate/processes';
+import { randomBytes } from 'node:crypto';
+import { serviceProgram, tableEngine, type LaunchedMember } from '@quorate/processes';
 import { clientOf, send } from '../../../../../apps/table/test/server/client.ts';
 import { json, user } from '../calls.ts';
 import type { Subject } from '../subject.ts';
 
 const TableName = 'records';
 const accessKey = { accessKeyId: user.user, secretAccessKey: user.password };
+
+/** An engine compresses its files, and a disk must fill all the same. */
+const incompressible = (bytes: number) => randomBytes(bytes).toString('base64').slice(0, bytes);
 
 export const callTable = (member: LaunchedMember, operation: string, body: object) =>
   json(member, 'POST /', body, { 'x-amz-target': `DynamoDB_20120810.${operation}` });
@@ -23,7 +27,7 @@ export const table: Subject = {
   write: (member, entries) =>
     callTable(member, 'TransactWriteItems', {
       TransactItems: entries.map(({ key, bytes }) => ({
-        Put: { TableName, Item: { id: { S: key }, value: { S: 'v'.repeat(bytes) } } },
+        Put: { TableName, Item: { id: { S: key }, value: { S: incompressible(bytes) } } },
       })),
     }),
   async count(member, consistency) {
@@ -43,6 +47,7 @@ export const table: Subject = {
   addMember: (member, added) => json(member, 'POST /v1/members', added),
   growth: {
     refusal: /LimitExceededException/u,
+    isOnDisk: tableEngine !== undefined,
     remove: (member, keys) =>
       callTable(member, 'TransactWriteItems', {
         TransactItems: keys.map((key) => ({ Delete: { TableName, Key: { id: { S: key } } } })),

@@ -1,0 +1,31 @@
+import { existsSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { software } from '../../../../tooling/setup/interop/software.mjs';
+import { text } from '../contract/calls.ts';
+import { planned, small, started } from '../contract/cells.ts';
+import { table } from '../contract/subjects/table.ts';
+
+test('on Node 20, --engine rocksdb says what it needs, and creates nothing', async () => {
+  const { first } = await planned({ subject: table, protocol: 'raft' }, { node: await software.node20() });
+  expect(await first.start({ flags: ['--engine=rocksdb'] }).ended).toBe('exit code 78');
+  expect(first.process.lastWords()).toMatch(/^E_ENGINE: RocksDB needs Node 22\.18 .* this is 20\./u);
+  expect(existsSync(first.plan.directory)).toBe(false);
+});
+
+test('the quota follows the engine unless it is given, and a node cannot return to memory', async () => {
+  const node = await software.nodeForRocksdb();
+  const { first } = await started({ subject: table, protocol: 'zab' }, { node });
+  const quota = async () => Number(/^quorate_node_quota_bytes (\S+)$/mu.exec(await text(first, 'GET /metrics'))?.[1]);
+  await table.write(first, small('a'));
+  expect(await quota()).toBe(2 * 2 ** 30);
+  await first.restart(['--engine=rocksdb', '--quota-backend-bytes=5000000']);
+  expect(await quota()).toBe(5_000_000);
+  await first.restart(['--engine=rocksdb']);
+  expect([5_000_000, 2 * 2 ** 30]).not.toContain(await quota());
+  expect(await first.end('SIGTERM')).toBe('exit code 0');
+
+  expect(await first.start().ended).toBe('exit code 78');
+  expect(first.process.lastWords()).toMatch(/E_ENGINE: .*--engine rocksdb/u);
+  await first.serve({ flags: ['--engine=rocksdb'] });
+  expect(await table.count(first)).toBe(1);
+});
