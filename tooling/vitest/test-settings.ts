@@ -7,6 +7,7 @@ const suffixes: Readonly<Record<string, string>> = {
   all: 'test.ts',
   full: 'full.test.ts',
   nightly: 'nightly.ts',
+  engine: 'full.test.ts',
   oracle: 'oracle.ts',
   interop: 'interop.ts',
 };

@@ -8,6 +8,16 @@ import { testSettings } from './test-settings.ts';
 const services = ['apps/health', 'apps/kv', 'apps/lock', 'apps/table', 'packages/server'];
 const integration = ['apps/bench', 'apps/examples', 'tests/browser', 'tests/integration', 'tests/interop', 'tests/runtimes'];
 
+/** The tests of the table service that run a second time, on RocksDB, by mode: some in CI, and all at night. */
+const onRocksdb: Readonly<Record<string, readonly string[]>> = {
+  full: ['tests/integration/test/contract/{full-disk,restore}.full.test.ts'],
+  engine: [
+    'tests/integration/test/contract/*.{full.test,nightly}.ts',
+    'tests/integration/test/operating/salvage.full.test.ts',
+    'apps/table/test/{backup/backups,server/table-service,server/access/signed-cluster,transfer/transfer}.full.test.ts',
+  ],
+};
+
 // All tests of the repository, in one run. `npm test -- --filter` passes the chosen packages in QUORATE_TEST_FOLDERS.
 export default defineConfig(({ mode }) => {
   const chosen = process.env['QUORATE_TEST_FOLDERS']?.split(',') ?? workspaceFolders();
@@ -21,18 +31,27 @@ export default defineConfig(({ mode }) => {
   // Outside `npm test`, clusters of real processes must not compete with the simulator for the cores, or they lose their leaders. They
   // share one queue, after the library's tests.
   const timed = mode === 'test' ? {} : { sequence: { groupOrder: 1 }, maxWorkers: 2 };
+  const tableTests = (onRocksdb[mode] ?? []).filter((files) => chosen.some((folder) => files.startsWith(`${folder}/`)));
+  const tableOnRocksdb = project('table-on-rocksdb', [], {
+    ...timed,
+    pool: rocksdbPool,
+    env: { TEST_ENGINE: 'rocksdb' },
+    include: tableTests,
+    exclude: ['**/half-failed-clusters.*'],
+  });
+  const others = [
+    project('library', library, {}),
+    project('integration', integration, timed),
+    project('services', services, timed),
+    project('engine', engine, { ...timed, pool: rocksdbPool }),
+  ];
   return {
     root,
     test: {
       maxWorkers: Math.max(2, availableParallelism() - 1),
       teardownTimeout: 20_000,
       silent: 'passed-only',
-      projects: [
-        project('library', library, {}),
-        project('integration', integration, timed),
-        project('services', services, timed),
-        project('engine', engine, { ...timed, pool: rocksdbPool }),
-      ],
+      projects: mode === 'engine' ? [tableOnRocksdb] : [...others, tableOnRocksdb],
     },
   };
 });

@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Config, CoreKind, Host, MemberId, MessageCodec, StateMachine, Storage, Transport } from '@quorate/interface';
 import type { ClientGuard, Replica } from '@quorate/replica';
 import type { Machines } from '@quorate/groups';
-import type { NodeOptions, RecordKinds, ShardNode } from '@quorate/shards';
+import type { NodeOptions, RecordEngine, RecordKinds, ShardNode } from '@quorate/shards';
 import type { BackupDefinition } from '../backup/backup-definition.ts';
 import type { FlagDefinition } from '../cli/flag-table.ts';
 import type { HttpTarget } from '../http/http-request-filter.ts';
@@ -83,22 +83,18 @@ export interface NodeServiceDefinition<Records extends RecordKinds = RecordKinds
   /** Returns the options of `openNode` for which a member has no flags. `machine` defaults to the node's name. */
   nodeOptions(flags: MemberFlags): Pick<NodeOptions<Records, Kinds>, OwnNodeOptions>;
   /**
+   * Loads the option `engine` of `openNode`, or resolves with undefined to keep partitions in memory, which is the default. A rejection with
+   * a `code` such as `E_ENGINE` stops the node with exit code 78.
+   */
+  loadEngine?(flags: MemberFlags): Promise<RecordEngine | undefined>;
+  /**
    * Opens the service's client listeners, once the node has recovered its directory. A rejection stops the node. The context's `replica` is
    * the directory's: read its status, but change the cluster only through `node`.
    */
   openDoors(context: ServiceContext & { readonly node: ShardNode<Records, Kinds> }): Promise<readonly ServiceListener[]>;
 }
 
-type OwnNodeOptions =
-  | 'records'
-  | 'machines'
-  | 'region'
-  | 'zone'
-  | 'machine'
-  | 'limits'
-  | 'partitionBytes'
-  | 'quotaBytes'
-  | 'engine';
+type OwnNodeOptions = 'records' | 'machines' | 'region' | 'zone' | 'machine' | 'limits' | 'partitionBytes' | 'quotaBytes';
 
 /** Creates a member's replaceable parts in code; `--parts` does so from a module. A function that throws or rejects stops the member with `E_INTERNAL`. */
 export interface ServiceParts {

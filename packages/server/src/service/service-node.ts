@@ -31,8 +31,10 @@ export async function startServiceNode(
 ): Promise<Running> {
   const { name, electionTimeoutMs, healAfterMs, snapshotCount } = flags;
   const report = (text: string): void => parts.onEvent({ type: 'log', level: 'warn', text, peer: undefined });
+  const engine = await definition.loadEngine?.(flags).catch((error: unknown) => must<never>(nodeFailure(error, 78)));
   const options = resolveShardNodeOptions({
     ...definition.nodeOptions(flags),
+    ...(engine !== undefined && { engine }),
     ...parts,
     name,
     members: { [name]: flags.initialAdvertisePeerUrls[0] },

@@ -7,6 +7,8 @@ const services = 'tests/support/processes/bench';
 export interface TinyRun {
   readonly args?: string;
   readonly nodeFlags?: readonly string[];
+  /** Default: the running Node. */
+  readonly node?: () => string | Promise<string>;
   readonly rival?: () => Promise<string>;
 }
 
@@ -20,6 +22,10 @@ export const scripts: Readonly<Record<string, TinyRun>> = {
   'apps/table/bench/dynalite.bench.mjs': {
     rival: async () => join(await software.dynalite(), 'node_modules/dynalite/cli.js'),
     args: '--rounds 1 --seconds 0.05',
+  },
+  'apps/table/bench/engine.bench.mjs': {
+    node: software.nodeForRocksdb,
+    args: '--megabytes 50 --rounds 1 --seconds 0.2 --checkpoints 1',
   },
   'packages/failure-detector/bench/trade-off.bench.mjs': { args: '--interval 1000' },
   'packages/http2-server/bench/unary.bench.mjs': { args: '1' },

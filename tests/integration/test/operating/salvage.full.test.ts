@@ -11,7 +11,7 @@ import { blocksRunBy, openShell } from './manual-shell.ts';
 /** Each table is one partition. A split could lead to a snapshot, which would hide a tear from the report. */
 const tables = ['north', 'south', 'west'];
 const accounts = 12;
-const { program } = serviceProgram('table');
+const { program, flags = [] } = serviceProgram('table');
 const keyOf = (i: number) => ({ id: { S: `account-${i}` } });
 const tableOf = (i: number) => tables[i % tables.length];
 const balanceOf = (item): number => Number(item.balance.N);
@@ -81,7 +81,7 @@ test.each(storyProtocols('multi-paxos'))(
     const before = imageOf(survivor.plan.directory);
     const shell = await openShell();
     const summary = await shell.run(
-      `cd ${directory}; ln -s "$OLDPWD/apps"; ln -s ${survivor.plan.directory} n1.quorate\n${salvage}`,
+      `cd ${directory}; ln -s "$OLDPWD/apps"; ln -s ${survivor.plan.directory} n1.quorate\n${salvage.replace('table salvage tables.backup', ['$&', ...flags].join(' '))}`,
     );
     expect(summary).toContain('north: 4 items.');
     expect(imageOf(survivor.plan.directory)).toEqual(before);
@@ -104,8 +104,8 @@ test.each(storyProtocols('multi-paxos'))(
     expect((await transfer(target.url, 0, 1)).status).toBe(200);
 
     const all = `--data-dirs=${nodes.map(({ plan }) => plan.directory).join(',')}`;
-    expect(await runNode(program, 'salvage', join(directory, 'all'), all).output()).toContain('Possibly torn: 0.');
-    const words = ['salvage', join(directory, 'part'), `--data-dirs=${lost[0].plan.directory}`];
+    expect(await runNode(program, 'salvage', join(directory, 'all'), all, ...flags).output()).toContain('Possibly torn: 0.');
+    const words = ['salvage', join(directory, 'part'), `--data-dirs=${lost[0].plan.directory}`, ...flags];
     const refused = runNode(program, ...words);
     expect([await refused.ended, refused.seen.stderr]).toEqual([
       65,

@@ -10,6 +10,7 @@ import { health } from '../contract/subjects/health.ts';
 import { kv } from '../contract/subjects/kv.ts';
 import { lock } from '../contract/subjects/lock.ts';
 import { table } from '../contract/subjects/table.ts';
+import { moveToRocksdb } from '../engine/move-to-rocksdb.ts';
 import { buildRelease, lacksRelease } from '../fixtures/build-release.ts';
 import { protocols } from '../fixtures/operated-cluster.ts';
 
@@ -54,6 +55,10 @@ describe.skipIf(lacksRelease(release))(`beside members of ${release}`, () => {
     await restart(n2);
     await restart(n1);
   });
+
+  // ../engine/move-to-rocksdb.nightly.ts has the other protocols.
+  test('its table service moves to RocksDB node by node under traffic', () =>
+    moveToRocksdb('raft', inRelease(table.launch.program)));
 
   test('the tables that it has stored are salvaged', async () => {
     const { first, cluster } = await planned({ subject: table, protocol: 'multi-paxos' }, { flags: ['--snapshot-count=10'] });

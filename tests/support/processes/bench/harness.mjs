@@ -6,7 +6,7 @@ import { parseArgs } from 'node:util';
 import { ChildProcesses, cpuSecondsOf, median, runRounds, seededRandom } from '@quorate/bench/internal';
 
 export { median, quantile } from '@quorate/bench/internal';
-export { createCluster, serviceProgram } from '@quorate/processes';
+export { createCluster, LargeTable, serviceProgram } from '@quorate/processes';
 
 const children = new ChildProcesses();
 const random = seededRandom(1);

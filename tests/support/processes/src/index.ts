@@ -50,4 +50,5 @@ export { hasNamespaces, openHosts } from './network-hosts.ts';
 export type { NetworkHosts } from './network-hosts.ts';
 export { createCluster } from '@quorate/bench/internal';
 export type { LaunchedCluster, LaunchedMember, LaunchOptions, ServiceProgram } from '@quorate/bench/internal';
-export { serviceProgram } from './service-programs.ts';
+export { serviceProgram, tableEngine } from './service-programs.ts';
+export { LargeTable } from './large-table.ts';
