@@ -36,7 +36,8 @@ export class EngineStarts {
     else if (index > 0) this.count(index > mark ? 'engine ahead of the mark' : 'engine at the mark');
     const unfit = this.unfit.get(record);
     if (unfit !== undefined && fault !== 'none') record.expectedCode = refusals[unfit];
-    if (found === 'empty' && fault === 'none' && commit > 0) this.count('state moved from memory to an engine');
+    // The entries of a checkpoint were committed, so the core must not start with a lower commit index.
+    if (unfit === undefined) record.commit = Math.max(record.commit, index);
   }
 
   observer(ledger: Ledger): Observer {

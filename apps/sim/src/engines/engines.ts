@@ -4,11 +4,12 @@ import type { Replica } from '@quorate/replica';
 import { drawKinds } from '@quorate/simulator';
 import type { Assembly, EnginesPlan, Ledger, MemberRecord, SimMember, SimulationContext } from '@quorate/simulator';
 import { pick } from '../workloads/pick.ts';
-import { readCommit, writeCommit } from './engine-files.ts';
+import { readCommit, storedKeys, writeCommit } from './engine-files.ts';
 import type { EngineMark } from './engine-marks.ts';
 import { EngineStarts } from './engine-starts.ts';
+import { IntactStates } from './intact-states.ts';
 import { ModelEngine } from './model-engine.ts';
-import type { Commit, EngineSetting } from './model-engine.ts';
+import type { Commit, EngineSetting, SavedState } from './model-engine.ts';
 
 /** The number of commits that are kept for each replica, for faults to put back. */
 const keptCommits = 8;
@@ -26,6 +27,9 @@ export class Engines {
   private readonly openKeys = new Map<MemberId, Set<string>>();
   /** The last commits of each replica, made before any wipe and on no stale data directory. */
   private readonly history = new Map<MemberRecord, Commit[]>();
+  private readonly states = new IntactStates();
+  /** The replicas that have found data which is not theirs. A node does not delete that. */
+  private readonly misplaced = new Set<MemberId>();
   /** The members that had committed entries to apply while their engines were full. */
   private readonly held = new Set<MemberRecord>();
 
@@ -73,7 +77,9 @@ export class Engines {
       openKeys,
       read: (key) => {
         const found = readCommit(medium, key, crc32);
-        return isFailure(found) || record === undefined || !process.alive ? found : this.opened(record, found);
+        if (isFailure(found) || record === undefined || !process.alive) return found;
+        if (from > 1 && machine.record.lives === from && record.commit > 0) this.count('state moved from memory to an engine');
+        return this.opened(record, found, engine.pristine);
       },
       write: (key, commit) => {
         if (!process.alive) return;
@@ -87,7 +93,13 @@ export class Engines {
       violate: (text) => void (process.alive && ledger.violate('true-engines', `member ${record?.id ?? id} ${text}`)),
     };
     const engine = new ModelEngine(stateMachine, setting);
+    if (record !== undefined) this.states.watch(record, stateMachine, ledger);
     return stateMachine;
+  }
+
+  /** Returns the key of data on a node that belongs to none of its `replicas`. */
+  leftover({ medium }: SimMember, replicas: readonly MemberId[]): string | undefined {
+    return storedKeys(medium).find((key) => ![...replicas, ...this.misplaced].some((member) => key === `r${member}`));
   }
 
   /** A start that fails emits no event, and on a node it ends no process, so the group's ledger would miss it. */
@@ -119,6 +131,7 @@ export class Engines {
 
   private watch(ledger: Ledger): void {
     ledger.add(this.starts.observer(ledger));
+    ledger.add(this.states.observer);
     ledger.add({
       applied: (record) => void (this.held.delete(record) && this.count('apply held for an engine')),
       ended: (record) => void this.held.delete(record),
@@ -134,7 +147,7 @@ export class Engines {
   }
 
   /** Some starts find other data than their own, as after a wrong mount. It stays until the next start, or a commit replaces it. */
-  private opened(record: MemberRecord, own: Commit | 'empty'): Commit | 'empty' | 'unknown' {
+  private opened(record: MemberRecord, own: Commit | 'empty', pristine: SavedState): Commit | 'empty' | 'unknown' {
     const { starts, history, next } = this;
     const past = history.get(record.isCopy ? this.scene.world.ledger.member(record.id) : record) ?? [];
     const isLost = record.isCopy || record.wiped;
@@ -146,8 +159,10 @@ export class Engines {
       else if (others.length > 0 && next() < 0.15) [found, fault] = [pick(others, next()), 'foreign'];
       else [found, fault] = [next() < 0.15 ? 'unknown' : pick(['empty' as const, ...past], next()), 'other'];
     }
+    if (fault === 'foreign' || found === 'unknown') this.misplaced.add(record.id);
     starts.opened(record, found, fault);
-    return found;
+    // The workloads would take a foreign state for one that this replica has reached.
+    return fault === 'foreign' && typeof found === 'object' ? { ...found, state: pristine } : found;
   }
 
   private commitFailure(record: MemberRecord): Failure | undefined {

@@ -37,7 +37,7 @@ export class ModelEngine implements DurableState {
   stored: Commit | undefined;
   /** The state before the first command, which an engine without data returns to when it is opened again. */
   readonly pristine: SavedState;
-  private readonly machine: StateMachine;
+  readonly machine: StateMachine;
   private readonly setting: EngineSetting;
   private readonly newSink: StateMachine['restore'];
   private context: DurableContext | undefined;
@@ -85,7 +85,7 @@ export class ModelEngine implements DurableState {
       }
       this.context = context;
       this.stored = typeof found === 'string' ? undefined : found;
-      this.load(this.stored?.state ?? this.pristine);
+      this.load(this.pinned());
       return typeof found === 'string' ? found : found.head;
     });
   }
@@ -104,7 +104,7 @@ export class ModelEngine implements DurableState {
     };
     this.run('checkpoint', finish, () => {
       const failure = this.setting.fault();
-      if (failure === undefined || this.setting.next() < 0.5) this.commit({ head: head.slice(), state });
+      if (failure === undefined || this.setting.next() < 0.5) this.write((this.stored = { head: head.slice(), state }));
       return failure;
     });
   }
@@ -113,7 +113,7 @@ export class ModelEngine implements DurableState {
     this.demand(!this.isExported && !this.isRestoring, 'began an export during another one, or during a restore');
     this.demand(this.stored !== undefined, 'exported an engine that has no checkpoint');
     this.isExported = true;
-    const state = this.stored?.state ?? this.pristine;
+    const state = this.pinned();
     const readers = new Set<SnapshotReader>();
     let isOpen = true;
     const snapshot = (): SnapshotReader => {
@@ -153,8 +153,11 @@ export class ModelEngine implements DurableState {
     this.run('clear', done, () => void this.setting.write(key, undefined));
   }
 
-  commit(commit: Commit): void {
-    this.stored = commit;
+  pinned(): SavedState {
+    return this.stored?.state ?? this.pristine;
+  }
+
+  write(commit: Commit): void {
     this.setting.write(this.context?.key ?? '', commit);
   }
 
@@ -177,7 +180,7 @@ export class ModelEngine implements DurableState {
   }
 
   /** Runs `task` after a random delay, which may be none. A crash meanwhile cancels it. */
-  later(task: () => void): void {
+  private later(task: () => void): void {
     const { host, next, delayMs } = this.setting;
     if (next() < 0.2) task();
     else host.at(host.monotonicMs() + next() * next() * delayMs, task);

@@ -2,6 +2,7 @@ import { baseWorkload } from '../nodes/heavy-plan.ts';
 import { kvUnderTest } from '../services.ts';
 import { commitGate, hastyRead, sendGates } from './core-bugs.ts';
 import { damageBugs } from './damage-bugs.ts';
+import { engineBugs } from './engine-bugs.ts';
 import { groupBugs } from './group-bugs.ts';
 import { halfFailureBugs } from './half-failure-bugs.ts';
 import { healthBugs } from './health-bugs.ts';
@@ -55,6 +56,7 @@ export const injectedBugs: readonly InjectedBug[] = [
   ...damageBugs,
   ...restoreBugs,
   ...salvageBugs,
+  ...engineBugs,
 ];
 
 /** Returns the injected bugs that apply to a protocol and a workload. */

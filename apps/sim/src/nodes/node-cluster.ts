@@ -67,6 +67,7 @@ export class NodeCluster {
   /** The members whose state machines throw at every command. */
   readonly broken: Set<MemberId> = new Set();
   readonly releases: Releases = new Releases(this);
+  readonly engines: Engines | undefined;
   readonly marks: Partial<CoverageCounts> = {};
   /** The newest frame or write of any group but the directory. */
   lastActivity: { readonly atMs: number; readonly member: MemberId; readonly what: string } | undefined;
@@ -74,7 +75,6 @@ export class NodeCluster {
   private readonly plain: Assembly;
   private readonly contexts = new Map<SimMember, NodeContext>();
   private readonly lifetimes: ReplicaLifetimes;
-  private readonly engines: Engines | undefined;
   /** The newest event of a directory's replica, which its node passes on with its own. */
   private directoryEvent: ReplicaEvent | undefined;
   private newest: DirectoryView | undefined;

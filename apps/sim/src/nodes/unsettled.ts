@@ -1,6 +1,5 @@
 import type { DirectoryView, GroupRecord } from '@quorate/groups/assembly';
 import type { Config, MemberId } from '@quorate/interface';
-import { storedKeys } from '../engines/engine-files.ts';
 import type { NodeCluster, RunningNode } from './node-cluster.ts';
 
 /** Returns the first thing that a cluster without faults still has to do, or undefined if it has settled. */
@@ -13,7 +12,7 @@ export function unsettled(nodes: NodeCluster): string | undefined {
     if (node === undefined) return `node ${machine.id} is not running`;
     if (directory?.nodes.get(machine.id)?.incarnation !== node.context.incarnation)
       return `node ${machine.id} has not announced itself`;
-    const problem = nodeProblem(node, directory);
+    const problem = nodeProblem(nodes, node, directory);
     if (problem !== undefined) return `node ${machine.id} ${problem}`;
   }
   for (const id of directory?.nodes.keys() ?? [])
@@ -30,13 +29,16 @@ export function hasQuorum({ voters, next }: Config, isAvailable: (member: Member
   return 2 * voters.filter(isAvailable).length > voters.length && (next === undefined || hasQuorum(next, isAvailable));
 }
 
-function nodeProblem({ context, machine }: RunningNode, directory: DirectoryView): string | undefined {
+function nodeProblem({ engines }: NodeCluster, { context, machine }: RunningNode, directory: DirectoryView): string | undefined {
   if (context.directory.ordinal !== directory.ordinal)
     return `has the directory of ${context.directory.ordinal}, not ${directory.ordinal}`;
   const placed = [...directory.groups.values()].flatMap(({ replicas }) => replicas.filter(({ node }) => node === context.self));
   const extra = context.storage.replicas().find((stored) => !placed.some(({ member }) => member === stored.member));
   if (extra !== undefined) return `stores member ${extra.member}, which the directory has dropped`;
-  const key = storedKeys(machine.medium).find((stored) => !placed.some(({ member }) => stored === `r${member}`));
+  const key = engines?.leftover(
+    machine,
+    placed.map(({ member }) => member),
+  );
   return key === undefined ? undefined : `has the engine data ${key} of a replica that the directory has dropped`;
 }
 

@@ -1,0 +1,35 @@
+import { describe, expect, test } from 'vitest';
+import { engineMarksOf } from '../../src/engines/engine-marks.ts';
+import { protocolNames } from '../../src/protocols.ts';
+import { runEngineSeeds } from '../fixtures/engine-seeds.ts';
+import { runRepairSeed } from '../fixtures/repair/repair-seed.ts';
+
+const first = (count: number): number[] => Array.from({ length: count }, (_, i) => i);
+
+describe.each(protocolNames)('states on disk under %s', (protocol) => {
+  test('reach every coverage point in 200 seeds of the store', () => {
+    expect(runEngineSeeds(protocol, 'kv', first(200))).toEqual(engineMarksOf('kv'));
+  }, 900_000);
+
+  test.each([
+    ['groups', 60],
+    ['lock', 12],
+    ['health', 8],
+  ])(
+    'survive the faults of the workload %s',
+    (workload, seeds) => {
+      expect(runEngineSeeds(protocol, workload, first(seeds))).toContain('engine at the mark');
+    },
+    900_000,
+  );
+
+  test.each(['members', 'nodes'] as const)(
+    'are repaired by their %s',
+    async (kind) => {
+      let repairs = 0;
+      for (const seed of first(4)) repairs += await runRepairSeed({ kind, protocol, seed: 200 + seed, onDisk: true });
+      expect(repairs).toBeGreaterThan(0);
+    },
+    600_000,
+  );
+});
