@@ -7,6 +7,7 @@ import type { RecordEngine } from '@quorate/shards';
 import type { EngineDatabase, EngineRequest } from '@quorate/shards/internal';
 import { loadBinding } from './binding.ts';
 import type { Binding } from './binding.ts';
+import { checkRecordTypes } from './check-record-types.ts';
 import { failureOf } from './failure-of.ts';
 import { RocksDatabase } from './rocks-database.ts';
 
@@ -66,6 +67,7 @@ function open(binding: Binding, request: EngineRequest): EngineDatabase | Failur
     if (mode !== 'create' && !existsSync(join(path, 'CURRENT')))
       throw new Error('it does not exist or has lost its file CURRENT, although this node has used it; check its path');
     if (mode === 'create') makeDurably(path);
+    checkRecordTypes(path);
     return new RocksDatabase(binding, path, request);
   } catch (error) {
     return failureOf(path, error);

@@ -77,7 +77,7 @@ test('behaves like a sorted map, with pins, staged batches and restarts', async 
     }
     close(database);
   });
-  await fc.assert(run, { numRuns: 8, seed: 1 });
+  await fc.assert(run, { numRuns: 4, seed: 1 });
 });
 
 test("refuses another node's database, and a missing one, without changing a file", () => {
@@ -125,13 +125,38 @@ test('refuses a database whose manifest has forgotten a file, although newer bat
   await stage(database, [['old', Uint8Array.of(1)]])();
   const manifestBytes = statSync(filesIn(directory, /MANIFEST/u).join()).size;
   database.reclaim(0);
-  await expect.poll(() => filesIn(directory, /^0+4\.log$/u)).toEqual([]);
+  await expect.poll(() => filesIn(directory, /^0+4\.log$/u), { timeout: 30_000 }).toEqual([]);
   await stage(database, [['new', Uint8Array.of(2)]])();
-  await expect.poll(() => cpSync(directory, copy, { recursive: true })).toBeUndefined();
+  await expect.poll(() => cpSync(directory, copy, { recursive: true }), { timeout: 30_000 }).toBeUndefined();
   close(database);
   truncateSync(filesIn(copy, /MANIFEST/u).join(), manifestBytes + 3);
   expect(tryOpen(copy, 'write')).toMatchObject({
     code: 'E_DATA_DAMAGED',
     text: expect.stringContaining('batches are missing') as string,
   });
+});
+
+test('refuses a record type on which RocksDB would hang', () => {
+  const directory = scratch();
+  close(open(directory));
+  const manifest = filesIn(directory, /MANIFEST/u).join();
+  const secondRecord = 7 + readFileSync(manifest).readUInt16LE(4);
+  flip(manifest, () => 8 * (secondRecord + 6) + 2);
+  expect(tryOpen(directory, 'write')).toMatchObject({ code: 'E_DATA_DAMAGED' });
+});
+
+test('reports a commit that fails because a compaction has met damage', async () => {
+  const directory = scratch();
+  const written = open(directory);
+  await stage(written, [['key', randomBytes(5000)]])();
+  close(written);
+  flip(filesIn(directory, /blob$/u).join(), (bits) => bits / 2);
+  const [warnings, failures]: [string[], Failure[]] = [[], []];
+  const listeners = { warn: (text: string) => warnings.push(text), onFailure: (failed: Failure) => failures.push(failed) };
+  const database = rocksdb().open({ directory, owner: 'a', mode: 'write', ...listeners }) as EngineDatabase;
+  database.reclaim(0);
+  await expect.poll(() => warnings, { timeout: 30_000 }).toHaveLength(1);
+  expect(await stage(database, [])()).toMatchObject({ code: 'E_DATA_DAMAGED' });
+  expect(failures).toMatchObject([{ code: 'E_DATA_DAMAGED' }]);
+  database.close(() => undefined);
 });

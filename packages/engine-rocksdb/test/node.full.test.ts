@@ -1,16 +1,18 @@
-import { existsSync, readdirSync, readFileSync, renameSync } from 'node:fs';
+import { readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { nodeHost } from '@quorate/host/node';
+import { failure } from '@quorate/interface';
 import { raft } from '@quorate/raft';
 import { salvageSpaces } from '@quorate/server';
+import type { RecordEngine } from '@quorate/shards';
 import { memorySharedStorage } from '@quorate/storage-memory';
 import { expect, test } from 'vitest';
 import { rocksdb } from '../src/index.ts';
 import { flipBits } from './bit-flips.ts';
 import { child } from './child.ts';
-import { moveToRocksdb, threeNodes } from './cluster.ts';
+import { moveToRocksdb } from './cluster.ts';
 import { membersOf, metric, open, records, round, textsOf, timing, write } from './nodes.ts';
-import { filesIn, flip, scratch } from './scratch.ts';
+import { filesIn, scratch } from './scratch.ts';
 
 const slow = { timeout: 120_000 };
 
@@ -68,6 +70,30 @@ test('a storage without a directory needs one for the engine, and an explicit qu
   expect(metric(node, 'quota_bytes')).toBe(1000);
 });
 
+test('a failed commit stops the whole node', slow, async () => {
+  const [engine, failures]: [RecordEngine, unknown[]] = [rocksdb(), []];
+  const damage = failure('E_DATA_DAMAGED', 'a block is corrupt.', 65);
+  let fail = (): void => undefined;
+  const watched: RecordEngine['open'] = (request) => {
+    fail = () => request.onFailure(damage);
+    return engine.open(request);
+  };
+  const directory = scratch();
+  const options = {
+    engine: { ...engine, open: watched },
+    selfRepair: true,
+    onFailure: (failed: unknown) => failures.push(failed),
+  };
+  const members = await membersOf('n1');
+  const node = await open(directory, members, options);
+  fail();
+  await expect.poll(() => failures, slow).toEqual([damage]);
+  await node.close();
+  await expect(open(directory, members, options)).rejects.toThrow(
+    /^E_DATA_DAMAGED: a block is corrupt\. Self-repair is not possible/u,
+  );
+});
+
 test('a salvage reads the database, and changes nothing', slow, async () => {
   const { directory, members } = await stoppedNode();
   const [backup, options] = [join(scratch(), 'backup'), { directories: [directory], records }];
@@ -79,25 +105,6 @@ test('a salvage reads the database, and changes nothing', slow, async () => {
   await using node = await open(scratch(), members);
   await node.restoreSpaces(backup);
   expect(await textsOf(node)).toEqual(round(0));
-});
-
-test('self-repair replaces nodes whose databases do not open, and sets those aside', slow, async () => {
-  const apart = scratch();
-  const cluster = await threeNodes((name) => ({
-    selfRepair: true,
-    ...(name === 'n2' && { engine: rocksdb({ directory: apart }) }),
-  }));
-  await write(cluster.get('n3'), round(0));
-  for (const [name, engine] of Object.entries({ n1: join(cluster.root, 'n1/engine'), n2: apart })) {
-    await cluster.healthy('n3');
-    await cluster.get(name).close();
-    flip(filesIn(engine, /^MANIFEST/u).join(), () => 100);
-    const node = await cluster.start(name);
-    await expect.poll(() => metric(node, 'records'), slow).toBe(round(0).size);
-  }
-  const [damaged = ''] = readdirSync(join(cluster.root, 'n1')).filter((name) => name.startsWith('damaged-'));
-  expect(filesIn(join(cluster.root, 'n1', damaged, 'engine'), /^MANIFEST/u)).toHaveLength(1);
-  expect(existsSync(join(apart, 'damaged/CURRENT'))).toBe(true);
 });
 
 test('a flipped bit stops the replica, also where RocksDB drops synced batches in silence', slow, async () => {
