@@ -150,7 +150,10 @@ export class ModelEngine implements DurableState {
 
   clear(key: string, done: (failure?: Failure) => void): void {
     this.demand(!this.setting.openKeys.has(key), `cleared the engine ${key} while it was open`);
-    this.run('clear', done, () => void this.setting.write(key, undefined));
+    this.run('clear', done, () => {
+      this.setting.write(key, undefined);
+      return undefined;
+    });
   }
 
   pinned(): SavedState {
