@@ -7,6 +7,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import {
   compare,
   createCluster,
@@ -49,10 +50,17 @@ const partitionsOf = async ({ url }) => (await (await fetch(`${url}/v1/partition
 
 /** Loads a node. Partitions scale with the data, so that nodes of any size have about equally many. */
 async function loaded(own, share) {
-  const cluster = await plan(own, 'rocksdb', 1, [`--partition-bytes=${Math.round(share * 64 * mib)}`]);
+  const partitionBytes = Math.round(share * 64 * mib);
+  const cluster = await plan(own, 'rocksdb', 1, [`--partition-bytes=${partitionBytes}`]);
   const table = await serve(cluster);
   const [node] = cluster.members;
-  await table.grow([node.url], () => table.count * flags['item-bytes'] < share * flags.megabytes * 1e6);
+  // A load that outruns the splits would leave large partitions, whose items are then copied several times.
+  const hasSplit = async () => (await partitionsOf(node)).every(({ bytes }) => bytes <= partitionBytes);
+  for (const total = (share * flags.megabytes * 1e6) / flags['item-bytes']; table.count < total;) {
+    const wanted = Math.min(total, table.count + partitionBytes / flags['item-bytes']);
+    await table.grow([node.url], () => table.count < wanted);
+    while (!(await hasSplit())) await sleep(250);
+  }
   return { members: cluster.members, node, table };
 }
 

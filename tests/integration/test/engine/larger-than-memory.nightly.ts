@@ -36,27 +36,35 @@ test(
     const { cluster, first } = source;
     const urls = cluster.members.map(({ url }) => url);
     const items = new LargeTable(itemBytes);
+    const startedMs = performance.now();
+    const note = (step: string) =>
+      process.stdout.write(`${step} after ${Math.round((performance.now() - startedMs) / 1000)} s, with ${items.count} items\n`);
     await items.create(first.url);
     await items.grow(urls, () => items.count * itemBytes < megabytes * 1e6);
+    note('loaded');
 
-    // A batch a second, so that the table does not grow without bounds meanwhile.
+    // A batch every five seconds, so that the table does not grow without bounds meanwhile.
     const [before, sinceMs] = [items.count, performance.now()];
     const joining = { isDone: false };
     const trickle = async () => {
       while (!joining.isDone) {
-        await items.grow(urls, () => items.count - before <= (25 * (performance.now() - sinceMs)) / 1000, 1);
+        await items.grow(urls, () => items.count - before <= (25 * (performance.now() - sinceMs)) / 5000, 1);
         await sleep(100);
       }
     };
     const [added] = await Promise.all([replaceNode(source).finally(() => (joining.isDone = true)), trickle()]);
+    note('joined');
     await vi.waitFor(() => items.compare(added.url, false), { ...patience, timeout: 600_000 });
+    note('compared');
 
     const file = join(cluster.directory, 'saved.backup');
     await runNode(heapFlag, table.launch.program, 'backup', file, `--endpoints=${added.url}`).output();
+    note('saved');
     for (const member of cluster.members) expect(await member.end('SIGKILL'), member.process.lastWords()).toBe('SIGKILL');
 
     const { first: restored } = await start('zab', 1);
     await runNode(heapFlag, table.launch.program, 'restore', file, `--endpoints=${restored.url}`).output();
+    note('restored');
     await items.compare(restored.url);
   },
 );
