@@ -64,7 +64,7 @@ async function loaded(own, share) {
   return { members: cluster.members, node, table };
 }
 
-/** Both nodes write the same amount before the kill. A restart ends when a consistent read has reached every partition. */
+/** Both nodes write the same amount before the kill. A restart ends when every part of the table has answered a consistent read. */
 async function restart({ node, table }) {
   const wanted = table.count + Math.min(16 * mib, 1e4 * flags.megabytes) / flags['item-bytes'];
   await table.grow([node.url], () => table.count < wanted);
@@ -73,8 +73,8 @@ async function restart({ node, table }) {
   const startMs = performance.now();
   await node.serve();
   await until('all partitions have a leader', async () => (await partitionsOf(node)).every(({ leader }) => leader !== undefined));
-  const request = { TableName: table.name, ConsistentRead: true, Select: 'COUNT', Limit: 1, TotalSegments: 256 };
-  await Promise.all(Array.from({ length: 256 }, (_, Segment) => table.call([node.url], 'Scan', { ...request, Segment })));
+  const request = { TableName: table.name, ConsistentRead: true, Select: 'COUNT', Limit: 1, TotalSegments: partitions };
+  await Promise.all(Array.from({ length: partitions }, (_, Segment) => table.call([node.url], 'Scan', { ...request, Segment })));
   return { ms: performance.now() - startMs, partitions };
 }
 
