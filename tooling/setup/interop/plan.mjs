@@ -17,14 +17,14 @@ const tableClients = [
   { name: 'dynalite', service: 'table', needs: ['dynalite'], quick: [] },
 ];
 
-/** The same client against nodes with `--engine rocksdb`. CI has the transfers, which kill each node. */
+/** The same client against nodes with `--engine rocksdb`. CI has the SDK, whose tests kill a leader. */
 const onRocksdb = ({ name, service, needs }) => ({
   name: `${name}-rocksdb`,
   service,
   engine: 'rocksdb',
   files: [name],
   needs: [...needs, 'nodeForRocksdb'],
-  quick: name === 'transfers' ? ['multi-paxos'] : [],
+  quick: name === 'aws-sdk' ? ['multi-paxos'] : [],
 });
 
 /**

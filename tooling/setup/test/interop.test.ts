@@ -27,7 +27,7 @@ test('flags choose clients and protocols, and never nothing', () => {
 test('--service chooses the clients and the table of one service', () => {
   expect(planned('--service kv')).toContain('go raft,multi-paxos,zab');
   expect(() => planned('--service lock --clients go')).toThrow('no client of lock called "go"');
-  expect(planned('--engine rocksdb --quick')).toEqual(['transfers-rocksdb multi-paxos']);
+  expect(planned('--engine rocksdb --quick')).toEqual(['aws-sdk-rocksdb multi-paxos']);
   expect(planned('--engine memory').join()).not.toContain('rocksdb');
   expect(() => planned('--service queue')).toThrow('no service called "queue"');
   expect(readPlan(['--service', 'kv', '--update-table']).tables).toEqual(['kv']);
