@@ -160,10 +160,10 @@ export class RangeKeeper {
     });
   }
 
-  /** Repeats a step that has more to read from the disk. */
+  /** Repeats a step that has more to read from the disk. A timer without a delay might run in the same turn. */
   private goOn(): void {
-    this.begin();
-    this.end(true);
+    this.isBusy = true;
+    this.alarm.setIn(1);
   }
 
   /** Begins a step, and returns its deadline. */

@@ -53,8 +53,12 @@ export class PartitionChecks {
   watch(machine: PartitionMachine, { group }: ReplicaDescription): void {
     const [apply, restore] = [machine.apply.bind(machine), machine.restore.bind(machine)];
     machine.apply = (command, stamp, out) => {
-      apply(command, stamp, out);
-      if (stamp.ordinal > (this.partitions.get(group)?.ordinal ?? 0)) this.advanced(group, machine);
+      const check = (isApplied: boolean): boolean => {
+        if (isApplied && stamp.ordinal > (this.partitions.get(group)?.ordinal ?? 0)) this.advanced(group, machine);
+        return isApplied;
+      };
+      apply(command, stamp, { ...out, goOn: (step) => out.goOn?.(() => check(step())) });
+      check(machine.state.ordinal === stamp.ordinal);
     };
     machine.restore = () => {
       const sink = restore();
@@ -105,8 +109,18 @@ export class PartitionChecks {
       if (shared !== undefined) this.violate('one-owner', `g${group} and g${id} both serve the key ${shared}`);
     }
 
+    if ('durable' in machine) this.checkReverseScan(group, machine);
     for (const key of this.keys.all)
       if (state.start <= key && (key < state.servedEnd || key < changedEnd)) this.note(space, group, key, state);
+  }
+
+  /** Clients rarely scan in the short time for which a change is only in an overlay. */
+  private checkReverseScan(group: GroupId, machine: PartitionMachine): void {
+    const { start, end, records } = machine.state;
+    const page = machine.answer({ ask: 'page', isLocal: true, isReverse: true, start, end, maxEntries: 100, maxBytes: 1e6 });
+    for (const [key, { version }] of page.is === 'page' ? page.entries : [])
+      if (records.get(key)?.version !== version)
+        this.violate('true-engines', `a scan of g${group} finds ${key} in an old version`);
   }
 
   private note(space: SpaceId, group: GroupId, key: string, { records }: PartitionMachine['state']): void {
@@ -124,7 +138,7 @@ export class PartitionChecks {
     history.isPresent = record !== undefined;
   }
 
-  private violate(invariant: 'one-owner' | 'rising-versions', text: string): void {
+  private violate(invariant: 'one-owner' | 'rising-versions' | 'true-engines', text: string): void {
     this.nodes.scene.world.ledger.violate(invariant, text);
   }
 }

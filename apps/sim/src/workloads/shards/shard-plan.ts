@@ -1,5 +1,6 @@
 import { createRandomSource, drawKinds } from '@quorate/simulator';
 import type { Action, NodeAction, Plan } from '@quorate/simulator';
+import { withEngines } from '../../engines/with-engines.ts';
 import { defaultNodes, nodePlan } from '../../nodes/node-plan.ts';
 import type { NodeActionKind } from '../../nodes/node-plan.ts';
 import { pick } from '../pick.ts';
@@ -54,5 +55,5 @@ export function shardPlan(plain: Plan): Plan {
     ),
     nodeActions,
   };
-  return withRangeActions(result, calmMs);
+  return withEngines(withRangeActions(result, calmMs));
 }

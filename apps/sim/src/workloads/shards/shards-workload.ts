@@ -3,6 +3,7 @@ import type { NodeContext } from '@quorate/groups/assembly';
 import { invariant } from '@quorate/interface';
 import { PartitionMachine, startShards } from '@quorate/shards/assembly';
 import type { Shards } from '@quorate/shards/assembly';
+import { DurablePartition } from '@quorate/shards/internal';
 import type { SpaceRestore } from '@quorate/shards/internal';
 import { drawKinds } from '@quorate/simulator';
 import type { Assembly, Observer, SimulationContext, SimulationResult } from '@quorate/simulator';
@@ -16,6 +17,7 @@ import type { CheckedWorkload, HistoryCheckResult, UnknownCall } from '../worklo
 import { CallFaults } from './call-faults.ts';
 import { countPaths } from './count-paths.ts';
 import { drawCall, listsIn } from './draw-call.ts';
+import { NodeStores } from './engine/node-stores.ts';
 import { LateCommits } from './late-commits.ts';
 import { KeySet, listRecords, recordKind } from './list-records.ts';
 import { PartitionChecks } from './partition-checks.ts';
@@ -46,6 +48,7 @@ export class ShardsWorkload implements CheckedWorkload {
   judgement: HistoryCheckResult | undefined;
   private readonly scene: SimulationContext;
   private readonly nodes: NodeCluster;
+  private readonly stores: NodeStores;
   private readonly operator: SpaceOperator;
   private readonly faults: CallFaults;
   private readonly lateCommits = new LateCommits();
@@ -67,12 +70,17 @@ export class ShardsWorkload implements CheckedWorkload {
   constructor(scene: SimulationContext, protocol: ProtocolUnderTest, bugs: ShardBugs) {
     this.scene = scene;
     this.next = scene.world.chance.stream(drawKinds.workload);
+    this.stores = new NodeStores(scene);
     this.nodes = new NodeCluster(scene, {
       protocol,
       bugs: {},
       machineKey: partitionMachineKey(recordKind),
       hasUniqueCommands: false,
-      createMachine: (version) => new PartitionMachine({ ...listRecords, version }),
+      hasOwnEngines: true,
+      createMachine: (version, machine) => {
+        const [kind, store] = [{ ...listRecords, version }, machine && this.stores.of(machine)];
+        return store === undefined ? new PartitionMachine(kind) : new DurablePartition(kind, true, store);
+      },
       watchMachine: (machine, description) => {
         invariant(machine instanceof PartitionMachine, 'every group must be a partition');
         bugs.machine?.(machine);
@@ -89,7 +97,7 @@ export class ShardsWorkload implements CheckedWorkload {
     this.restores = new RestoreClient(this.nodes, bugs.restore);
     const pending = () => [...this.programs.values()].flatMap((program) => [...program.pending]);
     const truth = { ended: this.history.transactions, pending, keys: this.keys, partitions: this.partitions };
-    this.salvages = new SalvageTrials(this.nodes, truth, bugs);
+    this.salvages = new SalvageTrials(this.nodes, truth, bugs, this.stores);
     this.faults = new CallFaults(this.nodes);
     const ranges = rangeActions(this.keys, () => this.nodes.running.map(({ context }) => this.programAt(context)));
     this.operator = new SpaceOperator(this.nodes, (context) => this.programAt(context).shards, {
@@ -134,7 +142,12 @@ export class ShardsWorkload implements CheckedWorkload {
 
   leftover(): string | undefined {
     if (this.pending > 0) return `${this.pending} calls have not ended`;
-    return this.snapshots.leftover() ?? this.restores.leftover() ?? this.partitions.leftover(options.partitionBytes);
+    return (
+      this.snapshots.leftover() ??
+      this.restores.leftover() ??
+      this.partitions.leftover(options.partitionBytes) ??
+      this.stores.leftover(this.nodes.running)
+    );
   }
 
   /** Appends to every list that exists, in two transactions that conflict, and then reads every key. All these calls must succeed, but writes in doubt are repeated. */

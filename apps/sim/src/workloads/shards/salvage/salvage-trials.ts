@@ -7,6 +7,7 @@ import { drawKinds, VirtualTime } from '@quorate/simulator';
 import type { CommittedEntry } from '@quorate/simulator';
 import type { NodeCluster } from '../../../nodes/node-cluster.ts';
 import { pick } from '../../pick.ts';
+import type { NodeStores } from '../engine/node-stores.ts';
 import { decodeList, listRecords } from '../list-records.ts';
 import { salvageProblem } from './salvage-problem.ts';
 import type { Holdings, Truth } from './salvage-problem.ts';
@@ -21,12 +22,14 @@ export interface SalvageBugs {
 /** Now and then salvages copies of some nodes' disks, as if all others were lost at that moment. The run itself does not notice. */
 export class SalvageTrials {
   private readonly nodes: NodeCluster;
+  private readonly stores: NodeStores;
   private readonly truth: Truth;
   private readonly bugs: SalvageBugs | undefined;
   private readonly rate: number;
   private readonly next: () => number;
 
-  constructor(nodes: NodeCluster, truth: Truth, bugs: { readonly salvage?: SalvageBugs }) {
+  constructor(nodes: NodeCluster, truth: Truth, bugs: { readonly salvage?: SalvageBugs }, stores: NodeStores) {
+    this.stores = stores;
     this.nodes = nodes;
     this.truth = truth;
     this.bugs = bugs.salvage;
@@ -45,7 +48,7 @@ export class SalvageTrials {
     const time = new VirtualTime();
     const hasHoles = sound[0]?.context.options.core.protocol === 'multi-paxos';
     const faults = { next, share: pick([0, 0.3, 0.7], next()), hasHoles };
-    const copies = [...machines].map((machine) => new SurvivorCopy(scene, machine, time, faults));
+    const copies = [...machines].map((machine) => new SurvivorCopy(scene, machine, time, faults, this.stores));
     const adopted = new Set<string>();
     const result = this.salvage(copies, time, adopted);
     const what = `a salvage of node ${[...machines].map(({ id }) => id).join(' and ')}`;
@@ -69,7 +72,7 @@ export class SalvageTrials {
     this.bugs?.salvage?.(salvage);
     for (const { storage } of copies) this.bugs?.storage?.(storage);
     let result: Salvaged | string | undefined;
-    const survivors = copies.map(({ storage }) => ({ path: 'data', storage }));
+    const survivors = copies.map(({ storage, store }, i) => ({ path: `data${i}`, storage, store }));
     salvage.run(survivors, (error, salvaged) => (result = salvaged ?? `failed: ${(error as Error).stack}`));
     while (time.step(60_000)) if (result !== undefined) break;
     return result ?? 'did not end';

@@ -1,10 +1,12 @@
 import type { GroupId, ReplicaDescription } from '@quorate/groups/assembly';
 import { decodeText, isFailure } from '@quorate/interface';
 import type { EpochRun, Host, Index, Journal, MemberId, Recovered, SharedStorage } from '@quorate/interface';
+import type { RecordStore } from '@quorate/shards/internal';
 import { createRandomSource, SimMedium } from '@quorate/simulator';
 import type { SimMember, SimulationContext, VirtualTime } from '@quorate/simulator';
 import { fileSharedStorage } from '@quorate/storage-file';
 import { pick } from '../../pick.ts';
+import type { NodeStores } from '../engine/node-stores.ts';
 
 /** How a copy differs from the disk of its node. */
 export interface CopyFaults {
@@ -20,11 +22,12 @@ export interface CopyFaults {
  */
 export class SurvivorCopy {
   readonly storage: SharedStorage;
+  readonly store: RecordStore | undefined;
   /** What the journals have shown, with the directory as group 0. */
   readonly logs: { readonly group: GroupId; readonly recovered: Recovered }[] = [];
   private readonly faults: CopyFaults;
 
-  constructor({ world, plan }: SimulationContext, machine: SimMember, time: VirtualTime, faults: CopyFaults) {
+  constructor({ world, plan }: SimulationContext, machine: SimMember, time: VirtualTime, faults: CopyFaults, stores: NodeStores) {
     this.faults = faults;
     const chance = createRandomSource(Math.floor(faults.next() * 2 ** 32));
     const medium = new SimMedium({
@@ -46,6 +49,7 @@ export class SurvivorCopy {
     };
     const disk = medium.disk({ alive: true });
     this.storage = fileSharedStorage({ directory: 'data', disk, host, reserve: false, segmentBytes: plan.segmentBytes });
+    this.store = stores.copyOf(machine, host);
     this.decorate(this.storage);
   }
 
@@ -69,7 +73,8 @@ export class SurvivorCopy {
     };
     storage.storageOf = (member) => {
       const parts = storageOf(member);
-      this.watch(groups.get(member) ?? 0, parts.journal, next() < share);
+      // A log cannot lag behind its engine.
+      this.watch(groups.get(member) ?? 0, parts.journal, next() < share && this.store === undefined);
       return parts;
     };
   }
