@@ -15,7 +15,8 @@ const keepMs = 1000;
 /** Reads what a large command needs over several turns, so that running it does not wait for the disk. */
 export class ReadAhead {
   private readonly machine: DurablePartition;
-  private trial: { readonly entry: Uint8Array; readonly step: () => boolean } | undefined;
+  /** A leader loads for one command of its own, and for one that was forwarded. */
+  private trials: { readonly buffer: unknown; readonly byteOffset: number; readonly step: () => boolean }[] = [];
   private isStale: () => boolean = () => true;
 
   constructor(machine: DurablePartition) {
@@ -45,20 +46,26 @@ export class ReadAhead {
 
   applied(): void {
     const { loaded } = this.records;
-    if (this.trial === undefined || loaded.size > 4 * maxSteps) loaded.clear();
+    if (this.trials.length === 0 || loaded.size > 4 * maxSteps) loaded.clear();
   }
 
   /** Implements `DurableState.preload`. */
   forTrial(entry: Uint8Array): boolean {
-    const known = this.trial?.entry;
-    if (known?.buffer !== entry.buffer || known.byteOffset !== entry.byteOffset || known.length !== entry.length) {
+    const { buffer, byteOffset } = entry;
+    let trial = this.trials.find((known) => known.buffer === buffer && known.byteOffset === byteOffset);
+    if (trial === undefined) {
       const { command } = decodeLogEntry(entry);
       const steps = 'steps' in command ? command.steps : [];
-      if (steps.length <= fewKeys) for (const { key } of steps) this.records.get(key);
-      this.trial = steps.length <= fewKeys ? undefined : { entry, step: this.forKeys(steps) };
+      if (steps.length <= fewKeys) {
+        for (const { key } of steps) this.records.get(key);
+        return true;
+      }
+      trial = { buffer, byteOffset, step: this.forKeys(steps) };
+      this.trials = [...this.trials.slice(-1), trial];
     }
-    if (this.trial?.step() === true) this.trial = undefined;
-    return this.trial === undefined;
+    if (!trial.step()) return false;
+    this.trials = this.trials.filter((other) => other !== trial);
+    return true;
   }
 
   /** Implements `PartitionMachine.loadTop`. */
@@ -70,7 +77,7 @@ export class ReadAhead {
   /** Frees what nobody has come for, such as the records of a leader that was deposed. Must be called between commands. */
   trim(): void {
     if (!this.isStale()) return;
-    this.trial = this.records.top = undefined;
+    [this.trials, this.records.top] = [[], undefined];
     this.records.loaded.clear();
   }
 

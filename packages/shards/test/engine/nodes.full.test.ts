@@ -87,6 +87,24 @@ test('no call and no split reads for long in one turn', async () => {
   await cluster.until(() => disk.pins === 0);
 });
 
+test('a leader reads for its own and forwarded commands in slices', async () => {
+  const nodes = { n1: { region: 'a' }, n2: { region: 'b' }, n3: { region: 'b' } };
+  const { cluster, slow } = await startNodes({ n1: new ModelDisk() }, { nodes });
+  await cluster.run(cluster.node('n1').createSpace('a', { records: 'account', placement: { leaderRegion: 'a' } }));
+  await cluster.until(() => [...cluster.get('n1').shards.partitions.running.keys()].some(({ isLeader }) => isLeader));
+  slow.readMs = 1;
+  const write = async (name: string) => {
+    const space = await cluster.node(name).openSpace('a', { records: 'account' });
+    const steps = Array.from({ length: 200 }, (_, i) => space.step(`${name}${i}`, 1));
+    const singles = steps.map((_, i) => space.execute(`${name}+${i}`, 1));
+    await Promise.all([cluster.node(name).transact(steps), ...singles]);
+  };
+  await cluster.run(Promise.all([write('n1'), write('n2')]));
+  await cluster.until(() => states(cluster).every(({ records }) => records.size === 800));
+  expect(slow.longestTurnMs).toBeGreaterThan(0);
+  expect(slow.longestTurnMs).toBeLessThan(100);
+});
+
 test('a replica that cannot read stops, answers nothing, and is replaced', async () => {
   const disk = new ModelDisk();
   const { cluster } = await startNodes({ n3: disk }, { options: { healAfterMs: 2000 } });
