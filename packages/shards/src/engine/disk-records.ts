@@ -67,10 +67,10 @@ export class DiskRecords extends RecordView {
 
   override *scan({ start, end }: KeyRange, isReverse: boolean): Generator<ScannedEntry> {
     const { top } = this;
-    if (top === undefined || top.start >= end) return yield* super.scan({ start, end }, isReverse);
-    const copied = overlaid(top.records, [], { start: start > top.start ? start : top.start, end }, isReverse);
+    const border = top === undefined || top.start > end ? end : top.start;
+    const copied = top === undefined ? [] : overlaid(top.records, [], { start: start > border ? start : border, end }, isReverse);
     if (isReverse) yield* copied;
-    yield* super.scan({ start, end: top.start }, isReverse);
+    yield* super.scan({ start, end: border }, isReverse);
     if (!isReverse) yield* copied;
   }
 

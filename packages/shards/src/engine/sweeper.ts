@@ -39,10 +39,8 @@ export class Sweeper {
     try {
       range = this.nextRange();
       this.isDue = range !== undefined;
-      for (let slices = 0; range !== undefined && slices < slicesPerBatch; slices++) {
-        if (this.collectSlice(range, keys)) break;
-        yield;
-      }
+      if (range === undefined) return keys;
+      for (let slices = 0; slices < slicesPerBatch && !this.collectSlice(range, keys); slices++) yield;
     } catch (error) {
       if (range === undefined) this.isDue = false;
       else this.unreadable.add(range.start);

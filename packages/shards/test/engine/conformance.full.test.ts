@@ -36,9 +36,5 @@ const cases = durableSuite({
   },
 });
 
-for (const { title, skipped, run } of plan(cases, {
-  keys: true,
-  pressure: true,
-  unknownData: 'the keys of a partition have a prefix that no other program knows',
-}))
-  if (!skipped) test(title, run);
+const manifest = { keys: true, pressure: true, unknownData: 'no other program knows the keys of a partition' } as const;
+test.each(plan(cases, manifest).filter(({ skipped }) => !skipped))('$title', ({ run }) => run());

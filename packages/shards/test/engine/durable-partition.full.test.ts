@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { endOfKeys } from '../../src/keys.ts';
 import { middleKey } from '../../src/splits/split-keys.ts';
@@ -45,7 +45,7 @@ test('a partition on disk answers like one in memory, whenever batches end or th
     let isTaking = false;
     disk.checkpoint(Uint8Array.of(0));
     const both = (command: object) => expect(disk.apply(command)).toEqual(memory.apply(command));
-    for (const [next, range] of actions as [any, any][]) {
+    for (const [next, range] of actions) {
       const { state } = memory.machine;
       if (next.do === 'checkpoint' && !isTaking) {
         isTaking = true;
@@ -164,5 +164,5 @@ test('after a failed batch no checkpoint is stored, because it would lack those 
   expect(() => partition.checkpoint(Uint8Array.of(2))).toThrow('no space');
   node.disk.onAccess = () => {};
   expect(() => partition.checkpoint(Uint8Array.of(3))).toThrow('no space');
-  expect([...new TestStore({ disk: node.disk }).open().head]).toEqual([1]);
+  expect(new TestStore({ disk: node.disk }).open().head).toEqual(Uint8Array.of(1));
 });

@@ -1,5 +1,5 @@
 import { isFailure } from '@quorate/interface';
-import type { Failure } from '@quorate/interface';
+import type { CheckpointExport, Failure } from '@quorate/interface';
 import { VirtualTime } from '@quorate/simulator';
 import { ModelDisk } from '../../../../apps/sim/src/workloads/shards/engine/model-disk.ts';
 import { DurablePartition } from '../../src/engine/durable-partition.ts';
@@ -52,7 +52,7 @@ export class TestStore {
     const head = this.call<Uint8Array | 'empty'>((done) => durable.open(context, done));
     const checkpoint = (stored = Uint8Array.of(1)) => this.call<{ bytes: number }>((done) => durable.checkpoint(stored, done));
     const exported = (): Uint8Array => {
-      const pin = this.call<any>((done) => durable.export(done));
+      const pin = this.call<CheckpointExport>((done) => durable.export(done));
       const bytes = bytesIn(pin.snapshot());
       pin.close();
       return bytes;

@@ -54,7 +54,7 @@ export const diskPartitionBugs: readonly InjectedBug[] = [
       return reply;
     };
   }),
-  diskBug('install-in-place', 'a snapshot is installed over the records that the partition has', 1, ({ durable }) => {
+  diskBug('shared-generation', 'a snapshot is installed over the records that the partition has', 1, ({ durable }) => {
     const engine = durable as unknown as { newPrefix(): string; fill(): void; readonly storedPrefix: string | undefined };
     const newPrefix = engine.newPrefix.bind(engine);
     engine.newPrefix = () => engine.storedPrefix ?? newPrefix();
