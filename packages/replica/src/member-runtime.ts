@@ -27,6 +27,7 @@ import { JoinRequests } from './membership/join-requests.ts';
 import type { MemberRequest, MembersDone } from './membership/member-calls.ts';
 import { Membership } from './membership/membership.ts';
 import { checkedRequest } from './membership/request-check.ts';
+import { ForwardedBatches } from './commands/forwarded-batches.ts';
 import { Proposals } from './commands/proposals.ts';
 import { Reads } from './reads/reads.ts';
 import { toPromise } from './replica-facade.ts';
@@ -67,6 +68,7 @@ export class MemberRuntime<M> implements Replica {
   private readonly shutdown: Shutdown<M>;
   private readonly membership: Membership<M>;
   private wantsCampaign = false;
+  private forwarded: ForwardedBatches<M> | undefined;
 
   constructor(options: ResolvedOptions<M>) {
     const member = new Member(options);
@@ -181,6 +183,7 @@ export class MemberRuntime<M> implements Replica {
       down: (peer, link) => {
         pull.linkDown(link);
         forwarding.linkDown(link);
+        this.forwarded?.linkDown(link);
         proposals.inDoubt.linkDown(link);
         if (peer === member.role?.leader) proposals.lost((done) => this.reads.confirm(done));
       },
@@ -195,9 +198,8 @@ export class MemberRuntime<M> implements Replica {
       case 'forward': {
         if (!forwarding.check(peer, message, raw)) return false;
         if (!forwarding.isNew(link, message.token)) return true;
-        const refusal = this.forwardRefusal(raw.length);
-        if (refusal === undefined) proposals.proposeForwarded(link, message, raw);
-        else forwarding.refuse(link, message.token, refusal);
+        this.forwarded ??= new ForwardedBatches(proposals, this.versions);
+        this.forwarded.take({ link, message, raw });
         return true;
       }
       case 'forward-refused':
@@ -224,16 +226,6 @@ export class MemberRuntime<M> implements Replica {
       default:
         return false; // A member must not send a client's message or a second hello.
     }
-  }
-
-  private forwardRefusal(bytes: number): 'E_NOT_LEADER' | 'E_NOT_READY' | 'E_TRANSFERRING' | 'E_OVERLOADED' | undefined {
-    const { member, apply } = this;
-    if (member.role?.role !== 'leader') return 'E_NOT_LEADER';
-    if (!member.leading || this.versions.holdsCommands()) return 'E_NOT_READY';
-    if (member.state !== 'running') return 'E_TRANSFERRING';
-    if (member.memory.beginBatch(false) === 0) return 'E_OVERLOADED';
-    const isFull = apply.unapplied > member.options.limits.unappliedEntries || member.share?.commands.take(bytes) === false;
-    return isFull ? 'E_OVERLOADED' : undefined;
   }
 
   start(done: (failure?: Failure) => void): void {

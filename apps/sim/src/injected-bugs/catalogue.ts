@@ -15,6 +15,7 @@ import { stoppedLeaderClock } from './stopped-leader-clock.ts';
 import { recoveryBugs } from './recovery-bugs.ts';
 import { salvageBugs } from './spaces/salvage-bugs.ts';
 import { scenarioBugs } from './scenario-bugs.ts';
+import { diskPartitionBugs } from './spaces/disk-partition-bugs.ts';
 import { mergeBugs } from './spaces/merge-bugs.ts';
 import { restoreBugs } from './spaces/restore-bugs.ts';
 import { shardBugs } from './spaces/shard-bugs.ts';
@@ -57,6 +58,7 @@ export const injectedBugs: readonly InjectedBug[] = [
   ...restoreBugs,
   ...salvageBugs,
   ...engineBugs,
+  ...diskPartitionBugs,
 ];
 
 /** Returns the injected bugs that apply to a protocol and a workload. */

@@ -41,7 +41,9 @@ export interface NodeSetup {
   readonly protocol: ProtocolUnderTest;
   /** The key of the only state machine that the nodes have. */
   readonly machineKey: string;
-  readonly createMachine: (version: number) => StateMachine & { stateHash(): number };
+  /** True if `createMachine` puts the state on disk as `Plan.engines` says. */
+  readonly hasOwnEngines?: boolean;
+  readonly createMachine: (version: number, machine?: SimMember) => StateMachine & { stateHash(): number };
   /** Returns the state machine that a replica runs, given the one that its node has created. A stale data directory has no description. */
   readonly watchMachine: (created: StateMachine, description: ReplicaDescription | undefined) => StateMachine;
   /** True if no two commands of a group have the same bytes. */
@@ -84,7 +86,8 @@ export class NodeCluster {
     this.setup = setup;
     this.settings = plan.nodes ?? defaultNodes;
     this.lifetimes = new ReplicaLifetimes(this);
-    this.engines = plan.engines && new Engines(scene, plan.engines, (mark) => this.count(mark));
+    this.engines =
+      setup.hasOwnEngines === true ? undefined : plan.engines && new Engines(scene, plan.engines, (mark) => this.count(mark));
     this.plain = assembly(setup.protocol, plan, {
       stateMachine: () => setup.createMachine(1),
       storage: ({ disk, host, report }) =>
@@ -194,7 +197,9 @@ export class NodeCluster {
       host,
       transport,
       storage: bugs.storage?.(storage) ?? storage,
-      machines: new Map([[machineKey, () => this.engines?.attach(machine, createMachine(version)) ?? createMachine(version)]]),
+      machines: new Map([
+        [machineKey, () => this.engines?.attach(machine, createMachine(version)) ?? createMachine(version, machine)],
+      ]),
       electionTimeoutMs: plan.electionTimeoutMs,
       healAfterMs: this.settings.healAfterMs,
       snapshotCount: plan.snapshotCount,

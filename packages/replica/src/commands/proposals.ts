@@ -13,6 +13,7 @@ import { commandOverheadBytes } from '../memory/memory-gate.ts';
 import type { DiskGuard } from '../snapshots/disk-guard.ts';
 import { OpenRuns } from './open-runs.ts';
 import type { OpenRun } from './open-runs.ts';
+import { preloadOwn, preloads } from './preloading.ts';
 import { Refusals } from './refusals.ts';
 import { sequenceAt, RunBuilder, SequenceList } from './run-builder.ts';
 import type { BatchSequences } from './run-builder.ts';
@@ -63,7 +64,7 @@ export class Proposals<M> {
   readonly waiters: Waiters;
   readonly refusals: Refusals<M>;
   readonly inDoubt: InDoubtCommands<M>;
-  private readonly parts: ProposalParts<M>;
+  readonly parts: ProposalParts<M>;
   private slab: CommandSlab;
   private stamper = new EnvelopeStamper();
   private builder: RunBuilder;
@@ -155,8 +156,7 @@ export class Proposals<M> {
     if (!this.waiters.hasWaiting || now < this.holdUntilMs) return;
     this.isLoading = false;
     if (member.leading) {
-      const preloads = member.options.stateMachine.durable?.preload !== undefined;
-      const untilMs = preloads ? member.now() + member.options.limits.sliceMs : undefined;
+      const untilMs = preloads(this.parts) ? member.now() + member.options.limits.sliceMs : undefined;
       while (this.waiters.hasWaiting && this.collect(member.memory.beginBatch(true), untilMs)) this.propose(now);
       if (this.isLoading) member.request();
       // The rest waits until the commands in flight have shown how much memory they need.
@@ -185,7 +185,8 @@ export class Proposals<M> {
       if (waiters.states[slot] !== waiterStates.waiting) continue;
       bytes += waiters.lengths[slot] as number;
       if (batch.length > 0 && (bytes > forwardBytes || bytes + batch.length * commandOverheadBytes > maxBytes)) break;
-      this.isLoading = loadUntilMs !== undefined && !this.preload(slot, batch.length > 0 ? loadUntilMs : Infinity);
+      this.isLoading =
+        loadUntilMs !== undefined && !preloadOwn(this.parts, waiters, slot, batch.length > 0 ? loadUntilMs : Infinity);
       if (this.isLoading) break;
       batch.push(sequence);
     }
@@ -193,17 +194,6 @@ export class Proposals<M> {
     if (batch.length === 0) return false;
     this.inDoubt.dispatched(batch.at(batch.length - 1));
     return true;
-  }
-
-  private preload(slot: number, untilMs: number): boolean {
-    const { member, disk, forwarding } = this.parts;
-    const { stateMachine } = member.options;
-    if (stateMachine.prepare === undefined && !member.memory.isFull && !disk.isLimiting) return true;
-    const start = at(this.waiters.starts, slot);
-    const envelope = (this.waiters.chunks[slot] as Uint8Array).subarray(start, start + at(this.waiters.lengths, slot));
-    const kind = envelope[1] as EnvelopeKind;
-    if (kind === envelopeKinds.openSession || isLeaderOnly(kind)) return true;
-    return member.now() < untilMs && member.machine.preload(envelope.subarray(forwarding.commandAt(envelope)));
   }
 
   private propose(now: number): void {
