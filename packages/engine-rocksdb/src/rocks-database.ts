@@ -14,7 +14,7 @@ const nativeOptions = {
     readKey: (source: Buffer, start: number, end: number) => source.toString('latin1', start, end),
   },
   // The defaults would hold 512 MiB of write buffers. There is one writer, so no conflict needs their history.
-  maxWriteBufferNumber: 4,
+  maxWriteBufferNumber: 3,
   maxWriteBufferSizeToMaintain: 1,
   infoLogLevel: 2,
   maxLogFileSize: 1024 * 1024,

@@ -15,7 +15,7 @@ import { RocksDatabase } from './rocks-database.ts';
 export interface RocksdbOptions {
   /** The directory for the database, which no other node may use. Default: `engine` in the node's data directory. */
   readonly directory?: string | undefined;
-  /** The size of the block cache. All nodes of a process share one, and the last to open sets its size. Default 64 MiB, at least 1 MiB. */
+  /** The size of the block cache. All nodes of a process share one, and the last to open sets its size. Default 32 MiB, at least 1 MiB. */
   readonly cacheBytes?: number;
 }
 
@@ -25,7 +25,7 @@ const table = {
     directory: { words: 'a path', accepts: (value: unknown) => typeof value === 'string' && value !== '' },
     cacheBytes: { wholeFrom: 1024 * 1024 },
   },
-  defaults: { directory: undefined, cacheBytes: 64 * 1024 * 1024 },
+  defaults: { directory: undefined, cacheBytes: 32 * 1024 * 1024 },
 };
 /** A database's folder is named after its owner, so a foreign one is recognised without being opened. */
 const prefix = 'node-';

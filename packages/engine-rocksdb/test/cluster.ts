@@ -18,7 +18,7 @@ export async function threeNodes(common: (name: string) => object) {
   };
   const get = (name: string): Node => nodes.get(name) as Node;
   const isHealthy = async (name: string) => (await get(name).listGroups()).every(({ health }) => health === 'ok');
-  await Promise.all([...Object.keys(members)].map((name) => start(name)));
+  await Promise.all(Object.keys(members).map((name) => start(name)));
   return { root, start, get, healthy: (name: string) => expect.poll(() => isHealthy(name), { timeout: 60_000 }).toBe(true) };
 }
 

@@ -28,7 +28,7 @@ test('self-repair replaces nodes whose databases do not open, and sets those asi
     const node = await cluster.start(name);
     await expect.poll(() => metric(node, 'records'), slow).toBe(round(0).size);
   }
-  const [damaged = ''] = readdirSync(join(cluster.root, 'n1')).filter((name) => name.startsWith('damaged-'));
+  const damaged = readdirSync(join(cluster.root, 'n1')).find((name) => name.startsWith('damaged-')) ?? '';
   expect(filesIn(join(cluster.root, 'n1', damaged, 'engine'), /^MANIFEST/u)).toHaveLength(1);
   expect(existsSync(join(apart, 'damaged/CURRENT'))).toBe(true);
 });

@@ -4,7 +4,7 @@ import { cpSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { isFailure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import type { DatabaseView, EngineDatabase, EngineRequest } from '@quorate/shards/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { rocksdb } from '../src/index.ts';
 import { filesIn, flip, scratch } from './scratch.ts';

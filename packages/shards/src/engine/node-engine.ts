@@ -13,6 +13,8 @@ type Done = (failure?: Failure) => void;
 const markerMember = 2 ** 48 - 1;
 /** A disk counts as full from the first amount of room until it has the second, so that it does not change with each write. */
 const [fullBytes, resumeBytes] = [4 * 1024 * 1024, 16 * 1024 * 1024];
+/** A batch takes up to half of this, and the database holds several copies of it while it commits. */
+const overlayBytes = 32 * 1024 * 1024;
 
 interface Setup {
   readonly host: Host;
@@ -104,7 +106,7 @@ export class NodeEngine {
     return this.locate(done, (directory) => {
       const database = this.engine.open({ directory, owner, mode, warn, onFailure: (failed) => journal.onFailure(failed) });
       if (isFailure(database)) return done(database);
-      this.store = new RecordStore(database, host, undefined, { isReadOnly });
+      this.store = new RecordStore(database, host, overlayBytes, { isReadOnly });
       this.store.onWarning = warn;
       this.database = database;
       return done();
