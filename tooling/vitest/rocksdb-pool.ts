@@ -1,3 +1,4 @@
+import { delimiter, dirname } from 'node:path';
 import process from 'node:process';
 import { ForksPoolWorker, type PoolRunnerInitializer } from 'vitest/node';
 import { software } from '../setup/interop/software.mjs';
@@ -7,6 +8,8 @@ class Worker extends ForksPoolWorker {
   override async start(): Promise<void> {
     const own = process.execPath;
     process.execPath = await software.nodeForRocksdb();
+    // Tests also start `node` through a shell.
+    this.env['PATH'] = `${dirname(process.execPath)}${delimiter}${process.env['PATH']}`;
     const started = super.start();
     process.execPath = own;
     await started;
