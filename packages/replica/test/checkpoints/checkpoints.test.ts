@@ -95,7 +95,7 @@ describe.each(kinds)('checkpoints over %s', (_name, kind) => {
 
   test('an engine that the journal does not continue is refused, and closed', () => {
     const { cluster, node, engines, write, machine, refusal } = single();
-    const engine = engines[1]!;
+    const engine = engines[1];
     write(15);
     cluster.world.pass(20);
     const [older, olderBatches] = [{ ...engine }, [...node.disk.batches]];

@@ -79,7 +79,11 @@ export class FileRows implements StateMachine {
           this.#note('close');
           done();
         }),
-      clear: (key, done) => work('clear', () => done(void rmSync(pathOf(key), { force: true }))),
+      clear: (key, done) =>
+        work('clear', () => {
+          rmSync(pathOf(key), { force: true });
+          done();
+        }),
     };
   }
 
