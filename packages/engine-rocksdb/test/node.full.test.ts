@@ -11,8 +11,8 @@ import { rocksdb } from '../src/index.ts';
 import { flipBits } from './bit-flips.ts';
 import { child } from './child.ts';
 import { moveToRocksdb } from './cluster.ts';
-import { membersOf, metric, open, records, round, textsOf, timing, write } from './nodes.ts';
-import { filesIn, scratch } from './scratch.ts';
+import { membersOf, metric, open, records, round, textOf, textsOf, timing, write } from './nodes.ts';
+import { filesIn, flip, scratch } from './scratch.ts';
 
 const slow = { timeout: 120_000 };
 
@@ -109,4 +109,27 @@ test('a salvage reads the database, and changes nothing', slow, async () => {
 
 test('a flipped bit stops the replica, also where RocksDB drops synced batches in silence', slow, async () => {
   expect(await flipBits([/\.log$/u, /\.blob$/u], () => 0.3)).toEqual(['E_DATA_DAMAGED', 'E_DATA_DAMAGED']);
+});
+
+test('dropping a space gives its disk space back', slow, async () => {
+  await using node = await open(scratch(), await membersOf('n1'));
+  await write(
+    node,
+    Array.from({ length: 100 }, (_, i) => [`k${i}`, textOf(String(i), 200_000)]),
+  );
+  await expect.poll(() => metric(node, 'engine_disk_bytes'), slow).toBeGreaterThan(8_000_000);
+  await node.dropSpace('texts');
+  await expect.poll(() => metric(node, 'engine_disk_bytes'), { timeout: 60_000 }).toBeLessThan(4_200_000);
+});
+
+test.each([false, true])('a corrupt block is damage of the whole node, with selfRepair %s', slow, async (selfRepair) => {
+  const { directory, members } = await stoppedNode();
+  for (const blob of filesIn(join(directory, 'engine'), /\.blob$/u)) flip(blob, (bits) => bits / 2);
+  const [logged, failed]: [string[], string[]] = [[], []];
+  const onEvent = ({ text = '' }) => logged.push(text);
+  const node = await open(directory, members, { selfRepair, onEvent, onFailure: ({ code = '' }) => failed.push(code) });
+  await expect(textsOf(node, { timeoutMs: 1500 })).rejects.toThrow(/^E_/u);
+  await expect.poll(() => failed.length + logged.filter((text) => text.endsWith('Replace the node.')).length, slow).toBe(1);
+  expect([failed, metric(node, 'damage_found_total')]).toEqual(selfRepair ? [['E_DATA_DAMAGED'], 0] : [[], 1]);
+  await Promise.allSettled([node.close()]);
 });

@@ -114,7 +114,8 @@ export async function startShardNode(
   { records, partitionBytes, splitCommandsPerSecond, quotaBytes, engine: chosen, ...options }: ResolvedShardNodeOptions,
   platform?: Parameters<typeof startNode>[1],
 ): Promise<StartedNode & { readonly node: ShardNode; readonly shards: Shards }> {
-  const engine = chosen && new NodeEngine(chosen, options.storage, { host: options.host });
+  const engine =
+    chosen && new NodeEngine(chosen, options.storage, { host: options.host, hasSelfRepair: Boolean(options.selfRepair) });
   const machines = Object.entries(records).map(([name, kind]) => {
     const [recordFunction, isTried] = [recordFunctionOf(name, kind), kind.trial ?? true];
     const create = (): GuardedPartition =>

@@ -1,8 +1,9 @@
 import { encodeText, failure, invariant, isFailure } from '@quorate/interface';
-import type { Failure, Host, Journal, SharedStorage } from '@quorate/interface';
+import type { Failure, Host, Journal, ScrubEvent, SharedStorage } from '@quorate/interface';
 import type { Shards } from '../start-shards.ts';
 import type { EngineDatabase, RecordEngine } from './record-engine.ts';
 import { RecordStore } from './record-store.ts';
+import { SpaceReclaimer } from './space-reclaimer.ts';
 
 type Done = (failure?: Failure) => void;
 
@@ -20,6 +21,7 @@ interface Setup {
   readonly host: Host;
   /** For a salvage, which opens a database only if the node has used one. */
   readonly isReadOnly?: boolean;
+  readonly hasSelfRepair?: boolean;
 }
 
 /**
@@ -38,6 +40,9 @@ export class NodeEngine {
   private readonly setup: Setup;
   private isFull = false;
   private closing: Done[] = [];
+  private isDamaged = false;
+  /** Logs damage and counts it, if the node runs a scrub. */
+  private reportScrub: ((event: ScrubEvent) => void) | undefined;
 
   constructor(engine: RecordEngine, inner: SharedStorage, setup: Setup) {
     this.engine = engine;
@@ -59,6 +64,9 @@ export class NodeEngine {
       replicas: () => inner.replicas().filter(({ member }) => member !== markerMember),
       freeBytes: () => this.freeBytes(),
       close: (done) => this.close(done),
+      ...(inner.scrub && {
+        scrub: (intervalMs, report) => (inner as Required<SharedStorage>).scrub(intervalMs, (this.reportScrub = report)),
+      }),
       ...(inner.setAside && { setAside: (label, done) => this.setAside(label, done) }),
     });
   }
@@ -72,7 +80,10 @@ export class NodeEngine {
   /** Records for good that the node, which has just started, uses the engine. The journal stores that before the mark of any checkpoint. */
   begin(shards: Shards, done: Done): void {
     this.shards = shards;
+    const { store, database } = this;
+    const reclaimer = store && database && new SpaceReclaimer(this.setup.host, store, database, () => shards.partitions.bytes());
     shards.node.beforeStop((_, next) => {
+      reclaimer?.stop();
       this.database?.stopWaiting();
       next();
     });
@@ -108,9 +119,20 @@ export class NodeEngine {
       if (isFailure(database)) return done(database);
       this.store = new RecordStore(database, host, overlayBytes, { isReadOnly });
       this.store.onWarning = warn;
+      if (!isReadOnly) this.store.onDamage = (damage) => host.endOfTurn(() => this.damaged(damage));
       this.database = database;
       return done();
     });
+  }
+
+  /** Replacing the replica that has met a corrupt file leaves that file, and the first compaction that reads it ends the database's use. */
+  private damaged(damage: Failure): void {
+    if (this.isDamaged || this.store === undefined) return;
+    this.isDamaged = true;
+    const text = `${damage.code}: the database of this node has a corrupt file, and the node will stop once a compaction reads it. Replace the node.`;
+    if (this.setup.hasSelfRepair === true) this.inner.journal.onFailure(damage);
+    else if (this.reportScrub === undefined) this.shards?.node.log('error', text);
+    else this.reportScrub({ type: 'found', text });
   }
 
   private locate(fail: Done, found: (directory: string) => void): void {

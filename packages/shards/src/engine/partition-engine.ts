@@ -172,7 +172,7 @@ export class PartitionEngine implements DurableState {
     try {
       return read();
     } catch (error) {
-      return this.store.database.failureOf(error);
+      return this.store.failureOf(error);
     }
   }
 }

@@ -23,6 +23,7 @@ export class RecordStore {
   readonly sweeper: Sweeper = new Sweeper(this);
   readonly totals = { reads: 0, batches: 0, sweptRecords: 0 };
   onWarning: (text: string) => void = () => {};
+  onDamage: (damage: Failure) => void = () => {};
   isClosed = false;
   private readonly isReadOnly: boolean;
   /** Each replica has at most a few. */
@@ -46,6 +47,13 @@ export class RecordStore {
   /** The memory of the changes that are not stored yet. */
   get overlayBytes(): number {
     return this.budget.bytes;
+  }
+
+  /** Describes an exception of the database, and reports corruption. */
+  failureOf(error: unknown): Failure {
+    const failure = this.database.failureOf(error);
+    if (failure.code === 'E_DATA_DAMAGED') this.onDamage(failure);
+    return failure;
   }
 
   /** Returns a function that tells whether a time slice, which begins now, is over. */
@@ -107,7 +115,7 @@ export class RecordStore {
       if (step.done !== true) return this.host.endOfTurn(() => this.proceed(steps, done));
       if (step.value !== undefined) return step.value.commit(done);
     } catch (error) {
-      failure = this.database.failureOf(error);
+      failure = this.failureOf(error);
     }
     return done(failure);
   }

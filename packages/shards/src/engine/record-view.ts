@@ -91,7 +91,7 @@ export class RecordView {
   }
 
   private failed(error: unknown): ReadFailed {
-    const failure = this.generation.store.database.failureOf(error);
+    const failure = this.generation.store.failureOf(error);
     this.generation.onFailure(failure);
     return new ReadFailed(`${failure.code}: ${failure.text}`, { cause: error });
   }

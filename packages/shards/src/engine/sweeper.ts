@@ -44,7 +44,7 @@ export class Sweeper {
     } catch (error) {
       if (range === undefined) this.isDue = false;
       else this.unreadable.add(range.start);
-      const { code, text } = this.store.database.failureOf(error);
+      const { code, text } = this.store.failureOf(error);
       this.store.onWarning(`${code}: records that are no longer used cannot be deleted, and keep their disk space: ${text}`);
     }
     return keys;
