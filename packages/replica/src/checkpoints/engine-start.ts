@@ -21,7 +21,7 @@ export interface StoredLog {
 /** The head of a checkpoint that a start continues from. */
 export type StartingHead = Exclude<ReturnType<typeof decodeHead>, string>;
 
-const pairAdvice = "Use the engine's data that was written with this data directory, or move it away if the directory is new.";
+const pairAdvice = `Use the data directory and the engine's data that were written together. For a new cluster, move the engine's data away. For a member that has lost its directory, do that too, and replace it: ${advice.replaceMember.operator}, then ${advice.startEmpty.operator}.`;
 
 /** Returns `DurableContext.key`. */
 export function engineKey(member: MemberId, isOnNode: boolean): string {

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describeMachine, isSameMachine } from '@quorate/interface';
 import type { StateMachine } from '@quorate/interface';
@@ -57,6 +57,12 @@ export function withBackup<Machine extends StateMachine, T>(
 /** Like {@link withBackup}, for a file that holds nothing but a snapshot in the state machine's newest format. */
 export function withSnapshot<T>(path: string, machine: StateMachine, use: (backup: LoadedBackup) => Promise<T>): Promise<T> {
   return withFile(path, (file) => {
+    // Most imports are of SQLite, whose main file alone would look complete.
+    for (const log of [`${path}-wal`, `${path}-journal`]) {
+      if ((statSync(log, { throwIfNoEntry: false })?.size ?? 0) === 0) continue;
+      const text = `${path} may lack changes that are in ${log}. Stop its writers, and import a copy made with VACUUM INTO.`;
+      throw new CommandError('E_BACKUP_FILE', text, 65);
+    }
     const { size } = fstatSync(file);
     const { name, version } = machine;
     const info = {

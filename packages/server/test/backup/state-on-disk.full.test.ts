@@ -112,6 +112,8 @@ test('a check that fails names its cause, and leaves nothing in the engine', asy
   await expect(inspectBackup(file('backup'), { stateMachine: full })).rejects.toThrow('Call verifyBackup');
   await expect(importState(file('backup'), options('n1', 'new', file('spare')))).rejects.toThrow('E_BACKUP_FOREIGN');
   await expect(importState(file('none'), options('n1', 'new', file('spare')))).rejects.toThrow('E_BACKUP_FILE');
+  writeFileSync(file('backup-wal'), 'rows');
+  await expect(importState(file('backup'), options('n1', 'new', file('spare')))).rejects.toThrow('may lack changes');
   expect(keysIn(file('spare'))).toEqual([]);
   const foreign = changed(durableNotes(file('spare')), { open: (_context, done) => done('unknown') });
   await expect(openMember({ ...options('n2', 'other'), stateMachine: foreign })).rejects.toThrow('call importState');
