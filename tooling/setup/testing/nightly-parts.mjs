@@ -43,7 +43,7 @@ export const nightlyParts = [
     'mutants-runtime',
     'client codec-protobuf failure-detector linearizability replica storage-file transport-tcp transport-zeromq',
   ),
-  mutants('mutants-services', 'groups health kv lock shards table'),
+  mutants('mutants-services', 'groups health kv lock shards sim table'),
 ];
 
 /** Returns the parts that `--part A,B` names, or all from `--from A` on. Other arguments select among the *.nightly.ts files. */

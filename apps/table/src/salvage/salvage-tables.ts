@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { encodeText } from '@quorate/interface';
-import { deferSignals, openSalvage, withSpaceBackup } from '@quorate/server/internal';
+import { deferSignals, inEngineFlagTerms, openSalvage, withSpaceBackup } from '@quorate/server/internal';
 import { CommandError, readCommandFlags, withNewFile } from '@quorate/server/service';
 import { factsOf } from '../backup/examine-backup.ts';
 import { serviceName } from '../backup/service-name.ts';
@@ -30,7 +30,9 @@ export async function salvageTables(path: string, argv: readonly string[], print
   let release: (() => void) | undefined;
   const report = await withNewFile(reportPath, (saveReport) =>
     withNewFile(path, async (save, partial) => {
-      const salvage = await openSalvage(directories, recordKinds, engine);
+      const salvage = await openSalvage(directories, recordKinds, engine).catch((error: Error) => {
+        throw Object.assign(error, { message: inEngineFlagTerms(error.message) });
+      });
       const found = tableReport(salvage);
       if (flags.get('accept-lost-ranges') !== true) refuseLosses(found);
       for (const space of salvage.spaces) rebuildIndexes(space);

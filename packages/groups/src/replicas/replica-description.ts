@@ -30,7 +30,7 @@ export function decodeDescription({ member, description }: StoredReplica): Repli
   if (found === format) return { ...fields, member };
   if (found === 2 && 'engine' in fields) {
     const engine = String(fields.engine);
-    const text = `this node keeps its records in the engine ${engine}. Pass the option engine: ${engine}(), or the flag --engine ${engine}. To return to memory, replace the node. The data was not changed.`;
+    const text = `this node keeps its records in the engine ${engine}. Pass the option engine: ${engine}(). The data was not changed.`;
     return failure('E_ENGINE', text, 78);
   }
   const text = `a newer release has written this data directory (replica format ${found}, supported: ${format}). Upgrade this node.`;

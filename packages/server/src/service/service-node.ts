@@ -9,6 +9,7 @@ import { loadSharedStorage } from '../bootstrap/load-parts.ts';
 import type { ProtocolParts } from '../bootstrap/load-parts.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
 import type { OwnParts } from '../parts/own-parts.ts';
+import { inEngineFlagTerms } from './in-engine-flag-terms.ts';
 import { serviceShards } from './node-shards.ts';
 import type { Running, StartedReplica } from './running.ts';
 import type { NodeServiceDefinition } from './service-definition.ts';
@@ -86,5 +87,5 @@ async function ownSharedStorage(parts: OwnParts, directory: string, host: Host):
 /** Converts an error of the node's own, such as `E_SERVICE` for a stored group of an unknown kind. */
 function nodeFailure(error: unknown, exit: ExitCode): Failure {
   const { code, message } = error as NodeJS.ErrnoException;
-  return code?.startsWith('E_') === true ? failure(code, splitCode(message).text, exit) : failureOf(error);
+  return code?.startsWith('E_') === true ? failure(code, inEngineFlagTerms(splitCode(message).text), exit) : failureOf(error);
 }
