@@ -344,6 +344,7 @@ export class Turn<M> {
           this.parts.snapshots.cover(wanted.range.from);
           member.step({ type: 'fetched', fetch, entries: [], lost: 'damaged' });
         } else {
+          this.parts.snapshots.checkpoints?.peerCatchesUp(true);
           spent(entries.reduce((sum, batch) => sum + payloadBytes(batch), 0));
           member.step({ type: 'fetched', fetch, entries });
         }

@@ -6,6 +6,7 @@ import type { Member } from '../member.ts';
 import { MemberStop } from '../member-stop.ts';
 import { replicaStateOf } from '../snapshots/replica-state-of.ts';
 import { encodeReplicaState, snapshotTrailerBytes } from '../snapshots/snapshot-format.ts';
+import { keepServedMs } from '../snapshots/snapshot-schedule.ts';
 import { CheckpointExports } from './checkpoint-exports.ts';
 import { encodeHead } from './checkpoint-head.ts';
 import { Engine } from './engine.ts';
@@ -19,7 +20,8 @@ const maxUnsavedMs = 30_000;
 /** What `Checkpoints` shares with the snapshots of a state in memory: the schedule, the ids, and the way to the journal's mark. */
 interface Marking {
   readonly current: SnapshotMeta | undefined;
-  readonly calls: { readonly deadlineMs: number; written(index: Index): boolean };
+  readonly calls: { readonly areWaiting: boolean; written(index: Index): boolean };
+  readonly guard: { readonly isTight: boolean };
   readonly isBetweenCommands: boolean;
   isDue(): boolean;
   nextMeta(prefix: string): SnapshotMeta | undefined;
@@ -32,6 +34,7 @@ interface Marking {
  *
  * The journal marks a checkpoint only after the engine has synced it, so the engine is never behind the mark. While a checkpoint is pinned,
  * later ones are not marked. The core then keeps offering the pinned one and keeps the entries after it, however long a download takes.
+ * Marks also wait while a peer catches up on those entries, or it would need the next checkpoint too, and so on for ever.
  */
 export class Checkpoints<M> {
   readonly engine: Engine<M>;
@@ -46,6 +49,8 @@ export class Checkpoints<M> {
   resume: (() => void) | undefined;
   /** The pressure from which a restore waits. */
   restoreLimit = 2;
+  /** Until this time a peer is taken to need the entries after the marked checkpoint. */
+  private logNeededUntilMs = 0;
   private readonly member: Member<M>;
   private readonly apply: Apply<M>;
   private readonly marking: Marking;
@@ -89,12 +94,18 @@ export class Checkpoints<M> {
     );
   }
 
+  /** Called when a peer has been sent a chunk or old entries, and with false if the journal cannot give it what it needs. */
+  peerCatchesUp(isServed: boolean): void {
+    this.logNeededUntilMs = isServed ? this.member.now() + keepServedMs : 0;
+  }
+
   pressure(): number {
     return this.member.machine.pressure(this.engine.durable);
   }
 
   nextDeadlineMs(now: number): number {
-    return Math.min(this.dueAtMs > now ? this.dueAtMs : Number.POSITIVE_INFINITY, this.exports.deadlineMs);
+    const later = [this.dueAtMs, this.unmarked === undefined ? 0 : this.logNeededUntilMs].filter((atMs) => atMs > now);
+    return Math.min(this.exports.deadlineMs, ...later);
   }
 
   /** Called once per turn. */
@@ -110,7 +121,7 @@ export class Checkpoints<M> {
     }
     if (!this.hasState) return;
     const isFree = (): boolean => !this.isTaking && !exports.isOpening && !apply.paused && marking.isBetweenCommands;
-    exports.proceed(isFree() ? this.last : undefined, Number.isFinite(marking.calls.deadlineMs));
+    exports.proceed(isFree() ? this.last : undefined, marking.calls.areWaiting);
     this.mark();
     if (apply.ordinal !== this.begun.ordinal) this.dueAtMs = Math.min(this.dueAtMs, member.now() + maxUnsavedMs);
     if (isFree() && this.isDue(pressure)) this.take();
@@ -197,7 +208,16 @@ export class Checkpoints<M> {
   private mark(): void {
     const { unmarked } = this;
     if (unmarked === undefined || this.exports.pin !== undefined) return;
+    // The checkpoint that is about to be pinned must be the one that is offered.
+    if (!this.exports.isOpening && this.isLogNeeded(unmarked)) return;
     this.unmarked = undefined;
     this.marking.taken(unmarked);
+  }
+
+  /** Like that of a state in memory, the log may grow to twice the size of the state. */
+  private isLogNeeded({ bytes }: SnapshotMeta): boolean {
+    const { member, marking } = this;
+    if (member.now() >= this.logNeededUntilMs || marking.guard.isTight || marking.calls.areWaiting) return false;
+    return member.options.storage.journal.grownBytes() < 2 * bytes;
   }
 }

@@ -29,6 +29,10 @@ export class SnapshotCalls<M> {
     return (this.calls.at(-1)?.index ?? 0) > this.writtenIndex;
   }
 
+  get areWaiting(): boolean {
+    return this.calls.length > 0;
+  }
+
   get deadlineMs(): number {
     return this.calls.length === 0 ? Number.POSITIVE_INFINITY : Math.min(...this.calls.map(({ deadlineMs }) => deadlineMs));
   }

@@ -39,6 +39,7 @@ export class SnapshotServe<M> {
     const { limits, storage, host } = member.options;
     const send = (chunk: Uint8Array, total: number, checksum = host.crc32(chunk, 0)): void => {
       spent(chunk.length);
+      snapshots.checkpoints?.peerCatchesUp(true);
       const { id, offset } = request;
       this.links.sendRuntime(link, 'bulk', { kind: 'snapshot-chunk', id, offset, total, checksum }, [chunk]);
     };

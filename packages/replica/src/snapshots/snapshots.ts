@@ -123,6 +123,7 @@ export class Snapshots<M> {
    */
   cover(index: Index): void {
     this.unreadable = index;
+    this.checkpoints?.peerCatchesUp(false);
   }
 
   /** Returns the time at which the next slice of the snapshot in progress may be read, or an early snapshot may begin. */

@@ -46,6 +46,22 @@ describe.each(kinds)('exports over %s', (_name, kind) => {
     expect(machine(id).restores).toBe(1);
   });
 
+  test('the log after a download is kept while the peer may still need it', () => {
+    const { cluster, write } = durableCluster(kind, { snapshotCount: 5 });
+    const leader = cluster.start().elected();
+    const follower = cluster.follower();
+    cluster.crash(follower.id);
+    write(120, 'v'.repeat(500));
+    cluster.restart(follower.id);
+    cluster.world.until(() => follower.machine.restores > 0, 'the download');
+    const { index } = follower.replica.status().snapshot;
+    write(20);
+    cluster.world.pass(20_000);
+    expect(leader.replica.status().snapshot.index).toBe(index);
+    cluster.world.pass(11_000);
+    expect(leader.replica.status().snapshot.index).toBeGreaterThan(index);
+  });
+
   test('a backup has all acknowledged commands, and holds back marks and later backups but no checkpoints', () => {
     const { cluster, write, machine } = durableCluster(kind, { members: 1, snapshotCount: 5 });
     const { replica } = cluster.start().elected();
