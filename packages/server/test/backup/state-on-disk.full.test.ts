@@ -88,7 +88,7 @@ test.each(protocols)(
 
     const second = options('n1', 'restored', file('n1.engine'));
     await restoreBackup(file('one'), second);
-    await expect(openMember(second)).rejects.toThrow(/E_MEMBER_ID: .*move it away/u);
+    await expect(openMember(second)).rejects.toThrow(/E_MEMBER_ID: .*move the engine's data away/u);
     rmSync(file('n1.engine'), { recursive: true });
     expect(await all(await open(second))).toBe('large,a,b,(restore)');
   },
