@@ -7,6 +7,8 @@ const maxPlaceLength = 255;
 export const keysFlag = 'access-keys-file';
 const signedStatusFlag = 'require-signed-status';
 
+const defaultQuotaBytes = 2048 * mib;
+
 export const engineFlag: FlagDefinition = {
   name: 'engine',
   kind: 'choice',
@@ -41,10 +43,10 @@ export const tableFlags: readonly FlagDefinition[] = [
   {
     name: 'quota-backend-bytes',
     kind: 'integer',
-    default: '0',
-    min: 0,
+    default: `${defaultQuotaBytes}`,
+    min: 1,
     max: Number.MAX_SAFE_INTEGER,
-    help: "size in bytes of this node's partitions above which they refuse to grow; 0 stands for 2 GiB in memory, and for what the disk holds with rocksdb",
+    help: "size in bytes of this node's partitions above which they refuse to grow; with rocksdb, the default value stands for what the disk holds",
   },
   {
     name: keysFlag,
@@ -76,7 +78,7 @@ export function settingsOf({ name, extra }: MemberFlags): Settings {
   const quotaBytes = Number(extra.get('quota-backend-bytes'));
   return {
     place: { region: text('region') || 'default', zone: text('zone') || 'default', machine: text('machine') || name },
-    sizes: { partitionBytes: Number(extra.get('partition-bytes')), ...(quotaBytes > 0 && { quotaBytes }) },
+    sizes: { partitionBytes: Number(extra.get('partition-bytes')), ...(quotaBytes !== defaultQuotaBytes && { quotaBytes }) },
     isOnRocksdb: extra.get('engine') === 'rocksdb',
     keysFile: text(keysFlag),
     isStatusSigned: extra.get(signedStatusFlag) === true,
