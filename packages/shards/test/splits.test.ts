@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { endOfKeys } from '../src/keys.ts';
 import { RangeKeeper } from '../src/splits/range-keeper.ts';
-import { middleKey, topSlice } from '../src/splits/split-keys.ts';
+import { splitKey, topSlice } from '../src/splits/split-keys.ts';
 import { bytesIn, idOf, look, put, restored, TestPartition, wholeSpace } from './support/machine.ts';
 import { ScriptedSpace, unknown } from './support/scripted-space.ts';
 
@@ -216,9 +216,15 @@ describe('a partition', () => {
   test('is split between two records, however large the first is', () => {
     const partition = middle();
     partition.run(put('c', 'x'.repeat(5000)));
-    expect(middleKey(partition.machine.state)).toBe('m');
+    expect(splitKey(partition.machine.state, 4096)).toBe('m');
     partition.run(put('m', ''));
-    expect([middleKey(partition.machine.state), partition.machine.state.bytes]).toEqual([undefined, 5201]);
+    expect([splitKey(partition.machine.state, 4096), partition.machine.state.bytes]).toEqual([undefined, 5201]);
+  });
+
+  test('is split in the middle, or so that the upper part need not be split again', () => {
+    const partition = new ScriptedSpace(['']).partitions[1];
+    for (const key of 'abcdefghijklmnopqrst') partition.run(put(key, 'x'.repeat(799)));
+    expect([19_000, 10_000, 8000, 1024].map((limit) => splitKey(partition.machine.state, limit)).join('')).toBe('kkot');
   });
 
   test('writes snapshots in the active version, so that an older program can read them', () => {

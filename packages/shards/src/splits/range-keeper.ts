@@ -8,8 +8,8 @@ import type { PartitionMachine } from '../partition/partition-machine.ts';
 import { unlessReadFails } from '../partition/records.ts';
 import type { RoutingContext } from '../routing/routing-context.ts';
 import { hasRoomFor } from './has-room-for.ts';
-import { middleKey, topSlice } from './split-keys.ts';
-import type { MiddleSearch } from './split-keys.ts';
+import { splitKey, topSlice } from './split-keys.ts';
+import type { SplitSearch } from './split-keys.ts';
 
 const maxSliceBytes = 512 * 1024;
 /** A merged partition stays for so many election timeouts, because dropping it ends the calls still on their way with an unknown outcome. */
@@ -31,7 +31,7 @@ export class RangeKeeper {
   private isIdle = false;
   private dropAtMs: number | undefined;
   /** It is kept only from one step to the next. */
-  private search: MiddleSearch | undefined;
+  private search: SplitSearch | undefined;
 
   constructor(context: RoutingContext, hosted: HostedReplica, machine: PartitionMachine) {
     this.context = context;
@@ -92,7 +92,7 @@ export class RangeKeeper {
     else this.propose({ do: 'drop', group: id });
   }
 
-  private split(group: PartitionRecord, search: MiddleSearch = { below: 0 }): void {
+  private split(group: PartitionRecord, search: SplitSearch = { above: 0 }): void {
     const [{ id }, { space }] = [group, group.partition];
     const { node, options } = this.context;
     const { state } = this.machine;
@@ -104,7 +104,7 @@ export class RangeKeeper {
     // The end of the merge changes this partition's record, and so wakes it.
     this.isIdle = partitions.some(({ partition }) => partition.mergeInto === id);
     if (this.isIdle) return;
-    const start = state.bytes > options.partitionBytes ? middleKey(state, search) : this.hotKey;
+    const start = state.bytes > options.partitionBytes ? splitKey(state, options.partitionBytes, search) : this.hotKey;
     if (start === false) {
       this.search = search;
       return this.goOn();

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { endOfKeys } from '../../src/keys.ts';
-import { middleKey } from '../../src/splits/split-keys.ts';
+import { splitKey } from '../../src/splits/split-keys.ts';
 import { Pin } from '../../src/snapshots/pin.ts';
 import { TestStore } from '../support/disk-partition.ts';
 import { bytesIn, idOf, put, restored, TestPartition } from '../support/machine.ts';
@@ -73,7 +73,7 @@ test('a partition on disk answers like one in memory, whenever batches end or th
     node.run();
     expect([disk.exported().length, hashOf(disk.exported())]).toEqual([bytes, memory.machine.stateHash()]);
     expect(disk.query({ ask: 'status' })).toEqual(memory.query({ ask: 'status' }));
-    expect(middleKey(disk.machine.state)).toBe(middleKey(memory.machine.state));
+    for (const limit of [1024, Infinity]) expect(splitKey(disk.machine.state, limit)).toBe(splitKey(memory.machine.state, limit));
     for (const [own, other] of pins) expect([own.mark, own.readPage(whole)]).toEqual([other.mark, other.readPage(whole)]);
     expect(prefixesIn(node).filter((name) => /^[gr]/u.test(name)).length).toBe(Math.min(1, memory.machine.state.records.size));
     expect([node.store.overlayBytes, node.failures]).toEqual([0, []]);
