@@ -1,11 +1,12 @@
+import { performance } from 'node:perf_hooks';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
-import type { Replica, ReplicaStatus } from '@quorate/replica';
+import type { Replica } from '@quorate/replica';
 import { processMemory } from './process-memory.ts';
 
 const mib = 1024 * 1024;
 const checkEveryMs = 500;
-/** A member counts as busy if it sends and writes at least this many bytes between two checks. */
-const busyBytes = 2 * mib;
+/** A process counts as busy if its event loop works for this long between two checks. One replica's counters say nothing about a node. */
+const busyMs = checkEveryMs / 10;
 /**
  * Under commands, more than 64 MiB is useless: Node 20 collects anyway once its buffers have grown by that much. The buffers used
  * to copy the state to a learner are short-lived and do not count towards that limit.
@@ -17,24 +18,24 @@ const v8MaxPercent = 300;
 const garbageShare = 1 / 8;
 
 /**
- * Lets the heap accumulate more garbage while the member is starting or busy. V8 counts buffers as heap growth and lets a small
+ * Lets the heap accumulate more garbage while the process is starting or busy. V8 counts buffers as heap growth and lets a small
  * heap grow by only 8 MiB, so a member would otherwise pause for a full collection after every 8 MiB of frames and records. The
  * setting affects the whole process, so embedded members do not use it. Returns a function that ends the tuning.
  */
 export function tuneHeapHeadroom(
   startedReplica: () => Pick<Replica, 'status'> | undefined,
-  engine: { heapBytes(): number; setFlag(flag: string): void } = {
+  engine: { heapBytes(): number; activeMs(): number; setFlag(flag: string): void } = {
     heapBytes: () => getHeapStatistics().used_heap_size,
+    activeMs: () => performance.eventLoopUtilization().active,
     setFlag: setFlagsFromString,
   },
   memoryBytes: number = processMemory().totalBytes,
 ): () => void {
-  let before = { movedBytes: 0, percent: 0 };
+  let before = { activeMs: 0, percent: 0 };
   const check = (): void => {
     const status = startedReplica()?.status();
-    const movedBytes = status === undefined ? 0 : movedBytesOf(status);
-    // The byte count drops when a snapshot or one stage of a state transfer ends, hence the absolute value.
-    const isBusy = status === undefined || Math.abs(movedBytes - before.movedBytes) >= busyBytes;
+    const activeMs = engine.activeMs();
+    const isBusy = status === undefined || activeMs - before.activeMs >= busyMs;
     const bytes = status !== undefined && status.config.learners.length > 0 ? headroomBytes.copy : headroomBytes.commands;
     const onePercent = engine.heapBytes() / 100;
     const affordable = Math.round((garbageShare * memoryBytes) / onePercent);
@@ -42,13 +43,9 @@ export function tuneHeapHeadroom(
     // The value 0 restores V8's own heuristics.
     const percent = wanted >= 100 ? Math.min(Math.max(wanted, v8MaxPercent), affordable) : 0;
     if (percent !== before.percent) engine.setFlag(`--heap-growing-percent=${percent}`);
-    before = { movedBytes, percent };
+    before = { activeMs, percent };
   };
   check();
   const timer = setInterval(check, checkEveryMs).unref();
   return () => clearInterval(timer);
-}
-
-function movedBytesOf({ counters, snapshot, journal }: ReplicaStatus): number {
-  return counters.memberBytesOut + snapshot.doneBytes + Number(journal['grownBytes'] ?? 0);
 }

@@ -5,13 +5,18 @@ import { tuneHeapHeadroom } from '../../src/service/heap-headroom.ts';
 
 const mib = 1024 * 1024;
 
-/** The flags that are set in a member which starts, sends some bytes and then nothing. */
-function flagsOf(learners: number[], heapBytes: number, memberBytesOut = 16 * mib, memoryBytes = 4096 * mib): string[] {
+/** The flags that are set in a member which starts, works for some time and then rests. */
+function flagsOf(learners: number[], heapBytes: number, workMs = 400, memoryBytes = 4096 * mib): string[] {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const given: string[] = [];
-  const status = { config: { learners }, counters: { memberBytesOut }, snapshot: { doneBytes: 0 }, journal: {} };
-  const engine = { heapBytes: () => heapBytes, setFlag: (flag: string) => void given.push(flag) };
+  const status = { config: { learners } };
+  const activeMs = [0];
+  const engine = {
+    heapBytes: () => heapBytes,
+    activeMs: () => activeMs.pop() ?? workMs,
+    setFlag: (flag: string) => void given.push(flag),
+  };
   const replicas = [undefined];
   tuneHeapHeadroom(
     () => (replicas.length > 0 ? replicas.pop() : { status: () => status as unknown as ReplicaStatus }),
@@ -30,7 +35,7 @@ test('a small heap may grow by 192 MiB until the copy for a learner is over', ()
 
 test('it may grow by 64 MiB during the start and under load, and V8 chooses again at rest', () => {
   expect(flagsOf([], 16 * mib)).toEqual(flags(400, 0));
-  expect(flagsOf([4], 16 * mib, mib)).toEqual(flags(400, 0));
+  expect(flagsOf([4], 16 * mib, 20)).toEqual(flags(400, 0));
 });
 
 test('no heap gets less room than V8 might give it, and nothing is set for a large one', () => {
@@ -39,7 +44,7 @@ test('no heap gets less room than V8 might give it, and nothing is set for a lar
 });
 
 test('garbage gets at most an eighth of a small container', () => {
-  expect(flagsOf([4], 16 * mib, 16 * mib, 256 * mib)).toEqual(flags(200, 0));
+  expect(flagsOf([4], 16 * mib, 400, 256 * mib)).toEqual(flags(200, 0));
 });
 
 test('a heap that grows large during the start is left to V8 again', () => {
@@ -47,7 +52,11 @@ test('a heap that grows large during the start is left to V8 again', () => {
   onTestFinished(() => void vi.useRealTimers());
   const given: string[] = [];
   let heapBytes = 4 * mib;
-  tuneHeapHeadroom(() => undefined, { heapBytes: () => (heapBytes *= 2), setFlag: (flag) => void given.push(flag) });
+  tuneHeapHeadroom(() => undefined, {
+    heapBytes: () => (heapBytes *= 2),
+    activeMs: () => 0,
+    setFlag: (flag) => void given.push(flag),
+  });
   vi.advanceTimersByTime(5000);
   expect(given).toEqual(flags(800, 400, 300, 0));
 });
