@@ -46,7 +46,7 @@ export const tableFlags: readonly FlagDefinition[] = [
     default: `${defaultQuotaBytes}`,
     min: 1,
     max: Number.MAX_SAFE_INTEGER,
-    help: "size in bytes of this node's partitions above which they refuse to grow; with rocksdb, the default value stands for what the disk holds",
+    help: "size in bytes of this node's partitions above which they refuse to grow; with rocksdb, what the disk holds if not set",
   },
   {
     name: keysFlag,
@@ -73,12 +73,13 @@ interface Settings {
 }
 
 /** Returns the values of the service's own flags. */
-export function settingsOf({ name, extra }: MemberFlags): Settings {
+export function settingsOf({ name, extra, given }: MemberFlags): Settings {
   const text = (flag: string): string => String(extra.get(flag));
   const quotaBytes = Number(extra.get('quota-backend-bytes'));
+  const hasQuota = given?.has('quota-backend-bytes') ?? quotaBytes !== defaultQuotaBytes;
   return {
     place: { region: text('region') || 'default', zone: text('zone') || 'default', machine: text('machine') || name },
-    sizes: { partitionBytes: Number(extra.get('partition-bytes')), ...(quotaBytes !== defaultQuotaBytes && { quotaBytes }) },
+    sizes: { partitionBytes: Number(extra.get('partition-bytes')), ...(hasQuota && { quotaBytes }) },
     isOnRocksdb: extra.get('engine') === 'rocksdb',
     keysFile: text(keysFlag),
     isStatusSigned: extra.get(signedStatusFlag) === true,
