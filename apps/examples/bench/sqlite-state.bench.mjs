@@ -79,6 +79,7 @@ async function measure(children, client) {
 }
 
 if (values.member === '') {
+  await import('../sqlite-storage/build-addon.mjs');
   const root = mkdtempSync(join(tmpdir(), 'quorate-sqlite-'));
   const urls = (await freePorts(6)).map((port) => `tcp://127.0.0.1:${port}`);
   const members = { n1: urls[0], n2: urls[1], n3: urls[2] };
