@@ -32,13 +32,16 @@ export const defaultSyncLimits: SyncLimits = { slowMs: 2, stallMs: 50, fastMs: 1
 const recentCount = 64;
 /**
  * `weight` is the share of the newest sync in the moving average, and `outlier` caps each sample at that multiple of `slowMs`. On
- * a busy machine some syncs are slow only because this process waits for a CPU, and the thread pool would add to such waits.
+ * a busy machine some syncs are slow because a thread of the kernel waits for a CPU, and only Linux reports waits at all.
  */
 const weight = 1 / 32;
 const outlier = 2;
 
-/** Creates a gauge that starts in mode `inline`, because the first syncs happen during startup, when no heartbeat is due. */
-export function createSyncGauge(limits: SyncLimits = defaultSyncLimits): SyncGauge {
+/**
+ * Creates a gauge that starts in mode `inline`, because the first syncs happen during startup, when no heartbeat is due. `cpuWaitMs` tells
+ * how long the sync that has just ended waited for a CPU. That time does not count, because the thread pool would only add to it.
+ */
+export function createSyncGauge(limits: SyncLimits = defaultSyncLimits, cpuWaitMs: () => number = () => 0): SyncGauge {
   const recent = new Float64Array(recentCount);
   let seen = 0;
   let averageMs = 0;
@@ -57,7 +60,10 @@ export function createSyncGauge(limits: SyncLimits = defaultSyncLimits): SyncGau
     get mode(): SyncMode {
       return mode;
     },
-    record(durationMs, nowMs): void {
+    record(elapsedMs, nowMs): void {
+      // Asking costs a system call, and a fast sync needs no excuse.
+      const isFast = elapsedMs < (mode === 'inline' ? limits.slowMs : limits.fastMs);
+      const durationMs = isFast ? elapsedMs : Math.max(elapsedMs - cpuWaitMs(), 0);
       const counted = Math.min(durationMs, limits.slowMs * outlier);
       averageMs += (counted - averageMs) * weight;
       recent[seen++ % recentCount] = durationMs;

@@ -3,6 +3,7 @@ import { performance } from 'node:perf_hooks';
 import zlib from 'node:zlib';
 import { at, invariant, isFailure } from '@quorate/interface';
 import type { Crc32, Disk, Failure } from '@quorate/interface';
+import { CpuWait } from './cpu-wait.ts';
 import { DescriptorReserve } from './descriptor-reserve.ts';
 import { DirectFile, readDirect } from './direct-file.ts';
 import { DirectoryNames } from './directory-names.ts';
@@ -41,7 +42,7 @@ const smallBytes = 524_288;
  */
 export function nodeDisk(options: NodeDiskOptions = {}): Disk {
   const { syncLimits, report = () => undefined, crc32 = zlib.crc32 } = options;
-  return new NodeDisk(createSyncGauge({ ...defaultSyncLimits, ...syncLimits }), report, crc32);
+  return new NodeDisk({ ...defaultSyncLimits, ...syncLimits }, report, crc32);
 }
 
 /**
@@ -82,13 +83,14 @@ class NodeDisk implements Disk {
   readonly #files = new Map<number, OpenFile>();
   readonly #locks = new Map<string, DirectoryLock>();
   readonly #descriptors = new DescriptorReserve();
+  readonly #cpuWait = new CpuWait();
   readonly #names: DirectoryNames;
   readonly #directBuffers: Uint8Array[] = [];
   #nextFile = 1;
 
-  constructor(gauge: SyncGauge, report: (text: string) => void, crc32: Crc32) {
+  constructor(limits: SyncLimits, report: (text: string) => void, crc32: Crc32) {
     this.crc32 = crc32;
-    this.#gauge = gauge;
+    this.#gauge = createSyncGauge(limits, () => this.#cpuWait.sinceMarkMs(performance.now()));
     this.#names = new DirectoryNames(this.#descriptors, report);
   }
 
@@ -142,6 +144,7 @@ class NodeDisk implements Disk {
     if (direct === undefined || pages === undefined) return this.#write(open, { fd: open.fd, offset, chunks, isInline }, finish);
     const headBytes = offset % pageBytes;
     const began = performance.now();
+    this.#cpuWait.mark(began);
     this.#write(
       open,
       { fd: direct.fd, offset: offset - headBytes, chunks: [pages], isInline: isInline && !open.grown },
@@ -205,6 +208,7 @@ class NodeDisk implements Disk {
     open.grown = false;
     // The time of direct writes counts as sync time, because they already wait for the device.
     const began = performance.now() - open.writingMs;
+    if (open.writingMs === 0) this.#cpuWait.mark(began);
     open.writingMs = 0;
     if (small && this.#gauge.mode === 'inline') {
       try {
@@ -311,7 +315,7 @@ class NodeDisk implements Disk {
   unlock(name: string, done: Done): void {
     const lock = this.#locks.get(name);
     this.#locks.delete(name);
-    if (this.#locks.size === 0) this.#descriptors.end();
+    if (this.#locks.size === 0) for (const held of [this.#descriptors, this.#cpuWait]) held.end();
     let failed: Failure | undefined;
     try {
       lock?.release();
@@ -345,6 +349,7 @@ class NodeDisk implements Disk {
       if (isFailure(lock)) return lock;
       this.#locks.set(name, lock);
       this.#descriptors.begin();
+      this.#cpuWait.begin();
       return undefined;
     } catch (error) {
       return diskFailure('lock', name, error as NodeJS.ErrnoException);

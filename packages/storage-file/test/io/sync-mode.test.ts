@@ -41,6 +41,16 @@ describe('where syncs run', () => {
     }
   });
 
+  it('stays in the loop if all syncs wait for a CPU, but not if the disk stalls meanwhile', () => {
+    const gauge = createSyncGauge(defaultSyncLimits, () => 80);
+    for (let i = 0; i < 500; i++) gauge.record(80.5, 100 * i);
+    expect(gauge.mode).toBe('inline');
+    gauge.record(130, 60_000);
+    expect(gauge.mode).toBe('pool');
+    for (let i = 0; i < 64; i++) gauge.record(80.5, 60_000 + 100 * i);
+    expect(gauge.mode).toBe('inline');
+  });
+
   it('leaves the loop when syncs are slow on average', () => {
     const { gauge, syncs } = clocked();
     syncs(100, 0.3);

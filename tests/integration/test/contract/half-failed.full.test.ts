@@ -1,7 +1,8 @@
-import { rmSync, writeFileSync } from 'node:fs';
-import { expect } from 'vitest';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
 import { preload, text } from './calls.ts';
 import { eventually, row, small, started } from './cells.ts';
+import { kv } from './subjects/kv.ts';
 
 // half-failed-clusters.full.test.ts has whole clusters with cut links and hanging disks, in virtual time.
 
@@ -33,3 +34,22 @@ row(
     await eventually(() => text(member, 'GET /health'));
   },
 );
+
+test('the others replace a leader that hangs in a sync on its event loop, and it uses the thread pool afterwards', async () => {
+  const options = { size: 3, nodeFlags: [preload('hanging-disk', {})] };
+  const { cluster } = await started({ subject: kv, protocol: 'raft' }, options, ['--election-timeout=400']);
+  const position = await cluster.leader();
+  const [leader, other] = [cluster.members[position], cluster.members[(position + 1) % 3]];
+  const marker = (name: string) => `${leader.plan.directory}.${name}`;
+  writeFileSync(marker('blocks'), '');
+  // A slow disk may have moved the syncs to the thread pool, from which they return after some writes.
+  const writing = (async () => {
+    while (existsSync(marker('blocks'))) await kv.write(leader, small('during')).catch(() => undefined);
+  })();
+  await eventually(async () => expect(existsSync(marker('blocked'))).toBe(true));
+  await eventually(() => kv.write(other, small('elsewhere')));
+  rmSync(marker('blocks'));
+  await writing;
+  expect(await text(leader, 'GET /metrics')).toMatch(/^quorate_journal_sync_mode\{value="pool"\} 1$/mu);
+  await eventually(() => kv.write(leader, small('after')));
+});

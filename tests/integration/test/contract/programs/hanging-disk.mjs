@@ -1,15 +1,19 @@
-// Lets syncs hang while the file `DIRECTORY.hangs` exists.
+// Lets syncs hang while the file `DIRECTORY.hangs` exists. While `DIRECTORY.blocks` exists, a sync in the event loop hangs there, and says so
+// with the file `DIRECTORY.blocked`.
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import process from 'node:process';
 
-const marker = `${process.argv[process.argv.indexOf('--data-dir') + 1]}.hangs`;
+const directory = process.argv[process.argv.indexOf('--data-dir') + 1];
+const marker = `${directory}.hangs`;
+const block = (ms) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 const { fdatasync, fdatasyncSync } = fs;
 
 fs.fdatasync = (fd, done) => (fs.existsSync(marker) ? setTimeout(fs.fdatasync, 20, fd, done) : fdatasync(fd, done));
 // A sync in the event loop that hangs would stop the whole process. This one is just slow enough to move the next ones to the thread pool.
 fs.fdatasyncSync = (fd) => {
-  if (fs.existsSync(marker)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60);
+  if (fs.existsSync(marker)) block(60);
+  for (; fs.existsSync(`${directory}.blocks`); block(100)) fs.writeFileSync(`${directory}.blocked`, '');
   fdatasyncSync(fd);
 };
 syncBuiltinESMExports();
