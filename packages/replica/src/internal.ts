@@ -1,5 +1,6 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
 export { counterAfterRecovery } from './apply/fencing-tokens.ts';
+export { checkWakeUps } from './check-wake-ups.ts';
 export { memoryGateOf } from './memory/gate-of.ts';
 export { limitMemory } from './memory/limit-memory.ts';
 export { MemoryBudget } from './memory/memory-budget.ts';

@@ -51,6 +51,7 @@ import { VersionNegotiator } from './versions/version-negotiator.ts';
 export class MemberRuntime<M> implements Replica {
   readonly hooks: ReplicaHooks;
   readonly memory: Member<M>['memory'];
+  readonly control: Turn<M>['control'];
   private readonly member: Member<M>;
   private readonly apply: Apply<M>;
   private readonly links: Links<M>;
@@ -112,6 +113,7 @@ export class MemberRuntime<M> implements Replica {
     };
     this.member = member;
     this.memory = member.memory;
+    this.control = turn.control;
     this.apply = apply;
     this.links = links;
     this.forwarding = forwarding;

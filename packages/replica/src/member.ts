@@ -15,7 +15,7 @@ import { ResourcePool } from './sharing/shared-resources.ts';
 import type { Deliver } from './commands/waiters.ts';
 import { MemoryGate } from './memory/memory-gate.ts';
 
-/** The state and functions that all components of one member share. `Turn` installs `request` and `post`. */
+/** The state and functions that all components of one member share. `Turn` installs `schedule` and `post`. */
 export class Member<M> {
   readonly options: ResolvedOptions<M>;
   readonly counters: Required<ReplicaCounters> = newCounters();
@@ -48,8 +48,10 @@ export class Member<M> {
   readonly diskStall: DiskStall<M>;
   readonly replay: ReplayBoundary = new ReplayBoundary();
   observer: ReplicaObserver | undefined;
-  /** Schedules a turn at the end of the current event loop iteration. */
-  request: () => void = () => {};
+  /** True if something has happened that the `ControlPlane` may have to react to. */
+  isControlDue = true;
+  /** Schedules a turn at the end of the current event loop iteration, for commands and reads only. */
+  schedule: () => void = () => {};
   /** Queues a task in the inbox. It runs at the start of the next turn, after all earlier inputs. */
   post: (task: () => void) => void = () => {};
 
@@ -59,6 +61,12 @@ export class Member<M> {
     this.roster = new Roster(this);
     this.diskStall = new DiskStall(this);
     this.share = options.shared instanceof ResourcePool ? new ReplicaShare(this, options.shared) : undefined;
+  }
+
+  /** Schedules a turn that visits all components. */
+  request(): void {
+    this.isControlDue = true;
+    this.schedule();
   }
 
   now(): number {

@@ -2,7 +2,7 @@ import { failure, isFailure, payloadBytes } from '@quorate/interface';
 import type { Effects, Failure, LinkId, RoleChange, WriteNumber } from '@quorate/interface';
 import { splitCode } from '@quorate/interface/internal';
 import type { Apply } from './apply/apply.ts';
-import { CatchUp } from './reads/catch-up.ts';
+import { ControlPlane } from './control-plane.ts';
 import type { NativeClientServer } from './clients/native-client-server.ts';
 import type { ClusterClock } from './commands/cluster-clock.ts';
 import type { LearnerThrottle } from './snapshots/learner-throttle.ts';
@@ -13,7 +13,6 @@ import type { Links } from './peers/links.ts';
 import { MemberStop } from './member-stop.ts';
 import type { Member } from './member.ts';
 import type { Membership } from './membership/membership.ts';
-import { DrainingLink } from './commands/draining-link.ts';
 import type { Proposals } from './commands/proposals.ts';
 import type { Reads } from './reads/reads.ts';
 import type { Shutdown } from './shutdown.ts';
@@ -73,10 +72,9 @@ const maxSliceMs = 50;
  * re-entered, and a single `catch` handles all errors.
  */
 export class Turn<M> {
+  readonly control: ControlPlane<M>;
   private readonly parts: TurnParts<M>;
   private readonly timer: TurnTimer<M>;
-  private readonly draining: DrainingLink<M>;
-  private readonly catchUp: CatchUp<M>;
   private isScheduled = false;
   private running = false;
   private journalFailure: Failure | undefined;
@@ -99,11 +97,10 @@ export class Turn<M> {
 
   constructor(parts: TurnParts<M>) {
     this.parts = parts;
-    this.draining = new DrainingLink(parts);
-    this.catchUp = new CatchUp(parts);
+    this.control = new ControlPlane(parts);
     this.timer = new TurnTimer(parts.member);
     const { member } = parts;
-    member.request = () => this.request();
+    member.schedule = () => this.request();
     member.post = (task) => this.receive(0, task);
   }
 
@@ -149,7 +146,8 @@ export class Turn<M> {
   };
 
   private turn(): void {
-    const { member, apply, proposals, versions, reads, snapshots, pull, clientServer, links, shutdown, startup } = this.parts;
+    const { member, apply, proposals, versions, reads, snapshots, pull, clientServer, links } = this.parts;
+    const { control } = this;
     member.counters.turns += 1;
     snapshots.guard.update();
     this.takeInbox();
@@ -159,23 +157,19 @@ export class Turn<M> {
     proposals.refusals.expire(now);
     proposals.observe(now);
     reads.expire(now);
-    pull.expire(now);
-    this.parts.throttle.proceed(now);
+    control.begin(now);
+    control.visit(control.transfers, now);
     if (member.diskStall.isStalled) links.endAll(stalledReason);
     links.proceed(now);
     if (now >= this.coreDeadlineMs) member.step({ type: 'wake' });
-    startup.proceed();
-    versions.proceed(now);
-    this.parts.membership.proceed(now);
-    this.parts.membership.leadership.cutLink.proceed(now);
+    control.visit(control.beforeCommands, now);
     const isHeld = versions.holdsCommands();
     if (!isHeld) proposals.flush(now);
     reads.flush(now);
     this.drainAll();
     if (member.share?.beginTrim(now, links.watch.isQuiescent) === true) this.drainAll();
     if (!member.alive) return;
-    this.draining.proceed(now);
-    this.catchUp.proceed();
+    control.visit(control.afterCommands, now);
     reads.answer();
     clientServer?.flush();
     links.flush();
@@ -189,28 +183,23 @@ export class Turn<M> {
     snapshots.work(pull.meta !== undefined);
     this.tidy(backgroundMs);
     this.backgroundEndedMs = member.now();
-    shutdown.proceed(now);
+    control.visit(control.stopping, now);
     if (!member.alive) return;
     if (member.needsDrain || apply.due || (isHeld && !versions.holdsCommands())) this.request();
     // On a node the time until the next turn goes to other replicas, which is no reason for a longer slice.
     this.leftAtMs = apply.due && member.share === undefined ? member.now() : Number.POSITIVE_INFINITY;
     member.share?.endTurn(now, this.parts);
+    control.visit(control.end, now);
     this.timer.arm(
       Math.min(
         this.coreDeadlineMs,
         proposals.nextDeadlineMs(now),
         reads.nextDeadlineMs(now),
-        versions.deadlineMs,
+        control.deadlineMs,
         this.parts.writer.deadlineMs,
-        pull.nextDeadlineMs(),
-        this.parts.throttle.nextDeadlineMs(),
         links.nextDeadlineMs(),
         snapshots.nextDeadlineMs(now),
         snapshots.calls.deadlineMs,
-        shutdown.nextDeadlineMs(),
-        this.draining.deadlineMs,
-        this.parts.membership.deadlineMs,
-        this.parts.membership.leadership.cutLink.deadlineMs,
         member.diskStall.deadlineMs,
         member.share?.deadlineMs ?? Number.POSITIVE_INFINITY,
       ),
@@ -219,13 +208,13 @@ export class Turn<M> {
   }
 
   private storeCommit(now: number): void {
-    const { member, writer, apply } = this.parts;
+    const { writer, apply } = this.parts;
     writer.proceed(now, apply.applied);
     if (this.journalFailure !== undefined) throw new MemberStop(this.journalFailure);
     // The first progress of an incarnation is reported to the peers as it is written.
     this.parts.links.flush();
     // A synchronous flush may also have completed writes of the core.
-    if (writer.durable !== this.reportedDurable) member.request();
+    if (writer.durable !== this.reportedDurable) this.request();
   }
 
   /** Lets the state machine do background work, such as freeing memory, between commands. */
@@ -251,8 +240,10 @@ export class Turn<M> {
     for (let i = 0; i < inbox.length; i++) {
       const item = inbox[i] as Uint8Array | (() => void);
       const link = from[i] as LinkId;
-      if (typeof item === 'function') item();
-      else if (link > 0) links.frame(link, item);
+      if (typeof item === 'function') {
+        this.parts.member.isControlDue = true;
+        item();
+      } else if (link > 0) links.frame(link, item);
       else clientServer?.frame(-link, item);
       if (!this.parts.member.alive) return;
     }
@@ -296,14 +287,14 @@ export class Turn<M> {
       if (write.snapshotMark !== undefined) snapshots.marked(write.snapshotMark, number);
     }
     sendCoreMessages(this.parts, effects);
+    if (effects.closes.length + effects.fetches.length + effects.snapshots.length > 0) member.isControlDue = true;
     for (const { link, reason, orderly } of effects.closes)
-      if (orderly === true) this.draining.begin(link, reason, member.now());
+      if (orderly === true) this.control.draining.begin(link, reason, member.now());
       else links.endLater(link, reason);
     for (const { first, count, index } of effects.appended) proposals.appended(first, count, index);
     for (const { first, count, reason } of effects.rejected) proposals.rejected(first, count, reason);
     for (const result of effects.reads) reads.found(result);
-    for (const fetch of effects.fetches)
-      this.parts.throttle.admit(fetch.peer, fetch.maxBytes, (maxBytes, spent) => this.fetch({ ...fetch, maxBytes }, spent));
+    for (const fetch of effects.fetches) this.admitFetch(fetch);
     links.watch.setQuiescent(effects.quiescent === true);
     if (effects.role !== undefined) this.roleChanged(effects.role);
     if (effects.config !== undefined) this.parts.membership.reached(effects.config);
@@ -331,6 +322,10 @@ export class Turn<M> {
     apply.release(durable);
     snapshots.release(durable);
     member.step({ type: 'persisted', write: durable });
+  }
+
+  private admitFetch(fetch: Effects<M>['fetches'][number]): void {
+    this.parts.throttle.admit(fetch.peer, fetch.maxBytes, (maxBytes, spent) => this.fetch({ ...fetch, maxBytes }, spent));
   }
 
   private fetch(wanted: Effects<M>['fetches'][number], spent: (bytes: number) => void): void {
@@ -379,7 +374,7 @@ export class Turn<M> {
     if (isSettled && !(wasSettled && sameEpoch)) tenures.begin();
     if (before?.leader !== role.leader || !sameEpoch) proposals.lost((done) => reads.confirm(done));
     if (role.leader !== undefined && role.leader !== before?.leader) member.counters.leaderChanges += 1;
-    this.request();
+    member.request();
     member.emit({ type: 'role', role });
   }
 

@@ -137,7 +137,7 @@ export class Proposals<M> {
       length,
     });
     member.counters.submitted += 1;
-    member.request();
+    member.schedule();
   }
 
   /** Updates the in-doubt commands and the load limit. Called once per turn. */

@@ -21,6 +21,8 @@ const unknownWeight = 2;
 const bufferGarbageBytes = 64 * 2 ** 20;
 /** The pause after a measurement, as a multiple of its duration. It is shorter when callers wait for room. */
 const pauses = { withRoom: 100, full: 10 } as const;
+/** Reading the statistics of the process takes at most this long. What takes longer is an examination, which has a pause of its own. */
+const maxStatisticsMs = 0.05;
 
 /**
  * The memory of all states of a member or node. A state machine reports its own use. Those that do not are charged with what the
@@ -90,7 +92,9 @@ export class MemoryBudget {
     const free = 1 - usedShare(this.total, this.lowestLimit);
     this.creditBytes = Math.max(free / 2, 1 / 32) * this.lowestLimit.heapBytes;
     // One slow measurement is more likely a pause of the process than a large state.
-    this.dueMs = startMs + Math.min(durationMs, this.lastDurationMs) * (free > 0 ? pauses.withRoom : pauses.full);
+    const ownMs = Math.min(durationMs, this.lastDurationMs);
+    const processMs = this.unknown.size === 0 ? 0 : Math.min(this.clock.monotonicMs() - startMs - durationMs, maxStatisticsMs);
+    this.dueMs = startMs + (ownMs + processMs) * (free > 0 ? pauses.withRoom : pauses.full);
     this.lastDurationMs = durationMs;
     return this.total;
   }

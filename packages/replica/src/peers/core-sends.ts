@@ -1,4 +1,4 @@
-import type { Effects } from '@quorate/interface';
+import type { Effects, LinkId } from '@quorate/interface';
 import type { Links } from './links.ts';
 import type { Member } from '../member.ts';
 import type { Proposals } from '../commands/proposals.ts';
@@ -13,18 +13,18 @@ export function sendCoreMessages<M>(
 ): void {
   const { notifyFollowersFirst = false } = member.options;
   const forwarder = notifyFollowersFirst ? proposals.forwarderAwaiting(commit.index) : undefined;
-  if (forwarder !== undefined) {
-    // Notify the forwarding member last. It replies to its caller as soon as it learns of the commit, and that caller may then
-    // read from any other member.
-    for (const send of sends) {
-      const others = send.links.filter((link) => link !== forwarder);
-      if (others.length > 0) links.sendCore({ ...send, links: others });
-    }
-    for (const send of sends) if (send.links.includes(forwarder)) links.sendCore({ ...send, links: [forwarder] });
-    return;
-  }
+  if (forwarder !== undefined) return sendForwarderLast(links, sends, forwarder);
   const answersFirst = !notifyFollowersFirst && write === undefined && proposals.isOnlyOneToAnswer(commit.index);
   for (const send of sends)
     if (answersFirst && send.lane === 'log' && send.entries.length === 0) links.sendCoreLater(send);
     else links.sendCore(send);
+}
+
+/** The forwarding member replies to its caller as soon as it learns of the commit, and that caller may then read from any other member. */
+function sendForwarderLast<M>(links: Links<M>, sends: Effects<M>['sends'], forwarder: LinkId): void {
+  for (const send of sends) {
+    const others = send.links.filter((link) => link !== forwarder);
+    if (others.length > 0) links.sendCore({ ...send, links: others });
+  }
+  for (const send of sends) if (send.links.includes(forwarder)) links.sendCore({ ...send, links: [forwarder] });
 }

@@ -77,7 +77,10 @@ export class LeaderWatch<M> {
     const { role, options } = this.member;
     const leader = role?.leader === options.self ? undefined : role?.leader;
     const wasPaused = now - this.deadlineMs > lateShare * this.silenceMs;
-    if (now >= this.deadlineMs) this.silences += 1;
+    if (now >= this.deadlineMs) {
+      this.silences += 1;
+      this.member.isControlDue = true;
+    }
     if (leader === undefined || this.isQuiescent) this.deadlineMs = Number.POSITIVE_INFINITY;
     else if (this.hasNewFrame || leader !== this.leader || wasPaused) this.deadlineMs = now + this.silenceMs;
     else if (now >= this.deadlineMs) {

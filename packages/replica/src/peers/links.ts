@@ -198,6 +198,7 @@ export class Links<M> {
     const state = this.byPeer.get(peer);
     if (!isKnown || state === undefined || state.up || !state.handshakeDone) return;
     state.up = true;
+    this.member.isControlDue = true;
     const { held } = state;
     state.held = [];
     this.member.emit({ type: 'link', stage: 'up', peer: state.peer, link: state.link, reason: undefined });
@@ -210,6 +211,7 @@ export class Links<M> {
     const state = this.byLink.get(link);
     if (state === undefined) return; // This member closed the link itself.
     this.byLink.delete(link);
+    this.member.isControlDue = true;
     this.handshakes.linkDown(link);
     if (this.byPeer.get(state.peer) === state) {
       this.byPeer.delete(state.peer);
@@ -290,6 +292,7 @@ export class Links<M> {
       return true;
     }
     const message = this.member.options.runtimeCodec.decode(frame.head);
+    if (message?.kind !== 'forward') this.member.isControlDue = true;
     if (message?.kind === 'lives') return this.gossip.receive(peer, message);
     // The peer resent its handshake message because the reply was slow.
     if (message?.kind === 'lives-agreed') return true;
@@ -324,7 +327,7 @@ export class Links<M> {
       this.marked = sequence;
       this.mark = durabilityMark(sequence);
     }
-    return [this.mark, ...chunks];
+    return chunks.length === 1 ? [this.mark, chunks[0] as Uint8Array] : [this.mark, ...chunks];
   }
 
   sendRuntime(link: LinkId, lane: Lane, message: RuntimeMessage, raw: readonly Uint8Array[]): void {
@@ -372,7 +375,7 @@ export class Links<M> {
     this.sendCore(send);
     this.unflushed = unflushed;
     this.postponed = true;
-    this.member.request();
+    this.member.schedule();
   }
 
   /** Writes the queued frames to the network. */

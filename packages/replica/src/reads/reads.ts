@@ -141,7 +141,7 @@ export class Reads<M> {
       this.waitingLocal.push({ ...query, level, after });
       this.lowestAfter = Math.min(this.lowestAfter, after);
     }
-    member.request();
+    member.schedule();
   }
 
   /**

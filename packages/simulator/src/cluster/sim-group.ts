@@ -1,6 +1,7 @@
 import { at } from '@quorate/interface';
 import type { Config, CoreKind, JournalBatch, MemberId, StateMachine } from '@quorate/interface';
 import { createReplica, defaultReplicaLimits } from '@quorate/replica';
+import { checkWakeUps } from '@quorate/replica/internal';
 import type { Replica, ReplicaEvent, ReplicaOptions } from '@quorate/replica';
 import { boundedMemory } from '../invariants/bounded-memory.ts';
 import { failStop } from '../invariants/fail-stop.ts';
@@ -108,6 +109,7 @@ export class SimGroup {
         options.onEvent(event);
       },
     });
+    checkWakeUps(replica);
     const check = boundedMemory(ledger, { ...defaultReplicaLimits, ...options.limits });
     const checkQueues = (): void => check(record, replica.queues());
     if (ledger === this.ledger) this.starts.set(options.self, { machine, stateMachine: options.stateMachine, checkQueues });

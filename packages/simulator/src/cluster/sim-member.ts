@@ -1,5 +1,6 @@
 import type { Config, Failure, MemberId, Transport } from '@quorate/interface';
 import { createReplica } from '@quorate/replica';
+import { checkWakeUps } from '@quorate/replica/internal';
 import type { HealingOptions, Replica, ReplicaEvent, ReplicaStatus } from '@quorate/replica';
 import { drawKinds } from '../random-source.ts';
 import type { SimMedium } from '../disk/sim-medium.ts';
@@ -123,6 +124,7 @@ export class SimMember {
         parts.node?.onEvent(event);
       },
     });
+    checkWakeUps(replica);
     this.replica = replica;
     process.input(() =>
       replica.start((failed) => {

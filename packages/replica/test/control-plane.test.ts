@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { checkWakeUps } from '../src/check-wake-ups.ts';
+import { leading, ScriptedMember } from './fixtures/scripted-member.ts';
+
+/** A leader that has caught up, and whose control plane therefore has nothing to do. */
+function restingLeader() {
+  const scripted = new ScriptedMember();
+  scripted.give({ role: leading(1) });
+  scripted.give({ reads: [{ context: scripted.readContexts[0], index: 0, method: 'read-index' }] });
+  const { replica } = scripted.node;
+  expect(replica.status().caughtUp).toBe(true);
+  const submit = () => {
+    scripted.cluster.submit(scripted.node, 'set a 1');
+    scripted.cluster.world.pass(5);
+  };
+  submit();
+  return { replica, control: replica.control, submit };
+}
+
+test('a command does not visit the control plane, and a request does', () => {
+  const { control, submit } = restingLeader();
+  const skipped = new Set();
+  control.onSkipped = (phase) => skipped.add(phase);
+  submit();
+  expect(skipped.size).toBe(5);
+  skipped.clear();
+  control.parts.member.request();
+  submit();
+  expect(skipped.size).toBe(0);
+});
+
+test('the check fails a member whose component has work without a wake-up', () => {
+  const { replica, control, submit } = restingLeader();
+  checkWakeUps(replica);
+  submit();
+  expect(replica.status().state).toBe('running');
+  control.parts.links.watch.silences += 1;
+  submit();
+  expect(replica.status().state).toBe('failed');
+});
