@@ -32,7 +32,10 @@ export class LaneQueues {
   }
 
   push(lane: number, frame: QueuedFrame): void {
-    at(this.lanes, lane).frames.push(frame);
+    const queue = at(this.lanes, lane);
+    // Most queues hold one frame at a time, and the first `push` would make room for seventeen.
+    if (queue.frames.length === 0) queue.frames = [frame];
+    else queue.frames.push(frame);
     this.bytes += this.headBytes + frame.length;
   }
 

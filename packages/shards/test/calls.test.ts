@@ -210,12 +210,12 @@ test('settings change by revision, and a handle does not follow its name to a ne
 test('the partitions tile the space, and the metrics count them', async () => {
   const partitions = await run(accounts.partitions());
   expect(partitions.map(({ start }) => start)).toEqual(['', ...partitions.slice(0, -1).map(({ end }) => end)]);
-  expect(partitions.map(({ records }) => records)).toEqual([3, 3, 3, 3]);
+  expect(partitions.map(({ records }) => records)).toEqual([4, 4, 4]);
   expect(partitions[0]).toMatchObject({ leader: 'n1', health: 'ok', isFilling: false, replicas: [{ node: 'n1' }] });
   expect(accounts.ledRanges().toSorted((a, b) => (a.start < b.start ? -1 : 1))).toEqual(
     partitions.map(({ start, end }) => ({ start, end })),
   );
-  expect((await run(node.listGroups())).filter(({ space }) => space === 'accounts')).toHaveLength(4);
+  expect((await run(node.listGroups())).filter(({ space }) => space === 'accounts')).toHaveLength(3);
   expect(node.metrics()).toMatch(/^quorate_node_splits_total [1-9]/mu);
 });
 

@@ -8,6 +8,7 @@ import { describeValue } from '@quorate/interface';
 export type PlainKind = 'command' | 'answer' | 'event' | 'state';
 
 const maxDepth = 1000;
+const maxDepthWithoutSet = 16;
 /** The path in an error is cut to this length, because keys may come from clients and be of any length. */
 const maxPathLength = 200;
 
@@ -16,6 +17,8 @@ const maxPathLength = 200;
  * is plain data.
  */
 export function plainProblem(value: unknown, kind: PlainKind): string | undefined {
+  // Most values are small and plain. They need no set of objects, because a cycle would exceed the depth.
+  if (kind !== 'state' && problemIn(value, kind, { seen: undefined, depth: 0 }) === undefined) return undefined;
   const problem = problemIn(value, kind, { seen: new Set(), depth: 0 });
   if (problem === undefined) return undefined;
   return `${kind}${problem.length > maxPathLength ? `…${problem.slice(-maxPathLength)}` : problem}`;
@@ -26,7 +29,7 @@ export function plainProblem(value: unknown, kind: PlainKind): string | undefine
  * otherwise only the ancestors of the current value.
  */
 interface Traversal {
-  readonly seen: Set<object>;
+  readonly seen: Set<object> | undefined;
   readonly depth: number;
 }
 
@@ -37,13 +40,14 @@ function problemIn(value: unknown, kind: PlainKind, walk: Traversal): string | u
   if (typeof value !== 'object')
     return value === undefined && mayBeUndefined(kind, walk) ? undefined : ` is ${describeValue(value)}`;
   const { seen, depth } = walk;
-  if (seen.has(value)) return kind === 'state' ? ' is an object that occurs more than once in the state' : ' contains itself';
-  if (depth === maxDepth) return ` is more than ${maxDepth} levels deep`;
+  if (seen?.has(value) === true)
+    return kind === 'state' ? ' is an object that occurs more than once in the state' : ' contains itself';
+  if (depth === (seen === undefined ? maxDepthWithoutSet : maxDepth)) return ` is more than ${maxDepth} levels deep`;
   if (!isPlain(value)) return ` is ${instanceName(value)}`;
-  seen.add(value);
+  seen?.add(value);
   const inside = { seen, depth: depth + 1 };
   const problem = Array.isArray(value) ? problemInList(value, kind, inside) : problemInObject(value, kind, inside);
-  if (kind !== 'state') seen.delete(value);
+  if (kind !== 'state') seen?.delete(value);
   return problem;
 }
 

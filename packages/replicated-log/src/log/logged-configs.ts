@@ -68,7 +68,12 @@ export function takeCommittedConfigs(state: {
   const { configs, commitIndex, configsReported } = state;
   state.configsReported = Math.max(configsReported, commitIndex);
   if (at(configs, configs.length - 1).index <= configsReported) return none;
-  return configs.filter(({ index }) => index > configsReported && index <= commitIndex);
+  return configsBetween(configs, configsReported, commitIndex);
+}
+
+// This is a function of its own, because V8 would allocate the closure's variables in every drain.
+function configsBetween(configs: readonly LoggedConfig[], after: Index, upTo: Index): readonly LoggedConfig[] {
+  return configs.filter(({ index }) => index > after && index <= upTo);
 }
 
 /** Encodes a configuration as a log entry. */

@@ -140,13 +140,13 @@ function checkSteps(shards: Shards, given: unknown): readonly BoundStep[] {
   if (!Array.isArray(given)) throw argumentError(`the steps must be an array, got ${describeValue(given)}.`);
   if (given.length > maxSteps)
     throw notApplied('E_TOO_LARGE', `the call has ${given.length} steps, but the limit is ${maxSteps}. Split it.`);
-  const keys = new Set<string>();
+  const keys = given.length > 1 ? new Set<string>() : undefined;
   return Array.from(given, (step: unknown, i) => {
     if (!(step instanceof BoundStep))
       throw argumentError(`step ${i} must come from space.step or space.key, got ${describeValue(step)}.`);
     if (step.owner.shards !== shards)
       throw argumentError(`step ${i} is from another node's handle. Call openSpace at this node, and use that.`);
-    if (keys.add(`${step.space}/${step.key}`).size === i)
+    if (keys?.add(`${step.space}/${step.key}`).size === i)
       throw argumentError(`two steps have ${step.describe()}. Join them into one command.`);
     return step;
   });

@@ -97,8 +97,10 @@ export class ByteReader {
   }
 
   list<T>(read: (from: ByteReader) => T): T[] {
-    const items: T[] = [];
-    for (let left = this.number(); left > 0; left--) items.push(read(this));
+    const count = this.number();
+    // Most lists have one item, and the first `push` would make room for seventeen.
+    const items: T[] = count > 0 ? [read(this)] : [];
+    for (let left = count - 1; left > 0; left--) items.push(read(this));
     return items;
   }
 

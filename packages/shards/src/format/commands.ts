@@ -117,8 +117,12 @@ function readWork(from: ByteReader): Work {
 
 function readCommand(kind: Command['do'], from: ByteReader): Command {
   switch (kind) {
-    case 'run':
-      return { do: kind, ...readWork(from) };
+    case 'run': {
+      // This is the path of most writes, and a spread would copy the fields one by one.
+      const work = readWork(from);
+      if (work.isBatch !== undefined) return { do: kind, ...work };
+      return { do: kind, claim: work.claim, mayGrow: work.mayGrow, steps: work.steps };
+    }
     case 'prepare':
       return { do: kind, id: readId(from), participants: from.list(readNumber), ...readWork(from) };
     case 'close':

@@ -3,7 +3,7 @@ import type { Stamp } from '@quorate/interface';
 import { isStackOverflow } from '@quorate/member/internal';
 import type { Work } from '../format/commands.ts';
 import { intermediateVersion } from '../format/fields.ts';
-import type { KeyStep, StepResult } from '../format/fields.ts';
+import type { KeyStep, StepResult, StoredRecord } from '../format/fields.ts';
 import type { Reply, StepFailure } from '../format/replies.ts';
 import type { Key } from '../keys.ts';
 import { maxRecordBytes, maxResultBytes, maxWrittenBytes } from '../limits.ts';
@@ -15,6 +15,8 @@ import type { RecordChange, RecordFunction } from './record-function.ts';
 export interface Evaluation {
   readonly is: 'evaluated';
   readonly writes: readonly Write[];
+  /** The record that each write would replace now. It is empty for a batch. */
+  readonly found: readonly (StoredRecord | undefined)[];
   readonly results: readonly StepResult[];
   readonly generation: number;
 }
@@ -36,13 +38,18 @@ export function evaluateSteps(
   const writes: Write[] = [];
   const results: StepResult[] = [];
   const failures: StepFailure[] = [];
-  let [growth, writtenBytes, resultBytes] = [0, 0, 0];
+  const found: (StoredRecord | undefined)[] = [];
+  let growth = 0;
+  let writtenBytes = 0;
+  let resultBytes = 0;
   let { generation } = state;
   const batch = isBatch === true ? new Map<Key, Write['record']>() : undefined;
-  for (const [i, step] of steps.entries()) {
+  for (let i = 0; i < steps.length; i++) {
+    const step = steps[i] as KeyStep;
     const { key } = step;
     const earlier = batch?.get(key);
-    const stored = earlier === undefined ? state.records.get(key) : { version: intermediateVersion, bytes: earlier ?? undefined };
+    const current = earlier === undefined ? state.records.get(key) : undefined;
+    const stored = earlier === undefined ? current : { version: intermediateVersion, bytes: earlier ?? undefined };
     const version = stored?.version ?? 0;
     let change = evaluate(kind, step, stored, stamp, state);
     // The later calls of a batch would not be held to a higher generation.
@@ -51,8 +58,10 @@ export function evaluateSteps(
     else {
       // Deleting an absent record changes nothing, so it must not disturb the readers of other absent keys.
       const record = change.record === null && stored?.bytes === undefined ? undefined : change.record;
-      if (batch === undefined) writes.push({ key, record });
-      else batch.set(key, record === undefined ? earlier : record);
+      if (batch === undefined) {
+        writes.push({ key, record });
+        found.push(current);
+      } else batch.set(key, record === undefined ? earlier : record);
       generation = Math.max(generation, change.generation ?? 0);
       results.push({ version, bytes: change.reply });
       if (record !== undefined) growth += sizeOf(key, record) - sizeOf(key, stored?.bytes);
@@ -62,8 +71,8 @@ export function evaluateSteps(
     if (writtenBytes > maxWrittenBytes || resultBytes > maxResultBytes) return { is: 'too-large' };
   }
   if (failures.length > 0) return { is: 'failed', failures };
-  for (const [key, record] of batch ?? []) writes.push({ key, record });
-  return growth > 0 && !mayGrow ? { is: 'full' } : { is: 'evaluated', writes, results, generation };
+  if (batch !== undefined) for (const [key, record] of batch) writes.push({ key, record });
+  return growth > 0 && !mayGrow ? { is: 'full' } : { is: 'evaluated', writes, found, results, generation };
 }
 
 function evaluate(

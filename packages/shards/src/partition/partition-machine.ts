@@ -163,7 +163,7 @@ export class PartitionMachine implements StateMachine {
     const evaluation = this.admit(work, false) ?? evaluateSteps(this.state, this.kind, work, stamp);
     if (evaluation.is !== 'evaluated') return evaluation;
     this.state.generation = evaluation.generation;
-    this.state.write(evaluation.writes);
+    this.state.write(evaluation.writes, evaluation.found);
     return { is: 'done', results: evaluation.results };
   }
 

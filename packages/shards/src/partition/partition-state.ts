@@ -135,8 +135,12 @@ export class PartitionState {
   }
 
   put(key: Key, record: StoredRecord): void {
+    this.replace(key, this.records.get(key), record);
+  }
+
+  private replace(key: Key, old: StoredRecord | undefined, record: StoredRecord): void {
     invariant(record.version <= this.lastVersion, 'the next version must be above that of every record');
-    this.discard(key, this.records.get(key));
+    this.discard(key, old);
     this.bytes += sizeOf(key, record.bytes);
     if (this.records.set(key, record)) this.keyBytes += key.length;
   }
@@ -151,19 +155,21 @@ export class PartitionState {
     }
   }
 
-  /** Applies the writes of a transaction, which all get one version. */
-  write(writes: readonly Write[]): void {
+  /** Applies the writes of a transaction, which all get one version. `found` spares looking up their current records again. */
+  write(writes: readonly Write[], found?: readonly (StoredRecord | undefined)[]): void {
     const version = this.lastVersion + 1;
-    for (const { key, record } of writes) {
+    for (let i = 0; i < writes.length; i++) {
+      const { key, record } = writes[i] as Write;
       if (record === undefined) continue;
       invariant(covers(this, key, false), 'a partition must write only keys that it owns');
       invariant(!this.locks.has(key), 'a locked key must not be written');
       this.lastVersion = version;
+      const old = found?.length === writes.length ? found[i] : this.records.get(key);
       if (record === null) {
-        this.discard(key, this.records.get(key));
+        this.discard(key, old);
         if (this.records.delete(key)) this.keyBytes -= key.length;
         this.lastDeletion = version;
-      } else this.put(key, { version, bytes: record });
+      } else this.replace(key, old, { version, bytes: record });
     }
   }
 
@@ -187,6 +193,6 @@ export class PartitionState {
   private discard(key: Key, record: StoredRecord | undefined): void {
     if (record === undefined) return;
     this.bytes -= sizeOf(key, record.bytes);
-    for (const listener of this.discardListeners) listener(key, record);
+    if (this.discardListeners.size > 0) for (const listener of this.discardListeners) listener(key, record);
   }
 }

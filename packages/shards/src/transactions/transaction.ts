@@ -84,7 +84,7 @@ export class Transaction {
   start(): void {
     const { context, until, isBatch } = this;
     if (this.park()) return undefined;
-    const parts = context.ranges.divide(this.steps, this.order);
+    const parts = this.divide();
     if (parts === undefined) return this.done(finalError('shut'));
     const participants = parts.map(({ group, items }) => ({ group, steps: items, mayGrow: this.mayGrow(group), isBatch }));
     const waitUntil = this.conflicts < optimisticAttempts ? undefined : { ...this.retryUntil, watchPause: this.watchPause };
@@ -98,6 +98,15 @@ export class Transaction {
       done: (answers) => (answers.every(isYes) ? this.succeed(parts, answers) : this.fail(parts, answers)),
       finished: this.track(),
     }).start();
+  }
+
+  /** Most calls have one step, which needs no sorting into parts. */
+  private divide(): Part<SpaceStep>[] | undefined {
+    const { context, steps, order } = this;
+    if (steps.length !== 1) return context.ranges.divide(steps, order);
+    const step = steps[0] as SpaceStep;
+    const group = context.ranges.find(step.space, step.key);
+    return group === undefined ? undefined : [{ group, items: [step], positions: [0] }];
   }
 
   private park(): boolean {
@@ -131,10 +140,11 @@ export class Transaction {
   }
 
   private succeed(parts: readonly Part<SpaceStep>[], answers: readonly { readonly results: readonly StepResult[] }[]): void {
+    if (this.steps.length === 1) return this.done(undefined, { results: at(answers, 0).results });
     const results: StepResult[] = [];
     for (const [i, { positions }] of parts.entries())
       for (const [k, position] of positions.entries()) results[position] = at(at(answers, i).results, k);
-    this.done(undefined, { results });
+    return this.done(undefined, { results });
   }
 
   private fail(parts: readonly Part<SpaceStep>[], answers: readonly (Answer | undefined)[]): void {

@@ -67,11 +67,23 @@ export interface EncodedBatch {
 
 /** Returns an upper bound of the bytes that a journal batch adds to a physical batch. */
 export function sizeOf(batch: JournalBatch): number {
+  return recordBytes(batch) + payloadOf(batch);
+}
+
+// The loops on the path of every write count indexes, because V8 allocates iterators until it has optimised a function.
+
+function recordBytes(batch: JournalBatch): number {
   let bytes = batch.truncateFrom === undefined ? 0 : truncateBytes;
   if (batch.hardState !== undefined) bytes += blobBytes(batch.hardState);
   if (batch.snapshotMark !== undefined) bytes += blobBytes(encodeMeta(batch.snapshotMark));
   if (batch.met !== undefined) bytes += metBytes * batch.met.length;
-  for (const run of batch.entries) bytes += entriesBytes(run.count) + payloadBytes(run);
+  for (let i = 0; i < batch.entries.length; i++) bytes += entriesBytes((batch.entries[i] as EntryBatch).count);
+  return bytes;
+}
+
+function payloadOf({ entries }: JournalBatch): number {
+  let bytes = 0;
+  for (let i = 0; i < entries.length; i++) bytes += payloadBytes(entries[i] as EntryBatch);
   return bytes;
 }
 
@@ -148,13 +160,13 @@ export function measureMeta(content: BatchContent): number {
   if (restate?.hardState !== undefined) bytes += blobBytes(restate.hardState);
   if (restate?.mark !== undefined) bytes += blobBytes(restate.mark);
   if (restate !== undefined) bytes += metBytes * restate.met.length;
-  for (const batch of content.batches) bytes += sizeOf(batch) - measurePayload([batch]);
+  for (let i = 0; i < content.batches.length; i++) bytes += recordBytes(content.batches[i] as JournalBatch);
   return bytes;
 }
 
 export function measurePayload(batches: readonly JournalBatch[]): number {
   let bytes = 0;
-  for (const batch of batches) for (const run of batch.entries) bytes += payloadBytes(run);
+  for (let i = 0; i < batches.length; i++) bytes += payloadOf(batches[i] as JournalBatch);
   return bytes;
 }
 
@@ -170,31 +182,23 @@ export function writeMeta(view: DataView, content: BatchContent, offsets: Record
   let at = offsets.recordsAt;
   writeState(view, at, content.state);
   at += stateBytes;
-  const blob = (type: 2 | 3, detail: number, bytes: Uint8Array | undefined): void => {
-    if (bytes === undefined) return;
-    writeBlob(view, at, { type, detail, bytes });
-    at += blobBytes(bytes);
-  };
-  const met = (peers: readonly IncarnationProgress[] = []): void => {
-    for (const progress of peers) {
-      writeMet(view, at, progress);
-      at += metBytes;
-    }
-  };
-  blob(recordTypes.hardState, 1, content.restate?.hardState);
-  blob(recordTypes.mark, 1, content.restate?.mark);
-  met(content.restate?.met);
+  const { restate, batches } = content;
+  at = putBlob(view, at, recordTypes.hardState, 1, restate?.hardState);
+  at = putBlob(view, at, recordTypes.mark, 1, restate?.mark);
+  at = putMet(view, at, restate?.met);
   let payload = 0;
   let lastIndex = 0;
-  for (const batch of content.batches) {
-    if (batch.snapshotMark !== undefined) blob(recordTypes.mark, 0, encodeMeta(batch.snapshotMark));
+  for (let b = 0; b < batches.length; b++) {
+    const batch = batches[b] as JournalBatch;
+    if (batch.snapshotMark !== undefined) at = putBlob(view, at, recordTypes.mark, 0, encodeMeta(batch.snapshotMark));
     if (batch.truncateFrom !== undefined) {
       writeTruncate(view, at, batch.truncateFrom);
       at += truncateBytes;
     }
-    blob(recordTypes.hardState, 0, batch.hardState);
-    met(batch.met);
-    for (const run of batch.entries) {
+    at = putBlob(view, at, recordTypes.hardState, 0, batch.hardState);
+    at = putMet(view, at, batch.met);
+    for (let i = 0; i < batch.entries.length; i++) {
+      const run = batch.entries[i] as EntryBatch;
       offsets.heads.push(at);
       offsets.payloads.push(offsets.payloadAt + payload);
       writeEntries(view, at, run, payload);
@@ -207,10 +211,25 @@ export function writeMeta(view: DataView, content: BatchContent, offsets: Record
   return lastIndex;
 }
 
+function putBlob(view: DataView, at: number, type: 2 | 3, detail: number, bytes: Uint8Array | undefined): number {
+  if (bytes === undefined) return at;
+  writeBlob(view, at, { type, detail, bytes });
+  return at + blobBytes(bytes);
+}
+
+function putMet(view: DataView, at: number, peers: readonly IncarnationProgress[] | undefined): number {
+  if (peers === undefined) return at;
+  for (let i = 0; i < peers.length; i++) writeMet(view, at + i * metBytes, peers[i] as IncarnationProgress);
+  return at + peers.length * metBytes;
+}
+
 /** Copies all payloads to the offset `from`, and returns the offset after them. */
 export function copyPayloads(target: Uint8Array, from: number, batches: readonly JournalBatch[]): number {
   let at = from;
-  for (const batch of batches) for (const run of batch.entries) at = copyRun(target, at, run);
+  for (let b = 0; b < batches.length; b++) {
+    const { entries } = batches[b] as JournalBatch;
+    for (let i = 0; i < entries.length; i++) at = copyRun(target, at, entries[i] as EntryBatch);
+  }
   return at;
 }
 
