@@ -13,6 +13,7 @@ export type { MemberOptions, StateDefinition, StateMemberOptions } from './embed
 export { defineState } from '@quorate/member';
 export type { Leadership, LoggedEvent, Output, StopSignalOptions } from '@quorate/member';
 export type { MemberContact, PeerStatus, SnapshotInfo } from '@quorate/member';
+export { tuneHeap } from './embed/tune-heap.ts';
 export { connect } from './embed/connect.ts';
 export type { ConnectOptions } from './embed/connect.ts';
 export type { StateClient } from '@quorate/member';

@@ -20,10 +20,11 @@ const garbageShare = 1 / 8;
 /**
  * Lets the heap accumulate more garbage while the process is starting or busy. V8 counts buffers as heap growth and lets a small
  * heap grow by only 8 MiB, so a member would otherwise pause for a full collection after every 8 MiB of frames and records. The
- * setting affects the whole process, so embedded members do not use it. Returns a function that ends the tuning.
+ * setting affects the whole process, so a program with an embedded member must ask for it, with `tuneHeap`. Returns a function that
+ * ends the tuning.
  */
 export function tuneHeapHeadroom(
-  startedReplica: () => Pick<Replica, 'status'> | undefined,
+  startedReplica: (() => Pick<Replica, 'status'> | undefined) | undefined,
   engine: { heapBytes(): number; activeMs(): number; setFlag(flag: string): void } = {
     heapBytes: () => getHeapStatistics().used_heap_size,
     activeMs: () => performance.eventLoopUtilization().active,
@@ -33,9 +34,10 @@ export function tuneHeapHeadroom(
 ): () => void {
   let before = { activeMs: 0, percent: 0 };
   const check = (): void => {
-    const status = startedReplica()?.status();
+    const status = startedReplica?.()?.status();
     const activeMs = engine.activeMs();
-    const isBusy = status === undefined || activeMs - before.activeMs >= busyMs;
+    const isStarting = startedReplica !== undefined && status === undefined;
+    const isBusy = isStarting || activeMs - before.activeMs >= busyMs;
     const bytes = status !== undefined && status.config.learners.length > 0 ? headroomBytes.copy : headroomBytes.commands;
     const onePercent = engine.heapBytes() / 100;
     const affordable = Math.round((garbageShare * memoryBytes) / onePercent);
@@ -47,5 +49,9 @@ export function tuneHeapHeadroom(
   };
   check();
   const timer = setInterval(check, checkEveryMs).unref();
-  return () => clearInterval(timer);
+  return () => {
+    clearInterval(timer);
+    if (before.percent !== 0) engine.setFlag('--heap-growing-percent=0');
+    before.percent = 0;
+  };
 }

@@ -61,6 +61,24 @@ test('a heap that grows large during the start is left to V8 again', () => {
   expect(given).toEqual(flags(800, 400, 300, 0));
 });
 
+test("a program's heap is left alone until the program is busy, and again once it ends the tuning", () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const given: string[] = [];
+  let activeMs = 0;
+  const end = tuneHeapHeadroom(
+    undefined,
+    { heapBytes: () => 16 * mib, activeMs: () => activeMs, setFlag: (flag) => void given.push(flag) },
+    4096 * mib,
+  );
+  vi.advanceTimersByTime(2000);
+  expect(given).toEqual([]);
+  activeMs += 400;
+  vi.advanceTimersByTime(500);
+  end();
+  expect([given, vi.getTimerCount()]).toEqual([flags(400, 0), 0]);
+});
+
 test('this version of Node takes those flags while it runs', () => {
   const script = `for (const flag of ${JSON.stringify(flagsOf([4], 16 * mib))}) require('node:v8').setFlagsFromString(flag)`;
   expect(spawnSync(process.execPath, ['-e', script], { encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' });
