@@ -582,6 +582,9 @@ importers:
       '@quorate/health':
         specifier: workspace:^
         version: link:../health
+      '@quorate/host':
+        specifier: workspace:^
+        version: link:../../packages/host
       '@quorate/interface':
         specifier: workspace:^
         version: link:../../packages/interface

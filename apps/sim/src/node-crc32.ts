@@ -1,5 +1,5 @@
-import { crc32 } from 'node:zlib';
 import type { Crc32 } from '@quorate/interface';
+import { nodeHost } from '@quorate/host/node';
 
-/** Node's native CRC-32. It returns the same values as the portable one, and is much faster. */
-export const nodeCrc32: Crc32 = (bytes, seed) => crc32(bytes, seed);
+/** The native CRC-32 that members use on Node. It returns the same values as the portable one, and is much faster. */
+export const nodeCrc32: Crc32 = nodeHost().crc32;
