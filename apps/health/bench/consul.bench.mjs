@@ -1,12 +1,17 @@
 // Three members of quorate-health against three Consul servers, on this machine's disk and in interleaved rounds: key writes with 64 in
 // flight, and the pause of writes when the leader is killed.
-// Usage: node apps/health/bench/consul.bench.mjs PATH-OF-CONSUL [PROTOCOL] [--rounds 5] [--seconds 3]
+// Usage: node apps/health/bench/consul.bench.mjs PATH-OF-CONSUL [PROTOCOL] [--rounds 5] [--seconds 3] [--warm-up 100000]
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startHealthCluster } from '@quorate/processes';
 import { compare, createCluster, main, readFlags, until } from '../../../tests/support/processes/bench/harness.mjs';
-import { keepSending, measureLoad } from '../../../tests/support/processes/bench/http-load.mjs';
+import { keepSending, measureLoad, warmUp } from '../../../tests/support/processes/bench/http-load.mjs';
 
-const { positionals, rounds, seconds } = readFlags({ rounds: 5, seconds: 3 }, { allowPositionals: true });
+const {
+  positionals,
+  rounds,
+  seconds,
+  'warm-up': warmUpCount,
+} = readFlags({ rounds: 5, seconds: 3, 'warm-up': 100_000 }, { allowPositionals: true });
 const [program, protocol = 'raft'] = positionals;
 if (program === undefined) throw new Error('Pass the path of the consul program.');
 let writes = 0;
@@ -65,6 +70,8 @@ async function measurePause(cluster) {
 await main(async (own) => {
   const clusters = { 'quorate-health': await own(() => startHealthCluster({ protocol })), Consul: await startConsul(own) };
   for (const cluster of Object.values(clusters)) await untilReady(cluster);
-  await compare('writes of 256 bytes', clusters, measureWrites, { rounds, warmUpRounds: 1 });
+  await compare('writes of 256 bytes, cold', clusters, measureWrites);
+  for (const cluster of Object.values(clusters)) await warmUp(warmUpCount, seconds, () => measureWrites(cluster));
+  await compare('writes of 256 bytes', clusters, measureWrites, { rounds });
   await compare('SIGKILL of the leader', clusters, measurePause, { rounds });
 });

@@ -1,6 +1,6 @@
 // Three nodes of quorate-table, which sync every write, against one dynalite with files, which syncs none. Both use this machine's disk,
 // in interleaved rounds with 64 calls in flight.
-// Usage: node apps/table/bench/dynalite.bench.mjs PATH-OF-DYNALITE/cli.js [PROTOCOL] [--rounds 5] [--seconds 3]
+// Usage: node apps/table/bench/dynalite.bench.mjs PATH-OF-DYNALITE/cli.js [PROTOCOL] [--rounds 5] [--seconds 3] [--warm-up 100000]
 // `npm run test:interop -- --clients dynalite --install-only` installs it at .cache/interop/dynalite-abi*/node_modules/dynalite/cli.js.
 import {
   createCluster,
@@ -10,9 +10,14 @@ import {
   report,
   serviceProgram,
 } from '../../../tests/support/processes/bench/harness.mjs';
-import { measureLoad } from '../../../tests/support/processes/bench/http-load.mjs';
+import { measureLoad, warmUp } from '../../../tests/support/processes/bench/http-load.mjs';
 
-const { positionals, rounds, seconds } = readFlags({ rounds: 5, seconds: 3 }, { allowPositionals: true });
+const {
+  positionals,
+  rounds,
+  seconds,
+  'warm-up': warmUpCount,
+} = readFlags({ rounds: 5, seconds: 3, 'warm-up': 100_000 }, { allowPositionals: true });
 const [program, protocol = 'raft'] = positionals;
 if (program === undefined) throw new Error("Pass the path of dynalite's cli.js.");
 const keysPerConnection = 16;
@@ -93,8 +98,12 @@ await main(async (own) => {
   const series = {};
   for (const [title, workload] of Object.entries(workloads))
     for (const name of namesOf(title)) series[`${name} ${title}`] = { members: clusters[name].members, workload };
-  // The nodes take tens of thousands of calls to reach their speed.
-  const samples = await measureRounds(series, measure, { rounds, warmUpRounds: 3 });
+  const puts = { Quorate: series['Quorate PutItem'], dynalite: series['dynalite PutItem'] };
+  report('PutItem, cold', await measureRounds(puts, measure));
+  // The other calls share most of their code with `PutItem`, so they get a fifth of its warm-up.
+  for (const one of Object.values(series))
+    await warmUp(one.workload === workloads.PutItem ? warmUpCount : warmUpCount / 5, seconds, () => measure(one));
+  const samples = await measureRounds(series, measure, { rounds });
   for (const title of Object.keys(workloads))
     report(title, Object.fromEntries(namesOf(title).map((name) => [name, samples[`${name} ${title}`]])));
   report("Quorate's PutItem", { indexed: samples['Quorate PutItem that changes one index'], plain: samples['Quorate PutItem'] });

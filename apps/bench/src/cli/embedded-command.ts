@@ -24,7 +24,8 @@ export function embeddedCommand(
     rounds: number('rounds'),
     starts: number('starts'),
     sliceMs: number('slice-ms'),
-    warmUpMs: (settings.quick ? 1 : 4) * number('slice-ms'),
+    warmUpMs: 60_000,
+    warmUpCommands: settings.quick ? 500 : 10_000,
   };
   return runCommand(
     {

@@ -17,6 +17,13 @@ export function embeddedDocument(result: BenchResult, comparison: EmbeddedCompar
       caption: 'CPU time per command, of all three processes: a ratio below 1 favors Quorate',
     }),
   ];
+  if (comparison.cold !== undefined) {
+    const cold = { ...comparison, samples: comparison.cold };
+    tables.push(
+      table(result, cold, { figure: 'rate', caption: 'Cold: commands per second in the first fifth of the warm-up' }),
+      table(result, cold, { figure: 'cpu', caption: 'Cold: CPU time per command' }),
+    );
+  }
   const note = prose(
     'Figures are medians of the rounds, and the ratio is the typical one of a round. With too few rounds for an interval, the parentheses show their range.',
   );
@@ -87,7 +94,11 @@ function caveatsSection(result: BenchResult, comparison: EmbeddedComparison): Se
 }
 
 function methodSection({ machine, commandLine, version, startedAt }: BenchResult, comparison: EmbeddedComparison): Section {
-  const { libraries, commandBytes, snapshotEntries, rounds, starts, sliceMs, warmUpMs } = comparison;
+  const { libraries, commandBytes, snapshotEntries, rounds, starts, sliceMs, warmUpMs, warmUpCommands: count } = comparison;
+  const warmUp =
+    count === undefined
+      ? `is first loaded for ${exactMs(warmUpMs)} at each depth`
+      : `first gets ${whole(count)} commands if one is in flight, and ${whole(10 * count)} at each other depth`;
   const configurations = libraries.map((library) => prose(`${library.name} (${library.version}): ${library.configuration}`));
   const items = [
     {
@@ -100,7 +111,7 @@ function methodSection({ machine, commandLine, version, startedAt }: BenchResult
     },
     {
       name: 'rounds',
-      value: `${counted(rounds, 'round')} over ${counted(starts, 'start')}, each with ${exactMs(sliceMs)} for every library and depth, libraries in random order. A new cluster is first loaded for ${exactMs(warmUpMs)} at each depth.`,
+      value: `${counted(rounds, 'round')} over ${counted(starts, 'start')}, each with ${exactMs(sliceMs)} for every library and depth, libraries in random order. A new cluster ${warmUp}.`,
     },
     {
       name: 'after each load',

@@ -18,7 +18,7 @@ let directory = '';
 beforeEach(() => (directory = mkdtempSync(join(tmpdir(), 'quorate-bench-test-'))));
 afterEach(() => rmSync(directory, { recursive: true }));
 
-const plan = { depths: [1, 1024], rounds: 1, starts: 1, sliceMs: 100, warmUpMs: 100 };
+const plan = { depths: [1, 1024], rounds: 1, starts: 1, sliceMs: 100, warmUpMs: 30_000, warmUpCommands: 100 };
 
 function faulty(id: string): Library {
   const program = fileURLToPath(new URL('../fixtures/faulty-library.mjs', import.meta.url));
@@ -38,6 +38,8 @@ it('measures embedded members at each depth, and reports ratios and configuratio
     expect(report).toMatch(new RegExp(String.raw`\| ${depth} +\| Other +\|[^|]+/s \|[^|]+/s \| +\d+\.\d\d \|`, 'u'));
     expect(report).toMatch(new RegExp(String.raw`\| ${depth} +\| Other +\|[^|]+[mµ]s \|[^|]+[mµ]s \| +\d+\.\d\d \|`, 'u'));
   }
+  expect(run.embedded?.cold).toMatchObject([{ inFlight: 1, slices: { Quorate: { operations: 20 }, Other: { operations: 20 } } }]);
+  expect(report).toMatch(/Cold: CPU time.*\| 1 +\| Other/su);
   expect(report).toMatch(/openMember with raft.*openMember with zab/su);
 });
 

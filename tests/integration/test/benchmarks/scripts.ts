@@ -15,13 +15,14 @@ export interface TinyRun {
 /** Every benchmark script that the manual or a README names. etcd, etcdctl, Redis and Chromium are those of `.ci/install`. */
 export const scripts: Readonly<Record<string, TinyRun>> = {
   'apps/examples/bench/sqlite-state.bench.mjs': { args: '--seconds 0.2 --rows 2000' },
-  'apps/health/bench/consul.bench.mjs': { rival: software.consul, args: '--rounds 1 --seconds 0.2' },
+  'apps/health/bench/consul.bench.mjs': { rival: software.consul, args: '--rounds 1 --seconds 0.2 --warm-up 100' },
   'apps/health/bench/redis-failover.bench.mjs': { args: '--trials 1 --systems sentinel,raft --faults kill,requested' },
   'apps/kv/bench/capacity.bench.mjs': { nodeFlags: ['--expose-gc'], args: '--keys 2000' },
   'apps/kv/bench/memory.bench.mjs': { args: '--memory-mib 256 --input large-values' },
+  'apps/sim/bench/events.bench.mjs': { args: '--seeds 1 --seconds 2 --baseline .' },
   'apps/table/bench/dynalite.bench.mjs': {
     rival: async () => join(await software.dynalite(), 'node_modules/dynalite/cli.js'),
-    args: '--rounds 1 --seconds 0.05',
+    args: '--rounds 1 --seconds 0.05 --warm-up 100',
   },
   'apps/table/bench/engine.bench.mjs': {
     node: software.nodeForRocksdb,
@@ -40,5 +41,6 @@ export const scripts: Readonly<Record<string, TinyRun>> = {
   [`${services}/replacement.bench.mjs`]: { args: '--mebibytes 1 --protocols raft --seconds 0.2' },
   [`${services}/stale-reads.bench.mjs`]: { args: '--protocols raft --tries 10' },
   [`${services}/transports.bench.mjs`]: { args: '--pairs 1 --seconds 0.1' },
+  [`${services}/write-path.bench.mjs`]: { args: '--rounds 1 --scale 0.005 --heap tuned' },
   [`${services}/zookeeper.bench.mjs`]: { args: '--rounds 1 --warm-up 0.2 --pipelined 100 --sessions 10' },
 };

@@ -38,3 +38,8 @@ export async function measureLoad(cluster, { targets, seconds, requestsOf }) {
   if (count.done === 0) throw new Error(`all ${count.failed} requests have failed`);
   return { 'per second': count.done / cost.seconds, 'CPU µs each': cost.cpuUs / count.done, failed: count.failed };
 }
+
+/** Repeats a load until it has completed `count` requests. `measure` resolves with the figures of `measureLoad` for `seconds`. */
+export async function warmUp(count, seconds, measure) {
+  for (let done = 0; done < count;) done += seconds * (await measure())['per second'];
+}

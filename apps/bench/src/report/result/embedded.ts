@@ -8,8 +8,12 @@ export interface EmbeddedComparison {
   readonly rounds: number;
   readonly starts: number;
   readonly sliceMs: number;
-  /** How long each new cluster is loaded at each depth before it is measured. */
+  /** How long a load of the warm-up may take. Without `warmUpCommands`, how long it took. */
   readonly warmUpMs: number;
+  /** The commands that each new cluster gets with one in flight before it is measured. At other depths it gets ten times as many. */
+  readonly warmUpCommands?: number;
+  /** For each start, the first fifth of the warm-up at the first depth. */
+  readonly cold?: EmbeddedComparison['samples'];
   readonly commandBytes: number;
   readonly snapshotEntries: number;
   /** Quorate first. */

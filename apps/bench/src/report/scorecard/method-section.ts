@@ -15,7 +15,7 @@ const loads: Readonly<Record<string, string>> = {
     'Native puts over 2 000 keys, on three Quorate clusters: one with TCP between the members, a second one with TCP as the control, and one with ZeroMQ.',
   http2: 'gRPC puts over 2 000 keys, on two Quorate clusters, one of them with --http2-server node.',
   zookeeper:
-    '64 sessions with 10 requests in flight each, on znodes of 100 bytes; writes go to all members. ZooKeeper has a heap of 1 000 MB and warms up with 30 s of writes; a longer warm-up may raise its rates.',
+    '64 sessions with 10 requests in flight each, on znodes of 100 bytes; writes go to all members. ZooKeeper has a heap of 1 000 MB; a longer warm-up may raise its rates.',
 };
 
 const checkPerf =
@@ -25,7 +25,7 @@ const checkPerf =
 export function methodSection({ parts, rounds, starts = 1, sliceMs }: Scorecard): Section {
   const sentences = [
     `A side is one cluster under one load, and a stage is a set of sides that take turns. The clusters of a stage are started and warmed up ${counted(starts, 'time')}, spread over the run. In each of ${counted(rounds, 'round')}, every side gets one slice of load, in random order, while the other clusters idle.`,
-    'Quorate and ZooKeeper warm up for up to 50 s, because their code is JIT-compiled. etcd gets a few seconds. Quorate’s store is filled one to three times, so that each start begins at a different point between two snapshots.',
+    'Every product warms up with the same number of operations: 10 000 single puts, 150 000 other puts or gets, 3 million watch events, or a million ZooKeeper requests. Quorate’s store is filled one to three times, so that each start begins at a different point between two snapshots.',
     'After a slice the bench waits until the cluster is idle. The CPU time of this late work, such as snapshots and garbage collection, is divided among the slices that wrote to the cluster, in proportion to their operations. It also lengthens them by that time divided by the number of cores. Later writeback by the kernel is not counted.',
     'Members have default flags, and stores a quota of 8 GiB. A store is compacted between slices once its history has as many versions as it has keys. That counts as late work; etcd rarely writes so much in one start.',
     'The ratio of a start is the Hodges–Lehmann estimate over all its rounds. The ratio of a row is the geometric mean of its starts. The interval is Student’s t over the starts, but at least as wide as the signed-rank interval over all rounds. With fewer than three starts, ratio and interval come from all rounds together.',

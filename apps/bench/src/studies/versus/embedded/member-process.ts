@@ -39,16 +39,17 @@ const member = await openMember({
   stateMachine,
 });
 
-async function load({ inFlight, ms }: MemberRequest): Promise<LoadReply> {
-  const run = { isOver: false, done: 0, failed: 0 };
+async function load({ inFlight, ms, count = Infinity }: MemberRequest): Promise<LoadReply> {
+  const run = { left: count, done: 0, failed: 0 };
   const began = performance.now();
-  setTimeout(() => (run.isOver = true), ms);
+  const timer = setTimeout(() => (run.left = 0), ms);
   await Promise.all(Array.from({ length: inFlight }, () => call(run)));
+  clearTimeout(timer);
   return { done: run.done, failed: run.failed, seconds: (performance.now() - began) / 1000 };
 }
 
-async function call(run: { readonly isOver: boolean; done: number; failed: number }): Promise<void> {
-  while (!run.isOver) {
+async function call(run: { left: number; done: number; failed: number }): Promise<void> {
+  while (run.left-- > 0) {
     try {
       await member.execute(command);
       run.done += 1;

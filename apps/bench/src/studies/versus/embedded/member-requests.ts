@@ -13,10 +13,12 @@ export interface MemberSettings {
   readonly snapshotEntries: number;
 }
 
-/** Asks a member to keep `inFlight` commands in flight for `ms`. With `inFlight: 0`, it asks for the member's status. */
+/** Asks a member to keep `inFlight` commands in flight for `ms`, or until it has sent `count`. With `inFlight: 0`, it asks for the member's status. */
 export interface MemberRequest {
   readonly inFlight: number;
   readonly ms: number;
+  /** Default: no limit. */
+  readonly count?: number;
 }
 
 /** The reply to a request for the status. */

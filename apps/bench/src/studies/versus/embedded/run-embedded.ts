@@ -13,20 +13,27 @@ import type { Library } from './libraries.ts';
 
 /** The options of `versus --embedded`. */
 export interface EmbeddedOptions extends Pick<EmbeddedComparison, 'depths' | 'rounds' | 'starts' | 'sliceMs' | 'warmUpMs'> {
+  readonly warmUpCommands: number;
   /** Resamples the libraries to compare, Quorate first. */
   readonly libraries: () => Promise<readonly Library[]>;
 }
+
+type Result = Required<EmbeddedComparison>;
+
+/** A guess at the rate of commands with one in flight, for the progress bar. */
+const commandsPerSecond = 1000;
 
 /** Measures the libraries in alternation. A failure ends the comparison; the rounds before it are still reported. */
 export async function runEmbedded(run: BenchRun, { libraries: build, ...asked }: EmbeddedOptions): Promise<void> {
   const { progress } = run;
   const starts = Math.min(asked.starts, asked.rounds);
-  const result: EmbeddedComparison = {
+  const result: Result = {
     ...asked,
     starts,
     commandBytes,
     snapshotEntries,
     libraries: [],
+    cold: [],
     samples: [],
     disturbances: [],
   };
@@ -34,7 +41,7 @@ export async function runEmbedded(run: BenchRun, { libraries: build, ...asked }:
   try {
     const libraries = await build();
     const slices = libraries.length * asked.depths.length;
-    progress.expect(starts, 3 + (slices * asked.warmUpMs) / 1000);
+    progress.expect(starts, 3 + (2 * libraries.length * asked.warmUpCommands) / commandsPerSecond);
     progress.expect(asked.rounds, slices * (asked.sliceMs / 1000 + 0.2));
     const sides = libraries.map((library) => sideOf(library, run.directory, result));
     await runRounds(sides, {
@@ -54,7 +61,7 @@ export async function runEmbedded(run: BenchRun, { libraries: build, ...asked }:
   }
 }
 
-function sideOf(library: Library, directory: string, result: EmbeddedComparison): Side<Slice> {
+function sideOf(library: Library, directory: string, result: Result): Side<Slice> {
   const { name, configuration } = library;
   return {
     name,
@@ -63,8 +70,14 @@ function sideOf(library: Library, directory: string, result: EmbeddedComparison)
       const version = await cluster.version();
       if (start === 0) result.libraries.push({ name, version, configuration });
       return {
+        // All libraries get the same number of commands, because compilers optimize code by how often it has run.
         async warmUp() {
-          for (const inFlight of result.depths) await cluster.measure({ inFlight, ms: result.warmUpMs });
+          for (const [position, inFlight] of result.depths.entries()) {
+            const fifth = Math.ceil((result.warmUpCommands * (inFlight === 1 ? 1 : 10)) / 5);
+            const first = await cluster.measure({ inFlight, ms: result.warmUpMs, count: fifth });
+            if (position === 0) (result.cold[start] ??= { inFlight, slices: {} }).slices[name] = { start, ...first };
+            await cluster.measure({ inFlight, ms: result.warmUpMs, count: 4 * fifth });
+          }
         },
         measure: async ({ pass }) => ({
           start,

@@ -31,7 +31,7 @@ export async function runScorecard(run: BenchRun, { checkPerfRounds, software, .
   const stages = stagesOf(card.parts);
   const hasCheckPerf = card.parts.includes('check-perf');
   for (const { sides, isSimultaneous } of stages) {
-    const warmUpSeconds = sides.reduce((sum, side) => sum + side.warmUpSeconds, 12);
+    const warmUpSeconds = 12 + 15 * sides.length;
     const sliceSeconds = sides.map(({ sliceFactor }) => (card.sliceMs * sliceFactor) / 1000 + 0.3);
     progress.expect(starts, warmUpSeconds);
     progress.expect(card.rounds, isSimultaneous === true ? Math.max(...sliceSeconds) : sliceSeconds.reduce((a, b) => a + b));

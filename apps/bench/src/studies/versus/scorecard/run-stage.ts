@@ -11,7 +11,7 @@ import type { SliceSizes } from '../../../measure/slices/slice-plan.ts';
 import type { Random } from '../../../measure/statistics/random.ts';
 import type { RunningCluster } from '../../../systems/cluster/running-cluster.ts';
 import { cpuClock } from './cpu-clock.ts';
-import { floorSide } from './stages.ts';
+import { floorSide, warmUpOperations } from './stages.ts';
 import type { ClusterName, Side, Stage } from './stages.ts';
 import { startProduct } from './start-product.ts';
 import type { ProductOptions } from './start-product.ts';
@@ -29,6 +29,8 @@ export interface StageContext extends ProductOptions {
 
 /** Quorate's store writes a snapshot after about three times as many puts as it has keys. */
 const passesPerSnapshot = 3;
+const warmUpSliceMs = 2000;
+const maxWarmUpSlices = 60;
 
 interface Cluster {
   readonly name: ClusterName;
@@ -130,9 +132,12 @@ async function openSide(stage: Stage, runner: Runner, position: number, context:
   return {
     async warmUp() {
       // Warm up in several slices, so that the store can be compacted between them.
-      const warmUpSlices = settings.quick ? 1 : Math.ceil(side.warmUpSeconds / 2);
-      const durationMs = settings.quick ? 600 : (side.warmUpSeconds * 1000) / warmUpSlices;
-      for (let slice = 0; slice < warmUpSlices; slice++) await runSlice(stage, runner, durationMs, context);
+      if (settings.quick) return void (await runSlice(stage, runner, 600, context));
+      let left = warmUpOperations(side.load);
+      for (let slice = 0; left > 0 && slice < maxWarmUpSlices; slice++)
+        left -= (await runSlice(stage, runner, warmUpSliceMs, context)).operations;
+      if (left > 0) warn(context, `${stage.name}: ${side.name} was too slow to complete its warm-up`);
+      return undefined;
     },
     measure: () => runSlice(stage, runner, context.card.sliceMs * side.sliceFactor, context),
     pids: () => [...running.pids(), generator.pid],

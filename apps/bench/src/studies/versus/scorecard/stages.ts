@@ -10,8 +10,6 @@ export interface Side {
   readonly load: LoadShape;
   /** The length of its slices, as a multiple of `--slice-ms`. */
   readonly sliceFactor: number;
-  /** The duration of the warm-up under this load, before the first round. */
-  readonly warmUpSeconds: number;
 }
 
 /** A set of sides that are measured in alternation. Their clusters are created anew for each start of the stage. */
@@ -34,45 +32,48 @@ const puts = (inFlight: number, connections: number): LoadShape => ({ kind: 'put
 const gets = (connections: number): LoadShape => ({ kind: 'get', inFlight: 256, connections, at: 'leader' });
 const native = 0;
 
-function side(
-  name: string,
-  cluster: ClusterName,
-  load: LoadShape,
-  [sliceFactor, warmUpSeconds]: readonly [number, number],
-): Side {
-  return { name, cluster, load, sliceFactor, warmUpSeconds };
+function side(name: string, cluster: ClusterName, load: LoadShape, sliceFactor: number): Side {
+  return { name, cluster, load, sliceFactor };
 }
 
 /**
- * All stages. The two numbers of a side are its slice factor and its warm-up in seconds. etcd needs little warm-up. Node
- * optimizes code that runs once per turn only after thousands of turns, and three JVMs on few cores take as long.
+ * Returns how many operations a side gets before the first round, which is the same for every product. V8 and the JVM optimize code by
+ * how often it has run, and most code runs once per batch, so a load with large batches needs more operations.
  */
+export function warmUpOperations(load: LoadShape): number {
+  // Renewals come at a fixed rate.
+  if (load.kind === 'keep-alive') return 1;
+  if (load.kind === 'put' || load.kind === 'get') return load.inFlight === 1 ? 10_000 : 150_000;
+  return load.kind === 'watch' ? 3_000_000 : 1_000_000;
+}
+
+/** All stages. The number of a side is its slice factor. */
 export const stages: readonly Stage[] = [
   {
     name: 'store',
     keyShare: 1,
     sides: [
-      side('Quorate, native', 'quorate', puts(64, native), [1, 18]),
-      side('Quorate, gRPC', 'quorate', puts(64, 1), [1, 10]),
-      side('Quorate, native, 1024 in flight', 'quorate', puts(1024, native), [1, 1]),
-      side('Quorate, native, one put', 'quorate', puts(1, native), [0.5, 10]),
-      side('Quorate, gRPC, one put', 'quorate', puts(1, 1), [0.5, 6]),
-      side('Quorate, gets, 256 connections', 'quorate', gets(256), [0.5, 5]),
-      side('Quorate, gets, 8 connections', 'quorate', gets(8), [0.5, 1]),
-      side('etcd, 1 connection', 'etcd', puts(64, 1), [1, 2]),
-      side('etcd, 8 connections', 'etcd', puts(64, 8), [1, 1]),
-      side('etcd, 1 connection to each member', 'etcd', { kind: 'put', inFlight: 64, connections: 3, at: 'all' }, [1, 1]),
-      side('etcd, one put', 'etcd', puts(1, 1), [0.5, 2]),
-      side('etcd, gets, 256 connections', 'etcd', gets(256), [0.5, 1]),
-      side('etcd, gets, 8 connections', 'etcd', gets(8), [0.5, 1]),
+      side('Quorate, native', 'quorate', puts(64, native), 1),
+      side('Quorate, gRPC', 'quorate', puts(64, 1), 1),
+      side('Quorate, native, 1024 in flight', 'quorate', puts(1024, native), 1),
+      side('Quorate, native, one put', 'quorate', puts(1, native), 0.5),
+      side('Quorate, gRPC, one put', 'quorate', puts(1, 1), 0.5),
+      side('Quorate, gets, 256 connections', 'quorate', gets(256), 0.5),
+      side('Quorate, gets, 8 connections', 'quorate', gets(8), 0.5),
+      side('etcd, 1 connection', 'etcd', puts(64, 1), 1),
+      side('etcd, 8 connections', 'etcd', puts(64, 8), 1),
+      side('etcd, 1 connection to each member', 'etcd', { kind: 'put', inFlight: 64, connections: 3, at: 'all' }, 1),
+      side('etcd, one put', 'etcd', puts(1, 1), 0.5),
+      side('etcd, gets, 256 connections', 'etcd', gets(256), 0.5),
+      side('etcd, gets, 8 connections', 'etcd', gets(8), 0.5),
     ],
   },
   {
     name: 'watchers',
     keyShare: 0,
     sides: [
-      side('Quorate, watchers', 'quorate', { kind: 'watch' }, [0.75, 6]),
-      side('etcd, watchers', 'etcd', { kind: 'watch' }, [0.75, 2]),
+      side('Quorate, watchers', 'quorate', { kind: 'watch' }, 0.75),
+      side('etcd, watchers', 'etcd', { kind: 'watch' }, 0.75),
     ],
   },
   {
@@ -80,8 +81,8 @@ export const stages: readonly Stage[] = [
     keyShare: 0,
     isSimultaneous: true,
     sides: [
-      side('Quorate, leases', 'quorate', { kind: 'keep-alive' }, [2.5, 2]),
-      side('etcd, leases', 'etcd', { kind: 'keep-alive' }, [2.5, 2]),
+      side('Quorate, leases', 'quorate', { kind: 'keep-alive' }, 2.5),
+      side('etcd, leases', 'etcd', { kind: 'keep-alive' }, 2.5),
     ],
   },
   // Stages with only Quorate clusters use few keys, because otherwise the timing of snapshots would dominate the difference.
@@ -89,27 +90,27 @@ export const stages: readonly Stage[] = [
     name: 'transports',
     keyShare: 0.02,
     sides: [
-      side('Quorate, TCP', 'quorate', puts(64, native), [1, 20]),
-      side('Quorate, TCP, second cluster', 'twin', puts(64, native), [1, 20]),
-      side('Quorate, ZeroMQ', 'zeromq', puts(64, native), [1, 20]),
+      side('Quorate, TCP', 'quorate', puts(64, native), 1),
+      side('Quorate, TCP, second cluster', 'twin', puts(64, native), 1),
+      side('Quorate, ZeroMQ', 'zeromq', puts(64, native), 1),
     ],
   },
   {
     name: 'http2',
     keyShare: 0.02,
     sides: [
-      side('Quorate, own HTTP/2', 'quorate', puts(64, 1), [0.75, 16]),
-      side('Quorate, node:http2', 'node-http2', puts(64, 1), [0.75, 16]),
+      side('Quorate, own HTTP/2', 'quorate', puts(64, 1), 0.75),
+      side('Quorate, node:http2', 'node-http2', puts(64, 1), 0.75),
     ],
   },
   {
     name: 'zookeeper',
     keyShare: 0,
     sides: [
-      side('Quorate, setData', 'lock', { kind: 'setData' }, [0.75, 8]),
-      side('ZooKeeper, setData', 'zookeeper', { kind: 'setData' }, [0.75, 30]),
-      side('Quorate, getData', 'lock', { kind: 'getData' }, [0.75, 2]),
-      side('ZooKeeper, getData', 'zookeeper', { kind: 'getData' }, [0.75, 6]),
+      side('Quorate, setData', 'lock', { kind: 'setData' }, 0.75),
+      side('ZooKeeper, setData', 'zookeeper', { kind: 'setData' }, 0.75),
+      side('Quorate, getData', 'lock', { kind: 'getData' }, 0.75),
+      side('ZooKeeper, getData', 'zookeeper', { kind: 'getData' }, 0.75),
     ],
   },
 ];

@@ -66,28 +66,30 @@ func main() {
 	}
 	requests, replies := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
 	for {
-		var request struct{ InFlight, Ms int }
+		var request struct{ InFlight, Ms, Count int }
 		if requests.Decode(&request) != nil {
 			return
 		}
 		if request.InFlight == 0 {
 			check(replies.Encode(map[string]any{"leads": self.leads(), "applied": state.applied.Load(), "version": versionOf(module)}))
 		} else {
-			check(replies.Encode(load(self, command, request.InFlight, time.Duration(request.Ms)*time.Millisecond)))
+			check(replies.Encode(load(self, command, request.InFlight, int64(request.Count), time.Duration(request.Ms)*time.Millisecond)))
 		}
 	}
 }
 
-func load(self member, command []byte, inFlight int, duration time.Duration) map[string]any {
+// load ends after the duration, or after count commands unless that is 0.
+func load(self member, command []byte, inFlight int, count int64, duration time.Duration) map[string]any {
 	var over atomic.Bool
 	var done, failed atomic.Uint64
+	var sent atomic.Int64
 	var callers sync.WaitGroup
 	began := time.Now()
 	time.AfterFunc(duration, func() { over.Store(true) })
 	for range inFlight {
 		callers.Go(func() {
 			var own uint64
-			for !over.Load() {
+			for !over.Load() && (count == 0 || sent.Add(1) <= count) {
 				if self.execute(command) == nil {
 					own++
 				} else {

@@ -1,0 +1,54 @@
+// A program that embeds a member or a node of any release. `GET /?inFlight=N&count=N` makes so many writes in this process.
+import { createServer } from 'node:http';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+
+const { checkout, kind, port, tunesHeap, ...options } = JSON.parse(process.argv[2]);
+const { openMember, openNode, tuneHeap } = await import(pathToFileURL(join(checkout, 'packages/server/dist/index.js')).href);
+if (tunesHeap) tuneHeap();
+
+const open = {
+  async member() {
+    const [nothing, command] = [new Uint8Array(0), Uint8Array.from({ length: 256 }, (_, i) => i * 131)];
+    const stateMachine = {
+      name: 'empty',
+      version: 1,
+      apply: (_command, _stamp, out) => out.reply(nothing),
+      query: () => nothing,
+      snapshot: () => ({ next() {}, close() {} }),
+      restore: () => ({ write() {}, finish() {} }),
+    };
+    const member = await openMember({ ...options, snapshotCount: 100_000, stateMachine });
+    return { isCaller: () => member.status().ready, write: () => member.execute(command) };
+  },
+
+  async space() {
+    const counted = { apply: (old, text) => ({ record: { writes: (old?.writes ?? 0) + 1, text }, reply: true }) };
+    const node = await openNode({ ...options, records: { counted } });
+    const space = await node.createSpace('records', { records: 'counted' });
+    const text = 'x'.repeat(256);
+    // No two callers share a key, so nothing conflicts.
+    return { isCaller: () => true, write: (caller, call) => space.execute(`${options.name}-${caller}-${call % 100}`, text) };
+  },
+};
+
+const { isCaller, write } = await open[kind]();
+let calls = 0;
+
+async function load(inFlight, count) {
+  let left = count;
+  const keepWriting = async (_, caller) => {
+    for (let call = calls; left-- > 0; call++) await write(caller, call);
+  };
+  await Promise.all(Array.from({ length: inFlight }, keepWriting));
+  calls += Math.ceil(count / inFlight);
+}
+
+createServer(({ url }, response) => {
+  const query = new URL(url, 'http://localhost').searchParams;
+  if (!query.has('count')) return void response.end(String(isCaller()));
+  load(Number(query.get('inFlight')), Number(query.get('count'))).then(
+    () => response.end(),
+    (error) => response.writeHead(500).end(String(error)),
+  );
+}).listen(port, '127.0.0.1');
