@@ -1175,7 +1175,7 @@ importers:
         specifier: workspace:^
         version: link:../interface
       '@quorate/replica':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../replica
     devDependencies:
       '@types/node':

@@ -20,7 +20,7 @@ async function serve(checkout) {
     const before = process.cpuUsage();
     const result = runSeed({ protocol, service, crc32, plan: planOf(protocol, seed, flags.seconds, service) });
     const { user, system } = process.cpuUsage(before);
-    if (result.violations.length > 0) throw new Error(`the seed ${seed} has failed in ${checkout}`);
+    if (result.violations.length > 0) throw new Error(`the seed ${JSON.stringify(seed)} has failed in ${checkout}`);
     process.send({ cpuUs: user + system, events: result.events, traceHash: result.traceHash });
   });
   process.send('ready');

@@ -1,12 +1,14 @@
+import { at } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import { checkWakeUps } from '../src/check-wake-ups.ts';
+import type { MemberRuntime } from '../src/member-runtime.ts';
 import { leading, ScriptedMember } from './fixtures/scripted-member.ts';
 
 /** A leader that has caught up, and whose control plane therefore has nothing to do. */
 function restingLeader() {
   const scripted = new ScriptedMember();
   scripted.give({ role: leading(1) });
-  scripted.give({ reads: [{ context: scripted.readContexts[0], index: 0, method: 'read-index' }] });
+  scripted.give({ reads: [{ context: at(scripted.readContexts, 0), index: 0, method: 'read-index', validUntil: Infinity }] });
   const { replica } = scripted.node;
   expect(replica.status().caughtUp).toBe(true);
   const submit = () => {
@@ -14,7 +16,7 @@ function restingLeader() {
     scripted.cluster.world.pass(5);
   };
   submit();
-  return { replica, control: replica.control, submit };
+  return { replica, control: (replica as MemberRuntime<unknown>).control, submit };
 }
 
 test('a command does not visit the control plane, and a request does', () => {

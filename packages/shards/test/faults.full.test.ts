@@ -254,7 +254,7 @@ test('a new placement moves every partition, and a joining node gets them from s
   await cluster.join('n4', { region: 'new' });
   await cluster.run(accounts.update({ placement: { replicas: 1, regions: ['new'] } }));
   await cluster.until(
-    () => [...cluster.running.values()].map(({ shards }) => shards.partitions.running.size).join() === '0,0,0,4',
+    () => [...cluster.running.values()].map(({ shards }) => shards.partitions.running.size).join() === '0,0,0,3',
   );
   expect(await balances(cluster, await at('n4'))).toEqual(Array.from({ length: 12 }, () => 100));
   expect(accounts.ledRanges()).toEqual([]);

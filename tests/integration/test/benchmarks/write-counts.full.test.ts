@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import type { CoreKind, Disk, Host, StateMachine, Transport } from '../../../../packages/interface/src/index.ts';
 import { openMember } from '../../../../packages/member/src/index.ts';
+import type { ShardNode } from '../../../../packages/shards/src/index.ts';
 import { VirtualNodes } from '../../../../packages/simulator/src/internal.ts';
 import { fileSharedStorage, fileStorage } from '../../../../packages/storage-file/src/index.ts';
 import { protocols } from '../../../support/node-cluster.ts';
@@ -12,35 +14,38 @@ import { start as startNode } from '../../../support/shard-cluster.ts';
 const founders = ['n1', 'n2', 'n3'];
 const rounds = 20;
 const nothing = new Uint8Array(0);
-const stateMachine = {
+const stateMachine: StateMachine = {
   name: 'empty',
   version: 1,
   apply: (_command, _stamp, out) => out.reply(nothing),
   query: () => nothing,
-  snapshot: () => ({ next() {}, close() {} }),
+  snapshot: () => ({ next: () => undefined, close() {} }),
   restore: () => ({ write() {}, finish() {} }),
 };
 
+type Counts = Record<'messages' | 'socketWrites' | 'syncs' | 'turns', number>;
+type Parts = { name: string; members: Record<string, string>; host: Host; core: CoreKind<unknown>; transport: Transport };
+type Files = { disk: Disk; host: Host; directory: string };
+
 /** A transport writes to each socket that has frames when it is flushed. */
-function counted(transport, counts) {
+function count(transport: Transport, counts: Counts): Transport {
   const links = new Set();
-  const send = (link, ...rest) => (counts.messages++, links.add(link), transport.send(link, ...rest));
-  const flush = () => ((counts.socketWrites += links.size), links.clear(), transport.flush());
-  const own = (name) => (typeof transport[name] === 'function' ? transport[name].bind(transport) : transport[name]);
-  return new Proxy(transport, { get: (_, name) => ({ send, flush })[name] ?? own(name) });
+  const [send, flush] = [transport.send.bind(transport), transport.flush.bind(transport)];
+  transport.send = (link, ...rest) => (counts.messages++, links.add(link), send(link, ...rest));
+  transport.flush = () => ((counts.socketWrites += links.size), links.clear(), flush());
+  return transport;
 }
 
-async function start(core, open) {
-  const counts = { messages: 0, socketWrites: 0, syncs: 0, turns: 0 };
-  const cluster = new VirtualNodes<any>({
+async function start<Process>(core: () => CoreKind<unknown>, open: (parts: Parts, files: Files) => Promise<Process>) {
+  const counts: Counts = { messages: 0, socketWrites: 0, syncs: 0, turns: 0 };
+  const cluster = new VirtualNodes<Process>({
     seed: 1,
     founders,
     open({ name, members, transport }, boot) {
-      const { monotonicMs, wallMs, random, at, crc32, endOfTurn } = boot.host;
-      const host = { monotonicMs, wallMs, random, at, crc32, endOfTurn: (run) => (counts.turns++, endOfTurn(run)) };
-      const disk = { ...boot.disk, sync: (file, done) => (counts.syncs++, boot.disk.sync(file, done)) };
+      const host: Host = { ...boot.host, endOfTurn: (run) => (counts.turns++, boot.host.endOfTurn(run)) };
+      const disk: Disk = { ...boot.disk, sync: (file, done) => (counts.syncs++, boot.disk.sync(file, done)) };
       const files = { disk, host, directory: '/data', segmentBytes: 8 * 2 ** 20 };
-      return open({ name, members, host, core: core(), transport: counted(transport, counts), onEvent() {} }, files);
+      return open({ name, members, host, core: core(), transport: count(transport, counts) }, files);
     },
   });
   const processes = await cluster.run(Promise.all(founders.map((name) => cluster.open(name))));
@@ -49,29 +54,29 @@ async function start(core, open) {
     const round = () => Promise.all(Array.from({ length: together }, (_, i) => write(i)));
     // The first rounds measure the state's growth, which limits their batches.
     for (let i = 0; i < 5; i++) await cluster.run(round());
-    const before = { ...counts };
+    for (const name of Object.keys(counts)) Object.assign(counts, { [name]: 0 });
     for (let i = 0; i < rounds; i++) await cluster.run(round());
-    return Object.fromEntries(Object.entries(counts).map(([name, count]) => [name, (count - before[name]) / rounds]));
+    return Object.fromEntries(Object.entries(counts).map(([name, total]) => [name, total / rounds]));
   }
   return { cluster, processes, perRound };
 }
 
 /** The lower bound shows that the counter works, and asks for a new figure after a gain. */
-function expectCounts(measured, expected) {
-  for (const [name, count] of Object.entries<number>(expected)) {
-    expect.soft(measured[name], name).toBeLessThanOrEqual(count * 1.1);
-    expect.soft(measured[name], name).toBeGreaterThanOrEqual(count * 0.8);
+function expectCounts(measured: Record<string, number>, expected: Counts) {
+  for (const [name, figure] of Object.entries(expected)) {
+    expect.soft(measured[name], name).toBeLessThanOrEqual(figure * 1.1);
+    expect.soft(measured[name], name).toBeGreaterThanOrEqual(figure * 0.8);
   }
 }
 
 describe.each(protocols)('%s', (_, core) => {
   test('a member takes as many messages, socket writes, syncs and turns for 64 commands as for one', async () => {
     const { cluster, processes, perRound } = await start(core, (options, files) =>
-      openMember({ ...options, stateMachine, storage: fileStorage(files) }),
+      openMember({ ...options, stateMachine, onEvent() {}, storage: fileStorage(files) }),
     );
     await cluster.until(() => processes.some((member) => member.status().settled));
-    const leader = processes.find((member) => member.status().settled);
-    const follower = processes.find((member) => member !== leader);
+    const leader = processes.find((member) => member.status().settled) ?? expect.unreachable();
+    const follower = processes.find((member) => member !== leader) ?? expect.unreachable();
     for (const together of [1, 64]) {
       expectCounts(await perRound(() => leader.execute(nothing), together), {
         messages: 6,
@@ -87,7 +92,7 @@ describe.each(protocols)('%s', (_, core) => {
       });
     }
     // A caller that sends its next command at once saves the socket writes of the commit notices, which travel with that command.
-    const inSequence = (left: number, done) =>
+    const inSequence = (left: number, done: (error: unknown) => void): void =>
       leader.submit(nothing, Number.MAX_SAFE_INTEGER, (error) =>
         error || left === 1 ? done(error) : inSequence(left - 1, done),
       );
@@ -100,11 +105,11 @@ describe.each(protocols)('%s', (_, core) => {
     const { cluster, processes, perRound } = await start(core, (options, files) =>
       startNode({ ...options, records, storage: fileSharedStorage(files) }).then(({ node }) => node),
     );
-    const create = (node) => node.createSpace('accounts', { records: 'account' });
+    const create = (node: unknown) => (node as ShardNode<typeof records>).createSpace('accounts', { records: 'account' });
     const spaces = await cluster.run(Promise.all(processes.map((node) => create(node))));
     await cluster.advance(5000);
-    await cluster.run(spaces[0].execute('first', 1));
-    const leader = spaces.find((space) => space.ledRanges().length > 0);
+    await cluster.run(Promise.all(spaces.map((space) => space.execute('first', 1))));
+    const leader = spaces.find((space) => space.ledRanges().length > 0) ?? expect.unreachable();
     for (const together of [1, 64])
       expectCounts(await perRound((i) => leader.execute(`k${i}`, 1), together), {
         messages: 6,

@@ -47,7 +47,7 @@ async function load(inFlight, count) {
 createServer(({ url }, response) => {
   const query = new URL(url, 'http://localhost').searchParams;
   if (!query.has('count')) return void response.end(String(isCaller()));
-  load(Number(query.get('inFlight')), Number(query.get('count'))).then(
+  return void load(Number(query.get('inFlight')), Number(query.get('count'))).then(
     () => response.end(),
     (error) => response.writeHead(500).end(String(error)),
   );

@@ -49,7 +49,8 @@ async function load({ inFlight, ms, count = Infinity }: MemberRequest): Promise<
 }
 
 async function call(run: { left: number; done: number; failed: number }): Promise<void> {
-  while (run.left-- > 0) {
+  while (run.left > 0) {
+    run.left -= 1;
     try {
       await member.execute(command);
       run.done += 1;
