@@ -72,12 +72,16 @@ function sideOf(library: Library, directory: string, result: Result): Side<Slice
       return {
         // All libraries get the same number of commands, because compilers optimize code by how often it has run.
         async warmUp() {
-          for (const [position, inFlight] of result.depths.entries()) {
+          const fifths = (count: number, inFlight: number): Promise<Slice> => {
             const fifth = Math.ceil((result.warmUpCommands * (inFlight === 1 ? 1 : 10)) / 5);
-            const first = await cluster.measure({ inFlight, ms: result.warmUpMs, count: fifth });
-            if (position === 0) (result.cold[start] ??= { inFlight, slices: {} }).slices[name] = { start, ...first };
-            await cluster.measure({ inFlight, ms: result.warmUpMs, count: 4 * fifth });
-          }
+            return cluster.measure({ inFlight, ms: result.warmUpMs, count: count * fifth });
+          };
+          const first = at(result.depths, 0);
+          const cold = await fifths(1, first);
+          (result.cold[start] ??= { inFlight: first, slices: {} }).slices[name] = { start, ...cold };
+          // Large batches take new paths, for which V8 discards optimized code. Only many batches bring that back, so they come last.
+          for (const inFlight of result.depths.slice(1)) await fifths(5, inFlight);
+          await fifths(4, first);
         },
         measure: async ({ pass }) => ({
           start,
