@@ -11,6 +11,8 @@ export interface TurnState<M> {
   /** The number of the newest write handed to the journal, and of the newest durable one. Neither ever decreases. */
   writeNumber: WriteNumber;
   persisted: WriteNumber;
+  /** The time at which `persisted` last advanced. */
+  persistedAt: number;
   /** The highest index known to be committed. Never decreases; after a restart it begins at the value stored in the journal. */
   commitIndex: Index;
   /** The commit index last reported to the replica, and the write that must be durable before it is applied. */

@@ -14,7 +14,7 @@ test('the window counts messages and bytes, and opens by acknowledgement', () =>
 });
 
 test('a disk hangs when its oldest write takes five election timeouts', () => {
-  expect(isDiskStalled({ now: 499, writesInFlight: [{ since: 0 }] }, 100)).toBe(false);
-  expect(isDiskStalled({ now: 500, writesInFlight: [{ since: 0 }] }, 100)).toBe(true);
-  expect(isDiskStalled({ now: 500, writesInFlight: [] }, 100)).toBe(false);
+  expect(isDiskStalled({ now: 499, persistedAt: 0, writesInFlight: [{ since: 0 }] }, 100)).toBe(false);
+  expect(isDiskStalled({ now: 500, persistedAt: 0, writesInFlight: [{ since: 0 }] }, 100)).toBe(true);
+  expect(isDiskStalled({ now: 500, persistedAt: 0, writesInFlight: [] }, 100)).toBe(false);
 });

@@ -20,6 +20,7 @@ export function recordPersisted(state: MultiPaxosState, write: WriteNumber): boo
   invariant(write <= state.writeNumber, 'only writes that were issued can complete');
   if (write <= state.persisted) return false;
   state.persisted = write;
+  state.persistedAt = state.now;
   const { writesInFlight, ownAcked, ballot, phase } = state;
   while (writesInFlight.length > 0 && at(writesInFlight, 0).write <= write) {
     const entries = writesInFlight.shift()?.entries ?? [];

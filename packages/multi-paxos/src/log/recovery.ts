@@ -133,6 +133,7 @@ function createState(
     snapshot: setup.recovered.snapshot,
     writeNumber: 0,
     persisted: 0,
+    persistedAt: 0,
     writesInFlight: [],
     promiseWrite: 0,
     promiseChanged: false,

@@ -90,6 +90,7 @@ function createState(setup: CoreSetup, options: RaftOptions, { hardState, log, c
     snapshot: recovered.snapshot,
     writeNumber: 0,
     persisted: 0,
+    persistedAt: 0,
     durableIndex: log.lastIndex,
     writesInFlight: [],
     hardStateWrite: 0,

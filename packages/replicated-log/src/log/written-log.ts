@@ -102,6 +102,7 @@ export function recordPersisted<M>(state: WrittenLog<M>, write: WriteNumber): bo
   invariant(write <= state.writeNumber, 'only writes that were issued can complete');
   if (write <= state.persisted) return false;
   state.persisted = write;
+  state.persistedAt = state.now;
   const { writesInFlight } = state;
   while (writesInFlight.length > 0 && at(writesInFlight, 0).write <= write)
     state.durableIndex = Math.max(state.durableIndex, writesInFlight.shift()?.last ?? 0);

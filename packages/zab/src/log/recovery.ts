@@ -105,6 +105,7 @@ function createState(setup: CoreSetup, options: ZabOptions, { hardState, log, co
     snapshot: recovered.snapshot,
     writeNumber: 0,
     persisted: 0,
+    persistedAt: 0,
     durableIndex: log.lastIndex,
     writesInFlight: [],
     hardStateWrite: 0,
