@@ -89,6 +89,15 @@ export class LoadLimit {
     this.restartWindow(now, arrived - inFlight, inFlight);
   }
 
+  /**
+   * Reports work that has left `inFlight` because it timed out. It is no throughput, and the leader still has to do it. Admitting
+   * new work in its place would keep the queue so long that all work times out.
+   */
+  abandon(amount: number): void {
+    this.doneBefore += amount;
+    this.limit = Math.max(this.minLimit, this.limit - amount);
+  }
+
   private get isLimited(): boolean {
     return this.limit !== Number.POSITIVE_INFINITY;
   }

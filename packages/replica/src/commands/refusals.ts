@@ -126,7 +126,10 @@ export class Refusals<M> {
 
   /** Fails the commands whose deadlines have passed. */
   expire(now: number): void {
-    this.parts.waiters.expire(now, (sequence) => this.giveUp(sequence, 'the deadline passed'));
+    const { waiters } = this.parts;
+    const endedBytes = waiters.bytesTaken - waiters.bytes;
+    waiters.expire(now, (sequence) => this.giveUp(sequence, 'the deadline passed'));
+    this.load.abandon(waiters.bytesTaken - waiters.bytes - endedBytes);
   }
 
   /** Fails all commands, because the member is stopping. */

@@ -157,6 +157,16 @@ describe('load shedding', () => {
     expect(limit.limit).toBe(Infinity);
   });
 
+  test('does not count work that timed out as throughput', () => {
+    const limit = new LoadLimit(waitMs, minLimit);
+    limit.observe(0, 1000, 1000, 0);
+    limit.observe(300, 1000, 990, 1);
+    limit.abandon(900);
+    limit.observe(400, 1000, 80, 2);
+    // Ten have completed in 100 ms, which was also the longest pause.
+    expect(limit.limit).toBeCloseTo(0.1 * (waitMs + 100));
+  });
+
   test('keeps its limit while nothing can complete, as without a leader', () => {
     const service = new Service(1, 1).run(5000, 5);
     const [limit] = service.limits;

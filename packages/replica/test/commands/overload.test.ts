@@ -38,6 +38,25 @@ describe('an overloaded member', () => {
     expect(scripted.node.replica.takesMore()).toBe(true);
   });
 
+  test('admits nothing in place of commands that have timed out, because they are still in the log', () => {
+    const scripted = new ScriptedMember();
+    const { cluster, node } = scripted;
+    scripted.give({ role: leading(1) });
+    const command = `set k ${'v'.repeat(8192)}`;
+    const early = Array.from({ length: 200 }, () => cluster.submit(node, command, 1000));
+    for (let i = 0; i < 100; i++) cluster.submit(node, command, 60_000);
+    cluster.world.pass(5);
+    scripted.give(scripted.write(1));
+    // The first command to complete sets the limit, from the amount in flight.
+    cluster.world.pass(400);
+    scripted.give({ commit: { index: 1, gate: 1 } });
+    cluster.world.pass(700);
+    expect(early.at(-1)?.error).toMatchObject({ code: 'E_TIMEOUT' });
+    const admitted = (): number =>
+      Array.from({ length: 300 }, () => cluster.submit(node, command)).filter(({ error }) => error === undefined).length;
+    expect(admitted()).toBeLessThan(20);
+  });
+
   test('accepts urgent commands', () => {
     const { scripted } = busy();
     const before = scripted.node.replica.queues().inFlight;
