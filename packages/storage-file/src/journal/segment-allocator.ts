@@ -29,6 +29,8 @@ export interface SegmentAllocator {
 
 /** The pause between two slices of zero-filling, which leaves the disk to the journal's own writes. */
 const pauseMs = 5;
+/** The size of a write of zeros while the journal waits. Each write takes a turn of the event loop, which is long under overload. */
+const urgentBytes = 8 * sliceBytes;
 
 const abandoned = failure('E_STOPPED', 'the journal was closed while a segment was being prepared. Start the member again.', 70);
 
@@ -199,7 +201,7 @@ class Allocator implements SegmentAllocator {
     loop((again) => {
       if (this.#closed !== undefined) return done(abandoned);
       if (from >= segmentBytes) return done();
-      if (this.#urgent) return fillZeros(this.#context, { file, from, to: segmentBytes }, done);
+      if (this.#urgent) return fillZeros(this.#context, { file, from, to: segmentBytes, stepBytes: urgentBytes }, done);
       const bytes = Math.min(sliceBytes, segmentBytes - from);
       writeAll(disk, { file, offset: from, chunks: zeros(bytes) }, (failed) => {
         if (failed !== undefined) return done(failed);

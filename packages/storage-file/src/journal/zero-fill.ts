@@ -7,16 +7,16 @@ import type { Done } from '../io/whole-file.ts';
 export const sliceBytes = 1_048_576;
 const zeroChunk = new Uint8Array(65_536);
 
-/** Writes zeros from offset `from` to `to`. */
+/** Writes zeros from offset `from` to `to`, at most `stepBytes` at a time. */
 export function fillZeros(
   context: Pick<JournalContext, 'disk'>,
-  location: { file: number; from: number; to: number },
+  location: { file: number; from: number; to: number; stepBytes?: number },
   done: Done,
 ): void {
   let offset = location.from;
   loop((again) => {
     if (offset >= location.to) return done();
-    const bytes = Math.min(sliceBytes, location.to - offset);
+    const bytes = Math.min(location.stepBytes ?? sliceBytes, location.to - offset);
     writeAll(context.disk, { file: location.file, offset, chunks: zeros(bytes) }, (failed) => {
       if (failed !== undefined) return done(failed);
       offset += bytes;

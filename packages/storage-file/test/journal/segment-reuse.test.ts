@@ -32,6 +32,14 @@ it('a steady journal creates and removes at most two files per 20 that it fills'
   expect(remove.mock.calls.filter(([path]) => !path.endsWith('.tmp')).length).toBeLessThanOrEqual(6);
 });
 
+it('a segment for which the journal waits is filled with one write', () => {
+  const disk = new SimDisk({ random: seeded(1), deferred: true });
+  const write = vi.spyOn(disk, 'write');
+  openNow(disk, simJournal(disk, { segmentBytes: 8 << 20 }));
+  const sizes = write.mock.calls.map(([, , chunks]) => chunks.reduce((sum, { length }) => sum + length, 0));
+  expect(sizes.filter((bytes) => bytes >= 1 << 20)).toEqual([8 << 20]);
+});
+
 it('a journal that needs fewer segments removes the others', () => {
   const { disk, cycle } = cycling();
   cycle(20);
