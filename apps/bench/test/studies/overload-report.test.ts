@@ -47,6 +47,12 @@ it('shows the medians of each load, and flags a lost leader', () => {
   expect(terminalReport(report, 140)).toMatch(/raft +txn +3 x/u);
 });
 
+it('leaves out the memory of a round that committed too little for a comparison', () => {
+  const rounds = [round({ memoryRatio: Number.NaN }), round({}), round({ factor: 10, memoryRatio: Number.NaN })];
+  const result = { format: overloadFormat, version: '', commandLine: [], startedAt: '', interrupted: false, rounds } as const;
+  expect(terminalReport(overloadReport(result), 140)).toMatch(/3 x .* 102 % +stayed\n.*10 x .* n\/a +stayed/u);
+});
+
 it('numbers the rounds of each load for --csv', () => {
   const rounds = [round({}), round({ factor: 5 }), round({})];
   const rows = overloadRows({ format: overloadFormat, version: '', commandLine: [], startedAt: '', interrupted: false, rounds });

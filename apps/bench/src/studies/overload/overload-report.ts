@@ -4,7 +4,7 @@ import type { OverloadResult, OverloadRound } from '../../report/result/overload
 import { median } from '../../measure/statistics/median.ts';
 import { provenanceBlocks } from '../../report/sections/provenance.ts';
 
-const percent = (share: number): string => `${Math.round(share * 100)} %`;
+const percent = (share: number): string => (Number.isFinite(share) ? `${Math.round(share * 100)} %` : 'n/a');
 const rate = (perSecond: number): string => perSecond.toFixed(perSecond < 100 ? 1 : 0);
 
 /** Builds the overload report, with one row of medians per load. */
@@ -37,7 +37,7 @@ export function overloadReport({ rounds, interrupted, provenance }: OverloadResu
   const notes = [
     prose(
       '5 s later: throughput relative to a cluster that was not overloaded, measured at the same time. Memory: the peak of a member, relative to ' +
-        'its peak for as many writes under a sustainable load.',
+        'its peak for as many writes under a sustainable load; n/a if too few were committed.',
     ),
     ...(interrupted ? [prose('The command was interrupted, so the remaining loads are missing.')] : []),
   ];
@@ -49,7 +49,7 @@ export function overloadReport({ rounds, interrupted, provenance }: OverloadResu
 
 function rowOf(rounds: readonly OverloadRound[]): Row {
   const [first] = rounds as readonly [OverloadRound, ...OverloadRound[]];
-  const middle = (of: (round: OverloadRound) => number): number => median(rounds.map(of));
+  const middle = (of: (round: OverloadRound) => number): number => median(rounds.map(of).filter(Number.isFinite));
   const lost = rounds.filter(({ leaderLost }) => leaderLost).length;
   return {
     cells: [
