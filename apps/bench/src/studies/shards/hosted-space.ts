@@ -18,7 +18,7 @@ export async function hostSpace(
   { groups: partitions, position, commandBytes }: HostPlan,
   { accounts: count, nodes }: SpacePlan,
 ): Promise<Hosted> {
-  // Halving ends at the planned number of partitions, if that is a power of two.
+  // Splits leave partitions between half full and full, so their number is within a third of the planned one.
   const partitionBytes = Math.ceil((1.5 * count * (accountBytes + commandBytes)) / partitions);
   const node = await openNode({ ...options, records, partitionBytes, splitCommandsPerSecond: Number.MAX_SAFE_INTEGER });
   const change = { amount: 0, note: 'x'.repeat(commandBytes) };
