@@ -38,7 +38,10 @@ const leftOut = {
   'have short limits or one quick retry, which a busy machine misses': `Create#testCreateWithParents.*InBackground
     ExistsBuilder#testExistsWithParentsWithAclApplyToParentsInBackground InterProcessMutex#testPersistentLock
     PersistentTtlNode#testTouchNodeNotCreated`,
-  "depend on which of the client's threads runs first": 'SharedCount#testDisconnectReconnectEventDoesNotFireValueWatcher',
+  // In testReentrant2Threads, the holder and the waiter both wait 10 s. In testKilledSession, Curator closes the session at once if it
+  // handles the injected expiry before ZooKeeper's client has marked itself as closed.
+  "depend on which of the client's threads runs first": `SharedCount#testDisconnectReconnectEventDoesNotFireValueWatcher
+    InterProcess(?:Multi)?Mutex#testReentrant2Threads TreeCache#testKilledSession`,
 };
 
 /** Matches the tests that wait for empty containers or expired znodes to be removed. Other tests rely on such znodes staying. */
