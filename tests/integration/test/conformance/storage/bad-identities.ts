@@ -42,6 +42,13 @@ export const badIdentities: readonly BrokenStorage[] = [
     mustFail: ['an identity remembers the disks of its peers'],
   },
   {
+    what: 'keeps its quorum sizes when it is given none',
+    storage: (inner) => ({
+      rememberQuorumSizes: (sizes, done) => (sizes.length === 0 ? done() : inner.rememberQuorumSizes?.(sizes, done)),
+    }),
+    mustFail: ['an identity remembers the quorum sizes that it was given last'],
+  },
+  {
     what: 'records no state machine when it is new',
     storage: (inner) => ({ open: ({ machine: _machine, ...expected }, done) => inner.open(expected, done) }),
     mustFail: ['a new storage records the state machine that first opens it'],

@@ -50,6 +50,7 @@ function decorated(inner: Storage, broken: BrokenStorage, world: World): Storage
     rememberPeer: (peer, diskId, done) => inner.rememberPeer(peer, diskId, done),
     rememberMachine: (machine, done) => inner.rememberMachine?.(machine, done),
     rememberCluster: (clusterId, done) => inner.rememberCluster?.(clusterId, done),
+    rememberQuorumSizes: (sizes, done) => inner.rememberQuorumSizes?.(sizes, done),
     readMember: (done) => inner.readMember?.(done),
     rememberGenesis: (genesis, done) => inner.rememberGenesis?.(genesis, done),
     setMark: (mark, isSet, done) => inner.setMark?.(mark, isSet, done),

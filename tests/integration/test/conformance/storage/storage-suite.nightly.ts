@@ -31,7 +31,10 @@ test.each(brokenStorages)('the suite detects a storage that $what', async (broke
   expect(failed).toEqual(expect.arrayContaining([...broken.mustFail]));
 });
 
+// Every case of an optional feature first checks that no feature is incomplete, so a storage that fails this case fails all of those.
+const everywhere = 'a place that knows lives offers all that belongs to them';
+
 test('every case fails for a faulty implementation that passes most other cases', () => {
   const names = suiteOf(sound).map(({ name }) => name);
-  expect(names.filter((name) => !everFailed.has(name))).toEqual([]);
+  expect(names.filter((name) => !everFailed.has(name))).toEqual([everywhere]);
 });
