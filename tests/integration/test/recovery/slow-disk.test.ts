@@ -14,7 +14,7 @@ describe.each([
 ])('a leader under %s', (_name, kind) => {
   /** Proposes a command per step for twenty election timeouts. `disk` returns how many writes complete. Returns how long it led. */
   function leadsForMs(disk: (nowMs: number, unsynced: number) => number): number {
-    const group = new Group({ kind: kind as never, settleMs: 500 }, { voters: 3 });
+    const group = new Group<unknown>({ kind, settleMs: 500 }, { voters: 3 });
     const leader = group.elect();
     group.commit();
     leader.syncs = false;
