@@ -13,7 +13,7 @@ export interface SyncGauge {
  * heartbeats for its whole duration.
  */
 export interface SyncLimits {
-  /** Syncs move to the thread pool if their moving average exceeds this. Default 2. */
+  /** Syncs move to the thread pool if their moving average reaches this. Default 2. */
   readonly slowMs: number;
   /** Syncs move to the thread pool after a single one that took this long. Default 50, half of the default heartbeat interval. */
   readonly stallMs: number;
@@ -68,7 +68,7 @@ export function createSyncGauge(limits: SyncLimits = defaultSyncLimits, cpuWaitM
       averageMs += (counted - averageMs) * weight;
       recent[seen++ % recentCount] = durationMs;
       if (mode === 'inline') {
-        const slow = durationMs >= limits.stallMs || averageMs > limits.slowMs;
+        const slow = durationMs >= limits.stallMs || averageMs >= limits.slowMs;
         if (!slow) return;
         const mistake = quarantineMs > 0 && nowMs - sinceMs < quarantineMs * 10;
         quarantineMs = mistake ? Math.min(quarantineMs * 2, limits.longestMs) : limits.quarantineMs;

@@ -10,10 +10,11 @@ import { DirectoryNames } from './directory-names.ts';
 import { lockDirectory } from './directory-lock.ts';
 import type { DirectoryLock } from './directory-lock.ts';
 import { diskFailure } from './disk-failures.ts';
+import { resolveSyncLimits, warnOfUnknown } from './disk-options.ts';
 import { defaultLeaseLimits } from './lock-lease.ts';
 import type { Lease } from './lock-lease.ts';
 import { pageBytes } from '../format/batch-format.ts';
-import { createSyncGauge, defaultSyncLimits } from '../io/sync-mode.ts';
+import { createSyncGauge } from '../io/sync-mode.ts';
 import type { SyncGauge, SyncLimits, SyncMode } from '../io/sync-mode.ts';
 import type { Done } from '../io/whole-file.ts';
 
@@ -42,7 +43,8 @@ const smallBytes = 524_288;
  */
 export function nodeDisk(options: NodeDiskOptions = {}): Disk {
   const { syncLimits, report = () => undefined, crc32 = zlib.crc32 } = options;
-  return new NodeDisk({ ...defaultSyncLimits, ...syncLimits }, report, crc32);
+  warnOfUnknown(options, ['syncLimits', 'report', 'crc32']);
+  return new NodeDisk(resolveSyncLimits(syncLimits), report, crc32);
 }
 
 /**

@@ -25,6 +25,12 @@ describe('where syncs run', () => {
     expect(gauge.mode).toBe('inline');
   });
 
+  it('in the pool with a slowMs of 0', () => {
+    const gauge = createSyncGauge({ ...defaultSyncLimits, slowMs: 0 });
+    gauge.record(0.3, 0.3);
+    expect(gauge.mode).toBe('pool');
+  });
+
   it('stays in the loop if only the first sync is slow, because that one created the file', () => {
     const { gauge, syncs } = clocked();
     syncs(1, 40);
