@@ -12,7 +12,6 @@ import {
   until,
 } from '../../../tests/support/processes/bench/harness.mjs';
 
-const { 'memory-mib': memoryMib, 'heap-mib': heapMib, input } = readFlags({ 'memory-mib': 512, 'heap-mib': 0, input: [] });
 const base64 = (data) => Buffer.from(data).toString('base64');
 const puts = (count, fields) => ({ success: Array.from({ length: count }, (_, i) => ({ requestPut: fields(i) })) });
 const large = base64(Buffer.alloc(1_000_000));
@@ -25,6 +24,12 @@ const inputs = {
   // Every other record is overwritten, so that a compaction leaves as many holes as possible without triggering defragmentation.
   gaps: (n) => puts(100, (i) => ({ key: base64(i % 2 === 0 && i > 0 ? `${i}` : `${n}/${i}`), value: medium })),
 };
+
+const {
+  'memory-mib': memoryMib,
+  'heap-mib': heapMib,
+  input,
+} = readFlags({ 'memory-mib': 512, 'heap-mib': 0, input: Object.keys(inputs) }, { mayBeZero: ['heap-mib'] });
 
 async function measure(own, name) {
   const nodeFlags = [
@@ -69,6 +74,5 @@ async function measure(own, name) {
 }
 
 await main(async () => {
-  for (const name of input.length > 0 ? input : Object.keys(inputs))
-    console.log(JSON.stringify(await scope((own) => measure(own, name))));
+  for (const name of input) console.log(JSON.stringify(await scope((own) => measure(own, name))));
 });

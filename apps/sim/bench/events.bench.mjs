@@ -4,9 +4,13 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { main, measureRounds, readFlags, report } from '../../../tests/support/processes/bench/harness.mjs';
+import { main, measureRounds, protocols, readFlags, report } from '../../../tests/support/processes/bench/harness.mjs';
+import { workloadNames } from '../dist/services.js';
 
-const flags = readFlags({ baseline: '', workload: 'kv', protocol: 'raft', seeds: 12, seconds: 60, serve: '' });
+const flags = readFlags(
+  { baseline: '', workload: 'kv', protocol: 'raft', seeds: 12, seconds: 60, serve: '' },
+  { choices: { workload: workloadNames, protocol: protocols } },
+);
 
 /** Each checkout runs in a process of its own, so that neither pays for the other's garbage. */
 async function serve(checkout) {
@@ -52,7 +56,10 @@ async function compareCheckouts(own) {
     const [cpuUs, events] = ['cpuUs', 'events'].map((field) => runs.reduce((sum, one) => sum + one[field], 0));
     return [{ events, 'CPU µs each': cpuUs / events }];
   };
-  report(`seeds 1 to ${flags.seeds}`, Object.fromEntries(Object.entries(samples).map(([name, runs]) => [name, totalsOf(runs)])));
+  report(
+    `${flags.protocol}, ${flags.workload}, seeds 1 to ${flags.seeds}`,
+    Object.fromEntries(Object.entries(samples).map(([name, runs]) => [name, totalsOf(runs)])),
+  );
   const same = samples.baseline?.filter(({ traceHash }, i) => traceHash === samples.this[i].traceHash);
   if (same !== undefined) console.log(`${same.length} seeds have the same trace in both checkouts.`);
 }

@@ -1,18 +1,21 @@
 // How many of the store's injected bugs the plans of kv and of kv-light find per CPU minute. The plans are those that seeds draw, not the
 // ones made for each bug. The search for a bug ends when it is found, or with the seed that uses up --budget seconds of CPU time.
 // Usage: node apps/sim/bench/plans.bench.mjs [--protocols raft,multi-paxos,zab] [--budget 5] [--seconds 20] [--first-seed 100000000] [--bugs A,B]
-import { readFlags, report } from '../../../tests/support/processes/bench/harness.mjs';
+import { readFlags, refuse, report } from '../../../tests/support/processes/bench/harness.mjs';
 import { planOf, protocolNamed, runSeed, serviceNamed } from '../dist/index.js';
 import { injectedBugsFor } from '../dist/injected-bugs/catalogue.js';
 import { nodeCrc32 as crc32 } from '../dist/node-crc32.js';
 
-const flags = readFlags({
-  protocols: ['raft', 'multi-paxos', 'zab'],
-  budget: 5,
-  seconds: 20,
-  'first-seed': 100_000_000,
-  bugs: [],
-});
+const flags = readFlags(
+  {
+    protocols: ['raft', 'multi-paxos', 'zab'],
+    budget: 5,
+    seconds: 20,
+    'first-seed': 100_000_000,
+    bugs: [],
+  },
+  { mayBeZero: ['first-seed'] },
+);
 const workloads = ['kv-light', 'kv'];
 
 function cpuSeconds() {
@@ -37,10 +40,8 @@ function totalsOf(searches) {
 }
 
 const bugsOf = (name) => injectedBugsFor(name, 'kv').filter((bug) => flags.bugs.length === 0 || flags.bugs.includes(bug.name));
-const unknown = flags.protocols.find((name) => protocolNamed(name) === undefined);
-if (unknown !== undefined) throw new Error(`There is no protocol "${unknown}".`);
 const missing = flags.bugs.find((bug) => !flags.protocols.flatMap(bugsOf).some(({ name }) => name === bug));
-if (missing !== undefined) throw new Error(`The store has no injected bug "${missing}" for these protocols.`);
+if (missing !== undefined) refuse(`The store has no injected bug "${missing}" for these protocols.`);
 
 let firstSeed = flags['first-seed'];
 for (const name of flags.protocols) {

@@ -17,7 +17,7 @@ const {
   rounds,
   seconds,
   'warm-up': warmUpCount,
-} = readFlags({ rounds: 5, seconds: 3, 'warm-up': 100_000 }, { allowPositionals: true });
+} = readFlags({ rounds: 5, seconds: 3, 'warm-up': 100_000 }, { allowPositionals: true, mayBeZero: ['warm-up'] });
 const [program, protocol = 'raft'] = positionals;
 if (program === undefined) throw new Error("Pass the path of dynalite's cli.js.");
 const keysPerConnection = 16;

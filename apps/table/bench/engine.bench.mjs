@@ -15,6 +15,7 @@ import {
   main,
   mebibytesOf,
   quantile,
+  protocols,
   readFlags,
   report,
   scope,
@@ -23,15 +24,18 @@ import {
 } from '../../../tests/support/processes/bench/harness.mjs';
 import { measureLoad } from '../../../tests/support/processes/bench/http-load.mjs';
 
-const flags = readFlags({
-  parts: ['size', 'put', 'checkpoints'],
-  megabytes: 5000,
-  'item-bytes': 100_000,
-  rounds: 5,
-  seconds: 3,
-  checkpoints: 100,
-  protocol: 'raft',
-});
+const flags = readFlags(
+  {
+    parts: ['size', 'put', 'checkpoints'],
+    megabytes: 5000,
+    'item-bytes': 100_000,
+    rounds: 5,
+    seconds: 3,
+    checkpoints: 100,
+    protocol: 'raft',
+  },
+  { choices: { protocol: protocols } },
+);
 const { rounds, seconds, protocol } = flags;
 const mib = 2 ** 20;
 
@@ -133,8 +137,6 @@ const parts = {
   },
 };
 
-const unknown = flags.parts.find((name) => !Object.hasOwn(parts, name));
-if (unknown !== undefined) throw new Error(`There is no part "${unknown}". Choose among ${Object.keys(parts).join(', ')}.`);
 await main(async () => {
   for (const name of flags.parts) await scope(parts[name]);
 });

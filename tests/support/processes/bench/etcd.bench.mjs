@@ -3,9 +3,9 @@
 import { execFileSync } from 'node:child_process';
 import { startStore } from './etcd/cluster.mjs';
 import { keys } from './etcd/keys.mjs';
-import { main, readFlags, serviceProgram } from './harness.mjs';
+import { main, protocols, readFlags, serviceProgram } from './harness.mjs';
 
-const flags = readFlags({ etcd: 'etcd', protocol: 'raft', rounds: 3, keys: 1_000_000 });
+const flags = readFlags({ etcd: 'etcd', protocol: 'raft', rounds: 3, keys: 1_000_000 }, { choices: { protocol: protocols } });
 console.log(execFileSync(flags.etcd, ['--version'], { encoding: 'utf8' }).split('\n')[0]);
 
 await main(async (own) => {

@@ -1,17 +1,20 @@
 // Measures how long writes pause in a store of three processes when its leader is killed, freezes, shuts down gracefully or
 // transfers leadership. One client at each follower writes continuously. `move` needs etcdctl.
-// Usage: node tests/support/processes/bench/failover.bench.mjs [--trials 30] [--protocols raft,zab] [--losses
-// kill,freeze,stop,move]
+// Usage: node tests/support/processes/bench/failover.bench.mjs [--trials 30] [--protocols raft,zab]
+//   [--losses kill,freeze,stop,move] [--transport tcp|zeromq]
 import { setTimeout as sleep } from 'node:timers/promises';
 import { compare, main, readFlags } from './harness.mjs';
 import { tell, withStore } from './store.mjs';
 
-const flags = readFlags({
-  trials: 30,
-  protocols: ['raft', 'multi-paxos', 'zab'],
-  losses: ['kill', 'freeze', 'stop', 'move'],
-  transport: 'tcp',
-});
+const flags = readFlags(
+  {
+    trials: 30,
+    protocols: ['raft', 'multi-paxos', 'zab'],
+    losses: ['kill', 'freeze', 'stop', 'move'],
+    transport: 'tcp',
+  },
+  { choices: { transport: ['tcp', 'zeromq'] } },
+);
 // Wait before each trial: a link younger than a second reconnects only after a backoff, and a new process is not yet
 // JIT-compiled.
 const warmUpMs = 1000;
@@ -58,7 +61,7 @@ async function trial(cluster, loss) {
   await Promise.all(writers);
   if (loss === 'freeze') await cluster.end(leader, 'SIGKILL');
   if (loss !== 'move') await cluster.restart(leader);
-  return { 'pause in ms': seen.gapMs, 'pause of the baseline in ms': baselineGapMs, 'failed puts': seen.failed };
+  return { 'pause in ms': seen.gapMs, 'pause without a failure in ms': baselineGapMs, 'failed puts': seen.failed };
 }
 
 await main(async () => {

@@ -1,29 +1,19 @@
-// What the scripts that measure whole services share: flags, cleanup, rounds, the use of CPU and memory, and the report.
+// What the scripts that measure whole services share: cleanup, rounds, the use of CPU and memory, and the report.
 import { readFileSync } from 'node:fs';
 import { availableParallelism, loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { parseArgs } from 'node:util';
 import { ChildProcesses, cpuSecondsOf, median, runRounds, seededRandom } from '@quorate/bench/internal';
 
 export { median, quantile } from '@quorate/bench/internal';
 export { createCluster, LargeTable, serviceProgram } from '@quorate/processes';
+export { readFlags, refuse } from './flags.mjs';
 
 const children = new ChildProcesses();
 const random = seededRandom(1);
 const closeWithinMs = 10_000;
 
-/** Reads the flags that `defaults` names. A flag has the type of its default: a number, a text, or a list with commas. */
-export function readFlags(defaults, { allowPositionals = false } = {}) {
-  const options = Object.fromEntries(Object.keys(defaults).map((name) => [name, { type: 'string' }]));
-  const { values, positionals } = parseArgs({ options, allowPositionals });
-  const flags = { ...defaults, positionals };
-  for (const [name, text] of Object.entries(values)) {
-    if (typeof defaults[name] === 'number') flags[name] = Number(text);
-    else flags[name] = Array.isArray(defaults[name]) ? text.split(',') : text;
-    if (Number.isNaN(flags[name])) throw new Error(`--${name} takes a number`);
-  }
-  return flags;
-}
+/** The values of a flag that names a protocol. */
+export const protocols = ['raft', 'multi-paxos', 'zab'];
 
 /** Runs a script. What `run` starts through its argument `own` is closed at its end, or when the user interrupts it. */
 export function main(run) {

@@ -13,7 +13,7 @@ const {
   readers,
   seconds,
   'read-from': readFrom,
-} = readFlags({ keys: 1_000_000, readers: 2, seconds: 20, 'read-from': '' });
+} = readFlags({ keys: 1_000_000, readers: 2, seconds: 20, 'read-from': '' }, { mayBeZero: ['readers'] });
 const timeoutMs = 60_000;
 const putsPerTxn = 128;
 const bytes = (text) => Buffer.from(text);

@@ -9,7 +9,10 @@ import { fileURLToPath } from 'node:url';
 import { nodeHost } from '@quorate/server';
 import { createCluster, main, readFlags } from './harness.mjs';
 
-const { mebibytes, 'value-bytes': valueBytes } = readFlags({ mebibytes: 1024, 'value-bytes': 1024 });
+const { mebibytes, 'value-bytes': valueBytes } = readFlags(
+  { mebibytes: 1024, 'value-bytes': 1024 },
+  { mayBeZero: ['value-bytes'] },
+);
 const keys = Math.ceil((mebibytes * 2 ** 20) / (256 + valueBytes));
 const program = fileURLToPath(new URL('recovery-member.mjs', import.meta.url));
 

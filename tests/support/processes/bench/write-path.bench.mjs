@@ -2,7 +2,8 @@
 // in interleaved rounds. `cold` is the first fifth of the warm-up, and each warm round has as many writes.
 // Usage: node tests/support/processes/bench/write-path.bench.mjs [--parts member-1,member-64,member-1024,space,health,table]
 //   [--baseline CHECKOUT] [--heap default|tuned] [--rounds 5] [--scale 1]
-// --heap tuned lets this checkout's embedding programs call tuneHeap, and --scale multiplies all counts.
+// --heap tuned lets this checkout's embedding programs call tuneHeap, and --scale multiplies all counts. The number in a part's name is
+// its commands in flight. In the report, `this` is this checkout.
 import { mkdtemp, rm } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -12,10 +13,10 @@ import { fileURLToPath } from 'node:url';
 import { compare, main, readFlags, scope } from './harness.mjs';
 import { subjects } from './write-path/subjects.mjs';
 
-const flags = readFlags({ parts: Object.keys(subjects), baseline: '', heap: 'default', rounds: 5, scale: 1 });
-const unknown = flags.parts.find((name) => !Object.hasOwn(subjects, name));
-if (unknown !== undefined) throw new Error(`There is no part "${unknown}". Choose among ${Object.keys(subjects).join(', ')}.`);
-if (!['default', 'tuned'].includes(flags.heap)) throw new Error('--heap takes default or tuned.');
+const flags = readFlags(
+  { parts: Object.keys(subjects), baseline: '', heap: 'default', rounds: 5, scale: 1 },
+  { choices: { heap: ['default', 'tuned'] } },
+);
 
 const versions = {
   this: { checkout: fileURLToPath(new URL('../../../..', import.meta.url)), tunesHeap: flags.heap === 'tuned' },

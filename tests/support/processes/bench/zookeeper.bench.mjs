@@ -8,15 +8,17 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { startLockEnsemble, startZooKeeper } from '@quorate/processes';
 import { software } from '../../../../tooling/setup/interop/software.mjs';
-import { compare, main, quantile, readFlags, scope } from './harness.mjs';
+import { compare, main, quantile, protocols, readFlags, scope } from './harness.mjs';
 import { failover } from './zookeeper/failover.mjs';
 import { memory } from './zookeeper/memory.mjs';
 import { neighbor } from './zookeeper/neighbor.mjs';
 import { writes } from './zookeeper/writes.mjs';
 
 const names = ['lock', 'neighbor', 'failover', 'memory'];
-const flags = readFlags({ parts: names, protocol: 'raft', rounds: 5, 'warm-up': 30, pipelined: 50_000, sessions: 10_000 });
-if (!flags.parts.every((name) => names.includes(name))) throw new Error(`--parts takes ${names.join(', ')}`);
+const flags = readFlags(
+  { parts: names, protocol: 'raft', rounds: 5, 'warm-up': 30, pipelined: 50_000, sessions: 10_000 },
+  { choices: { protocol: protocols }, mayBeZero: ['warm-up'] },
+);
 const { rounds, pipelined, sessions } = flags;
 const jars = await software.zookeeper();
 

@@ -1,0 +1,25 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { root } from '../../../../tooling/setup/repository.mjs';
+import { scripts } from './scripts.ts';
+
+const run = (words: string) => spawnSync(process.execPath, words.split(' '), { cwd: root, encoding: 'utf8', timeout: 30_000 });
+const services = 'tests/support/processes/bench';
+
+test.each(Object.keys(scripts).filter((path) => readFileSync(join(root, path), 'utf8').includes('readFlags')))(
+  '%s prints its usage',
+  (path) => {
+    expect(run(`${path} --help`)).toMatchObject({ status: 0, stdout: expect.stringContaining(`Usage: node ${path}`) as string });
+  },
+);
+
+test.each([
+  ['apps/sim/bench/events.bench.mjs --workload kv-lite', '--workload does not take "kv-lite". Choose among kv, '],
+  ['apps/sim/bench/events.bench.mjs --seeds 0', '--seeds takes a number above 0, not "0".'],
+  [`${services}/failover.bench.mjs --losses kill,frieze`, '--losses does not take "frieze".'],
+  [`${services}/write-path.bench.mjs --round 1`, "'--round'"],
+])('%s is refused', (words, text) => {
+  expect(run(words)).toMatchObject({ status: 64, stdout: '', stderr: expect.stringContaining(text) as string });
+});
