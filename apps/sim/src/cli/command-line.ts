@@ -27,7 +27,7 @@ const commands: Readonly<Record<CommandName, Subcommand>> = {
   },
   campaign: {
     flags: campaignFlags,
-    description: 'runs every protocol with every workload, for example overnight',
+    description: 'runs every protocol with every workload but the light and heavy ones, for example overnight',
     notes: [
       'A campaign continues after failures. It shrinks the first failure of each invariant, and prints a command that reproduces each failure.',
       exits,
