@@ -3,14 +3,15 @@ import type { Tenure } from '@quorate/interface';
 import { timeRange } from '../option-ranges.ts';
 import { expiryTimer, type ExpiryTimer } from '../stalls/expiry-timer.ts';
 import { fixedTimeout } from '../strategies/fixed-timeout.ts';
+import { ReportedExpiries, retryMs } from './reported-expiries.ts';
 
 /** The options of {@link ExpiryTracker}. */
 export interface ExpiryTrackerOptions<Id> {
   /** The clock and timers to use: the leader's `Tenure`. */
   readonly clock: Pick<Tenure, 'now' | 'at'>;
   /**
-   * Called when an id has timed out; propose its expiry here. A proposal can be lost, so the call is repeated every second until
-   * `track` or `forget` is called for that id.
+   * Called when an id has timed out; propose its expiry here. A proposal can be lost, so the call is repeated until `track` or
+   * `forget` is called for that id: after a second, then with a backoff of up to 8 s, and not while earlier expiries are being applied.
    */
   readonly onExpired: (id: Id) => void;
   /**
@@ -41,7 +42,6 @@ const rules = {
   maxStallExtensions: { wholeFrom: 0 },
 } as const;
 
-const retryMs = 1000;
 /** The least time between two checks, in which the leader serves its clients. */
 const pauseMs = 5;
 /** A check that is later than this means that the process stalled, so renewals may be waiting unread. */
@@ -64,7 +64,7 @@ export class ExpiryTracker<Id> {
   readonly #options: Settings<Id>;
   readonly #detector = fixedTimeout().create<Id>();
   /** The ids that were reported. For these, the detector times the repetition instead of their own timeout. */
-  readonly #reported = new Set<Id>();
+  readonly #reported = new ReportedExpiries<Id>();
   readonly #timer: ExpiryTimer;
   /** The unfinished adoptions that continue at the next check. Only `checkIntervalMs` uses them. */
   readonly #adoptions: ((nowMs: number) => void)[] = [];
@@ -85,7 +85,7 @@ export class ExpiryTracker<Id> {
 
   /** Starts or restarts the timeout of an id. `timeoutMs` must be above 0. */
   track(id: Id, timeoutMs: number): void {
-    this.#reported.delete(id);
+    this.#reported.withdraw(id);
     this.#detector.expect(id, this.#options.clock.now(), { timeoutMs });
     this.#schedule();
   }
@@ -103,7 +103,7 @@ export class ExpiryTracker<Id> {
 
   /** Stops tracking an id. An unknown id is ignored. */
   forget(id: Id): void {
-    this.#reported.delete(id);
+    if (this.#reported.has(id)) this.#reported.applied(id, this.#options.clock.now());
     this.#detector.forget(id);
   }
 
@@ -162,8 +162,11 @@ export class ExpiryTracker<Id> {
     for (const id of expired.slice(0, maxExpiriesPerCheck)) {
       // An earlier call of `onExpired` may have renewed or forgotten this id, or stopped the tracker.
       if (this.#isStopped || this.#detector.status(id, nowMs) !== 'suspect') continue;
-      this.#reported.add(id);
-      this.#detector.expect(id, nowMs, { timeoutMs: retryMs });
+      const waitMs = this.#reported.dueMs(id) - nowMs;
+      // Look again within `retryMs`, because an expiry that is applied meanwhile can bring the repetition forward.
+      this.#detector.expect(id, nowMs, { timeoutMs: waitMs > 0 ? Math.min(waitMs, retryMs) : retryMs });
+      if (waitMs > 0) continue;
+      this.#reported.reported(id, nowMs);
       onExpired(id);
     }
     for (const takeBatch of this.#adoptions.splice(0)) takeBatch(nowMs);

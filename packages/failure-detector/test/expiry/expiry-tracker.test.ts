@@ -43,6 +43,36 @@ describe.each([undefined, 50])('with checkIntervalMs %s', (checkIntervalMs) => {
     expect([run(9000), timers.size, tracker.suspicion('a')]).toEqual([[], 0, undefined]);
   });
 
+  test('repetitions back off to 8 s while nothing is applied', () => {
+    const { tracker, run } = setup({ checkIntervalMs });
+    tracker.track('a', 500);
+    expect(run(25_000)).toEqual(['a@500', 'a@1500', 'a@3500', 'a@7500', 'a@15500', 'a@23500']);
+  });
+
+  test('a queue that moves gets no repetitions, and what it has lost is repeated a second after its end', () => {
+    const { tracker, run } = setup({ checkIntervalMs });
+    const ids = Array.from({ length: 100 }, (_, i) => `id${i}`);
+    for (const id of [...ids, 'lost']) tracker.track(id, 500);
+    expect(run(500)).toHaveLength(101);
+    for (const [i, id] of ids.entries()) {
+      expect(run(600 + 100 * i)).toEqual([]);
+      tracker.forget(id);
+    }
+    expect(run(12_000)).toEqual(['lost@11500']);
+  });
+
+  test('an expiry that later ones overtake is repeated, although the queue moves', () => {
+    const { tracker, run } = setup({ checkIntervalMs });
+    tracker.track('lost', 500);
+    const lines = [];
+    for (let i = 0; i < 14; i++) {
+      tracker.track(`id${i}`, 100);
+      lines.push(...run(200 * (i + 1)));
+      tracker.forget(`id${i}`);
+    }
+    expect(lines.filter((line) => line.startsWith('lost'))).toEqual(['lost@500', 'lost@1500', 'lost@2500']);
+  });
+
   test('adoption skips what was deleted, declined or tracked meanwhile', () => {
     const { tracker, run } = setup({ checkIntervalMs, maxAdoptionsPerTurn: 1, onExpired: (id) => tracker.forget(id) });
     const items = new Set(['declined', 'deleted', 'tracked', 'adopted']);
