@@ -1,10 +1,12 @@
 import { isFailure } from '@quorate/interface';
-import type { Config, Failure, MemberId, Storage } from '@quorate/interface';
+import type { Config, Failure, MemberId, StateMachine, Storage } from '@quorate/interface';
 import type { LockStateMachine } from '@quorate/lock/state-machine';
 import { createReplica, forceStorage, seedStorage } from '@quorate/replica';
 import type { InitialState, Replica } from '@quorate/replica';
 import { SimMedium } from '@quorate/simulator';
 import type { Assembly, MediumImage, MemberParts, SimulationContext, SimProcess } from '@quorate/simulator';
+import { readCommit, storedKeys, writeCommit } from '../../engines/engine-files.ts';
+import { ModelEngine } from '../../engines/model-engine.ts';
 
 /** The disk of a member, with what is needed to open it. */
 export interface DiskCopy {
@@ -136,6 +138,7 @@ export class RecoveredCluster {
     const { world } = this.scene;
     const { id } = machine;
     const { process, address, host, parts } = this.assemble(machine);
+    if (storedKeys(machine.medium).length > 0) this.attachEngine(parts.stateMachine, machine, process);
     const replica = createReplica({
       self: id,
       name: `n${id}`,
@@ -157,6 +160,22 @@ export class RecoveredCluster {
     });
     machine.running = { process, address, replica, machine: parts.stateMachine as LockStateMachine };
     process.input(() => replica.start((failure) => this.failed(failure)));
+  }
+
+  /** A survivor whose state is on disk needs its engine, as in the lost cluster. This engine has no faults. */
+  private attachEngine(stateMachine: StateMachine, { medium }: Machine, process: SimProcess): ModelEngine {
+    const { crc32, ledger } = this.scene.world;
+    return new ModelEngine(stateMachine, {
+      host: process.host,
+      next: this.random,
+      delayMs: 1,
+      capacity: 1000,
+      openKeys: new Set(),
+      read: (key) => readCommit(medium, key, crc32),
+      write: (key, commit) => void (process.alive && writeCommit(medium, key, commit, crc32)),
+      fault: () => undefined,
+      violate: (text) => void (process.alive && ledger.violate('true-engines', `a member of cluster ${this.clusterId} ${text}`)),
+    });
   }
 
   /** Runs an offline command on a member's storage. The disks of these machines complete within the call. */
