@@ -35,8 +35,8 @@ export function storedKeys(medium: SimMedium): readonly string[] {
   return medium.paths().flatMap((path) => (path.startsWith(folder) ? [path.slice(folder.length)] : []));
 }
 
-/** Returns the log position that the replica has written into a head. */
-export function indexOf({ head }: Commit): Index {
+/** Returns the log position and the owner, `DISK/MEMBER`, that the replica has written into a head. */
+export function headOf({ head }: Commit): { readonly index: Index; readonly owner: string } {
   const length = new DataView(head.buffer, head.byteOffset).getUint32(4, true);
-  return (JSON.parse(decodeText(head.subarray(8, 8 + length)) ?? '') as { index: Index }).index;
+  return JSON.parse(decodeText(head.subarray(8, 8 + length)) ?? '') as { index: Index; owner: string };
 }

@@ -1,6 +1,6 @@
 import type { Recovered } from '@quorate/interface';
 import type { Ledger, MemberRecord, Observer } from '@quorate/simulator';
-import { indexOf } from './engine-files.ts';
+import { headOf } from './engine-files.ts';
 import type { EngineMark } from './engine-marks.ts';
 import type { Commit } from './model-engine.ts';
 
@@ -27,7 +27,7 @@ export class EngineStarts {
     const journal = this.journals.get(record);
     if (journal === undefined) return;
     const { snapshot, commit, runs } = journal;
-    const [index, mark] = [typeof found === 'string' ? 0 : indexOf(found), snapshot?.index ?? 0];
+    const [index, mark] = [typeof found === 'string' ? 0 : headOf(found).index, snapshot?.index ?? 0];
     if (found === 'unknown') this.unfit.set(record, 'unknown engine');
     else if (fault === 'foreign') this.unfit.set(record, 'foreign engine');
     else if (index > Math.max(commit, runs.at(-1)?.to ?? 0)) this.unfit.set(record, 'engine beyond the log');

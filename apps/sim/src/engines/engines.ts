@@ -1,10 +1,10 @@
 import { failure, isFailure } from '@quorate/interface';
-import type { Failure, MemberId, MessageCodec, RuntimeMessage, StateMachine } from '@quorate/interface';
+import type { Failure, MemberId, MessageCodec, RuntimeMessage, StateMachine, Storage } from '@quorate/interface';
 import type { Replica } from '@quorate/replica';
 import { drawKinds } from '@quorate/simulator';
 import type { Assembly, EnginesPlan, Ledger, MemberRecord, SimMember, SimulationContext } from '@quorate/simulator';
 import { pick } from '../workloads/pick.ts';
-import { readCommit, storedKeys, writeCommit } from './engine-files.ts';
+import { headOf, readCommit, storedKeys, writeCommit } from './engine-files.ts';
 import type { EngineMark } from './engine-marks.ts';
 import { EngineStarts } from './engine-starts.ts';
 import { IntactStates } from './intact-states.ts';
@@ -27,6 +27,8 @@ export class Engines {
   private readonly openKeys = new Map<MemberId, Set<string>>();
   /** The last commits of each replica, made before any wipe and on no stale data directory. */
   private readonly history = new Map<MemberRecord, Commit[]>();
+  /** The id of the data directory that each plain member has opened. */
+  private readonly diskIds = new Map<MemberRecord, string>();
   private readonly states = new IntactStates();
   /** The replicas that have found data which is not theirs. A node does not delete that. */
   private readonly misplaced = new Set<MemberId>();
@@ -57,6 +59,7 @@ export class Engines {
       const parts = plain(context);
       const machine = this.scene.cluster.member(context.member);
       this.attach(machine, parts.stateMachine, machine.record);
+      this.noteDiskId(parts.storage, machine.record);
       return { ...parts, runtimeCodec: this.countDownloads(parts.runtimeCodec) };
     };
   }
@@ -129,6 +132,21 @@ export class Engines {
     return { protocol: codec.protocol, version: codec.version, encode, decode: (head) => codec.decode(head) };
   }
 
+  private noteDiskId(storage: Storage, record: MemberRecord): void {
+    const open = storage.open.bind(storage);
+    storage.open = (expected, done) =>
+      open(expected, (identity) => {
+        if (!isFailure(identity)) this.diskIds.set(record, identity.diskId);
+        done(identity);
+      });
+  }
+
+  /** A directory gets a new id after a wipe, and after a rollback to before its first start. */
+  private hasNewDirectory(record: MemberRecord, commit: Commit): boolean {
+    const diskId = this.diskIds.get(record);
+    return record.wiped || (diskId !== undefined && !headOf(commit).owner.startsWith(`${diskId}/`));
+  }
+
   private watch(ledger: Ledger): void {
     ledger.add(this.starts.observer(ledger));
     ledger.add(this.states.observer);
@@ -155,8 +173,10 @@ export class Engines {
     if (this.strikes(this.plan.wrongDataRate * (isLost ? 2 : 1))) {
       const others = [...history].flatMap(([{ id }, commits]) => (id === record.id ? [] : commits));
       // The engine may be on a disk of its own, which has escaped the wipe or the rollback.
-      if (isLost && past.length > 0) [found, fault] = [pick(past, next()), record.wiped ? 'foreign' : 'other'];
-      else if (others.length > 0 && next() < 0.15) [found, fault] = [pick(others, next()), 'foreign'];
+      if (isLost && past.length > 0) {
+        found = pick(past, next());
+        fault = this.hasNewDirectory(record, found) ? 'foreign' : 'other';
+      } else if (others.length > 0 && next() < 0.15) [found, fault] = [pick(others, next()), 'foreign'];
       else [found, fault] = [next() < 0.15 ? 'unknown' : pick(['empty' as const, ...past], next()), 'other'];
     }
     if (fault === 'foreign' || found === 'unknown') this.misplaced.add(record.id);
