@@ -82,7 +82,7 @@ describe('the leader’s expiry timers', () => {
     tenure.pass(3_000);
     const { ordinal } = driver.run(lockCommands.keepAlive([a]));
     tenure.pass(4_000);
-    expect(tenure.take()).toMatchObject([{ session: b }, { session: b }, { session: b }]);
+    expect(tenure.take()).toMatchObject([{ session: b }, { session: b }]);
     tenure.pass(1_000);
     expect(tenure.take().filter((command) => 'session' in command && command.session === a)).toEqual([
       { kind: 'expire-session', session: a, renewal: ordinal },
