@@ -6,8 +6,8 @@ import { type Call, tables } from './item-calls.ts';
 import { type Difference, knownDifferences } from './known-differences.ts';
 import type { Json } from './values.ts';
 
-/** The timeout for a read that may be stale to catch up. The service promises no bound, and a busy follower can lag for a while. */
-const staleMs = 5000;
+/** How long a read that may be stale is repeated before its answer counts. */
+const staleMs = 200;
 
 /** Sends each call to the service and to dynalite, and collects the differences. */
 export class Comparison {
