@@ -54,6 +54,17 @@ function began(driver = new LockDriver()): { driver: LockDriver; tenure: TestTen
   return { driver, tenure };
 }
 
+/** Applies what is proposed until nothing more is, and returns the batches. */
+function applyAll(driver: LockDriver, tenure: TestTenure): LockCommand[][] {
+  const batches = [];
+  for (let batch = tenure.take(); batch.length > 0; batch = tenure.take()) {
+    batches.push(batch);
+    for (const command of batch) driver.run(command);
+    tenure.pass(5);
+  }
+  return batches;
+}
+
 describe('the leader’s expiry timers', () => {
   test('propose the expiry of a session when its TTL has passed, and not before', () => {
     const { driver, tenure } = began();
@@ -72,7 +83,8 @@ describe('the leader’s expiry timers', () => {
     driver.run(lockCommands.closeSession(closed));
     const late = driver.open(5_000);
     tenure.pass(5_100);
-    const expired = new Set(tenure.take().map((command) => 'session' in command && command.session));
+    const proposed = applyAll(driver, tenure).flat();
+    const expired = new Set(proposed.map((command) => 'session' in command && command.session));
     expect([expired.size, expired.has(closed), expired.has(late)]).toEqual([5_000, false, true]);
   });
 
@@ -184,13 +196,11 @@ describe('the leader’s expiry timers', () => {
     expect(next.tenure.take()).toEqual([]);
   });
 
-  test('expire many sessions in batches', () => {
+  test('expire many sessions in batches, each when the one before it is applied', () => {
     const { driver, tenure } = began();
     for (let i = 0; i < 1_500; i++) driver.open(5_000);
-    tenure.pass(5_000);
-    expect(tenure.take()).toHaveLength(512);
-    tenure.pass(20);
-    expect(tenure.take()).toHaveLength(1_500 - 512);
+    tenure.pass(5_500);
+    expect(applyAll(driver, tenure).map(({ length }) => length)).toEqual([256, 256, 256, 256, 256, 220]);
   });
 
   test('continue with the state of an installed snapshot', () => {

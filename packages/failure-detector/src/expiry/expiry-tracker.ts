@@ -21,6 +21,11 @@ export interface ExpiryTrackerOptions<Id> {
   readonly checkIntervalMs?: number | undefined;
   /** The number of ids that one check expires, so that a mass expiry does not delay other requests. Default 512; at least 1. */
   readonly maxExpiriesPerCheck?: number;
+  /**
+   * The number of ids that may be reported and not yet passed to `track` or `forget`. Further expiries wait, so that a mass expiry
+   * does not fill the leader's queue and make it refuse clients. Default: no limit; at least 1.
+   */
+  readonly maxPendingExpiries?: number | undefined;
   /** The number of items that `adopt` takes in one turn. Default 2048, which take a few milliseconds; at least 1. */
   readonly maxAdoptionsPerTurn?: number;
   /**
@@ -32,12 +37,19 @@ export interface ExpiryTrackerOptions<Id> {
 
 type Settings<Id> = Required<ExpiryTrackerOptions<Id>>;
 
-const defaults = { checkIntervalMs: undefined, maxExpiriesPerCheck: 512, maxAdoptionsPerTurn: 2048, maxStallExtensions: 3 };
+const defaults = {
+  checkIntervalMs: undefined,
+  maxExpiriesPerCheck: 512,
+  maxPendingExpiries: undefined,
+  maxAdoptionsPerTurn: 2048,
+  maxStallExtensions: 3,
+};
 const rules = {
   clock: { having: ['now', 'at'] },
   onExpired: { type: 'function' },
   checkIntervalMs: timeRange,
   maxExpiriesPerCheck: { wholeFrom: 1 },
+  maxPendingExpiries: { wholeFrom: 1 },
   maxAdoptionsPerTurn: { wholeFrom: 1 },
   maxStallExtensions: { wholeFrom: 0 },
 } as const;
@@ -145,6 +157,10 @@ export class ExpiryTracker<Id> {
     this.#timer.stop();
   }
 
+  get #isFull(): boolean {
+    return this.#reported.size >= (this.#options.maxPendingExpiries ?? Infinity);
+  }
+
   #isTracked(id: Id): boolean {
     // Whether there is a status does not depend on the time.
     return this.#detector.status(id, 0) !== undefined;
@@ -158,10 +174,18 @@ export class ExpiryTracker<Id> {
 
   #check(nowMs: number): void {
     const { checkIntervalMs, maxExpiriesPerCheck, onExpired } = this.#options;
-    const expired = this.#detector.expired(nowMs);
+    // Repetitions must not wait behind the ids that are held back, or one lost batch would stop all expiries.
+    const expired = this.#isFull
+      ? this.#reported.ids().filter((id) => this.#detector.status(id, nowMs) === 'suspect')
+      : this.#detector.expired(nowMs);
+    let isBehind = this.#isFull || expired.length > maxExpiriesPerCheck;
     for (const id of expired.slice(0, maxExpiriesPerCheck)) {
       // An earlier call of `onExpired` may have renewed or forgotten this id, or stopped the tracker.
       if (this.#isStopped || this.#detector.status(id, nowMs) !== 'suspect') continue;
+      if (this.#isFull && !this.#reported.has(id)) {
+        isBehind = true;
+        continue;
+      }
       const waitMs = this.#reported.dueMs(id) - nowMs;
       // Look again within `retryMs`, because an expiry that is applied meanwhile can bring the repetition forward.
       this.#detector.expect(id, nowMs, { timeoutMs: waitMs > 0 ? Math.min(waitMs, retryMs) : retryMs });
@@ -171,7 +195,7 @@ export class ExpiryTracker<Id> {
     }
     for (const takeBatch of this.#adoptions.splice(0)) takeBatch(nowMs);
     // The ids beyond this batch have expired already, so the detector has no deadline for them.
-    const dueMs = expired.length > maxExpiriesPerCheck ? nowMs : this.#detector.nextDeadlineMs;
+    const dueMs = isBehind ? nowMs : this.#detector.nextDeadlineMs;
     if (checkIntervalMs === undefined) this.#timer.setIfEarlier(Math.max(dueMs, nowMs + pauseMs));
     else if (dueMs < Infinity || this.#adoptions.length > 0) this.#schedule();
   }

@@ -20,6 +20,14 @@ export class ReportedExpiries<Id> {
   /** When that expiry was first reported. Its later reports prove nothing, because any of the copies may have been applied. */
   #appliedReportMs = -Infinity;
 
+  get size(): number {
+    return this.#reports.size;
+  }
+
+  ids(): Id[] {
+    return [...this.#reports.keys()];
+  }
+
   has(id: Id): boolean {
     return this.#reports.has(id);
   }

@@ -115,6 +115,41 @@ test('one check reports no more than maxExpiriesPerCheck', () => {
   expect(run(500).map((line) => line.slice(2))).toEqual(['100', '100', '105', '105', '110']);
 });
 
+describe.each([undefined, 50])('maxPendingExpiries, with checkIntervalMs %s', (checkIntervalMs) => {
+  const ids = (expiries: string[]) => expiries.map((line) => line[0]).join('');
+  const massExpiry = () => {
+    const setUp = setup({ checkIntervalMs, maxPendingExpiries: 2 });
+    for (const [at, id] of ['a', 'b', 'c', 'd', 'e'].entries()) setUp.tracker.track(id, 90 + at);
+    return setUp;
+  };
+
+  test('further expiries wait until earlier ones are applied or renewed', () => {
+    const { tracker, run } = massExpiry();
+    expect(ids(run(300))).toBe('ab');
+    tracker.forget('a');
+    expect(ids(run(400))).toBe('c');
+    tracker.track('b', 10_000);
+    tracker.forget('c');
+    expect(ids(run(500))).toBe('de');
+  });
+
+  test('lost expiries are repeated while others wait', () => {
+    const { tracker, run } = massExpiry();
+    expect(ids(run(1500))).toBe('abab');
+    for (const id of 'ab') tracker.forget(id);
+    expect(ids(run(1600))).toBe('cd');
+  });
+
+  test('an id that is renewed while it waits is not reported', () => {
+    const { tracker, run } = massExpiry();
+    run(300);
+    tracker.track('c', 10_000);
+    for (const id of 'ab') tracker.forget(id);
+    expect(ids(run(400))).toBe('de');
+  });
+});
+
 test('invalid options are refused', () => {
+  expect(() => setup({ maxPendingExpiries: 0 })).toThrow(/E_USAGE.*maxPendingExpiries is 0/u);
   expect(() => setup({ maxExpiriesPerCheck: 0 })).toThrow(/E_USAGE.*maxExpiriesPerCheck is 0/u);
 });

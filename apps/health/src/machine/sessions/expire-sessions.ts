@@ -12,6 +12,8 @@ export function expireSessions(machine: HealthStateMachine, tenure: Tenure): () 
     clock: tenure,
     // Regular checks notice every stall, during which renewals may have waited unread.
     checkIntervalMs: 100,
+    // A member sheds no small command while fewer than 1 024 are in flight. Expiries leave half of that to clients.
+    maxPendingExpiries: 512,
     onExpired: (id) =>
       tenure.propose(encodeJson({ op: 'expireSession', id, renewIndex: table.get(id)?.renewIndex ?? 0 } satisfies Command)),
   });

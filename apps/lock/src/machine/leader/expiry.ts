@@ -6,6 +6,9 @@ import type { DelayClock } from '../locks/lock-table.ts';
 import type { SessionClock } from '../sessions/session-registry.ts';
 import type { Session } from '../sessions/session.ts';
 
+/** A member sheds no small command while fewer than 1 024 are in flight. The two trackers leave half of that to clients. */
+const maxPendingExpiries = 256;
+
 /**
  * The leader's timers for one tenure: they expire sessions that were not renewed, and end lock delays. A TTL or delay starts when
  * the renewal or expiry is applied on this member, and a new leader restarts all of them in full. An expiry is only proposed as a
@@ -22,9 +25,14 @@ export class ExpiryTasks implements SessionClock, DelayClock {
   constructor(tenure: Tenure, state: LockState) {
     this.tenure = tenure;
     this.state = state;
-    this.sessionTimeouts = new ExpiryTracker({ clock: tenure, onExpired: (id) => this.expire(id) });
+    this.sessionTimeouts = new ExpiryTracker({ clock: tenure, onExpired: (id) => this.expire(id), maxPendingExpiries });
     // Nothing renews a delay, so a stall is no reason to extend it.
-    this.delays = new ExpiryTracker({ clock: tenure, onExpired: (token) => this.endDelay(token), maxStallExtensions: 0 });
+    this.delays = new ExpiryTracker({
+      clock: tenure,
+      onExpired: (token) => this.endDelay(token),
+      maxPendingExpiries,
+      maxStallExtensions: 0,
+    });
     this.sessionTimeouts.adopt(state.sessions.all(), ({ id, ttlMs }) => [id, ttlMs]);
     for (const lock of state.table.all()) {
       for (const { dead, token, delayMs } of lock.holds) if (dead) this.delayBegan(lock.name, token, delayMs);
