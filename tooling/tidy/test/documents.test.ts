@@ -111,6 +111,21 @@ describe('generated sections', () => {
     ]);
   });
 
+  test('describe a repeated flag once, and link to that description', () => {
+    const origins = 'origins of web pages that may send HTTP requests';
+    const helps: Readonly<Record<string, string>> = {
+      'quorate-kv': `  --cors A  all  ${origins}\n  --key FILE  a key`,
+      'quorate-lock': `  --cors A  none  ${origins}\n  --key FILE  a key`,
+      'quorate-sim': '   quorate-sim run  runs\n   quorate-sim view  shows',
+      'quorate-sim run': '  --seed N  1  the seed\n  --json  as JSON\n  --seconds N  60  the length',
+      'quorate-sim view': '  --seed N  1  the seed\n  --json  as JSON\n  --seconds N  8  the length',
+    };
+    const page = flagReference((command) => helps[command] ?? '');
+    expect(page).toContain('|`--cors A`|`none`|as for [quorate-kv](#quorate-kv)|\n|`--key FILE`||a key|');
+    expect(page).toContain('|`--seconds N`|`8`|the length|\n\nAs for [quorate-sim run](#quorate-sim-run): `--seed`, `--json`.');
+    expect(page.match(/the seed/gu)).toHaveLength(1);
+  });
+
   test("hold no default of the author's machine", () => {
     const page = (cores: number, folder: string) =>
       flagReference(() => `  --jobs N  ${cores}  threads\n  --directory DIR  ${folder}  the disk\n`);

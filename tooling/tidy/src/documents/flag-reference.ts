@@ -12,6 +12,12 @@ export interface EtcdFlag {
 
 type Row = readonly [flag: string, defaultValue: string, meaning: string];
 
+/** The flags that the section with this title describes. */
+interface Table {
+  readonly title: string;
+  readonly rows: readonly Row[];
+}
+
 const services = ['quorate-kv', 'quorate-lock', 'quorate-health'];
 /** They have most of the shared flags. Their sections name the exceptions. */
 const nodeServices = ['quorate-table'];
@@ -26,19 +32,33 @@ export const sharedFlagsHeading = 'All services';
 /** A section for each command. The source is `--help`, which each program prints from its flag table. */
 export function flagReference(helpOf: HelpOf): string {
   const [first = [], ...others] = services.map((service) => rowsOf(helpOf(service)));
-  const shared = first.filter((row) => others.every((rows) => rows.some((other) => other.join() === row.join())));
-  const sections = [section(`## ${sharedFlagsHeading}`, shared)];
+  const shared = first.filter((row) => others.every((rows) => includes(rows, row)));
+  const tables: Table[] = [{ title: sharedFlagsHeading, rows: shared }];
+  const parts = [`## ${sharedFlagsHeading}`, tableText(shared, [])];
+  const add = (title: string, rows: readonly Row[], sources: readonly Table[]): void => {
+    const own = rows.filter((row) => !sources.some((source) => includes(source.rows, row)));
+    parts.push(tableText(own, tables), ...sources.map((source) => referenceTo(source, rows)));
+    tables.push({ title, rows: own });
+  };
   for (const program of [...services, ...nodeServices, ...tools]) {
     const help = helpOf(program);
-    const own = rowsOf(help).filter((row) => !shared.some((other) => other.join() === row.join()));
-    sections.push(section(`## ${program}`, own));
-    const lacking = shared.filter(([flag]) => !rowsOf(help).some(([other]) => other === flag));
+    const rows = rowsOf(help);
+    const own = rows.filter((row) => !includes(shared, row));
+    parts.push(`## ${program}`);
+    add(program, own, []);
+    const lacking = shared.filter(([flag]) => !rows.some(([other]) => other === flag));
     if (nodeServices.includes(program) && lacking.length > 0)
-      sections.push(`Of the flags of all services, it lacks ${lacking.map(([flag]) => `\`${flag}\``).join(', ')}.`);
-    for (const [command] of help.matchAll(new RegExp(`(?<=^ +)${program} [a-z]+(?= )`, 'gmu')))
-      sections.push(section(`### ${command}`, rowsOf(helpOf(command))));
+      parts.push(`Of the flags of all services, it lacks ${lacking.map(([flag]) => `\`${flag}\``).join(', ')}.`);
+    // A program's section keeps a row for each of its flags, because the check of quoted commands reads them there.
+    const isSource = ({ title }: Table): boolean =>
+      title.startsWith(program) || (title === sharedFlagsHeading && !tools.includes(program));
+    for (const [command] of help.matchAll(new RegExp(`(?<=^ +)${program} [a-z]+(?= )`, 'gmu'))) {
+      const flags = rowsOf(helpOf(command));
+      parts.push(`### ${command}`, flags.length === 0 ? 'This command has no flags of its own.' : '');
+      add(command, flags, tables.filter(isSource));
+    }
   }
-  return sections.join('\n\n');
+  return parts.filter((part) => part !== '').join('\n\n');
 }
 
 /** etcd's flags, grouped by how the store treats them and why. */
@@ -55,11 +75,29 @@ export function etcdFlagReference(flags: readonly EtcdFlag[]): string {
   return ['### Honoured', honoured, '### Ignored', byReason('ignored'), '### Refused', byReason('refused')].join('\n\n');
 }
 
-function section(heading: string, rows: readonly Row[]): string {
-  if (rows.length === 0) return heading.startsWith('###') ? `${heading}\n\nThis command has no flags of its own.` : heading;
-  const defaultOf = (flag: string, value: string): string => (value === '' ? '' : (machineDefaults[flag] ?? `\`${value}\``));
-  const cells = rows.map(([flag, value, meaning]) => [`\`${flag}\``, defaultOf(flag, value), prose(meaning)]);
-  return `${heading}\n\n${markdownTable(['Flag', 'Default', 'Meaning'], cells)}`;
+function includes(rows: readonly Row[], row: Row): boolean {
+  return rows.some((other) => other.join() === row.join());
+}
+
+function linkTo({ title }: Table): string {
+  return `[${title.replace(sharedFlagsHeading, 'all services')}](#${title.toLowerCase().replaceAll(' ', '-')})`;
+}
+
+/** Names those of `rows` that an earlier table describes. Empty if there are none. */
+function referenceTo(source: Table, rows: readonly Row[]): string {
+  const names = rows.filter((row) => includes(source.rows, row)).map(([flag]) => `\`${flag.replace(/ .*/u, '')}\``);
+  return names.length === 0 ? '' : `As for ${linkTo(source)}: ${names.join(', ')}.`;
+}
+
+/** A meaning that an earlier table gives for the same flag becomes a link, if that is shorter. Empty if there are no rows. */
+function tableText(rows: readonly Row[], earlier: readonly Table[]): string {
+  const cells = rows.map(([flag, value, meaning]) => {
+    const source = earlier.find((table) => table.rows.some((other) => other[0] === flag && other[2] === meaning));
+    const link = source === undefined ? undefined : `as for ${linkTo(source)}`;
+    const text = link !== undefined && link.length < meaning.length ? link : prose(meaning);
+    return [`\`${flag}\``, value === '' ? '' : (machineDefaults[flag] ?? `\`${value}\``), text];
+  });
+  return rows.length === 0 ? '' : markdownTable(['Flag', 'Default', 'Meaning'], cells);
 }
 
 /** The rows of a help text's table, whose columns are at least two spaces apart. */
