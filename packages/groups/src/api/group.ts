@@ -22,7 +22,8 @@ interface GroupBase {
   readonly name: string;
   /**
    * Runs `task` once in each tenure of this node as the group's leader, as `Member.whileLeader` does. Call it on every node, because
-   * replicas and leaders move. The tokens of a restored or revived group may repeat earlier ones.
+   * replicas and leaders move. After a restore or a revival, tokens jump to the leader's clock in microseconds, so none repeats
+   * unless that clock is behind the one of an earlier recovery. A group that is dropped and created again starts its tokens over.
    */
   whileLeader(task: (leadership: Leadership) => unknown, options?: StopSignalOptions): Promise<void>;
 }
