@@ -4,10 +4,10 @@ import { buildRelease } from '../fixtures/build-release.ts';
 import { moveToRocksdb } from './move-to-rocksdb.ts';
 
 const release = '4ab447f';
-let built: ReturnType<typeof buildRelease>;
-beforeAll(() => (built = buildRelease(release)).remove);
+let built: Awaited<ReturnType<typeof buildRelease>>;
+beforeAll(async () => (built = await buildRelease(release)).remove);
 
-// CI runs Raft, in ../upgrades/third-release.full.test.ts.
+// ../upgrades/upgrade-from.ts runs Raft.
 test.each(['multi-paxos', 'zab'])(
   `the table service of ${release} moves to RocksDB node by node under traffic, with %s`,
   (protocol) => moveToRocksdb(protocol, join(built.root, 'apps/table/bin/quorate-table.mjs')),

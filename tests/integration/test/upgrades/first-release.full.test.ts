@@ -11,8 +11,8 @@ const release = '7f80c0f';
 const released = { program: '' };
 let releasedLock = '';
 
-beforeAll(() => {
-  const { kv, lock, remove } = buildRelease(release);
+beforeAll(async () => {
+  const { kv, lock, remove } = await buildRelease(release);
   released.program = kv;
   releasedLock = lock;
   return remove;

@@ -7,9 +7,9 @@ import { lacksEtcdctl, operatedCluster, waitOptions, protocols, writerLoop } fro
 const release = '0f837d0';
 
 describe.skipIf(lacksEtcdctl || lacksRelease(release))(`beside members of ${release}`, { timeout: 120_000 }, () => {
-  let built: ReturnType<typeof buildRelease>;
-  beforeAll(() => {
-    built = buildRelease(release);
+  let built: Awaited<ReturnType<typeof buildRelease>>;
+  beforeAll(async () => {
+    built = await buildRelease(release);
     return built.remove;
   }, 120_000);
 

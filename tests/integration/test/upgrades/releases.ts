@@ -1,0 +1,6 @@
+import { readFileSync } from 'node:fs';
+
+const script = readFileSync(new URL('../../../../.ci/install', import.meta.url), 'utf8');
+
+/** The commits of the releases, oldest first. */
+export const releases: readonly string[] = /^releases=\((.+)\)$/mu.exec(script)?.[1]?.split(' ') ?? [];

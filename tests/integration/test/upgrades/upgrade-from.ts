@@ -1,0 +1,87 @@
+import { cpSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { LaunchedMember, LaunchOptions } from '@quorate/processes';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { software } from '../../../../tooling/setup/interop/software.mjs';
+import { runNode } from '../contract/calls.ts';
+import { eventually, planned, small, type Cell } from '../contract/cells.ts';
+import { embeddedNode } from '../contract/subjects/embedded.ts';
+import { health } from '../contract/subjects/health.ts';
+import { kv } from '../contract/subjects/kv.ts';
+import { lock } from '../contract/subjects/lock.ts';
+import { table } from '../contract/subjects/table.ts';
+import { moveToRocksdb } from '../engine/move-to-rocksdb.ts';
+import { buildRelease, lacksRelease } from '../fixtures/build-release.ts';
+import { protocols } from '../fixtures/operated-cluster.ts';
+
+const root = fileURLToPath(new URL('../../../..', import.meta.url));
+const cells = [kv, lock, health, table, embeddedNode].flatMap((subject) => protocols.map((protocol) => ({ subject, protocol })));
+/** The releases with all four services, but without an engine on disk. */
+const withoutRocksdb = new Set(['4ab447f']);
+
+/** Defines the tests that mix this checkout with a release which has all four services. */
+export function testUpgradeFrom(release: string): void {
+  describe.skipIf(lacksRelease(release))(`beside members of ${release}`, () => {
+    let built: Awaited<ReturnType<typeof buildRelease>>;
+    const inRelease = (path: string) => join(built.root, relative(root, path));
+    beforeAll(async () => {
+      built = await buildRelease(release);
+      // In the release's tree, the program around a node imports the release's packages.
+      const programs = dirname(embeddedNode.launch.program);
+      cpSync(programs, inRelease(programs), { recursive: true });
+      return built.remove;
+    });
+
+    test.each(cells)('$subject.name keeps every write in an upgrade with a rollback, with $protocol', (cell) =>
+      upgradeWithRollback(cell, inRelease(cell.subject.launch.program)),
+    );
+
+    if (!withoutRocksdb.has(release))
+      test('its tables on RocksDB keep every write in an upgrade with a rollback', async () => {
+        const onRocksdb = { node: await software.nodeForRocksdb(), flags: ['--engine=rocksdb'] };
+        await upgradeWithRollback({ subject: table, protocol: 'zab' }, inRelease(table.launch.program), onRocksdb);
+      });
+
+    // ../engine/move-to-rocksdb.nightly.ts has the other protocols.
+    test('its table service moves to RocksDB node by node under traffic', () =>
+      moveToRocksdb('raft', inRelease(table.launch.program)));
+
+    test('the tables that it has stored are salvaged', async () => {
+      const { first, cluster } = await planned({ subject: table, protocol: 'multi-paxos' }, { flags: ['--snapshot-count=10'] });
+      await first.serve({ program: inRelease(table.launch.program) });
+      await table.prepare?.(first);
+      for (let i = 0; i < 15; i++) await table.write(first, small(`key${i}`));
+      await first.end('SIGKILL');
+      const words = ['salvage', join(cluster.directory, 'saved'), `--data-dirs=${first.plan.directory}`];
+      expect(await runNode(table.launch.program, ...words).output()).toContain('records: 15 items.');
+    });
+  });
+}
+
+async function upgradeWithRollback(cell: Cell, program: string, { node, flags = [] }: LaunchOptions = {}): Promise<void> {
+  const { subject } = cell;
+  const { cluster } = await planned(cell, { size: 3, node, flags: ['--snapshot-count=10', ...flags] });
+  const old = { program };
+  const [n1, n2, n3] = cluster.members;
+  await cluster.serve(old);
+  await subject.prepare?.(n1);
+  let written = 0;
+  // Enough commands for a snapshot go through all members, so each release reads what the other one wrote.
+  const writeAndCount = async () => {
+    for (const member of cluster.members) expect(await eventually(() => subject.count(member))).toBe(written);
+    for (let i = 0; i < 15; i++) await subject.write(cluster.members[i % 3], small(`key${written++}`));
+  };
+  const restart = async (member: LaunchedMember, version = {}) => {
+    await member.end('SIGTERM');
+    await member.serve(version);
+    await writeAndCount();
+  };
+  await writeAndCount();
+  await restart(n1);
+  await restart(n2);
+  await restart(n2, old);
+  await restart(n3);
+  await restart(n2);
+  await restart(n1);
+}
