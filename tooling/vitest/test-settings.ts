@@ -15,6 +15,8 @@ const suffixes: Readonly<Record<string, string>> = {
 /** The modules that Node loads itself: see native-sources.ts. */
 const sources = /\/(?:packages|apps|tests\/support|tests|tooling)\/[^/]+\/src\/.+\.ts$/u;
 
+const setupFiles = ['native-sources.ts', 'package-folder.ts', 'last-stat.ts', 'property-seed.ts', 'wait-timeout.ts'];
+
 /** How long a test waits for a condition by default. A busy machine exceeds Vitest's own default of one second. */
 export const waitTimeoutMs = 30_000;
 
@@ -33,11 +35,14 @@ export function testSettings(mode: string, folders: readonly string[]): ViteUser
     test: {
       include: folders.map((folder) => `${folder}/test/**/*.${suffix}`),
       exclude: mode === 'test' ? ['**/*.full.test.ts'] : [],
-      setupFiles: ['native-sources.ts', 'package-folder.ts', 'last-stat.ts', 'property-seed.ts', 'wait-timeout.ts'].map((name) =>
+      setupFiles: [...setupFiles, mode === 'test' ? 'no-warnings.ts' : 'cpu-time.ts'].map((name) =>
         fileURLToPath(new URL(name, import.meta.url)),
       ),
       tags: [
-        { name: 'large', description: 'needs a large input or a long wait, so that `npm test` runs it only with --thorough' },
+        {
+          name: 'large',
+          description: 'needs a large input or a long wait, so that `npm test` runs it only with --rest or --thorough',
+        },
       ],
       server: { deps: { external: [sources] } },
       testTimeout: timeoutMs,

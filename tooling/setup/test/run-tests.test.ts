@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sizeOf, splitArguments } from '../testing/run-tests.mjs';
+import { sizeOf, splitArguments, withoutSettings } from '../testing/run-tests.mjs';
 import { countReport, describeCounts, describeReport, totalLine } from '../testing/test-reports.mjs';
 
 const file = (status: string, ...tests: string[]) => ({
@@ -20,9 +20,15 @@ test('passes filters to turbo and everything else to vitest', () => {
 
 test('shortens only a run that names no tier, test or file', () => {
   for (const args of [[], ['--filter', '@quorate/raft'], ['--affected']]) expect(sizeOf(args)).toBe('quick');
-  for (const args of [['--thorough'], ['--mode=full'], ['-t', 'election'], ['log.test.ts']])
+  for (const args of [['--thorough'], ['--rest'], ['--mode=full'], ['-t', 'election'], ['log.test.ts']])
     expect(sizeOf(args)).toBe('thorough');
   expect(splitArguments(['--thorough']).vitest).toEqual([]);
+});
+
+test("keeps a user's settings of the services from the tests, but not those of the tests", () => {
+  const kept = { PATH: '/bin', QUORATE_SEED: '7', QUORATE_TEST_PROTOCOLS: 'all' };
+  const settings = { QUORATE_NAME: 'a', QUORATE_SEEDS: '7', ETCD_DATA_DIR: 'b', ETCDCTL_USER: 'c', AWS_ACCESS_KEY_ID: 'd' };
+  expect(withoutSettings({ ...kept, ...settings })).toEqual(kept);
 });
 
 test('counts the tests of a report', () => {
@@ -40,13 +46,12 @@ test('counts an unhandled error between passing tests, and a run without a repor
   expect(countReport({ testResults: [], success: false })).toMatchObject({ passed: 0, failed: 1 });
 });
 
-test('lists each package, and the ten slowest files', () => {
+test('lists each package', () => {
   const testResults = Array.from({ length: 12 }, (_, i) =>
     Object.assign(file('passed', 'passed'), { name: `packages/${i % 2 ? 'a' : 'b'}/test/${i}.ts`, endTime: 1000 * (i + 1) }),
   );
   const lines = describeReport({ testResults }).replaceAll(/ +/gu, ' ').split('\n');
-  expect(lines.slice(0, 2)).toEqual(['✓ packages/a 6 passed (36.0 s)', '✓ packages/b 6 passed (30.0 s)']);
-  expect([lines.length, lines[4], lines.at(-1)]).toEqual([14, ' 11.0 s packages/a/test/11.ts', ' 2.0 s packages/b/test/2.ts']);
+  expect(lines).toEqual(['✓ packages/a 6 passed (36.0 s)', '✓ packages/b 6 passed (30.0 s)']);
 });
 
 test('writes the last line in the form that programs read', () => {

@@ -1,10 +1,11 @@
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import process from 'node:process';
 import { run } from '../child.mjs';
 import { runTurbo } from '../prepare.mjs';
 import { Problem } from '../problem.mjs';
-import { cacheFolder, root } from '../repository.mjs';
+import { cacheFolder, root, workspaceFolders } from '../repository.mjs';
+import { describeLeftOut, filesOfTests, lostFiles, shortenedFiles } from './left-out.mjs';
 
 /** The projects of tooling/vitest/vitest.config.ts that each `--phase` runs. */
 const phases = { long: '--project=library', timed: '--project=!library' };
@@ -22,7 +23,7 @@ export function splitArguments(args) {
     if (name === '--filter' || name === '-F') filters.push(`--filter=${given}`);
     else if (name === '--phase') vitest.push(projectsOf(given));
     else if (args[i] === '--affected') filters.push(args[i]);
-    else if (name === undefined && !['--force', '--thorough'].includes(args[i])) vitest.push(args[i]);
+    else if (name === undefined && !['--force', '--thorough', '--rest'].includes(args[i])) vitest.push(args[i]);
   }
   return { filters, vitest };
 }
@@ -32,18 +33,65 @@ function projectsOf(phase) {
   throw new Problem(`There is no phase "${phase}".`, 'use --phase=long or --phase=timed.');
 }
 
-/** Runs the tests that the arguments select, printing their progress, and returns vitest's report. */
+/**
+ * Runs the tests that the arguments select, printing their progress. Returns vitest's report, and the notes that follow the summary: what
+ * a quick run has left out, or the files of a slower tier that took the most CPU time.
+ */
 export async function runTests(env, args) {
   const { filters, vitest } = splitArguments(args);
-  const folders = filters.length === 0 ? {} : { QUORATE_TEST_FOLDERS: (await foldersOf(filters, env)).join(',') };
+  const folders =
+    filters.length > 0 ? await foldersOf(filters, env) : (env.QUORATE_TEST_FOLDERS?.split(',') ?? workspaceFolders());
   const size = sizeOf(args);
-  const tags = size === 'quick' ? ['--tagsFilter=!large'] : [];
-  return (await runVitest(['--reporter=dot', ...tags, ...vitest], { env: { ...env, ...folders, TEST_SIZE: size } })).report;
+  const cpuList = join(cacheFolder, `cpu-${process.pid}.tsv`);
+  const own = { QUORATE_TEST_FOLDERS: folders.join(','), TEST_SIZE: size, TEST_CPU_LIST: cpuList };
+  const options = { env: { ...withoutSettings(env), ...own } };
+  const runWith = async (...more) => (await runVitest(['--reporter=dot', ...more, ...vitest], options)).report;
+  const files = filesOfTests(folders);
+  if (args.includes('--rest')) return { report: await runRest(shortenedFiles(files), runWith), notes: '' };
+  if (size === 'thorough') return { report: await runWith(), notes: keepCpuList(cpuList) };
+  const report = await runWith('--tagsFilter=!large');
+  const shortened = shortenedFiles(files);
+  const lost = lostFiles(report, shortened);
+  if (lost.length > 0)
+    throw new Problem(`--rest would miss the large tests of ${lost.join(', ')}.`, "write tags: 'large' in the test file itself.");
+  return { report, notes: describeLeftOut(report, files, shortened) };
+}
+
+async function runRest({ scaled, large }, runWith) {
+  const whole = scaled.length === 0 ? [] : [await runWith(...scaled)];
+  const tagged = large.length === 0 ? [] : [await runWith('--tagsFilter=large', ...large)];
+  // The other tests of those files belong to the quick run, and do not count as skipped.
+  for (const file of tagged.flatMap(({ testResults }) => testResults))
+    file.assertionResults = file.assertionResults.filter(({ tags }) => tags.includes('large'));
+  const reports = [...whole, ...tagged];
+  return { testResults: reports.flatMap(({ testResults }) => testResults), success: reports.every(({ success }) => success) };
+}
+
+/** Sorts the list of tooling/vitest/cpu-time.ts into a file, and returns its first lines. */
+function keepCpuList(list) {
+  if (!existsSync(list)) return '';
+  const lines = readFileSync(list, 'utf8')
+    .replaceAll(`${root.replaceAll('\\', '/')}/`, '')
+    .trimEnd()
+    .split('\n');
+  lines.sort((a, b) => Number.parseFloat(b) - Number.parseFloat(a));
+  rmSync(list);
+  writeFileSync(join(cacheFolder, 'cpu-per-file.tsv'), `${lines.join('\n')}\n`);
+  return ['Most seconds of CPU (all files are in .cache/cpu-per-file.tsv):', ...lines.slice(0, 10)].join('\n');
+}
+
+/** The variables that configure a service or one of its clients. A user may have set them for a cluster of their own. */
+const settings =
+  /^(?:QUORATE_(?!TEST_|SEED$|PROPERTY_RUNS$|PARTITION_SEEDS$)|ETCD|AWS_(?!CA_BUNDLE$)|CONSUL_|ZOO|KAFKA_|(?:SERVER_)?JVMFLAGS$|NOTIFY_SOCKET$|FORCE_COLOR$)/u;
+
+/** Returns the environment without the variables that would change what the tested programs do. */
+export function withoutSettings(env) {
+  return Object.fromEntries(Object.entries(env).filter(([name]) => !settings.test(name)));
 }
 
 /** A quick run has fewer seeds and cases, and no tests with the tag `large`. Whoever names a tier, a test or a file gets all of it. */
 export function sizeOf(args) {
-  const isChosen = (arg) => /^(?:--thorough|--mode|--tagsFilter|--testNamePattern|-t$)/u.test(arg);
+  const isChosen = (arg) => /^(?:--thorough|--rest$|--mode|--tagsFilter|--testNamePattern|-t$)/u.test(arg);
   const hasFile = splitArguments(args).vitest.some((arg) => !arg.startsWith('-'));
   return args.some(isChosen) || hasFile ? 'thorough' : 'quick';
 }

@@ -17,15 +17,13 @@ export function countReport({ testResults, success }) {
 const secondsOf = (file) => (file.endTime - file.startTime) / 1000;
 const packageOf = (file) => file.name.split('/test/')[0];
 
-/** A line for each package, then the ten slowest files. */
+/** A line for each package. */
 export function describeReport({ testResults }) {
   const packages = [...new Set(testResults.map(packageOf))].toSorted((a, b) => a.localeCompare(b));
   const lines = packages.map((name) =>
     describeCounts(name, countReport({ testResults: testResults.filter((file) => packageOf(file) === name), success: true })),
   );
-  const slowest = testResults.toSorted((a, b) => secondsOf(b) - secondsOf(a)).slice(0, 10);
-  const times = slowest.map((file) => `${secondsOf(file).toFixed(1).padStart(7)} s  ${file.name}`);
-  return [...lines, '', 'slowest files:', ...times].join('\n');
+  return lines.join('\n');
 }
 
 /** One line of the summary. */

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { counter, TestCluster } from '../support/cluster.ts';
 
 test.each([
@@ -20,6 +20,8 @@ test.each([
 });
 
 test('an exception from onEvent does not stop the node', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
   let thrown = 0;
   const onEvent = ({ group }: { group?: string }): void => {
     if (group === 'a' && thrown++ === 0) throw new Error('expected by this test');
@@ -28,6 +30,7 @@ test('an exception from onEvent does not stop the node', async () => {
   const group = await cluster.run(cluster.node('n1').createGroup('a', { machine: 'counter' }));
   expect(await cluster.run(group.execute(1))).toBe(1);
   expect(thrown).toBeGreaterThan(1);
+  expect(warn.mock.calls).toEqual([['onEvent threw Error: expected by this test', 'QuorateWarning']]);
 });
 
 test('addNode refuses a URL beyond loopback without protection, as addMember does', async () => {

@@ -90,7 +90,7 @@ test.each([
     expect(await run(argv)).toMatch(refusal);
   await expect(openMember(options(name))).rejects.toThrow(refusal);
   const storage = fileStorage({ directory: file(name), disk: nodeDisk(), host: nodeHost() });
-  await expect(openMember({ ...options(name), storage })).rejects.toThrow(refusal);
+  await expect(openMember({ ...options(name), directory: undefined, storage })).rejects.toThrow(refusal);
   expect(readdirSync(file('data'), { recursive: true })).toEqual(before);
 });
 

@@ -12,7 +12,7 @@ import { memoryNetwork } from '@quorate/transport-memory';
 import { tcpTransport } from '@quorate/transport-tcp';
 import { zeromqTransport } from '@quorate/transport-zeromq';
 import { zab } from '@quorate/zab';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { appendLog } from '../fixtures/append-log.ts';
 
 const host = nodeHost();
@@ -119,41 +119,16 @@ async function proveCell(cell: Cell, core: () => CoreKind<unknown>): Promise<voi
 const cellSpecs: readonly CellSpec[] = Object.keys(protocols).flatMap((protocol) =>
   transports.flatMap((transport) => storages.map((storage) => ({ protocol, transport, storage }))),
 );
-const proved = new Map<CellSpec, number>();
-
 // Cells share only the event loop.
 describe.concurrent('any protocol over any transport with any storage', () => {
   test.each(cellSpecs)('$protocol over $transport with $storage storage', async (cellSpec) => {
-    const begin = performance.now();
     const core = protocols[cellSpec.protocol];
     if (core === undefined) throw new Error(`there is no protocol ${cellSpec.protocol}`);
     const cell = await cellOf(cellSpec);
     try {
       await proveCell(cell, core);
-      proved.set(cellSpec, performance.now() - begin);
     } finally {
       for (const cleanUp of cell.cleanUps.toReversed()) await cleanUp();
     }
   });
-});
-
-afterAll(() => {
-  const columns = transports.flatMap((transport) => storages.map((storage) => ({ transport, storage })));
-  const line = (words: readonly string[]): string =>
-    words
-      .map((word) => word.padEnd(16))
-      .join('')
-      .trimEnd();
-  const cellText = (cellSpec: CellSpec | undefined): string => {
-    const ms = cellSpec === undefined ? undefined : proved.get(cellSpec);
-    return ms === undefined ? 'FAILED' : `${(ms / 1000).toFixed(1)} s`;
-  };
-  const rows = Object.keys(protocols).map((protocol) => {
-    const cells = columns.map(({ transport, storage }) =>
-      cellText(cellSpecs.find((one) => one.protocol === protocol && one.transport === transport && one.storage === storage)),
-    );
-    return line([protocol, ...cells]);
-  });
-  const heads = line(['', ...columns.map(({ transport, storage }) => `${transport}, ${storage}`)]);
-  process.stdout.write(`\n${[heads, ...rows].join('\n')}\n\n`);
 });
