@@ -1,15 +1,5 @@
-import { execFile } from 'node:child_process';
-import {
-  chmodSync,
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { execFile, execFileSync } from 'node:child_process';
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -21,19 +11,18 @@ const scripts = fileURLToPath(new URL('../../../.ci', import.meta.url));
 const programs = ['bash', 'dirname', 'mktemp', 'rm', 'tee', 'grep', 'tail', 'timeout', 'cp', 'cat', 'env'];
 const folders = (process.env['PATH'] ?? '').split(delimiter);
 const found = programs.map((name) => folders.map((folder) => join(folder, name)).find((path) => existsSync(path)));
-/** Programs that the scripts check for but do not run. */
-const ofTests =
-  'etcdctl etcd promtool nginx openssl curl tar systemd-analyze systemd-notify unshare nsenter ip strace make g++ redis-server chromium git go python3 java javac mvn micromamba'.split(
-    ' ',
-  );
 
 let folder = '';
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'quorate-ci-'));
   for (const name of ['bin', 'checkout/.ci', 'shared/compat']) mkdirSync(join(folder, name), { recursive: true });
-  for (const name of ['run', 'install']) copyFileSync(join(scripts, name), join(folder, 'checkout', '.ci', name));
+  // The copies must not find what this machine has in /usr/sbin.
+  const copy = (name: string) => readFileSync(join(scripts, name), 'utf8').replaceAll('/usr/sbin', join(folder, 'sbin'));
+  for (const name of ['run', 'install']) writeFileSync(join(folder, 'checkout', '.ci', name), copy(name));
+  writeFileSync(join(folder, 'checkout/.ci/bare'), 'BARE=bare exec "$@"\n');
   for (const path of found) if (path !== undefined) symlinkSync(path, join(folder, 'bin', path.slice(path.lastIndexOf('/') + 1)));
-  for (const name of ofTests) says(`bin/${name}`, '');
+  const ofTests = execFileSync('bash', [join(scripts, 'install'), '--list'], { encoding: 'utf8' });
+  for (const name of ofTests.trim().split('\n')) says(`bin/${name}`, '');
   says('bin/npm', '3 passed, 0 failed');
   says('bin/node', '2 passed, 0 failed');
 });
@@ -58,15 +47,15 @@ function run(seconds = 0): Promise<readonly [number, string | undefined]> {
 test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
   'counts the tests, the checks, and what earlier releases promised where that lies beside the checkout',
   async () => {
-    // The quick tests, both phases of the full ones, the clients, and both sets of checks.
-    expect(await run()).toEqual([0, '16 passed, 0 failed']);
+    // The quick tests and their rest, both phases of the full ones, the clients, and both sets of checks.
+    expect(await run()).toEqual([0, '19 passed, 0 failed']);
     says('shared/compat/run.sh', '28 held, 0 broken');
-    expect(await run()).toEqual([0, '44 passed, 0 failed']);
+    expect(await run()).toEqual([0, '47 passed, 0 failed']);
     says('shared/compat/run.sh', '27 held, 1 broken', 1);
-    expect(await run()).toEqual([1, '43 passed, 1 failed']);
+    expect(await run()).toEqual([1, '46 passed, 1 failed']);
     // A missing last line counts as one failure.
     says('shared/compat/run.sh', 'etcdctl is missing', 1);
-    expect(await run()).toEqual([1, '16 passed, 1 failed']);
+    expect(await run()).toEqual([1, '19 passed, 1 failed']);
   },
 );
 
@@ -79,7 +68,7 @@ test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
     writeFileSync(join(folder, 'bin/node'), `#!/usr/bin/env bash\n${slowly}\n${note}\n`);
     await run();
     const calls = readFileSync(join(folder, 'calls'), 'utf8').split('\n');
-    expect(calls.slice(3, 8)).toEqual([
+    expect(calls.slice(4, 9)).toEqual([
       '--phase=long',
       '--install-only',
       'apps/examples/sqlite-storage/build-addon.mjs',
@@ -92,7 +81,8 @@ test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
 test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
   'runs the same on a machine that has taken hours',
   async () => {
-    for (const name of ['npm', 'node']) writeFileSync(join(folder, 'bin', name), '#!/usr/bin/env bash\necho "$*" >> ~/calls\n');
+    for (const name of ['npm', 'node'])
+      writeFileSync(join(folder, 'bin', name), '#!/usr/bin/env bash\necho $BARE "$*" >> ~/calls\n');
     const callsAfter = async (seconds: number) => {
       rmSync(join(folder, 'calls'), { force: true });
       expect(await run(seconds)).toEqual([0, '0 passed, 0 failed']);
@@ -100,11 +90,12 @@ test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
     };
     const all = [
       'apps/examples/sqlite-storage/build-addon.mjs',
+      'bare test --silent',
       'config get cafile',
       'run test:full --silent -- --phase=long',
       'run test:full --silent -- --phase=timed',
       'run test:interop --silent -- --quick',
-      'test --silent -- --thorough',
+      'test --silent -- --rest',
       'tooling/setup/check.mjs format lint typecheck knip sherif',
       'tooling/setup/check.mjs tidy pack-check',
       'tooling/setup/test-interop.mjs --quick --install-only',
@@ -134,7 +125,7 @@ test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
   'fails if a command is ended by its timeout, a program is missing, or the history is',
   async () => {
     says('shared/compat/run.sh', '28 held, 0 broken', 124);
-    expect(await run()).toEqual([1, '44 passed, 1 failed']);
+    expect(await run()).toEqual([1, '47 passed, 1 failed']);
     rmSync(join(folder, 'bin/promtool'));
     expect(await run()).toEqual([1, '0 passed, 1 failed']);
     says('bin/promtool', '');
