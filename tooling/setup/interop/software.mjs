@@ -72,11 +72,12 @@ function own(variable) {
 }
 
 async function goProgram(name, target, source = 'go') {
-  // The same versions of libraries and the same flags for all programs, so that each package compiles once.
+  // The same versions of libraries and the same flags for all programs, so that each package compiles once. Debug
+  // information only costs time, because the linker drops it.
   const directory = await install(name, {
     source,
     env: { CGO_ENABLED: '0' },
-    steps: (to) => [['go', 'build', '-buildvcs=false', '-ldflags=-s', '-o', join(to, name), target]],
+    steps: (to) => [['go', 'build', '-buildvcs=false', '-gcflags=all=-dwarf=false', '-ldflags=-s', '-o', join(to, name), target]],
     advice: 'install Go 1.26.7 or newer.',
   });
   return join(directory, name);
