@@ -8,7 +8,9 @@ export function filesOfTests(folders) {
   return folders
     .map((folder) => `${folder}/test`)
     .filter((folder) => existsSync(join(root, folder)))
-    .flatMap((folder) => readdirSync(join(root, folder), { recursive: true }).map((name) => `${folder}/${name}`))
+    .flatMap((folder) =>
+      readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) => `${folder}/${name}`),
+    )
     .map((file) => file.replaceAll('\\', '/'));
 }
 

@@ -91,7 +91,7 @@ export function withoutSettings(env) {
 
 /** A quick run has fewer seeds and cases, and no tests with the tag `large`. Whoever names a tier, a test or a file gets all of it. */
 export function sizeOf(args) {
-  const isChosen = (arg) => /^(?:--thorough|--rest$|--mode|--tagsFilter|--testNamePattern|-t$)/u.test(arg);
+  const isChosen = (arg) => /^(?:--thorough|--rest$|--mode|--phase|--project|--tagsFilter|--testNamePattern|-t$)/u.test(arg);
   const hasFile = splitArguments(args).vitest.some((arg) => !arg.startsWith('-'));
   return args.some(isChosen) || hasFile ? 'thorough' : 'quick';
 }

@@ -89,8 +89,9 @@ test.each([
   ])
     expect(await run(argv)).toMatch(refusal);
   await expect(openMember(options(name))).rejects.toThrow(refusal);
-  const storage = fileStorage({ directory: file(name), disk: nodeDisk(), host: nodeHost() });
-  await expect(openMember({ ...options(name), directory: undefined, storage })).rejects.toThrow(refusal);
+  const { directory, ...others } = options(name);
+  const storage = fileStorage({ directory, disk: nodeDisk(), host: nodeHost() });
+  await expect(openMember({ ...others, storage })).rejects.toThrow(refusal);
   expect(readdirSync(file('data'), { recursive: true })).toEqual(before);
 });
 

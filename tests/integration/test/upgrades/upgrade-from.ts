@@ -37,11 +37,10 @@ export function testUpgradeFrom(release: string): void {
       upgradeWithRollback(cell, inRelease(cell.subject.launch.program)),
     );
 
-    if (!withoutRocksdb.has(release))
-      test('its tables on RocksDB keep every write in an upgrade with a rollback', async () => {
-        const onRocksdb = { node: await software.nodeForRocksdb(), flags: ['--engine=rocksdb'] };
-        await upgradeWithRollback({ subject: table, protocol: 'zab' }, inRelease(table.launch.program), onRocksdb);
-      });
+    test.skipIf(withoutRocksdb.has(release))('its tables on RocksDB keep every write in an upgrade with a rollback', async () => {
+      const onRocksdb = { node: await software.nodeForRocksdb(), flags: ['--engine=rocksdb'] };
+      await upgradeWithRollback({ subject: table, protocol: 'zab' }, inRelease(table.launch.program), onRocksdb);
+    });
 
     // ../engine/move-to-rocksdb.nightly.ts has the other protocols.
     test('its table service moves to RocksDB node by node under traffic', () =>
