@@ -45,15 +45,13 @@ export default defineConfig(({ mode }) => {
     project('services', services, timed),
     project('engine', engine, { ...timed, pool: rocksdbPool }),
   ];
-  // Each project starts workers of its own, which load and optimise the sources again, so a quick run has only one.
-  const usual = process.env['TEST_SIZE'] === 'quick' ? [project('quick', chosen, {})] : [...others, tableOnRocksdb];
   return {
     root,
     test: {
       maxWorkers: Math.max(2, availableParallelism() - 1),
       teardownTimeout: 20_000,
       silent: 'passed-only',
-      projects: mode === 'engine' ? [tableOnRocksdb] : usual,
+      projects: mode === 'engine' ? [tableOnRocksdb] : [...others, tableOnRocksdb],
     },
   };
 });

@@ -20,7 +20,7 @@ test('passes filters to turbo and everything else to vitest', () => {
 
 test('shortens only a run that names no tier, test or file', () => {
   for (const args of [[], ['--filter', '@quorate/raft'], ['--affected']]) expect(sizeOf(args)).toBe('quick');
-  for (const args of [['--thorough'], ['--rest'], ['--mode=full'], ['--phase=long'], ['-t', 'election'], ['log.test.ts']])
+  for (const args of [['--thorough'], ['--rest'], ['--mode=full'], ['-t', 'election'], ['log.test.ts']])
     expect(sizeOf(args)).toBe('thorough');
   expect(splitArguments(['--thorough']).vitest).toEqual([]);
 });
