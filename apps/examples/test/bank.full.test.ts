@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { createAuthority } from '@quorate/processes';
 import { test } from 'vitest';
+import { storyProtocols } from '../../../tests/support/story-protocols.ts';
 import { freeRange, run } from './running.ts';
 
 interface Audit {
@@ -98,10 +99,10 @@ class Customers {
   }
 }
 
+// packages/shards/test/bank.test.ts and the simulator's workload `shards` split and fail on every protocol.
 test.concurrent.for([
   { protocol: 'raft', links: 'TLS' },
-  { protocol: 'multi-paxos', links: 'TCP' },
-  { protocol: 'zab', links: 'TCP' },
+  ...storyProtocols('multi-paxos').map((protocol) => ({ protocol, links: 'TCP' })),
 ])(
   '$protocol over $links: no transfer is lost or doubled while the accounts split and each node is killed in turn',
   { timeout: 240_000 },

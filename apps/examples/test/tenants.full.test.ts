@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
+import { storyProtocols } from '../../../tests/support/story-protocols.ts';
 import { freeRange, run } from './running.ts';
 
 interface Listed {
@@ -37,7 +38,8 @@ function startWriter(url: string, name: string) {
   return Object.assign(writer, { ended: loop().catch((error: unknown) => error) });
 }
 
-test.each(['raft', 'multi-paxos', 'zab'])(
+// The simulator's workload `groups` loses regions on every protocol.
+test.each(storyProtocols('zab'))(
   '%s: the tenants lose nothing with the region of their leaders, heal, and return to it',
   { timeout: 180_000 },
   async (protocol) => {

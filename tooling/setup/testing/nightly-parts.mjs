@@ -3,7 +3,9 @@ import { Problem } from '../problem.mjs';
 
 /** The files or folders whose tests run on one protocol in CI. */
 const storyTests = [
+  'apps/examples/test/bank.full.test.ts',
   'apps/examples/test/sqlite-storage/cluster.full.test.ts',
+  'apps/examples/test/tenants.full.test.ts',
   'tests/integration/test/consistency/watch-histories.full.test.ts',
   'tests/integration/test/contract/',
   'tests/integration/test/operating/salvage.full.test.ts',

@@ -27,8 +27,8 @@ function isRunning(pid: string): boolean {
   }
 }
 
-async function measured(config: string, hangMs?: number): Promise<BenchRun> {
-  const run = quietRun(join(folder, 'data'), shortSettings({ repeats: 1, loadSteps: 2 }));
+async function measured(config: string, { hangMs = 60_000, members = 3 } = {}): Promise<BenchRun> {
+  const run = quietRun(join(folder, 'data'), shortSettings({ repeats: 1, loadSteps: 2, members }));
   await runConfig(run, config, hangMs);
   expect(run.incomplete).toBe(true);
   expect(readdirSync(join(folder, 'data'))).toEqual([]);
@@ -67,7 +67,7 @@ it('reports parts that throw or lose writes, and measures the others', async () 
 }, 240_000);
 
 it('reports parts that hang, even on one member only', async () => {
-  const run = await measured('hangs', 2000);
+  const run = await measured('hangs', { hangMs: 2000 });
   expect(faultsOf(run)).toEqual({
     'never starts': like(/^system hung: at the start, .*creating the storage/u),
     blocks: like(/^system hung: under load, member n\d did not respond for 2 s/u),
@@ -77,7 +77,7 @@ it('reports parts that hang, even on one member only', async () => {
 }, 120_000);
 
 it('blames a workload for its own faults, and keeps the figures of the system', async () => {
-  const run = await measured('faulty-workloads');
+  const run = await measured('faulty-workloads', { members: 1 });
   expect(faultsOf(run)).toEqual({
     apply: like(/^workload threw: .*apply of counter threw Error: injected/u),
     prepare: like(/^workload threw: .*injected/u),

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { compareSimulated } from '../../src/studies/simulated/compare-simulated.ts';
+import { compareSimulated, failovers as measureFailovers } from '../../src/studies/simulated/compare-simulated.ts';
 import { findingsOf } from '../../src/studies/simulated/findings.ts';
 import { isAsPredicted } from '../../src/studies/simulated/predictions.ts';
 import { expectedLatencyMs, fiveRegions } from '../../src/studies/simulated/regions.ts';
 import type { SimulatedResult } from '../../src/studies/simulated/simulated-result.ts';
+import { plainVariants } from '../../src/studies/simulated/variants.ts';
 import { smallComparison } from '../fixtures/small-comparison.ts';
 
 const result = smallComparison(1);
@@ -13,9 +14,14 @@ describe('a comparison in virtual time', () => {
     await expect(`${JSON.stringify(result, undefined, 1)}\n`).toMatchFileSnapshot('../golden/small-comparison.json');
   });
 
-  test('is identical for the same seed, and differs for another', { timeout: 240_000 }, () => {
-    expect(JSON.stringify(smallComparison(1))).toBe(JSON.stringify(result));
-    expect(JSON.stringify(smallComparison(2).failovers)).not.toBe(JSON.stringify(result.failovers));
+  // The stored result shows the same for all other parts.
+  test('has identical failovers for the same seed, and different ones for another', () => {
+    const failoversOf = (seed: number) => {
+      const steps = measureFailovers({ variants: plainVariants.slice(0, 1), sizes: [3], trials: 2, seed });
+      for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
+    };
+    expect(result.failovers).toEqual(expect.arrayContaining([...failoversOf(1)]));
+    expect(result.failovers).not.toEqual(expect.arrayContaining([...failoversOf(2)]));
   });
 
   test.each([0, Number.MAX_SAFE_INTEGER])('takes seed %i', (seed) => {

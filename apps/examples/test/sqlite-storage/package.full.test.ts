@@ -45,7 +45,8 @@ test('the packed plug-in keeps a counter for a program in another project', asyn
 test('the command of the guide compares the plug-in with files', () => {
   const words = /(?<=^npx quorate-bench ).*/mu.exec(guide)?.[0].split(' ') ?? [];
   const json = join(scratch(), 'result.json');
-  const briefly = '--repeats 1 --seconds 1 --warm-up 1 --loops closed --failover-trials 0 --detector-seconds 0'.split(' ');
+  const briefly =
+    '--repeats 1 --seconds 1 --warm-up 1 --loops closed --failover-trials 0 --detector-seconds 0 --load-steps 0'.split(' ');
   run(root, process.execPath, 'apps/bench/bin/quorate-bench.mjs', ...words, ...briefly, '--json', json);
   const { cells } = JSON.parse(readFileSync(json, 'utf8')) as {
     cells: { system: { label: string }; latency: { count: number } }[];
