@@ -50,7 +50,7 @@ export async function compile(env, folders) {
   checkBuilt(await during('building', () => runPnpm(['exec', 'tsc', '-b', ...folders], { cwd: root, env, capture: true })));
   await Promise.all(folders.map((folder) => bundleCommand(join(root, folder))));
   for (const cwd of folders.map((folder) => join(root, folder)).filter((folder) => existsSync(join(folder, 'vite.config.ts'))))
-    checkBuilt(await during('building the page', () => runPnpm(['exec', 'vite', 'build'], { cwd, env, capture: true })));
+    checkBuilt(await during('building the playground', () => runPnpm(['exec', 'vite', 'build'], { cwd, env, capture: true })));
 }
 
 function checkBuilt({ code, output }) {

@@ -21,7 +21,7 @@ beforeEach(() => {
   for (const name of ['run', 'install']) writeFileSync(join(folder, 'checkout', '.ci', name), copy(name));
   writeFileSync(join(folder, 'checkout/.ci/bare'), 'BARE=bare exec "$@"\n');
   for (const path of found) if (path !== undefined) symlinkSync(path, join(folder, 'bin', path.slice(path.lastIndexOf('/') + 1)));
-  const ofTests = execFileSync('bash', [join(scripts, 'install'), '--list'], { encoding: 'utf8' });
+  const ofTests = execFileSync('bash', [join(scripts, 'install'), '--list'], { encoding: 'utf8', stdio: 'pipe' });
   for (const name of ofTests.trim().split('\n')) says(`bin/${name}`, '');
   says('bin/npm', '3 passed, 0 failed');
   says('bin/node', '2 passed, 0 failed');

@@ -6,6 +6,7 @@ const texts: Record<string, string> = {
   'plain.test.ts': '',
   'tagged.test.ts': `test('a', { tags: ['${tag}'] }, run);`,
   'scaled.test.ts': `import { scaled } from '../test-size.ts';\ntest('a', { tags: '${tag}' }, run);`,
+  'whole.test.ts': `// @module-tag ${tag}\n`,
   'slow.full.test.ts': `test('a', { tags: '${tag}' }, run);`,
 };
 const files = Object.keys(texts);
@@ -17,7 +18,7 @@ test('finds the files of the tests of a package', () => {
 });
 
 test('selects each file that a quick run shortens once', () => {
-  expect(shortened).toEqual({ scaled: ['scaled.test.ts'], large: ['tagged.test.ts'] });
+  expect(shortened).toEqual({ scaled: ['scaled.test.ts'], large: ['tagged.test.ts', 'whole.test.ts'] });
 });
 
 test('names a file whose large tests the selection would miss', () => {
@@ -34,5 +35,5 @@ test('says how much was left out, why, and what runs it', () => {
     '1 files that take long or need programs such as OpenSSL: npm run test:full',
     '1 tests that do not apply to their part or to this system: nothing to run',
   ]);
-  expect(describeLeftOut({ testResults: [] }, [], { scaled: [] })).toBe('');
+  expect(describeLeftOut({ testResults: [] }, [], { scaled: [] })).toBe('No test was left out.');
 });

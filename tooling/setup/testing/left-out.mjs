@@ -21,7 +21,10 @@ export function filesOfTests(folders) {
 export function shortenedFiles(files, read = (file) => readFileSync(join(root, file), 'utf8')) {
   const quick = files.filter((file) => file.endsWith('.test.ts') && !file.endsWith('.full.test.ts'));
   const scaled = quick.filter((file) => /^import .*\/test-size\.ts';$/mu.test(read(file)));
-  return { scaled, large: quick.filter((file) => !scaled.includes(file) && /\btags: .*'large'/u.test(read(file))) };
+  return {
+    scaled,
+    large: quick.filter((file) => !scaled.includes(file) && /\btags: .*'large'|^\/\/ @module-tag large$/mu.test(read(file))),
+  };
 }
 
 /** The files of a report with tests tagged `large` that {@link shortenedFiles} does not find, so that CI would never run them. */
@@ -50,5 +53,5 @@ export function describeLeftOut({ testResults }, files, { scaled }) {
   const lines = rows
     .filter(([count]) => count > 0)
     .map(([count, why, command]) => `${String(count).padStart(6)} ${why}: ${command}`);
-  return lines.length === 0 ? '' : ['Left out:', ...lines].join('\n');
+  return lines.length === 0 ? 'No test was left out.' : ['Left out:', ...lines].join('\n');
 }

@@ -47,13 +47,13 @@ export async function runTests(env, args) {
   const options = { env: { ...withoutSettings(env), ...own } };
   const runWith = async (...more) => (await runVitest(['--reporter=dot', ...more, ...vitest], options)).report;
   const files = filesOfTests(folders);
-  if (args.includes('--rest')) return { report: await runRest(shortenedFiles(files), runWith), notes: '' };
+  if (args.includes('--rest')) return runRest(shortenedFiles(files), runWith);
   if (size === 'thorough') return { report: await runWith(), notes: keepCpuList(cpuList) };
   const report = await runWith('--tagsFilter=!large');
   const shortened = shortenedFiles(files);
   const lost = lostFiles(report, shortened);
   if (lost.length > 0)
-    throw new Problem(`--rest would miss the large tests of ${lost.join(', ')}.`, "write tags: 'large' in the test file itself.");
+    throw new Problem(`--rest would miss the large tests of ${lost.join(', ')}.`, 'write the tag in the test file itself.');
   return { report, notes: describeLeftOut(report, files, shortened) };
 }
 
@@ -64,7 +64,11 @@ async function runRest({ scaled, large }, runWith) {
   for (const file of tagged.flatMap(({ testResults }) => testResults))
     file.assertionResults = file.assertionResults.filter(({ tags }) => tags.includes('large'));
   const reports = [...whole, ...tagged];
-  return { testResults: reports.flatMap(({ testResults }) => testResults), success: reports.every(({ success }) => success) };
+  const report = {
+    testResults: reports.flatMap(({ testResults }) => testResults),
+    success: reports.every(({ success }) => success),
+  };
+  return { report, notes: reports.length === 0 ? 'npm test already runs all quick tests of these packages in full.' : '' };
 }
 
 /** Sorts the list of tooling/vitest/cpu-time.ts into a file, and returns its first lines. */
@@ -91,7 +95,7 @@ export function withoutSettings(env) {
 
 /** A quick run has fewer seeds and cases, and no tests with the tag `large`. Whoever names a tier, a test or a file gets all of it. */
 export function sizeOf(args) {
-  const isChosen = (arg) => /^(?:--thorough|--rest$|--mode|--phase|--project|--tagsFilter|--testNamePattern|-t$)/u.test(arg);
+  const isChosen = (arg) => /^(?:--thorough|--rest$|--mode|--tagsFilter|--testNamePattern|-t$)/u.test(arg);
   const hasFile = splitArguments(args).vitest.some((arg) => !arg.startsWith('-'));
   return args.some(isChosen) || hasFile ? 'thorough' : 'quick';
 }
@@ -109,15 +113,12 @@ let runs = 0;
 export async function runVitest(args, options) {
   const file = join(cacheFolder, `vitest-${process.pid}-${runs++}.json`);
   const program = join(root, 'node_modules', 'vitest', 'vitest.mjs');
-  const all = [
-    program,
-    'run',
-    '--config=tooling/vitest/vitest.config.ts',
-    '--reporter=json',
-    `--outputFile.json=${file}`,
-    ...args,
-  ];
-  const { code, output } = await run(process.execPath, all, { cwd: root, ...options });
+  const all = [program, 'run', '--config=tooling/vitest/vitest.config.ts', '--reporter=./tooling/vitest/report-file.ts', ...args];
+  const { code, output } = await run(process.execPath, all, {
+    cwd: root,
+    ...options,
+    env: { ...options.env, TEST_REPORT_FILE: file },
+  });
   const { testResults } = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : { testResults: [] };
   rmSync(file, { force: true });
   for (const result of testResults) result.name = relative(root, result.name).replaceAll('\\', '/');
