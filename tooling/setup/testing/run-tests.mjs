@@ -113,7 +113,13 @@ let runs = 0;
 export async function runVitest(args, options) {
   const file = join(cacheFolder, `vitest-${process.pid}-${runs++}.json`);
   const program = join(root, 'node_modules', 'vitest', 'vitest.mjs');
-  const all = [program, 'run', '--config=tooling/vitest/vitest.config.ts', '--reporter=./tooling/vitest/report-file.ts', ...args];
+  const all = [
+    program,
+    'run',
+    '--config=tooling/vitest/vitest.config.ts',
+    '--reporter=./tooling/vitest/report-file.reporter.ts',
+    ...args,
+  ];
   const { code, output } = await run(process.execPath, all, {
     cwd: root,
     ...options,

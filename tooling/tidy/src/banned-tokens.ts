@@ -131,9 +131,9 @@ function reporter(file: SourceFile, findings: Finding[]): (node: SyntaxNode, mes
   return (node, message) => findings.push({ path: file.path, line: lineAt(file.text, node.start), message });
 }
 
-/** Tools require a default export in their configuration files. */
+/** Tools require a default export in their configuration files, and Vitest in a reporter. */
 function isConfig(file: SourceFile): boolean {
-  return /\.config\.(ts|mjs)$/.test(file.path);
+  return /\.(config|reporter)\.(ts|mjs)$/.test(file.path);
 }
 
 /** The forbidden name that a node uses, or the empty string. Property names and keys do not count. */
