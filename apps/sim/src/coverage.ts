@@ -1,6 +1,8 @@
+import type { CoreKind } from '@quorate/interface';
 import type { MemberRecord, Observer, SimulationContext } from '@quorate/simulator';
 import { engineMarks } from './engines/engine-marks.ts';
 import type { EngineMark } from './engines/engine-marks.ts';
+import { leaderChanges } from './leader-changes.ts';
 import { baseWorkload } from './workloads/base-workload.ts';
 import { nodeMarks, releaseMarks, shardMarks } from './nodes/node-marks.ts';
 import type { NodeMark, ShardMark } from './nodes/node-marks.ts';
@@ -226,9 +228,7 @@ export const marks: readonly CoveragePoint[] = [
  * Returns the coverage points that apply to a protocol and a workload. The report lists those that were never reached, because
  * they were not tested.
  */
-export function marksOf(protocol: string, workload: string | undefined, quiesces = false): readonly CoveragePoint[] {
-  // The state of a config is no known workload, and its protocols vary.
-  if (workload === undefined) return commonMarks;
+export function marksOf(protocol: string, workload: string, quiesces = false): readonly CoveragePoint[] {
   const all = [
     ...commonMarks,
     ...(ownMarks[protocol] ?? []),
@@ -239,6 +239,23 @@ export function marksOf(protocol: string, workload: string | undefined, quiesces
   const isMissing = (mark: CoveragePoint): boolean =>
     plainOnlyMarks.has(mark) || (baseWorkload(workload) === 'shards' && mark.includes('older copy'));
   return runsOnNodes(workload) ? all.filter((mark) => !isMissing(mark)) : all;
+}
+
+/** Returns the coverage points of a config: the common ones that what its cores declare does not rule out. */
+export function configMarksOf(cores: readonly CoreKind<never>[]): readonly CoveragePoint[] {
+  const moving = cores.filter(({ abilities }) => abilities.failover !== false);
+  // The plans cut off a leader and replace a dead voter only where a majority of at least three voters is a quorum.
+  const tolerant = moving.filter(({ votersNeeded }) =>
+    [3, 5, 7].some((voters) => (votersNeeded?.(voters) ?? 0) <= (voters + 1) / 2),
+  );
+  const ableCores: Partial<Record<CoveragePoint, readonly CoreKind<never>[]>> = {
+    'leadership transferred': moving,
+    'snapshot installed while the leader changed': moving,
+    'two leaders at once': moving,
+    'duties of a cut-off leader ended in time': tolerant,
+    'standby chosen for a dead voter': tolerant.filter(({ abilities }) => abilities.reconfigure),
+  };
+  return commonMarks.filter((mark) => ableCores[mark]?.length !== 0);
 }
 
 /** How often each coverage point was reached. */
@@ -259,8 +276,6 @@ interface Trace {
 /** The trace events of cores that map directly to a coverage point. */
 const tracedMarks: Readonly<Record<string, CoveragePoint | undefined>> = {
   truncated: 'uncommitted tail truncated by a new leader',
-  leader: 'leader elected',
-  transfer: 'leadership transferred',
   candidate: 'member stood for election',
   voteChanged: 'vote changed in a round',
   epochAccepted: 'epoch accepted',
@@ -303,6 +318,14 @@ export class Coverage {
   private readonly installing = new Map<number, number>();
 
   observer({ cluster, world }: SimulationContext): Observer {
+    const elections = leaderChanges((leader, isTransfer) => {
+      this.elected(isTransfer);
+      if (cluster.members.some(({ isUp, id, record }) => isUp && id !== leader.id && record.role?.role === 'leader'))
+        this.hit('two leaders at once');
+      for (const [id, index] of this.installing)
+        if (index > 0 && id !== leader.id) this.hit('snapshot installed while the leader changed');
+    });
+    world.ledger.add(elections);
     return {
       recovered: (member, recovered) => {
         if (recovered.snapshot !== undefined) this.hit('restored from a snapshot at start');
@@ -310,14 +333,6 @@ export class Coverage {
       },
       drained: (member, effects) => {
         if (effects.fetches.length > 0) this.hit('entries fetched from the journal');
-        if (effects.role?.role === 'leader' && !effects.role.settled) {
-          const rivals = cluster.members.filter(
-            ({ isUp, id, record }) => isUp && id !== member.id && record.role?.role === 'leader',
-          );
-          if (rivals.length > 0) this.hit('two leaders at once');
-          for (const [id, index] of this.installing)
-            if (index > 0 && id !== member.id) this.hit('snapshot installed while the leader changed');
-        }
         for (const order of effects.snapshots) this.installing.set(member.id, order.do === 'receive' ? order.meta.index : 0);
       },
       event: (member, event) => {
@@ -348,6 +363,7 @@ export class Coverage {
       },
       groupAdded: (ledger) =>
         ledger.add({
+          ...leaderChanges((_leader, isTransfer) => this.elected(isTransfer)),
           event: (_member, event) => {
             if (event.type === 'trace') for (const each of event.events) this.traced(each);
             if (event.type === 'snapshot' && event.stage === 'restored') this.hit('snapshot installed');
@@ -362,6 +378,11 @@ export class Coverage {
 
   private hit(mark: CoveragePoint): void {
     this.counts[mark] += 1;
+  }
+
+  private elected(isTransfer: boolean): void {
+    this.hit('leader elected');
+    if (isTransfer) this.hit('leadership transferred');
   }
 
   private linkEnded(reason: string): void {

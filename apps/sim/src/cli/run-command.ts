@@ -9,12 +9,13 @@ import { parseShard, seedsOfShard, wholeRun } from '../campaign/shard.ts';
 import type { Executor, Failure } from '../campaign/task.ts';
 import { Totals } from '../campaign/totals.ts';
 import type { Config } from '../config.ts';
+import { configMarksOf } from '../coverage.ts';
 import { injectedBugFor } from '../injected-bugs/catalogue.ts';
 import type { BugDetectionReport } from '../injected-bugs/detect.ts';
 import { checkoutOf } from '../report/checkout.ts';
 import { reportText } from '../report/report-text.ts';
 import { exitCodeOf, reportOf } from '../report/report.ts';
-import type { Report, ShrunkFailure } from '../report/report.ts';
+import type { Report, RunFacts, ShrunkFailure } from '../report/report.ts';
 import { runName } from '../services.ts';
 import { subjectOf } from '../subject.ts';
 import type { CommandInput, CommandIo } from './command-io.ts';
@@ -73,7 +74,7 @@ export async function reportRun(input: CommandInput, executorFor: (jobs: number)
     return reportOf(totals, {
       ...settings,
       ...(shard !== wholeRun && { shard: { ...shard, ...whole, ...(config && { configChecksum: config.checksum }) } }),
-      leftOut: config?.fuzzer.leftOut(values.has('protocol') ? campaign.protocol : undefined),
+      ...(config && configFactsOf(config, values.has('protocol') ? campaign.protocol : undefined)),
       checkout: checkoutOf(fileURLToPath(new URL('.', import.meta.url))),
       jobs,
       cpuSeconds: meter.cpuSeconds,
@@ -141,4 +142,11 @@ async function shrinkAll(
     if (small !== undefined) plans.set(seed, { plan: out, ...(small.text !== undefined && { shrunk: small.text }) });
   }
   return plans;
+}
+
+/** Returns what follows from the declarations of the protocol with this name, or else of all protocols of the config. */
+function configFactsOf({ fuzzer }: Config, name: string | undefined): Pick<RunFacts, 'leftOut' | 'marks'> {
+  const protocols = fuzzer.protocols.filter((protocol) => protocol.name === (name ?? protocol.name));
+  const cores = protocols.map((protocol) => protocol.core(fuzzer.planOf(protocol, 1, 1)));
+  return { leftOut: fuzzer.leftOut(name), marks: configMarksOf(cores) };
 }

@@ -1,4 +1,4 @@
-import { noMarks } from '../coverage.ts';
+import { marks, noMarks } from '../coverage.ts';
 import { Totals } from '../campaign/totals.ts';
 import { reportOf } from './report.ts';
 import type { Report, ReportedShard, ShrunkFailure } from './report.ts';
@@ -64,7 +64,11 @@ export function mergedReport(shards: readonly [ShardReport, ...ShardReport[]]): 
   return reportOf(totals, {
     protocol: first.protocol,
     workload: first.workload,
-    ...(first.config !== undefined && { config: first.config, leftOut: first.restrictions }),
+    ...(first.config !== undefined && {
+      config: first.config,
+      leftOut: first.restrictions,
+      marks: marks.filter((mark) => mark in first.marks),
+    }),
     ...(first.quiesce === true && { quiesce: true }),
     checkout: first,
     firstSeed: first.seeds.first,

@@ -74,6 +74,8 @@ export interface RunFacts extends SubjectNames {
   readonly shard?: ReportedShard;
   /** What the protocols of a config leave out. */
   readonly leftOut?: readonly string[] | undefined;
+  /** The coverage points of a config. Default: those of the protocol and the workload. */
+  readonly marks?: readonly CoveragePoint[] | undefined;
   readonly checkout: Checkout;
   readonly firstSeed: number;
   readonly seeds: number;
@@ -137,7 +139,7 @@ export function reportOf(totals: Totals, facts: RunFacts): Report {
   const { events } = totals;
   const { config, shard, quiesce } = facts;
   const onDisk = totals.marks['checkpoint committed'] > 0 ? engineMarksOf(workload) : [];
-  const own = [...marksOf(protocol, config === undefined ? workload : undefined, quiesce), ...onDisk];
+  const own = [...new Set([...(facts.marks ?? marksOf(protocol, workload, quiesce)), ...onDisk])];
   const simulatedSeconds = totals.simulatedMs / 1000;
   const report = {
     protocol,

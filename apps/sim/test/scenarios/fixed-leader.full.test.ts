@@ -21,8 +21,11 @@ test('the fixed-leader example passes, and the merged report names what was left
   const [ran, merged] = [new FakeIo(), new FakeIo()];
   expect(await simProgram(['run', '--config', fixedLeaderConfig, ...flags], inlineExecutor, ran), ran.out).toBe(0);
   expect(await simProgram(['merge', '--json', file], inlineExecutor, merged)).toBe(0);
-  const { endings, restrictions } = JSON.parse(merged.out) as Report;
+  const { endings, restrictions, marks, marksNeverReached } = JSON.parse(merged.out) as Report;
   expect(endings.live).toBeGreaterThan(3);
+  expect(marks['leader elected']).toBeGreaterThanOrEqual(5);
+  for (const text of [ran.out, marksNeverReached.join('\n')])
+    expect(text).not.toMatch(/leadership transferred|two leaders|the leader changed|duties of a cut-off leader|standby chosen/u);
   expect(restrictions.filter((text) => text.startsWith('with '))).toEqual([
     'with fixed-leader, the faults reconfigure, dead-voter: it does not support membership changes',
     'with fixed-leader, the faults cut-off-leader, and recovery without the leader: it does not replace a failed leader',

@@ -204,6 +204,10 @@ export class Ledger {
     for (const observer of this.observersByEvent.event) observer.event?.(record, event);
   }
 
+  transferring(record: MemberRecord, to: MemberId): void {
+    for (const observer of this.observersByEvent.transferring) observer.transferring?.(record, to);
+  }
+
   struck(action: Action, target: MemberId): void {
     for (const observer of this.observersByEvent.struck) observer.struck?.(action, target);
   }
@@ -265,6 +269,7 @@ function noObservers(): Record<keyof Observer, Observer[]> {
     appended: [],
     durable: [],
     drained: [],
+    transferring: [],
     committed: [],
     applied: [],
     restored: [],

@@ -15,6 +15,8 @@ export interface Observer {
   durable?(member: MemberRecord, write: WriteNumber): void;
   /** Called after each drain of the core. */
   drained?(member: MemberRecord, effects: Effects<unknown>, status: () => CoreStatus): void;
+  /** Called when the core of a leader is told to transfer its leadership. */
+  transferring?(member: MemberRecord, to: MemberId): void;
   /** Called when the member has committed the entries from `from` to `to`, inclusive. */
   committed?(member: MemberRecord, from: Index, to: Index): void;
   applied?(member: MemberRecord, command: Uint8Array, stamp: Stamp): void;

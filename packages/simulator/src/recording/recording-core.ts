@@ -22,7 +22,10 @@ function watch<M>(kind: CoreKind<M>, setup: CoreSetup, recorder: { ledger: Ledge
   const status = (): ReturnType<Core<M>['status']> => core.status();
   record.status = status;
   return {
-    step: (input: CoreInput<M>, now) => core.step(input, now),
+    step: (input: CoreInput<M>, now) => {
+      if (input.type === 'transfer' && record.role?.role === 'leader') ledger.transferring(record, input.to);
+      core.step(input, now);
+    },
     drain: (now) => {
       const effects = core.drain(now);
       ledger.drained(record, effects, status);
