@@ -1440,6 +1440,9 @@ importers:
       '@quorate/server':
         specifier: workspace:^
         version: link:../../packages/server
+      '@quorate/shards':
+        specifier: workspace:^
+        version: link:../../packages/shards
       '@quorate/simulator':
         specifier: workspace:^
         version: link:../../packages/simulator
@@ -1452,6 +1455,9 @@ importers:
       '@quorate/table':
         specifier: workspace:^
         version: link:../../apps/table
+      '@quorate/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
       '@quorate/transport-memory':
         specifier: workspace:^
         version: link:../../packages/transport-memory
@@ -1467,6 +1473,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
+      vite:
+        specifier: 'catalog:'
+        version: 8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1)
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))

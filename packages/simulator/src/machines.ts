@@ -16,6 +16,8 @@ export interface SimBoot {
   readonly disk: Disk;
   /** Creates a transport that listens at `url`. Without a URL, it only dials. */
   transport(url?: string): Transport;
+  /** Runs no callback for `ms`, as after SIGSTOP. Frames and timers wait meanwhile, and the clocks go on. */
+  pause(ms: number): void;
   /** Cuts the power: no callback runs any more, a random part of the unsynced data is lost, and peers notice only a timeout. */
   powerOff(): void;
 }
@@ -78,6 +80,7 @@ export function createMachines(
         host: process.host,
         disk: routedDisk(medium.disk(process), process, { beforeChange: () => undefined }),
         transport: (url) => network.transport(process, machine, url),
+        pause: (ms) => process.hold(time.nowMs + ms),
         powerOff() {
           if (!process.alive) return;
           process.kill();

@@ -15,13 +15,14 @@ export interface Machine {
   /** Its state in a word, for the text of a timeout. */
   describe(): string;
   crash(): void;
+  pause(ms: number): void;
   stop(reason: string): void;
 }
 
 /** The calls that are the same for members and for nodes. */
 export type SharedCalls = Pick<
   TestCluster<object, object>,
-  'crash' | 'partition' | 'heal' | 'advance' | 'until' | 'now' | 'close'
+  'crash' | 'pause' | 'partition' | 'heal' | 'advance' | 'until' | 'now' | 'close'
 >;
 
 const pollMs = 10;
@@ -52,6 +53,7 @@ export class ClusterControls<Of extends Machine> {
   calls(): SharedCalls {
     return {
       crash: (chosen) => this.find(chosen).crash(),
+      pause: (chosen, ms) => this.find(chosen).pause(finiteMs(ms, 'pause')),
       partition: (...groups) => this.#partition(groups.map((group) => [group].flat())),
       heal: () => this.#partition([]),
       advance: (ms) => this.#advance(ms),
@@ -121,8 +123,7 @@ export class ClusterControls<Of extends Machine> {
   }
 
   async #advance(ms: number): Promise<void> {
-    checkMilliseconds(ms, 'ms', 0);
-    if (ms === Number.POSITIVE_INFINITY) throw usage('advance needs a finite number of milliseconds.');
+    finiteMs(ms, 'advance');
     this.checkOpen();
     const { time } = this.#machines;
     await this.#driver.call(
@@ -135,4 +136,10 @@ export class ClusterControls<Of extends Machine> {
       }),
     );
   }
+}
+
+function finiteMs(ms: number, call: string): number {
+  checkMilliseconds(ms, 'ms', 0);
+  if (!Number.isFinite(ms)) throw usage(`${call} needs a finite number of milliseconds.`);
+  return ms;
 }

@@ -30,6 +30,11 @@ export interface TestCluster<Of, Connection, Name extends string = string, Chang
    */
   crash(member: Name | { readonly name: Name }): void;
   /**
+   * Freezes a member for the next `ms`, as a long garbage collection would, and returns at once. It handles no message, timer or call until
+   * then, and so does not notice that it has been replaced. The test's own code, such as a leader task, is not paused.
+   */
+  pause(member: Name | { readonly name: Name }, ms: number): void;
+  /**
    * Starts a member from its disk, after crashing it if it is up. `changes` replaces options from now on, such as `state` for an
    * upgrade. Rejects as `openMember` does.
    */

@@ -64,6 +64,10 @@ export class MemberMachine {
     this.#running?.end(reason);
   }
 
+  pause(ms: number): void {
+    this.#running?.pause(ms);
+  }
+
   crash(): void {
     this.stop(`${this.name} has crashed. Start it again with cluster.restart('${this.name}').`);
   }
@@ -78,7 +82,7 @@ export class MemberMachine {
       failed(error);
       running.end(`${name} threw ${String(error)}`);
     });
-    const running = (this.#running = new RunningProgram(boot, driver, () => engines.crash(name, machines.time)));
+    const running = (this.#running = new RunningProgram(boot, driver, { onEnd: () => engines.crash(name, machines.time) }));
     const exit = (failure: Failure): void => {
       const { code, text } = failure;
       const reason = `${name} has stopped with ${code}: ${text}`;

@@ -15,6 +15,7 @@ export class RealEngines {
   readonly #places = new Map<string, EnginePlace>();
   readonly #failed: (error: unknown) => void;
   #realMs = 0;
+  #realCalls = 0;
 
   constructor(failed: (error: unknown) => void) {
     this.#failed = failed;
@@ -31,13 +32,19 @@ export class RealEngines {
     return overlaid(() => machine, { durable: new TrackedEngine(durable, place) });
   }
 
+  /** Treats a pending call that does real I/O like an engine at work. */
+  pace<T>(pending: Promise<T>): Promise<T> {
+    if (this.#realCalls++ === 0) this.#realMs = performance.now();
+    return pending.finally(() => (this.#realCalls -= 1));
+  }
+
   /** Moves virtual time. While an engine works, it is no faster than real time, or every timeout would expire at once. */
   step(time: VirtualTime, endMs: number): boolean {
     const isBusy = ({ active, closing }: EnginePlace): boolean => closing !== undefined || [...active].some((one) => one.isBusy);
-    if (this.#places.size === 0) return nextInstant(time, endMs);
+    if (this.#places.size + this.#realCalls === 0) return nextInstant(time, endMs);
     const lastMs = this.#realMs;
     this.#realMs = performance.now();
-    if (![...this.#places.values()].some(isBusy)) return nextInstant(time, endMs);
+    if (this.#realCalls === 0 && ![...this.#places.values()].some(isBusy)) return nextInstant(time, endMs);
     const limitMs = Math.min(endMs, time.nowMs + Math.min(Math.max(0, this.#realMs - lastMs), maxStepMs));
     return nextInstant(time, limitMs) || limitMs < endMs;
   }

@@ -44,6 +44,10 @@ export class NodeMachine implements Machine {
     this.#running?.end(reason);
   }
 
+  pause(ms: number): void {
+    this.#running?.pause(ms);
+  }
+
   crash(): void {
     this.stop(`${this.name} has crashed. Call cluster.restart('${this.name}'), and get its groups and spaces again.`);
   }
@@ -51,7 +55,10 @@ export class NodeMachine implements Machine {
   /** Opens the node on a machine that has just booted. */
   async open({ members, host, transport }: NetworkOptions, boot: SimBoot): Promise<Program> {
     const { name, region, core, nodes, engines, open, failed } = this.#setup;
-    const running = (this.#running = new RunningProgram(boot, nodes, () => engines.crash(name, nodes.machines.time)));
+    const running = (this.#running = new RunningProgram(boot, nodes, {
+      onEnd: () => engines.crash(name, nodes.machines.time),
+      pace: (pending) => engines.pace(pending),
+    }));
     const storage = fileSharedStorage({ directory: name, disk: boot.disk, host, reserve: false, segmentBytes });
     const onFailure: TestNodeParts['onFailure'] = ({ code, text }) => {
       const reason = `${name} has stopped with ${code}: ${text}`;

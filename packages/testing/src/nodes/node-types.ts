@@ -53,6 +53,8 @@ export interface TestNodes<Node, Name extends string = string>
    * reject with `E_STOPPED`, as do all later calls of the groups and spaces that it has returned.
    */
   crash(node: string | { readonly name: string }): void;
+  /** Freezes a node for the next `ms`, as {@link TestCluster.pause} does a member. */
+  pause(node: string | { readonly name: string }, ms: number): void;
   /** Starts a node from its disk, after crashing it if it is up. Rejects as the option `open` does. */
   restart(node: string | { readonly name: string }): Promise<void>;
   /**

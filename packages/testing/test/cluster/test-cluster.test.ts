@@ -228,3 +228,16 @@ test.each([
 ])('refuses invalid options: %#', async (options, text) => {
   await expect(testCluster(options as never)).rejects.toMatchObject({ code: 'E_USAGE', message: expect.stringContaining(text) });
 });
+
+test('a paused leader still believes that it leads, while its successor commits', async () => {
+  await using cluster = await testCluster({ state: counter });
+  const paused = await cluster.leader();
+  cluster.pause(paused, 10_000);
+  await cluster.advance(5000);
+  const successor = await cluster.leader();
+  expect(await successor.execute({ type: 'add', amount: 2 })).toBe(2);
+  expect([paused.leader()?.name, paused.name === successor.name]).toEqual([paused.name, false]);
+  await cluster.advance(6000);
+  expect(await paused.read((state) => state.total, { consistency: 'local' })).toBe(2);
+  expect(() => cluster.pause(paused, Number.POSITIVE_INFINITY)).toThrow('pause needs a finite number');
+});
