@@ -9,7 +9,8 @@
 export { createReplica } from './create-replica.ts';
 export type { Done, EventListener, LeaderMove, LeaderMoved, Replica, StopOptions } from './replica.ts';
 export type { ReplicaEvent } from './replica-event.ts';
-export type { CallOptions, CancelSignal, ReadOptions } from './replica-facade.ts';
+export type { CancelSignal } from './abort-listeners.ts';
+export type { CallOptions, ExecuteOptions, ReadOptions } from './replica-facade.ts';
 export type { HealingOptions, ReplicaOptions } from './replica-options.ts';
 export { memberCalls } from './membership/member-calls.ts';
 export type { MemberCalls, MemberRequest, MembersDone, NewMember, Reconfiguration } from './membership/member-calls.ts';

@@ -18,4 +18,6 @@ export { committedUpTo, engineKey, engineStart } from './checkpoints/engine-star
 export type { EngineOwner, StartingHead } from './checkpoints/engine-start.ts';
 export { barrierRequest } from './reads/reads.ts';
 export { envelopeKinds, EnvelopeReader } from './apply/envelope.ts';
+export { checkCommandId, isCommandId } from './commands/caller-commands.ts';
+export { commandIdDiskMark } from './versions/command-id-support.ts';
 export { SnapshotDecoder } from './snapshots/snapshot-format.ts';

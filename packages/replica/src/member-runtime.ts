@@ -14,6 +14,7 @@ import { StateCapture } from './backup/state-capture.ts';
 import type { CaptureDone } from './backup/captured-state.ts';
 import { NativeClientServer } from './clients/native-client-server.ts';
 import { ClientPolls } from './clients/client-polls.ts';
+import { CallerCommands } from './commands/caller-commands.ts';
 import { ClusterClock } from './commands/cluster-clock.ts';
 import { LearnerThrottle } from './snapshots/learner-throttle.ts';
 import { DataOwner } from './apply/data-owner.ts';
@@ -31,7 +32,7 @@ import { ForwardedBatches } from './commands/forwarded-batches.ts';
 import { Proposals } from './commands/proposals.ts';
 import { Reads } from './reads/reads.ts';
 import { toPromise } from './replica-facade.ts';
-import type { CallOptions, ReadOptions } from './replica-facade.ts';
+import type { CallOptions, ExecuteOptions, ReadOptions } from './replica-facade.ts';
 import type { ReplicaHooks } from './replica-hooks.ts';
 import type { ResolvedOptions } from './replica-options.ts';
 import type { ReplicaQueues, ReplicaStatus } from './replica-status.ts';
@@ -45,6 +46,7 @@ import { Startup } from './startup.ts';
 import { StateComparison } from './apply/state-comparison.ts';
 import { TenureManager } from './commands/tenure-manager.ts';
 import { Turn } from './turn.ts';
+import { commandIdObstacle, olderPeer } from './versions/command-id-support.ts';
 import { VersionNegotiator } from './versions/version-negotiator.ts';
 
 /** The implementation of {@link Replica}. It creates the components of one member and wires them together. */
@@ -57,6 +59,7 @@ export class MemberRuntime<M> implements Replica {
   private readonly links: Links<M>;
   private readonly forwarding: Forwarding<M>;
   private readonly proposals: Proposals<M>;
+  private readonly commands: CallerCommands<M>;
   private readonly reads: Reads<M>;
   private readonly captures: StateCapture<M>;
   private readonly snapshots: Snapshots<M>;
@@ -101,6 +104,8 @@ export class MemberRuntime<M> implements Replica {
     const throttle = new LearnerThrottle(member, apply);
     const turn = new Turn({ throttle, clock, versions, shutdown, ...parts });
     apply.waiters = proposals.waiters;
+    member.noLeaderAdvice = () => links.causes.advice();
+    admission.usesCommandIds = () => apply.commandIds.isUsed;
     const comparison = new StateComparison({ member, admission, links });
     if (options.compareStatesEvery > 0) apply.onApplied = (ordinal) => comparison.applied(ordinal);
     apply.onTenure = () => tenures.begun();
@@ -118,6 +123,7 @@ export class MemberRuntime<M> implements Replica {
     this.links = links;
     this.forwarding = forwarding;
     this.proposals = proposals;
+    this.commands = new CallerCommands(proposals, tenures);
     this.reads = reads;
     this.captures = new StateCapture(member, apply, reads, snapshots.checkpoints?.exports);
     this.snapshots = snapshots;
@@ -143,6 +149,9 @@ export class MemberRuntime<M> implements Replica {
         return clientServer !== undefined;
       },
       onTenure: (listener) => tenures.listen(listener),
+      execute: (command, deadlineMs, options, done) => this.commands.submit(command, deadlineMs, options, done),
+      commandIdObstacle: (peer) => (peer === undefined ? commandIdObstacle(member) : olderPeer(member, peer)),
+      linkCauses: this.links.causes,
       confirm: (done) => this.reads.confirm(done),
       campaign: () => {
         this.wantsCampaign = true;
@@ -274,8 +283,12 @@ export class MemberRuntime<M> implements Replica {
     this.captures.begin(consistency, deadlineMs, done, evenIfJoining);
   }
 
-  execute(command: Uint8Array, options?: CallOptions): ReturnType<Replica['execute']> {
-    return toPromise((done) => this.submit(command, this.deadline(options), done), true, options);
+  execute(command: Uint8Array, options?: ExecuteOptions): ReturnType<Replica['execute']> {
+    if (options?.id === undefined && options?.signal === undefined)
+      return toPromise((done) => this.submit(command, this.deadline(options), done), true, options);
+    let withdraw: (() => void) | undefined;
+    const begin = (done: Done): void => void (withdraw = this.commands.submit(command, this.deadline(options), options, done));
+    return toPromise(begin, true, options, () => withdraw?.());
   }
 
   read(request: Uint8Array, options?: ReadOptions): ReturnType<Replica['read']> {

@@ -54,6 +54,8 @@ export class Member<M> {
   schedule: () => void = () => {};
   /** Queues a task in the inbox. It runs at the start of the next turn, after all earlier inputs. */
   post: (task: () => void) => void = () => {};
+  /** Returns the advice for a call that has found no leader, with the reason why each peer is not connected. */
+  noLeaderAdvice: () => string = () => 'Try again.';
 
   constructor(options: ResolvedOptions<M>) {
     this.options = options;

@@ -1,18 +1,23 @@
 import { checkCallOptions, ConsensusError } from '@quorate/interface';
 import type { ReadChoice } from '@quorate/interface';
-
-/** The part of an `AbortSignal` that a replica uses. */
-export interface CancelSignal {
-  readonly aborted: boolean;
-  addEventListener(type: 'abort', listener: () => void): void;
-  removeEventListener(type: 'abort', listener: () => void): void;
-}
+import { whenAborted } from './abort-listeners.ts';
+import type { CancelSignal } from './abort-listeners.ts';
 
 /** The timeout and cancellation of one call. A command that was already sent to the leader may still take effect after either. */
 export interface CallOptions {
   readonly signal?: CancelSignal;
   /** The timeout in milliseconds. Default: `limits.requestTimeoutMs`. */
   readonly timeoutMs?: number;
+}
+
+/** Options of a command. */
+export interface ExecuteOptions extends CallOptions {
+  /**
+   * Makes the command safe to repeat, at any member: only the first command with this id is applied, and all get its reply. An id has up
+   * to 128 bytes, and is remembered for an hour or for the next 100 000 ids, whichever ends first. The call fails with `E_VERSION` until all
+   * members support ids, and with `E_SESSION_EXPIRED` if 16 MiB of later replies have displaced the first one. Default: no id.
+   */
+  readonly id?: string;
 }
 
 /** Options of a read. */
@@ -24,7 +29,7 @@ export interface ReplicaFacade {
    * Replicates a command and resolves with the state machine's reply. Rejects with the errors of `Replica.submit`, or with
    * `E_ABORTED` if the signal is aborted.
    */
-  execute(command: Uint8Array, options?: CallOptions): Promise<Uint8Array>;
+  execute(command: Uint8Array, options?: ExecuteOptions): Promise<Uint8Array>;
   /**
    * Reads the state machine, linearizably by default. Rejects with the errors of `Replica.query`, or with `E_ABORTED` if
    * the signal is aborted.
@@ -47,9 +52,14 @@ type Begin<T> = (done: (error: ConsensusError | undefined, result: T | undefined
 
 /**
  * Wraps a callback-style call in a promise, which also rejects for invalid arguments. `hasEffects` is true if the call may still
- * take effect after it is aborted.
+ * take effect after it is aborted, and `onAbort` is called in that event.
  */
-export function toPromise<T = Uint8Array>(begin: Begin<T>, hasEffects: boolean, options: CallOptions | undefined): Promise<T> {
+export function toPromise<T = Uint8Array>(
+  begin: Begin<T>,
+  hasEffects: boolean,
+  options: CallOptions | undefined,
+  onAbort?: () => void,
+): Promise<T> {
   return new Promise((resolve, reject) => {
     checkCallOptions(options, 0);
     const signal = options?.signal;
@@ -59,14 +69,16 @@ export function toPromise<T = Uint8Array>(begin: Begin<T>, hasEffects: boolean, 
     }
     const aborted = (): void => {
       reject(new ConsensusError('E_ABORTED', 'the caller stopped waiting.', hasEffects ? 'unknown' : 'not-applied'));
+      onAbort?.();
     };
     let answered = false;
+    let unlisten: (() => void) | undefined;
     begin((error, result) => {
       answered = true;
-      signal?.removeEventListener('abort', aborted);
+      unlisten?.();
       if (error !== undefined) reject(error);
       else resolve(result as T);
     });
-    if (!answered) signal?.addEventListener('abort', aborted);
+    if (!answered && signal) unlisten = whenAborted(signal, aborted);
   });
 }

@@ -1,4 +1,7 @@
 import type { ConsensusError, Failure, IncarnationProgress, Index, MemberId, Stamp } from '@quorate/interface';
+import type { CancelSignal } from './abort-listeners.ts';
+import type { ExecuteOptions } from './replica-facade.ts';
+import type { Done } from './replica.ts';
 import type { MemberContact, PeerStatus, SnapshotInfo } from './replica-status.ts';
 
 /**
@@ -14,7 +17,16 @@ export interface ReplicaHooks {
    * Calls `listener` with the number of each tenure of this member, including the current one, and with undefined when that tenure
    * ends. Returns a function that removes the listener.
    */
-  onTenure(listener: (tenure: number | undefined) => void): () => void;
+  onTenure(listener: TenureListener): () => void;
+  /**
+   * The callback form of `Replica.execute`, which ignores `timeoutMs`. It returns a function to call when the signal is aborted, after
+   * which no leader is given the command.
+   */
+  execute?(command: Uint8Array, deadlineMs: number, options: ExecuteOptions | undefined, done: Done): () => void;
+  /** Says why a member, or the given peer, could not read a command with an id. Undefined if there is no such member. */
+  commandIdObstacle?(peer?: MemberId): string | undefined;
+  /** Says why peers are not connected. `isRefused` is true if no quorum can form until the settings of a member are corrected. */
+  readonly linkCauses?: { describe(): string; readonly isRefused: boolean };
   /**
    * Calls `done` once this member has applied every command that was acknowledged before the call. It has no deadline, does not delay
    * a shutdown, and never calls `done` if the member stops first.
@@ -62,6 +74,12 @@ export interface ReplicaHooks {
   /** Returns the parts of the status that are cheap enough to read for each request. */
   progress(): { readonly index: Index; readonly hasLeader: boolean };
 }
+
+/**
+ * Is told that a tenure has begun or ended. At the beginning it may call `fence` with a signal, which it must abort at the end. Commands
+ * that are executed with that signal then have no effect in a later tenure.
+ */
+export type TenureListener = (tenure: number | undefined, fence?: (signal: CancelSignal) => void) => void;
 
 /** Called with either an error, or the other members in the order of their names. */
 export type PeersDone = (error: ConsensusError | undefined, peers: readonly PeerStatus[] | undefined) => void;

@@ -105,6 +105,11 @@ export interface ReplicaOptions<M> {
    */
   readonly versionLimit?: ((isLinked: (member: MemberId) => boolean) => number | undefined) | undefined;
   /**
+   * Says why the first command with an id must not be written, for a caller that knows about members which are not added yet. Default: the
+   * leader checks the releases of the current members.
+   */
+  readonly commandIdObstacle?: (() => string | undefined) | undefined;
+  /**
    * How long a starting member waits for peers that may know that its data directory is stale. It stops waiting once all peers
    * have connected. Choose about an election timeout. Default: 1 000 ms.
    */
@@ -250,6 +255,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     newLifeId: undefined,
     peerProgress: undefined,
     versionLimit: undefined,
+    commandIdObstacle: undefined,
     peerUrls: undefined,
     addresses: undefined,
     healing: undefined,
@@ -300,6 +306,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     newLifeId: countOrNone,
     peerProgress: { type: 'function' },
     versionLimit: { type: 'function' },
+    commandIdObstacle: { type: 'function' },
     graceMs: { from: 0, upTo: 3_600_000 },
     snapshotCount: count,
     scrubIntervalMs: countOrNone,

@@ -39,6 +39,8 @@ export interface Presence {
   readonly joinsAsLearner?: boolean;
   /** True if the member understands `Hello.join.repair`, whether or not it allows it. An older release would take it for a join. */
   readonly takesRepairs?: boolean;
+  /** True if the member can read the entries and snapshots of commands that have an id. */
+  readonly takesCommandIds?: boolean;
 }
 
 /** Announces the latest committed configuration that the sender knows. The encoded configuration follows as raw bytes. */

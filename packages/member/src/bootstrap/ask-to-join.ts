@@ -130,7 +130,7 @@ function handlersOf(
       clusterId: repair?.clusterId ?? '',
       protocol,
       machine,
-      presence: { name, peerUrls, configId: 0, ...(asLearner && { joinsAsLearner: true }) },
+      presence: { name, peerUrls, configId: 0, takesCommandIds: true, ...(asLearner && { joinsAsLearner: true }) },
       join: { token, ...(repair && { repair: { cause: repair.cause, member: repair.member } }) },
     }),
     admit(bytes) {

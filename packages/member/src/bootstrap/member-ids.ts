@@ -2,6 +2,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { encodeText } from '@quorate/interface';
 import type { Config, Host, MemberId, MemberInfo } from '@quorate/interface';
+import { commandIdDiskMark } from '@quorate/replica/internal';
 
 /** One of the members with which a cluster starts. */
 export interface ClusterMember {
@@ -39,7 +40,7 @@ export function genesisOf(token: string, cluster: readonly ClusterMember[]): Con
 
 /** Returns a random id for a new data directory, by which peers detect that a directory was wiped. */
 export function newDiskId(host: Pick<Host, 'random'>): string {
-  return randomHex(host, 16);
+  return randomHex(host, 16).slice(0, -commandIdDiskMark.length) + commandIdDiskMark;
 }
 
 /** Returns `bytes` random bytes in hexadecimal. */

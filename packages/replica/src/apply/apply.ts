@@ -1,5 +1,6 @@
 import { decodeText, failure, invariant, isFailure, lastOf, lostDataAdvice } from '@quorate/interface';
 import type { EntryBatch, Failure, Index, Stamp, WriteNumber } from '@quorate/interface';
+import { CommandIdTable } from './command-id-table.ts';
 import { EntryCursor } from './entry-cursor.ts';
 import { EntryFetcher, fetchBytes } from './entry-fetcher.ts';
 import { envelopeKinds, EnvelopeReader } from './envelope.ts';
@@ -25,12 +26,13 @@ const clockStride = 16;
  */
 const maxSteps = 32;
 const noReply = new Uint8Array(0);
+const tenureIsOver = 'the command of a leader task was skipped, because a later tenure has begun.';
 const malformedAdvice = 'An earlier release wrote such entries when a command was not a Uint8Array. No action is needed.';
 
 /**
  * Applies committed entries to the state machine in time slices, and delivers replies and events in log order. An entry is
- * applied only after the journal write that gates its commit is durable on this member. The session table, the ordinal and
- * cluster time change only here, and depend only on the log.
+ * applied only after the journal write that gates its commit is durable on this member. The sessions, the command ids, the
+ * ordinal and cluster time change only here, and depend only on the log.
  */
 export class Apply<M> {
   applied: Index = 0;
@@ -41,6 +43,7 @@ export class Apply<M> {
   tenure = 0;
   tokens: TokenState = initialTokens;
   readonly sessions: SessionTable = new SessionTable();
+  readonly commandIds: CommandIdTable = new CommandIdTable();
   readonly listeners: Set<EventListener> = new Set();
   /** True while a snapshot is about to replace the state, so that no entries may be applied. */
   paused = false;
@@ -250,11 +253,13 @@ export class Apply<M> {
       if (sequence !== 0) this.answer(sequence, noReply);
     } else if (reader.kind === envelopeKinds.useVersion) {
       this.useVersion(reader.number);
-    } else if (reader.kind === envelopeKinds.tenureCommand && reader.number !== this.tenure) {
+    } else if ((reader.kind === envelopeKinds.tenureCommand || reader.number !== 0) && reader.number !== this.tenure) {
       // A deposed leader proposed this command, and a later leader committed it. The reason for it may no longer hold, so it is
       // skipped.
       member.counters.voided += 1;
-      if (sequence !== 0) this.answer(sequence, noReply);
+      if (sequence !== 0) waiters?.answer(sequence, member.error('E_NOT_LEADER', tenureIsOver, 'not-applied'), undefined);
+    } else if (reader.kind === envelopeKinds.idCommand) {
+      this.applyOnce(sequence);
     } else this.run(sequence);
   }
 
@@ -298,6 +303,21 @@ export class Apply<M> {
     }
   }
 
+  private applyOnce(sequence: number): void {
+    const { member } = this;
+    const { text, checksum } = this.reader.id();
+    const first = this.commandIds.find(text, this.clusterMs);
+    if (first === undefined) return this.run(sequence);
+    member.counters.duplicates += 1;
+    if (sequence === 0) return;
+    const what = `the id ${JSON.stringify(text)}`;
+    if (first.checksum !== checksum)
+      member.log('warn', `a command was not applied, because a different one has used ${what}. Give each command its own id.`);
+    if (first.reply !== undefined) return this.answer(sequence, first.reply.slice());
+    const dropped = `the command with ${what} took effect earlier, but its reply is no longer stored. Read the state instead.`;
+    this.waiters?.answer(sequence, member.error('E_SESSION_EXPIRED', dropped, 'unknown'), undefined);
+  }
+
   private run(sequence: number): void {
     const { collector, member, reader } = this;
     const stamp: Stamp = {
@@ -309,7 +329,7 @@ export class Apply<M> {
     };
     this.stamp = stamp;
     this.sequence = sequence;
-    collector.begin(sequence !== 0 || reader.kind === envelopeKinds.sessionCommand);
+    collector.begin(sequence !== 0 || reader.kind === envelopeKinds.sessionCommand || reader.kind === envelopeKinds.idCommand);
     member.machine.apply(reader.command(), stamp, collector);
     if (!this.midCommand) this.finishCommand(stamp);
   }
@@ -334,6 +354,11 @@ export class Apply<M> {
     // Drop the references, so that a large reply is not kept alive until the next command.
     collector.events = undefined;
     collector.result = undefined;
+    if (reader.kind === envelopeKinds.idCommand) {
+      const { text: id, checksum } = reader.id();
+      // The reply is copied, because its caller may modify it, and because it may be a small part of a large buffer.
+      this.commandIds.add({ id, checksum, appliedMs: stamp.clusterMs, reply: new Uint8Array(result) });
+    }
     member.observer?.applied(events, stamp, member.replay.isReplayed(stamp, sequence !== 0));
     if (events !== undefined) this.notifyListeners(events, stamp);
     if (reader.kind === envelopeKinds.sessionCommand) this.sessions.store(reader.session, reader.sessionSequence, result);
@@ -385,6 +410,7 @@ export class Apply<M> {
     this.tokens = state.tokens ?? initialTokens;
     this.member.versionInForce = state.version;
     this.sessions.replace(state.sessions);
+    this.commandIds.replace(state.commandIds);
     this.fetched = [];
     this.fetcher.forget();
     this.generation += 1;

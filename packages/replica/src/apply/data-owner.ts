@@ -94,4 +94,5 @@ const carriesCommand: ReadonlySet<number> = new Set([
   envelopeKinds.command,
   envelopeKinds.sessionCommand,
   envelopeKinds.tenureCommand,
+  envelopeKinds.idCommand,
 ]);

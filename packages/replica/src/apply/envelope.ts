@@ -1,3 +1,6 @@
+import { decodeText, encodeText } from '@quorate/interface';
+import { commandIdLimits } from './command-id-table.ts';
+
 /**
  * The kinds of envelope. The replica wraps each command in an envelope, which the core treats as opaque bytes. Fields are
  * little-endian and at fixed offsets, so that the leader can stamp a forwarded command in place:
@@ -8,10 +11,12 @@
  * sessionCommand only:  40  session f64     48  session sequence f64    56  lowest unanswered f64
  * tenureCommand only:   40  tenure f64
  * useVersion only:      40  version to activate f64
- * then the principal (reserved, always empty), then the command
+ * idCommand only:       40  tenure f64, or 0 if it is no command of a leader task
+ * then the principal, then the command
  * ```
  *
- * Only a leader creates the last three kinds, and they are never forwarded. Older releases do not know them.
+ * The principal of an `idCommand` is the CRC-32 of the caller's command (u32) and the id in UTF-8. In all other kinds it is empty.
+ * Only a leader creates a `beginTenure`, a `useVersion` or a command with a tenure, and they are never forwarded.
  *
  * The first 40 bytes have the same meaning in every version and kind: the principal fits into the entry, and incarnation, origin
  * and sequence are at least 1. So an entry of a newer release, which stops the member, can be told from a malformed one. Every
@@ -24,6 +29,7 @@ export const envelopeKinds = {
   beginTenure: 4,
   tenureCommand: 5,
   useVersion: 6,
+  idCommand: 7,
 } as const;
 
 /** One of {@link envelopeKinds}. */
@@ -35,6 +41,7 @@ export const envelopeVersion = 1;
 const plainBytes = 40;
 const sessionBytes = 64;
 const numberedBytes = 48;
+const checksumBytes = 4;
 
 /** The position of a command in its session. */
 export interface SessionPosition {
@@ -43,7 +50,13 @@ export interface SessionPosition {
   readonly lowestUnanswered: number;
 }
 
-/** Returns the size of the envelope that precedes a command of this kind. */
+/** The id that a caller has given to a command, and the CRC-32 of that command. */
+export interface CommandId {
+  readonly text: string;
+  readonly checksum: number;
+}
+
+/** Returns the size of the envelope that precedes a command of this kind, without the principal. */
 export function envelopeBytes(kind: EnvelopeKind): number {
   if (kind === envelopeKinds.sessionCommand) return sessionBytes;
   return hasNumber(kind) ? numberedBytes : plainBytes;
@@ -51,11 +64,11 @@ export function envelopeBytes(kind: EnvelopeKind): number {
 
 /** True for the kinds that only a leader creates. They must never be forwarded. */
 export function isLeaderOnly(kind: number | undefined): boolean {
-  return kind !== undefined && kind >= envelopeKinds.beginTenure;
+  return kind !== undefined && kind >= envelopeKinds.beginTenure && kind <= envelopeKinds.useVersion;
 }
 
 function hasNumber(kind: number): boolean {
-  return kind === envelopeKinds.tenureCommand || kind === envelopeKinds.useVersion;
+  return kind >= envelopeKinds.tenureCommand;
 }
 
 /** The fields of a new envelope, except for the timestamps that the leader adds. */
@@ -66,21 +79,30 @@ export interface EnvelopeFields {
   readonly sequence: number;
   /** Set in session commands only. */
   readonly position: SessionPosition | undefined;
-  /** The tenure of a `tenureCommand`, or the version of a `useVersion`. It is 0 for all other kinds. */
+  /** The tenure of a leader task's command, or the version of a `useVersion`. Otherwise it is 0. */
   readonly number: number;
+  readonly principal?: Uint8Array | undefined;
+}
+
+/** Returns the principal of an `idCommand`. */
+export function principalOf({ text, checksum }: CommandId): Uint8Array {
+  const principal = encodeText(' '.repeat(checksumBytes) + text);
+  new DataView(principal.buffer, principal.byteOffset).setUint32(0, checksum, true);
+  return principal;
 }
 
 /** Writes an envelope at `offset`. Its timestamps stay zero until the leader sets them. */
 export function writeEnvelope(view: DataView, offset: number, fields: EnvelopeFields): void {
   view.setUint8(offset, envelopeVersion);
   view.setUint8(offset + 1, fields.kind);
-  view.setUint16(offset + 2, 0, true);
+  view.setUint16(offset + 2, fields.principal?.length ?? 0, true);
   view.setUint32(offset + 4, fields.incarnation, true);
   view.setFloat64(offset + 8, fields.origin, true);
   view.setFloat64(offset + 16, fields.sequence, true);
   view.setFloat64(offset + 24, 0, true);
   view.setFloat64(offset + 32, 0, true);
   if (hasNumber(fields.kind)) view.setFloat64(offset + 40, fields.number, true);
+  if (fields.principal !== undefined) new Uint8Array(view.buffer, view.byteOffset).set(fields.principal, offset + numberedBytes);
   if (fields.position === undefined) return;
   view.setFloat64(offset + 40, fields.position.session, true);
   view.setFloat64(offset + 48, fields.position.sequence, true);
@@ -145,7 +167,7 @@ export class EnvelopeReader {
   session = 0;
   sessionSequence = 0;
   lowestUnanswered = 0;
-  /** The tenure of a `tenureCommand`, or the version of a `useVersion`. It is 0 for all other kinds. */
+  /** The tenure of a leader task's command, or the version of a `useVersion`. Otherwise it is 0. */
   number = 0;
   /** Offset of the command in the payload. */
   commandAt = 0;
@@ -173,13 +195,18 @@ export class EnvelopeReader {
     if (version === 0 || kind === 0 || plainBytes + principalBytes > length || this.incarnation === 0) return 'malformed';
     if (!isNumber(this.origin) || !isNumber(this.sequence) || !isTime(this.clusterMs) || !isTime(this.wallMs)) return 'malformed';
     // An unknown kind comes from a newer release, so it must stop the member just like an unknown version.
-    if (version !== envelopeVersion || kind > envelopeKinds.useVersion) return 'version';
+    if (version !== envelopeVersion || kind > envelopeKinds.idCommand) return 'version';
     this.kind = kind as EnvelopeKind;
     this.commandAt = envelopeBytes(this.kind) + principalBytes;
     if (this.commandAt > length) return 'malformed';
     this.session = 0;
     this.number = 0;
     if (kind === envelopeKinds.sessionCommand) return this.readSessionPosition(view, at);
+    if (
+      kind === envelopeKinds.idCommand &&
+      (principalBytes <= checksumBytes || principalBytes > checksumBytes + commandIdLimits.idBytes)
+    )
+      return 'malformed';
     if (hasNumber(kind)) this.number = view.getFloat64(at + 40, true);
     return isCount(this.number) ? 'ok' : 'malformed';
   }
@@ -187,6 +214,13 @@ export class EnvelopeReader {
   /** Returns a view of the command in the payload that was read last. */
   command(): Uint8Array {
     return this.chunk.part(this.start + this.commandAt, this.end);
+  }
+
+  /** Returns the id of the `idCommand` that was read last. */
+  id(): CommandId {
+    const { chunk, start } = this;
+    const text = decodeText(chunk.part(start + numberedBytes + checksumBytes, start + this.commandAt)) ?? '';
+    return { text, checksum: chunk.view.getUint32(chunk.offset + start + numberedBytes, true) };
   }
 
   private readSessionPosition(view: DataView, at: number): EnvelopeCheck {

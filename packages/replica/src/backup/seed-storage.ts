@@ -23,6 +23,8 @@ export interface InitialState {
   readonly entries?: readonly EntryBatch[];
   /** The tenure in which the state was captured, without which the leader's commands in `entries` would be skipped. Default: 0. */
   readonly tenure?: number;
+  /** The `commandIds` of the captured state, without which a repeated command in `entries` would be applied again. Default: none. */
+  readonly commandIds?: Uint8Array | undefined;
   /** The `tokenOffset` in the old cluster's status, with which fencing tokens rise even if the clock is behind. Default: 0. */
   readonly tokenOffset?: number | undefined;
   /** A command to apply after `entries`, and before any other. Default: none. */
@@ -56,7 +58,14 @@ export function seedStorage(storage: Storage, options: SeedOptions, done: (failu
     commit += batch.count;
   }
   const tokens = { offset: seed.tokenOffset ?? 0, jumpFrom: commit + 1 };
-  const inherited = { version: versionInForce, ordinal, clusterMs, tenure: seed.tenure ?? 0, tokens };
+  const inherited = {
+    version: versionInForce,
+    ordinal,
+    clusterMs,
+    tenure: seed.tenure ?? 0,
+    tokens,
+    commandIds: seed.commandIds,
+  };
   const mark = (snapshotMark: SnapshotMeta | Failure): void => {
     if (isFailure(snapshotMark)) return done(snapshotMark);
     const batch = { snapshotMark, entries, ...(hardState.length > 0 && { hardState }), commit, compactBelow: base.index + 1 };

@@ -54,8 +54,10 @@ export class StateCapture<M> {
     const { member, apply, exports } = this;
     const { visible: index, clusterMs } = apply;
     const ordinal = apply.midCommand ? apply.ordinal - 1 : apply.ordinal;
-    if (exports === undefined)
-      return done(this.stateOf({ index, ordinal, clusterMs, version: member.versionInForce }, member.machine.snapshot()));
+    if (exports === undefined) {
+      const position = { index, ordinal, clusterMs, version: member.versionInForce, commandIds: apply.commandIds.encode() };
+      return done(this.stateOf(position, member.machine.snapshot()));
+    }
     return exports.backUp({
       index,
       deadlineMs,
@@ -64,7 +66,7 @@ export class StateCapture<M> {
   }
 
   private stateOf(
-    { index, ordinal, clusterMs, version, tenure }: Pick<CapturedState, 'index' | 'ordinal' | 'clusterMs' | 'version' | 'tenure'>,
+    { index, ordinal, clusterMs, version, tenure, commandIds }: Omit<CapturedState, 'versionInForce' | 'next' | 'close'>,
     reader: GuardedReader | undefined,
   ): CapturedState | ConsensusError {
     const { member, replacements } = this;
@@ -78,6 +80,7 @@ export class StateCapture<M> {
       version: reader.version,
       versionInForce: version,
       tenure,
+      ...(commandIds && { commandIds }),
       next: (maxBytes) => {
         if (!isOpen) throw member.error('E_ABORTED', 'the backup was closed before it was read to the end.', 'not-applied');
         if (this.replacements !== replacements)

@@ -70,8 +70,17 @@ export class Checkpoints<M> {
   /** Continues from the checkpoint that the engine has at the start. */
   adopt({ index, id, section, state }: StartingHead): void {
     const { current } = this.marking;
-    const { ordinal, clusterMs, version, tenure } = state;
-    this.last = { index, section, ordinal, clusterMs, version, tenure, meta: current?.id === id ? current : undefined };
+    const { ordinal, clusterMs, version, tenure, commandIds } = state;
+    this.last = {
+      index,
+      section,
+      ordinal,
+      clusterMs,
+      version,
+      tenure,
+      commandIds,
+      meta: current?.id === id ? current : undefined,
+    };
     this.begun = { index, ordinal };
     this.apply.restored(index, state);
     this.member.memory.replaced(0);
@@ -188,7 +197,7 @@ export class Checkpoints<M> {
       },
       host.crc32,
     );
-    const { ordinal, clusterMs, version, tenure } = state;
+    const { ordinal, clusterMs, version, tenure, commandIds } = state;
     this.begun = { index, ordinal };
     this.dueAtMs = Number.POSITIVE_INFINITY;
     engine.call<Checkpoint | Failure>(
@@ -200,7 +209,7 @@ export class Checkpoints<M> {
           return done(failure('E_STATE_MACHINE', `a checkpoint of ${stateMachine.name} must end with { bytes }.`, 70));
         const bytes = section.length + result.bytes + snapshotTrailerBytes;
         const sized = meta && { ...meta, bytes, version: result.version ?? meta.version };
-        return done({ index, section, ordinal, clusterMs, version, tenure, meta: sized });
+        return done({ index, section, ordinal, clusterMs, version, tenure, commandIds, meta: sized });
       },
     );
   }

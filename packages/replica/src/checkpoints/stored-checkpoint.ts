@@ -2,7 +2,7 @@ import type { Index, SnapshotMeta } from '@quorate/interface';
 import type { ReplicaState } from '../snapshots/snapshot-format.ts';
 
 /** A checkpoint that is durable in the engine. */
-export interface StoredCheckpoint extends Pick<ReplicaState, 'ordinal' | 'clusterMs' | 'version' | 'tenure'> {
+export interface StoredCheckpoint extends Pick<ReplicaState, 'ordinal' | 'clusterMs' | 'version' | 'tenure' | 'commandIds'> {
   readonly index: Index;
   /** The replica's section of its snapshot. */
   readonly section: Uint8Array;

@@ -174,7 +174,7 @@ export class Forwarding<M> {
       const { reader } = this;
       if (reader.read(raw.subarray(start, start + length)) !== 'ok' || reader.origin !== peer) return false;
       // A deposed leader's own commands must not enter the log through the current leader.
-      if (isLeaderOnly(reader.kind)) return false;
+      if (isLeaderOnly(reader.kind) || reader.number !== 0) return false;
       start += length;
     }
     return start === raw.length && start > 0;

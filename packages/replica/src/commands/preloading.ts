@@ -2,6 +2,7 @@ import { at } from '@quorate/interface';
 import { envelopeKinds, isLeaderOnly } from '../apply/envelope.ts';
 import type { EnvelopeKind } from '../apply/envelope.ts';
 import type { ProposalParts } from './proposals.ts';
+import { waiterFlags } from './waiters.ts';
 import type { Waiters } from './waiters.ts';
 
 /** True if the state machine will look at the next commands before they are proposed, and can read ahead for that. */
@@ -12,20 +13,25 @@ export function preloads<M>({ member, disk }: ProposalParts<M>): boolean {
   );
 }
 
+/** True if the leader lets the state machine prepare a command of this kind, and holds the command to the quotas. */
+export function isChecked(kind: EnvelopeKind, flags: number): boolean {
+  return (flags & waiterFlags.fenced) !== 0 || !(kind === envelopeKinds.openSession || isLeaderOnly(kind));
+}
+
 /** Returns false if the state machine has more to read for a command. */
-export function preload<M>(parts: ProposalParts<M>, envelope: Uint8Array): boolean {
-  const kind = envelope[1] as EnvelopeKind;
-  if (!preloads(parts) || kind === envelopeKinds.openSession || isLeaderOnly(kind)) return true;
+export function preload<M>(parts: ProposalParts<M>, envelope: Uint8Array, flags = 0): boolean {
+  if (!preloads(parts) || !isChecked(envelope[1] as EnvelopeKind, flags)) return true;
   return parts.member.machine.preload(envelope.subarray(parts.forwarding.commandAt(envelope)));
 }
 
 /** Like {@link preload}, for a command of this member. It reads nothing after `untilMs`. */
 export function preloadOwn<M>(
   parts: ProposalParts<M>,
-  { chunks, starts, lengths }: Waiters,
+  { chunks, starts, lengths, flags }: Waiters,
   slot: number,
   untilMs: number,
 ): boolean {
   const start = at(starts, slot);
-  return parts.member.now() < untilMs && preload(parts, (chunks[slot] as Uint8Array).subarray(start, start + at(lengths, slot)));
+  const envelope = (chunks[slot] as Uint8Array).subarray(start, start + at(lengths, slot));
+  return parts.member.now() < untilMs && preload(parts, envelope, at(flags, slot));
 }

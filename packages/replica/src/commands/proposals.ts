@@ -5,18 +5,19 @@ import type { Apply } from '../apply/apply.ts';
 import type { ClusterClock } from './cluster-clock.ts';
 import { CommandSlab } from './command-slab.ts';
 import { InDoubtCommands } from './in-doubt-commands.ts';
-import { envelopeBytes, envelopeKinds, EnvelopeStamper, isLeaderOnly, writeEnvelope } from '../apply/envelope.ts';
-import type { EnvelopeKind, SessionPosition } from '../apply/envelope.ts';
+import { envelopeBytes, envelopeKinds, EnvelopeStamper, isLeaderOnly, principalOf, writeEnvelope } from '../apply/envelope.ts';
+import type { CommandId, EnvelopeKind, SessionPosition } from '../apply/envelope.ts';
 import type { Forwarding, FailedPrepare } from './forwarding.ts';
 import type { Member } from '../member.ts';
 import { commandOverheadBytes } from '../memory/memory-gate.ts';
 import type { DiskGuard } from '../snapshots/disk-guard.ts';
 import { OpenRuns } from './open-runs.ts';
 import type { OpenRun } from './open-runs.ts';
-import { preloadOwn, preloads } from './preloading.ts';
+import { isChecked, preloadOwn, preloads } from './preloading.ts';
 import { Refusals } from './refusals.ts';
 import { sequenceAt, RunBuilder, SequenceList } from './run-builder.ts';
 import type { BatchSequences } from './run-builder.ts';
+import { commandIdObstacle, olderPeer } from '../versions/command-id-support.ts';
 import { waiterFlags, Waiters, waiterStates } from './waiters.ts';
 import type { Receiver } from './waiters.ts';
 
@@ -25,8 +26,12 @@ export interface Submission {
   readonly kind: EnvelopeKind;
   readonly command: Uint8Array;
   readonly position: SessionPosition | undefined;
-  /** The tenure of a `tenureCommand`. */
+  /** The tenure of a leader task's command. */
   readonly number?: number;
+  /** The id of an `idCommand`. */
+  readonly id?: CommandId | undefined;
+  /** True for a caller's command that has a tenure. */
+  readonly isFenced?: boolean;
   readonly deadlineMs: number;
   readonly receiver: Receiver;
   readonly token: number;
@@ -105,16 +110,18 @@ export class Proposals<M> {
     forwarding.dropReader();
   }
 
-  submit(submission: Submission): void {
+  /** Queues a command. Returns its sequence number, or 0 if it was refused. */
+  submit(submission: Submission): number {
     const { member } = this.parts;
-    const urgent = submission.urgent === true || isLeaderOnly(submission.kind);
+    const urgent = submission.urgent === true || (isLeaderOnly(submission.kind) && submission.isFenced !== true);
     const refusal = this.refusals.refuseNew(submission.command.length, urgent);
     if (refusal !== undefined) {
       member.deliver(submission.receiver, submission.token, refusal, undefined);
-      return;
+      return 0;
     }
     const { command, position } = submission;
-    const headBytes = envelopeBytes(submission.kind);
+    const principal = submission.id && principalOf(submission.id);
+    const headBytes = envelopeBytes(submission.kind) + (principal?.length ?? 0);
     const length = headBytes + command.length;
     this.slab.reserve(length);
     const start = this.slab.start;
@@ -125,19 +132,21 @@ export class Proposals<M> {
       sequence: this.waiters.next,
       position,
       number: submission.number ?? 0,
+      principal,
     });
     this.slab.chunk.set(command, start + headBytes);
     this.waiters.add({
       receiver: submission.receiver,
       token: submission.token,
       deadlineMs: submission.deadlineMs,
-      flags: position !== undefined ? waiterFlags.session : isLeaderOnly(submission.kind) ? waiterFlags.leaderOnly : 0,
+      flags: flagsOf(submission),
       chunk: this.slab.chunk,
       start,
       length,
     });
     member.counters.submitted += 1;
     member.schedule();
+    return this.waiters.next - 1;
   }
 
   /** Updates the in-doubt commands and the load limit. Called once per turn. */
@@ -208,7 +217,13 @@ export class Proposals<M> {
       const slot = sequence & waiters.mask;
       this.ensureOwnBytes(slot);
       const chunk = waiters.chunks[slot] as Uint8Array;
-      const error = this.addStamped(chunk, waiters.starts[slot] as number, waiters.lengths[slot] as number, stamp);
+      const error = this.addStamped(
+        chunk,
+        waiters.starts[slot] as number,
+        waiters.lengths[slot] as number,
+        stamp,
+        waiters.flags[slot],
+      );
       if (error !== undefined) {
         this.refusals.unprepared(sequence, error);
         continue;
@@ -240,13 +255,14 @@ export class Proposals<M> {
 
   /**
    * Stamps one command in place, lets the state machine prepare it, and adds it to the batch. Returns an error if `prepare`
-   * fails, or the command would enlarge a full state.
+   * fails, the command would enlarge a full state, or a member could not read its id.
    */
   private addStamped(
     chunk: Uint8Array,
     start: number,
     length: number,
     stamp: { clusterMs: number; wallMs: number },
+    flags = 0,
   ): ConsensusError | undefined {
     const { member, apply, disk } = this.parts;
     const isLimited = member.memory.isFull || disk.isLimiting;
@@ -254,7 +270,12 @@ export class Proposals<M> {
     const prepares = member.options.stateMachine.prepare !== undefined;
     this.stamper.stamp(chunk, stamp.clusterMs, stamp.wallMs, start);
     const kind = chunk[start + 1] as EnvelopeKind;
-    if (!(prepares || isLimited) || kind === envelopeKinds.openSession || isLeaderOnly(kind)) {
+    if (kind === envelopeKinds.idCommand && !apply.commandIds.isUsed) {
+      const obstacle =
+        member.options.commandIdObstacle === undefined ? commandIdObstacle(member) : member.options.commandIdObstacle();
+      if (obstacle !== undefined) return member.error('E_VERSION', obstacle, 'not-applied');
+    }
+    if (!(prepares || isLimited) || !isChecked(kind, flags)) {
       memory.proposed(length - envelopeBytes(kind));
       this.builder.add(chunk, start, length);
       return undefined;
@@ -291,7 +312,7 @@ export class Proposals<M> {
     let start = 0;
     lengths.forEach((length, position) => {
       const error = this.addStamped(raw, start, length, stamp);
-      if (error !== undefined) unprepared.push({ position, why: error.code === 'E_QUOTA' ? error.message : textOf(error) });
+      if (error !== undefined) unprepared.push({ position, why: keepsCode(error.code) ? error.message : textOf(error) });
       start += length;
     });
     this.lastForwarder = link;
@@ -327,16 +348,30 @@ export class Proposals<M> {
 
   private forward(link: LinkId): void {
     const { waiters, batch } = this;
+    const { member } = this.parts;
     const lengths: number[] = [];
-    for (let i = 0; i < batch.length; i++) {
-      const slot = batch.at(i) & waiters.mask;
+    const count = batch.length;
+    // Rebuild the batch in place, without the commands that the leader could not read.
+    batch.length = 0;
+    for (let i = 0; i < count; i++) {
+      const sequence = batch.at(i);
+      const slot = sequence & waiters.mask;
+      const chunk = waiters.chunks[slot] as Uint8Array;
+      const start = waiters.starts[slot] as number;
+      const obstacle = chunk[start + 1] === envelopeKinds.idCommand ? olderPeer(member, member.role?.leader ?? 0) : undefined;
+      if (obstacle !== undefined) {
+        this.refusals.unprepared(sequence, member.error('E_VERSION', obstacle, 'not-applied'));
+        continue;
+      }
       const length = waiters.lengths[slot] as number;
       lengths.push(length);
-      this.parts.member.memory.proposed(length);
-      this.builder.add(waiters.chunks[slot] as Uint8Array, waiters.starts[slot] as number, length);
+      member.memory.proposed(length);
+      this.builder.add(chunk, start, length);
       this.markDispatched(slot);
+      batch.push(sequence);
     }
-    this.parts.member.counters.forwarded += batch.length;
+    if (batch.length === 0) return;
+    member.counters.forwarded += batch.length;
     this.parts.forwarding.send(link, batch.keep(), { lengths, body: this.builder.finish().body });
     this.parts.forwarding.trim(waiters.lowest);
   }
@@ -391,11 +426,10 @@ export class Proposals<M> {
     const { member, forwarding } = this.parts;
     return forwarding.eachPrepareFailure({ link, message, raw }, (sequence, why) => {
       if (!this.waiters.isDispatched(sequence)) return;
-      // The failures of `prepare` travel as texts, and only the refusal of a full state keeps its code.
       const { code, text } = splitCode(why);
       this.refusals.unprepared(
         sequence,
-        code === 'E_QUOTA' ? member.error(code, text, 'not-applied') : member.error('E_STATE_MACHINE', why, 'not-applied'),
+        keepsCode(code) ? member.error(code, text, 'not-applied') : member.error('E_STATE_MACHINE', why, 'not-applied'),
       );
     });
   }
@@ -417,7 +451,7 @@ export class Proposals<M> {
 
   /**
    * Called when the leader or the link to it has changed, or a snapshot has replaced entries. In-flight commands with a session
-   * are retried, because the session table deduplicates them. All other in-flight commands are now in doubt. For `confirm`, see
+   * or an id are retried, because apply deduplicates them. All other in-flight commands are now in doubt. For `confirm`, see
    * `InDoubtCommands.begin`.
    */
   lost(confirm: (done: () => void) => void): void {
@@ -438,4 +472,15 @@ export class Proposals<M> {
     const holding = this.waiters.hasWaiting && this.holdUntilMs > now;
     return holding ? Math.min(this.holdUntilMs, earliestDeadlineMs) : earliestDeadlineMs;
   }
+}
+
+function flagsOf({ kind, isFenced }: Submission): number {
+  if (isFenced === true) return waiterFlags.leaderOnly | waiterFlags.fenced;
+  if (kind === envelopeKinds.sessionCommand || kind === envelopeKinds.idCommand) return waiterFlags.session;
+  return isLeaderOnly(kind) ? waiterFlags.leaderOnly : 0;
+}
+
+/** The leader's refusals of single commands travel as texts. These keep their code, and all others are failures of `prepare`. */
+function keepsCode(code: string | undefined): code is 'E_QUOTA' | 'E_VERSION' {
+  return code === 'E_QUOTA' || code === 'E_VERSION';
 }

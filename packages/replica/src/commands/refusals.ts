@@ -90,7 +90,8 @@ export class Refusals<M> {
   answerRefused(sequence: number, code: ConsensusErrorCode): boolean {
     const { member, waiters } = this.parts;
     const flags = at(waiters.flags, sequence & waiters.mask);
-    if ((flags & waiterFlags.leaderOnly) !== 0) {
+    const isInTenure = (flags & waiterFlags.fenced) !== 0 && member.leading && member.role?.settled === true;
+    if ((flags & waiterFlags.leaderOnly) !== 0 && !isInTenure) {
       this.failLeaderTask(sequence);
       return true;
     }
@@ -108,6 +109,21 @@ export class Refusals<M> {
     const { member, waiters } = this.parts;
     const reported = waiters.isUnknown(sequence) ? member.error(error.code, textOf(error), 'unknown') : error;
     this.end(sequence, reported);
+  }
+
+  /**
+   * Makes sure that a command whose caller has stopped waiting is not passed to a leader from now on. Returns true if a leader has it
+   * already, so that it may still take effect.
+   */
+  withdraw(sequence: number): boolean {
+    const { member, waiters } = this.parts;
+    if (waiters.isWaiting(sequence)) this.end(sequence, member.error('E_ABORTED', 'the caller stopped waiting.', 'unknown'));
+    // The command stays in the ring, so that its bytes count as in flight.
+    if (waiters.isDispatched(sequence)) {
+      const slot = sequence & waiters.mask;
+      waiters.flags[slot] = (at(waiters.flags, slot) & ~(waiterFlags.session | waiterFlags.fenced)) | waiterFlags.leaderOnly;
+    }
+    return waiters.has(sequence);
   }
 
   /** Fails the queued commands of a tenure that has ended. They must not be forwarded to another leader. */
@@ -148,7 +164,8 @@ export class Refusals<M> {
     member.counters.timedOut += 1;
     if (waiters.isWaiting(sequence) && !waiters.isUnknown(sequence)) {
       const code = stopped ? 'E_STOPPED' : member.role?.leader === undefined ? 'E_NO_LEADER' : 'E_TIMEOUT';
-      this.end(sequence, member.error(code, `${why} before a leader accepted the command. Try again.`, 'not-applied'));
+      const text = `${why} before a leader accepted the command. ${stopped ? 'Try again.' : member.noLeaderAdvice()}`;
+      this.end(sequence, member.error(code, text, 'not-applied'));
       return;
     }
     const text = `${why} before the command was known to be applied. It may have taken effect, or still may.`;

@@ -4,11 +4,17 @@ import type { Apply } from '../apply/apply.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
 import { tenureBody } from '../apply/fencing-tokens.ts';
 import type { Member } from '../member.ts';
+import type { CancelSignal } from '../abort-listeners.ts';
+import type { TenureListener } from '../replica-hooks.ts';
+import type { Done } from '../replica.ts';
 import type { Proposals } from './proposals.ts';
 import type { ReplySink } from './waiters.ts';
 
 /** Discards the replies to commands of leader tasks. The state machine sees those commands when it applies them. */
 const ignoreReplies: ReplySink = { answer: () => {} };
+
+/** After these errors a caller's command may still take effect, or the member is about to lose its leadership. */
+const endsTenure: ReadonlySet<string> = new Set(['E_TIMEOUT', 'E_NO_LEADER', 'E_NOT_LEADER', 'E_STOPPED']);
 
 /** The tenure in which this leader is currently running leader tasks. */
 interface RunningTenure {
@@ -30,7 +36,9 @@ export class TenureManager<M> implements ReplySink {
   private readonly member: Member<M>;
   private readonly apply: Apply<M>;
   private readonly proposals: Proposals<M>;
-  private readonly listeners = new Set<(tenure: number | undefined) => void>();
+  private readonly listeners = new Set<TenureListener>();
+  /** The number of the tenure to which the commands with each signal belong. */
+  private fences: WeakMap<CancelSignal, number> | undefined;
   private isSettled = false;
   /** True while this member is a settled leader, from the time that anything needs a tenure. */
   private wanted = false;
@@ -54,11 +62,40 @@ export class TenureManager<M> implements ReplySink {
   }
 
   /** Adds a leader task besides those of the state machine (see `ReplicaHooks.onTenure`). */
-  listen(listener: (tenure: number | undefined) => void): () => void {
+  listen(listener: TenureListener): () => void {
     this.listeners.add(listener);
-    if (this.running !== undefined) listener(this.running.token);
+    if (this.running !== undefined) this.announce(listener, this.running);
     else if (this.isSettled && !this.wanted) this.begin();
     return () => void this.listeners.delete(listener);
+  }
+
+  private announce(listener: TenureListener, { number, token }: RunningTenure): void {
+    listener(token, (signal) => void (this.fences ??= new WeakMap()).set(signal, number));
+  }
+
+  /** Returns the number of the tenure in which a leader task was given this signal. */
+  tenureOf(signal: CancelSignal): number | undefined {
+    return this.fences?.get(signal);
+  }
+
+  isRunning(number: number): boolean {
+    return this.running?.number === number;
+  }
+
+  /** Wraps the receiver of a leader task's command, so that the task's signal is aborted before an error of leadership arrives. */
+  watched(number: number, done: Done): Done {
+    return (error, result) => {
+      if (error !== undefined && endsTenure.has(error.code)) this.renew(number);
+      done(error, result);
+    };
+  }
+
+  /**
+   * Replaces a tenure that is still running, because one of its commands has an unknown fate. That command is then applied before the next
+   * tenure begins or never, so that no run of a task acts on a state which the command is about to change.
+   */
+  renew(number: number): void {
+    if (this.isRunning(number)) this.begun();
   }
 
   /** Ends the tenure. Called when this member loses leadership or stops. */
@@ -167,8 +204,8 @@ export class TenureManager<M> implements ReplySink {
       over = true;
       for (const timer of timers) timer.cancel();
     };
-    this.running = { number, token, stop };
-    for (const listener of this.listeners) listener(token);
+    const running = (this.running = { number, token, stop });
+    for (const listener of this.listeners) this.announce(listener, running);
     if (!member.machine.duties(tenure)) stop();
   }
 

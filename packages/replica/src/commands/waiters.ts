@@ -26,16 +26,18 @@ export const waiterStates = { free: 0, waiting: 1, dispatched: 2 } as const;
 
 /** The flag bits of an unanswered command. */
 export const waiterFlags = {
-  /** The command belongs to a session, so it is safe to retry when its outcome is unknown. */
+  /** The command belongs to a session or has an id, so it is safe to retry when its outcome is unknown. */
   session: 1,
   /** The core or a link holds the command's bytes, so they must be copied before they are stamped again. */
   shared: 2,
   /** An earlier attempt of the command may still take effect. */
   unknown: 4,
-  /** This member created the command as the leader, so it must not be forwarded to another leader. */
+  /** The command must not be passed to another leader, because this member created it as the leader or its caller has withdrawn it. */
   leaderOnly: 8,
   /** The leader that received the command no longer leads, or the link to it was lost. */
   inDoubt: 16,
+  /** A caller's command that is `leaderOnly`. It is checked and retried like any other, but only within its tenure. */
+  fenced: 32,
 } as const;
 
 /** A command to add to `Waiters`. `chunk` holds its envelope and bytes at `start`. */

@@ -1,4 +1,5 @@
-import type { Config, ConsensusError, MemberId } from '@quorate/interface';
+import { ConsensusError } from '@quorate/interface';
+import type { Config, MemberId } from '@quorate/interface';
 import { toPromise } from '../replica-facade.ts';
 import type { CallOptions } from '../replica-facade.ts';
 import type { Replica } from '../replica.ts';
@@ -11,11 +12,11 @@ export interface NewMember {
 }
 
 /**
- * The complete target membership: existing members by id, and new ones by description. Members that are not listed are removed.
+ * The complete target membership: existing members by id or name, and new ones by description. Members that are not listed are removed.
  */
-export interface Reconfiguration {
-  readonly voters: readonly (MemberId | NewMember)[];
-  readonly learners?: readonly (MemberId | NewMember)[];
+export interface Reconfiguration<Existing = MemberId> {
+  readonly voters: readonly (Existing | NewMember)[];
+  readonly learners?: readonly (Existing | NewMember)[];
   /**
    * Makes the call fail with `E_CONFIG_ID` unless this is the id of the current configuration. It also lets the call replace an
    * unfinished change that is waiting for a new member.
@@ -35,10 +36,10 @@ export type MemberRequest =
 export type MembersDone = (error: ConsensusError | undefined, config: Config | undefined) => void;
 
 /**
- * Membership operations, which can be called on any member. Each resolves with the committed configuration (docs/operating/membership.md).
+ * Membership operations, which can be called on any member, and take members by name or id. Each resolves with the committed configuration (docs/operating/membership.md).
  *
  * They reject with a `ConsensusError`, such as `E_NO_QUORUM` if the change would leave no working quorum, `E_NOT_MEMBER` for an
- * unknown id, or `E_MEMBER_EXISTS` if a name or URL is taken.
+ * unknown name or id, or `E_MEMBER_EXISTS` if a name or URL is taken.
  */
 export interface MemberCalls {
   /** Returns a configuration that reflects every change which completed before the call. */
@@ -47,21 +48,21 @@ export interface MemberCalls {
    * Adds the new members as learners, waits until they have caught up, switches all votes at once, and removes the members that
    * are not listed. Rejects with `E_CHANGE_IN_PROGRESS` if another change is unfinished, unless `expectedConfigId` is given.
    */
-  readonly reconfigure: (change: Reconfiguration, options?: CallOptions) => Promise<Config>;
+  readonly reconfigure: (change: Reconfiguration<MemberId | string>, options?: CallOptions) => Promise<Config>;
   /**
    * Adds a member, and resolves without waiting for it to start. Unless `learner` is set, it becomes a voter once it has caught
    * up.
    */
   readonly addMember: (member: NewMember & { readonly learner?: boolean }, options?: CallOptions) => Promise<Config>;
   /** Removes a member, which stops with `E_REMOVED` when it learns of that. */
-  readonly removeMember: (id: MemberId, options?: CallOptions) => Promise<Config>;
+  readonly removeMember: (member: MemberId | string, options?: CallOptions) => Promise<Config>;
   /**
    * Promotes a learner to a voter. Rejects with `E_NOT_CAUGHT_UP` if it lags behind, and with `E_NOT_LEARNER` if it is already a
    * voter.
    */
-  readonly promoteMember: (id: MemberId, options?: CallOptions) => Promise<Config>;
+  readonly promoteMember: (member: MemberId | string, options?: CallOptions) => Promise<Config>;
   /** Changes the URLs at which the other members dial this one. */
-  readonly updateMember: (id: MemberId, peerUrls: readonly string[], options?: CallOptions) => Promise<Config>;
+  readonly updateMember: (member: MemberId | string, peerUrls: readonly string[], options?: CallOptions) => Promise<Config>;
 }
 
 /**
@@ -72,8 +73,17 @@ export function memberCalls(
   replica: Pick<Replica, 'changeMembers'>,
   deadlineMs: (options: CallOptions | undefined) => number,
 ): MemberCalls {
-  const call = (request: MemberRequest, options: CallOptions | undefined): Promise<Config> =>
-    toPromise<Config>((done) => replica.changeMembers(request, deadlineMs(options), done), request.do !== 'list', options);
+  const call = async (request: NamingRequest, options: CallOptions | undefined): Promise<Config> => {
+    let untilMs: number | undefined;
+    const ask = (byId: MemberRequest): Promise<Config> =>
+      toPromise<Config>(
+        (done) => replica.changeMembers(byId, (untilMs ??= deadlineMs(options)), done),
+        byId.do !== 'list',
+        options,
+      );
+    const hasNames = [request.id, request.voters, request.learners].flat().some((member) => typeof member === 'string');
+    return ask((hasNames ? withIds(request, await ask({ do: 'list' })) : request) as MemberRequest);
+  };
   return {
     listMembers: (options) => call({ do: 'list' }, options),
     reconfigure: (change, options) => call({ ...change, do: 'reconfigure' }, options),
@@ -82,4 +92,25 @@ export function memberCalls(
     promoteMember: (id, options) => call({ do: 'promote', id }, options),
     updateMember: (id, peerUrls, options) => call({ do: 'update', id, peerUrls }, options),
   };
+}
+
+/** A request that has not been validated, and may name members. */
+type NamingRequest = { readonly do: MemberRequest['do'] } & Readonly<Record<string, unknown>> &
+  Partial<Record<'id' | 'voters' | 'learners', unknown>>;
+
+/** Replaces the names in a request with ids. A member that takes over a name later is therefore not affected. */
+function withIds(request: NamingRequest, { members }: Config): NamingRequest {
+  const idOf = (given: unknown): unknown => {
+    if (typeof given !== 'string') return given;
+    const [found, other] = members.filter(({ name }) => name === given && name !== '');
+    if (found !== undefined && other === undefined) return found.id;
+    const text =
+      found === undefined
+        ? `there is no member ${JSON.stringify(given)} (allowed: ${members.map(({ name, id }) => name || id).join(', ')}).`
+        : `the members ${found.id} and ${other?.id} are both named ${given}, because one replaces the other. Pass an id.`;
+    throw new ConsensusError(found === undefined ? 'E_NOT_MEMBER' : 'E_USAGE', text, 'not-applied');
+  };
+  const named = (['id', 'voters', 'learners'] as const).filter((key) => request[key] !== undefined);
+  const resolved = (value: unknown): unknown => (Array.isArray(value) ? value.map(idOf) : idOf(value));
+  return { ...request, ...Object.fromEntries(named.map((key) => [key, resolved(request[key])])) };
 }

@@ -41,6 +41,7 @@ export class Roster<M> {
       peerUrls,
       configId: this.config.id,
       takesTransfers: true,
+      takesCommandIds: true,
       ...(prefers && { prefers }),
       ...(url !== undefined && { clients: { url } }),
       // The members of a node's groups are replaced by the placer.

@@ -19,7 +19,14 @@ import { memberName } from '../membership/member-name.ts';
 import { maxMembers } from '../membership/plan-change.ts';
 import { joinProblem } from '../membership/join-rules.ts';
 import { QuorumGuard } from './quorum-guard.ts';
-import { isWipedRefusalOf, removedRefusal, versionRefusal, wipedRefusal, wrongListenerRefusal } from './parsed-refusals.ts';
+import {
+  commandIdRefusal,
+  isWipedRefusalOf,
+  removedRefusal,
+  versionRefusal,
+  wipedRefusal,
+  wrongListenerRefusal,
+} from './parsed-refusals.ts';
 
 /** The version of the wire protocol between replicas. */
 export const wireVersion = 1;
@@ -46,6 +53,8 @@ export class PeerAdmission<M> {
    * need not believe an unknown peer that claims to have been added.
    */
   hasLeaderAndMajority: () => boolean = () => false;
+  /** Returns true once this member has applied a command with an id. */
+  usesCommandIds: () => boolean = () => false;
   private readonly member: Member<M>;
   private readonly quorums: QuorumGuard<M>;
   private readonly disks = new Map<MemberId, string>();
@@ -200,9 +209,10 @@ export class PeerAdmission<M> {
   private versionProblem({ member: id, machine, presence }: Hello): string | undefined {
     const { versionInForce } = this.member;
     const known = machine?.version ?? 0;
-    if (versionInForce <= Math.max(known, 1)) return undefined;
     // The configuration has no name yet for an added member that has never run, so use the one from its hello.
     const name = presence?.name ?? memberName(this.config, id);
+    if (this.usesCommandIds() && presence?.takesCommandIds !== true) return commandIdRefusal(id, name);
+    if (versionInForce <= Math.max(known, 1)) return undefined;
     return versionRefusal({ id, name, known }, { name: this.own.name, versionInForce });
   }
 

@@ -6,6 +6,7 @@ import { Exclusion, wipedReason } from './exclusion.ts';
 import { durabilityMark, durabilityMarkBytes, readDurabilityMark } from '../incarnations/durability-mark.ts';
 import { IncarnationHandshake } from '../incarnations/incarnation-handshake.ts';
 import { LeaderWatch } from './leader-watch.ts';
+import { LinkCauses } from './link-causes.ts';
 import type { IncarnationTracker } from '../incarnations/incarnation-tracker.ts';
 import { IncarnationGossip } from '../incarnations/incarnation-gossip.ts';
 import type { Member } from '../member.ts';
@@ -43,6 +44,7 @@ export interface LinkListener {
 export class Links<M> {
   readonly outbox: Outbox;
   readonly watch: LeaderWatch<M>;
+  readonly causes: LinkCauses<M>;
   /** `MemberRuntime` sets this before the transport starts. */
   listener: LinkListener | undefined;
   private readonly member: Member<M>;
@@ -68,6 +70,7 @@ export class Links<M> {
     this.admission = admission;
     this.tracker = tracker;
     this.watch = new LeaderWatch(member);
+    this.causes = new LinkCauses(member);
     this.exclusion = new Exclusion(parts, () => {
       for (const link of this.byLink.keys()) this.end(link, wipedReason);
     });
@@ -129,6 +132,7 @@ export class Links<M> {
     if (!this.hasBegun) return;
     const peers = this.member.roster.peers();
     for (const peer of this.lastProblems.keys()) if (!peers.some(({ id }) => id === peer)) this.lastProblems.delete(peer);
+    this.causes.keepOnly(peers);
     this.member.options.transport.setPeers(peers);
     this.admission.forgetRemoved();
   }
@@ -161,6 +165,7 @@ export class Links<M> {
     const wiped = this.admission.namesOwnDisk(text);
     // While its disk is stalled this member refuses the links itself, which is no problem of the peer.
     if (peer !== undefined && !this.member.diskStall.isStalled) this.lastProblems.set(peer, { peer, code: codeOf(text), wiped });
+    this.causes.warned(peer, text);
     this.exclusion.onWarning(peer, text);
   }
 
@@ -198,6 +203,7 @@ export class Links<M> {
     const state = this.byPeer.get(peer);
     if (!isKnown || state === undefined || state.up || !state.handshakeDone) return;
     state.up = true;
+    this.causes.connected(peer);
     this.member.isControlDue = true;
     const { held } = state;
     state.held = [];
@@ -217,6 +223,7 @@ export class Links<M> {
       this.byPeer.delete(state.peer);
       this.admission.linked(state.peer, false);
       this.tracker.linkDown(state.peer);
+      this.causes.disconnected(state.peer, reason);
     }
     this.outbox.drop(link);
     // Record the reason here, because the transport may suppress a repeated warning, and the status must show the closed link at

@@ -34,7 +34,12 @@ export function versionRefusal(
   return `E_VERSION: member ${peer.id.toString(16)} (${peer.name}) is refused: version ${machine.versionInForce} of the state machine ${machine.name} is active, but its program supports ${knows}. Upgrade ${peer.name} and start it again. Its data was not changed.`;
 }
 
-/** True if `text` is a `versionRefusal` that names this member. */
+/** Refuses a member whose release cannot read the commands with ids that the cluster has applied. */
+export function commandIdRefusal(id: MemberId, name: string): string {
+  return `E_VERSION: member ${id.toString(16)} (${name}) is refused: the cluster has commands with ids, which its release cannot read. Upgrade ${name} and start it again. Its data was not changed.`;
+}
+
+/** True if `text` is a `versionRefusal` or a `commandIdRefusal` that names this member. */
 export function isVersionRefusalOf(text: string, self: MemberId): boolean {
   return text.startsWith(`E_VERSION: member ${self.toString(16)} (`);
 }

@@ -357,7 +357,8 @@ export class Reads<M> {
       return this.fail(query, member.error('E_TIMEOUT', text, 'not-applied'));
     }
     const code = member.role?.leader === undefined ? 'E_NO_LEADER' : 'E_TIMEOUT';
-    this.fail(query, member.error(code, 'the deadline passed before the read could be confirmed. Try again.', 'not-applied'));
+    const text = `the deadline passed before the read could be confirmed. ${member.noLeaderAdvice()}`;
+    this.fail(query, member.error(code, text, 'not-applied'));
   }
 
   /** Fails all reads, because the member is stopping. */

@@ -69,7 +69,7 @@ export class DamageRepair<M> {
     if (apply.applied > (snapshots.current?.index ?? 0)) return takeSnapshot();
     // A core ignores a snapshot without new entries. Opening a session is an entry that any member of any release can
     // forward and apply, and that the state machine never sees.
-    return proposals.submit({
+    return void proposals.submit({
       kind: envelopeKinds.openSession,
       command: new Uint8Array(0),
       position: undefined,

@@ -1,5 +1,6 @@
 import { invariant, joinCrc32 } from '@quorate/interface';
 import type { Crc32 } from '@quorate/interface';
+import { maxCommandIdBytes } from '../apply/command-id-table.ts';
 import type { TokenState } from '../apply/fencing-tokens.ts';
 import { sessionLimits } from '../apply/session-table.ts';
 import type { Session } from '../apply/session-table.ts';
@@ -13,6 +14,8 @@ export interface ReplicaState {
   /** The active state machine version. */
   readonly version: number;
   readonly sessions: Iterable<Session>;
+  /** The encoded `CommandIdTable`, if it was ever used. */
+  readonly commandIds?: Uint8Array | undefined;
   readonly tokens?: TokenState;
 }
 
@@ -23,13 +26,13 @@ export interface ReplicaState {
  * A snapshot consists of a magic number (u32), the format (u32), the length of the replica's section (f64), that section, the
  * state machine's bytes, and the CRC-32 of all that (u32). All numbers are little-endian.
  *
- * Format 2 appends the tenure to the section, and format 3 also the active version (f64 each). The oldest format that can hold
- * the state is written, so that older releases can read it.
+ * Format 2 appends the tenure to the section, and format 3 also the active version (f64 each). Format 4 fills the rest of the
+ * section with the command ids. The oldest format that can hold the state is written, so that older releases can read it.
  */
 export const snapshotResidue = 0x2144df1c;
 
 const magic = 0x314e5351;
-const newestFormat = 3;
+const newestFormat = 4;
 const headBytes = 16;
 /** The size of the checksum after the state machine's bytes. */
 export const snapshotTrailerBytes = 4;
@@ -37,8 +40,9 @@ export const snapshotTrailerBytes = 4;
 /** Encodes the snapshot's header and the replica's section. */
 export function encodeReplicaState(state: ReplicaState): Uint8Array {
   const sessions = [...tokenRecords(state.tokens), ...state.sessions];
-  const format = state.version > 1 ? 3 : state.tenure === 0 ? 1 : 2;
-  let bytes = 28 + tailBytes(format);
+  const { commandIds = new Uint8Array(0) } = state;
+  const format = commandIds.length > 0 ? 4 : state.version > 1 ? 3 : state.tenure === 0 ? 1 : 2;
+  let bytes = 28 + tailBytes(format) + commandIds.length;
   for (const { results } of sessions) {
     bytes += 28;
     for (const result of results.values()) bytes += 12 + result.length;
@@ -57,7 +61,8 @@ export function encodeReplicaState(state: ReplicaState): Uint8Array {
   if (format > 1) view.setFloat64(at, state.tenure, true);
   if (format > 2) view.setFloat64(at + 8, state.version, true);
   at += tailBytes(format);
-  invariant(at === out.length, 'the encoded section must have the computed length');
+  out.set(commandIds, at);
+  invariant(at + commandIds.length === out.length, 'the encoded section must have the computed length');
   return out;
 }
 
@@ -70,9 +75,9 @@ function tokenRecords(tokens: TokenState | undefined): Session[] {
   return [{ id: 0, last: tokens.offset, usedMs: -tokens.jumpFrom, bytes: 0, results: new Map() }];
 }
 
-/** Returns the number of bytes that follow the sessions in this format. */
+/** Returns the number of bytes between the sessions and the command ids in this format. */
 function tailBytes(format: number): number {
-  return 8 * (format - 1);
+  return 8 * (Math.min(format, 3) - 1);
 }
 
 function writeSession(out: Uint8Array, view: DataView, start: number, session: Session): number {
@@ -99,6 +104,7 @@ export interface RestoredState {
   readonly tenure: number;
   readonly version: number;
   readonly sessions: readonly Session[];
+  readonly commandIds?: Uint8Array;
   readonly tokens?: TokenState;
 }
 
@@ -173,7 +179,7 @@ function sectionLength(bytes: Uint8Array): number | undefined {
   const written = view.getUint32(4, true);
   if (view.getUint32(0, true) !== magic || written < 1 || written > newestFormat) return undefined;
   const length = view.getFloat64(8, true);
-  const bound = 2 * sessionLimits.totalBytes + 64 * sessionLimits.sessions;
+  const bound = 2 * sessionLimits.totalBytes + 64 * sessionLimits.sessions + maxCommandIdBytes;
   return Number.isSafeInteger(length) && length >= 28 && length <= bound ? length : undefined;
 }
 
@@ -205,7 +211,8 @@ function decodeSection(bytes: Uint8Array, format: number): RestoredState | undef
     }
     sessions.push(session);
   }
-  if (at + tailBytes(format) !== bytes.length) return undefined;
+  const idsAt = at + tailBytes(format);
+  if (format < 4 ? idsAt !== bytes.length : idsAt >= bytes.length) return undefined;
   const record = sessions[0]?.id === 0 ? sessions.shift() : undefined;
   return {
     ordinal: view.getFloat64(0, true),
@@ -214,6 +221,7 @@ function decodeSection(bytes: Uint8Array, format: number): RestoredState | undef
     tenure: format > 1 ? view.getFloat64(at, true) : 0,
     version: format > 2 ? view.getFloat64(at + 8, true) : 1,
     sessions,
+    ...(format > 3 && { commandIds: new Uint8Array(bytes.subarray(idsAt)) }),
     ...(record && { tokens: { offset: record.last, jumpFrom: -record.usedMs } }),
   };
 }

@@ -1,14 +1,24 @@
 import { encodeText } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
 import type { EnvelopeKind } from '../../src/apply/envelope.ts';
-import { envelopeBytes, envelopeKinds, EnvelopeReader, EnvelopeStamper, writeEnvelope } from '../../src/apply/envelope.ts';
+import {
+  envelopeBytes,
+  envelopeKinds,
+  EnvelopeReader,
+  EnvelopeStamper,
+  principalOf,
+  writeEnvelope,
+} from '../../src/apply/envelope.ts';
+
+const id = { text: 'órder 7', checksum: 4_000_000_001 };
 
 function wrap(
   kind: EnvelopeKind,
   command: Uint8Array,
   position?: { session: number; sequence: number; lowestUnanswered: number },
 ) {
-  const head = envelopeBytes(kind);
+  const principal = kind === envelopeKinds.idCommand ? principalOf(id) : undefined;
+  const head = envelopeBytes(kind) + (principal?.length ?? 0);
   // At an odd offset of a larger buffer, as in a slab or a frame.
   const bytes = new Uint8Array(7 + head + command.length);
   const fields = {
@@ -17,6 +27,7 @@ function wrap(
     incarnation: 4_000_000_000,
     sequence: 2 ** 40,
     position,
+    principal,
     number: kind > envelopeKinds.beginTenure ? 2 ** 44 : 0,
   };
   writeEnvelope(new DataView(bytes.buffer), 7, fields);
@@ -45,6 +56,7 @@ describe('the envelope of a command', () => {
         number: kind > envelopeKinds.beginTenure ? 2 ** 44 : 0,
       });
       if (inSession) expect(reader).toMatchObject({ sessionSequence: 9, lowestUnanswered: 4 });
+      if (kind === envelopeKinds.idCommand) expect(reader.id()).toEqual(id);
       expect([...bytes.subarray(reader.commandAt)]).toEqual([1, 2, 3]);
     }
   });

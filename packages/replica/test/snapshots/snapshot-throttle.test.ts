@@ -9,7 +9,15 @@ const sliceMs = 2;
 /** A member that takes an endless snapshot, in which each chunk uses up a time slice. */
 class Scenario {
   nowMs = 0;
-  readonly apply = { applied: 1000, ordinal: 1, clusterMs: 0, wallMs: 0, tenure: 0, sessions: { list: () => [] } };
+  readonly apply = {
+    applied: 1000,
+    ordinal: 1,
+    clusterMs: 0,
+    wallMs: 0,
+    tenure: 0,
+    commandIds: { encode: () => undefined },
+    sessions: { list: () => [] },
+  };
   private readonly snapshots: Snapshots<object>;
 
   constructor() {

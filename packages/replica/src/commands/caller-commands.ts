@@ -1,0 +1,76 @@
+import { argumentError, checkBytes, describeValue, encodeText } from '@quorate/interface';
+import type { ConsensusError } from '@quorate/interface';
+import { commandIdLimits } from '../apply/command-id-table.ts';
+import { envelopeKinds } from '../apply/envelope.ts';
+import type { CommandId } from '../apply/envelope.ts';
+import type { ExecuteOptions } from '../replica-facade.ts';
+import type { Done } from '../replica.ts';
+import type { Proposals } from './proposals.ts';
+import type { TenureManager } from './tenure-manager.ts';
+
+/** True if the value can be the id of a command. */
+export function isCommandId(id: unknown): boolean {
+  // UTF-8 cannot represent half of a surrogate pair, so different ids would become equal.
+  return typeof id === 'string' && id !== '' && encodeText(id).length <= commandIdLimits.idBytes && !/\p{Surrogate}/u.test(id);
+}
+
+/** Throws `E_USAGE` unless the value is absent or can be the id of a command. */
+export function checkCommandId(id: unknown): void {
+  if (id === undefined || isCommandId(id)) return;
+  const got = typeof id === 'string' ? JSON.stringify(id.slice(0, 200)) : describeValue(id);
+  throw argumentError(
+    `the option "id" must be a text of 1 to ${commandIdLimits.idBytes} bytes in UTF-8, such as a UUID, got ${got}.`,
+  );
+}
+
+/** Submits the commands of `execute`, which may have an id, belong to a leader task, or be aborted. */
+export class CallerCommands<M> {
+  private readonly proposals: Proposals<M>;
+  private readonly tenures: TenureManager<M>;
+
+  constructor(proposals: Proposals<M>, tenures: TenureManager<M>) {
+    this.proposals = proposals;
+    this.tenures = tenures;
+  }
+
+  /** Implements `ReplicaHooks.execute`. */
+  submit(command: Uint8Array, deadlineMs: number, options: ExecuteOptions | undefined, done: Done): () => void {
+    const { proposals, tenures } = this;
+    const text = options?.id;
+    checkBytes(command, 'command');
+    checkCommandId(text);
+    const tenure = options?.signal ? tenures.tenureOf(options.signal) : undefined;
+    if (tenure !== undefined && !tenures.isRunning(tenure)) {
+      done(proposals.parts.member.error('E_NOT_LEADER', 'the tenure of this leader task is over.', 'not-applied'), undefined);
+      return () => {};
+    }
+    const id = text === undefined ? undefined : { text, checksum: proposals.parts.member.options.host.crc32(command, 0) };
+    const unkeyed = tenure === undefined ? envelopeKinds.command : envelopeKinds.tenureCommand;
+    const answer: Done = id === undefined ? done : (error, result) => this.answerOnce(id, error, result, done);
+    const receiver = tenure === undefined ? answer : tenures.watched(tenure, answer);
+    const sequence = proposals.submit({
+      kind: id === undefined ? unkeyed : envelopeKinds.idCommand,
+      command,
+      position: undefined,
+      number: tenure ?? 0,
+      id,
+      isFenced: tenure !== undefined,
+      deadlineMs,
+      receiver,
+      token: 0,
+    });
+    return () => {
+      if (proposals.refusals.withdraw(sequence) && tenure !== undefined) tenures.renew(tenure);
+    };
+  }
+
+  /** A repeated command must not fail where its first attempt has succeeded, for example because the state has become full. */
+  private answerOnce(id: CommandId, error: ConsensusError | undefined, result: Uint8Array | undefined, done: Done): void {
+    const { apply } = this.proposals.parts;
+    // The error E_STATE_MACHINE with an unknown outcome reports an invalid reply of the first attempt.
+    const isFinal = error === undefined || (error.code === 'E_STATE_MACHINE' && error.outcome === 'unknown');
+    const first = isFinal ? undefined : apply.commandIds.find(id.text, apply.clusterMs);
+    if (first?.reply !== undefined && first.checksum === id.checksum) done(undefined, first.reply.slice());
+    else done(error, result);
+  }
+}
