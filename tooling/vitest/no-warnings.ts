@@ -4,7 +4,9 @@ import { afterAll, afterEach, expect } from 'vitest';
 // A printed warning looks like trouble to whoever runs the tests. A test that provokes a warning asserts it instead, with a spy on
 // `process.emitWarning`. Node's own warnings are not checked, because they differ between its versions.
 const printed: string[] = [];
-const record = ({ name, message }: Error): void => void (name === 'QuorateWarning' && printed.push(message));
+// A late timer tells of the machine's load, and not of the test.
+const record = ({ name, message }: Error): void =>
+  void (name === 'QuorateWarning' && !message.startsWith('a timer fired') && printed.push(message));
 const expectNone = (): void => expect(printed.splice(0), 'warnings that no test has asserted').toEqual([]);
 
 process.on('warning', record);

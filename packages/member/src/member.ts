@@ -6,9 +6,10 @@ import type { Observers } from './changes/observe-replica.ts';
 import { closable } from './disposal.ts';
 import type { Closable } from './disposal.ts';
 import { errorOf } from './errors/failures.ts';
-import type { Leadership } from './leader-task/while-leader.ts';
+import { withExecute } from './leader-task/while-leader.ts';
+import type { LeaderTask } from './leader-task/while-leader.ts';
 import type { OperatorCalls } from './operator-calls.ts';
-import { readOptionNames, warnOfUnknown } from './options/ignored-options.ts';
+import { executeOptionNames, readOptionNames, warnOfUnknown } from './options/ignored-options.ts';
 
 /** A running member with a state machine. It offers a replica's `execute`, `read`, `subscribe` and `status`, the membership calls and `close`. */
 export interface Member extends Omit<Replica, 'start' | 'stop' | 'moveLeader' | 'hooks'>, MemberCalls, OperatorCalls, Closable {
@@ -25,12 +26,12 @@ export interface Member extends Omit<Replica, 'start' | 'stop' | 'moveLeader' | 
    *
    * @example
    * ```ts
-   * await member.whileLeader(async ({ signal, token }) => {
-   *   while (!signal.aborted) await sendReminders({ signal, fence: token });
+   * await member.whileLeader(async ({ signal, token, execute }) => {
+   *   while (!signal.aborted) await execute(await sendReminders({ signal, fence: token }));
    * });
    * ```
    */
-  whileLeader(task: (leadership: Leadership) => unknown, options?: StopSignalOptions): Promise<void>;
+  whileLeader(task: (leadership: LeaderTask<Replica['execute']>) => unknown, options?: StopSignalOptions): Promise<void>;
   /**
    * Moves leadership to the named voter, or without a name to the other voter that comes first in `preferredLeaders`, or else has
    * applied the most. Call it on any member. It resolves with the new leader's name once that member leads.
@@ -72,17 +73,19 @@ export function memberOf(
         failed === undefined || failed.code === 'E_REMOVED' ? resolve() : reject(errorOf(failed)),
       );
     });
+  const execute: Member['execute'] = (command, options) =>
+    replica.execute(command, warnOfUnknown('execute', options, executeOptionNames));
   return closable({
     ...memberCalls({ changeMembers }, changeDeadlineMs),
     ...calls,
-    execute: (command, options) => replica.execute(command, warnOfUnknown('execute', options)),
+    execute,
     read: (request, options) => replica.read(request, warnOfUnknown('read', options, readOptionNames)),
     submit: (command, deadline, done, urgent) => replica.submit(command, deadline, done, urgent),
     takesMore: () => replica.takesMore(),
     query: (...query) => replica.query(...query),
     subscribe: (listener) => replica.subscribe(listener),
     events: (options) => changes.events(options),
-    whileLeader: (task, options) => tasks.run(task, options),
+    whileLeader: (task, options) => tasks.run(withExecute(task, execute), options),
     status: () => replica.status(),
     queues: () => replica.queues(),
     capture: (...capture) => replica.capture?.(...capture),

@@ -1,10 +1,18 @@
-import type { Host } from '@quorate/interface';
+import type { Failure, Host } from '@quorate/interface';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions, MemberContact, PeerStatus, Replica, ReplicaHooks, SnapshotInfo } from '@quorate/replica';
+import { orThrow } from './errors/failures.ts';
 import { warnOfUnknown } from './options/ignored-options.ts';
+import { whenReady } from './when-ready.ts';
 
 /** The calls with which a program monitors and maintains its member. */
 export interface OperatorCalls {
+  /**
+   * Resolves once this member can serve: it reaches a leader, and has applied every command that was acknowledged before the call.
+   * Otherwise it rejects after `timeoutMs` (default 30 000), usually with `E_NO_LEADER` and the reason why each peer is not connected. It
+   * rejects sooner if the settings of the members rule out a quorum, and with the member's own error if that has failed.
+   */
+  ready(options?: CallOptions): Promise<void>;
   /** Returns the leader, which may be this member, with its client URL. Undefined while no working leader is known. */
   leader(): MemberContact | undefined;
   /**
@@ -26,11 +34,21 @@ export interface OperatorCalls {
 const snapshotMs = 60_000;
 
 /** Wraps the hooks of a replica from `createReplica` in promises. */
-export function operatorCalls(replica: Replica, host: Host, electionTimeoutMs: number): OperatorCalls {
+export function operatorCalls(
+  replica: Replica,
+  host: Host,
+  electionTimeoutMs: number,
+  failureOf: () => Failure | undefined,
+): OperatorCalls {
   const hooks = replica.hooks as Required<ReplicaHooks>;
   const deadlineMs = (call: string, options: CallOptions | undefined, defaultMs: number): number =>
     host.monotonicMs() + (warnOfUnknown(call, options)?.timeoutMs ?? defaultMs);
   return {
+    ready: (options) =>
+      whenReady(replica, host, electionTimeoutMs, options).catch((error: unknown) => {
+        orThrow(failureOf());
+        throw error;
+      }),
     leader: () => hooks.leader(),
     peers: (options) => toPromise((done) => hooks.peers(deadlineMs('peers', options, electionTimeoutMs), done), false, options),
     snapshot: (options) => toPromise((done) => hooks.snapshot(deadlineMs('snapshot', options, snapshotMs), done), true, options),

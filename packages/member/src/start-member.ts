@@ -13,6 +13,7 @@ import { observeReplica } from './changes/observe-replica.ts';
 import { emitWarning } from './errors/emit-warning.ts';
 import { orThrow, throwLater } from './errors/failures.ts';
 import { inOptionTerms } from './errors/option-terms.ts';
+import { processWarnings } from './errors/process-warnings.ts';
 import { memberOf } from './member.ts';
 import type { Member } from './member.ts';
 import { operatorCalls } from './operator-calls.ts';
@@ -53,15 +54,7 @@ export async function startMember<M>(options: ResolvedOptions<M>, platform: Plat
   if (options.state === undefined) return startMachine(options, options.stateMachine, platform);
   const machine = plainMachine(options.state);
   orThrow(await adoptStoredName(machine, options.state.name, options.storage));
-  return startMachine({ ...options, onEvent: options.onEvent ?? warnOfErrors }, machine, platform, machine);
-}
-
-/**
- * The default `onEvent` for a plain-data state. Some errors, such as a state that cannot be serialised, are reported only as
- * events, so this turns them into process warnings.
- */
-function warnOfErrors(event: ReplicaEvent): void {
-  if (event.type === 'log' && event.level === 'error') emitWarning(event.text);
+  return startMachine(options, machine, platform, machine);
 }
 
 async function startMachine<M>(
@@ -82,7 +75,7 @@ async function startMachine<M>(
   for (const option of options.insecure ? [] : (['transport', 'clientTransport'] as const)) {
     const warning = exposureWarning(option, options[option]);
     if (warning === undefined) continue;
-    report(warning);
+    if (options.onEvent !== undefined) report(warning);
     emitWarning(warning);
   }
   const selfRepair: SelfRepair | undefined = selfRepairOf({ ...options, stateMachine }, request, platform);
@@ -128,7 +121,7 @@ async function startMachine<M>(
   runningMachines().add(stateMachine);
   const onClosed = (): void => void runningMachines().delete(stateMachine);
   const urlOf = (url: string): string => peerUrlOf(url, 'the member', urlRules);
-  const calls = operatorCalls(replica, host, settings.electionTimeoutMs);
+  const calls = operatorCalls(replica, host, settings.electionTimeoutMs, () => observers.changes.failure);
   const member = memberOf(replica, host, urlOf, onClosed, { ...observers, calls });
   return { member: plain === undefined ? member : stateMemberOf(member, plain, observers.changes), replica };
 }
@@ -143,16 +136,16 @@ export function codecOf<M>({ core, codec }: Pick<ResolvedOptions<M>, 'core' | 'c
 
 /** Returns the function that passes the replica's events to `onEvent` and `onFailure`, with advice that names options. */
 function eventHandlerOf<M>(
-  { host, onEvent, onFailure }: ResolvedOptions<M>,
+  { host, onEvent = processWarnings(host), onFailure }: ResolvedOptions<M>,
   repairOf: () => SelfRepair | undefined,
 ): (event: ReplicaEvent) => void {
   return (event) => {
     if (event.type !== 'fatal') {
-      onEvent?.(event.type === 'log' ? { ...event, text: inOptionTerms(event.text) } : event);
+      onEvent(event.type === 'log' ? { ...event, text: inOptionTerms(event.text) } : event);
       return;
     }
     const failure = { ...event.failure, text: inOptionTerms(event.failure.text) };
-    onEvent?.({ ...event, failure });
+    onEvent({ ...event, failure });
     const report = (): void => (onFailure === undefined ? throwLater(host, failure) : onFailure(failure));
     const repair = repairOf();
     // The program may exit at once, so the damage is recorded first.

@@ -1,9 +1,10 @@
 import type { Leadership, StopSignalOptions } from '@quorate/member';
 import { LeaderTasks } from '@quorate/member/assembly';
+import type { CancelSignal, ReplicaHooks } from '@quorate/replica';
 import type { NodeContext } from '../node/node-context.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';
 
-type TenureListener = (tenure: number | undefined) => void;
+type TenureListener = Parameters<ReplicaHooks['onTenure']>[0];
 
 /** One `whileLeader` call, and the replica whose tenures it follows. */
 interface Follower {
@@ -17,6 +18,7 @@ export class GroupTasks {
   private readonly context: NodeContext;
   private readonly followers = new Map<string, Set<Follower>>();
   private readonly running = new Set<LeaderTasks>();
+  private readonly leaders = new WeakMap<CancelSignal, HostedReplica>();
   private isClosed = false;
 
   constructor(context: NodeContext) {
@@ -39,6 +41,11 @@ export class GroupTasks {
     } finally {
       this.running.delete(tasks);
     }
+  }
+
+  /** Returns the replica for whose tenure a task was given this signal. */
+  replicaOf(signal: CancelSignal | undefined): HostedReplica | undefined {
+    return signal && this.leaders.get(signal);
   }
 
   /** Stops all tasks for good. */
@@ -67,6 +74,11 @@ export class GroupTasks {
     follower.unlisten?.();
     follower.listener(undefined);
     follower.hosted = hosted;
-    follower.unlisten = hosted.replica?.hooks?.onTenure(follower.listener);
+    follower.unlisten = hosted.replica?.hooks?.onTenure((token, fence) =>
+      follower.listener(token, (signal) => {
+        fence?.(signal);
+        this.leaders.set(signal, hosted);
+      }),
+    );
   }
 }

@@ -1,10 +1,12 @@
 import { argumentError, checkBytes, checkCallback, decodeText } from '@quorate/interface';
 import type { Consistency, StateMachine } from '@quorate/interface';
-import type { Execute, Leadership, StateDefinition, StopSignalOptions } from '@quorate/member';
+import type { CopyOf, Execute, LeaderTask, StateDefinition, StateView, StopSignalOptions } from '@quorate/member';
 import { copyOfAnswer, decodeReply, encodeCommand, readOnly, wholeState } from '@quorate/member/assembly';
 import type { PlainMachine } from '@quorate/member/assembly';
+import { executeOptionNames, withExecute } from '@quorate/member/internal';
 import { defaultReplicaLimits, toPromise } from '@quorate/replica';
-import type { CallOptions } from '@quorate/replica';
+import type { CallOptions, Done, ExecuteOptions } from '@quorate/replica';
+import { checkCommandId } from '@quorate/replica/internal';
 import type { MachineFactory } from '../node/runtime-options.ts';
 import type { NodeContext } from '../node/node-context.ts';
 import type { GroupTasks } from './group-tasks.ts';
@@ -18,14 +20,14 @@ export interface GroupReadOptions extends CallOptions {
   readonly consistency?: Consistency;
 }
 
-interface GroupBase {
+interface GroupBase<TaskExecute> {
   readonly name: string;
   /**
    * Runs `task` once in each tenure of this node as the group's leader, as `Member.whileLeader` does. Call it on every node, because
    * replicas and leaders move. After a restore or a revival, tokens jump to the leader's clock in microseconds, so none repeats
    * unless that clock is behind the one of an earlier recovery. A group that is dropped and created again starts its tokens over.
    */
-  whileLeader(task: (leadership: Leadership) => unknown, options?: StopSignalOptions): Promise<void>;
+  whileLeader(task: (leadership: LeaderTask<TaskExecute>) => unknown, options?: StopSignalOptions): Promise<void>;
 }
 
 /**
@@ -33,22 +35,22 @@ interface GroupBase {
  * whether a command may have taken effect: those of a member, `E_NO_GROUP`, `E_UNAVAILABLE` if no replica took the call in time, and
  * `E_LINK_LOST`. The default timeout is 5 000 ms.
  */
-export interface Group extends GroupBase {
+export interface Group extends GroupBase<(command: Uint8Array, options?: ExecuteOptions) => Promise<Uint8Array>> {
   /** Replicates a command and resolves with the state machine's reply. Do not modify `command` until then. */
-  execute(command: Uint8Array, options?: CallOptions): Promise<Uint8Array>;
+  execute(command: Uint8Array, options?: ExecuteOptions): Promise<Uint8Array>;
   /** Resolves with the state machine's response to a query. */
   read(request: Uint8Array, options?: GroupReadOptions): Promise<Uint8Array>;
 }
 
 /** A group with a plain-data state. It may be called at any node, and its calls fail as those of a {@link Group} do. */
-export interface StateGroup<State, Command, Reply> extends GroupBase {
+export interface StateGroup<State, Command, Reply> extends GroupBase<Execute<Command, Reply, ExecuteOptions>> {
   /** Replicates a command and resolves with what `apply` returned. An error in `apply` gives `E_STATE_MACHINE`. */
-  execute: Execute<Command, Reply>;
+  execute: Execute<Command, Reply, ExecuteOptions>;
   /**
    * Calls `look` with a read-only view of the state, and resolves with a copy of its result. A node without a replica fetches the whole
    * state for this, which may have up to 16 MiB.
    */
-  read<Result>(look: (state: State) => Result, options?: GroupReadOptions): Promise<Result>;
+  read<Result>(look: (state: StateView<State>) => Result, options?: GroupReadOptions): Promise<CopyOf<Result>>;
 }
 
 /** The type of a group of one of the kinds in the option `machines`. */
@@ -65,8 +67,7 @@ export interface GroupTarget {
   readonly isPlain: boolean;
 }
 
-const callOptions = ['timeoutMs', 'signal'];
-const readOptions = [...callOptions, 'consistency'];
+const readOptions = ['timeoutMs', 'signal', 'consistency'];
 
 /** Returns the monotonic time at which a call with these options times out. */
 export function deadlineOf(
@@ -84,17 +85,22 @@ export function groupHandle(
   { name, machine, isPlain }: GroupTarget,
 ): Group | StateGroup<object, unknown, unknown> {
   const { router } = context;
-  const whileLeader: Group['whileLeader'] = (task, options) => tasks.run(name, task, options);
-  const execute: Group['execute'] = (command, options) =>
-    toPromise(
-      (done) => {
-        checkBytes(command, 'command');
-        checkNames(options, callOptions);
-        router.submit(name, machine, command, deadlineOf(context, options), done);
-      },
-      true,
-      options,
-    );
+  const execute: Group['execute'] = (command, options) => {
+    let withdraw: (() => void) | undefined;
+    const begin = (done: Done): void => {
+      checkBytes(command, 'command');
+      checkNames(options, executeOptionNames);
+      checkCommandId(options?.id);
+      const deadlineMs = deadlineOf(context, options);
+      // The command of a leader task goes only to the replica whose tenure fences it.
+      const leader = tasks.replicaOf(options?.signal);
+      withdraw =
+        leader?.description.name === name && leader.description.machine === machine
+          ? leader.replica?.hooks?.execute?.(command, deadlineMs, options, done)
+          : router.submit(name, machine, command, deadlineMs, done, options);
+    };
+    return toPromise(begin, true, options, () => withdraw?.());
+  };
   const read = async (
     request: Uint8Array,
     options?: GroupReadOptions,
@@ -109,17 +115,25 @@ export function groupHandle(
       options,
     );
   };
-  if (!isPlain) return { name, whileLeader, execute, read: (request, options) => read(request, options) } satisfies Group;
+  if (!isPlain)
+    return {
+      name,
+      whileLeader: (task, options) => tasks.run(name, withExecute(task, execute), options),
+      execute,
+      read: (request, options) => read(request, options),
+    } satisfies Group;
+  const executePlain = async (command: unknown, options?: ExecuteOptions): Promise<unknown> =>
+    decodeReply(await execute(encodeCommand(command), options));
   return {
     name,
-    whileLeader,
-    execute: async (command: unknown, options?: CallOptions) => decodeReply(await execute(encodeCommand(command), options)),
+    whileLeader: (task, options) => tasks.run(name, withExecute(task, executePlain), options),
+    execute: executePlain,
     async read(look, options) {
       checkCallback(look, 'look');
       const found: { local?: PlainMachine<object> } = {};
       const text = await read(wholeState, options, (local) => void (found.local = local as PlainMachine<object>));
       // Commands that are applied before `look` runs only make the local state newer.
-      return copyOfAnswer(look(readOnly(found.local?.state() ?? (JSON.parse(decodeText(text) ?? '') as object))));
+      return copyOfAnswer(look(readOnly(found.local?.state() ?? (JSON.parse(decodeText(text) ?? '') as object)))) as never;
     },
   } satisfies StateGroup<object, unknown, unknown>;
 }

@@ -1,7 +1,8 @@
 import { argumentError, describeValue } from '@quorate/interface';
 import type { Closable } from '@quorate/member';
 import { closable, errorOf } from '@quorate/member/assembly';
-import type { ReplicaStatus } from '@quorate/replica';
+import { whenReady } from '@quorate/member/internal';
+import type { CallOptions, ReplicaStatus } from '@quorate/replica';
 import { nodeMetrics } from '../metrics/node-metrics.ts';
 import type { NodeContext } from '../node/node-context.ts';
 import type { NodeRuntime } from '../node/node-runtime.ts';
@@ -17,6 +18,11 @@ import type { RecoveryCalls } from './recovery-calls.ts';
 /** A running node. Every call works for every group of the cluster, whether or not this node has a replica of it. */
 export interface GroupNode<Kinds extends Machines = Machines> extends AdminCalls<Kinds>, RecoveryCalls, Closable {
   readonly name: string;
+  /**
+   * Resolves once this node reaches a quorum of the nodes and knows all groups. Otherwise it rejects with the cause, as `Member.ready` does.
+   * It does not wait for the leaders of groups.
+   */
+  ready(options?: CallOptions): Promise<void>;
   /**
    * Returns the handle of a group without asking whether it exists; its calls reject with `E_NO_GROUP` if it does not. Throws `E_USAGE`
    * if `machine` is no key of the option `machines`.
@@ -66,6 +72,7 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
     });
   return closable({
     name: context.options.name,
+    ready: (options?: CallOptions) => whenReady(context.directoryReplica, context.host, context.electionTimeoutMs, options),
     group,
     ...adminCalls(context, group, urlOf),
     ...recoveryCalls(context),

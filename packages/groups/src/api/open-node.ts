@@ -2,6 +2,7 @@ import { isFailure } from '@quorate/interface';
 import type { Failure, MessageCodec } from '@quorate/interface';
 import { codecOf, emitWarning, errorOf, peerUrlOf, startMember, throwLater, urlRulesOf } from '@quorate/member/assembly';
 import type { Platform } from '@quorate/member/assembly';
+import { processWarnings } from '@quorate/member/internal';
 import type { Replica } from '@quorate/replica';
 import { withinMemory } from '../limits/node-limits.ts';
 import type { NodeContext } from '../node/node-context.ts';
@@ -65,7 +66,7 @@ export async function startNode(
     electionTimeoutMs,
     healAfterMs,
     limits,
-    onEvent = warnOfErrors,
+    onEvent = processWarnings(options.host),
     ...shared
   } = options;
   const started: { tasks?: GroupTasks } = {};
@@ -117,9 +118,4 @@ function eventHandlerOf(onEvent: (event: NodeEvent) => void): (event: NodeEvent)
       emitWarning(`onEvent threw ${String(error)}`);
     }
   };
-}
-
-function warnOfErrors(event: NodeEvent): void {
-  if (event.type === 'log' && event.level === 'error')
-    emitWarning(event.group === undefined ? event.text : `group ${event.group}: ${event.text}`);
 }

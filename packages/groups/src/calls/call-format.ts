@@ -1,13 +1,17 @@
+import { decodeText, encodeText } from '@quorate/interface';
 import type { Consistency } from '@quorate/interface';
+import { isCommandId } from '@quorate/replica/internal';
 import type { GroupId, NodeId } from '../identifiers.ts';
 
-// A forwarded call is its operation (u8), the group's id (u48), the time left in milliseconds (u48) and the command or query. Its
+// A forwarded call is its operation (u8), the group's id (u48), the time left in milliseconds (u48) and the command or query. A
+// command may have an id: its operation is then 3, and the length of the id (u8) and the id precede it. The
 // response is the node of the group's leader (u48, 0 if unknown) and the result. Numbers are little-endian.
 
 /** A command, or a read of this consistency. */
 export type Operation = 'command' | Consistency;
 
 const operations: readonly Operation[] = ['command', 'linearizable', 'local'];
+const commandWithId = 3;
 const numberBytes = 6;
 const headerBytes = 1 + 2 * numberBytes;
 
@@ -17,27 +21,36 @@ export interface ForwardedCall {
   readonly group: GroupId;
   readonly timeoutMs: number;
   readonly bytes: Uint8Array;
+  readonly id?: string | undefined;
 }
 
 /** Encodes a call, and copies its bytes. */
-export function encodeCall({ operation, group, timeoutMs, bytes }: ForwardedCall): Uint8Array {
-  const message = new Uint8Array(headerBytes + bytes.length);
-  message[0] = operations.indexOf(operation);
+export function encodeCall({ operation, group, timeoutMs, bytes, id }: ForwardedCall): Uint8Array {
+  const text = id === undefined ? undefined : encodeText(id);
+  const start = text === undefined ? headerBytes : headerBytes + 1 + text.length;
+  const message = new Uint8Array(start + bytes.length);
+  message[0] = text === undefined ? operations.indexOf(operation) : commandWithId;
+  if (text !== undefined) message.set([text.length, ...text], headerBytes);
   putNumber(message, 1, group);
   putNumber(message, 1 + numberBytes, Math.min(Math.max(0, Math.floor(timeoutMs)), 2 ** 48 - 1));
-  message.set(bytes, headerBytes);
+  message.set(bytes, start);
   return message;
 }
 
 /** Decodes a call. Returns undefined if it is malformed. */
 export function decodeCall(message: Uint8Array): ForwardedCall | undefined {
-  const operation = operations[message[0] ?? -1];
-  if (operation === undefined || message.length < headerBytes) return undefined;
+  const hasId = message[0] === commandWithId;
+  const operation = hasId ? 'command' : operations[message[0] ?? -1];
+  const start = hasId ? headerBytes + 1 + (message[headerBytes] ?? 0) : headerBytes;
+  if (operation === undefined || message.length < start) return undefined;
+  const id = hasId ? decodeText(message.subarray(headerBytes + 1, start)) : undefined;
+  if (hasId && !isCommandId(id)) return undefined;
   return {
     operation,
     group: getNumber(message, 1),
     timeoutMs: getNumber(message, 1 + numberBytes),
-    bytes: message.subarray(headerBytes),
+    bytes: message.subarray(start),
+    ...(hasId && { id }),
   };
 }
 

@@ -1,5 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
-import type { Done } from '@quorate/replica';
+import type { Done, ExecuteOptions } from '@quorate/replica';
 import type { GroupId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';
@@ -41,9 +41,19 @@ export class LocalCalls {
     return new ConsensusError('E_UNAVAILABLE', `its replica on ${options.name} has failed with ${failure.code}`, 'not-applied');
   }
 
-  run({ replica }: HostedReplica, operation: Operation, bytes: Uint8Array, deadlineMs: number, done: Done): void {
+  /** For a command with `options`, this returns the function that withdraws it. */
+  run(
+    { replica }: HostedReplica,
+    operation: Operation,
+    bytes: Uint8Array,
+    deadlineMs: number,
+    done: Done,
+    options?: ExecuteOptions,
+  ): (() => void) | undefined {
+    if (options !== undefined) return replica?.hooks?.execute?.(bytes, deadlineMs, options, done);
     if (operation === 'command') replica?.submit(bytes, deadlineMs, done);
     else replica?.query(bytes, operation, deadlineMs, done);
+    return undefined;
   }
 
   /** Serves a call from another node. It is never passed on to a third, so that calls cannot go round in circles. */
@@ -55,8 +65,13 @@ export class LocalCalls {
     else if (call.operation !== 'local' && this.cutOff.stateOf(hosted) === 'cut-off')
       respond(new ConsensusError('E_NOT_READY', reachesNoLeader, 'not-applied'));
     else
-      this.run(hosted, call.operation, call.bytes, this.context.host.monotonicMs() + call.timeoutMs, (error, result) =>
-        respond(error ?? encodeResult(hosted.leaderNode, result as Uint8Array)),
+      this.run(
+        hosted,
+        call.operation,
+        call.bytes,
+        this.context.host.monotonicMs() + call.timeoutMs,
+        (error, result) => respond(error ?? encodeResult(hosted.leaderNode, result as Uint8Array)),
+        call.id === undefined ? undefined : { id: call.id },
       );
     return true;
   };

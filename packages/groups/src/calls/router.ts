@@ -1,7 +1,7 @@
 import { ConsensusError } from '@quorate/interface';
 import type { ConsensusErrorCode, Consistency, StateMachine } from '@quorate/interface';
 import { textOf } from '@quorate/interface/internal';
-import type { Done } from '@quorate/replica';
+import type { Done, ExecuteOptions } from '@quorate/replica';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
 import { CallQuotas } from '../limits/call-quotas.ts';
@@ -23,6 +23,10 @@ interface Call {
   readonly deadlineMs: number;
   readonly done: Done;
   readonly onLocal: ((machine: StateMachine) => void) | undefined;
+  /** Set for the command of a caller that has given options. */
+  options: ExecuteOptions | undefined;
+  /** Withdraws the command from this node's replica. */
+  withdraw: (() => void) | undefined;
   attempts: number;
   /** True once this node's directory reflects every change that completed before the call. */
   isConfirmed: boolean;
@@ -65,9 +69,23 @@ export class Router {
     directory.watch((group) => (group === undefined ? this.leaders.clear() : void this.leaders.delete(group)));
   }
 
-  /** Replicates a command in the group of this name, which must have this state machine. Do not modify `command` until `done` is called. */
-  submit(name: string, machine: Call['machine'], command: Uint8Array, deadlineMs: number, done: Done): void {
-    this.begin(newCall(name, machine, 'command', command, deadlineMs, done, undefined));
+  /**
+   * Replicates a command in the group of this name, which must have this state machine. Do not modify `command` until `done` is called.
+   * With `options`, it returns a function to call when their signal is aborted.
+   */
+  submit(
+    name: string,
+    machine: Call['machine'],
+    command: Uint8Array,
+    deadlineMs: number,
+    done: Done,
+    options?: ExecuteOptions,
+  ): (() => void) | undefined {
+    const call = newCall(name, machine, 'command', command, deadlineMs, done, undefined);
+    // The caller may reuse its object while the command waits for a replica.
+    call.options = options ? { ...options } : undefined;
+    this.begin(call);
+    return call.options && (() => call.withdraw?.());
   }
 
   /**
@@ -142,6 +160,7 @@ export class Router {
   private attempt(call: Call): void {
     const { directory, directoryReplica, replicas } = this.context;
     if (this.stopping?.isOver === true) return this.end(call, stopped());
+    if (call.options?.signal?.aborted === true) return this.end(call, refused('E_ABORTED', 'the caller stopped waiting.'));
     if (call.operation !== 'local' && directoryReplica.hooks?.diskStall?.isStalled === true) return this.end(call, stalled());
     if (!replicas.isOpen) return this.retry(call, 'this node is starting');
     const group = directory.named(call.name);
@@ -154,7 +173,7 @@ export class Router {
     if (state === 'cut-off') return this.forward(call, group);
     const { onLocal } = call;
     this.quotas.remove(call);
-    return this.local.run(
+    call.withdraw = this.local.run(
       hosted,
       call.operation,
       onLocal === undefined ? call.bytes : nothing,
@@ -164,7 +183,9 @@ export class Router {
         if (hosted.machine !== undefined) onLocal?.(hosted.machine);
         return this.end(call, undefined, result);
       },
+      call.options,
     );
+    return undefined;
   }
 
   /** The group may have been created at another node a moment ago, so only a current directory can say that it does not exist. */
@@ -201,10 +222,13 @@ export class Router {
       const obstacle = group.replicas.length === 0 ? 'it has not been placed yet' : 'all its nodes are down';
       return this.retry(call, own === undefined ? obstacle : textOf(this.local.refusal(group.id)));
     }
+    const id = call.options?.id;
+    const obstacle = id === undefined ? undefined : this.context.directoryReplica.hooks?.commandIdObstacle?.(node);
+    if (obstacle !== undefined) return this.end(call, refused('E_VERSION', obstacle));
     const free = this.quotas.add(call) ? this.quotas.reserve(call, node) : undefined;
     if (free === undefined) return this.end(call, overloaded());
     const { operation, bytes, deadlineMs } = call;
-    const request = encodeCall({ operation, group: group.id, timeoutMs: deadlineMs - host.monotonicMs(), bytes });
+    const request = encodeCall({ operation, group: group.id, timeoutMs: deadlineMs - host.monotonicMs(), bytes, id });
     return this.exchange.ask(node, [request], deadlineMs + responseMs, (error, response) => {
       free();
       if (error !== undefined) return this.failed(call, error);
@@ -241,7 +265,7 @@ export class Router {
   }
 
   private retry(call: Call, obstacle: string): void {
-    const { host } = this.context;
+    const { host, directoryReplica } = this.context;
     const now = host.monotonicMs();
     if (!this.quotas.add(call)) return this.end(call, overloaded());
     if (now < call.deadlineMs) {
@@ -249,7 +273,7 @@ export class Router {
       call.attempts += 1;
       return;
     }
-    const text = `no replica of the group ${JSON.stringify(call.name)} took the call in time: ${obstacle.replace(/\.$/u, '')}. See its health in listGroups.`;
+    const text = `no replica of the group ${JSON.stringify(call.name)} took the call in time: ${obstacle.replace(/\.$/u, '')}. See its health in listGroups.${directoryReplica.hooks?.linkCauses?.describe() ?? ''}`;
     this.end(call, refused(obstacle === reachesNoLeader ? 'E_NO_LEADER' : 'E_UNAVAILABLE', text));
   }
 }
@@ -263,7 +287,20 @@ function newCall(
   done: Done,
   onLocal: Call['onLocal'],
 ): Call {
-  return { name, machine, operation, bytes, deadlineMs, done, onLocal, attempts: 0, isConfirmed: false, isCounted: false };
+  return {
+    name,
+    machine,
+    operation,
+    bytes,
+    deadlineMs,
+    done,
+    onLocal,
+    options: undefined,
+    withdraw: undefined,
+    attempts: 0,
+    isConfirmed: false,
+    isCounted: false,
+  };
 }
 
 function refused(code: ConsensusErrorCode, text: string): ConsensusError {

@@ -75,6 +75,7 @@ export function* replayGroup(replicas: readonly StoredReplica[], options: Replay
 function applyEnvelope(reader: EnvelopeReader, machine: StateMachine, position: Position): void {
   const { kind, number } = reader;
   invariant(kind !== envelopeKinds.sessionCommand, 'the groups of a node have no native clients');
+  invariant(kind !== envelopeKinds.idCommand, 'the commands of the directory and of partitions have no ids');
   position.ordinal += 1;
   position.clusterMs = Math.max(position.clusterMs, reader.clusterMs);
   position.wallMs = reader.wallMs;

@@ -113,7 +113,7 @@ export class Revival {
       if (state === undefined) return reply(error ?? replaced());
       const { tenure: lastTenure, tokenOffset, core, leader: lastLeader } = replica.status();
       // A checkpoint arrives later than it was taken, when the replica may have applied the beginning of another tenure.
-      const { version, versionInForce, ordinal, clusterMs, tenure = lastTenure } = state;
+      const { version, versionInForce, ordinal, clusterMs, commandIds, tenure = lastTenure } = state;
       const finish = (result: RevivedGroup | ConsensusError): void => {
         state.close();
         reply(result);
@@ -127,7 +127,17 @@ export class Revival {
       };
       return readLogAfter(hosted, state.index, (entries) => {
         if (entries instanceof ConsensusError) return finish(entries);
-        const initial = { version, versionInForce, ordinal, clusterMs, tenure, tokenOffset, entries, state: chunksOf(state) };
+        const initial = {
+          version,
+          versionInForce,
+          ordinal,
+          clusterMs,
+          tenure,
+          tokenOffset,
+          commandIds,
+          entries,
+          state: chunksOf(state),
+        };
         const recovery = { cause: 'force', wallMs: host.wallMs() } as const;
         return this.seeding.run(
           { group: { name, machine, placement }, initial, recovery, replaces: id, timeoutMs, objection },

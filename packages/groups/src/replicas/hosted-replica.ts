@@ -158,6 +158,8 @@ export class HostedReplica {
       newDiskId: 'node',
       peerProgress: () => context.directoryReplica.hooks?.takePeerProgress?.() ?? [],
       versionLimit: (isLinked) => this.versionLimit.get(isLinked),
+      // A replica of this group may move to any node.
+      commandIdObstacle: () => context.directoryReplica.hooks?.commandIdObstacle?.(),
       graceMs: context.electionTimeoutMs,
       snapshotCount: options.snapshotCount,
       limits: hostedReplicaLimits,

@@ -48,6 +48,11 @@ export class MemberChanges implements ReplicaObserver {
     parts.hooks.observe(this);
   }
 
+  /** Why the member has failed, if it has. */
+  get failure(): Failure | undefined {
+    return this.#failure;
+  }
+
   applied(events: readonly object[] | undefined, stamp: Stamp, isReplayed: boolean): void {
     if (isReplayed) this.#replayedTo = stamp.index;
     if (events !== undefined && (this.keepsEvents || this.#consumers > 0)) this.#record(events, stamp.index);

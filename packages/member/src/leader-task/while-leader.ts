@@ -1,18 +1,58 @@
 import { checkCallback } from '@quorate/interface';
-import type { ReplicaHooks } from '@quorate/replica';
+import type { ConsensusError } from '@quorate/interface';
+import { toPromise } from '@quorate/replica';
+import type { ExecuteOptions, ReplicaHooks } from '@quorate/replica';
 import { stopperOf } from '../changes/change-stream.ts';
 import type { StopSignalOptions } from '../changes/change-stream.ts';
 import { Condition } from '../changes/waiting.ts';
 
 /** What one run of a `whileLeader` task is given. */
 export interface Leadership {
-  /** Aborted when this member may no longer lead, when it is closed, and when the task is stopped. */
+  /**
+   * Aborted when the tenure ends, when this member is closed, and when the task is stopped. A command that this member or group executes
+   * with this very signal never takes effect in a later tenure.
+   */
   readonly signal: AbortSignal;
   /**
    * A fencing token, which is higher in each later tenure of any member. It equals `Tenure.number`. After a restore,
    * `forceNewCluster` or a revival it jumps to the clock in microseconds, so store it in 64 bits.
    */
   readonly token: number;
+}
+
+/** What one run of a `whileLeader` task is given, with the type of the `execute` of its member or group. */
+export interface LeaderTask<Execute> extends Leadership {
+  /**
+   * Replicates a command that never takes effect in a later tenure. If the tenure ends first, the call rejects and `signal` is aborted. A
+   * command that times out ends the tenure, so that the next run starts from a state that the command can no longer change.
+   */
+  readonly execute: Execute;
+}
+
+type AnyExecute<Command, Reply> = (command: Command, options?: ExecuteOptions) => Promise<Reply>;
+
+/** Returns a task that gives `task` its own `execute`. */
+export function withExecute<Command, Reply>(
+  task: (leadership: LeaderTask<AnyExecute<Command, Reply>>) => unknown,
+  execute: AnyExecute<Command, Reply>,
+): (leadership: Leadership) => unknown {
+  // `run` refuses a task that is no function.
+  if (typeof task !== 'function') return task;
+  return ({ signal, token }) =>
+    task({
+      signal,
+      token,
+      execute: (command, options) =>
+        toPromise<Reply>(
+          (done) =>
+            void execute(command, { ...options, signal }).then(
+              (reply) => done(undefined, reply),
+              (error: ConsensusError) => done(error, undefined),
+            ),
+          true,
+          options,
+        ),
+    });
 }
 
 /** Runs the `whileLeader` tasks of one member. */
@@ -41,10 +81,11 @@ export class LeaderTasks {
     let current: AbortController | undefined;
     /** The current tenure, until its run has begun. */
     let due: Leadership | undefined;
-    const onTenure = (token: number | undefined): void => {
+    const onTenure: Parameters<ReplicaHooks['onTenure']>[0] = (token, fence) => {
       const ended = current;
       current = token === undefined ? undefined : new AbortController();
       due = current && token !== undefined ? { signal: current.signal, token } : undefined;
+      if (current !== undefined) fence?.(current.signal);
       changed.notify();
       ended?.abort();
     };

@@ -3,6 +3,8 @@ import { emitWarning } from '../errors/emit-warning.ts';
 
 /** The options of every call that waits for the cluster. */
 export const callOptionNames: readonly string[] = ['timeoutMs', 'signal'];
+/** The options of a member's commands. */
+export const executeOptionNames: readonly string[] = [...callOptionNames, 'id'];
 /** The options of a member's reads. */
 export const readOptionNames: readonly string[] = [...callOptionNames, 'consistency', 'after', 'onServed'];
 

@@ -122,7 +122,7 @@ export interface MemberOptions<M> {
   readonly limits?: Partial<ReplicaLimits>;
   /** Allows listening beyond loopback without TLS, so that anyone who can connect can read and write. Default false. */
   readonly insecure?: boolean;
-  /** Receives the member's events, such as role changes, snapshots and log lines. */
+  /** Receives the member's events, such as role changes, snapshots and log lines. Default: warnings and errors become process warnings. */
   readonly onEvent?: (event: ReplicaEvent) => void;
   /**
    * Called when the member has failed; it acknowledges nothing from then on. By default the error is thrown as an uncaught

@@ -9,13 +9,13 @@ export type ReplyTo<Command, Type> = Command extends { readonly type: Type; read
 type IfDefined<Command> = [Required<Command>] extends [{ readonly '~reply': unknown }] ? unknown : never;
 
 /** The signatures are declared as methods, so that a member of narrower commands is assignable to one of wider commands. */
-interface Signatures<Command, Reply> {
+interface Signatures<Command, Reply, Options> {
   execute<Type extends string>(
     command: Command & { readonly type: Type } & IfDefined<Command>,
-    options?: CallOptions,
+    options?: Options,
   ): Promise<[IfDefined<Command>] extends [never] ? Reply : ReplyTo<Command, Type>>;
-  execute(command: Command, options?: CallOptions): Promise<Reply>;
+  execute(command: Command, options?: Options): Promise<Reply>;
 }
 
 /** The type of `execute`. For a state from `defineState`, the reply's type follows from the command's. */
-export type Execute<Command, Reply> = Signatures<Command, Reply>['execute'];
+export type Execute<Command, Reply, Options = CallOptions> = Signatures<Command, Reply, Options>['execute'];

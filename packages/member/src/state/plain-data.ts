@@ -2,7 +2,7 @@ import { describeValue } from '@quorate/interface';
 
 /**
  * What a value is used for, which decides what it may contain. A state must be restored from a snapshot exactly as it was, or
- * members diverge; all other values are only read as copies. They may contain `undefined` properties, because JSON omits
+ * members diverge; all other values are only read as copies. All may contain `undefined` properties, because JSON omits
  * them and they read as `undefined` again.
  */
 export type PlainKind = 'command' | 'answer' | 'event' | 'state';
@@ -52,7 +52,7 @@ function problemIn(value: unknown, kind: PlainKind, walk: Traversal): string | u
 }
 
 function mayBeUndefined(kind: PlainKind, { depth }: Traversal): boolean {
-  return kind === 'answer' || (kind !== 'state' && depth > 0);
+  return kind === 'answer' || depth > 0;
 }
 
 function problemInList(list: readonly unknown[], kind: PlainKind, inside: Traversal): string | undefined {

@@ -4,6 +4,7 @@ import { initialNamed, machineNameOf } from './initial-state.ts';
 import { plainProblem } from './plain-data.ts';
 import type { PlainKind } from './plain-data.ts';
 import type { Output, StateDefinition } from './state-definition.ts';
+import { deleteUndefined, UndefinedProperties } from './undefined-properties.ts';
 import { plainGuards } from './memory/plain-guards.ts';
 import { isStackOverflow } from './memory/stack-trial.ts';
 
@@ -37,10 +38,16 @@ export function plainMachine<State extends object, Command, Reply, Event extends
   let name = machineNameOf(definition.name, initial);
   const output = outputTo(() => sink);
 
-  const text = (): Uint8Array => stateText(state);
+  const holes = new UndefinedProperties();
+
+  const text = (): Uint8Array => encodeText(stateJson(state));
 
   const upgrade = (version: number): void => {
-    while (stateVersion < version) definition.upgrade?.(state, ++stateVersion);
+    while (stateVersion < version) {
+      stateVersion += 1;
+      definition.upgrade?.(state, stateVersion);
+      deleteUndefined(state);
+    }
   };
 
   return {
@@ -72,18 +79,21 @@ export function plainMachine<State extends object, Command, Reply, Event extends
         answer = { error: `apply of ${definition.name} threw ${textOf(error)}` };
       }
       sink = undefined;
+      holes.applied(state, stamp.ordinal);
       if (out.awaited) out.reply(encodeAnswer(answer));
     },
     query: (request) => (isWholeState(request) ? text() : new Uint8Array(0)),
     read: (request) => (isWholeState(request) ? chunkReader(text()) : new Uint8Array(0)),
     stateHash: () => crc32(text(), 0),
-    snapshot: () => ({ ...chunkReader(text()), version: stateVersion }),
+    snapshot: () => ({ ...chunkReader(encodeText(stateJson(state) + holes.note(state))), version: stateVersion }),
     restore(version = 1) {
       const chunks: Uint8Array[] = [];
       return {
         write: (chunk) => void chunks.push(new Uint8Array(chunk)),
         finish: () => {
-          state = JSON.parse(decodeText(joined(chunks)) ?? '') as State;
+          const json = decodeText(joined(chunks)) ?? '';
+          state = JSON.parse(json) as State;
+          holes.restored(state, json);
           stateVersion = version;
         },
       };
@@ -102,10 +112,10 @@ function outputTo(current: () => ApplySink | undefined): Output {
   };
 }
 
-function stateText(state: object): Uint8Array {
+function stateJson(state: object): string {
   const problem = plainProblem(state, 'state');
   if (problem !== undefined) throw new TypeError(`${problem}. ${advice('state')}`);
-  return encodeText(JSON.stringify(state));
+  return JSON.stringify(state);
 }
 
 /** Wraps the reply to the command number `count`, or returns an error if the reply or the state is not plain data. */
@@ -186,7 +196,7 @@ function advice(kind: PlainKind): string {
     event: 'An event may contain',
     state: 'A snapshot may contain each object only once, and',
   }[kind];
-  return `${holds} only JSON values: objects, arrays, strings, finite numbers, booleans and null. Omit undefined values.`;
+  return `${holds} only JSON values: objects, arrays, strings, finite numbers, booleans and null. An array must not contain undefined.`;
 }
 
 function chunkReader(text: Uint8Array): SnapshotReader & AnswerReader {

@@ -20,8 +20,10 @@ export function readOnly<T extends object>(state: T): T {
     get: (target, key) => viewOf((target as Record<string | symbol, unknown>)[key]),
     getOwnPropertyDescriptor: (target, key) => {
       const found = Reflect.getOwnPropertyDescriptor(target, key);
-      return found === undefined ? undefined : { ...found, value: viewOf(found.value) };
+      return found?.value === undefined ? undefined : { ...found, value: viewOf(found.value) };
     },
+    // A property that is `undefined` counts as absent, although a large state keeps it until its next sweep.
+    has: (target, key) => Reflect.get(target, key) !== undefined,
     set: refuse,
     defineProperty: refuse,
     deleteProperty: refuse,

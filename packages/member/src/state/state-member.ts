@@ -1,41 +1,46 @@
 import { checkCallback, checkCallOptions } from '@quorate/interface';
 import type { ReadReport, Stamp } from '@quorate/interface';
-import type { CallOptions, MemberCalls, ReadOptions } from '@quorate/replica';
+import type { ExecuteOptions, MemberCalls, ReadOptions } from '@quorate/replica';
 import type { LoggedEvent, StopSignalOptions } from '../changes/change-stream.ts';
 import type { MemberChanges } from '../changes/member-changes.ts';
 import { watchState } from '../changes/watch.ts';
 import { closable } from '../disposal.ts';
 import type { Closable } from '../disposal.ts';
+import { withExecute } from '../leader-task/while-leader.ts';
+import type { LeaderTask } from '../leader-task/while-leader.ts';
 import type { Member } from '../member.ts';
 import type { OperatorCalls } from '../operator-calls.ts';
 import type { Execute } from './execute.ts';
 import { copyOfAnswer, decodeReply, encodeCommand } from './plain-machine.ts';
 import type { PlainMachine } from './plain-machine.ts';
 import { readOnly } from './read-only.ts';
+import type { CopyOf, StateView } from './read-types.ts';
+import type { StateDefinition } from './state-definition.ts';
 
 /** A running member with a plain-data state. Commands, replies and results of reads must be representable as JSON. */
 export interface StateMember<State, Command, Reply, Event extends object = object>
-  extends
-    Pick<Member, 'status' | 'whileLeader' | 'transfer' | 'transferLeadership' | 'close'>,
-    MemberCalls,
-    OperatorCalls,
-    Closable {
+  extends Pick<Member, 'status' | 'transfer' | 'transferLeadership' | 'close'>, MemberCalls, OperatorCalls, Closable {
   /**
    * Replicates a command and resolves with what `apply` returned. Rejects with a `ConsensusError`: `outcome` says whether the command may
-   * have taken effect. An error in `apply` gives `E_STATE_MACHINE`.
+   * have taken effect. An error in `apply` gives `E_STATE_MACHINE`. With the option `id`, the command is safe to repeat.
    */
-  execute: Execute<Command, Reply>;
+  execute: Execute<Command, Reply, ExecuteOptions>;
+  /** Runs `task` once in each tenure of this member as the leader, as {@link Member.whileLeader} describes. */
+  whileLeader(
+    task: (leadership: LeaderTask<Execute<Command, Reply, ExecuteOptions>>) => unknown,
+    options?: StopSignalOptions,
+  ): Promise<void>;
   /**
    * Calls `look` with a read-only view of the state, and resolves with a copy of its result. The state reflects every command
    * that was acknowledged before the call; with `consistency: 'local'`, only those that this member has applied.
    */
-  read<Result>(look: (state: State) => Result, options?: ReadOptions): Promise<Result>;
+  read<Result>(look: (state: StateView<State>) => Result, options?: ReadOptions): Promise<CopyOf<Result>>;
   /**
    * Iterates over what `selector` returns for the state: first for the current state, as a linearizable read sees it, and then each
    * time the result differs. A slow consumer gets only the latest value. The iteration ends with `break`, the signal or `close`, and
    * throws what the selector throws.
    */
-  watch<Value>(selector: (state: State) => Value, options?: StopSignalOptions): AsyncIterableIterator<Value>;
+  watch<Value>(selector: (state: StateView<State>) => Value, options?: StopSignalOptions): AsyncIterableIterator<CopyOf<Value>>;
   /** Iterates over the events that `apply` emits from now on, as {@link Member.events} describes. */
   events(options?: StopSignalOptions): AsyncIterableIterator<LoggedEvent<Event>>;
   /**
@@ -44,6 +49,12 @@ export interface StateMember<State, Command, Reply, Event extends object = objec
    */
   subscribe(listener: (events: readonly Event[], stamp: Stamp) => void): () => void;
 }
+
+/** The type of the member of a state, as in `MemberOf<typeof counter>`. */
+export type MemberOf<Definition> =
+  Definition extends StateDefinition<infer State, infer Command, infer Reply, infer Event>
+    ? StateMember<State, Command, Reply, Event>
+    : never;
 
 const nothing = new Uint8Array(0);
 
@@ -54,6 +65,8 @@ export function stateMemberOf(
   changes: MemberChanges,
 ): StateMember<object, unknown, unknown> {
   const { listMembers, reconfigure, addMember, removeMember, promoteMember, updateMember } = member;
+  const execute = async (command: unknown, options?: ExecuteOptions): Promise<unknown> =>
+    decodeReply(await member.execute(encodeCommand(command), options));
   return closable({
     listMembers,
     reconfigure,
@@ -61,8 +74,7 @@ export function stateMemberOf(
     removeMember,
     promoteMember,
     updateMember,
-    execute: async (command: unknown, options?: CallOptions) =>
-      decodeReply(await member.execute(encodeCommand(command), options)),
+    execute,
     read: async (look, options) => {
       checkCallback(look, 'look');
       checkCallOptions(options, 0);
@@ -71,17 +83,18 @@ export function stateMemberOf(
       const reports: ReadReport[] = [];
       await member.read(nothing, options?.onServed ? { ...options, onServed: (report) => reports.push(report) } : options);
       for (const { method } of reports) options?.onServed?.({ method, index: member.status().applied });
-      return copyOfAnswer(look(readOnly(machine.state())));
+      return copyOfAnswer(look(readOnly(machine.state()))) as never;
     },
     watch: (selector, options) =>
       watchState(
         selector,
         options,
         changes.sourceOf(() => machine.state()),
-      ),
+      ) as never,
     events: (options) => member.events(options),
     subscribe: (listener) => changes.subscribe(listener),
-    whileLeader: (task, options) => member.whileLeader(task, options),
+    whileLeader: (task, options) => member.whileLeader(withExecute(task, execute), options),
+    ready: (options) => member.ready(options),
     status: () => member.status(),
     leader: () => member.leader(),
     peers: (options) => member.peers(options),

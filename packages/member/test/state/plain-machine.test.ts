@@ -129,7 +129,7 @@ describe('a state', () => {
   test.each<[string, unknown, string]>([
     ['a Date', new Date(0), 'state.value is a Date.'],
     ['NaN', Number.NaN, 'state.value is NaN.'],
-    ['undefined', undefined, 'state.value is undefined.'],
+    ['undefined in a list', [undefined], 'state.value[0] is undefined.'],
     ['one object at two places', [part, part], 'state.value[1] is an object that occurs more than once in the state.'],
   ])('with %s is reported at the first command, and cannot be snapshotted', (_what, value, text) => {
     const state = { name: 'unfit', initial: {}, apply: (state: { value?: unknown }) => void (state.value = value) };

@@ -51,11 +51,11 @@ test('the examples of the guide work over TCP and files', async () => {
     }
   })();
   const leading = (async () => {
-    await member.whileLeader(async ({ signal, token }) => {
+    await member.whileLeader(async ({ signal, token, execute }) => {
       for await (const { job } of member.watch(({ jobs, done }) => ({ job: jobs[0], done }), { signal })) {
         if (job === undefined) continue;
         await send(job, { token, signal });
-        await member.execute({ type: 'finish' }, { signal });
+        await execute({ type: 'finish' });
       }
     });
   })();

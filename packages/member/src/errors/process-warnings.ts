@@ -1,0 +1,36 @@
+import type { Host } from '@quorate/interface';
+import { splitCode } from '@quorate/interface/internal';
+import type { ReplicaEvent } from '@quorate/replica';
+import { emitWarning } from './emit-warning.ts';
+
+/** A warning of the same kind is repeated after this time. */
+const quietMs = 60_000;
+const maxKinds = 1024;
+/** These warnings are normal while members start and stop, so they are passed on only if they recur. */
+const passing = /^(?:E_UNREACHABLE|E_STOPPED|E_CONNECTION|E_NOT_MEMBER|a timer fired)/u;
+
+/** Returns the default `onEvent`, which turns the warnings and errors in the log into process warnings. */
+export function processWarnings(
+  host: Pick<Host, 'monotonicMs'>,
+): (event: ReplicaEvent & { readonly group?: string | undefined }) => void {
+  const kinds = new Map<string, { readonly peer: number | undefined; readonly untilMs: number; readonly isEmitted: boolean }>();
+  return (event) => {
+    if (event.type === 'link' && event.stage === 'up')
+      for (const [kind, { peer }] of kinds) if (peer === event.peer) kinds.delete(kind);
+    if (event.type !== 'log' || event.level === 'info') return;
+    const { text, peer, group } = event;
+    if (event.level === 'warn') {
+      // The group is no part of the kind, because the thousands of groups of a node tend to have the same problem.
+      const kind = `${group === undefined ? peer : 'group'} ${splitCode(text).code ?? text.replaceAll(/\d+/gu, '').slice(0, 40)}`;
+      const now = host.monotonicMs();
+      const known = kinds.get(kind);
+      const isRecent = known !== undefined && now < known.untilMs;
+      if (isRecent && known.isEmitted) return;
+      if (kinds.size >= maxKinds) kinds.clear();
+      const isEmitted = isRecent || !passing.test(text);
+      kinds.set(kind, { peer, untilMs: now + quietMs, isEmitted });
+      if (!isEmitted) return;
+    }
+    emitWarning(group === undefined ? text : `group ${group}: ${text}`);
+  };
+}

@@ -1,0 +1,36 @@
+import { ConsensusError } from '@quorate/interface';
+import type { Host } from '@quorate/interface';
+import { textOf } from '@quorate/interface/internal';
+import { toPromise } from '@quorate/replica';
+import type { CallOptions, Replica } from '@quorate/replica';
+import { barrierRequest } from '@quorate/replica/internal';
+import { inOptionTerms } from './errors/option-terms.ts';
+import { warnOfUnknown } from './options/ignored-options.ts';
+
+const readyMs = 30_000;
+/** A read is refused at once while a member starts, or while its disk is stalled. */
+const retryMs = 50;
+
+/** Implements `ready`: repeats an empty linearizable read until one succeeds, or until waiting cannot help. */
+export function whenReady(
+  replica: Replica,
+  host: Host,
+  electionTimeoutMs: number,
+  options: CallOptions | undefined,
+): Promise<void> {
+  const begin = (done: (error: ConsensusError | undefined, result: undefined) => void): void => {
+    const deadlineMs = host.monotonicMs() + (warnOfUnknown('ready', options)?.timeoutMs ?? readyMs);
+    const answer = (error: ConsensusError | undefined): void => {
+      if (error === undefined) return done(undefined, undefined);
+      const nextMs = host.monotonicMs() + retryMs;
+      const isFinal = error.code === 'E_STOPPED' || replica.hooks?.linkCauses?.isRefused === true;
+      if (!isFinal && nextMs < deadlineMs && options?.signal?.aborted !== true) return void host.at(nextMs, attempt);
+      const cause = textOf(error).replace(/^the deadline passed before the read could be confirmed/u, 'it has reached no leader');
+      return done(new ConsensusError(error.code, `this member is not ready: ${inOptionTerms(cause)}`, 'not-applied'), undefined);
+    };
+    const attempt = (): void =>
+      replica.query(barrierRequest, 'linearizable', Math.min(deadlineMs, host.monotonicMs() + 2 * electionTimeoutMs), answer);
+    attempt();
+  };
+  return toPromise<undefined>(begin, false, options);
+}

@@ -1,0 +1,117 @@
+import { runtimeCodec } from '@quorate/codec-protobuf';
+import { raft } from '@quorate/raft';
+import { describe, expect, test } from 'vitest';
+import { Cluster, counter, protocols } from '../fixtures/cluster.ts';
+
+const one = { add: 1 };
+const executeAt = (cluster: Cluster, name: string, id: unknown, command: object = one) =>
+  cluster.world.run(cluster.get(name).execute(command, { id }));
+const totalAt = (cluster: Cluster, name: string) => cluster.world.run(cluster.get(name).read(({ total }) => total));
+
+describe.each(protocols)('with %s', (_name, core) => {
+  test('a command is applied once through any member, across snapshots and restarts', async () => {
+    const cluster = await new Cluster({ core: core(), compareStatesEvery: 1 }).start();
+    const [leader, follower, other] = await cluster.roles();
+    cluster.crash(other);
+    const both = [leader, follower].map((name) => cluster.get(name).execute(one, { id: 'first' }));
+    expect(await cluster.world.run(Promise.all(both))).toEqual([1, 1]);
+    await cluster.execute(leader, one);
+    for (const name of [leader, follower]) await cluster.world.run(cluster.get(name).snapshot());
+    expect(await executeAt(cluster, follower, 'second')).toBe(3);
+    for (const name of [leader, follower]) cluster.crash(name);
+    await cluster.start();
+    for (const name of [other, leader, follower]) {
+      await cluster.world.run(cluster.get(name).ready());
+      expect([await executeAt(cluster, name, 'first'), await executeAt(cluster, name, 'second')]).toEqual([1, 3]);
+    }
+    expect([await totalAt(cluster, other), cluster.errors]).toEqual([3, []]);
+  });
+
+  test('commands in flight outlast the crash of their leader', async () => {
+    const cluster = await new Cluster({ core: core() }).start();
+    const [leader, follower] = await cluster.roles();
+    const calls = [1, 2, 3].map((i) => cluster.get(follower).execute(one, { id: `${i}`, timeoutMs: 20_000 }));
+    await cluster.world.until(() => cluster.get(leader).status().counters.proposed > 0);
+    cluster.crash(leader);
+    expect((await cluster.world.run(Promise.all(calls))).toSorted()).toEqual([1, 2, 3]);
+    expect(await totalAt(cluster, follower)).toBe(3);
+  });
+});
+
+test('the first id needs no member that is down, if the data directories are of this release', async () => {
+  const cluster = await new Cluster().start();
+  await cluster.roles();
+  await cluster.world.advance(100);
+  for (const name of ['a', 'b', 'c']) cluster.crash(name);
+  await cluster.open('a');
+  await cluster.open('b');
+  expect(await executeAt(cluster, 'a', 'x')).toBe(1);
+});
+
+test('an id is forgotten after an hour', async () => {
+  const cluster = await new Cluster({ core: raft({ heartbeatMs: 5000, electionTimeoutMs: 50_000 }) }, ['a']).start();
+  await executeAt(cluster, 'a', 'x');
+  await cluster.world.advance(3_590_000);
+  expect(await executeAt(cluster, 'a', 'x')).toBe(1);
+  await cluster.world.advance(10_000);
+  expect(await executeAt(cluster, 'a', 'x')).toBe(2);
+});
+
+test('a repeated command gets the first reply although prepare refuses it now, and the first error if apply threw', async () => {
+  let isOpen = true;
+  const prepare = (command) => (isOpen ? command : command.missing.field);
+  const apply = (state, { add }) => (add === 1 ? ++state.total : ++state.total + state.missing.field);
+  const cluster = await new Cluster({ state: { ...counter, prepare, apply } }, ['a']).start();
+  for (const _ of [1, 2]) await expect(executeAt(cluster, 'a', 'bad', { add: 2 })).rejects.toThrow(/apply of counter threw/u);
+  expect(await executeAt(cluster, 'a', 'x')).toBe(2);
+  isOpen = false;
+  expect(await executeAt(cluster, 'a', 'x')).toBe(2);
+  await expect(executeAt(cluster, 'a', 'y')).rejects.toMatchObject({ outcome: 'not-applied' });
+});
+
+test('an id that is used for another command gives the first reply and a warning', async () => {
+  const lines = [];
+  const cluster = await new Cluster({ onEvent: ({ level, text }) => level === 'warn' && lines.push(text) }, ['a']).start();
+  expect([await executeAt(cluster, 'a', 'x'), await executeAt(cluster, 'a', 'x')]).toEqual([1, 1]);
+  expect(lines).toEqual([]);
+  expect(await executeAt(cluster, 'a', 'x', { add: 5 })).toBe(1);
+  expect(lines).toEqual([expect.stringContaining('a different one has used the id "x"')]);
+});
+
+test.each(['', 7, null, 'é'.repeat(65), '\uD800'])('the id %j is refused', async (id) => {
+  const cluster = await new Cluster({}, ['a']).start();
+  await expect(executeAt(cluster, 'a', id)).rejects.toMatchObject({ code: 'E_USAGE' });
+  expect(await executeAt(cluster, 'a', 'é'.repeat(64))).toBe(1);
+});
+
+/** Opens a member whose hello lacks the support for ids. */
+function openOlder(cluster: Cluster, name: string, options: object = {}) {
+  const transport = cluster.network.transport(`memory://${name}`);
+  const start = transport.start.bind(transport);
+  transport.start = (handlers, done) => {
+    const hello = runtimeCodec.decode(handlers.hello);
+    start(
+      { ...handlers, hello: runtimeCodec.encode({ ...hello, presence: { ...hello.presence, takesCommandIds: undefined } }) },
+      done,
+    );
+  };
+  return cluster.open(name, { ...options, transport });
+}
+
+test('ids are refused by name while a member is older, which is itself refused once ids are used', async () => {
+  const cluster = new Cluster();
+  await cluster.open('a');
+  await cluster.open('b');
+  await openOlder(cluster, 'c');
+  const refusal = { code: 'E_VERSION', outcome: 'not-applied', message: expect.stringContaining('c runs an older release') };
+  for (const leader of ['a', 'c']) {
+    await cluster.world.run(cluster.get('a').ready());
+    await cluster.world.run(cluster.get('a').transferLeadership(leader));
+    for (const name of ['a', 'b']) await expect(executeAt(cluster, name, 'x')).rejects.toMatchObject(refusal);
+  }
+  await cluster.world.run(cluster.get('c').close());
+  await cluster.world.run((await cluster.open('c')).ready());
+  expect(await executeAt(cluster, 'c', 'x')).toBe(1);
+  await cluster.world.run(cluster.get('c').close());
+  await expect(openOlder(cluster, 'c')).rejects.toThrow(/^E_VERSION: .*commands with ids.*Upgrade c/u);
+});
