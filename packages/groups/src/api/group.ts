@@ -51,6 +51,8 @@ export interface StateGroup<State, Command, Reply> extends GroupBase<Execute<Com
    * state for this, which may have up to 16 MiB.
    */
   read<Result>(look: (state: StateView<State>) => Result, options?: GroupReadOptions): Promise<CopyOf<Result>>;
+  /** This signature keeps a test double assignable to a group's `read`. */
+  read<Result>(look: (state: State) => Result, options?: GroupReadOptions): Promise<Result>;
 }
 
 /** The type of a group of one of the kinds in the option `machines`. */

@@ -35,12 +35,15 @@ export interface StateMember<State, Command, Reply, Event extends object = objec
    * that was acknowledged before the call; with `consistency: 'local'`, only those that this member has applied.
    */
   read<Result>(look: (state: StateView<State>) => Result, options?: ReadOptions): Promise<CopyOf<Result>>;
+  /** This signature keeps a client, or a test double, assignable to a member's `read`. */
+  read<Result>(look: (state: State) => Result, options?: ReadOptions): Promise<Result>;
   /**
    * Iterates over what `selector` returns for the state: first for the current state, as a linearizable read sees it, and then each
    * time the result differs. A slow consumer gets only the latest value. The iteration ends with `break`, the signal or `close`, and
    * throws what the selector throws.
    */
   watch<Value>(selector: (state: StateView<State>) => Value, options?: StopSignalOptions): AsyncIterableIterator<CopyOf<Value>>;
+  watch<Value>(selector: (state: State) => Value, options?: StopSignalOptions): AsyncIterableIterator<Value>;
   /** Iterates over the events that `apply` emits from now on, as {@link Member.events} describes. */
   events(options?: StopSignalOptions): AsyncIterableIterator<LoggedEvent<Event>>;
   /**

@@ -14,11 +14,13 @@ import { table } from '../contract/subjects/table.ts';
 import { moveToRocksdb } from '../engine/move-to-rocksdb.ts';
 import { buildRelease, lacksRelease } from '../fixtures/build-release.ts';
 import { protocols } from '../fixtures/operated-cluster.ts';
+import { upgradeToCommandIds } from './embedded-members.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const cells = [kv, lock, health, table, embeddedNode].flatMap((subject) => protocols.map((protocol) => ({ subject, protocol })));
 /** The releases with all four services, but without an engine on disk. */
 const withoutRocksdb = new Set(['4ab447f']);
+const lastWithoutCommandIds = 'c9a6ab8';
 
 /** Defines the tests that mix this checkout with a release which has all four services. */
 export function testUpgradeFrom(release: string): void {
@@ -41,6 +43,9 @@ export function testUpgradeFrom(release: string): void {
       const onRocksdb = { node: await software.nodeForRocksdb(), flags: ['--engine=rocksdb'] };
       await upgradeWithRollback({ subject: table, protocol: 'zab' }, inRelease(table.launch.program), onRocksdb);
     });
+
+    if (release === lastWithoutCommandIds)
+      test('embedded members fence their tasks at once, and take command ids after the upgrade', () => upgradeToCommandIds(built.root));
 
     // ../engine/move-to-rocksdb.nightly.ts has the other protocols.
     test('its table service moves to RocksDB node by node under traffic', () =>
