@@ -18,6 +18,7 @@ export function toPublishedForm(stage, folder) {
   const documents = readdirSync(directory).filter((name) => (folder === '.' ? /^(README|CHANGELOG)\.md$/ : /\.md$/).test(name));
   const files = [...new Set([...manifest.files.filter((name) => name !== 'src'), ...documents])];
   for (const target of Object.values(manifest.exports)) if (typeof target === 'object') delete target['@quorate/source'];
+  for (const file of Object.keys(manifest.browser ?? {})) if (file.startsWith('./src/')) delete manifest.browser[file];
   writeJson(join(directory, 'package.json'), { ...manifest, files });
   for (const name of documents) {
     let text = readFileSync(join(directory, name), 'utf8');

@@ -16,9 +16,9 @@ export async function assemble(tree, folders) {
   rmSync(dist, { recursive: true, force: true });
   for (const { folder, manifest } of parts) {
     const directory = join(dist, partName(manifest));
-    const { name, version, type } = manifest;
+    const { name, version, type, browser } = manifest;
     mkdirSync(directory, { recursive: true });
-    writeFileSync(join(directory, 'package.json'), `${JSON.stringify({ name, version, private: true, type })}\n`);
+    writeFileSync(join(directory, 'package.json'), `${JSON.stringify({ name, version, private: true, type, browser })}\n`);
     for (const part of ['dist', 'bin', 'page'])
       if (existsSync(join(tree, folder, part)))
         cpSync(join(tree, folder, part), join(directory, part), { recursive: true, filter: isForUsers });

@@ -26,7 +26,7 @@ import { decodeIncarnations, encodeIncarnations } from './identity/incarnations-
 import { inOrder } from './io/loop.ts';
 import { encodeGenesis, readMember, writeGenesis, writeMark } from './identity/member-record.ts';
 import { resolveFileStorageOptions } from './options.ts';
-import type { FileStorageOptions } from './options.ts';
+import type { FileStorageOptions, GivenOptions } from './options.ts';
 import { readRepair, writeRepair } from './repair/repair-file.ts';
 import { setAside } from './repair/set-aside.ts';
 import { DiskReserve } from './reserve/disk-reserve.ts';
@@ -39,15 +39,15 @@ import type { Done } from './io/whole-file.ts';
 
 /**
  * Creates the storage of one member in one directory, which holds `identity`, `genesis.json`, `lives`, `lock`, `journal/` and
- * `snapshots/`. Create a new storage for each start of the member. Throws `RangeError` (`E_USAGE`) on invalid options; all other
+ * `snapshots/`. It serves one member at a time. Throws `RangeError` (`E_USAGE`) on invalid options; all other
  * errors are passed to callbacks as a `Failure`.
  *
  * @example
  * ```ts
- * const storage = fileStorage({ directory: './n1.quorate', disk: nodeDisk(), host: nodeHost() });
+ * const storage = fileStorage({ directory: './n1.quorate' });
  * ```
  */
-export function fileStorage(options: FileStorageOptions): Storage {
+export function fileStorage(options: GivenOptions): Storage {
   return new FileStorage(resolveFileStorageOptions(options));
 }
 

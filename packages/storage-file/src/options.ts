@@ -1,11 +1,14 @@
 import { resolveOptions } from '@quorate/interface';
 import type { Disk, Host, OptionTable } from '@quorate/interface';
+import { platformDefaults } from './node/platform-defaults.ts';
 
 /** The options of {@link fileStorage} and {@link fileSharedStorage}. */
 export interface FileStorageOptions {
   /** The data directory; created if it is missing. No other program may write into it. */
   readonly directory: string;
+  /** Default, except in a browser: `nodeDisk()`. */
   readonly disk: Disk;
+  /** Default, except in a browser: the clock and timers of the process. */
   readonly host: Pick<Host, 'endOfTurn' | 'at' | 'monotonicMs'>;
   /** The id of the consensus group, which is recorded in every batch. Default 0. */
   readonly group?: number;
@@ -22,13 +25,19 @@ export interface FileStorageOptions {
    */
   readonly reserve?: boolean;
   /**
-   * Receives warnings for the operator's log, for example that recovery removed a partly written batch. Default: warnings are
-   * dropped.
+   * Receives warnings for the operator's log, for example that recovery removed a partly written batch. Default: they become
+   * process warnings, or are dropped if `disk` is given.
    */
   readonly report?: (text: string) => void;
   /** Receives the duration of each journal sync, for metrics. It must not throw. */
   readonly onSync?: (durationMs: number) => void;
 }
+
+/** The options as a caller passes them. */
+export type GivenOptions = Omit<FileStorageOptions, 'disk' | 'host'> & {
+  readonly disk?: Disk | undefined;
+  readonly host?: FileStorageOptions['host'] | undefined;
+};
 
 /** The defaults of {@link FileStorageOptions}. */
 export const defaultFileStorageOptions: { readonly group: number; readonly segmentBytes: number } = {
@@ -37,8 +46,11 @@ export const defaultFileStorageOptions: { readonly group: number; readonly segme
 };
 
 /** Fills in the defaults, and throws a `RangeError` (`E_USAGE`) that names every problem. */
-export function resolveFileStorageOptions(options: FileStorageOptions, of = 'fileStorage'): Required<FileStorageOptions> {
-  return resolveOptions<Required<FileStorageOptions>>({ ...table, of }, options);
+export function resolveFileStorageOptions(options: GivenOptions, of = 'fileStorage'): Required<FileStorageOptions> {
+  return resolveOptions<Required<FileStorageOptions>>(
+    { ...table, of, defaults: { ...table.defaults, ...platformDefaults(options) } },
+    options as FileStorageOptions,
+  );
 }
 
 const smallest = 4_096;

@@ -29,6 +29,7 @@ export interface MemoryStorageOptions {
    * simulate a restart.
    */
   readonly medium?: MemoryMedium;
+  /** Required only with `sync: 'turn'`. */
   readonly host: Pick<Host, 'endOfTurn'>;
   /** `inline` (default): writes are durable before `flush` returns. `turn`: at the end of the turn, so that a crash can happen before. */
   readonly sync?: MemorySync;
@@ -43,22 +44,25 @@ export const defaultMemoryStorageOptions: { readonly sync: MemorySync } = { sync
  *
  * @example
  * ```ts
- * const member = await openMember({ name, members, state, storage: memoryStorage({ host: nodeHost() }) });
+ * const member = await openMember({ name, members, state, storage: memoryStorage() });
  * ```
  */
-export function memoryStorage(options: MemoryStorageOptions): Storage {
+export function memoryStorage(options: Partial<MemoryStorageOptions> = {}): Storage {
   return new MemoryStorage(resolveMemoryOptions('memoryStorage', options));
 }
 
 /** Checks the options of the function named `of`, and fills in the defaults. */
-export function resolveMemoryOptions(of: string, options: MemoryStorageOptions): Required<MemoryStorageOptions> {
+export function resolveMemoryOptions(of: string, options: Partial<MemoryStorageOptions>): Required<MemoryStorageOptions> {
   return resolveOptions<Required<MemoryStorageOptions>>(
-    { ...table, of, defaults: { ...defaultMemoryStorageOptions, medium: memoryMedium() } },
+    { ...table, of, defaults: { ...defaultMemoryStorageOptions, medium: memoryMedium(), host: noHost } },
     options,
   );
 }
 
-const table: Pick<OptionTable<Required<MemoryStorageOptions>>, 'rules'> = {
+const noHost = { endOfTurn: () => invariant(false, 'an inline sync needs no host') };
+
+const table: Pick<OptionTable<Required<MemoryStorageOptions>>, 'rules' | 'contradictions'> = {
+  contradictions: ({ sync, host }) => (sync === 'turn' && host === noHost ? ['sync "turn" needs host, such as webHost()'] : []),
   rules: {
     medium: { words: 'the result of memoryMedium()', accepts: (value) => (value as Partial<MemoryMedium>).content !== undefined },
     host: { having: ['endOfTurn'] },

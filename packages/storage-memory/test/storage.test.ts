@@ -143,3 +143,8 @@ describe('a medium of the other kind', () => {
     expect(open(owner(options))).toMatchObject({ incarnation: 2 });
   });
 });
+
+it('needs a host only for syncs at the end of the turn', () => {
+  expect(() => memorySharedStorage()).not.toThrow();
+  expect(() => memoryStorage({ sync: 'turn' })).toThrow('E_USAGE: invalid memoryStorage options: sync "turn" needs host');
+});

@@ -16,7 +16,7 @@ const open = (name) =>
     state,
     core: raft(),
     transport: network.transport(members[name]),
-    storage: memoryStorage({ host }),
+    storage: memoryStorage(),
     host,
   });
 const all = await Promise.all(Object.keys(members).map(open));

@@ -70,7 +70,9 @@ function exportShape({ manifest }: WorkspacePackage): string[] {
       );
   }
   for (const field of ['main', 'module', 'types', 'typesVersions', 'browser']) {
-    if (field in manifest) wrong.push(`${field}: remove it; "exports" says it all`);
+    // As an object, `browser` names no entry point, but replaces single files.
+    const replacesFiles = field === 'browser' && field in manifest && typeof manifest.browser === 'object';
+    if (field in manifest && !replacesFiles) wrong.push(`${field}: remove it; "exports" says it all`);
   }
   return wrong;
 }

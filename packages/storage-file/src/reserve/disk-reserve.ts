@@ -48,6 +48,10 @@ export class DiskReserve {
   open(done: () => void): void {
     const { disk, directory, reserve } = this.#options;
     if (!reserve) return done();
+    // The storage may have been open before, for an earlier start or for the search for damage.
+    this.#closed = undefined;
+    this.#isRunning = false;
+    this.#held = 0;
     disk.list(directory, (names) => {
       // Opening the storage reports an unreadable directory.
       if (!isFailure(names)) while (names.includes(nameOf(this.#held + 1))) this.#held++;

@@ -4,7 +4,7 @@ import { FileStorage } from '../file-storage.ts';
 import type { Done } from '../io/whole-file.ts';
 import type { JournalContext } from '../journal/segment.ts';
 import { resolveFileStorageOptions } from '../options.ts';
-import type { FileStorageOptions } from '../options.ts';
+import type { FileStorageOptions, GivenOptions } from '../options.ts';
 import type { ScrubTarget } from '../scrub/scrub.ts';
 import { DirectoryJournal, ReplicaJournal } from './replica-journal.ts';
 import { SnapshotFolders } from './snapshot-folders.ts';
@@ -13,15 +13,15 @@ import { directoryMember } from './shared-state.ts';
 
 /**
  * Creates the storage of a node in one directory. The replicas of all its groups share one journal, and their snapshots lie in
- * `replicas/`. Create a new storage for each start of the node. Throws `RangeError` (`E_USAGE`) on invalid options; all other errors
+ * `replicas/`. It serves one node at a time. Throws `RangeError` (`E_USAGE`) on invalid options; all other errors
  * are passed to callbacks as a `Failure`. A plain member's directory is refused with `E_DATA_KIND`.
  *
  * @example
  * ```ts
- * const storage = fileSharedStorage({ directory: './n1.quorate', disk: nodeDisk(), host: nodeHost() });
+ * const storage = fileSharedStorage({ directory: './n1.quorate' });
  * ```
  */
-export function fileSharedStorage(options: FileStorageOptions): SharedStorage {
+export function fileSharedStorage(options: GivenOptions): SharedStorage {
   return new FileSharedStorage(resolveFileStorageOptions(options, 'fileSharedStorage'));
 }
 
