@@ -7,6 +7,7 @@
 
 // For users.
 export { createClient } from './client.ts';
+export { ConsensusError } from '@quorate/interface';
 export type { CallOptions, CancelSignal, Client, ReadOptions } from './client.ts';
 export type { ClientStatus } from './native-client.ts';
 export type { Done } from './operation.ts';

@@ -6,6 +6,7 @@
  */
 
 export type { FailureDomain, Placement } from './placement/placement.ts';
+export { ConsensusError } from '@quorate/interface';
 export { openNode } from './api/open-node.ts';
 export type { GroupNode } from './api/node.ts';
 export type { Machines, NodeOptions } from './api/node-options.ts';

@@ -1,4 +1,4 @@
-import { invariant, type Transport, type TransportPeer } from '@quorate/interface';
+import { ConsensusError, type Transport, type TransportPeer } from '@quorate/interface';
 import type { Binding, ConnectionAcceptor, Listener } from './binding.ts';
 import type { LinkOptions } from './link-options.ts';
 import { LinkTable } from './link-table.ts';
@@ -19,7 +19,7 @@ export interface LinkTransport extends Transport {
 
 /**
  * Creates a transport over any {@link Binding}. It opens no ports or connections before `start`, which fails with `E_LISTEN` if a
- * URL in `listen` is malformed or has none of the binding's schemes.
+ * URL in `listen` is malformed or has none of the binding's schemes. It throws `E_USAGE` if it is called again, or after `close`.
  */
 export function linkTransport(binding: Binding, options: LinkOptions): LinkTransport {
   let table: LinkTable | undefined;
@@ -32,7 +32,12 @@ export function linkTransport(binding: Binding, options: LinkOptions): LinkTrans
       return listeners.map((listener) => formatTcpUrl(listener.address));
     },
     start(handlers, done) {
-      invariant(table === undefined && !closed, 'a transport is started only once, and not after close');
+      if (table !== undefined || closed)
+        throw new ConsensusError(
+          'E_USAGE',
+          'this transport has been used, and can be started only once. Create a new one for each start.',
+          'not-applied',
+        );
       const started = new LinkTable(binding, options, handlers);
       table = started;
       const asked = options.listen.map((url) => parseAddress(url, binding.schemes));

@@ -8,6 +8,8 @@ export { callOptionNames, executeOptionNames, reportIgnoredOptions, warnOfUnknow
 export { processWarnings } from './errors/process-warnings.ts';
 export { withExecute } from './leader-task/while-leader.ts';
 export { whenReady } from './when-ready.ts';
+export { holdingParts } from './options/hold-parts.ts';
+export { readyMadePart } from './options/member-options.ts';
 export { callEngine } from './engine/call-engine.ts';
 export { engineResult } from './engine/engine-result.ts';
 export { readingContext } from './engine/reading-context.ts';

@@ -1,4 +1,5 @@
 import type { Member } from './member.ts';
+import { holdingParts } from './options/hold-parts.ts';
 import { resolveMemberOptions } from './options/member-options.ts';
 import type { MemberOptions, StateMemberOptions } from './options/member-options.ts';
 import { startMember } from './start-member.ts';
@@ -30,5 +31,12 @@ export async function openMember<State extends object, Command, Reply, M = never
 /** Opens a member with a state machine, whose commands and replies are bytes. */
 export async function openMember<M = never>(given: MemberOptions<M>): Promise<Member>;
 export async function openMember(given: object): Promise<object> {
-  return (await startMember(resolveMemberOptions(given))).member;
+  const options = resolveMemberOptions(given);
+  return (
+    await holdingParts(
+      options,
+      () => startMember(options),
+      ({ replica }) => replica,
+    )
+  ).member;
 }

@@ -9,6 +9,7 @@ import type {
   Recovered,
   SnapshotMeta,
   TransportFailure,
+  TransportHandlers,
 } from '@quorate/interface';
 import { isCheckpointId, textOf } from '@quorate/interface/internal';
 import type { PeerAdmission } from './peers/admission.ts';
@@ -225,21 +226,35 @@ export class Startup<M> {
   }
 
   private openTransports(): void {
-    const { member, links, joins, receive } = this.parts;
+    const { links, joins, receive } = this.parts;
     this.listening = true;
-    member.options.transport.start(joins.handlers(links.handlers(receive)), (problem) =>
-      member.post(() => this.membersOpened(problem)),
-    );
+    this.startTransport('transport', joins.handlers(links.handlers(receive)), (problem) => this.membersOpened(problem));
+  }
+
+  private startTransport(
+    option: 'transport' | 'clientTransport',
+    handlers: TransportHandlers,
+    opened: (problem: TransportFailure | undefined) => void,
+  ): void {
+    const { member } = this.parts;
+    try {
+      member.options[option]?.start(handlers, (problem) => member.post(() => opened(problem)));
+    } catch (error) {
+      if ((error as { readonly code?: unknown }).code !== 'E_USAGE') throw error;
+      // The transport has had another owner, who may still use it, so it must not be closed.
+      if (option === 'transport') this.listening = false;
+      throw new MemberStop(failure('E_USAGE', `the option "${option}": ${textOf(error as Error)}`, 64));
+    }
   }
 
   private membersOpened(problem: TransportFailure | undefined): void {
-    const { member, links, clientServer, receive } = this.parts;
+    const { links, clientServer, receive } = this.parts;
     if (problem !== undefined) throw new MemberStop(failure(problem.code, problem.text, 78));
     links.begin();
 
     const handlers = clientServer?.handlers((link, frame) => receive(-link, frame));
     if (handlers === undefined) this.ready();
-    else member.options.clientTransport?.start(handlers, (problem) => member.post(() => this.clientsOpened(problem)));
+    else this.startTransport('clientTransport', handlers, (problem) => this.clientsOpened(problem));
   }
 
   private clientsOpened(problem: TransportFailure | undefined): void {

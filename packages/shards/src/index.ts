@@ -6,6 +6,7 @@
  */
 
 export { openNode } from './api/open-node.ts';
+export { ConsensusError } from '@quorate/interface';
 export type { NodeOptions, ShardNode, SpaceOptions } from './api/open-node.ts';
 export type { RecordEngine } from './engine/record-engine.ts';
 export type { ByteRecordKind, RecordContext, RecordKind, RecordKinds, RecordResult } from './api/record-kinds.ts';

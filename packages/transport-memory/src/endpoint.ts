@@ -1,5 +1,5 @@
 import {
-  invariant,
+  ConsensusError,
   type Admission,
   type Lane,
   type LinkId,
@@ -34,7 +34,12 @@ export class Endpoint implements Transport {
   }
 
   start(handlers: TransportHandlers, done: (failure?: TransportFailure) => void): void {
-    invariant(this.handlers === undefined && !this.closed, 'a transport is started only once, and not after close');
+    if (this.handlers !== undefined || this.closed)
+      throw new ConsensusError(
+        'E_USAGE',
+        'this transport has been used, and can be started only once. Create a new one for each start.',
+        'not-applied',
+      );
     const problem = this.network.register(this);
     if (problem === undefined) this.handlers = handlers;
     const failure = problem === undefined ? undefined : { code: 'E_ADDRESS_IN_USE', text: problem };

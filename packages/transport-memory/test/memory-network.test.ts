@@ -104,3 +104,9 @@ test('E_ADDRESS_IN_USE: the other end is closed first', () => {
   run();
   expect(next.calls).toEqual(['up 2']);
 });
+
+test('a transport is started only once', () => {
+  const end = endAt(memoryNetwork({ host: { endOfTurn: () => undefined } }), 1);
+  end.transport.close(() => undefined);
+  expect(() => end.transport.start(end, () => undefined)).toThrow(/^E_USAGE: this transport has been used/u);
+});

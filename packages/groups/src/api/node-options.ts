@@ -7,7 +7,7 @@ import { isPartitionMachineKey } from '../directory/partition-names.ts';
 import { defaultNodeLimits, nodeLimitRules } from '../limits/node-limits.ts';
 import type { NodeLimits } from '../limits/node-limits.ts';
 import type { MachineFactory, NodeEvent } from '../node/runtime-options.ts';
-import { reportIgnoredOptions } from '@quorate/member/internal';
+import { readyMadePart, reportIgnoredOptions } from '@quorate/member/internal';
 
 /** The kinds of groups that a node can run, by name. Each is a state of plain data, or a function that creates a state machine. */
 export type Machines = Readonly<Record<string, MachineFactory | AnyState>>;
@@ -89,7 +89,7 @@ const rules = {
       return entries.length <= 255 && entries.every(isKind);
     },
   },
-  storage: { having: ['open', 'close', 'createReplica', 'storageOf'] },
+  storage: readyMadePart('open', 'close', 'createReplica', 'storageOf'),
   region: label,
   zone: label,
   machine: label,

@@ -2,7 +2,7 @@ import { isFailure } from '@quorate/interface';
 import type { Failure, MessageCodec } from '@quorate/interface';
 import { codecOf, emitWarning, errorOf, peerUrlOf, startMember, throwLater, urlRulesOf } from '@quorate/member/assembly';
 import type { Platform } from '@quorate/member/assembly';
-import { processWarnings } from '@quorate/member/internal';
+import { holdingParts, processWarnings } from '@quorate/member/internal';
 import type { Replica } from '@quorate/replica';
 import { withinMemory } from '../limits/node-limits.ts';
 import type { NodeContext } from '../node/node-context.ts';
@@ -38,7 +38,14 @@ import { inNodeTerms } from './node-terms.ts';
  * ```
  */
 export async function openNode<Kinds extends Machines, M = never>(given: NodeOptions<Kinds, M>): Promise<GroupNode<Kinds>> {
-  return (await startNode(resolveNodeOptions(given))).node;
+  const options = resolveNodeOptions(given);
+  return (
+    await holdingParts(
+      options,
+      () => startNode(options),
+      ({ context }) => context.directoryReplica,
+    )
+  ).node;
 }
 
 /** A node, and the parts inside it. */

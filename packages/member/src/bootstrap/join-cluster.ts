@@ -31,7 +31,6 @@ export async function joinCluster(
   const timers: { cancel(): void }[] = [];
   const after = (delayMs: number, run: () => void): void => void timers.push(host.at(host.monotonicMs() + delayMs, run));
   const result = await new Promise<AssignedIdentity | Failure>((resolve) => {
-    after(timeoutMs, () => resolve(cannotJoin(request, answered ?? `${advice.nobodyReached.operator} (${trouble})`)));
     const frame = (link: LinkId, bytes: Uint8Array): void => {
       const answer = assignedIdentityIn(bytes, request);
       if (typeof answer === 'object') return resolve(answer);
@@ -45,6 +44,7 @@ export async function joinCluster(
       if (problem === undefined) transport.setPeers(others.map(({ peerUrls }, i) => ({ id: i + 1, urls: peerUrls })));
       else resolve(failure(problem.code, problem.text, 78));
     });
+    after(timeoutMs, () => resolve(cannotJoin(request, answered ?? `${advice.nobodyReached.operator} (${trouble})`)));
   });
   await new Promise<void>((resolve) => transport.close(resolve));
   for (const timer of timers) timer.cancel();

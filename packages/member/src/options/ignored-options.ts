@@ -31,7 +31,12 @@ type Given = Readonly<Record<string, unknown>>;
 
 /** The options of `openMember` and `openNode` that have no effect beside, or without, certain others. */
 const rules: readonly (readonly [name: string, isIgnored: (given: Given) => boolean, reason: string])[] = [
-  ['directory', (given) => Boolean(given['storage']), 'the option "storage" decides where the data is'],
+  [
+    'directory',
+    // A function that creates a part receives the directory.
+    ({ storage, transport }) => (typeof storage === 'object' || storage === 'memory') && typeof transport !== 'function',
+    'the option "storage" decides where the data is',
+  ],
   [
     'scrubIntervalMs',
     ({ storage }) => typeof storage === 'object' && storage !== null && !('scrub' in storage),

@@ -9,6 +9,8 @@ export interface UrlRules {
   readonly allowsOtherSchemes: boolean;
   /** The security option without which a URL must be on loopback. If it is undefined, any host is allowed. */
   readonly missingSecurity: string | undefined;
+  /** A scheme that may stand for `tcp`, which is what the membership records. */
+  readonly scheme?: string | undefined;
 }
 
 /** Returns the rules for a transport that the caller supplied. */
@@ -34,12 +36,13 @@ export function clusterOf(
 /** Returns the members with normalised URLs. Throws `E_USAGE` if a URL is invalid, or is beyond loopback without protection. */
 function checkedMembers(members: Readonly<Record<string, string>>, rules: UrlRules): readonly ClusterMember[] {
   const problems: string[] = [];
+  const schemes = [...new Set([rules.scheme ?? 'tcp', ...peerSchemes])];
   const result = Object.entries(members).map(([name, url]): ClusterMember => {
     // A custom transport may have its own form of addresses, and its own rules about access.
     if (rules.allowsOtherSchemes && hasOtherScheme(url)) return { name, peerUrls: [url] };
-    const parsed = parseMemberUrl(url, peerSchemes);
-    problems.push(...urlProblems(url, name, rules.missingSecurity));
-    return { name, peerUrls: ['bad' in parsed ? url : parsed.href] };
+    const parsed = parseMemberUrl(url, schemes);
+    problems.push(...urlProblems(url, name, rules.missingSecurity, schemes));
+    return { name, peerUrls: ['bad' in parsed ? url : `tcp${parsed.href.slice(parsed.scheme.length)}`] };
   });
   if (new Set(result.map(({ peerUrls }) => peerUrls[0])).size < result.length) problems.push('two members have the same URL');
   if (problems.length > 0) throw usage(problems.join('; '));
@@ -52,8 +55,13 @@ export function peerUrlOf(url: string, of: string, rules: UrlRules): string {
 }
 
 /** Checks one URL. `of` names its owner, and `missingSecurity` is as in {@link UrlRules}. */
-export function urlProblems(url: string, of: string, missingSecurity: string | undefined): string[] {
-  const parsed = parseMemberUrl(url, peerSchemes);
+export function urlProblems(
+  url: string,
+  of: string,
+  missingSecurity: string | undefined,
+  schemes: readonly string[] = peerSchemes,
+): string[] {
+  const parsed = parseMemberUrl(url, schemes);
   if ('bad' in parsed) return [`the URL of ${of}, ${JSON.stringify(url)}, ${parsed.bad}`];
   return missingSecurity === undefined || isLoopback(parsed)
     ? []

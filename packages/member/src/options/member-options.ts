@@ -4,6 +4,7 @@ import type {
   Failure,
   MessageCodec,
   Host,
+  OptionRule,
   OptionRules,
   OptionTable,
   StateMachine,
@@ -162,6 +163,14 @@ const isAbsent = { words: 'no value, because the option "state" is set', accepts
 
 const isObject = (value: unknown): boolean => typeof value === 'object' && !Array.isArray(value);
 
+/** The rule for a part that must be given as an object with these methods. */
+export function readyMadePart(...methods: readonly string[]): OptionRule {
+  return {
+    words: `an object with ${methods.join(', ')}; only @quorate/server creates parts from names and functions`,
+    accepts: (value) => methods.every((name) => typeof (value as Record<string, unknown>)[name] === 'function'),
+  };
+}
+
 const optional = {
   ...defaults,
   existing: undefined,
@@ -190,10 +199,10 @@ const optional = {
 const rules = {
   name: { type: 'string' },
   members: { words: "an object of names and URLs, such as { n1: 'tcp://127.0.0.1:7001' }", accepts: isObject },
-  core: { having: ['create'] },
-  codec: { having: ['encode', 'decode'] },
-  transport: { having: ['start', 'close'] },
-  storage: { having: ['open', 'close'] },
+  core: readyMadePart('create'),
+  codec: readyMadePart('encode', 'decode'),
+  transport: readyMadePart('start', 'close'),
+  storage: readyMadePart('open', 'close'),
   host: { having: ['monotonicMs', 'wallMs', 'random', 'endOfTurn', 'at', 'crc32'] },
   clientGuard: { type: 'function' },
   clientTransport: { having: ['start', 'close'] },
@@ -284,7 +293,7 @@ export function resolveMemberOptions(given: object, more: AnyRules = { rules: {}
     defaults: { ...optional, ...more.defaults },
   }) as ResolvedOptions<never>;
   // The replica checks this too, but only after a new member has joined.
-  const [problem] = preferenceProblems(options, options.core);
+  const [problem] = preferenceProblems(options, isObject(options.core) ? options.core : undefined);
   if (problem !== undefined) throw usageError(`${problem}.`);
   reportIgnoredOptions(options);
   return options;

@@ -4,6 +4,7 @@ import type * as groups from '@quorate/groups';
 import { isName, partitionMachineKey, resolveNodeOptions, startNode } from '@quorate/groups/assembly';
 import type { ResolvedNodeOptions, StartedNode } from '@quorate/groups/assembly';
 import { errorOf } from '@quorate/member/assembly';
+import { holdingParts } from '@quorate/member/internal';
 import { DurablePartition } from '../engine/durable-partition.ts';
 import { NodeEngine } from '../engine/node-engine.ts';
 import { engineRule } from '../engine/record-engine.ts';
@@ -64,7 +65,14 @@ export interface ShardNode<Records extends RecordKinds = RecordKinds, Kinds exte
 export async function openNode<Records extends RecordKinds, Kinds extends groups.Machines = groups.Machines, M = never>(
   given: NodeOptions<Records, Kinds, M>,
 ): Promise<ShardNode<Records, Kinds>> {
-  return (await startShardNode(resolveShardNodeOptions(given))).node;
+  const options = resolveShardNodeOptions(given);
+  return (
+    await holdingParts(
+      options,
+      () => startShardNode(options),
+      ({ context }) => context.directoryReplica,
+    )
+  ).node;
 }
 
 /** The options of a node with spaces, with their defaults filled in. */
