@@ -37,7 +37,8 @@ export interface Binding {
 /** Loads the binding. Throws `E_ENGINE` if Node is too old for it, or if it is not installed. */
 export function loadBinding(
   node: string = process.versions.node,
-  load: () => unknown = () => createRequire(import.meta.url)('@harperfast/rocksdb-js'),
+  // A CommonJS bundle has an empty `import.meta`.
+  load: () => unknown = () => createRequire(import.meta.url ?? __filename)('@harperfast/rocksdb-js'),
 ): Binding {
   const [major = 0, minor = 0] = node.split('.').map(Number);
   // A package manager leaves the binding out under an older Node, and does not always add it to an existing installation.

@@ -10,7 +10,7 @@ const addonFromBytes = 192;
  * Returns the fastest available CRC-32 implementation; all of them compute the same checksums. The optional native addon uses
  * carry-less multiplication, which Node's zlib does not, but it is not built for every platform.
  */
-export function fastestCrc32(load: (name: string) => unknown = createRequire(import.meta.url)): Crc32 {
+export function fastestCrc32(load: (name: string) => unknown = loadAddon): Crc32 {
   // `zlib.crc32` was added in Node 20.15.
   const ofNode = (zlib as { crc32?: Crc32 }).crc32 ?? portableCrc32;
   let ofAddon: Crc32;
@@ -20,4 +20,9 @@ export function fastestCrc32(load: (name: string) => unknown = createRequire(imp
     return (bytes, seed) => ofNode(bytes, seed);
   }
   return (bytes, seed) => (bytes.length < addonFromBytes ? ofNode(bytes, seed) : ofAddon(bytes, seed));
+}
+
+function loadAddon(name: string): unknown {
+  // A CommonJS bundle has an empty `import.meta`.
+  return createRequire(import.meta.url ?? __filename)(name);
 }

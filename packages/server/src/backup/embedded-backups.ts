@@ -1,10 +1,12 @@
 import type { Writable } from 'node:stream';
 import { argumentError } from '@quorate/interface';
-import type { CoreKind, StateMachine } from '@quorate/interface';
+import type { StateMachine } from '@quorate/interface';
 import type { Replica } from '@quorate/replica';
-import { clusterOf, coreOf, partOrThrow, storageOf } from '../embed/member-parts.ts';
+import { loadStorage } from '../bootstrap/load-parts.ts';
+import { clusterOf, coreOf, partOrThrow, partsMemberOf } from '../embed/member-parts.ts';
+import { markStorage, storageOf } from '../embed/member-storage.ts';
 import { resolveServerOptions } from '../embed/member-options.ts';
-import type { MemberOptions, StateMemberOptions } from '../embed/member-options.ts';
+import type { MemberOptions, StateMemberOptions, WithParts } from '../embed/member-options.ts';
 import { nodeHost } from '@quorate/host/node';
 import { fileError } from '../offline/command-error.ts';
 import { withNewFile } from '../offline/new-file.ts';
@@ -113,7 +115,7 @@ export async function inspectBackup(path: string, program: object): Promise<Veri
  */
 export function restoreBackup<State extends object, Command, Reply, M = never>(
   path: string,
-  given: StateMemberOptions<State, Command, Reply, M> | MemberOptions<M>,
+  given: WithParts<StateMemberOptions<State, Command, Reply, M>> | WithParts<MemberOptions<M>>,
 ): Promise<RestoredMember> {
   return createMember(given, (machine, seed) => load(path, machine, seed));
 }
@@ -129,29 +131,36 @@ export function restoreBackup<State extends object, Command, Reply, M = never>(
  * const member = await openMember(options);
  * ```
  */
-export async function importState<M = never>(path: string, given: MemberOptions<M>): Promise<Pick<RestoredMember, 'clusterId'>> {
+export async function importState<M = never>(
+  path: string,
+  given: WithParts<MemberOptions<M>>,
+): Promise<Pick<RestoredMember, 'clusterId'>> {
   if (resolveDefinition(given, 'importState').state !== undefined)
     throw usage('importState needs the option "stateMachine". A plain state starts from its "initial" value');
   const { clusterId } = await createMember(given, (machine, seed) => onFile(path, () => withSnapshot(path, idle(machine), seed)));
   return { clusterId };
 }
 
-async function createMember<State extends object, Command, Reply, M>(
-  given: StateMemberOptions<State, Command, Reply, M> | MemberOptions<M>,
+async function createMember(
+  given: object,
   read: (machine: StateMachine, seed: (backup: LoadedBackup) => Promise<RestoredMember>) => Promise<RestoredMember>,
 ): Promise<RestoredMember> {
-  const options = resolveServerOptions<M>(given);
+  const options = resolveServerOptions(given);
   const { name, token, existing = false, forceNewCluster = false } = options;
   const stateMachine = options.state === undefined ? options.stateMachine : plainMachine(options.state);
   if (existing !== false || forceNewCluster)
     throw usage('a restore creates a new cluster: leave out the options "existing" and "forceNewCluster"');
+  if (options.storage === 'memory')
+    throw usage('the storage memory is empty at every start. Pass the same memoryStorage() here and to openMember');
   const { cluster } = clusterOf(options);
-  const core = await coreOf(options);
-  const { storage, directory } = await storageOf(options, options.host ?? nodeHost());
-  if (directory !== undefined) partOrThrow(directoryRefusal(directory, 'directory'));
+  const member = partsMemberOf(options);
+  const core = await coreOf(options, member);
+  if (typeof options.storage !== 'object') partOrThrow(directoryRefusal(member.directory, 'directory'));
   return read(stateMachine, async (backup) => {
-    const target = { storage, core: core as unknown as CoreKind<never>, name, token, cluster };
-    const { clusterId } = partOrThrow(await seedMember(target, seedOf('', backup)));
+    // A function may create files, which must not remain if the backup is refused.
+    const storage = await storageOf(options, options.host ?? nodeHost(), loadStorage);
+    const { clusterId } = partOrThrow(await seedMember({ storage, core, name, token, cluster }, seedOf('', backup)));
+    markStorage(options);
     return { clusterId, backup: verified(backup) };
   });
 }

@@ -21,9 +21,12 @@ const transports = {
   tcp: async (options: TransportOptions) =>
     (await import('@quorate/transport-tcp')).tcpTransport({ ...options, crc32: nodeHost().crc32 }),
   // ZeroMQ is an optional dependency: its native library is 34 MB and is not built for every platform, and a member that uses TCP
-  // must install without it.
+  // must install without it. A bundler accepts that a package is missing only if its import has a `catch`.
   zeromq: async (options: TransportOptions) =>
-    (await import('@quorate/transport-zeromq')).zeromqTransport({ ...options, crc32: nodeHost().crc32 }),
+    (await import('@quorate/transport-zeromq').catch((error: Error) => Promise.reject(error))).zeromqTransport({
+      ...options,
+      crc32: nodeHost().crc32,
+    }),
 } as const satisfies Record<TransportName, unknown>;
 
 /** The values that `--storage` accepts. */
@@ -114,7 +117,11 @@ export function unloadable(name: string, error: unknown): Failure {
     ? `Install the package zeromq again (in a checkout: npm run build)${advice.orUseTcp.operator}.`
     : advice.useTcp.operator;
   const remedy = missing === undefined ? incomplete : `Install the package ${missing}${advice.orUseTcp.operator}.`;
-  return failure('E_TRANSPORT', `the transport ${name} cannot be loaded here (${reason}). ${remedy}`, 78);
+  // These are the errors of a copy of zeromq in a CommonJS bundle and in an ES module.
+  const ofBundle = /Manifest file not found|Dynamic require|__dirname/u.test(reason)
+    ? 'A bundle cannot contain the package zeromq: leave it out (esbuild: --external:zeromq), and install it beside the bundle. '
+    : '';
+  return failure('E_TRANSPORT', `the transport ${name} cannot be loaded here (${reason}). ${ofBundle}${remedy}`, 78);
 }
 
 /** Creates a member's storage: files in a directory, or memory for experiments. */

@@ -6,7 +6,7 @@ import type { ResolvedOptions } from './member-options.ts';
  * Throws `E_USAGE` if a client's certificate would be enough to join. A joiner chooses its own name and URL, so only the authority
  * or the allowed names can tell it from a client. Call it once the transports have read these files.
  */
-export function checkJoinAuthority<M>({ allowJoin, peerTls, clientTls }: ResolvedOptions<M>): void {
+export function checkJoinAuthority({ allowJoin, peerTls, clientTls }: ResolvedOptions): void {
   if (allowJoin !== true || (peerTls?.allowedCommonNames ?? peerTls?.allowedHostnames) !== undefined) return;
   if (peerTls?.trustedCaFile === undefined || clientTls?.trustedCaFile === undefined) return;
   const ofClients = certificatesIn(clientTls.trustedCaFile);

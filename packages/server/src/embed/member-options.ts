@@ -4,6 +4,20 @@ import type * as portable from '@quorate/member';
 import type { CoreKind, Host, OptionRule, OptionRules, Stamp, Storage, Transport } from '@quorate/interface';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { CurveOptions } from '../flags/member-flags.ts';
+import { partRules } from '../parts/check-parts.ts';
+import type { Parts } from '../parts/parts.ts';
+
+/**
+ * Options whose parts may also be names and functions, as in {@link Parts}. `openMember`, `openNode` and the restores take these.
+ *
+ * @example
+ * ```ts
+ * const options: WithParts<MemberOptions<never>> = { name, members, stateMachine, core: 'zab', transport: 'zeromq' };
+ * ```
+ */
+export type WithParts<Options> = Omit<Options, keyof Parts> & {
+  readonly [Name in keyof Parts]?: Parts[Name] | (Name extends keyof Options ? Options[Name] : never);
+};
 
 /** The options of {@link openMember}. Only `name`, `members` and `stateMachine` are required. */
 export interface MemberOptions<M> extends Omit<portable.MemberOptions<M>, 'core' | 'transport' | 'storage' | 'host'> {
@@ -61,7 +75,9 @@ export interface StateDefinition<
 }
 
 /** The options of a member of either kind, with their defaults filled in. */
-export type ResolvedOptions<M> = Omit<MemberOptions<M>, keyof MemberDefaults | 'stateMachine'> & MemberDefaults & Definition;
+export type ResolvedOptions = WithParts<Omit<MemberOptions<never>, keyof MemberDefaults | 'stateMachine'>> &
+  MemberDefaults &
+  Definition;
 
 function filesRule(...names: readonly (keyof TlsOptions | keyof CurveOptions)[]): OptionRule {
   return {
@@ -70,7 +86,23 @@ function filesRule(...names: readonly (keyof TlsOptions | keyof CurveOptions)[])
   };
 }
 
+/** Accepts what a module of parts may have, and a part that is ready if it has these methods. */
+function partRule(name: keyof Parts, ...methods: readonly string[]): OptionRule {
+  const [words, accepts] = partRules[name];
+  if (methods.length === 0) return { words, accepts };
+  const isReady = (value: unknown): boolean =>
+    methods.every((method) => typeof (value as Record<string, unknown>)[method] === 'function');
+  return { words: `an object with ${methods.join(', ')}; or ${words}`, accepts: (value) => isReady(value) || accepts(value) };
+}
+
 const peerRules = {
+  core: partRule('core'),
+  codec: partRule('codec'),
+  transport: partRule('transport', 'start', 'close'),
+  scheme: partRule('scheme'),
+  storage: partRule('storage', 'open', 'close'),
+  durable: partRule('durable'),
+  pure: partRule('pure'),
   directory: { words: 'a path', accepts: (value) => typeof value === 'string' && value !== '' },
   listenUrl: { type: 'string' },
   peerTls: filesRule('certFile', 'keyFile', 'trustedCaFile'),
@@ -80,17 +112,15 @@ const peerRules = {
 /** The rules for what both `openMember` and `openNode` add to their portable forms. The parts that those require are optional here. */
 export const platformRules: OptionRules<Record<string, unknown>> = {
   rules: peerRules,
-  defaults: Object.fromEntries(
-    ['core', 'transport', 'storage', 'host', ...Object.keys(peerRules)].map((name) => [name, undefined]),
-  ),
+  defaults: Object.fromEntries(['host', ...Object.keys(peerRules)].map((name) => [name, undefined])),
 };
 
 const rules = { ...peerRules, clientUrl: { type: 'string' }, clientTls: filesRule('certFile', 'keyFile') } as const;
 const defaults = { ...platformRules.defaults, clientUrl: undefined, clientTls: undefined };
 
 /** Validates the options and fills in defaults. Throws one `E_USAGE` error that lists every problem. */
-export function resolveServerOptions<M>(given: object): ResolvedOptions<M> {
-  const options: ResolvedOptions<M> = resolveMemberOptions(given, { rules, defaults });
+export function resolveServerOptions(given: object): ResolvedOptions {
+  const options: ResolvedOptions = resolveMemberOptions(given, { rules, defaults });
   // An invalid `clientUrl` is reported when its listener is created.
   const url = parseMemberUrl(options.clientUrl ?? '', ['tcp']);
   if (options.advertiseClientUrl !== undefined || 'bad' in url || isWildcard(url)) return options;

@@ -1,85 +1,121 @@
 import { isFailure } from '@quorate/interface';
-import type { CoreKind, Failure, Host, Storage, Transport } from '@quorate/interface';
+import type { CoreKind, Failure, Host, MessageCodec, Transport } from '@quorate/interface';
 import * as assembly from '@quorate/member/assembly';
 import { inOptionTerms, peerUrlOf, urlProblems, urlRulesOf, usage } from '@quorate/member/assembly';
 import type { Platform, UrlRules } from '@quorate/member/assembly';
 import { clientLinkBounds, linkBounds } from '@quorate/replica';
-import type { ReplicaEvent } from '@quorate/replica';
-import { loadProtocol, loadStorage, loadTransport } from '../bootstrap/load-parts.ts';
+import { preferenceProblems } from '@quorate/replica/internal';
+import { loadTransport } from '../bootstrap/load-parts.ts';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { orThrow } from '../offline/command-error.ts';
-import type { ResolvedOptions } from './member-options.ts';
+import { createCore, createPart, PartError } from '../parts/create-parts.ts';
+import type { ProtocolContext } from '../parts/parts.ts';
+import { servicePartsOf } from '../parts/service-parts.ts';
+import type { PartsMember } from '../parts/service-parts.ts';
 import { processMemorySource } from '../service/state-memory.ts';
+import type { ResolvedOptions } from './member-options.ts';
 
-/** The options from which members and nodes alike make their network and their core. */
-export type PeerOptions<M> = Pick<
-  ResolvedOptions<M>,
-  'name' | 'members' | 'core' | 'transport' | 'listenUrl' | 'peerTls' | 'peerCurve' | 'insecure' | 'limits'
->;
+/** The options from which members and nodes alike make their parts. Only a node has `electionTimeoutMs`. */
+export type PartOptions = Omit<ResolvedOptions, 'state' | 'stateMachine' | 'compareStatesEvery'> & {
+  readonly electionTimeoutMs?: number;
+};
 
-/** Returns the core and the transport between members, and what the start needs on Node. Throws `E_USAGE` for conflicting options. */
-export async function peerPartsOf<M>(
-  options: PeerOptions<M>,
-): Promise<{ readonly core: CoreKind<M>; readonly transport: Transport; readonly platform: Platform }> {
+interface PeerParts {
+  readonly core: CoreKind<never>;
+  readonly codec?: MessageCodec<never>;
+  readonly transport: Transport;
+}
+
+/** Returns the core, the codec and the transport between members, and what the start needs on Node. Throws `E_USAGE` for conflicting options. */
+export async function peerPartsOf(options: PartOptions, host: Host): Promise<{ parts: PeerParts; platform: Platform }> {
+  const { codec: givenCodec, transport: given, listenUrl } = options;
+  const member = partsMemberOf(options);
+  const core = await coreOf(options, member);
+  // A generated codec may be a class with static methods.
+  const codec = (
+    typeof givenCodec === 'function' && !('encode' in givenCodec)
+      ? await created(createPart('codec', () => givenCodec(protocolContextOf(member))))
+      : givenCodec
+  ) as MessageCodec<never> | undefined;
+  const own =
+    typeof given === 'function' ? servicePartsOf({ ...schemeOf(options), transport: given }, member).transport : undefined;
+  const create = (listen: readonly string[]): Promise<Transport | Failure> =>
+    own === undefined ? loadPeerTransport(options, listen) : created(own(listen, host));
+  const transport = typeof given === 'object' ? given : partOrThrow(await create([member.url]));
+  // Only the transport that a function has created can tell whether it protects addresses beyond loopback.
+  const urlRules = urlRulesFor(options, own === undefined ? undefined : transport);
+  if (listenUrl !== undefined) peerUrlOf(listenUrl, 'the option "listenUrl"', urlRules);
+  const joinTransport = typeof given === 'object' ? undefined : () => create([]);
+  const platform = { checks: nodeChecks, urlRules, joinTransport, memory: processMemorySource() };
+  return { parts: { core, transport, ...(codec && { codec }) }, platform };
+}
+
+/** Returns the facts about the member that the functions among its parts receive. */
+export function partsMemberOf(options: PartOptions): PartsMember {
+  const { name, listenUrl, directory = `./${name}.quorate`, onEvent } = options;
   const { own, urlRules } = clusterOf(options);
-  const listen = listenUrlsOf(options, own.peerUrls, urlRules);
-  const core = await coreOf(options);
-  const transport = options.transport ?? partOrThrow(await loadPeerTransport(options, listen));
-  const joinTransport = options.transport === undefined ? () => loadPeerTransport(options, []) : undefined;
-  return { core, transport, platform: { checks: nodeChecks, urlRules, joinTransport, memory: processMemorySource() } };
-}
-
-/** Returns the storage of an embedded member. `directory` is undefined if the caller supplied the storage. */
-export async function storageOf<M>(
-  options: ResolvedOptions<M>,
-  host: Host,
-): Promise<{ readonly storage: Storage; readonly directory?: string }> {
-  const { storage, name, directory = `./${name}.quorate`, onEvent } = options;
-  if (storage !== undefined) return { storage };
-  const report = (text: string): void => onEvent?.(storageWarning(text));
-  return { directory, storage: await loadStorage('file', { directory, host, report }) };
-}
-
-/** Returns the event for a line that the default storage reports. */
-export function storageWarning(text: string): ReplicaEvent {
-  return { type: 'log', level: 'warn', text: inOptionTerms(text), peer: undefined };
+  const [url = ''] = listenUrl === undefined ? own.peerUrls : [peerUrlOf(listenUrl, 'the option "listenUrl"', urlRules)];
+  const electionTimeoutMs = (options.core === undefined ? undefined : options.electionTimeoutMs) ?? 1000;
+  const report = (text: string): void =>
+    onEvent === undefined
+      ? assembly.emitWarning(inOptionTerms(text))
+      : onEvent({ type: 'log', level: 'warn', text: inOptionTerms(text), peer: undefined });
+  const timers = { electionTimeoutMs, heartbeatMs: Math.ceil(electionTimeoutMs / 10) };
+  return { name, members: Object.keys(options.members), timers, url, directory, report };
 }
 
 /** Checks the options for the network between members. Returns all members, this member's own entry, and the rules for URLs. */
-export function clusterOf<M>(options: PeerOptions<M>): ReturnType<typeof assembly.clusterOf> & { readonly urlRules: UrlRules } {
-  const { transport, insecure, peerTls, peerCurve } = options;
-  if (peerCurve !== undefined && (transport ?? peerTls) !== undefined)
-    throw usage('the option "peerCurve" selects the ZeroMQ transport: remove the options "transport" and "peerTls"');
-  if (transport !== undefined && peerTls !== undefined)
-    throw usage('the options "peerTls" and "transport" cannot be used together: remove one');
-  const isProtected = insecure || (peerTls ?? peerCurve) !== undefined;
-  const urlRules =
-    transport === undefined
-      ? { allowsOtherSchemes: false, missingSecurity: isProtected ? undefined : 'peerTls' }
-      : urlRulesOf(transport, insecure);
+export function clusterOf(options: PartOptions): ReturnType<typeof assembly.clusterOf> & { readonly urlRules: UrlRules } {
+  const problem = conflictOf(options);
+  if (problem !== undefined) throw usage(problem);
+  const urlRules = urlRulesFor(options, undefined);
   return { ...assembly.clusterOf(options, urlRules), urlRules };
 }
 
-/** Returns the URLs at which the default transport listens for members. Throws `E_USAGE` if `listenUrl` is not allowed. */
-function listenUrlsOf<M>(
-  { listenUrl, transport }: PeerOptions<M>,
-  advertised: readonly string[],
-  rules: UrlRules,
-): readonly string[] {
-  if (listenUrl === undefined) return advertised;
-  if (transport !== undefined)
-    throw usage('the options "listenUrl" and "transport" cannot be used together: tell the transport where to listen');
-  return [peerUrlOf(listenUrl, 'the option "listenUrl"', rules)];
+function conflictOf(options: PartOptions): string | undefined {
+  const { transport, scheme, listenUrl, peerTls, peerCurve, joinTransport, existing } = options;
+  if (peerCurve !== undefined && (peerTls !== undefined || (transport ?? 'zeromq') !== 'zeromq'))
+    return 'the option "peerCurve" selects the ZeroMQ transport: remove the options "transport" and "peerTls"';
+  if (peerTls !== undefined && transport === 'zeromq')
+    return 'the transport zeromq has no TLS: replace "peerTls" with "peerCurve"';
+  if (peerTls !== undefined && (transport ?? 'tcp') !== 'tcp')
+    return 'the options "peerTls" and "transport" cannot be used together: remove one';
+  if (listenUrl !== undefined && typeof transport === 'object')
+    return 'the options "listenUrl" and "transport" cannot be used together: tell the transport where to listen';
+  if (scheme !== undefined && typeof transport !== 'function')
+    return 'the option "scheme" applies only if "transport" is a function: remove it';
+  if (scheme !== undefined && (joinTransport !== undefined || typeof existing === 'object'))
+    return 'with the option "scheme", the function "transport" also creates the second transport: remove "joinTransport", and give "existing" only as true';
+  if (options.storage === 'memory' && options.durable === true)
+    return 'the option "durable" is true, but the storage memory loses its data with the member: remove one';
+  return undefined;
 }
 
-/** Loads the default transport between members: TCP, or ZeroMQ for CURVE. */
-function loadPeerTransport<M>(options: PeerOptions<M>, listen: readonly string[]): Promise<Transport | Failure> {
-  const { peerTls: tls, peerCurve: curve, limits } = options;
-  return loadTransport(curve === undefined ? 'tcp' : 'zeromq', { listen, tls, curve, ...linkBounds(limits) });
+/** `made` is what the function `transport` has returned. Without it, the rules for such a transport allow any host. */
+function urlRulesFor({ transport, scheme, insecure, peerTls, peerCurve }: PartOptions, made: Transport | undefined): UrlRules {
+  if (typeof transport === 'object') return urlRulesOf(transport, insecure);
+  if (typeof transport === 'function')
+    return {
+      allowsOtherSchemes: scheme === undefined,
+      scheme,
+      missingSecurity: made && urlRulesOf(made, insecure).missingSecurity,
+    };
+  const isProtected = insecure || (peerTls ?? peerCurve) !== undefined;
+  return {
+    allowsOtherSchemes: false,
+    missingSecurity: isProtected ? undefined : transport === 'zeromq' ? 'peerCurve' : 'peerTls',
+  };
+}
+
+/** Loads a built-in transport between members. */
+function loadPeerTransport(options: PartOptions, listen: readonly string[]): Promise<Transport | Failure> {
+  const { transport, peerTls: tls, peerCurve: curve, limits } = options;
+  const name = typeof transport === 'string' ? transport : curve === undefined ? 'tcp' : 'zeromq';
+  return loadTransport(name, { listen, tls, curve, ...linkBounds(limits) });
 }
 
 /** Returns the transport for clients, or undefined if the member accepts no clients. */
-export async function clientTransportOf<M>(options: ResolvedOptions<M>): Promise<Transport | undefined> {
+export async function clientTransportOf(options: ResolvedOptions): Promise<Transport | undefined> {
   const { clientUrl, clientTransport, clientTls, insecure, limits } = options;
   if (clientUrl === undefined && clientTls !== undefined) throw usage('the option "clientTls" requires the option "clientUrl"');
   if (clientUrl === undefined) return clientTransport;
@@ -92,8 +128,31 @@ export async function clientTransportOf<M>(options: ResolvedOptions<M>): Promise
 }
 
 /** Returns the consensus core, Raft by default. */
-export async function coreOf<M>({ core }: PeerOptions<M>): Promise<CoreKind<M>> {
-  return core ?? partOrThrow(await loadProtocol('raft', { heartbeatMs: 100, electionTimeoutMs: 1000 })).core;
+export async function coreOf(options: PartOptions, member: PartsMember): Promise<CoreKind<never>> {
+  const core = await created(createCore(options.core, protocolContextOf(member)));
+  const [problem] = preferenceProblems(options, core);
+  if (problem !== undefined) throw usage(problem);
+  return core;
+}
+
+function protocolContextOf({ name, members, timers }: PartsMember): ProtocolContext {
+  return { name, members, timers };
+}
+
+/** Returns the option `scheme` as a field of `Parts`. */
+export function schemeOf({ scheme }: PartOptions): { readonly scheme?: string } {
+  return scheme === undefined ? {} : { scheme };
+}
+
+/** Waits for a part. If the program's function fails, this rejects with `E_USAGE`, whose `cause` is what the function threw. */
+export function created<Part>(part: Promise<Part>): Promise<Part> {
+  return part.catch((error: unknown) => {
+    if (!(error instanceof PartError)) throw error;
+    if (!('cause' in error)) throw usage(error.message.slice(0, -1));
+    throw Object.assign(usage(`${error.message} (${String(error.cause)}). Correct that option, or what it needs`), {
+      cause: error.cause,
+    });
+  });
 }
 
 /** Returns a result, or throws it if it is a failure, with advice that names options instead of flags. */

@@ -2,13 +2,16 @@ import type { Writable } from 'node:stream';
 import { nodeHost } from '@quorate/host/node';
 import type * as portable from '@quorate/member';
 import { startMember } from '@quorate/member/assembly';
+import { holdingParts } from '@quorate/member/internal';
 import type { BackupInfo } from '../backup/backup-format.ts';
 import type { BackupOptions } from '../backup/backup-stream.ts';
 import { saveBackup } from '../backup/embedded-backups.ts';
+import { loadStorage } from '../bootstrap/load-parts.ts';
 import { checkJoinAuthority } from './join-authority.ts';
 import { resolveServerOptions } from './member-options.ts';
-import type { MemberOptions, StateMemberOptions } from './member-options.ts';
-import { clientTransportOf, peerPartsOf, storageOf } from './member-parts.ts';
+import type { MemberOptions, StateMemberOptions, WithParts } from './member-options.ts';
+import { clientTransportOf, peerPartsOf } from './member-parts.ts';
+import { markOrClose, storageOf } from './member-storage.ts';
 
 /** A running member with a state machine: the one of `@quorate/member`, with `backup`. */
 export interface Member extends portable.Member {
@@ -34,6 +37,7 @@ export interface StateMember<State, Command, Reply, Event extends object = objec
  * const member = await openMember({
  *   name: 'n1',
  *   members: { n1: 'tcp://127.0.0.1:7001' },
+ *   core: 'zab',
  *   state: { name: 'counter', initial: { total: 0 }, apply: (state, command: { add: number }) => (state.total += command.add) },
  * });
  * console.log(await member.execute({ add: 1 }));
@@ -41,21 +45,24 @@ export interface StateMember<State, Command, Reply, Event extends object = objec
  * ```
  */
 export async function openMember<State extends object, Command, Reply, M = never, Event extends object = object>(
-  given: StateMemberOptions<State, Command, Reply, M, Event>,
+  given: WithParts<StateMemberOptions<State, Command, Reply, M, Event>>,
 ): Promise<StateMember<State, Command, Reply, Event>>;
 /** Opens a member with a state machine, whose commands and replies are bytes. */
-export async function openMember<M = never>(given: MemberOptions<M>): Promise<Member>;
+export async function openMember<M = never>(given: WithParts<MemberOptions<M>>): Promise<Member>;
 export async function openMember(given: object): Promise<object> {
   const options = resolveServerOptions(given);
-  const { host = nodeHost() } = options;
-  const { core, transport, platform } = await peerPartsOf(options);
+  const { host = nodeHost(), codec: _, ...others } = options;
+  const { parts, platform } = await peerPartsOf(options, host);
   const clientTransport = await clientTransportOf(options);
   checkJoinAuthority(options);
-  const { storage } = await storageOf(options, host);
-  const { member, replica } = await startMember(
-    { ...options, host, core, transport, storage, ...(clientTransport && { clientTransport }) },
-    platform,
+  const storage = await storageOf(options, host, loadStorage);
+  const all = { ...others, ...parts, host, storage, ...(clientTransport && { clientTransport }) };
+  const { member, replica } = await holdingParts(
+    all,
+    () => startMember(all, platform),
+    (started) => started.replica,
   );
+  await markOrClose(options, member);
   const backup: Member['backup'] = (target, backupOptions) => saveBackup(replica, target, backupOptions);
   return Object.assign(member, { backup });
 }

@@ -3,14 +3,17 @@ import type { Writable } from 'node:stream';
 import type * as portable from '@quorate/groups';
 import { nodeHost } from '@quorate/host/node';
 import type { SharedStorage } from '@quorate/interface';
+import { usage } from '@quorate/member/assembly';
+import { holdingParts } from '@quorate/member/internal';
 import type { RecordKinds, ShardNode, SpaceOptions } from '@quorate/shards';
 import type { BackupInfo } from '../backup/backup-format.ts';
 import type { VerifiedBackup } from '../backup/embedded-backups.ts';
 import type { SpaceBackupOptions, SpaceRestoreOptions } from '../backup/node-backups.ts';
 import { loadSharedStorage } from '../bootstrap/load-parts.ts';
 import { platformRules } from './member-options.ts';
-import type { MemberOptions } from './member-options.ts';
-import { peerPartsOf, storageWarning } from './member-parts.ts';
+import type { MemberOptions, WithParts } from './member-options.ts';
+import { peerPartsOf } from './member-parts.ts';
+import { markOrClose, storageOf } from './member-storage.ts';
 
 type AsForMembers = 'core' | 'directory' | 'transport' | 'listenUrl' | 'peerTls' | 'peerCurve' | 'host';
 
@@ -80,26 +83,29 @@ export interface GroupNode<
  * ```
  */
 export async function openNode<Kinds extends portable.Machines, M = never, Records extends RecordKinds = RecordKinds>(
-  given: NodeOptions<Kinds, M, Records>,
+  given: WithParts<NodeOptions<Kinds, M, Records>>,
 ): Promise<GroupNode<Kinds, Records>> {
   // Loaded on demand, so that a program with plain members starts no slower for it.
   const { resolveShardNodeOptions, startShardNode } = await import('@quorate/shards/assembly');
   const { backupGroup, restoreGroup } = await import('../backup/group-backups.ts');
   const { backupSpaces, restoreSpaces } = await import('../backup/node-backups.ts');
   const resolved = resolveShardNodeOptions(given, platformRules);
-  const {
-    name,
-    host = nodeHost(),
-    directory = `./${name}.quorate`,
-    machine = hostname(),
-    ...optional
-  } = resolved as NodeOptions<portable.Machines>;
+  const { host = nodeHost(), machine = hostname() } = resolved as Partial<NodeOptions<portable.Machines>>;
   // A node's limits do not change the size of frames.
-  const { limits: _, ...peerOptions } = resolved;
-  const { core, transport, platform } = await peerPartsOf(peerOptions);
-  const report = (text: string): void => optional.onEvent?.(storageWarning(text));
-  const storage = optional.storage ?? (await loadSharedStorage('file', { directory, host, report }));
-  const { node, context, shards } = await startShardNode({ ...resolved, host, machine, core, transport, storage }, platform);
+  const { limits: _, ...partOptions } = resolved;
+  const { parts, platform } = await peerPartsOf(partOptions, host);
+  const storage = await storageOf(partOptions, host, loadSharedStorage);
+  if (!('createReplica' in storage && 'storageOf' in storage))
+    throw usage(
+      'the option "storage" has no shared journal, which a node needs for its many groups. Use a SharedStorage, such as fileSharedStorage(…)',
+    );
+  const all = { ...resolved, ...parts, host, machine, storage: storage as SharedStorage };
+  const { node, context, shards } = await holdingParts(
+    all,
+    () => startShardNode(all, platform),
+    (started) => started.context.directoryReplica,
+  );
+  await markOrClose(partOptions, node);
   const backups: Pick<GroupNode, 'backupGroup' | 'restoreGroup' | 'backupSpaces' | 'restoreSpaces'> = {
     backupGroup: (group, target, options) => backupGroup(context, group, target, options),
     restoreGroup: (group, path, options) => restoreGroup(context, group, path, options),

@@ -1,8 +1,6 @@
 import { readFile } from 'node:fs';
 import type { HttpResponse } from '../http/http-messages.ts';
 
-// The folder `page` is published unchanged, also in the combined package `quorate`, which contains no sources.
-const sharedFolder = new URL('../../page/', import.meta.url);
 const sharedNames = ['page.css', 'view.mjs'];
 
 const headers = {
@@ -13,9 +11,12 @@ const headers = {
 
 /**
  * Returns the handlers for a status page, by URL path. `/` serves `index.html` from the service's `folder`. `/status/` serves the
- * files in `names` from there, and `page.css` and `view.mjs`, which all services share.
+ * files in `names` from there, and `page.css` and `view.mjs`, which all services share. A bundled service needs copies of those two, from
+ * the folder `page` of this package, in its own `folder` and `names`.
  */
 export function statusPageFiles(folder: URL, names: readonly string[]): ReadonlyMap<string, (response: HttpResponse) => void> {
+  // The folder `page` is published unchanged, also in the combined package `quorate`. A CommonJS bundle has an empty `import.meta`.
+  const sharedFolder = new URL('../../page/', import.meta.url ?? folder);
   return new Map([
     ['/', sender(folder, 'index.html')],
     ...sharedNames.map((name) => [`/status/${name}`, sender(sharedFolder, name)] as const),

@@ -1,6 +1,7 @@
 import { protocolNames, storageNames, transportNames } from '../bootstrap/load-parts.ts';
 import { fieldProblems, hasMethods, isFunction, isObject, isOneOf, shown } from './field-rules.ts';
 import type { FieldRule } from './field-rules.ts';
+import type { Parts } from './parts.ts';
 
 /** The methods by which each part is recognised. */
 export const partMethods = {
@@ -18,7 +19,8 @@ function namedOrCreated(names: readonly string[], example: string): FieldRule {
   return [words, (value) => isOneOf(names, value) || isFunction(value)];
 }
 
-const rules: Readonly<Record<string, FieldRule>> = {
+/** What each field of `Parts` accepts. */
+export const partRules: Readonly<Record<keyof Parts, FieldRule>> = {
   core: [
     `one of ${protocolNames.join(', ')}, a core such as raft({ preVote: false }), or a function that creates one`,
     (value) => isOneOf(protocolNames, value) || hasMethods(value, partMethods.core) || isFunction(value),
@@ -38,7 +40,7 @@ const rules: Readonly<Record<string, FieldRule>> = {
 export function partsProblems(parts: unknown, path: string, prefix: string): readonly string[] {
   if (!isObject(parts) || hasMethods(parts, partMethods.core))
     return [`${path} is ${isObject(parts) ? 'a core' : shown(parts)}. It must be an object of parts, such as { core: raft() }.`];
-  const problems = fieldProblems(prefix, parts, rules);
+  const problems = fieldProblems(prefix, parts, partRules);
   if (parts['scheme'] !== undefined && !isFunction(parts['transport']))
     problems.push(`${prefix}scheme applies only to a transport of your own. Remove it.`);
   if (parts['storage'] === 'memory' && parts['durable'] === true)

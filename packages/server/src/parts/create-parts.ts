@@ -10,16 +10,20 @@ import type { Parts, ProtocolContext } from './parts.ts';
 export class PartError extends Error {}
 
 /** Creates the core and the codec. Rejects with a {@link PartError}. */
-export async function createProtocol({ core: given = 'raft', codec }: Parts, context: ProtocolContext): Promise<ProtocolParts> {
-  const core = await createPart<CoreKind<never>>('core', () => {
-    if (typeof given === 'string') return builtInCore(given, context.timers);
-    return typeof given === 'function' ? given(context) : given;
-  });
+export async function createProtocol({ core: given, codec }: Parts, context: ProtocolContext): Promise<ProtocolParts> {
+  const core = await createCore(given, context);
   if (codec !== undefined)
     return { core, codec: await createPart('codec', () => (typeof codec === 'function' ? codec(context) : codec)) };
   const builtIn = protobufCodec(core.protocol);
   if (builtIn !== undefined) return { core, codec: builtIn };
   throw new PartError(`there is no built-in codec for the protocol ${core.protocol}. Add the field codec.`);
+}
+
+/** Creates the core. Rejects with a {@link PartError}. */
+export async function createCore(given: Parts['core'] | CoreKind<never>, context: ProtocolContext): Promise<CoreKind<never>> {
+  // A core may be a class with static members.
+  if (typeof given === 'object' || (typeof given === 'function' && 'create' in given)) return given as CoreKind<never>;
+  return createPart('core', () => (typeof given === 'function' ? given(context) : builtInCore(given ?? 'raft', context.timers)));
 }
 
 /** Calls the function that creates a part, and checks its result. Rejects with a {@link PartError}. */

@@ -36,15 +36,25 @@ const markerName = 'parts.txt';
 
 /** Marks a data directory as that of the storage of `--parts`, once the storage holds a member. */
 export function markOwnStorage(parts: OwnParts, directory: string): void {
+  if (parts.file !== undefined && parts.storage !== undefined) markDirectory(directory, resolve(parts.file));
+}
+
+/** Marks a data directory that the built-in storage cannot read. `module` is empty for the storage of an embedded member. */
+export function markDirectory(directory: string, module: string): void {
   const path = join(directory, markerName);
-  if (parts.file === undefined || parts.storage === undefined || !existsSync(directory) || existsSync(path)) return;
-  if (ownerOf(directory) === undefined) writeFileSync(path, `${resolve(parts.file)}\n`);
+  if (existsSync(directory) && !existsSync(path) && ownerOf(directory) === undefined) writeFileSync(path, `${module}\n`);
+}
+
+/** Returns the `module` with which a directory was marked, or undefined if it has no mark. */
+export function markOf(directory: string): string | undefined {
+  const path = join(directory, markerName);
+  return existsSync(path) ? readFileSync(path, 'utf8').trim() : undefined;
 }
 
 /** Refuses the built-in storage for a directory that {@link markOwnStorage} has marked, where the member would start empty. */
 export function forgottenParts(directory: string): Failure | undefined {
-  const path = join(directory, markerName);
-  if (!existsSync(path)) return undefined;
-  const text = `${directory} belongs to the storage of a module. Add --parts ${readFileSync(path, 'utf8').trim()}, or use another data directory.`;
+  const module = markOf(directory);
+  if (module === undefined) return undefined;
+  const text = `${directory} belongs to the storage of a module. Add --parts ${module === '' ? 'with that module' : module}, or use another data directory.`;
   return failure('E_PARTS', text, 78);
 }

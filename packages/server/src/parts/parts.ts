@@ -2,8 +2,9 @@ import type { CoreKind, Disk, Host, MessageCodec, Storage, Transport } from '@qu
 import type { ProtocolName, StorageName, TransportName } from '../bootstrap/load-parts.ts';
 
 /**
- * The parts that a member is made of: the default export of a module for `--parts`, and a system in the bench's config. Each is the name of
- * a built-in part or a function, which is called in every member's process. A part that is left out is chosen by the flags.
+ * The parts that a member is made of: options of `openMember` and `openNode`, the default export of a module for `--parts`, and a system in
+ * the bench's config. Each is the name of a built-in part or a function, which is called in every member's process. In a service, a part
+ * that is left out is chosen by the flags.
  *
  * @example
  * ```ts

@@ -4,13 +4,15 @@ import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import type { Storage, Transport } from '@quorate/interface';
 import type { ServiceParts } from '../service/service-definition.ts';
-import { createPart, createProtocol } from './create-parts.ts';
+import { createPart, createProtocol, PartError } from './create-parts.ts';
 import type { Parts, ProtocolContext } from './parts.ts';
 
-/** The facts about a member that the functions of {@link Parts} receive. `url` has the scheme `tcp`. */
+/** The facts about a member that the functions of {@link Parts} receive. A `url` with `tcp` gets the scheme of the parts. */
 export interface PartsMember extends ProtocolContext {
   readonly url: string;
   readonly directory: string;
+  /** Receives the warnings of the disk. */
+  readonly report?: (text: string) => void;
 }
 
 /** Like {@link ServiceParts}, with functions that need no `this`. */
@@ -23,22 +25,23 @@ interface PartFunctions {
 /** Returns the parts that replace those of the flags. Their functions reject with a `PartError`. */
 export function servicePartsOf(parts: Parts, member: PartsMember): PartFunctions {
   const { core = '', codec, transport, storage, scheme = 'tcp' } = parts;
-  const { name, members, timers } = member;
+  const { name, members, timers, report } = member;
+  const ownUrl = withScheme(member.url, scheme);
   const forProtocol: ProtocolContext = { name, members, timers };
   return {
     ...((typeof core !== 'string' || codec !== undefined) && { protocol: () => createProtocol(parts, forProtocol) }),
     ...(typeof transport === 'function' && {
       async transport(listen, host) {
         // A member that joins asks through a second transport, which the running members must not find at the member's URL.
-        const url = withScheme(listen.length > 0 ? member.url : await unusedUrl(), scheme);
+        const url = listen.length > 0 ? ownUrl : withScheme(await unusedUrl(), ownUrl.slice(0, ownUrl.indexOf(':')));
         const directory = made(member.directory);
         return dialling(await createPart('transport', () => transport({ ...forProtocol, url, directory, host })), scheme);
       },
     }),
     ...(typeof storage === 'function' && {
       async storage(directory, host) {
-        const disk = (await import('@quorate/storage-file')).nodeDisk({ crc32: host.crc32 });
-        const context = { ...forProtocol, url: withScheme(member.url, scheme), directory: made(directory), host, disk };
+        const disk = (await import('@quorate/storage-file')).nodeDisk({ crc32: host.crc32, ...(report && { report }) });
+        const context = { ...forProtocol, url: ownUrl, directory: made(directory), host, disk };
         return createPart<Storage>('storage', () => storage(context));
       },
     }),
@@ -58,7 +61,11 @@ function dialling(transport: Transport, scheme: string): Transport {
 }
 
 function made(directory: string): string {
-  mkdirSync(directory, { recursive: true, mode: 0o700 });
+  try {
+    mkdirSync(directory, { recursive: true, mode: 0o700 });
+  } catch (cause) {
+    throw new PartError(`creating the directory ${directory} failed`, { cause });
+  }
   return directory;
 }
 

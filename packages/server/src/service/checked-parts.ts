@@ -75,10 +75,15 @@ function exposureRefusal({ exposure }: Transport, flags: MemberFlags, logger: Lo
 
 /** Prevents an empty start beside data that the built-in storage has written, for example in a restore by another program. */
 async function bypassedData(storage: Storage, directory: string): Promise<Failure | undefined> {
-  if (storage.readMember === undefined || ownerOf(directory) === undefined) return undefined;
-  const stored = await readStored(storage);
-  // The start reports a storage that cannot be read, or repairs it.
-  if (isFailure(stored) || stored.owner !== undefined) return undefined;
+  if (!(await bypassesData(storage, directory))) return undefined;
   const text = `${directory} holds a member in the built-in storage, but this program's own storage is empty. Restore a backup with this program into another --data-dir, or choose another one to start empty.`;
   return failure('E_DATA_DIR', text, 78);
+}
+
+/** True if the storage is empty although the directory holds a member of the built-in storage. */
+export async function bypassesData(storage: Storage, directory: string): Promise<boolean> {
+  if (storage.readMember === undefined || ownerOf(directory) === undefined) return false;
+  const stored = await readStored(storage);
+  // The start reports a storage that cannot be read, or repairs it.
+  return !isFailure(stored) && stored.owner === undefined;
 }

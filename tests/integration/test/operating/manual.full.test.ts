@@ -41,6 +41,7 @@ const walkthroughs: Readonly<Record<string, Walkthrough>> = {
       expect(report).toMatch(new RegExp(`${system}\\b.*\\d`, 'u'));
     expect(await start(next(), /is ready.*\n/u)).toMatch(/ready: multi-paxos.*peers ws:/u);
     expect(await run('etcdctl put mixed yes')).toContain('OK');
+    expect(await run(next())).toContain('The total is 1.');
   },
 
   async 'docs/guides/locks.md'({ run }, next) {
