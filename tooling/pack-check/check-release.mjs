@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { tryBundles } from './bundles.mjs';
 import { installConsumers, tryConsumers } from './consumers.mjs';
 import { inspectTarball } from './inspect-tarball.mjs';
 import { tryGitUrl, tryOnePackage } from './one-package.mjs';
@@ -64,5 +65,6 @@ async function checkTarballs(root, directory, laterChecks) {
 
 async function tryWithNpm(within) {
   const installWithNpm = async () => [...(await tryOnePackage(within('npm'))), ...(await trySmallMember(within('member')))];
-  return (await Promise.all([installWithNpm(), tryTwoReleases(within('registry'))])).flat();
+  const others = async () => [...(await tryTwoReleases(within('registry'))), ...(await tryBundles(within('consumers')))];
+  return (await Promise.all([installWithNpm(), others()])).flat();
 }
