@@ -1,6 +1,7 @@
 // Measures three members with a state in SQLite, each in a process: writes per second through a native client, their CPU time, and how long
 // a checkpoint blocks the event loop. Each write inserts a row of 200 bytes under a random key.
 // Run after a build: node apps/examples/bench/sqlite-state.bench.mjs [--seconds 10] [--writers 128] [--rows 200000]
+// With --dates, it compares the CPU time of functions for dates over 100,000 rows with that of plain SQLite instead.
 import { fork } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -11,10 +12,14 @@ import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { parseArgs } from 'node:util';
 import { freePorts } from '@quorate/processes';
 import { connect, openMember } from '@quorate/server';
+import Sqlite from 'better-sqlite3';
+import { restrictFunctions } from '../sqlite-state/src/functions.mjs';
 import { sqliteClient, sqliteState } from '../sqlite-state/src/state.mjs';
 
 const flag = (value) => ({ type: 'string', default: value });
-const { values } = parseArgs({ options: { seconds: flag('10'), writers: flag('128'), rows: flag('200000'), member: flag('') } });
+const { values } = parseArgs({
+  options: { seconds: flag('10'), writers: flag('128'), rows: flag('200000'), member: flag(''), dates: { type: 'boolean' } },
+});
 const value = 'x'.repeat(200);
 const rows = {
   name: 'rows',
@@ -78,8 +83,28 @@ async function measure(children, client) {
   console.log(`Event loop delay of the members, p99: ${after.map(({ delayMs }) => delayMs.toFixed(1)).join(', ')} ms`);
 }
 
-if (values.member === '') {
-  await import('../sqlite-storage/build-addon.mjs');
+function compareDates() {
+  const [plain, restricted] = [new Sqlite(':memory:'), new Sqlite(':memory:')];
+  restrictFunctions(restricted, () => undefined);
+  for (const connection of [plain, restricted])
+    connection.exec(`CREATE TABLE t AS WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 100000)
+      SELECT 1600000000 + i * 997 AS seconds, datetime(1600000000 + i * 997, 'unixepoch') AS at FROM n`);
+  for (const call of ['date(at)', "date(seconds, 'unixepoch')", "strftime('%Y-%m', at)", 'datetime(at)', "date(at, '+1 day')"]) {
+    const [base, own] = [plain, restricted].map((connection) => {
+      const samples = Array.from({ length: 9 }, () => {
+        const before = cpuMs();
+        connection.prepare(`SELECT ${call}, count(*) FROM t GROUP BY 1`).all();
+        return cpuMs() - before;
+      });
+      return quantile(samples, 0.5);
+    });
+    console.log(`GROUP BY ${call}: ${own} ms, ${(own / base).toFixed(1)} times plain SQLite`);
+  }
+}
+
+if (values.member === '') await import('../sqlite-storage/build-addon.mjs');
+if (values.dates) compareDates();
+else if (values.member === '') {
   const root = mkdtempSync(join(tmpdir(), 'quorate-sqlite-'));
   const urls = (await freePorts(6)).map((port) => `tcp://127.0.0.1:${port}`);
   const members = { n1: urls[0], n2: urls[1], n3: urls[2] };

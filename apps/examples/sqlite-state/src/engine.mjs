@@ -11,8 +11,8 @@ import { Database, sync } from './database.mjs';
 const rowsPerCheckpoint = 1000;
 
 /**
- * The durable contract on SQLite. A replica has the folder `directory/key`. Its state is in `state-N.db`, and a restore writes a file with
- * a higher number. `current.db` stores the number of the last checkpoint's file, and is the lock of the folder.
+ * The durable contract on SQLite. A replica has the folder `directory/key`. Its state is in `state-N.db`. A restore, a rebuild or a VACUUM
+ * writes a file with a higher number. `current.db` stores the number of the last checkpoint's file, and is the lock of the folder.
  * @implements {DurableState}
  */
 export class Engine {
@@ -26,9 +26,14 @@ export class Engine {
   #current;
   /** The file of an unfinished restore. @type {number | undefined} */
   #restoring;
+  /** The highest number in use. */
   #generation = 0;
-  /** False until a checkpoint has made the file of `#generation` the stored state, and deleted the others. */
-  #isCurrent = false;
+  /** The state, and older files that are still open. @type {Set<Database>} */
+  #databases = new Set();
+  /** The file of the last checkpoint, from the first one that is taken after a start or a restore. @type {Database | undefined} */
+  #stored;
+  /** The file that was opened or restored, which is exported until then. @type {Database | undefined} */
+  #first;
   #folder;
 
   /** @param {string} directory @param {() => void} opened Runs when a database becomes the state. */
@@ -47,9 +52,12 @@ export class Engine {
         this.#current = new Sqlite(join(this.#folder, 'current.db'), { timeout: 0 });
         this.#current.exec('PRAGMA locking_mode = EXCLUSIVE; PRAGMA fullfsync = ON; BEGIN EXCLUSIVE; COMMIT');
         const generation = Number(this.#current.pragma('user_version', { simple: true }));
-        this.database = new Database(this.#pathOf(generation));
+        this.database = this.#first = new Database(this.#pathOf(generation), generation);
+        this.#databases.add(this.database);
         const head = this.database.head();
-        if (head !== 'unknown') this.#use(this.database, generation);
+        if (head === 'unknown') return head;
+        this.#use(this.database);
+        this.opened();
         return head;
       } catch (error) {
         this.#release();
@@ -60,15 +68,21 @@ export class Engine {
 
   pressure() {
     if (this.database === undefined || this.#restoring !== undefined) return 0;
-    return this.database.isWalFull ? 2 : this.database.unsaved / rowsPerCheckpoint;
+    const { isWalFull, unsaved, wantsVacuum, origin } = this.database;
+    // A checkpoint would settle a rebuild before the next command has confirmed it.
+    if (origin !== undefined) return 0;
+    return isWalFull ? 2 : Math.max(unsaved / rowsPerCheckpoint, wantsVacuum ? 1 : 0);
   }
 
   /** @type {DurableState['checkpoint']} */
   checkpoint(head, done) {
     this.#run(done, async () => {
-      const database = this.usable();
-      const checkpoint = await database.commit(head);
-      if (!this.#isCurrent) await this.#makeCurrent(database);
+      let database = this.usable();
+      database.commit(head);
+      if (database.wantsVacuum || database.isSparse()) (database = this.fork()).commit(head);
+      const checkpoint = { bytes: database.bytes(), version: database.version };
+      await database.flush();
+      if (this.#stored !== database || this.#databases.size > 1) await this.#makeCurrent(database);
       this.#context?.onPressure();
       return checkpoint;
     });
@@ -76,7 +90,10 @@ export class Engine {
 
   /** @type {DurableState['export']} */
   export(done) {
-    this.#run(done, () => this.usable().export());
+    this.#run(done, async () => {
+      const state = this.usable();
+      return (this.#stored ?? this.#first ?? state).export();
+    });
   }
 
   /** @type {DurableState['close']} */
@@ -99,30 +116,35 @@ export class Engine {
   /** @returns {SnapshotSink} */
   restore() {
     this.usable();
-    const generation = this.#generation + 1;
-    const path = this.#pathOf(generation);
     this.#endRestore();
-    const file = this.guard(() => {
-      // A crash may have left a WAL of this name, which SQLite would apply to the new file.
-      for (const suffix of ['-wal', '-shm', '-journal', '']) rmSync(path + suffix, { force: true });
-      return openSync(path, 'wx', 0o600);
-    });
+    const { generation, path, file } = this.#newFile();
     this.#restoring = file;
     return {
       write: (chunk) => this.guard(() => appendFileSync(file, chunk)),
       finish: () => {
         this.#endRestore();
-        const restored = this.guard(() => new Database(path));
+        const restored = this.guard(() => new Database(path, generation));
         try {
           restored.check();
         } catch (error) {
           restored.close();
           throw error;
         }
-        this.guard(() => this.usable().close());
-        this.#use(restored, generation);
+        this.guard(() => this.#closeAll());
+        this.#use((this.#first = restored));
+        this.opened();
       },
     };
+  }
+
+  /** Makes a copy of the last commit the state. A crash forgets that file until the next checkpoint, so it may commit without a head. */
+  fork() {
+    const { generation, path, file } = this.#newFile();
+    return this.guard(() => {
+      closeSync(file);
+      this.usable().copyTo(path);
+      return this.#use(new Database(path, generation));
+    });
   }
 
   /** Returns the state, unless the engine is closed or has failed. */
@@ -146,24 +168,46 @@ export class Engine {
     throw error;
   }
 
-  /** @param {Database} database @param {number} generation */
-  #use(database, generation) {
-    [this.database, this.#generation, this.#isCurrent] = [database, generation, false];
-    this.guard(() => database.configure());
-    this.opened();
+  #newFile() {
+    const generation = this.#generation + 1;
+    const path = this.#pathOf(generation);
+    return this.guard(() => {
+      // A crash may have left a WAL of this name, which SQLite would apply to the new file.
+      for (const suffix of ['-wal', '-shm', '-journal', '']) rmSync(path + suffix, { force: true });
+      return { generation, path, file: openSync(path, 'wx', 0o600) };
+    });
   }
 
   /** @param {Database} database */
+  #use(database) {
+    [this.database, this.#generation] = [database, database.generation];
+    this.#databases.add(database);
+    this.guard(() => database.configure());
+    return database;
+  }
+
+  /** Makes a file the stored state, and deletes those that nothing needs. @param {Database} database */
   async #makeCurrent(database) {
     await promisify(fsync)(database.file);
     await sync(this.#folder);
-    if (this.#current?.pragma('user_version', { simple: true }) !== this.#generation)
-      this.#current?.pragma(`user_version = ${this.#generation}`);
-    this.#isCurrent = true;
+    if (this.#current?.pragma('user_version', { simple: true }) !== database.generation)
+      this.#current?.pragma(`user_version = ${database.generation}`);
+    this.#stored = database;
+    const needed = new Set([database, this.database, this.database?.origin]);
+    for (const old of this.#databases) if (!needed.has(old) && !old.isPinned && this.#databases.delete(old)) old.close();
     for (const name of await readdir(this.#folder)) {
-      const [, generation] = /^state-(\d+)\.db/u.exec(name) ?? [];
-      if (generation !== undefined && Number(generation) !== this.#generation) await rm(join(this.#folder, name));
+      const generation = Number(/^state-(\d+)\.db/u.exec(name)?.[1]);
+      if (Number.isNaN(generation) || [...this.#databases].some((open) => open.generation === generation)) continue;
+      // A migration may take a higher number at any time.
+      if (generation > this.#generation) rmSync(join(this.#folder, name), { force: true });
+      else await rm(join(this.#folder, name), { force: true });
     }
+  }
+
+  #closeAll() {
+    for (const database of this.#databases) database.close();
+    this.#databases.clear();
+    this.#stored = this.#first = undefined;
   }
 
   #endRestore() {
@@ -173,7 +217,7 @@ export class Engine {
 
   #release() {
     this.#endRestore();
-    this.database?.close();
+    this.#closeAll();
     this.#current?.close();
     this.database = this.#current = undefined;
   }

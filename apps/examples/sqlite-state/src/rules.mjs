@@ -1,43 +1,65 @@
-import Sqlite from 'better-sqlite3';
-
 const literalsAndComments = /'[^']*'|"[^"]*"|`[^`]*`|\[[^\]]*\]|--.*|\/\*[^]*?(?:\*\/|$)/gu;
 /** @type {[RegExp, string][]} */
 const forbidden = [
   [
-    /^(?!\s*(?:SELECT|VALUES|WITH|INSERT|REPLACE|UPDATE|DELETE|CREATE|ALTER|DROP)\b)/iu,
-    'may only read or change rows and the schema',
+    /^(?!\s*(?:VACUUM[\s;]*$|(?:EXPLAIN\s+(?:QUERY\s+PLAN\s+)?)?(?:SELECT|VALUES|WITH|INSERT|REPLACE|UPDATE|DELETE|CREATE|ALTER|DROP|ANALYZE|REINDEX)\b))/iu,
+    'may only read or change rows and the schema. The transaction and the connection belong to the engine',
   ],
-  [/\bROLLBACK\b/iu, 'must not use ROLLBACK, which would erase earlier commands. Use ABORT'],
-  [/\bINITIALLY\s+DEFERRED\b/iu, 'must not defer a foreign key, which would fail a checkpoint'],
-  [/^\s*CREATE\s+TEMP|\btemp\s*\./iu, 'must not use temporary tables, which a restart loses'],
+  [
+    /\b(?:(?:INSERT|UPDATE)\s+OR\s+|ON\s+CONFLICT\s+|RAISE\s*\(\s*)ROLLBACK\b/iu,
+    'must not use ROLLBACK, which would erase earlier commands. Use ABORT',
+  ],
+  [/(?<!\bNOT\s+)\bDEFERRABLE\s+INITIALLY\s+DEFERRED\b/iu, 'must not defer a foreign key, which would fail a checkpoint'],
+  [
+    /^\s*CREATE\s+(?:TEMP|(?:\w+\s+)?(?:TABLE|VIEW|TRIGGER|INDEX)\s*(?:IF\s+NOT\s+EXISTS\s*)?"?temp"?\s*\.)/iu,
+    'must not use temporary tables, which a restart loses',
+  ],
+  [
+    /\b(?:INTO|UPDATE(?:\s+OR\s+\w+)?|DELETE\s+FROM|TABLE(?:\s+IF\s+EXISTS)?)\s+(?:"?main"?\s*\.\s*)?"?quorate\b/iu,
+    "must not change the table quorate, which is the engine's",
+  ],
+  [/\bpragma_optimize\b/iu, 'must not use pragma_optimize, which depends on the queries of one member. Use ANALYZE'],
 ];
-const unrepeatable = 'random randomblob changes total_changes last_insert_rowid current_date current_time current_timestamp';
-/** The functions for dates, each with the number of arguments below which it reads the clock. */
-const dateFunctions = { date: 1, time: 1, datetime: 1, julianday: 1, unixepoch: 1, strftime: 2, timediff: 2 };
-/** Still has SQLite's own functions for dates. @type {Sqlite.Database | undefined} */
-let calendar;
+/** What edition 1 refuses. */
+const forbiddenAtFirst =
+  /^(?!\s*(?:SELECT|VALUES|WITH|INSERT|REPLACE|UPDATE|DELETE|CREATE|ALTER|DROP)\b)|\bROLLBACK\b|\bINITIALLY\s+DEFERRED\b|^\s*CREATE\s+TEMP|\btemp\s*\./iu;
+/** The calls that `restrictFunctions` refuses whatever the rows are. */
+const unrepeatable =
+  /\b(?:random|changes|total_changes|last_insert_rowid|date|time|datetime|julianday|unixepoch)\s*\(\s*\)|\brandomblob\s*\(|\bstrftime\s*\(\s*(?:"\w*")+\s*(?:\)|,\s*"subsec)|\b(?:date|time|datetime|julianday|unixepoch|strftime|timediff)\s*\((?:\s*"subsec|(?:[^()]|\([^()]*\))*"(?:now|localtime|utc)")/iu;
 
-/** Throws if a statement could break the open transaction. It guards against mistakes, not against hostile SQL. @param {string} text */
-export function checkStatement(text) {
-  const words = text.replaceAll(literalsAndComments, ' ');
-  for (const [pattern, rule] of forbidden) if (pattern.test(words)) throw new Error(`A statement ${rule}: ${text}`);
+/**
+ * The edition of the rules for commands. Members must agree on what a command does, also when they replay it after an upgrade, so the
+ * leader writes an edition into each command. Edition 1 refuses more statements, and rounds integers as the driver does.
+ */
+export const newestEdition = 2;
+export const editionAdvice = 'Upgrade quorate-state-sqlite on all members, then add a migration, even an empty one';
+
+/** Returns a statement without comments. Each literal or quoted name is in double quotes, and empty unless it is one word. @param {string} text */
+export function wordsOf(text) {
+  return text.replaceAll(literalsAndComments, (match) =>
+    /^[-/]/u.test(match) ? ' ' : `"${/^.(\w*).$/u.exec(match)?.[1] ?? ''}"`,
+  );
 }
 
-/** Makes calls fail whose results would differ between members, also in defaults and triggers. @param {Sqlite.Database} connection */
-export function restrictFunctions(connection) {
-  const refuse = (/** @type {string} */ name) => {
-    throw new Error(`${name}() would differ between members. Use the stamp, the command or RETURNING.`);
-  };
-  for (const name of unrepeatable.split(' ')) connection.function(name, { varargs: true }, () => refuse(name));
-  for (const [name, minArguments] of Object.entries(dateFunctions))
-    connection.function(name, { varargs: true, deterministic: true, safeIntegers: true }, (...values) => {
-      const time = String(values[minArguments - 1] ?? '');
-      const isLocal = values.some((value) => /^(?:now|localtime|utc)\b/iu.test(String(value)));
-      if (values.length < minArguments || /^subsec/iu.test(time) || isLocal) refuse(name);
-      calendar ??= new Sqlite(':memory:').defaultSafeIntegers();
-      return calendar
-        .prepare(`SELECT ${name}(${values.map(() => '?').join()})`)
-        .pluck()
-        .get(values);
-    });
+/** Throws if a statement could break the open transaction. It guards against mistakes, not against hostile SQL. @param {string} text */
+export function checkStatement(text, edition = newestEdition) {
+  if (edition === 1 && !forbiddenAtFirst.test(text.replaceAll(literalsAndComments, ' '))) return;
+  const words = wordsOf(text);
+  for (const [pattern, rule] of forbidden) if (pattern.test(words)) throw new Error(`A statement ${rule}: ${text}`);
+  if (edition === 1) throw new Error(`A statement needs the newest rules. ${editionAdvice}: ${text}`);
+}
+
+/** Throws if a table or trigger of an imported database would make writes fail. @param {string} text */
+export function checkImported(text) {
+  if (!unrepeatable.test(wordsOf(text))) return;
+  const advice = "Before the import, replace 'now' with CURRENT_TIMESTAMP, and remove random values and local times";
+  throw new Error(`A default or trigger would differ between members. ${advice}: ${text}`);
+}
+
+/** Returns the table that a statement drops. @param {string} text */
+export function droppedTable(text) {
+  if (!/^\s*DROP\s+TABLE\b/iu.test(wordsOf(text))) return undefined;
+  const bare = text.replaceAll(literalsAndComments, (match) => (/^[-/]/u.test(match) ? ' ' : match));
+  const name = bare.match(/(?:'[^']*')+|(?:"[^"]*")+|(?:`[^`]*`)+|\[[^\]]*\]|[^\s.;'"`[]+/gu)?.at(-1) ?? '';
+  return /^['"`[]/u.test(name) ? name.slice(1, -1).replaceAll(name[0].repeat(2), name[0]) : name;
 }

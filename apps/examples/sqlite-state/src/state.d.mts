@@ -1,6 +1,9 @@
 import type { Stamp, StateMachine } from '@quorate/interface';
 
-/** Runs one statement, with values for its `?` or `:name` parameters. It throws if the statement fails or breaks a rule. */
+/**
+ * Runs one statement, with values for its `?` or `:name` parameters. It throws if the statement fails or breaks a rule. An integer that a
+ * number cannot hold is a BigInt, in rows and in parameters.
+ */
 export interface Sql {
   /** Returns the number of changed rows. */
   run(text: string, ...values: unknown[]): number;
@@ -13,7 +16,10 @@ export interface Sql {
 /** A state in SQLite. Its functions are synchronous and deterministic, and their inputs and results are JSON values. */
 export interface Definition {
   readonly name: string;
-  /** One for each version of the state machine. The first creates the tables, also in an imported database. */
+  /**
+   * One for each version of the state machine. The first creates the tables, also in an imported database. One that rebuilds a table is
+   * undone and run again with foreign keys off.
+   */
   readonly migrations: readonly ((sql: Sql) => unknown)[];
   /** If a command throws, its changes are undone, and its caller gets the error's `message` and `code`. */
   readonly commands: Readonly<Record<string, (sql: Sql, input: never, stamp: Stamp) => unknown>>;

@@ -1,49 +1,59 @@
+/** @import { Stamp } from '@quorate/interface' */
 /** @import { Definition, Sql } from './state.d.mts' */
+import { inspect } from 'node:util';
 import { decodeText, durableStateMachine, encodeText } from '@quorate/interface';
 import { cacheBytes } from './database.mjs';
 import { Engine } from './engine.mjs';
+import { migrate, undoRebuild } from './migrations.mjs';
+import { newestEdition } from './rules.mjs';
+import { atomically, withSql } from './sql.mjs';
 
-/** The errors that a statement has on every member alike. Any other code of SQLite is about this member's disk or memory. */
-const repeatable = /^SQLITE_(?:CONSTRAINT|ERROR|MISMATCH|RANGE|TOOBIG)/u;
 const encode = (/** @type {unknown} */ value) => encodeText(JSON.stringify(value));
 const decode = (/** @type {Uint8Array} */ bytes) => JSON.parse(decodeText(bytes) ?? '');
 
 /** @type {typeof import('./state.d.mts').sqliteState} */
 export function sqliteState({ name, migrations, commands, queries }, { directory }) {
   if (migrations.length === 0) throw new TypeError('sqliteState needs at least one migration, which creates the tables.');
-  const engine = new Engine(directory, () => migrate(1));
-  const migrate = (/** @type {number} */ version) => {
+  const engine = new Engine(directory, () => migrate(engine, migrations, 1));
+  /** @param {Uint8Array} command @param {Stamp} stamp */
+  const run = (command, stamp) => {
+    // The leader knows this type. A member that does not must stop here, because skipping the command would diverge.
+    // Only a replica sets a version, so a command without one comes from no leader.
+    const { handler, edition = stamp.version === undefined ? newestEdition : undefined } = requestOf(commands, command);
+    if (edition === undefined) undoRebuild(engine, migrations);
     const database = engine.usable();
-    for (let done = database.statement('SELECT version FROM quorate').get().version; done < version; done++) {
-      database.begin();
-      withSql(engine, true, migrations[done]);
-      database.statement('UPDATE quorate SET version = version + 1').run();
-    }
+    const { unsaved } = database;
+    database.origin = undefined;
+    // The leader has a release without editions, so this member must not choose a newer one before the next migration.
+    if (edition === undefined && database.edition > 1) engine.guard(() => database.record(database.version, 1));
+    const scope = {
+      kind: /** @type {const} */ ('command'),
+      edition: edition === newestEdition ? edition : 1,
+      wallMs: stamp.wallMs,
+    };
+    const reply = replyOf(engine, () => atomically(engine, scope, encoding(handler, stamp)));
+    if (database.version < migrations.length && database.unsaved > unsaved)
+      database.redo.push(run.bind(undefined, Uint8Array.from(command), { ...stamp }));
+    database.unsaved += command.length >> 12;
+    return reply;
   };
   return durableStateMachine({
     name,
     version: migrations.length,
     durable: engine,
     prepare(command) {
-      handlerOf(commands, command);
-      return command;
+      requestOf(commands, command);
+      // Of two equal keys the last one counts, so a client cannot choose the edition.
+      const edition = encodeText(`,"edition":${engine.database?.edition ?? 1}}`);
+      return Buffer.concat([command.subarray(0, command.lastIndexOf(0x7d)), edition]);
     },
-    apply(command, stamp, out) {
-      // The leader knows this type. A member that does not must stop here, because skipping the command would diverge.
-      const handler = handlerOf(commands, command);
-      const database = engine.usable();
-      const control = (/** @type {string} */ text) => engine.guard(() => database.statement(text).run());
-      engine.guard(() => database.begin());
-      control('SAVEPOINT command');
-      const reply = replyOf(engine, true, (sql) => handler(sql, stamp));
-      if (reply.isError) control('ROLLBACK TO command');
-      control('RELEASE command');
-      database.unsaved += command.length >> 12;
-      out.reply(reply.bytes);
+    apply: (command, stamp, out) => out.reply(run(command, stamp)),
+    query(request) {
+      const { handler } = requestOf(queries, request);
+      return replyOf(engine, () => withSql(engine, { kind: 'query', edition: newestEdition }, encoding(handler)));
     },
-    query: (request) => replyOf(engine, false, handlerOf(queries, request)).bytes,
     restore: () => engine.restore(),
-    versionActivated: migrate,
+    versionActivated: (version) => migrate(engine, migrations, version),
     memoryUse: () => ({ heapBytes: 0, totalBytes: cacheBytes }),
   });
 }
@@ -61,57 +71,43 @@ export function sqliteClient(_definition, target) {
   };
 }
 
-/** @param {Definition['commands']} handlers @param {Uint8Array} request @returns {(sql: Sql, stamp?: any) => unknown} */
-function handlerOf(handlers, request) {
-  const { type, input } = decode(request);
+/** @param {Definition['commands']} handlers @param {Uint8Array} request */
+function requestOf(handlers, request) {
+  const { type, input, edition } = decode(request);
   if (!Object.hasOwn(handlers, type)) throw new Error(`unknown type ${JSON.stringify(type)}`);
-  return (sql, stamp) => handlers[type](sql, /** @type {never} */ (input), stamp);
+  /** @type {(sql: Sql, stamp: any) => unknown} */
+  const handler = (sql, stamp) => handlers[type](sql, /** @type {never} */ (input), stamp);
+  return { handler, edition };
 }
 
-/** @param {Engine} engine @param {boolean} mayWrite @param {(sql: Sql) => unknown} handler */
-function replyOf(engine, mayWrite, handler) {
+/** A result that has no JSON fails its command, so it is encoded within that. @param {(sql: Sql, stamp?: Stamp) => unknown} handler @param {Stamp} [stamp] */
+function encoding(handler, stamp) {
+  return (/** @type {Sql} */ sql) => {
+    const result = handler(sql, stamp);
+    try {
+      return result instanceof Promise ? result : encode({ result });
+    } catch (error) {
+      if (!String(error).includes('BigInt')) throw error;
+      throw new RangeError('A result has a BigInt, such as an integer above 2^53, which JSON lacks. Return it as text.', {
+        cause: error,
+      });
+    }
+  };
+}
+
+/** @param {Engine} engine @param {() => unknown} work */
+function replyOf(engine, work) {
   try {
-    return { bytes: encode({ result: withSql(engine, mayWrite, handler) }), isError: false };
+    return /** @type {Uint8Array} */ (work());
   } catch (/** @type {any} */ error) {
-    return { bytes: encode({ error: { code: error?.code, message: String(error?.message ?? error) } }), isError: true };
+    try {
+      return encode({ error: { code: error?.code, message: String(error?.message ?? error) } });
+    } catch {
+      // A handler may throw anything, and an exception here would stop every member.
+      return encode({ error: { message: inspect(error?.message ?? error) } });
+    }
   } finally {
     // A failure of the engine is no reply, even if the handler has caught it.
     engine.usable();
-  }
-}
-
-/** Runs one of the programmer's functions. @param {Engine} engine @param {boolean} mayWrite @param {(sql: Sql) => unknown} handler */
-function withSql(engine, mayWrite, handler) {
-  let isOver = false;
-  /** @param {'run' | 'all'} method @param {string} text @param {unknown[]} values @returns {any} */
-  const call = (method, text, values) => {
-    if (isOver) throw new Error('sql is valid only until its function returns.');
-    const database = engine.usable();
-    const wasInTransaction = database.connection.inTransaction;
-    try {
-      const statement = database.statement(text, false);
-      if (!mayWrite && !statement.readonly) throw new Error(`A query must not write: ${text}`);
-      const result = statement[method](...values);
-      if (!statement.readonly) database.unsaved += Math.max(1, Array.isArray(result) ? result.length : result.changes);
-      return result;
-    } catch (/** @type {any} */ error) {
-      if (error.code?.startsWith('SQLITE_') && !repeatable.test(error.code)) engine.fail(error);
-      if (wasInTransaction && !database.connection.inTransaction)
-        engine.fail(new Error(`a statement has rolled back earlier commands. Fix it, then restart the member: ${text}`));
-      throw error;
-    }
-  };
-  try {
-    const result = handler({
-      run: (text, ...values) => call('run', text, values).changes,
-      get: (text, ...values) => call('all', text, values)[0],
-      all: (text, ...values) => call('all', text, values),
-    });
-    if (!(result instanceof Promise)) return result;
-    // The error below reports the mistake, whose later effects must not end the process.
-    result.catch(() => {});
-    throw new Error('Commands, queries and migrations must be synchronous.');
-  } finally {
-    isOver = true;
   }
 }

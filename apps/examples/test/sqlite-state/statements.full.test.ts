@@ -14,7 +14,6 @@ const notes = {
   migrations: [
     (sql) => {
       sql.run('CREATE TABLE notes (text TEXT UNIQUE, at DEFAULT 0)');
-      sql.run('CREATE TABLE stamped (text, at DEFAULT CURRENT_TIMESTAMP)');
       sql.run('CREATE INDEX days ON notes (date(at))');
     },
   ],
@@ -48,23 +47,37 @@ const notes = {
 test('a command that breaks a rule gets an error, is undone, and leaves earlier commands in place', async () => {
   const state = await opened(notes);
   await state.execute('add', ['kept']);
-  const control = ['COMMIT', '/* SELECT */ END', 'BEGIN', 'ROLLBACK', 'RELEASE command', 'SAVEPOINT a', 'VACUUM'];
-  const calls = "random() randomblob(1) changes() total_changes() last_insert_rowid() CURRENT_TIME date() time('NOW')".split(' ');
+  const control = ['COMMIT', '/* SELECT */ END', 'BEGIN', 'ROLLBACK', 'RELEASE command', 'SAVEPOINT a', "VACUUM INTO 'x'"];
+  const calls = "random() randomblob(1) changes() total_changes() last_insert_rowid() date() time('NOW')".split(' ');
   const refusals: [string, string[]][] = [
     ['may only read or change rows', [...control, 'PRAGMA defer_foreign_keys = ON', "ATTACH ':memory:' AS other"]],
+    ['may only read or change rows', ['PRAGMA foreign_keys = OFF', 'EXPLAIN PRAGMA ignore_check_constraints = ON']],
+    ['the table quorate', ['DROP TABLE quorate', 'DELETE FROM main."quorate"']],
+    ['Use ANALYZE', ['SELECT * FROM pragma_optimize']],
     [
       'must not use ROLLBACK',
       [
         "INSERT OR /**/ rollback INTO notes (text) VALUES ('kept')",
+        "WITH t AS (SELECT 1) UPDATE OR ROLLBACK notes SET text = 'kept'",
         'CREATE TABLE t (x UNIQUE ON CONFLICT ROLLBACK)',
         "CREATE TRIGGER t BEFORE INSERT ON notes BEGIN SELECT RAISE(ROLLBACK, 'no'); END",
       ],
     ],
     ['must not defer', ['CREATE TABLE t (x REFERENCES notes (text) DEFERRABLE INITIALLY DEFERRED)']],
-    ['temporary tables', ['CREATE TEMPORARY TABLE t (x)', 'CREATE TABLE temp.t (x)']],
+    [
+      'temporary tables',
+      ['CREATE TEMPORARY TABLE t (x)', 'CREATE TABLE temp.t (x)', 'CREATE VIEW IF NOT EXISTS [temp] . v AS SELECT 1'],
+    ],
     ['would differ between members', calls.map((call) => `SELECT ${call}`)],
     ['would differ between members', ["SELECT strftime('%s')", "SELECT unixepoch('subsec')", "SELECT date(0, 'localtime')"]],
-    ['would differ between members', ["INSERT INTO stamped (text) VALUES ('a') RETURNING at"]],
+    [
+      'would differ between members',
+      ["SELECT timediff('subsec', 0)", "SELECT timediff(0, 'SUBSECOND')", "SELECT date(x'6e6f77')"],
+    ],
+    [
+      'would differ between members',
+      ["SELECT date('now' || char(0))", "INSERT INTO notes VALUES ('indexed by day', 'now') RETURNING 1"],
+    ],
     ['more than one statement', ['SELECT 1; COMMIT']],
     ['syntax error', ['SELECT FROM']],
   ];
