@@ -1,6 +1,6 @@
 /** @import { Definition, Sql } from './state.d.mts' */
 /** @import { Engine } from './engine.mjs' */
-import { newestEdition } from './rules.mjs';
+import { newestEdition, rebuiltEdition } from './rules.mjs';
 import { atomically, NeedsRebuild } from './sql.mjs';
 
 /** Runs the migrations up to a version. @param {Engine} engine @param {Definition['migrations']} migrations @param {number} version */
@@ -53,7 +53,7 @@ function inPlaceOrRebuild(engine, migration, version) {
 function inPlace(engine, migration, version, edition) {
   const database = engine.usable();
   atomically(engine, { kind: 'migration', edition }, migration);
-  engine.guard(() => database.record(version, edition));
+  engine.guard(() => database.record(version, edition > 1 ? Math.max(edition, database.edition) : 1));
   database.redo.push(() => inPlace(engine, migration, version, edition));
 }
 
@@ -77,7 +77,7 @@ function rebuild(engine, migration, version) {
       const advice = 'Let the migration keep that row, or change or delete the rows that refer to it. No data was changed';
       throw new Error(`a row of ${row.table} (rowid ${row.rowid}) refers to a missing row of ${row.parent}. ${advice}`);
     });
-    engine.guard(() => copy.record(version, newestEdition));
+    engine.guard(() => copy.record(version, rebuiltEdition));
     control('COMMIT; PRAGMA foreign_keys = ON');
   } catch (error) {
     engine.database = before;

@@ -5,7 +5,7 @@ import { decodeText, durableStateMachine, encodeText } from '@quorate/interface'
 import { cacheBytes } from './database.mjs';
 import { Engine } from './engine.mjs';
 import { migrate, undoRebuild } from './migrations.mjs';
-import { newestEdition } from './rules.mjs';
+import { newestEdition, rebuiltEdition } from './rules.mjs';
 import { atomically, withSql } from './sql.mjs';
 
 const encode = (/** @type {unknown} */ value) => encodeText(JSON.stringify(value));
@@ -17,9 +17,10 @@ export function sqliteState({ name, migrations, commands, queries }, { directory
   const engine = new Engine(directory, () => migrate(engine, migrations, 1));
   /** @param {Uint8Array} command @param {Stamp} stamp */
   const run = (command, stamp) => {
-    // The leader knows this type. A member that does not must stop here, because skipping the command would diverge.
     // Only a replica sets a version, so a command without one comes from no leader.
-    const { handler, edition = stamp.version === undefined ? newestEdition : undefined } = requestOf(commands, command);
+    const { type, call, input, edition = stamp.version === undefined ? newestEdition : undefined } = decode(command);
+    // The leader knows this type. A member that does not must stop here, because skipping the command would diverge.
+    const handler = handlerOf(commands, { type: edition === rebuiltEdition ? call : type, input });
     if (edition === undefined) undoRebuild(engine, migrations);
     const database = engine.usable();
     const { unsaved } = database;
@@ -28,7 +29,7 @@ export function sqliteState({ name, migrations, commands, queries }, { directory
     if (edition === undefined && database.edition > 1) engine.guard(() => database.record(database.version, 1));
     const scope = {
       kind: /** @type {const} */ ('command'),
-      edition: edition === newestEdition ? edition : 1,
+      edition: edition > 1 ? newestEdition : 1,
       wallMs: stamp.wallMs,
     };
     const reply = replyOf(engine, () => atomically(engine, scope, encoding(handler, stamp)));
@@ -42,14 +43,16 @@ export function sqliteState({ name, migrations, commands, queries }, { directory
     version: migrations.length,
     durable: engine,
     prepare(command) {
-      requestOf(commands, command);
-      // Of two equal keys the last one counts, so a client cannot choose the edition.
-      const edition = encodeText(`,"edition":${engine.database?.edition ?? 1}}`);
-      return Buffer.concat([command.subarray(0, command.lastIndexOf(0x7d)), edition]);
+      const { type } = decode(command);
+      handlerOf(commands, { type });
+      const edition = engine.database?.edition ?? 1;
+      const fields = edition === rebuiltEdition ? { edition, call: type, type: 'upgrade quorate-state-sqlite' } : { edition };
+      // Of two equal keys the last one counts, so a client cannot choose these.
+      return Buffer.concat([command.subarray(0, command.lastIndexOf(0x7d)), encodeText(`,${JSON.stringify(fields).slice(1)}`)]);
     },
     apply: (command, stamp, out) => out.reply(run(command, stamp)),
     query(request) {
-      const { handler } = requestOf(queries, request);
+      const handler = handlerOf(queries, decode(request));
       return replyOf(engine, () => withSql(engine, { kind: 'query', edition: newestEdition }, encoding(handler)));
     },
     restore: () => engine.restore(),
@@ -71,13 +74,10 @@ export function sqliteClient(_definition, target) {
   };
 }
 
-/** @param {Definition['commands']} handlers @param {Uint8Array} request */
-function requestOf(handlers, request) {
-  const { type, input, edition } = decode(request);
+/** @param {Definition['commands']} handlers @param {{ type: string, input?: unknown }} request @returns {(sql: Sql, stamp?: any) => unknown} */
+function handlerOf(handlers, { type, input }) {
   if (!Object.hasOwn(handlers, type)) throw new Error(`unknown type ${JSON.stringify(type)}`);
-  /** @type {(sql: Sql, stamp: any) => unknown} */
-  const handler = (sql, stamp) => handlers[type](sql, /** @type {never} */ (input), stamp);
-  return { handler, edition };
+  return (sql, stamp) => handlers[type](sql, /** @type {never} */ (input), stamp);
 }
 
 /** A result that has no JSON fails its command, so it is encoded within that. @param {(sql: Sql, stamp?: Stamp) => unknown} handler @param {Stamp} [stamp] */

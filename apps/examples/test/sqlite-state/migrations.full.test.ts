@@ -1,6 +1,6 @@
 import { cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CheckpointExport } from '@quorate/interface';
+import { decodeText, encodeText, type CheckpointExport } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import type { Sql } from '../../sqlite-state/src/state.mjs';
 import { needsAddon, scratch } from '../sqlite-storage/example.ts';
@@ -115,8 +115,9 @@ test.each([
 
 test('a rebuild keeps what a command has written with a statement that failed halfway', async () => {
   const definition = anySql(tables(), rebuild());
-  const halfway = (sql: Sql): void =>
+  const halfway = (sql: Sql): void => {
     expect(() => sql.run("INSERT OR FAIL INTO customers VALUES (1, 'kept'), (1, 'refused')")).toThrow('UNIQUE');
+  };
   const state = await opened({ ...definition, commands: { halfway } });
   await state.execute('halfway');
   state.machine.versionActivated?.(2);
@@ -140,6 +141,16 @@ test.each([
   await state.close();
   const again = await opened(anySql(tables(action), rebuild()), state.directory);
   expect([await again.read('value', orders), await again.read('value', isRebuilt)]).toEqual([expected, 1]);
+});
+
+test('a release without editions can read the commands of a leader until a rebuild, in which it would have lost rows', async () => {
+  const state = await shop(tables(), rebuild(), []);
+  const command = encodeText('{"type":"each","input":[],"edition":3,"call":"none"} ');
+  const prepared = (): unknown =>
+    JSON.parse(decodeText(state.machine.prepare?.(command, { clusterMs: 0, wallMs: 0 }) ?? command) ?? '');
+  expect(prepared()).toMatchObject({ type: 'each', edition: 2 });
+  state.machine.versionActivated?.(3);
+  expect(prepared()).toMatchObject({ type: 'upgrade quorate-state-sqlite', call: 'each' });
 });
 
 test('after a command of a release without editions, commands keep its rules until the next migration', async () => {
