@@ -49,6 +49,11 @@ process.once('SIGINT', async () => {
 console.log(`${name} is open, with ${protocol} over ${transport}`);
 for await (const line of createInterface({ input: process.stdin })) {
   const [key, value] = line.split(' ');
-  if (value !== undefined) await member.execute({ key, value });
-  console.log(`${name}: ${key} is ${await member.read((state) => state[`key ${key}`])}`);
+  try {
+    if (value !== undefined) await member.execute({ key, value });
+    console.log(`${name}: ${key} is ${await member.read((state) => state[`key ${key}`])}`);
+  } catch (error) {
+    // A call can fail while the leader changes. Exiting would cost the cluster a second member.
+    console.error(`${name}: ${error.message}`);
+  }
 }

@@ -9,18 +9,22 @@ const name = process.argv[2] ?? 'n1';
 const member = await openMember({
   name,
   members: { n1: 'tcp://127.0.0.1:7001', n2: 'tcp://127.0.0.1:7002', n3: 'tcp://127.0.0.1:7003' },
-  directory: `rate-limiter-${name}.quorate`,
+  directory: `sliding-rate-limiter-${name}.quorate`,
   state: {
     name: 'rate-limiter',
-    initial: { window: 0, requests: {} },
+    initial: { recent: [], counts: {} },
     // `clusterMs` is the same on all members, unlike their own clocks.
-    apply(state, { client }, { clusterMs }) {
-      const window = Math.floor(clusterMs / 10_000);
-      if (window > state.window) Object.assign(state, { window, requests: {} });
+    apply({ recent, counts }, { client }, { clusterMs }) {
+      while (recent[0]?.atMs <= clusterMs - 10_000) {
+        const { key } = recent.shift();
+        if (--counts[key] === 0) delete counts[key];
+      }
       // The prefix keeps names such as "constructor", which every object has, from being misread as entries.
       const key = `client ${client}`;
-      state.requests[key] = (state.requests[key] ?? 0) + 1;
-      return state.requests[key] <= 5;
+      if (counts[key] >= 5) return false;
+      counts[key] = (counts[key] ?? 0) + 1;
+      recent.push({ key, atMs: clusterMs });
+      return true;
     },
   },
 });

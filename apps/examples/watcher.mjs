@@ -29,8 +29,15 @@ async function showColors() {
 }
 
 async function showEvents() {
-  for await (const { index, event } of member.events())
-    console.log(`${name}: ${event.by} replaced ${event.from} at entry ${index}`);
+  try {
+    for await (const { index, event } of member.events())
+      console.log(`${name}: ${event.by} replaced ${event.from} at entry ${index}`);
+  } catch (error) {
+    // A member that catches up from a snapshot never sees the commands in it.
+    if (error.code !== 'E_COMPACTED') throw error;
+    console.log(`${name}: some changes were missed`);
+    await showEvents();
+  }
 }
 
 await Promise.all([showColors(), showEvents()]);

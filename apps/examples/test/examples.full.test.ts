@@ -48,11 +48,15 @@ test('a counter has one total for three processes, and continues from it after a
   for (const total of [4, 5, 6]) await second.waitFor(new RegExp(`^The total is ${total}\\.$`, 'mu'));
 });
 
+test('the first program of the guide to spaces runs on three nodes', async () => {
+  expect(readFileSync(new URL('../../../docs/guides/spaces.md', import.meta.url), 'utf8')).toContain('start.mjs accounts\n');
+  await start('accounts').waitFor(/^Together they have 30\.$/mu);
+});
+
 test('a rate limiter counts the requests of a client at all members together', async () => {
   const { waitFor } = start('rate-limiter');
   const urls = await Promise.all([1, 2, 3].map(async (n) => (await waitFor(new RegExp(`n${n} serves (.+)`, 'u')))[1] ?? ''));
   const ask = async (client: string, url = ''): Promise<number> => (await fetch(`${url}/?client=${client}`)).status;
-  // Eleven requests exceed the limit even if a new window of ten seconds starts between them.
   const statuses = await Promise.all(Array.from({ length: 11 }, (_, i) => ask('alice', urls[i % 3])));
   expect(statuses.filter((status) => status === 200).length).toBeGreaterThanOrEqual(5);
   expect(new Set(statuses)).toEqual(new Set([200, 429]));
