@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { defineState } from '@quorate/member';
-import type { Leadership, Member, StateMember } from '@quorate/member';
+import type { LeaderTask, Member, StateMember } from '@quorate/member';
 import type { CapturedState } from '@quorate/replica';
 import { openNode } from '@quorate/server';
 import type { Space } from '@quorate/shards';
@@ -39,6 +39,7 @@ function sharedSteps(cluster: Pick<TestCluster<AnyMember, unknown>, 'members' | 
   const idOf = (name: string): number => cluster.members[name]?.status().identity?.member ?? 0;
   const added = async (): Promise<number> => (await member.listMembers()).learners[0] ?? 0;
   return {
+    ready: () => expect(member.ready()).resolves.toBeUndefined(),
     transferLeadership: async () => expect(await member.transferLeadership('n2')).toBe('n2'),
     async transfer() {
       cluster.members['n2']?.transfer(idOf('n1'));
@@ -89,12 +90,19 @@ test('every call of a member with a plain state and of its client works in virtu
       expect(heard).toEqual([{ total: await member.execute(add) }]);
       unsubscribe();
     },
-    whileLeader: () => inTenure(member, (leadership: Leadership) => walk(leadership, {})),
+    whileLeader: () => inTenure(member, (task: Task) => walk(task, { execute: () => appliesOnce(task, member) })),
     close: () => closes(member, () => member.read(total)),
   });
 });
 
 type Watched = Pick<StateMember<{ total: number }, typeof add, number>, 'watch' | 'events' | 'execute' | 'read'>;
+
+type Task = LeaderTask<Watched['execute']>;
+
+async function appliesOnce(task: Task, other: Pick<Watched, 'execute'>): Promise<void> {
+  const first = await task.execute(add, { id: 'once' });
+  expect(await other.execute(add, { id: 'once' })).toBe(first);
+}
 
 async function watches(subject: Watched): Promise<void> {
   const values = subject.watch(total);
@@ -157,9 +165,22 @@ test('every call of a member with a state machine and of its client works in vir
       unsubscribe();
       expect(heard).toEqual([{ line: 'f' }]);
     },
-    whileLeader: () => inTenure(member, (leadership: Leadership) => walk(leadership, {})),
+    whileLeader: () =>
+      inTenure(member, (task: LeaderTask<Member['execute']>) =>
+        walk(task, { execute: async () => expect(text(await task.execute(bytes('g')))).toBe('7') }),
+      ),
     close: () => closes(member, () => member.read(bytes('all'))),
   });
+});
+
+test('a crash rejects the pending command of a leader task with E_STOPPED', async () => {
+  await using cluster = await testCluster({ state: counter, size: 1 });
+  const ended = await inTenure(cluster.members.n1, (task: Task) => {
+    const pending = task.execute(add).catch((error: unknown) => error);
+    cluster.crash('n1');
+    return pending;
+  });
+  expect(ended).toMatchObject({ ...stopped, outcome: 'unknown' });
 });
 
 test('a crash calls a pending callback with E_STOPPED', async () => {
@@ -184,6 +205,7 @@ test('every call of a node and of its groups, spaces and snapshots works in virt
   const names = async (): Promise<string[]> => (await node.listNodes()).map(({ name }) => name);
   const isDraining = async (): Promise<unknown> => (await node.listNodes()).find(({ name }) => name === 'n4')?.isDraining;
   await walk(node, {
+    ready: () => expect(node.ready()).resolves.toBeUndefined(),
     ...groupSteps(cluster, join(folder, 'group')),
     ...spaceSteps(cluster, join(folder, 'spaces')),
     listNodes: async () => expect(await names()).toEqual(['n1', 'n2', 'n3', 'n4']),
@@ -200,7 +222,7 @@ test('every call of a node and of its groups, spaces and snapshots works in virt
 function groupSteps(cluster: Nodes, file: string) {
   const node = cluster.nodes.n1;
   const info = async (name = 'g') => (await node.listGroups()).find((group) => group.name === name);
-  const holders = async (): Promise<string[]> => (await info())?.replicas.map((replica) => replica.node) ?? [];
+  const holders = async (): Promise<string[]> => (await info())?.replicas.flatMap((replica) => replica.node ?? []) ?? [];
   return {
     createGroup: async () => expect(await (await node.createGroup('g', kind)).execute(add)).toBe(1),
     listGroups: async () => expect(await info()).toMatchObject({ health: 'ok' }),
@@ -209,7 +231,7 @@ function groupSteps(cluster: Nodes, file: string) {
       await walk(group, {
         execute: async () => expect(await group.execute(add)).toBe(2),
         read: async () => expect(await group.read(total)).toBe(2),
-        whileLeader: () => inTenure(group, (leadership: Leadership) => walk(leadership, {})),
+        whileLeader: () => inTenure(group, (task: Task) => walk(task, { execute: () => appliesOnce(task, group) })),
       });
     },
     backupGroup: async () => expect(await node.backupGroup('g', file)).toBeTypeOf('object'),
