@@ -36,6 +36,7 @@ export const nightlyParts = [
   files('bench', 'apps/bench/', 'tests/interop/'),
   files('benchmarks', 'tests/integration/test/benchmarks/'),
   files('manual', 'tests/integration/test/operating/', 'tests/integration/test/contract/'),
+  files('examples', 'tests/integration/test/manual/'),
   files('upgrades', 'tests/integration/test/upgrades/'),
   ...['kv', 'lock', 'health', 'table'].map(clients),
   { name: 'engine', script: 'setup/test.mjs', args: ['--mode=engine'], env: { QUORATE_TEST_PROTOCOLS: 'all' } },

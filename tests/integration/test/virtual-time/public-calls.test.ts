@@ -36,13 +36,16 @@ type AnyMember = Member | StateMember<{ total: number }, typeof add, number>;
 
 /** The steps for the calls that both kinds of members have. */
 function sharedSteps(cluster: Pick<TestCluster<AnyMember, unknown>, 'members' | 'until' | 'leader'>, member: AnyMember) {
-  const idOf = (name: string): number => cluster.members[name]?.status().identity?.member ?? 0;
+  const idOf = (name: string): number =>
+    Object.values(cluster.members)
+      .find((one) => one.name === name)
+      ?.status().identity?.member ?? 0;
   const added = async (): Promise<number> => (await member.listMembers()).learners[0] ?? 0;
   return {
     ready: () => expect(member.ready()).resolves.toBeUndefined(),
     transferLeadership: async () => expect(await member.transferLeadership('n2')).toBe('n2'),
     async transfer() {
-      cluster.members['n2']?.transfer(idOf('n1'));
+      (await cluster.leader()).transfer(idOf('n1'));
       await cluster.until(async () => (await cluster.leader()).name === 'n1');
     },
     leader: () => expect(member.leader()?.name).toBe('n1'),
@@ -227,7 +230,8 @@ function groupSteps(cluster: Nodes, file: string) {
     createGroup: async () => expect(await (await node.createGroup('g', kind)).execute(add)).toBe(1),
     listGroups: async () => expect(await info()).toMatchObject({ health: 'ok' }),
     async group() {
-      const group = cluster.nodes[(await info())?.leader as 'n1'].group('g', kind);
+      const leader = (await info())?.leader;
+      const group = (Object.values<Node>(cluster.nodes).find(({ name }) => name === leader) ?? node).group('g', kind);
       await walk(group, {
         execute: async () => expect(await group.execute(add)).toBe(2),
         read: async () => expect(await group.read(total)).toBe(2),
