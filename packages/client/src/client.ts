@@ -95,8 +95,8 @@ export function createClient(options: ClientOptions): Client {
     return settle(machine, { body, read, deadlineMs: host.monotonicMs() + timeoutMs, signal: options.signal });
   };
   return {
-    execute: async (command, options = {}) => call(command, undefined, options),
-    read: async (request, options = {}) => call(request, options, options),
+    execute: async (command, options) => call(command, undefined, options ?? {}),
+    read: async (request, options) => call(request, options ?? {}, options ?? {}),
     submit: (command, deadlineMs, done) => {
       checkCall(command, 'command', { deadlineMs, done });
       machine.submit(command, undefined, { deadlineMs, done });

@@ -1,4 +1,4 @@
-import { argumentError, ConsensusError, describeValue, resolveOptions } from '@quorate/interface';
+import { checkCallOptions, argumentError, ConsensusError, describeValue, resolveOptions } from '@quorate/interface';
 import type { OptionTest } from '@quorate/interface';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
@@ -145,6 +145,7 @@ export function untilOf(
   options: CallOptions | undefined,
   timeoutMs: number = defaultTimeoutMs,
 ): Until {
+  checkCallOptions(options, 0);
   return {
     deadlineMs: host.monotonicMs() + (options?.timeoutMs ?? timeoutMs),
     isCanceled: () => options?.signal?.aborted === true,

@@ -1,4 +1,4 @@
-import { argumentError, checkBytes, checkCallback, decodeText } from '@quorate/interface';
+import { argumentError, checkBytes, checkCallback, decodeText, describeValue } from '@quorate/interface';
 import type { Consistency, StateMachine } from '@quorate/interface';
 import type { CopyOf, Execute, LeaderTask, StateDefinition, StateView, StopSignalOptions } from '@quorate/member';
 import { copyOfAnswer, decodeReply, encodeCommand, readOnly, wholeState } from '@quorate/member/assembly';
@@ -142,9 +142,11 @@ export function groupHandle(
 
 /** Returns the consistency that the options of a read ask for, and throws `E_USAGE` if it is none. */
 export function consistencyOf(options: GroupReadOptions | undefined): Consistency {
-  const consistency: string = options?.consistency ?? 'linearizable';
+  const consistency: unknown = options?.consistency ?? 'linearizable';
   if (consistency === 'linearizable' || consistency === 'local') return consistency;
-  throw argumentError(`the consistency of a read must be linearizable or local, got ${consistency}.`);
+  throw argumentError(
+    `the consistency of a read must be linearizable or local, got ${typeof consistency === 'string' ? consistency : describeValue(consistency)}.`,
+  );
 }
 
 /** Throws `E_USAGE` for an unknown option. A misspelt one would otherwise be ignored without notice. */

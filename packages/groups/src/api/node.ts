@@ -56,7 +56,7 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
   const group = (name: string, options: { readonly machine: string } | undefined): never => {
     const machine = options?.machine ?? '';
     if (typeof name !== 'string') throw argumentError(`the name of a group must be a string, got ${describeValue(name)}.`);
-    if (!Object.hasOwn(machines, machine))
+    if (typeof machine !== 'string' || !Object.hasOwn(machines, machine))
       throw argumentError(
         `the option "machine" must be one of ${Object.keys(machines).join(', ') || 'the keys of the option "machines"'}, got ${typeof options?.machine === 'string' ? JSON.stringify(machine) : describeValue(options?.machine)}.`,
       );

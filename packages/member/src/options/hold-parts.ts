@@ -2,10 +2,10 @@ import type { StateMachine } from '@quorate/interface';
 import type { Replica } from '@quorate/replica';
 import { emitWarning } from '../errors/emit-warning.ts';
 import { usage } from './member-addresses.ts';
+import { resetMachine } from './reset-machine.ts';
 
 const exclusive = ['transport', 'clientTransport', 'storage'] as const;
 const holders = new WeakMap<object, () => boolean>();
-const usedMachines = new WeakSet<StateMachine>();
 
 /**
  * Calls `start`, and keeps other members away from the transports and the storage in `options` until its replica has ended. The parts cannot
@@ -25,16 +25,18 @@ export async function holdingParts<Started>(
     parts.push(part);
   }
   const { stateMachine } = options;
-  // This is no error, because the program may have reset the state machine, or it may have no state.
-  if (stateMachine !== undefined && stateMachine.durable === undefined && usedMachines.has(stateMachine))
-    emitWarning(
-      'the object in the option "stateMachine" has served a member before, so it may apply commands twice. Create a new one for each start.',
-    );
+  if (stateMachine !== undefined && stateMachine.durable === undefined) {
+    // This is no error, because the state machine may have no state.
+    if (holders.get(stateMachine)?.() === true || !resetMachine(stateMachine))
+      emitWarning(
+        'the object in the option "stateMachine" has served a member before, so it may apply commands twice. Create a new one for each start.',
+      );
+    if (holders.get(stateMachine)?.() !== true) parts.push(stateMachine);
+  }
   for (const part of parts) holders.set(part, () => true);
   try {
     const started = await start();
     const replica = replicaOf(started);
-    if (stateMachine !== undefined) usedMachines.add(stateMachine);
     for (const part of parts) holders.set(part, () => !['stopped', 'failed'].includes(replica.status().state));
     return started;
   } catch (error) {

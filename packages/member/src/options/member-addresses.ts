@@ -1,4 +1,4 @@
-import { at, ConsensusError } from '@quorate/interface';
+import { at, ConsensusError, describeValue } from '@quorate/interface';
 import type { Transport } from '@quorate/interface';
 import type { ClusterMember } from '../bootstrap/member-ids.ts';
 import { isLoopback, parseMemberUrl, peerSchemes } from './member-url.ts';
@@ -38,6 +38,8 @@ function checkedMembers(members: Readonly<Record<string, string>>, rules: UrlRul
   const problems: string[] = [];
   const schemes = [...new Set([rules.scheme ?? 'tcp', ...peerSchemes])];
   const result = Object.entries(members).map(([name, url]): ClusterMember => {
+    if (typeof url !== 'string')
+      throw usage(`the URL of ${name} must be a string such as tcp://127.0.0.1:7001, got ${describeValue(url)}`);
     // A custom transport may have its own form of addresses, and its own rules about access.
     if (rules.allowsOtherSchemes && hasOtherScheme(url)) return { name, peerUrls: [url] };
     const parsed = parseMemberUrl(url, schemes);

@@ -43,11 +43,10 @@ export function plainMachine<State extends object, Command, Reply, Event extends
   const text = (): Uint8Array => encodeText(stateJson(state));
 
   const upgrade = (version: number): void => {
-    while (stateVersion < version) {
-      stateVersion += 1;
-      definition.upgrade?.(state, stateVersion);
-      deleteUndefined(state);
-    }
+    if (stateVersion >= version) return;
+    while (definition.upgrade !== undefined && stateVersion < version) definition.upgrade(state, ++stateVersion);
+    stateVersion = version;
+    deleteUndefined(state);
   };
 
   return {

@@ -39,7 +39,7 @@ const fields: Readonly<Record<MemberRequest['do'], Record<string, OptionRule>>> 
  * or throws `E_USAGE`.
  */
 export function checkedRequest(request: MemberRequest | undefined): MemberRequest {
-  const rules = { do: { oneOf: Object.keys(fields) }, ...fields[request?.do ?? 'list'] };
+  const rules = { do: { oneOf: Object.keys(fields) }, ...fields[typeof request?.do === 'string' ? request.do : 'list'] };
   const defaults = { name: undefined, learner: undefined, learners: undefined, expectedConfigId: undefined };
   const checked = resolveOptions<Record<string, unknown>>(
     { of: 'changeMembers', error: argumentError, rules, defaults },

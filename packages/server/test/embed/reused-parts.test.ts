@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { encodeCommand, plainMachine } from '@quorate/member/assembly';
 import { fileSharedStorage, fileStorage } from '@quorate/storage-file';
 import { memorySharedStorage, memoryStorage } from '@quorate/storage-memory';
 import { tcpTransport } from '@quorate/transport-tcp';
@@ -92,13 +93,24 @@ test('the transports for clients and for joining serve once too', async () => {
   await expect(member(url, { clientTransport })).rejects.toThrow(usedUp);
 });
 
-test('a state machine that has served a member gets a warning, because the log is applied to it again', async () => {
+test('a state machine that has served a member is reset, so that the log is not applied to it twice', async () => {
+  const [url = ''] = await freeUrls(1);
+  const stateMachine = plainMachine(state);
+  const options = { name: 'n1', members: { n1: url }, stateMachine, storage: memoryStorage() };
+  for (const total of [1, 2, 3]) {
+    await using opened = await openMember(options);
+    await opened.execute(encodeCommand(1), call);
+    expect(stateMachine.state()).toEqual({ total });
+  }
+});
+
+test('a state machine that serves another member gets a warning', async () => {
   const emitted = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
   onTestFinished(() => emitted.mockRestore());
-  const [url = ''] = await freeUrls(1);
-  const parts = { state: undefined, stateMachine: register(), storage: memoryStorage() };
-  await (await member(url, parts)).close();
+  const [url = '', other = ''] = await freeUrls(2);
+  const parts = { state: undefined, stateMachine: register() };
+  await member(url, { ...parts, storage: memoryStorage() });
   expect(emitted).not.toHaveBeenCalled();
-  await member(url, parts);
+  await member(other, { ...parts, storage: memoryStorage() });
   expect(emitted.mock.lastCall?.[0]).toContain('"stateMachine" has served a member before');
 });
