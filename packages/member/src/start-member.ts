@@ -113,6 +113,7 @@ async function startMachine<M>(
     assembled = assemble();
   }
   const { replica } = assembled;
+  if (replica.hooks?.linkCauses !== undefined) replica.hooks.linkCauses.translate = inOptionTerms;
   limitMemory(replica, platform.memory, host, { isOneText: plain !== undefined });
   const observers = observeReplica(replica, plain, host);
   const failed = await assembled.start();

@@ -26,7 +26,7 @@ export interface ReplicaHooks {
   /** Says why a member, or the given peer, could not read a command with an id. Undefined if there is no such member. */
   commandIdObstacle?(peer?: MemberId): string | undefined;
   /** Says why peers are not connected. `isRefused` is true if no quorum can form until the settings of a member are corrected. */
-  readonly linkCauses?: { describe(): string; readonly isRefused: boolean };
+  readonly linkCauses?: { describe(): string; readonly isRefused: boolean; translate: (text: string) => string };
   /**
    * Calls `done` once this member has applied every command that was acknowledged before the call. It has no deadline, does not delay
    * a shutdown, and never calls `done` if the member stops first.

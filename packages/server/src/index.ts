@@ -9,11 +9,11 @@
 // Embedding a member or a client in your own program.
 export { openMember } from './embed/open-member.ts';
 export { ConsensusError } from '@quorate/interface';
-export type { Member, StateMember } from './embed/open-member.ts';
+export type { Member, MemberOf, StateMember } from './embed/open-member.ts';
 export type { MemberOptions, StateDefinition, StateMemberOptions, WithParts } from './embed/member-options.ts';
 export type { Parts } from './parts/parts.ts';
 export { defineState } from '@quorate/member';
-export type { Leadership, LoggedEvent, Output, StopSignalOptions } from '@quorate/member';
+export type { ExecuteOptions, Leadership, LeaderTask, LoggedEvent, Output, StopSignalOptions } from '@quorate/member';
 export type { MemberContact, PeerStatus, SnapshotInfo } from '@quorate/member';
 export { tuneHeap } from './embed/tune-heap.ts';
 export { connect } from './embed/connect.ts';

@@ -151,6 +151,7 @@ function magicError(header: Uint8Array): string {
   let guess = 'it does not start like a frame';
   if (httpStarts.has(text)) guess = 'it looks like HTTP; HTTP and gRPC clients use the client port';
   else if (header[0] === 0x16 && header[1] === 0x03) guess = 'it looks like a TLS hello, and this port speaks plain TCP';
+  else if (header[0] === 0xff) guess = 'it looks like ZeroMQ, and all members need the same transport';
   const got = Array.from(header.subarray(0, 4), (byte) => byte.toString(16).padStart(2, '0')).join(' ');
   return `E_PROTO_MAGIC: this is not the peer protocol (got=${got}): ${guess}. Check the address and the port.`;
 }

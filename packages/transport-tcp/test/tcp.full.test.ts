@@ -107,6 +107,7 @@ test.each([
   ['an HTTP request', 'GET / HTTP/1.1\r\n\r\n', /^E_PROTO_MAGIC: .*HTTP/],
   ['an HTTP/2 preface', 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n', /^E_PROTO_MAGIC: .*HTTP/],
   ['a TLS hello', Uint8Array.of(0x16, 3, 1, 0, 200, 1, 0, 0, 196, 3, 3), /^E_PROTO_MAGIC: .*TLS/],
+  ['a ZeroMQ greeting', Uint8Array.of(0xff, 0, 0, 0, 0, 0, 0, 0, 1, 0x7f), /^E_PROTO_MAGIC: .*ZeroMQ.*same transport/],
   ['random bytes', Uint8Array.of(9, 8, 7, 6, 5), /^E_PROTO_MAGIC: .*got=09 08 07 06/],
   ['a frame of length 0', header([0, 0, 0, 0, 0, 0, 0, 0]), /^E_FRAME_SIZE: .*got=0, allowed=1 to 65536\)\. Check/],
   [

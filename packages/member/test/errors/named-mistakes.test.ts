@@ -30,6 +30,7 @@ test.each([
   }
   expect(cluster.world.nowMs).toBeLessThan(5000);
   await expect(cluster.world.run(members[0].execute({}))).rejects.toThrow(cause);
+  await expect(cluster.world.run(members[0].execute({}))).rejects.not.toThrow(/ --[a-z]/u);
   await expect(cluster.world.run(members[0].read(() => 1))).rejects.toThrow(cause);
   expect(warnings).toEqual([expect.stringMatching(cause), expect.stringMatching(cause)]);
 });

@@ -27,6 +27,12 @@ export interface Member extends portable.Member {
 export interface StateMember<State, Command, Reply, Event extends object = object>
   extends portable.StateMember<State, Command, Reply, Event>, Pick<Member, 'backup'> {}
 
+/** The type of the member of a state, as in `MemberOf<typeof counter>`. */
+export type MemberOf<Definition> =
+  Definition extends portable.StateDefinition<infer State, infer Command, infer Reply, infer Event>
+    ? StateMember<State, Command, Reply, Event>
+    : never;
+
 /**
  * Opens a member: recovers its directory, applies the committed commands, and connects to the other members. Resolves without
  * waiting for a leader; commands wait until there is one. Rejects with an error whose `code` names the cause, such as `E_USAGE`

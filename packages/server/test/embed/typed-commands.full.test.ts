@@ -2,7 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, expectTypeOf, onTestFinished, test } from 'vitest';
-import { connect, defineState, openMember } from '../../src/index.ts';
+import { connect, ConsensusError, defineState, openMember } from '../../src/index.ts';
+import type { MemberOf } from '../../src/index.ts';
 import { freePorts } from '../fixtures/member.ts';
 
 const stack = defineState({
@@ -40,8 +41,29 @@ test('the example of the guide has typed replies, and its block closes the membe
   expect(await example()).toMatchObject({ size: 1, top: 'a' });
 });
 
+test('the example of the guide repeats a command whose outcome is unknown', async () => {
+  await using opened = await openMember({ ...(await optionsOfOne()), state: stack });
+  await opened.ready();
+  let attempts = 0;
+  const member = {
+    async execute(command: { type: 'push'; item: string }, options: { id: string }): Promise<number> {
+      const reply = await opened.execute(command, options);
+      if (++attempts === 1) throw new ConsensusError('E_TIMEOUT', 'the reply was lost.', 'unknown');
+      return reply;
+    },
+  };
+  const id = crypto.randomUUID();
+  const push = () => member.execute({ type: 'push', item: 'a' }, { id });
+  const size = await push().catch((error) => {
+    if (error instanceof ConsensusError && error.outcome === 'unknown') return push();
+    throw error;
+  });
+  expect([attempts, size, await opened.read(({ items }) => items)]).toEqual([2, 1, ['a']]);
+});
+
 test('a command of an unknown type is refused before it is replicated', async () => {
   await using member = await openMember({ ...(await optionsOfOne()), state: stack });
+  expectTypeOf(member).toEqualTypeOf<MemberOf<typeof stack>>();
   await member.execute({ type: 'pop' });
   const { applied } = member.status();
   await expect(member.execute({ type: 'peek' } as never)).rejects.toMatchObject({
