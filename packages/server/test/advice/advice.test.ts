@@ -33,7 +33,8 @@ async function alone() {
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const [n1 = '', otherUrl = ''] = (await freePorts(2)).map((port) => `tcp://127.0.0.1:${port}`);
   const directory = join(folder, 'n1');
-  const open = (other: object) => openMember({ name: 'n1', members: { n1 }, directory, state, core: raft(times), ...other });
+  const open = (other: object) =>
+    openMember({ name: 'n1', members: { n1 }, directory, state, core: raft(times), onEvent: () => undefined, ...other });
   /** Runs the member for one command, and returns how many it has applied in all. */
   const count = async (other: object = {}) => {
     const member = await open(other);

@@ -139,8 +139,7 @@ test('a node takes the same parts, with a shared storage', async () => {
   await expect(openNode(options)).rejects.toThrow(/^E_USAGE: the option "storage" has no shared journal/u);
   const node = await openNode({
     ...options,
-    core: 'zab',
-    codec: protobufCodec('zab') as MessageCodec<unknown>,
+    core: 'raft',
     electionTimeoutMs: 300,
     storage: ({ directory }) => fileSharedStorage({ directory: join(directory, 'own') }),
   });

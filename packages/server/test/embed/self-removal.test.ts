@@ -15,6 +15,7 @@ test('a service that removes itself ends only once its listeners have sent their
     stateMachine: register(),
     storage: memoryStorage({ host: nodeHost() }),
     core: raft({ electionTimeoutMs: 150, heartbeatMs: 20 }),
+    onEvent: () => undefined,
   });
   onTestFinished(() => founder.close());
   await founder.addMember({ name: 'n2', peerUrls: [n2] });
