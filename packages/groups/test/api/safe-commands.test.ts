@@ -39,7 +39,8 @@ describe.each(protocols)('%s', (_name, core) => {
     const cluster = await TestCluster.start({ core });
     await cluster.run(Promise.all(names.map((name) => cluster.node(name).ready())));
     await cluster.run(cluster.node('n1').createGroup('g', { ...kind, placement: { replicas: 1 } }));
-    const everywhere = (id) => cluster.run(Promise.all(names.map((name) => cluster.node(name).group('g', kind).execute(1, { id }))));
+    const everywhere = (id) =>
+      cluster.run(Promise.all(names.map((name) => cluster.node(name).group('g', kind).execute(1, { id }))));
     expect(await everywhere('é')).toEqual([1, 1, 1]);
     const [from] = cluster.holders('g');
     await cluster.run(cluster.node(from).move('g', { from, to: names.find((name) => name !== from) }));
@@ -53,7 +54,8 @@ describe.each(protocols)('%s', (_name, core) => {
 test('a revived group remembers ids, also for a repetition that was not committed', async () => {
   const cluster = await TestCluster.start({ machines: { notes } });
   await cluster.run(cluster.node('n1').createGroup('g', { machine: 'notes' }));
-  const write = (node, options) => cluster.run(cluster.node(node).group('g', { machine: 'notes' }).execute(encodeText('a'), options));
+  const write = (node, options) =>
+    cluster.run(cluster.node(node).group('g', { machine: 'notes' }).execute(encodeText('a'), options));
   await write('n1', { id: 'x' });
   const [leader] = cluster.holders('g', 'leader');
   await cluster.advance(300);
@@ -86,6 +88,8 @@ test('ready and the calls of a node name the cause of a missing quorum', async (
   const [, zab] = protocols.at(-1);
   const cluster = await TestCluster.start({ nodes: { n1: {}, n2: { core: zab() } } });
   const node = cluster.node('n1');
-  for (const call of [node.ready(), node.group('g', kind).execute(1), node.createGroup('g', kind)].map((one) => one.catch(String)))
+  for (const call of [node.ready(), node.group('g', kind).execute(1), node.createGroup('g', kind)].map((one) =>
+    one.catch(String),
+  ))
     expect(await cluster.run(call)).toMatch(/n2 is not connected: E_PROTOCOL/u);
 });

@@ -7,7 +7,7 @@ import { emitWarning } from './emit-warning.ts';
 const quietMs = 60_000;
 const maxKinds = 1024;
 /** These warnings are normal while members start and stop, so they are passed on only if they recur. */
-const passing = /^(?:E_UNREACHABLE|E_STOPPED|E_CONNECTION|E_NOT_MEMBER|a timer fired)/u;
+const passing = /^(?:E_UNREACHABLE|E_CONNECTION|E_NOT_MEMBER|a timer fired)/u;
 
 /** Returns the default `onEvent`, which turns the warnings and errors in the log into process warnings. */
 export function processWarnings(
@@ -20,6 +20,8 @@ export function processWarnings(
     if (event.type !== 'log' || event.level === 'info') return;
     const { text, peer, group } = event;
     if (event.level === 'warn') {
+      // A member that shuts down refuses new links, which is no problem at either end.
+      if (text.startsWith('E_STOPPED')) return;
       // The group is no part of the kind, because the thousands of groups of a node tend to have the same problem.
       const kind = `${group === undefined ? peer : 'group'} ${splitCode(text).code ?? text.replaceAll(/\d+/gu, '').slice(0, 40)}`;
       const now = host.monotonicMs();

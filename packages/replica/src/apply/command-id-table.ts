@@ -79,13 +79,12 @@ export class CommandIdTable {
     const view = new DataView(bytes.buffer);
     let at = 0;
     for (const { id, checksum, appliedMs, reply } of this.byId.values()) {
-      const text = encodeText(id);
+      const length = writeText(bytes, at + headBytes, id);
       view.setFloat64(at, appliedMs, true);
       view.setUint32(at + 8, checksum, true);
       view.setInt32(at + 12, reply?.length ?? -1, true);
-      bytes[at + 16] = text.length;
-      bytes.set(text, at + headBytes);
-      at += headBytes + text.length;
+      bytes[at + 16] = length;
+      at += headBytes + length;
       if (reply !== undefined) bytes.set(reply, at);
       at += reply?.length ?? 0;
     }
@@ -127,6 +126,20 @@ export class CommandIdTable {
     this.replyBytes -= command.reply?.length ?? 0;
     command.reply = undefined;
   }
+}
+
+/** Writes a text in UTF-8, and returns its size. Most ids are ASCII, which a loop copies much faster than the encoder can be called. */
+function writeText(bytes: Uint8Array, at: number, text: string): number {
+  for (let i = 0; i < text.length; i++) {
+    const code = text.codePointAt(i) as number;
+    if (code > 0x7f) {
+      const encoded = encodeText(text);
+      bytes.set(encoded, at);
+      return encoded.length;
+    }
+    bytes[at + i] = code;
+  }
+  return text.length;
 }
 
 function hasExpired({ appliedMs }: AppliedCommand, clusterMs: number): boolean {

@@ -7,12 +7,18 @@ import { openMember } from '@quorate/server';
 import { expect, onTestFinished } from 'vitest';
 import { freePorts } from '../../../../packages/server/test/fixtures/member.ts';
 
-const state = { name: 'counter', initial: { total: 0 }, apply: (counter: { total: number }, add: number) => (counter.total += add) };
+const state = {
+  name: 'counter',
+  initial: { total: 0 },
+  apply: (counter: { total: number }, add: number) => (counter.total += add),
+};
 const patient = { timeoutMs: 30_000 };
 
 /** Runs fenced commands and commands with ids beside an embedded member of a release that has neither. */
 export async function upgradeToCommandIds(releaseRoot: string): Promise<void> {
-  const old = (await import(pathToFileURL(join(releaseRoot, 'packages/server/dist/index.js')).href)) as { openMember: typeof openMember };
+  const old = (await import(pathToFileURL(join(releaseRoot, 'packages/server/dist/index.js')).href)) as {
+    openMember: typeof openMember;
+  };
   const folder = mkdtempSync(join(tmpdir(), 'command-ids-'));
   const members = Object.fromEntries((await freePorts(3)).map((port, i) => [`n${i + 1}`, `tcp://127.0.0.1:${port}`]));
   const running: { close(): Promise<void> }[] = [];
@@ -33,11 +39,18 @@ export async function upgradeToCommandIds(releaseRoot: string): Promise<void> {
   for (const leader of ['n3', 'n1']) {
     await expect.poll(async () => (await n1.peers()).every(({ reachable }) => reachable), { timeout: 30_000 }).toBe(true);
     await n1.transferLeadership(leader, patient);
-    for (const member of [n1, n2]) await expect(member.execute(1, { id: 'x', ...patient })).rejects.toThrow(/^E_VERSION: .*n3 runs an older/u);
+    for (const member of [n1, n2])
+      await expect(member.execute(1, { id: 'x', ...patient })).rejects.toThrow(/^E_VERSION: .*n3 runs an older/u);
   }
   const fenced = await new Promise((resolve, reject) => {
     for (const member of [n1, n2])
-      member.whileLeader(({ execute, signal }) => execute(10).then(resolve).then(() => once(signal, 'abort'))).catch(reject);
+      member
+        .whileLeader(({ execute, signal }) =>
+          execute(10)
+            .then(resolve)
+            .then(() => once(signal, 'abort')),
+        )
+        .catch(reject);
   });
   expect([fenced, await n3.read(({ total }) => total, patient)]).toEqual([11, 11]);
 

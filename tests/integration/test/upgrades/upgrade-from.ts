@@ -45,7 +45,8 @@ export function testUpgradeFrom(release: string): void {
     });
 
     if (release === lastWithoutCommandIds)
-      test('embedded members fence their tasks at once, and take command ids after the upgrade', () => upgradeToCommandIds(built.root));
+      test('embedded members fence their tasks at once, and take command ids after the upgrade', () =>
+        upgradeToCommandIds(built.root));
 
     // ../engine/move-to-rocksdb.nightly.ts has the other protocols.
     test('its table service moves to RocksDB node by node under traffic', () =>
