@@ -1,13 +1,5 @@
-import {
-  argumentError,
-  checkBytes,
-  checkCallback,
-  checkMilliseconds,
-  checkReadChoice,
-  checkReadLevel,
-  describeValue,
-} from '@quorate/interface';
-import type { Failure, LinkId, MemberId, ReadChoice, ReadLevel, RuntimeMessage } from '@quorate/interface';
+import { argumentError, checkBytes, checkCallback, checkMilliseconds, describeValue } from '@quorate/interface';
+import type { Failure, LinkId, MemberId, RuntimeMessage } from '@quorate/interface';
 import { PeerAdmission } from './peers/admission.ts';
 import { Apply } from './apply/apply.ts';
 import { StateCapture } from './backup/state-capture.ts';
@@ -30,6 +22,7 @@ import { Membership } from './membership/membership.ts';
 import { checkedRequest } from './membership/request-check.ts';
 import { ForwardedBatches } from './commands/forwarded-batches.ts';
 import { Proposals } from './commands/proposals.ts';
+import { checkedChoice } from './reads/checked-choice.ts';
 import { Reads } from './reads/reads.ts';
 import { toPromise } from './replica-facade.ts';
 import type { CallOptions, ExecuteOptions, ReadOptions } from './replica-facade.ts';
@@ -401,13 +394,4 @@ export class MemberRuntime<M> implements Replica {
       messagesOut: this.links.messagesOut(),
     };
   }
-}
-
-function checkedChoice(choice: ReadLevel | ReadChoice): ReadChoice {
-  if (typeof choice === 'object' && choice !== null) {
-    checkReadChoice(choice);
-    return choice;
-  }
-  checkReadLevel(choice);
-  return { consistency: choice };
 }

@@ -44,11 +44,10 @@ export function withExecute<Command, Reply>(
       token,
       execute: (command, options) =>
         toPromise<Reply>(
-          (done) =>
-            void execute(command, { ...options, signal }).then(
-              (reply) => done(undefined, reply),
-              (error: ConsensusError) => done(error, undefined),
-            ),
+          (answer) =>
+            void execute(command, { ...options, signal })
+              .then((reply) => answer(undefined, reply))
+              .catch((error: ConsensusError) => answer(error, undefined)),
           true,
           options,
         ),

@@ -33,7 +33,7 @@ describe.each(protocols)('with %s', (_name, core) => {
     const calls = [1, 2, 3].map((i) => cluster.get(follower).execute(one, { id: `${i}`, timeoutMs: 20_000 }));
     await cluster.world.until(() => cluster.get(leader).status().counters.proposed > 0);
     cluster.crash(leader);
-    expect((await cluster.world.run(Promise.all(calls))).toSorted()).toEqual([1, 2, 3]);
+    expect((await cluster.world.run(Promise.all(calls))).toSorted((a, b) => a - b)).toEqual([1, 2, 3]);
     expect(await totalAt(cluster, follower)).toBe(3);
   });
 });

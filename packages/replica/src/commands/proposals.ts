@@ -6,7 +6,7 @@ import type { ClusterClock } from './cluster-clock.ts';
 import { CommandSlab } from './command-slab.ts';
 import { InDoubtCommands } from './in-doubt-commands.ts';
 import { envelopeBytes, envelopeKinds, EnvelopeStamper, isLeaderOnly, principalOf, writeEnvelope } from '../apply/envelope.ts';
-import type { CommandId, EnvelopeKind, SessionPosition } from '../apply/envelope.ts';
+import type { EnvelopeKind } from '../apply/envelope.ts';
 import type { Forwarding, FailedPrepare } from './forwarding.ts';
 import type { Member } from '../member.ts';
 import { commandOverheadBytes } from '../memory/memory-gate.ts';
@@ -14,30 +14,14 @@ import type { DiskGuard } from '../snapshots/disk-guard.ts';
 import { OpenRuns } from './open-runs.ts';
 import type { OpenRun } from './open-runs.ts';
 import { isChecked, preloadOwn, preloads } from './preloading.ts';
+import { keepsCode, prepareCommand } from './prepare-command.ts';
 import { Refusals } from './refusals.ts';
 import { sequenceAt, RunBuilder, SequenceList } from './run-builder.ts';
 import type { BatchSequences } from './run-builder.ts';
 import { commandIdObstacle, olderPeer } from '../versions/command-id-support.ts';
+import { flagsOf } from './submission.ts';
+import type { Submission } from './submission.ts';
 import { waiterFlags, Waiters, waiterStates } from './waiters.ts';
-import type { Receiver } from './waiters.ts';
-
-/** A command that a caller submits. */
-export interface Submission {
-  readonly kind: EnvelopeKind;
-  readonly command: Uint8Array;
-  readonly position: SessionPosition | undefined;
-  /** The tenure of a leader task's command. */
-  readonly number?: number;
-  /** The id of an `idCommand`. */
-  readonly id?: CommandId | undefined;
-  /** True for a caller's command that has a tenure. */
-  readonly isFenced?: boolean;
-  readonly deadlineMs: number;
-  readonly receiver: Receiver;
-  readonly token: number;
-  /** Exempts the command from load shedding. It is meant for commands that reduce the load, or that other work depends on. */
-  readonly urgent?: boolean;
-}
 
 /** The components of the member that `Proposals` uses. */
 export interface ProposalParts<M> {
@@ -266,7 +250,7 @@ export class Proposals<M> {
   ): ConsensusError | undefined {
     const { member, apply, disk } = this.parts;
     const isLimited = member.memory.isFull || disk.isLimiting;
-    const { memory, versionInForce: version } = member;
+    const { memory } = member;
     const prepares = member.options.stateMachine.prepare !== undefined;
     this.stamper.stamp(chunk, stamp.clusterMs, stamp.wallMs, start);
     const kind = chunk[start + 1] as EnvelopeKind;
@@ -282,14 +266,8 @@ export class Proposals<M> {
     }
     const headBytes = this.parts.forwarding.commandAt(chunk.subarray(start, start + length));
     const command = chunk.subarray(start + headBytes, start + length);
-    const prepared = prepares ? member.machine.prepare(command, { version, ...stamp }) : command;
+    const prepared = prepareCommand(this.parts, command, stamp);
     if (prepared instanceof ConsensusError) return prepared;
-    if (isLimited) {
-      const next = { version, ordinal: apply.ordinal + 1, index: apply.applied + 1, ...stamp };
-      const refusal =
-        memory.refusal(prepared, next) ?? disk.refusal(prepared.length, disk.isFull && member.machine.grows(prepared, next));
-      if (refusal !== undefined) return refusal;
-    }
     memory.proposed(prepared.length);
     if (prepared === command) {
       this.builder.add(chunk, start, length);
@@ -472,15 +450,4 @@ export class Proposals<M> {
     const holding = this.waiters.hasWaiting && this.holdUntilMs > now;
     return holding ? Math.min(this.holdUntilMs, earliestDeadlineMs) : earliestDeadlineMs;
   }
-}
-
-function flagsOf({ kind, isFenced }: Submission): number {
-  if (isFenced === true) return waiterFlags.leaderOnly | waiterFlags.fenced;
-  if (kind === envelopeKinds.sessionCommand || kind === envelopeKinds.idCommand) return waiterFlags.session;
-  return isLeaderOnly(kind) ? waiterFlags.leaderOnly : 0;
-}
-
-/** The leader's refusals of single commands travel as texts. These keep their code, and all others are failures of `prepare`. */
-function keepsCode(code: string | undefined): code is 'E_QUOTA' | 'E_VERSION' {
-  return code === 'E_QUOTA' || code === 'E_VERSION';
 }

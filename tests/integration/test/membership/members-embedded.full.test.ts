@@ -167,7 +167,7 @@ test('refusals have error codes, and their advice works, over TLS', async () => 
   await refused(one.reconfigure({ voters, expectedConfigId: 7 }), 'E_CONFIG_ID');
   await refused(one.reconfigure({ voters: [] }), 'E_NO_QUORUM');
   await refused(one.reconfigure({ voters, learners: [id(1)] }), 'E_USAGE');
-  await refused(one.reconfigure({ voters: ['n1' as never] }), 'E_USAGE');
+  await refused(one.reconfigure({ voters: ['n9'] }), 'E_NOT_MEMBER');
   await refused(one.addMember({ peerUrls: ['n4'] }), 'E_USAGE');
   await refused(one.addMember(joiner(2)), 'E_MEMBER_EXISTS');
   await refused(one.promoteMember(id(2)), 'E_NOT_LEARNER');

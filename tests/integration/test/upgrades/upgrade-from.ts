@@ -44,9 +44,10 @@ export function testUpgradeFrom(release: string): void {
       await upgradeWithRollback({ subject: table, protocol: 'zab' }, inRelease(table.launch.program), onRocksdb);
     });
 
-    if (release === lastWithoutCommandIds)
-      test('embedded members fence their tasks at once, and take command ids after the upgrade', () =>
-        upgradeToCommandIds(built.root));
+    test.runIf(release === lastWithoutCommandIds)(
+      'embedded members fence their tasks at once, and take command ids after the upgrade',
+      () => upgradeToCommandIds(built.root),
+    );
 
     // ../engine/move-to-rocksdb.nightly.ts has the other protocols.
     test('its table service moves to RocksDB node by node under traffic', () =>

@@ -1,3 +1,4 @@
+import { inspect } from 'node:util';
 import { memberOptionRules } from '@quorate/member/assembly';
 import { defaultReplicaLimits } from '@quorate/replica';
 import { openNode } from '@quorate/shards';
@@ -35,8 +36,7 @@ const odd = [
   new Uint8Array(1),
   () => undefined,
 ];
-const named = (value: unknown): string =>
-  `${typeof value} ${typeof value === 'object' ? JSON.stringify(value) : String(value).slice(0, 20)}`;
+const named = (value: unknown): string => inspect(value, { maxStringLength: 20 });
 
 let problems: string[] = [];
 beforeEach(() => {
@@ -62,12 +62,14 @@ function onFailureOf(what: string) {
   return ({ code, text }) => code === 'E_INTERNAL' && problems.push(`${what}: ${text.slice(0, 300)}`);
 }
 
+type Variant = [name: string, optionsWith: (value: unknown) => object];
+
 const nested = (name: string, keys: string[], base = {}) =>
   keys.map((key) => [`${name}.${key}`, (value) => ({ [name]: { ...base, [key]: value } })]);
 const flat = (keys: string[]) => keys.map((key) => [key, (value) => ({ [key]: value })]);
 
 test('no option of a member ends in an internal error', { tags: 'large' }, async () => {
-  const options = [
+  const options: Variant[] = [
     ...flat([...Object.keys(memberOptionRules.rules), 'state', 'stateMachine']),
     ...nested('limits', Object.keys(defaultReplicaLimits)),
     ...Object.keys(defaultReplicaLimits.core).map((key) => [
@@ -116,7 +118,7 @@ test('no option of a node ends in an internal error', { tags: 'large' }, async (
     'snapshotCount',
     'limits',
   ];
-  const options = [
+  const options: Variant[] = [
     ...flat([...own, ...Object.keys(shardOptionRules.rules)]),
     ...nested('limits', Object.keys(defaultNodeLimits)),
     ...nested('machines', ['counter']),
@@ -164,7 +166,7 @@ async function sweep(
   const methods = Object.keys(subject).filter((name) => typeof subject[name] === 'function' && name !== 'close');
   expect(methods.filter((name) => !(name in calls))).toEqual([]);
   for (const name of methods) {
-    const variants = [['valid', calls[name]], ...(isClosed ? [] : variantsOf(calls[name]))];
+    const variants: [string, unknown[]][] = [['valid', calls[name]], ...(isClosed ? [] : variantsOf(calls[name]))];
     const pending = new Set();
     for (const [what, given] of variants) {
       pending.add(what);

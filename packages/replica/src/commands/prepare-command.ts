@@ -1,0 +1,30 @@
+import { ConsensusError } from '@quorate/interface';
+import type { Stamp } from '@quorate/interface';
+import type { Apply } from '../apply/apply.ts';
+import type { Member } from '../member.ts';
+import type { DiskGuard } from '../snapshots/disk-guard.ts';
+
+/** Returns the command that the leader proposes in place of a caller's, or an error if `prepare` fails or a quota forbids the command. */
+export function prepareCommand<M>(
+  { member, apply, disk }: { readonly member: Member<M>; readonly apply: Apply<M>; readonly disk: DiskGuard<M> },
+  command: Uint8Array,
+  stamp: Pick<Stamp, 'clusterMs' | 'wallMs'>,
+): Uint8Array | ConsensusError {
+  const { memory, versionInForce: version } = member;
+  const isLimited = memory.isFull || disk.isLimiting;
+  const prepares = member.options.stateMachine.prepare !== undefined;
+  const prepared = prepares ? member.machine.prepare(command, { version, ...stamp }) : command;
+  if (prepared instanceof ConsensusError) return prepared;
+  if (isLimited) {
+    const next = { version, ordinal: apply.ordinal + 1, index: apply.applied + 1, ...stamp };
+    const refusal =
+      memory.refusal(prepared, next) ?? disk.refusal(prepared.length, disk.isFull && member.machine.grows(prepared, next));
+    if (refusal !== undefined) return refusal;
+  }
+  return prepared;
+}
+
+/** The leader's refusals of single commands travel as texts. These keep their code, and all others are failures of `prepare`. */
+export function keepsCode(code: string | undefined): code is 'E_QUOTA' | 'E_VERSION' {
+  return code === 'E_QUOTA' || code === 'E_VERSION';
+}

@@ -1,0 +1,29 @@
+import { envelopeKinds, isLeaderOnly } from '../apply/envelope.ts';
+import type { CommandId, EnvelopeKind, SessionPosition } from '../apply/envelope.ts';
+import { waiterFlags } from './waiters.ts';
+import type { Receiver } from './waiters.ts';
+
+/** A command that a caller submits. */
+export interface Submission {
+  readonly kind: EnvelopeKind;
+  readonly command: Uint8Array;
+  readonly position: SessionPosition | undefined;
+  /** The tenure of a leader task's command. */
+  readonly number?: number;
+  /** The id of an `idCommand`. */
+  readonly id?: CommandId | undefined;
+  /** True for a caller's command that has a tenure. */
+  readonly isFenced?: boolean;
+  readonly deadlineMs: number;
+  readonly receiver: Receiver;
+  readonly token: number;
+  /** Exempts the command from load shedding. It is meant for commands that reduce the load, or that other work depends on. */
+  readonly urgent?: boolean;
+}
+
+/** Returns the flags with which a command starts to wait, which say whether and where it may be retried. */
+export function flagsOf({ kind, isFenced }: Submission): number {
+  if (isFenced === true) return waiterFlags.leaderOnly | waiterFlags.fenced;
+  if (kind === envelopeKinds.sessionCommand || kind === envelopeKinds.idCommand) return waiterFlags.session;
+  return isLeaderOnly(kind) ? waiterFlags.leaderOnly : 0;
+}
