@@ -2,7 +2,7 @@ import type { ShardNode, Space } from '@quorate/shards';
 import { expect } from 'vitest';
 import type { Example } from '../harness/example.ts';
 import { printedBlock, printedFile } from '../harness/printed.ts';
-import { unlessFailed } from '../harness/trial.ts';
+import { persist, unlessFailed } from '../harness/trial.ts';
 import type { Trial } from '../harness/trial.ts';
 import type { VirtualProcess } from '../harness/virtual-process.ts';
 
@@ -12,16 +12,6 @@ const block = (part: string): string => printedBlock('docs/guides/spaces.md', pa
 const argument = (name: string): string => JSON.stringify({ name, protocol: 'raft' });
 const spaceOf = async (node: ShardNode, name: string): Promise<Accounts> =>
   (await node.createSpace(name, { records: 'account' })) as unknown as Accounts;
-
-/** Repeats a call until it succeeds, as its page advises after an error. */
-async function persist<T>(trial: Trial, call: () => Promise<T | undefined>): Promise<T> {
-  for (let attempts = 0; attempts < 100; attempts++) {
-    const result = await call();
-    if (result !== undefined) return result;
-    await trial.cluster.advance(1000);
-  }
-  throw new Error('a call failed 100 times');
-}
 
 const firstProgram: Example = {
   name: 'the first program with spaces',

@@ -31,9 +31,10 @@ class Receiver {
 
   readonly scope: NonNullable<Launch['scope']> = (process) => ({
     send: async (job: string, { token, signal }: { token: number; signal: AbortSignal }) => {
-      await process.sleep(this.#trial.below(3));
-      signal.throwIfAborted();
-      if (token < this.#token) return;
+      await process.sleep(this.#trial.pick([0, 1, 2, 10]));
+      // Some requests are past the point at which a signal can stop them.
+      if (this.#trial.below(2) === 0) signal.throwIfAborted();
+      if (!process.isAlive || token < this.#token) return;
       this.#token = token;
       this.jobs.add(job);
     },

@@ -44,12 +44,16 @@ export async function runSeeds(
 }
 
 /** Runs the example with a bug on each protocol in turn, and resolves with the message of the first failure. */
-export async function failureWith(example: Example, { replace: [from, to] }: Bug): Promise<string | undefined> {
+export async function failureWith(
+  example: Example,
+  { replace: [from, to] }: Bug,
+  tried = Object.values(cores),
+): Promise<string | undefined> {
   const source = example.source().replace(from, to);
   if (source === example.source()) throw new Error(`${example.name} does not contain ${String(from)}`);
   try {
     for (let seed = 1; seed <= 10; seed++)
-      for (const core of Object.values(cores)) await runSeeds({ ...example, source: () => source }, core, [seed, seed]);
+      for (const core of tried) await runSeeds({ ...example, source: () => source }, core, [seed, seed]);
     return undefined;
   } catch (error) {
     return (error as Error).message;

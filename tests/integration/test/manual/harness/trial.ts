@@ -247,3 +247,13 @@ export function unlessFailed<T>(call: Promise<T>): Promise<T | undefined> {
     throw error;
   });
 }
+
+/** Repeats a call until it succeeds, as its page advises after an error. */
+export async function persist<T>(trial: Trial, call: () => Promise<T | undefined>): Promise<T> {
+  for (let attempts = 0; attempts < 100; attempts++) {
+    const result = await call();
+    if (result !== undefined) return result;
+    await trial.cluster.advance(1000);
+  }
+  throw new Error('a call failed 100 times');
+}
