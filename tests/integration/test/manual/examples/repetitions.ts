@@ -40,12 +40,15 @@ async function appliesOnce(trial: Trial, start: (launch: Launch) => Promise<unkn
 
 const withoutId = { replace: [', { id })', ')'], breaks: 'a repetition has the first reply' } as const;
 
+const embedding = (part: string): string => printedBlock('docs/guides/embedding.md', part);
+
 export const repeatedOnMembers: Example = {
-  name: 'the counter with command ids',
-  source: () => `${printedBlock('docs/guides/embedding.md', 'openMember(').split('console.log')[0]}
-    offer((id) => member.execute({ add: 1 }, { id }));`,
+  name: 'the stack with command ids',
+  source: () => `${embedding("name: 'stack'")}
+    const member = await openMember({ state: stack });
+    offer(async (given) => { const crypto = { randomUUID: () => given }; ${embedding('{ id }')} return size; });`,
   run: (trial) => appliesOnce(trial, (launch) => trial.startMembers(launch)),
-  bugs: [withoutId, { replace: ['add: 1', 'add: 2'], breaks: 'each command is applied once' }],
+  bugs: [withoutId, { replace: ['push(item)', 'push(item, item)'], breaks: 'each command is applied once' }],
 };
 
 const block = (part: string): string => printedBlock('docs/guides/groups.md', part);
