@@ -1235,7 +1235,7 @@ importers:
         specifier: workspace:^
         version: link:../interface
       '@quorate/member':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../member
       '@quorate/multi-paxos':
         specifier: workspace:^

@@ -5,7 +5,7 @@ export { repairSamples } from './repair/repair-samples.ts';
 export { SelfRepair } from './repair/self-repair.ts';
 export { isStackOverflow, tryWithLessStack } from './state/memory/stack-trial.ts';
 export { callOptionNames, executeOptionNames, reportIgnoredOptions, warnOfUnknown } from './options/ignored-options.ts';
-export { processWarnings } from './errors/process-warnings.ts';
+export { hostsWithFaults, processWarnings } from './errors/process-warnings.ts';
 export { withExecute } from './leader-task/while-leader.ts';
 export { whenReady } from './when-ready.ts';
 export { holdingParts } from './options/hold-parts.ts';

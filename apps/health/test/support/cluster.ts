@@ -153,6 +153,7 @@ export class Cluster {
       snapshotCount,
       // By default the log keeps so many entries that a lagging member needs no snapshot.
       ...(this.#options.snapshotCount === undefined ? {} : { limits: { core: { ...defaultReplicaLimits.core, tailBytes: 1 } } }),
+      onEvent: () => {},
       onFailure: ({ code, text }) => void (code === 'E_REMOVED' || this.#failures.push(new Error(`${code}: ${text}`))),
       ...changes,
     });

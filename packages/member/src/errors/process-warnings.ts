@@ -9,6 +9,12 @@ const maxKinds = 1024;
 /** These warnings are normal while members start and stop, so they are passed on only if they recur. */
 const passing = /^(?:E_UNREACHABLE|E_CONNECTION|E_NOT_MEMBER|a timer fired)/u;
 
+/** The links of a member that shuts down or was removed are refused. Its removal is reported as its failure. */
+const harmless = /^E_(?:STOPPED|REMOVED)/u;
+
+/** The hosts of members that a test cuts off, pauses and crashes on purpose. Their lost links cause no warnings. */
+export const hostsWithFaults: WeakSet<object> = new WeakSet();
+
 /** Returns the default `onEvent`, which turns the warnings and errors in the log into process warnings. */
 export function processWarnings(
   host: Pick<Host, 'monotonicMs'>,
@@ -20,8 +26,7 @@ export function processWarnings(
     if (event.type !== 'log' || event.level === 'info') return;
     const { text, peer, group } = event;
     if (event.level === 'warn') {
-      // A member that shuts down refuses new links, which is no problem at either end.
-      if (text.startsWith('E_STOPPED')) return;
+      if (harmless.test(text) || (hostsWithFaults.has(host) && (passing.test(text) || text.startsWith('E_IDLE')))) return;
       // The group is no part of the kind, because the thousands of groups of a node tend to have the same problem.
       const kind = `${group === undefined ? peer : 'group'} ${splitCode(text).code ?? text.replaceAll(/\d+/gu, '').slice(0, 40)}`;
       const now = host.monotonicMs();

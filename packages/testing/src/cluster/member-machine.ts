@@ -1,6 +1,7 @@
 import type { CoreKind, Failure } from '@quorate/interface';
 import { openMember } from '@quorate/member';
 import type { Member, MemberOptions } from '@quorate/member';
+import { hostsWithFaults } from '@quorate/member/internal';
 import { raft } from '@quorate/raft';
 import type { ReplicaStatus } from '@quorate/replica';
 import type { SimMachines } from '@quorate/simulator';
@@ -83,6 +84,7 @@ export class MemberMachine {
       running.end(`${name} threw ${String(error)}`);
     });
     const running = (this.#running = new RunningProgram(boot, driver, { onEnd: () => engines.crash(name, machines.time) }));
+    hostsWithFaults.add(boot.host);
     const exit = (failure: Failure): void => {
       const { code, text } = failure;
       const reason = `${name} has stopped with ${code}: ${text}`;

@@ -1,3 +1,4 @@
+import { hostsWithFaults } from '@quorate/member/internal';
 import type { SimBoot } from '@quorate/simulator';
 import type { NetworkOptions, VirtualNodes } from '@quorate/simulator/internal';
 import { fileSharedStorage } from '@quorate/storage-file';
@@ -59,6 +60,7 @@ export class NodeMachine implements Machine {
       onEnd: () => engines.crash(name, nodes.machines.time),
       pace: (pending) => engines.pace(pending),
     }));
+    hostsWithFaults.add(host);
     const storage = fileSharedStorage({ directory: name, disk: boot.disk, host, reserve: false, segmentBytes });
     const onFailure: TestNodeParts['onFailure'] = ({ code, text }) => {
       const reason = `${name} has stopped with ${code}: ${text}`;
