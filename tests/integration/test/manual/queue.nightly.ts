@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { leaderTasks } from './examples/queue.ts';
-import { cores, failureWith, runSeeds } from './harness/example.ts';
+import { cores, failureWith, runSeeds, seedRanges } from './harness/example.ts';
 
-const ranges = Array.from({ length: 8 }, (_, i) => [25 * i + 1, 25 * i + 25] as const);
+const ranges = seedRanges(8, 25);
 
 describe.each(leaderTasks)('$name', (example) => {
   describe.each(Object.entries(cores))('with %s', (_protocol, core) => {

@@ -115,12 +115,7 @@ export const groupQueue: Example = {
       4,
     );
   },
-  bugs: [
-    {
-      replace: [/=> execute\(.*/u, "=> group.execute({ type: 'finish' })).catch(() => undefined);"],
-      breaks: 'every job is sent',
-    },
-  ],
+  bugs: [{ replace: [/execute\(\{ type: 'finish' \}\)/u, '$&.then(() => $&)'], breaks: 'every job is sent' }],
 };
 
 export const observers: Example = {

@@ -24,6 +24,11 @@ export interface Example {
 
 export const cores = { raft, 'multi-paxos': multiPaxos, zab } as unknown as Readonly<Record<string, () => CoreKind<never>>>;
 
+/** Divides the first seeds into ranges, so that each test stays far below its timeout. */
+export function seedRanges(length: number, size: number): readonly (readonly [number, number])[] {
+  return Array.from({ length }, (_, i) => [size * i + 1, size * (i + 1)]);
+}
+
 /** Runs the seeds from `first` to `last`, and rejects at the first that fails. */
 export async function runSeeds(
   example: Example,
@@ -43,18 +48,14 @@ export async function runSeeds(
   }
 }
 
-/** Runs the example with a bug on each protocol in turn, and resolves with the message of the first failure. */
-export async function failureWith(
-  example: Example,
-  { replace: [from, to] }: Bug,
-  tried = Object.values(cores),
-): Promise<string | undefined> {
+/** Runs the example with a bug on each protocol in turn, and resolves with the message of the first failure, if any. */
+export async function failureWith(example: Example, { replace: [from, to] }: Bug, tried = Object.values(cores)): Promise<string> {
   const source = example.source().replace(from, to);
   if (source === example.source()) throw new Error(`${example.name} does not contain ${String(from)}`);
   try {
     for (let seed = 1; seed <= 10; seed++)
       for (const core of tried) await runSeeds({ ...example, source: () => source }, core, [seed, seed]);
-    return undefined;
+    return 'no seed has failed';
   } catch (error) {
     return (error as Error).message;
   }
