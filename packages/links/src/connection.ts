@@ -177,10 +177,13 @@ export class Connection {
     this.owner.settle();
   }
 
-  /** Called when the underlying connection has closed. `error` is empty if the other end closed it cleanly. */
+  /**
+   * Called when the underlying connection has closed. `error` is empty if the other end closed it cleanly. That of a failed
+   * attempt may have advice in a second line.
+   */
   closed(error: string): void {
-    if (this.state === 'connecting')
-      this.end(`E_UNREACHABLE: no connection (${error}). Start the member there, or correct the address.`, { report: true });
+    const [cause, advice = 'Start the member there, or correct the address.'] = error.split('\n', 2);
+    if (this.state === 'connecting') this.end(`E_UNREACHABLE: no connection (${cause}). ${advice}`, { report: true });
     else if (this.state === 'up') this.end(error === '' ? 'closed by the other end' : `E_CONNECTION: ${error}`);
     // An inbound connection that closes before it is admitted is usually a health check or a port scan, so it is not logged.
     else

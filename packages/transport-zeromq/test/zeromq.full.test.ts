@@ -92,7 +92,9 @@ test('names a peer whose name is unknown, and one that does not speak ZeroMQ', a
   await until(() => two.seen.troubles.length >= 2);
   expect(two.seen.troubles.toSorted()).toEqual([
     expect.stringMatching(/^E_UNREACHABLE: no connection \((ENOTFOUND|EAI_AGAIN)\)/) as string,
-    expect.stringMatching(/^E_UNREACHABLE: no connection \(the other end does not speak ZeroMQ, or requires CURVE\)/) as string,
+    expect.stringMatching(
+      /^E_UNREACHABLE: no connection \(the other end does not speak ZeroMQ, or requires CURVE\)\. Give all members the same transport/,
+    ) as string,
   ]);
   server.close();
 });

@@ -96,6 +96,8 @@ export function groupHandle(
       const deadlineMs = deadlineOf(context, options);
       // The command of a leader task goes only to the replica whose tenure fences it.
       const leader = tasks.replicaOf(options?.signal);
+      const refusal = leader && router.refusal(command.length);
+      if (refusal !== undefined) return done(refusal, undefined);
       withdraw =
         leader?.description.name === name && leader.description.machine === machine
           ? leader.replica?.hooks?.execute?.(command, deadlineMs, options, done)

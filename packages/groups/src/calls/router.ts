@@ -142,7 +142,8 @@ export class Router {
     return this.attempt(call);
   }
 
-  private refusal(bytes: number): ConsensusError | undefined {
+  /** Returns the error for a call of this size, if this node does not take it. */
+  refusal(bytes: number): ConsensusError | undefined {
     const { commandBytes } = this.context.options.limits;
     if (this.stopping !== undefined) return stopped();
     if (bytes > commandBytes)

@@ -26,6 +26,7 @@ describe.each(protocols)('%s', (_name, core) => {
     await cluster.until(() => runs.length === 1);
     const [first] = runs;
     expect(await cluster.run(execute(first))).toBe(1);
+    await expect(first.execute('x'.repeat(12 << 20))).rejects.toMatchObject({ code: 'E_TOO_LARGE' });
     const transfer = first.hosted.replica.transferLeadership();
     const calls = [];
     cluster.stepUntil(() => first.signal.aborted || void calls.push(execute(first).catch(({ code }) => code)));

@@ -24,7 +24,7 @@ export interface Leadership {
 export interface LeaderTask<Execute> extends Leadership {
   /**
    * Replicates a command that never takes effect in a later tenure. If the tenure ends first, the call rejects and `signal` is aborted. A
-   * command that times out ends the tenure, so that the next run starts from a state that the command can no longer change.
+   * command that exceeds the default timeout ends the tenure, so that the next run starts from a state that it can no longer change.
    */
   readonly execute: Execute;
 }

@@ -1,5 +1,4 @@
 import type { StateMachine } from '@quorate/interface';
-import { usage } from './member-addresses.ts';
 
 /** An empty state is small. A larger one is not kept in memory for a second start that may never come. */
 const maxBytes = 1_048_576;
@@ -25,10 +24,9 @@ export function resetMachine(machine: StateMachine): boolean {
     for (const chunk of empty.chunks) sink.write(chunk.slice());
     sink.finish();
     machine.versionActivated?.(1);
-  } catch (error) {
-    throw usage(
-      `the object in the option "stateMachine" has served a member before, and cannot be reset (${String(error)}). Create a new one for each start`,
-    );
+  } catch {
+    // A state machine without a state may have no working `restore`.
+    return false;
   }
   return true;
 }

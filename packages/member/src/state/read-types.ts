@@ -1,21 +1,26 @@
+/** The compiler shows this text for a call that would modify the state. */
+type Refusal = 'a copy of the array, because only commands may modify the state';
+
 /** An array whose mutating methods cannot be called. Unlike a `ReadonlyArray`, it may be passed to a function that takes an array. */
 interface ListView<Item> extends Array<Item> {
   readonly [index: number]: Item;
   readonly length: number;
-  copyWithin(this: never, ...given: never[]): this;
-  fill(this: never, ...given: never[]): this;
-  pop(this: never): Item | undefined;
-  push(this: never, ...items: Item[]): number;
-  reverse(this: never): Item[];
-  shift(this: never): Item | undefined;
-  sort(this: never, compare?: (a: Item, b: Item) => number): this;
-  splice(this: never, start: number, count?: number, ...items: Item[]): Item[];
-  unshift(this: never, ...items: Item[]): number;
+  /** Exists only in the type. A variable that is assigned an ordinary array is narrowed to that, because the array lacks this field. */
+  readonly '~view': true;
+  copyWithin(this: Refusal, ...given: never[]): this;
+  fill(this: Refusal, ...given: never[]): this;
+  pop(this: Refusal): Item | undefined;
+  push(this: Refusal, ...items: Item[]): number;
+  reverse(this: Refusal): Item[];
+  shift(this: Refusal): Item | undefined;
+  sort(this: Refusal, compare?: (a: Item, b: Item) => number): this;
+  splice(this: Refusal, start: number, count?: number, ...items: Item[]): Item[];
+  unshift(this: Refusal, ...items: Item[]): number;
 }
 
 type Locked<T> = T extends (infer Item)[]
   ? Item[] extends T
-    ? ListView<Locked<Item>>
+    ? ListView<Locked<Item>> | Locked<Item>[]
     : T
   : T extends string | number | boolean
     ? T
@@ -23,9 +28,12 @@ type Locked<T> = T extends (infer Item)[]
       ? { readonly [Key in keyof T]: Locked<T[Key]> }
       : T;
 
+/** This alias makes both halves of a locked array the same type. Its condition keeps its name out of the messages of the compiler. */
+type UnlockedList<Item> = [Item] extends [unknown] ? Unlocked<Item>[] : never;
+
 type Unlocked<T> = T extends (infer Item)[]
   ? ListView<Item> extends T
-    ? Unlocked<Item>[]
+    ? UnlockedList<Item>
     : T
   : T extends string | number | boolean
     ? T

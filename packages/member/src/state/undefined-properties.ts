@@ -1,7 +1,8 @@
 import { decodeText, encodeText } from '@quorate/interface';
+import { plainProblem } from './plain-data.ts';
 
 /** A state of up to so many values is swept after each command. A larger one is swept so rarely that a command pays for one value. */
-const smallValues = 256;
+const smallValues = 64;
 /** The whitespace of JSON. Each byte stands for two bits. */
 const digits = [0x20, 0x09, 0x0a, 0x0d];
 
@@ -77,14 +78,27 @@ function readNote(whitespace: string): readonly [due: number, holes: readonly Ho
 
 /** Deletes the `undefined` properties of a state, and returns the number of its values. */
 export function deleteUndefined(state: object): number {
-  return eachObject(state, undefined);
+  const found = { isFrozen: false };
+  const values = eachObject(
+    state,
+    undefined,
+    (object, key) => (found.isFrozen = !Reflect.deleteProperty(object, key) || found.isFrozen),
+  );
+  // A frozen object keeps its properties, so the parts of the state are replaced with copies, as a restored snapshot has them.
+  if (found.isFrozen && plainProblem(state, 'state') === undefined)
+    for (const [key, copy] of Object.entries(JSON.parse(JSON.stringify(state)) as object)) Reflect.set(state, key, copy);
+  return values;
 }
 
 /**
- * Visits the objects of a state that are not arrays, and returns the number of all values. Without `visit`, it deletes the `undefined`
- * properties. It also ends for an invalid state that contains itself.
+ * Visits the objects of a state that are not arrays, and returns the number of all values. `onUndefined` is called for the
+ * `undefined` properties, which do not count. It also ends for an invalid state that contains itself.
  */
-function eachObject(state: object, visit: ((object: Properties) => void) | undefined): number {
+function eachObject(
+  state: object,
+  visit: ((object: Properties) => void) | undefined,
+  onUndefined?: (object: object, key: string) => void,
+): number {
   const stack = [state];
   let seen: Set<object> | undefined;
   let values = 0;
@@ -99,7 +113,7 @@ function eachObject(state: object, visit: ((object: Properties) => void) | undef
     for (const key in object) {
       const value = (object as Properties)[key];
       if (value !== undefined) values += 1;
-      else if (visit === undefined) Reflect.deleteProperty(object, key);
+      else onUndefined?.(object, key);
       if (typeof value === 'object' && value !== null) stack.push(value);
     }
   }

@@ -77,12 +77,30 @@ describe.each(Object.entries(forms))('%s', (_form, execute) => {
     expect(run.signal.aborted).toBe(false);
   });
 
-  test('ends its tenure when it times out, and the next run sees its effect', async () => {
+  test('that exceeds its own timeout fails the task once, and a later task sees its effect', async () => {
     const cluster = await new Cluster().start();
+    const member = cluster.get((await cluster.roles())[0]);
+    const failing = member.whileLeader((task) => execute({ ...task, member }, one, { timeoutMs: 0.06 }));
+    await expect(cluster.world.run(failing)).rejects.toMatchObject({ code: 'E_TIMEOUT', outcome: 'unknown' });
+    const ordinals = [];
+    void member.whileLeader(() => ordinals.push(member.status().ordinal));
+    await cluster.world.advance(500);
+    expect(ordinals).toEqual([3]);
+  });
+
+  test('ends its tenure at the default timeout, and the next run sees its effect', async () => {
+    const lines = [];
+    const onEvent = ({ level, text }) => level === 'warn' && lines.push(text);
+    const cluster = await new Cluster({ limits: { requestTimeoutMs: 50 }, onEvent }).start();
     const runs = await lead(cluster);
     const [run] = runs;
-    const isAborted = execute(run, one, { timeoutMs: 0.06 }).catch(() => run.signal.aborted);
+    const { proposed } = run.member.status().counters;
+    const isAborted = execute(run, one).catch(() => run.signal.aborted);
+    await cluster.world.until(() => run.member.status().counters.proposed > proposed);
+    // The whole cluster pauses.
+    cluster.world.nowMs += 60;
     expect(await cluster.world.run(isAborted)).toBe(true);
+    expect(lines).toEqual([expect.stringContaining('the leader tasks restart')]);
     await cluster.world.until(() => runs.length > 1);
     const seen = await cluster.world.run(run.member.read(({ total }) => total, { consistency: 'local' }));
     await cluster.world.advance(500);

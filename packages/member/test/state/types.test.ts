@@ -58,12 +58,21 @@ test('results are ordinary values, and functions of the plain type of the state 
     member.read((state) => count(state.orders)),
     member.read((state) => [...state.orders].toSorted((a, b) => a.tags.length - b.tags.length).length),
     member.read((state) => state.orders.slice().push({ id: 'a' as Id, tags: [] }) - 1),
+    member.read((state) => {
+      let { orders } = state;
+      orders = orders.filter(({ tags }) => tags.length > 0);
+      return orders.push({ id: 'a' as Id, tags: [] }) - 1;
+    }),
+    member.read(({ orders }) => orders.reduce((sum, { tags }) => sum + tags.length, 0)),
+    member.read(
+      ({ orders }) => orders.find(({ tags }) => tags.includes('x'))?.tags.length ?? orders.flatMap(({ tags }) => tags).length,
+    ),
     select((state) => state.total),
     whole<Shop>(member).then(({ total }) => total),
     totalOf<Shop>(member),
     double.read((state) => state.total),
   ];
-  expect(await run(Promise.all(reads))).toEqual([0, 0, 0, 0, 0, 0, 0]);
+  expect(await run(Promise.all(reads))).toEqual(reads.map(() => 0));
 });
 
 test("a task's execute is typed like the member's, and a task may ignore it", async () => {

@@ -63,6 +63,13 @@ test('a member that restores a snapshot after every command replies like one tha
   expect(waiting).toBeGreaterThan(100);
 });
 
+test('a frozen object loses its undefined property too', () => {
+  const user = Object.freeze({ name: 'ann', email: undefined });
+  const machine = plainMachine({ name: 'users', initial: {}, apply: (state) => void (state.users = Object.freeze([user])) });
+  apply(machine, 1, 1);
+  expect(machine.state()).toStrictEqual({ users: [{ name: 'ann' }] });
+});
+
 test('a read does not see a property that waits for its sweep', () => {
   const view = readOnly({ a: undefined, b: null });
   expect([Object.keys(view), 'a' in view, Object.hasOwn(view, 'a'), { ...view }]).toStrictEqual([

@@ -47,7 +47,7 @@ export class CallerCommands<M> {
     const id = text === undefined ? undefined : { text, checksum: proposals.parts.member.options.host.crc32(command, 0) };
     const unkeyed = tenure === undefined ? envelopeKinds.command : envelopeKinds.tenureCommand;
     const answer: Done = id === undefined ? done : (error, result) => this.answerOnce(id, error, result, done);
-    const receiver = tenure === undefined ? answer : tenures.watched(tenure, answer);
+    const receiver = tenure === undefined ? answer : tenures.watched(tenure, options?.timeoutMs !== undefined, answer);
     const sequence = proposals.submit({
       kind: id === undefined ? unkeyed : envelopeKinds.idCommand,
       command,
@@ -60,7 +60,7 @@ export class CallerCommands<M> {
       token: 0,
     });
     return () => {
-      if (proposals.refusals.withdraw(sequence) && tenure !== undefined) tenures.renew(tenure);
+      if (proposals.refusals.withdraw(sequence) && tenure !== undefined) tenures.abandoned(tenure);
     };
   }
 

@@ -13,14 +13,16 @@ import type { ReplySink } from './waiters.ts';
 /** Discards the replies to commands of leader tasks. The state machine sees those commands when it applies them. */
 const ignoreReplies: ReplySink = { answer: () => {} };
 
-/** After these errors a caller's command may still take effect, or the member is about to lose its leadership. */
-const endsTenure: ReadonlySet<string> = new Set(['E_TIMEOUT', 'E_NO_LEADER', 'E_NOT_LEADER', 'E_STOPPED']);
+/** With these errors the member is about to lose its leadership. */
+const endsTenure: ReadonlySet<string> = new Set(['E_NO_LEADER', 'E_NOT_LEADER', 'E_STOPPED']);
 
 /** The tenure in which this leader is currently running leader tasks. */
 interface RunningTenure {
   readonly number: number;
   /** The number that leader tasks see. It is above `number` after a recovery. */
   readonly token: number;
+  /** True once a leader task has stopped waiting for a command that may still take effect. */
+  hasCommandInDoubt: boolean;
   /** Ends the tenure, so that its `propose` and its timers do nothing from now on. */
   stop(): void;
 }
@@ -64,7 +66,9 @@ export class TenureManager<M> implements ReplySink {
   /** Adds a leader task besides those of the state machine (see `ReplicaHooks.onTenure`). */
   listen(listener: TenureListener): () => void {
     this.listeners.add(listener);
-    if (this.running !== undefined) this.announce(listener, this.running);
+    // The command in doubt is applied before the next tenure begins or never, so the new task cannot act on a state that it will change.
+    if (this.running?.hasCommandInDoubt === true) this.begun();
+    else if (this.running !== undefined) this.announce(listener, this.running);
     else if (this.isSettled && !this.wanted) this.begin();
     return () => void this.listeners.delete(listener);
   }
@@ -82,20 +86,27 @@ export class TenureManager<M> implements ReplySink {
     return this.running?.number === number;
   }
 
-  /** Wraps the receiver of a leader task's command, so that the task's signal is aborted before an error of leadership arrives. */
-  watched(number: number, done: Done): Done {
+  /**
+   * Wraps the receiver of a leader task's command, so that the task's signal is aborted before an error of leadership arrives, and the task
+   * runs again in the next tenure. The default timeout counts as such an error, because a paused leader notices it before its successor. A
+   * timeout that the caller has chosen does not, because a command that always exceeds it would be repeated for ever.
+   */
+  watched(number: number, hasOwnTimeout: boolean, done: Done): Done {
     return (error, result) => {
-      if (error !== undefined && endsTenure.has(error.code)) this.renew(number);
+      if (error !== undefined && this.isRunning(number)) {
+        const isTimeout = error.code === 'E_TIMEOUT';
+        if (isTimeout && !hasOwnTimeout)
+          this.member.log('warn', `the leader tasks restart, because a command has failed with ${error.message}`);
+        if (isTimeout ? !hasOwnTimeout : endsTenure.has(error.code)) this.begun();
+        else if (isTimeout) this.abandoned(number);
+      }
       done(error, result);
     };
   }
 
-  /**
-   * Replaces a tenure that is still running, because one of its commands has an unknown fate. That command is then applied before the next
-   * tenure begins or never, so that no run of a task acts on a state which the command is about to change.
-   */
-  renew(number: number): void {
-    if (this.isRunning(number)) this.begun();
+  /** Called when a leader task stops waiting for a command that a leader has accepted. */
+  abandoned(number: number): void {
+    if (this.running?.number === number) this.running.hasCommandInDoubt = true;
   }
 
   /** Ends the tenure. Called when this member loses leadership or stops. */
@@ -204,7 +215,7 @@ export class TenureManager<M> implements ReplySink {
       over = true;
       for (const timer of timers) timer.cancel();
     };
-    const running = (this.running = { number, token, stop });
+    const running = (this.running = { number, token, hasCommandInDoubt: false, stop });
     for (const listener of this.listeners) this.announce(listener, running);
     if (!member.machine.duties(tenure)) stop();
   }

@@ -184,7 +184,7 @@ export class PeerAdmission<M> {
       return 'E_MEMBER_WIPED: the member at this address has lost its data directory, and cannot rejoin the cluster.';
     const name = memberName(this.config, hello.member);
     if (hello.protocol !== options.core.protocol) {
-      return `E_PROTOCOL: this cluster runs ${options.core.protocol} (got=${hello.protocol}). Start the member with that protocol and another data directory.`;
+      return `E_PROTOCOL: this cluster runs ${options.core.protocol} (got=${hello.protocol}). Start the member with that protocol and another data directory. Change only the members that differ from the majority.`;
     }
     if (hello.member === options.self) {
       return `E_DUP_NODE: the peer claims to be ${name}, which is this member. Give every member its own name and URLs.`;

@@ -23,7 +23,16 @@ export async function createProtocol({ core: given, codec }: Parts, context: Pro
 export async function createCore(given: Parts['core'] | CoreKind<never>, context: ProtocolContext): Promise<CoreKind<never>> {
   // A core may be a class with static members.
   if (typeof given === 'object' || (typeof given === 'function' && 'create' in given)) return given as CoreKind<never>;
-  return createPart('core', () => (typeof given === 'function' ? given(context) : builtInCore(given ?? 'raft', context.timers)));
+  // `core: raft` without its parentheses would pass the context to `raft` as options, which that function refuses.
+  const isUncalled = (error: unknown): boolean =>
+    error instanceof PartError && /unknown option.*members.*timers/su.test(String(error.cause));
+  return createPart<CoreKind<never>>('core', () =>
+    typeof given === 'function' ? given(context) : builtInCore(given ?? 'raft', context.timers),
+  ).catch((error: unknown) => {
+    throw isUncalled(error)
+      ? new PartError("the core is a function that takes options. Call it, as in raft(), or pass a name such as 'raft'.")
+      : error;
+  });
 }
 
 /** Calls the function that creates a part, and checks its result. Rejects with a {@link PartError}. */

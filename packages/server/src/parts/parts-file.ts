@@ -22,6 +22,8 @@ export async function importParts(file: string): Promise<Parts | string[]> {
     const advice = isUnreadable ? 'Compile it to JavaScript' : `Make "node ${file}" run without an error`;
     return [`the module cannot be imported (${String(error)}). ${advice}.`];
   }
+  // A module that was compiled to CommonJS has its default export one level deeper.
+  if (typeof parts === 'object' && parts !== null && '__esModule' in parts && 'default' in parts) parts = parts.default;
   const problems = partsProblems(parts, 'the default export', '');
   return problems.length > 0 ? [...problems] : (parts as Parts);
 }

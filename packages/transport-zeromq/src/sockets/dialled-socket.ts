@@ -95,7 +95,8 @@ export class DialledSocket implements Socket {
   }
 
   private handshakeProblem(): string {
-    if (this.credentials === undefined) return 'the other end does not speak ZeroMQ, or requires CURVE';
+    if (this.credentials === undefined)
+      return 'the other end does not speak ZeroMQ, or requires CURVE\nGive all members the same transport and keys, or correct the address.';
     return `E_CURVE_HANDSHAKE: the other end does not use CURVE, or does not hold the key that is listed for ${this.credentials.commonName}. Compare its key file with the trusted keys.`;
   }
 
