@@ -18,12 +18,15 @@ interface ListView<Item> extends Array<Item> {
   unshift(this: Refusal, ...items: Item[]): number;
 }
 
-type Locked<T> = T extends (infer Item)[]
-  ? Item[] extends T
-    ? ListView<Locked<Item>> | Locked<Item>[]
-    : T
-  : T extends string | number | boolean
-    ? T
+// Lists are written as array types and not as mapped types, because only the former may be recursive, as a type for JSON is.
+type Locked<T> = T extends string | number | boolean
+  ? T
+  : T extends readonly (infer Item)[]
+    ? readonly Item[] extends T
+      ? readonly Locked<Item>[]
+      : Item[] extends T
+        ? ListView<Locked<Item>> | Locked<Item>[]
+        : T
     : T extends object
       ? { readonly [Key in keyof T]: Locked<T[Key]> }
       : T;
@@ -31,12 +34,17 @@ type Locked<T> = T extends (infer Item)[]
 /** This alias makes both halves of a locked array the same type. Its condition keeps its name out of the messages of the compiler. */
 type UnlockedList<Item> = [Item] extends [unknown] ? Unlocked<Item>[] : never;
 
-type Unlocked<T> = T extends (infer Item)[]
-  ? ListView<Item> extends T
-    ? UnlockedList<Item>
-    : T
-  : T extends string | number | boolean
-    ? T
+/** A tuple directly within a tuple is left as it is, because the mapping of a recursive tuple would never end. */
+type Unlocked<T, IsInTuple = false> = T extends string | number | boolean
+  ? T
+  : T extends readonly (infer Item)[]
+    ? readonly Item[] extends T
+      ? readonly Unlocked<Item>[]
+      : ListView<Item> extends T
+        ? UnlockedList<Item>
+        : IsInTuple extends true
+          ? T
+          : { [Position in keyof T]: Unlocked<T[Position], true> }
     : T extends object
       ? { -readonly [Key in keyof T]: Unlocked<T[Key]> }
       : T;

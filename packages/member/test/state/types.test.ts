@@ -5,6 +5,8 @@ import { Cluster } from '../fixtures/cluster.ts';
 
 type Json = null | boolean | number | string | Json[] | { [key: string]: Json };
 type Reader<State> = Pick<StateMember<State, never, unknown>, 'read'>;
+type FixedJson = string | readonly FixedJson[] | { readonly [key: string]: FixedJson };
+type Formula = ['sum', Formula, Formula] | ['number', number];
 type Id = string & { readonly brand: 'id' };
 
 interface Shop {
@@ -15,6 +17,8 @@ interface Shop {
   fixed: readonly string[];
   either: { kind: 'a'; a: number } | { kind: 'b'; list: number[] } | null;
   extra: Json;
+  formula?: Formula;
+  settings?: FixedJson;
 }
 
 const initial: Shop = { total: 0, orders: [], byName: {}, pair: [0, { a: 0 }], fixed: [], either: null, extra: null };
@@ -51,6 +55,12 @@ test('results are ordinary values, and functions of the plain type of the state 
   expectTypeOf(copy.orders).toEqualTypeOf<Shop['orders']>();
   expectTypeOf(member.read(({ extra }) => extra)).resolves.toExtend<Json>();
   expectTypeOf(member.read(({ either, pair }) => ({ either, pair }))).resolves.toEqualTypeOf<Pick<Shop, 'either' | 'pair'>>();
+  expectTypeOf(member.read(({ orders }) => [0, orders] as const)).resolves.toEqualTypeOf<readonly [0, Shop['orders']]>();
+  expectTypeOf(member.read(({ byName }) => Object.entries(byName))).resolves.toEqualTypeOf<[string, { count: number }][]>();
+  expectTypeOf(member.read(({ fixed }) => fixed)).resolves.toEqualTypeOf<readonly string[]>();
+  expectTypeOf(member.read(({ formula }) => formula)).resolves.toExtend<Formula | undefined>();
+  const settings: Promise<FixedJson | undefined> = member.read((state) => state.settings);
+  expect(await run(settings)).toBeUndefined();
   copy.total = 1;
   copy.orders.push({ id: 'a' as Id, tags: [] });
   (await run(member.read(({ orders }) => orders.map(({ tags }) => tags))))[0]?.push('x');
