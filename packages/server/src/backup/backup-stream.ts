@@ -38,11 +38,13 @@ const stallMs = 60_000;
 
 /**
  * Starts a backup of a running member. The backup is a point-in-time view, which is read in small steps while the member keeps
- * applying commands. Rejects with a `ConsensusError`, such as `E_TIMEOUT` if there is no majority.
+ * applying commands. Rejects with a `ConsensusError`, such as `E_TIMEOUT` if there is no majority. `nowMs` is the time of
+ * the replica's host, if that has another clock than the process.
  */
 export async function openBackup(
   replica: Pick<Replica, 'capture' | 'status'>,
   options: BackupOptions & { readonly format?: BackupFormat } = {},
+  nowMs: number = performance.now(),
 ): Promise<BackupStream> {
   checkCallOptions(options, 0);
   warnOfUnknown('backup', options, ['consistency', 'timeoutMs', 'format']);
@@ -50,7 +52,7 @@ export async function openBackup(
   const state = await new Promise<CapturedState>((resolve, reject) => {
     if (replica.capture === undefined)
       throw argumentError('this replica does not support backups. Pass one that createReplica returned.');
-    replica.capture(consistency, performance.now() + timeoutMs, (error, found) => (found ? resolve(found) : reject(error)));
+    replica.capture(consistency, nowMs + timeoutMs, (error, found) => (found ? resolve(found) : reject(error)));
   });
   const { machine, identity, tokenOffset } = replica.status();
   const { version, versionInForce, ordinal, clusterMs } = state;

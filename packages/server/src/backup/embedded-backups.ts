@@ -1,6 +1,6 @@
 import type { Writable } from 'node:stream';
 import { argumentError } from '@quorate/interface';
-import type { StateMachine } from '@quorate/interface';
+import type { Host, StateMachine } from '@quorate/interface';
 import type { Replica } from '@quorate/replica';
 import { loadStorage } from '../bootstrap/load-parts.ts';
 import { clusterOf, coreOf, partOrThrow, partsMemberOf } from '../embed/member-parts.ts';
@@ -40,8 +40,13 @@ export interface RestoredMember {
 }
 
 /** Implements `Member.backup`: writes a backup to a new file or to a stream. */
-export function saveBackup(replica: Replica, target: string | Writable, options?: BackupOptions): Promise<BackupInfo> {
-  return saveTo(target, () => openBackup(replica, options));
+export function saveBackup(
+  replica: Replica,
+  host: Host,
+  target: string | Writable,
+  options?: BackupOptions,
+): Promise<BackupInfo> {
+  return saveTo(target, () => openBackup(replica, options, host.monotonicMs()));
 }
 
 /** Writes a backup to a new file or to a stream. It is opened only once the target has been checked. */

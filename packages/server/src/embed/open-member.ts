@@ -69,6 +69,6 @@ export async function openMember(given: object): Promise<object> {
     (started) => started.replica,
   );
   await markOrClose(options, member);
-  const backup: Member['backup'] = (target, backupOptions) => saveBackup(replica, target, backupOptions);
+  const backup: Member['backup'] = (target, backupOptions) => saveBackup(replica, host, target, backupOptions);
   return Object.assign(member, { backup });
 }

@@ -58,17 +58,27 @@ export interface TestCluster<Of, Connection, Name extends string = string, Chang
   close(): Promise<void>;
 }
 
+/** The method `backup`, if the members that the option `open` returns have it. */
+type BackupOf<Opened> = Opened extends { backup: infer Backup } ? { readonly backup: Backup } : unknown;
+
 /** A test cluster whose state is plain data. An upgraded state may have other types. */
-export type StateTestCluster<State, Command, Reply, Event extends object = object, Size extends number = 3> = TestCluster<
-  StateMember<State, Command, Reply, Event>,
+export type StateTestCluster<
+  State,
+  Command,
+  Reply,
+  Event extends object = object,
+  Size extends number = 3,
+  Opened = unknown,
+> = TestCluster<
+  StateMember<State, Command, Reply, Event> & BackupOf<Opened>,
   StateClient<State, Command, Reply, Event>,
   MemberName<Size>,
   Omit<TestMemberOptions, 'core' | 'codec'> & { readonly state?: StateDefinition<object, unknown, unknown> }
 >;
 
 /** A test cluster with a state machine. */
-export type MachineTestCluster<Size extends number = 3> = TestCluster<
-  Member,
+export type MachineTestCluster<Size extends number = 3, Opened = unknown> = TestCluster<
+  Member & BackupOf<Opened>,
   Client & Closable,
   MemberName<Size>,
   Omit<TestMemberOptions, 'core' | 'codec'> & { readonly stateMachine?: StateMachineFactory }

@@ -1,5 +1,4 @@
 import type { CoreKind, Failure } from '@quorate/interface';
-import { openMember } from '@quorate/member';
 import type { Member, MemberOptions } from '@quorate/member';
 import { hostsWithFaults } from '@quorate/member/internal';
 import { raft } from '@quorate/raft';
@@ -21,6 +20,7 @@ export interface ClusterContext {
   readonly engines: RealEngines;
   readonly names: readonly string[];
   readonly onStart: (member: object) => void;
+  readonly open: (options: MemberOptions<never>) => Promise<Member>;
   /** Receives the failures that the test does not expect. */
   readonly failed: (error: unknown) => void;
 }
@@ -75,7 +75,7 @@ export class MemberMachine {
 
   async start(changes: GivenMemberOptions = {}): Promise<void> {
     const { name } = this;
-    const { machines, driver, engines, names, onStart, failed } = this.#context;
+    const { machines, driver, engines, names, onStart, open, failed } = this.#context;
     const { stateMachine, core = raft(), onEvent, onFailure, ...others } = { ...this.#options, ...checkMemberOptions(changes) };
     this.#options = { ...this.#options, ...changes };
     this.crash();
@@ -83,7 +83,10 @@ export class MemberMachine {
       failed(error);
       running.end(`${name} threw ${String(error)}`);
     });
-    const running = (this.#running = new RunningProgram(boot, driver, { onEnd: () => engines.crash(name, machines.time) }));
+    const running = (this.#running = new RunningProgram(boot, driver, {
+      onEnd: () => engines.crash(name, machines.time),
+      pace: (pending) => engines.pace(pending),
+    }));
     hostsWithFaults.add(boot.host);
     const exit = (failure: Failure): void => {
       const { code, text } = failure;
@@ -107,7 +110,7 @@ export class MemberMachine {
         host: boot.host,
         onFailure: exit,
       } satisfies Partial<MemberOptions<never>>;
-      this.#member = { ...running.drive(await running.call(openMember(options as MemberOptions<never>))), name };
+      this.#member = { ...running.drive(await running.start(open(options as MemberOptions<never>), machines.time)), name };
     } catch (error) {
       running.end(`${name} could not start: ${String(error)}`);
       throw error;

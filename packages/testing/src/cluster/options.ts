@@ -1,6 +1,7 @@
 import { ConsensusError, resolveOptions } from '@quorate/interface';
 import type { CoreKind, Failure, OptionTable } from '@quorate/interface';
-import type { MemberOptions, StateDefinition } from '@quorate/member';
+import { openMember } from '@quorate/member';
+import type { Member, MemberOptions, StateDefinition } from '@quorate/member';
 import type { ReplicaEvent } from '@quorate/replica';
 import type { StateMachineFactory } from '../engines/machine-factory.ts';
 
@@ -21,13 +22,18 @@ export interface TestMemberOptions<M = never> extends Omit<
 }
 
 /** The options of `testCluster`, besides `state` or `stateMachine`. */
-export interface TestClusterOptions<Member, Size extends number = 3, M = never> extends TestMemberOptions<M> {
+export interface TestClusterOptions<Started, Size extends number = 3, M = never, Opened = unknown> extends TestMemberOptions<M> {
   /** The number of members, from 1 to 9. They are called `n1`, `n2` and so on. Default 3. */
   readonly size?: Size;
   /** Determines the timing of elections, messages and disks, and what a crash loses. Default 1. */
   readonly seed?: number;
   /** Called after each start of a member, also after a restart: the place for `whileLeader` and watchers. It is not awaited. */
-  readonly onStart?: (member: Member) => void;
+  readonly onStart?: (member: Started) => void;
+  /**
+   * Opens each member. With `openMember` of `@quorate/server`, members have `backup`, whose real I/O makes runs vary. Default: `openMember`
+   * of `@quorate/member`.
+   */
+  readonly open?: (options: never) => Promise<Opened>;
 }
 
 /** The options of one member as they are checked here. `openMember` checks the others. */
@@ -40,6 +46,7 @@ interface OwnOptions {
   readonly size: number;
   readonly seed: number;
   readonly onStart: (member: object) => void;
+  readonly open: (options: MemberOptions<never>) => Promise<Member>;
 }
 
 export function usage(text: string): ConsensusError {
@@ -49,14 +56,14 @@ export function usage(text: string): ConsensusError {
 const table: OptionTable<OwnOptions> = {
   of: 'testCluster',
   error: usage,
-  defaults: { size: 3, seed: 1, onStart: () => undefined },
-  rules: { size: { wholeFrom: 1, upTo: 9 }, seed: { wholeFrom: 0 }, onStart: { type: 'function' } },
+  defaults: { size: 3, seed: 1, onStart: () => undefined, open: openMember },
+  rules: { size: { wholeFrom: 1, upTo: 9 }, seed: { wholeFrom: 0 }, onStart: { type: 'function' }, open: { type: 'function' } },
 };
 
 /** Separates the options of the cluster from those of its members. Throws `E_USAGE`. */
 export function splitOptions(given: object | undefined): OwnOptions & { readonly shared: GivenMemberOptions } {
-  const { size, seed, onStart, ...shared } = (given ?? {}) as OwnOptions;
-  return { ...resolveOptions(table, { size, seed, onStart }), shared: checkMemberOptions(shared) };
+  const { size, seed, onStart, open, ...shared } = (given ?? {}) as OwnOptions;
+  return { ...resolveOptions(table, { size, seed, onStart, open }), shared: checkMemberOptions(shared) };
 }
 
 export function checkMemberOptions(options: GivenMemberOptions): GivenMemberOptions {

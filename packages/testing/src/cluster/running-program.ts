@@ -1,5 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
-import type { SimBoot } from '@quorate/simulator';
+import type { SimBoot, VirtualTime } from '@quorate/simulator';
 import type { TimeDriver } from '@quorate/simulator/internal';
 
 type Method = (...given: unknown[]) => unknown;
@@ -75,6 +75,14 @@ export class RunningProgram {
       void pending.then(resolve, reject).finally(() => this.#pending.delete(reject));
     });
     return this.#driver.call(raced);
+  }
+
+  /** Like `call`, for the start. Time stops for good once no event is left, so one stays pending while the start waits for real I/O. */
+  start<T>(opening: Promise<T>, time: VirtualTime): Promise<T> {
+    let isOpening = true;
+    const tick = (): void => void (isOpening && time.at(time.nowMs + 1, tick));
+    tick();
+    return this.call(opening).finally(() => (isOpening = false));
   }
 
   pause(ms: number): void {

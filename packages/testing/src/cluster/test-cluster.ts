@@ -34,17 +34,24 @@ export async function testCluster<
   Event extends object = object,
   const Size extends number = 3,
   M = never,
+  Opened = unknown,
 >(
   options: { readonly state: StateDefinition<State, Command, Reply, Event> } & TestClusterOptions<
     NoInfer<Named<StateMember<State, Command, Reply, Event>, MemberName<Size>>>,
     Size,
-    M
+    M,
+    Opened
   >,
-): Promise<StateTestCluster<State, Command, Reply, Event, Size>>;
+): Promise<StateTestCluster<State, Command, Reply, Event, Size, Opened>>;
 /** Starts a cluster with a state machine. The function is called for each start of a member, and must return a new one. */
-export async function testCluster<const Size extends number = 3, M = never>(
-  options: { readonly stateMachine: StateMachineFactory } & TestClusterOptions<NoInfer<Named<Member, MemberName<Size>>>, Size, M>,
-): Promise<MachineTestCluster<Size>>;
+export async function testCluster<const Size extends number = 3, M = never, Opened = unknown>(
+  options: { readonly stateMachine: StateMachineFactory } & TestClusterOptions<
+    NoInfer<Named<Member, MemberName<Size>>>,
+    Size,
+    M,
+    Opened
+  >,
+): Promise<MachineTestCluster<Size, Opened>>;
 export async function testCluster(options: object): Promise<object> {
   const cluster = new Cluster(options);
   const { controls } = cluster;
@@ -71,14 +78,14 @@ class Cluster {
   readonly #usesBytes: boolean;
 
   constructor(options: object) {
-    const { size, seed, onStart, shared } = splitOptions(options);
+    const { size, seed, onStart, open, shared } = splitOptions(options);
     const machines = createMachines(seed, crc32);
     const failed = (error: unknown): void => void this.controls.failures.push(error);
     const engines = new RealEngines(failed);
     const driver = new TimeDriver(machines.time, { step: (time, endMs) => engines.step(time, endMs) });
     const names = Array.from({ length: size }, (_, i) => `n${i + 1}`);
     this.controls = new ClusterControls('member', machines, driver, engines);
-    this.#context = { machines, driver, engines, names, onStart, failed };
+    this.#context = { machines, driver, engines, names, onStart, open, failed };
     this.controls.all.push(...names.map((name) => new MemberMachine(name, this.#context, shared)));
     this.#usesBytes = shared.state === undefined;
   }

@@ -68,21 +68,18 @@ export class NodeMachine implements Machine {
       nodes.machines.time.at(nodes.nowMs, () => running.end(reason));
       if (code !== 'E_REMOVED') failed(Object.assign(new Error(reason), { code }));
     };
-    // Time stops for good once no event is left, so one stays pending while `open` waits for real I/O, such as an import.
-    let isOpening = true;
-    const tick = (): void => void (isOpening && nodes.machines.time.at(nodes.nowMs + 1, tick));
-    tick();
     try {
       const track: TestNodeParts['track'] = (machine) => engines.track(name, machine);
       const parts = { name, members, region, core, host, transport, storage, onFailure, track };
-      const node = await running.call(Promise.resolve(open(Object.defineProperty(parts, 'track', { enumerable: false }))));
+      const node = await running.start(
+        Promise.resolve(open(Object.defineProperty(parts, 'track', { enumerable: false }))),
+        nodes.machines.time,
+      );
       if (typeof node?.close !== 'function') throw usage('the option "open" must return the result of openNode.');
       return running.drive(node);
     } catch (error) {
       running.end(`${name} could not start: ${String(error)}`);
       throw error;
-    } finally {
-      isOpening = false;
     }
   }
 }

@@ -39,10 +39,15 @@ test.each(cores)('a member catches up from the export of a real engine, with %s'
   const leader = await cluster.leader();
   const behind = leader.name === 'n1' ? cluster.members.n2 : cluster.members.n1;
   cluster.crash(behind);
-  for (let i = 1; i <= 10; i++) expect(decodeText(await leader.execute(insert))).toBe(`row ${i}`);
+  for (let i = 1; i <= 10; i++) expect(decodeText(await leader.execute(insert, { id: `${i}` }))).toBe(`row ${i}`);
   await cluster.restart(behind);
   expect(decodeText(await behind.read(insert))).toBe('10');
   expect(files.calls.filter((call) => call === `${behind.name} apply`).length).toBeLessThan(10);
+  // The ids of commands travel with an export, and are stored with a checkpoint.
+  expect(decodeText(await behind.execute(insert, { id: '1' }))).toBe('row 1');
+  await leader.close();
+  await cluster.restart(leader);
+  expect(decodeText(await leader.execute(insert, { id: '2' }))).toBe('row 2');
   await cluster.close();
   expect([...files.open]).toEqual([]);
 });

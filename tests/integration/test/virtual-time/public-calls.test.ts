@@ -5,7 +5,7 @@ import { Writable } from 'node:stream';
 import { defineState } from '@quorate/member';
 import type { LeaderTask, Member, StateMember } from '@quorate/member';
 import type { CapturedState } from '@quorate/replica';
-import { openNode } from '@quorate/server';
+import { inspectBackup, openMember, openNode } from '@quorate/server';
 import type { Space } from '@quorate/shards';
 import { testCluster, testNodes } from '@quorate/testing';
 import type { TestCluster, TestNodeParts, TestNodes } from '@quorate/testing';
@@ -184,6 +184,20 @@ test('a crash rejects the pending command of a leader task with E_STOPPED', asyn
     return pending;
   });
   expect(ended).toMatchObject({ ...stopped, outcome: 'unknown' });
+});
+
+test('a member of @quorate/server has only one more call, and backs up in virtual time', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-calls-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  await using portable = await testCluster({ state: counter, size: 1 });
+  await using cluster = await testCluster({ state: counter, open: openMember });
+  const { n1 } = cluster.members;
+  expect(Object.keys(n1).filter((key) => !(key in portable.members.n1))).toEqual(['backup']);
+  await n1.execute(add);
+  // The deadline of the backup must follow the virtual clock, which is now far ahead of the real one.
+  await cluster.advance(performance.now() + 10_000);
+  await n1.backup(join(folder, 'backup'));
+  expect((await inspectBackup(join(folder, 'backup'), { state: counter })).state).toEqual({ total: 1 });
 });
 
 test('a crash calls a pending callback with E_STOPPED', async () => {
