@@ -45,7 +45,7 @@ export class GroupTasks {
 
   /** Returns the replica for whose tenure a task was given this signal. */
   replicaOf(signal: CancelSignal | undefined): HostedReplica | undefined {
-    return signal && this.leaders.get(signal);
+    return signal ? this.leaders.get(signal) : undefined;
   }
 
   /** Stops all tasks for good. */

@@ -84,7 +84,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     query: (request) => (isWholeState(request) ? text() : new Uint8Array(0)),
     read: (request) => (isWholeState(request) ? chunkReader(text()) : new Uint8Array(0)),
     stateHash: () => crc32(text(), 0),
-    snapshot: () => ({ ...chunkReader(encodeText(stateJson(state) + holes.note(state))), version: stateVersion }),
+    snapshot: () => ({ ...chunkReader(encodeText(holes.note(state) + stateJson(state))), version: stateVersion }),
     restore(version = 1) {
       const chunks: Uint8Array[] = [];
       return {

@@ -13,7 +13,8 @@ type Hole = readonly [object: number, position: number, key: string];
 /**
  * Deletes the `undefined` properties of a plain state, which JSON omits. `apply` can tell such a property from an absent one, so all
  * members must delete it after the same command, even if they have restored a snapshot in between. A snapshot therefore notes when the
- * next sweep is due, and which properties wait for it. The note follows the JSON as whitespace, which every reader of JSON skips.
+ * next sweep is due, and which properties wait for it. The note is whitespace, which every reader of JSON skips. It
+ * precedes the JSON, so that a snapshot which is cut off anywhere does not parse.
  */
 export class UndefinedProperties {
   /** The ordinal from which the next sweep is due. It is 0 while the state is small. */
@@ -28,7 +29,7 @@ export class UndefinedProperties {
     this.#due = values <= smallValues ? 0 : (Math.floor(ordinal / interval) + 1) * interval;
   }
 
-  /** Returns the text to append to the JSON of a snapshot. */
+  /** Returns the text that precedes the JSON of a snapshot. */
   note(state: object): string {
     if (this.#due === 0) return '';
     const holes: Hole[] = [];
@@ -48,7 +49,7 @@ export class UndefinedProperties {
 
   /** Completes the state that was parsed from the text of a snapshot. */
   restored(state: object, text: string): void {
-    const [due, holes] = readNote(text.slice(text.trimEnd().length));
+    const [due, holes] = readNote(text.slice(0, text.length - text.trimStart().length));
     this.#due = due;
     let count = 0;
     let next = 0;
@@ -72,7 +73,7 @@ function readNote(whitespace: string): readonly [due: number, holes: readonly Ho
   for (let i = 0; i < 4 * bytes.length; i++)
     bytes[i >> 2] = (bytes[i >> 2] as number) | (digits.indexOf(whitespace.codePointAt(i) ?? 0) << (2 * (i & 3)));
   const json = decodeText(bytes) ?? '';
-  // An imported text may end with ordinary whitespace.
+  // An imported text may begin with ordinary whitespace.
   return json.startsWith('[') && json.endsWith(']]') ? (JSON.parse(json) as [number, Hole[]]) : [0, []];
 }
 

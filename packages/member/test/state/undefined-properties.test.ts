@@ -80,8 +80,8 @@ test('a read does not see a property that waits for its sweep', () => {
   ]);
 });
 
-test('a text that ends with ordinary whitespace is restored', () => {
-  expect(restored(encodeText('{"rows":{"a":1}} \r\n\r\n\t\n')).state()).toEqual({ rows: { a: 1 } });
+test('a text that begins with ordinary whitespace is restored', () => {
+  expect(restored(encodeText(' \r\n\r\n\t\n{"rows":{"a":1}}\n')).state()).toEqual({ rows: { a: 1 } });
 });
 
 test('a state that contains itself does not hang the sweep', () => {

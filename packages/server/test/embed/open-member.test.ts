@@ -144,7 +144,7 @@ test.each<[string, Partial<MemberOptions<never>>, RegExp]>([
   ['two members at one URL', { members: { n1: 'tcp://127.0.0.1:1', n2: 'tcp://127.0.0.1:1' } }, /two members have the same URL/],
   ['an option with a wrong name', { dir: './n1' } as never, /E_USAGE: invalid openMember options: unknown option dir /],
   ['a switch that is a text', { insecure: 'false' as never }, /insecure is "false" \(allowed: true, false\)/],
-  ['a protocol that was not called', { core: raft as never }, /E_USAGE: creating the core failed .*invalid raft options/],
+  ['a protocol that was not called', { core: raft as never }, /E_USAGE: the core is a function .* Call it, as in raft\(\)/],
   ['no state machine', { stateMachine: null as never }, /stateMachine is missing \(allowed: an object with the methods apply, /],
   ['a list of members', { members: ['tcp://127.0.0.1:1'] as never }, /members is \["tcp.*\(allowed: an object of names and URLs/],
   [

@@ -167,7 +167,6 @@ writeFileSync(file, '');
 
 test.each<[string, Partial<Options>]>([
   ['core is "paxos" (allowed: one of raft, multi-paxos, zab', { core: 'paxos' as never }],
-  ['Call it, as in raft()', { core: raft as never }],
   ['transport is "udp"', { transport: 'udp' as never }],
   ['storage is 1', { storage: 1 as never }],
   ['pure is "yes"', { pure: 'yes' as never }],
