@@ -9,8 +9,11 @@ const maxKinds = 1024;
 /** These warnings are normal while members start and stop, so they are passed on only if they recur. */
 const passing = /^(?:E_UNREACHABLE|E_CONNECTION|E_NOT_MEMBER|a timer fired)/u;
 
-/** The links of a member that shuts down or was removed are refused. Its removal is reported as its failure. */
-const harmless = /^E_(?:STOPPED|REMOVED)/u;
+/**
+ * The links of a member that shuts down or was removed are refused. Its removal is reported as its failure. A timer that is less than
+ * a second late is common on a busy machine, and causes no election at the default timeouts.
+ */
+const harmless = /^(?:E_STOPPED|E_REMOVED|a timer fired \d{1,3} ms)/u;
 
 /** The hosts of members that a test cuts off, pauses and crashes on purpose. Their lost links cause no warnings. */
 export const hostsWithFaults: WeakSet<object> = new WeakSet();

@@ -79,8 +79,16 @@ test('a warning is not repeated for a minute, and one that is normal during a st
   warn('E_UNREACHABLE: other peer', 2);
   warn('E_UNREACHABLE: still down');
   for (nowMs of [0, 59_999, 60_000]) warn(`E_QUOTA: at ${nowMs}`);
+  for (const ms of [999, 999, 1000, 2000]) warn(`a timer fired ${ms} ms late`);
   for (const level of ['info', 'error', 'error']) warn(level, 1, level);
-  expect(warnings).toEqual(['E_UNREACHABLE: still down', 'E_QUOTA: at 0', 'E_QUOTA: at 60000', 'error', 'error']);
+  expect(warnings).toEqual([
+    'E_UNREACHABLE: still down',
+    'E_QUOTA: at 0',
+    'E_QUOTA: at 60000',
+    'a timer fired 2000 ms late',
+    'error',
+    'error',
+  ]);
 });
 
 test('membership calls take names', async () => {
