@@ -179,6 +179,27 @@ describe('a command of a deposed leader’s tenure', () => {
     return scripted;
   }
 
+  test.each([{}, { id: 'x' }])(
+    'of a caller with the options %j is skipped if it is chosen in a later tenure',
+    async (options) => {
+      const scripted = new ScriptedLeader({ stateMachine });
+      const { replica } = scripted.node;
+      scripted.give({ role: leading(1) });
+      scripted.commit(0, 1);
+      const { signal } = new AbortController();
+      replica.hooks?.onTenure((tenure, fence) => tenure === 1 && fence?.(signal));
+      const late = replica.execute(encodeText('set a late'), { ...options, signal });
+      scripted.cluster.world.pass(5);
+      scripted.give({ role: { ...initialRole('follower', { round: 2, owner: 0 }), leader: 2 } });
+      scripted.give({ role: leading(3) });
+      scripted.commit(2, 2);
+      scripted.commit(1, 3);
+      await expect(late).rejects.toMatchObject({ code: 'E_NOT_LEADER' });
+      expect([scripted.machine.applied, replica.status().counters.voided]).toEqual([[], 1]);
+      await expect(replica.execute(encodeText('set a later'), { signal })).rejects.toMatchObject({ outcome: 'not-applied' });
+    },
+  );
+
   test('is skipped if it is chosen after another tenure began, but still takes an ordinal', () => {
     const scripted = deposedAndBack();
     scripted.commit(1, 3);
