@@ -195,7 +195,7 @@ function advice(kind: PlainKind): string {
     event: 'An event may contain',
     state: 'A snapshot may contain each object only once, and',
   }[kind];
-  return `${holds} only JSON values: objects, arrays, strings, finite numbers, booleans and null. An array must not contain undefined.`;
+  return `${holds} only JSON values: objects, arrays, strings, finite numbers, booleans and null. Omit undefined values.`;
 }
 
 function chunkReader(text: Uint8Array): SnapshotReader & AnswerReader {
