@@ -15,7 +15,7 @@ import { OpenRuns } from './open-runs.ts';
 import type { OpenRun } from './open-runs.ts';
 import { isChecked, preloadOwn, preloads } from './preloading.ts';
 import { keepsCode, prepareCommand } from './prepare-command.ts';
-import { Refusals } from './refusals.ts';
+import { refusalCodes, Refusals } from './refusals.ts';
 import { sequenceAt, RunBuilder, SequenceList } from './run-builder.ts';
 import type { BatchSequences } from './run-builder.ts';
 import { commandIdObstacle, olderPeer } from '../versions/command-id-support.ts';
@@ -36,13 +36,6 @@ export interface ProposalParts<M> {
 const small = { slabBytes: 1024, waiters: 8 };
 
 const memoryRetryMs = 2;
-
-const refusalCodes: Record<RejectReason, ConsensusErrorCode> = {
-  'not-leader': 'E_NOT_LEADER',
-  'not-ready': 'E_NOT_READY',
-  overloaded: 'E_OVERLOADED',
-  transferring: 'E_TRANSFERRING',
-};
 
 /**
  * Tracks the commands of this member's callers from `submit` to the reply. The commands of one turn form a batch, which a leader

@@ -1,5 +1,5 @@
 import { at } from '@quorate/interface';
-import type { ConsensusError, ConsensusErrorCode } from '@quorate/interface';
+import type { ConsensusError, ConsensusErrorCode, RejectReason } from '@quorate/interface';
 import { textOf } from '@quorate/interface/internal';
 import type { Apply } from '../apply/apply.ts';
 import { stalledAdvice } from '../disk-stall.ts';
@@ -34,6 +34,14 @@ const minInFlightBytes = 131_072;
  */
 const minInFlightCommands = 1024;
 const ordinaryCommandBytes = 2048;
+
+/** The error code for each reason with which a core rejects a proposal. */
+export const refusalCodes: Record<RejectReason, ConsensusErrorCode> = {
+  'not-leader': 'E_NOT_LEADER',
+  'not-ready': 'E_NOT_READY',
+  overloaded: 'E_OVERLOADED',
+  transferring: 'E_TRANSFERRING',
+};
 
 /** Fails commands and creates their errors. That covers load shedding, refusals by the leader, timeouts and shutdown. */
 export class Refusals<M> {
