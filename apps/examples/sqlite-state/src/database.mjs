@@ -4,6 +4,7 @@ import Sqlite from 'better-sqlite3';
 import { backfill } from './backfill.mjs';
 import { restrictFunctions } from './functions.mjs';
 import { exactParameters } from './integers.mjs';
+import { RowidGuard } from './rowids.mjs';
 import { checkImported, checkStatement, droppedTable, wordsOf } from './rules.mjs';
 
 /** The page cache. It also limits what a commit writes, because SQLite spills further pages into the WAL as they change. */
@@ -29,8 +30,6 @@ export class Database {
   isPinned = false;
   wantsVacuum = false;
   hasNewStatistics = false;
-  /** Undefined if the schema may have changed. @type {boolean | undefined} */
-  hasSequence;
   /** The number of migrations that have run. */
   version = 0;
   /** The edition of the rules that this member gives to commands as the leader. */
@@ -54,6 +53,7 @@ export class Database {
     // It stays open as long as the connection, because closing any descriptor of a file drops the process's POSIX locks on it.
     this.file = openSync(path, 'a+', 0o600);
     this.connection = new Sqlite(path);
+    this.rowids = new RowidGuard(this);
   }
 
   /** Returns what `DurableState.open` reports. It changes nothing. @returns {Uint8Array | 'empty' | 'unknown'} */
@@ -71,6 +71,7 @@ export class Database {
       checkStatement(sql);
       if (isImport && type !== 'view') checkImported(sql);
     }
+    if (isImport) this.rowids.checkCounters();
     if (this.bytes() === 0 || this.bytes() !== fstatSync(this.file).size) throw new Error('The snapshot is no whole database.');
   }
 
@@ -120,12 +121,6 @@ export class Database {
     const text = `SELECT 1 FROM sqlite_schema AS child, pragma_foreign_key_list(child.name) AS key
       WHERE child.type = 'table' AND key."table" = ? COLLATE NOCASE AND key."table" <> child.name COLLATE NOCASE`;
     return this.statement(text).get(table) !== undefined;
-  }
-
-  /** Returns a table whose AUTOINCREMENT has no rowid left. SQLite would report a full disk there, and might end the transaction. */
-  exhaustedTable() {
-    if (!(this.hasSequence ??= this.#has('sqlite_sequence'))) return undefined;
-    return this.statement('SELECT name FROM sqlite_sequence WHERE seq = 9223372036854775807').get()?.name;
   }
 
   /** Makes the planner use the stored statistics, as after a restart. It would keep those of an ANALYZE that was undone. */

@@ -1,6 +1,6 @@
 /** @import { Definition, Sql } from './state.d.mts' */
 /** @import { Engine } from './engine.mjs' */
-import { newestEdition, rebuiltEdition } from './rules.mjs';
+import { newestEdition, unconfirmedEdition } from './rules.mjs';
 import { atomically, NeedsRebuild } from './sql.mjs';
 
 /** Runs the migrations up to a version. @param {Engine} engine @param {Definition['migrations']} migrations @param {number} version */
@@ -24,6 +24,10 @@ export function migrate(engine, migrations, version) {
 export function undoRebuild(engine, migrations) {
   const rebuilt = engine.usable();
   const { origin, version } = rebuilt;
+  if (origin === undefined && rebuilt.edition === unconfirmedEdition)
+    throw new Error(
+      'the leader has run the cascades of a rebuild with an older quorate-state-sqlite, and this member has stored the rebuild without them. Its database file has the rows that the others have lost: copy the file, then replace this member',
+    );
   if (origin === undefined) return;
   const pending = migrations.slice(origin.version, version);
   engine.database = origin;
@@ -77,7 +81,7 @@ function rebuild(engine, migration, version) {
       const advice = 'Let the migration keep that row, or change or delete the rows that refer to it. No data was changed';
       throw new Error(`a row of ${row.table} (rowid ${row.rowid}) refers to a missing row of ${row.parent}. ${advice}`);
     });
-    engine.guard(() => copy.record(version, rebuiltEdition));
+    engine.guard(() => copy.record(version, unconfirmedEdition));
     control('COMMIT; PRAGMA foreign_keys = ON');
   } catch (error) {
     engine.database = before;

@@ -34,6 +34,8 @@ const unrepeatable =
 export const newestEdition = 2;
 /** The newest rules, in a form at which a release without editions stops. That release loses rows in a rebuild, so it must not go on. */
 export const rebuiltEdition = 3;
+/** Stored from a rebuild until the next command, which shows whether the leader has rebuilt the table in the same way. */
+export const unconfirmedEdition = 4;
 export const editionAdvice = 'Upgrade quorate-state-sqlite on all members, then add a migration, even an empty one';
 
 /** Returns a statement without comments. Each literal or quoted name is in double quotes, and empty unless it is one word. @param {string} text */

@@ -1,6 +1,7 @@
 /** @import { Sql } from './state.d.mts' */
 /** @import { Engine } from './engine.mjs' */
 import { narrow } from './integers.mjs';
+import { LargestRowid } from './rowids.mjs';
 
 /**
  * What a function of the programmer is. A rebuild is a migration while foreign keys are off.
@@ -30,7 +31,7 @@ export function atomically(engine, scope, handler) {
     return result;
   } catch (error) {
     control('ROLLBACK TO command');
-    database.hasSequence = undefined;
+    database.rowids.hasSequence = undefined;
     throw error;
   } finally {
     control('RELEASE command');
@@ -62,18 +63,21 @@ export function withSql(engine, scope, handler) {
       // VACUUM cannot run in a transaction. It changes no row, so it can wait for the checkpoint.
       database.wantsVacuum ||= verb === 'VACUUM';
       if (verb === 'VACUUM') return nothing;
-      if (verb === 'CREATE') database.hasSequence = undefined;
       database.hasNewStatistics ||= hasStatistics;
       database.wallMs = isExact ? scope.wallMs : undefined;
       // It is counted first, because a statement with OR FAIL keeps changes although it throws.
       if (writes) database.unsaved += 1;
-      const result = statement[method](...(isExact ? exact(values) : values));
-      if (writes) database.unsaved += Math.max(1, Array.isArray(result) ? result.length : result.changes) - 1;
-      const table = writes && isExact ? database.exhaustedTable() : undefined;
-      if (table !== undefined)
-        throw (fatal = new RangeError(
-          `The largest rowid would make every later insert into ${table} fail. Keep its rowids and sqlite_sequence below 2^63 - 1.`,
-        ));
+      database.rowids.isEnforced = isExact;
+      if (writes && isExact) database.rowids.prepare();
+      if (verb === 'CREATE') database.rowids.hasSequence = undefined;
+      let result;
+      try {
+        result = statement[method](...(isExact ? exact(values) : values));
+        if (writes) database.unsaved += Math.max(1, Array.isArray(result) ? result.length : result.changes) - 1;
+        if (writes && isExact) database.rowids.checkCounters();
+      } catch (error) {
+        throw error instanceof LargestRowid ? (fatal = error) : error;
+      }
       return Array.isArray(result) ? narrow(result, isExact) : result;
     });
   };

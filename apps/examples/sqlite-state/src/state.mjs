@@ -5,7 +5,7 @@ import { decodeText, durableStateMachine, encodeText } from '@quorate/interface'
 import { cacheBytes } from './database.mjs';
 import { Engine } from './engine.mjs';
 import { migrate, undoRebuild } from './migrations.mjs';
-import { newestEdition, rebuiltEdition } from './rules.mjs';
+import { newestEdition, rebuiltEdition, unconfirmedEdition } from './rules.mjs';
 import { atomically, withSql } from './sql.mjs';
 
 const encode = (/** @type {unknown} */ value) => encodeText(JSON.stringify(value));
@@ -27,6 +27,7 @@ export function sqliteState({ name, migrations, commands, queries }, { directory
     database.origin = undefined;
     // The leader has a release without editions, so this member must not choose a newer one before the next migration.
     if (edition === undefined && database.edition > 1) engine.guard(() => database.record(database.version, 1));
+    if (database.edition === unconfirmedEdition) engine.guard(() => database.record(database.version, rebuiltEdition));
     const scope = {
       kind: /** @type {const} */ ('command'),
       edition: edition > 1 ? newestEdition : 1,
@@ -45,7 +46,7 @@ export function sqliteState({ name, migrations, commands, queries }, { directory
     prepare(command) {
       const { type } = decode(command);
       handlerOf(commands, { type });
-      const edition = engine.database?.edition ?? 1;
+      const edition = Math.min(engine.database?.edition ?? 1, rebuiltEdition);
       const fields = edition === rebuiltEdition ? { edition, call: type, type: 'upgrade quorate-state-sqlite' } : { edition };
       // Of two equal keys the last one counts, so a client cannot choose these.
       return Buffer.concat([command.subarray(0, command.lastIndexOf(0x7d)), encodeText(`,${JSON.stringify(fields).slice(1)}`)]);

@@ -64,6 +64,20 @@ test('other errors that all members share are replies, even if they have no JSON
   expect(state.failures).toEqual([]);
 });
 
+test.each([
+  'INSERT INTO t VALUES (9223372036854775807), (NULL)',
+  'INSERT OR REPLACE INTO t VALUES (9223372036854775806), (NULL), (NULL)',
+  'UPDATE t SET id = 9223372036854775807',
+  'UPDATE sqlite_sequence SET seq = 9223372036854775807',
+])('a table with AUTOINCREMENT never runs out of rowids: %s', async (statement) => {
+  const create = 'CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT)';
+  const state = await opened(anySql([create, 'ALTER TABLE t RENAME TO "it\'s"', create]));
+  await state.execute('each', ['INSERT INTO t VALUES (NULL)']);
+  await expect(state.execute('each', [statement, 'INSERT INTO t VALUES (NULL)'])).rejects.toThrow('The largest rowid');
+  expect(await state.execute('all', ['INSERT INTO t VALUES (NULL) RETURNING id'])).toEqual([{ id: 2 }]);
+  expect(state.failures).toEqual([]);
+});
+
 test('integers are exact or refused', async () => {
   const definition = anySql(['CREATE TABLE t (n INTEGER, label TEXT)', 'INSERT INTO t VALUES (9007199254740993, NULL)']);
   const stored = (sql: Sql): unknown => sql.get('SELECT n FROM t')?.['n'];

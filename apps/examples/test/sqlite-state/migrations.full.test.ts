@@ -143,6 +143,24 @@ test.each([
   expect([await again.read('value', orders), await again.read('value', isRebuilt)]).toEqual([expected, 1]);
 });
 
+test('a member that has stored a rebuild stops with its rows if the leader turns out to have run the cascades', async () => {
+  const state = await shop(tables(), rebuild());
+  const before = await state.read('value', orders);
+  state.machine.versionActivated?.(2);
+  await state.checkpoint();
+  await expect(state.released.execute('each', order(3))).rejects.toThrow('copy the file, then replace this member');
+  expect(await state.read('value', orders)).toBe(before);
+});
+
+test('a late command of a release without editions does not undo a rebuild that a command has confirmed', async () => {
+  const state = await shop(tables(), rebuild());
+  state.machine.versionActivated?.(2);
+  await state.checkpoint();
+  await state.execute('each', order(3));
+  await state.released.execute('each', order(4));
+  expect(await state.read('value', orders)).toBe('1,2,3,4');
+});
+
 test('a release without editions can read the commands of a leader until a rebuild, in which it would have lost rows', async () => {
   const state = await shop(tables(), rebuild(), []);
   const command = encodeText('{"type":"each","input":[],"edition":3,"call":"none"} ');
