@@ -34,6 +34,8 @@ export interface ClusterOptions<Kinds extends Machines> {
   /** The options of all nodes. */
   readonly options?: Overrides;
   readonly seed?: number;
+  /** The one-way delays between the nodes. Default: none. */
+  readonly distancesMs?: readonly (readonly number[])[];
   /** Starts a node from its options, for a package that builds on `@quorate/groups`. */
   readonly start?: (given: object) => Promise<StartedNode>;
 }
@@ -47,6 +49,7 @@ export class TestCluster<Kinds extends Machines = { counter: typeof counter }> e
     const { start = (given: object) => startNode(resolveNodeOptions(given)) } = setup;
     const cluster = new TestCluster<Kinds>({
       seed,
+      ...(setup.distancesMs && { distancesMs: setup.distancesMs }),
       founders: Object.keys(nodes),
       limitMs: 120_000,
       step(time, endMs) {

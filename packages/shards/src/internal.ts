@@ -17,3 +17,4 @@ export { RecordStore } from './engine/record-store.ts';
 export { sortedMap, type SortedMap } from './partition/sorted-map.ts';
 export { NodeEngine } from './engine/node-engine.ts';
 export { engineRule } from './engine/record-engine.ts';
+export { snapshotTimeoutMs } from './snapshots/snapshots.ts';

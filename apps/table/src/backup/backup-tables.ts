@@ -33,15 +33,19 @@ async function* download(client: TableClient, tables: readonly string[]): AsyncI
   }
 }
 
+const adviceByCode: Readonly<Record<string, string>> = {
+  '': 'Check that --endpoints lists client URLs, and for TLS --cacert, --cert and --key.',
+  E_VERSION: 'A backup needs this release on every node.',
+  E_CONFLICT: 'Try again with fewer writes.',
+  E_OVERLOADED: 'Try again later.',
+};
+
 function explain(error: unknown): never {
   if (!(error instanceof RouteFailure)) throw error;
   if (error.code === 'E_PERMISSION') throw new CommandError('E_SOURCE_DENIED', error.message, 78);
   const advice =
-    error.code === ''
-      ? 'Check that --endpoints lists client URLs, and for TLS --cacert, --cert and --key.'
-      : error.code === 'E_VERSION'
-        ? 'A backup needs this release on every node.'
-        : 'A backup needs a quorum of every partition. If a majority of the nodes is lost for good, use "quorate-table salvage".';
+    adviceByCode[error.code] ??
+    'A backup needs a quorum of every partition. If a majority of the nodes is lost for good, use "quorate-table salvage".';
   const text = error.code === 'E_NO_SPACE' ? error.message : `no node could send a backup (${error.message}). ${advice}`;
   throw new CommandError('E_SOURCE', `${text} Nothing was saved.`, 74);
 }

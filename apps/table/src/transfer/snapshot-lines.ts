@@ -16,7 +16,7 @@ const ofOlderNodes = ['E_ROUTE', 'E_VERSION'];
 
 /** Resolves with the items of a table at one moment, or with undefined if a node runs an older release. */
 export async function snapshotLines(client: TableClient, table: string): Promise<AsyncIterable<Lines> | undefined> {
-  const request = { method: 'GET', path: `/v1/export?table=${encodeURIComponent(table)}` };
+  const request = { method: 'GET', path: `/v1/export?table=${encodeURIComponent(table)}`, timeoutMs: 60_000 };
   for (const backOff = client.backoff(); ;)
     try {
       return linesOf((await callAnyNode(client, request, ['E_NO_SPACE', 'E_PERMISSION', ...ofOlderNodes])).response);
@@ -26,8 +26,11 @@ export async function snapshotLines(client: TableClient, table: string): Promise
       if (error.code === 'E_PERMISSION') throw new CommandError('E_TABLE_DENIED', error.message, 78);
       if (error.code === 'E_NO_SPACE') throw deletedTable(table);
       if (await backOff()) continue;
-      const text = `no node could take a snapshot (${error.message}). Without a quorum, only an export with --serializable works.`;
-      throw new CommandError('E_TABLE', text, 74);
+      const advice =
+        error.code === 'E_CONFLICT'
+          ? 'Try again with fewer writes.'
+          : 'Without a quorum, only an export with --serializable works.';
+      throw new CommandError('E_TABLE', `no node could take a snapshot (${error.message}). ${advice}`, 74);
     }
 }
 

@@ -89,12 +89,15 @@ export async function openBackup(
  */
 export async function sendBackup(backup: Omit<BackupStream, 'info'>, target: Writable): Promise<void> {
   const stalled = new AbortController();
-  const timer = setTimeout(() => stalled.abort(), stallMs);
+  let timer: NodeJS.Timeout | undefined;
   async function* watched(): AsyncGenerator<Uint8Array, void> {
     for await (const chunk of backup) {
-      timer.refresh();
+      // The time that the next chunk takes to arrive from other nodes is not the receiver's fault.
+      timer = setTimeout(() => stalled.abort(), stallMs);
       yield chunk;
+      clearTimeout(timer);
     }
+    timer = setTimeout(() => stalled.abort(), stallMs);
   }
   try {
     await pipeline(watched(), target, { signal: stalled.signal });

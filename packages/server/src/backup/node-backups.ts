@@ -5,7 +5,7 @@ import { ConsensusError } from '@quorate/interface';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
 import type { Shards } from '@quorate/shards/assembly';
-import { checkOptions, SpaceRestore, withoutEffect } from '@quorate/shards/internal';
+import { checkOptions, snapshotTimeoutMs, SpaceRestore, withoutEffect } from '@quorate/shards/internal';
 import type { SavedSpace, SpaceImages } from '@quorate/shards/internal';
 import type { BackupInfo } from './backup-format.ts';
 import type { BackupStream } from './backup-stream.ts';
@@ -16,13 +16,13 @@ import type { SpaceBackup } from './read-space-backup.ts';
 import { spaceBackup } from './space-backup.ts';
 import { summarize } from './space-summary.ts';
 
-/** The options of `backupSpaces`. `timeoutMs` (default 30 000) limits the wait for the snapshot, and not the writing. */
+/** The options of `backupSpaces`. `timeoutMs` (default 30 000, or 30 election timeouts if that is longer) limits the wait for the snapshot, and not the writing. */
 export interface SpaceBackupOptions extends CallOptions {
   /** The names of the spaces. Default: all. */
   readonly spaces?: readonly string[];
 }
 
-/** The options of `restoreSpaces`. `timeoutMs` (default 30 000) limits each step, and not the whole. */
+/** The options of `restoreSpaces`. `timeoutMs` has the same default as for a backup, and limits each step, and not the whole. */
 export interface SpaceRestoreOptions extends CallOptions {
   /** The names of the spaces. Default: all that the backup has. */
   readonly spaces?: readonly string[];
@@ -30,7 +30,6 @@ export interface SpaceRestoreOptions extends CallOptions {
   readonly placement?: Placement;
 }
 
-const defaultTimeoutMs = 30_000;
 const rules = {
   spaces: {
     words: 'a list of names of spaces',
@@ -61,7 +60,7 @@ export async function openSpaceBackup(shards: Shards, service: string, options: 
 
 /** Takes a snapshot of the named spaces, or of all that exist at its moment. */
 export async function takeSnapshot(shards: Shards, options: SpaceBackupOptions): Promise<SpaceImages> {
-  const until = untilOf(shards.node, options, defaultTimeoutMs);
+  const until = untilOf(shards.node, options, snapshotTimeoutMs(shards.node));
   const names = options.spaces && new Set(options.spaces);
   // Not given the signal, because a snapshot that arrived after an abort would stay open. `until` ends the wait.
   const snapshot = await toPromise<SpaceImages>(
@@ -93,7 +92,7 @@ export async function restoreFrom(
   const restore = new SpaceRestore(shards, {
     spaces,
     wallMs: backup.info.wallMs,
-    timeoutMs: options.timeoutMs ?? defaultTimeoutMs,
+    timeoutMs: options.timeoutMs ?? snapshotTimeoutMs(shards.node),
   });
   let summary;
   try {

@@ -6,6 +6,7 @@ import { toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
 import type { Page } from '../calls/reads.ts';
 import { covers, successor } from '../keys.ts';
+import { snapshotTimeoutMs } from '../snapshots/snapshots.ts';
 import type { RangeImage, SpaceImage, SpaceImages } from '../snapshots/space-image.ts';
 import type { Shards } from '../start-shards.ts';
 import { checkOptions } from './check-options.ts';
@@ -17,7 +18,7 @@ import { spaceInfoOf } from './space-info.ts';
 import { recordUntil } from './steps.ts';
 import type { StepOwner } from './steps.ts';
 
-/** The options of `snapshot`. `timeoutMs` (default 30 000) and `signal` are for taking it. */
+/** The options of `snapshot`. `timeoutMs` (default 30 000, or 30 election timeouts if that is longer) and `signal` are for taking it. */
 export interface SnapshotOptions extends CallOptions {
   /** The snapshot expires once nothing has been read from it for so long. Default: 300 000. */
   readonly idleTimeoutMs?: number;
@@ -53,7 +54,7 @@ export async function snapshot(
     throw argumentError(`space ${i} must come from createSpace or openSpace at this node, got ${describeValue(space)}.`);
   });
   const ids = [...new Set(owners.map(({ id }) => id))];
-  const until = { ...untilOf(shards.node, options), idleTimeoutMs: options.idleTimeoutMs };
+  const until = { ...untilOf(shards.node, options, snapshotTimeoutMs(shards.node)), idleTimeoutMs: options.idleTimeoutMs };
   const taken = await toPromise<SpaceImages>((done) => shards.snapshots.take(ids, until, done), false, options);
   return closable({
     spaces: owners.map((owner) => spaceSnapshot(owner, at(taken.images, ids.indexOf(owner.id)))),

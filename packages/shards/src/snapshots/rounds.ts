@@ -21,6 +21,11 @@ export interface PinnedSpace {
   readonly pins: readonly HeldPin[];
 }
 
+/** A round has met a locked partition, or else keys that were changing or on their way to another partition. */
+export interface Unrest {
+  readonly locked: GroupId | undefined;
+}
+
 /** One round of a snapshot. */
 export interface Round extends Until, Omit<PinRequest, 'group' | 'timeoutMs'> {
   /** The node that has last pinned each partition for this snapshot. */
@@ -29,8 +34,8 @@ export interface Round extends Until, Omit<PinRequest, 'group' | 'timeoutMs'> {
   readonly asked: Set<NodeId>;
 }
 
-/** A replica gets so many election timeouts to answer before the next is asked. */
-const answerTimeouts = 2;
+/** A replica gets so many election timeouts to answer before the next is asked, and more once all have had their turn. */
+export const answerTimeouts = 2;
 
 /** Pins all partitions of some spaces, and compares the results. */
 export class Rounds {
@@ -40,17 +45,17 @@ export class Rounds {
     this.node = node;
   }
 
-  /** Ends once every partition has answered or failed. It passes on undefined if one is locked, or keys are on their way to another. */
-  run(spaces: readonly SpaceRecord[], round: Round, done: Done<readonly PinnedSpace[]>): void {
+  /** Ends once every partition has answered or failed. If the spaces are not at rest, it passes on why. */
+  run(spaces: readonly SpaceRecord[], round: Round, done: Done<readonly PinnedSpace[] | Unrest>): void {
     const { directory } = this.node;
     const found = spaces.map((space) => ({ space, pins: [] as HeldPin[] }));
     const targets = new Set<GroupId>();
     let failure: ConsensusError | undefined;
-    let isLocked = false;
+    let locked: GroupId | undefined;
     const visit = (pins: HeldPin[], group: GroupId, next: () => void): void =>
       this.pin(group, round, (error, reply) => {
         failure ??= error;
-        isLocked ||= reply === 'locked';
+        if (reply === 'locked') locked ??= group;
         if (reply === undefined || reply === 'locked') return next();
         const { mark, holder, next: neighbor } = reply;
         if (mark.start < mark.end) pins.push({ snapshot: round.snapshot, group, round: reply.round, holder, mark });
@@ -66,7 +71,9 @@ export class Rounds {
     );
     joinCallbacks(visits, () => {
       for (const { pins } of found) pins.sort((a, b) => compareKeys(a.mark.start, b.mark.start));
-      done(failure, failure === undefined && !isLocked && found.every(({ pins }) => this.coversAll(pins)) ? found : undefined);
+      if (failure !== undefined) done(failure);
+      else if (locked !== undefined) done(undefined, { locked });
+      else done(undefined, found.every(({ pins }) => this.coversAll(pins)) ? found : { locked: undefined });
     });
   }
 
@@ -95,7 +102,8 @@ export class Rounds {
     const candidates = this.candidatesFor(group, round.holders.get(group));
     const to = candidates[tries % candidates.length];
     if (to === undefined) return failed('none is on a node that can be reached');
-    const timeoutMs = Math.min(round.deadlineMs - host.monotonicMs(), answerTimeouts * electionTimeoutMs);
+    const turns = 1 + Math.floor(tries / candidates.length);
+    const timeoutMs = Math.min(round.deadlineMs - host.monotonicMs(), turns * answerTimeouts * electionTimeoutMs);
     const { snapshot, waitsForLocks } = round;
     // The replica gives up a little earlier, so that a lock is not taken for a missing quorum.
     const body: PinRequest = { snapshot, group, round: round.round, waitsForLocks, timeoutMs: 0.9 * timeoutMs };

@@ -1,11 +1,12 @@
 import type { ConsensusError } from '@quorate/interface';
 import { textOf } from '@quorate/interface/internal';
-import { catchUp, olderNodes } from '@quorate/groups/assembly';
+import { catchUp, olderNodes, partitionName } from '@quorate/groups/assembly';
 import type { GroupId, NodeId, SpaceId, SpaceRecord, Until } from '@quorate/groups/assembly';
 import { finalError, notApplied } from '../errors.ts';
 import type { Done } from '../errors.ts';
 import type { RoutingContext } from '../routing/routing-context.ts';
-import type { PinnedSpace, Rounds } from './rounds.ts';
+import { answerTimeouts } from './rounds.ts';
+import type { PinnedSpace, Rounds, Unrest } from './rounds.ts';
 import { pauseTimeouts } from './write-pauses.ts';
 
 /** The ids of spaces, or a test that chooses among all that exist at the moment of the snapshot and are not being dropped. */
@@ -19,8 +20,11 @@ interface SearchSetting {
   readonly asked: Set<NodeId>;
 }
 
-/** A round without a pause ends after so many election timeouts, long before its first pins expire. */
+/** A round ends after so many election timeouts, long before its first pins expire. */
 const roundTimeouts = 8;
+/** A pause has time for so many rounds: running transactions take about three to end, and then two must agree. */
+const pauseRounds = 6;
+const maxPauseTimeouts = 16;
 
 /**
  * Pins spaces in rounds, until two agree. Marks never recur, so the pins were all current from the end of the first of these rounds to the
@@ -36,10 +40,17 @@ export class SnapshotSearch {
   private done: Done<readonly PinnedSpace[]> | undefined;
   private spaces: readonly SpaceRecord[] = [];
   private previous: readonly PinnedSpace[] | undefined;
-  private pause: { readonly endMs: number; readonly resume: () => void } | undefined;
+  private pause: { readonly startMs: number; readonly endMs: number; readonly resume: () => void } | undefined;
   private timer: { cancel(): void } | undefined;
   private round = 0;
   private pauses = 0;
+  /** When the current round began, or the read of the directory before it. */
+  private roundStartMs = 0;
+  private fastestRoundMs = Number.POSITIVE_INFINITY;
+  /** The last sign that the spaces were not at rest. */
+  private unrest: Unrest = { locked: undefined };
+  /** What the last attempt has failed at. */
+  private obstacle: ConsensusError | undefined;
 
   constructor(context: RoutingContext, rounds: Rounds, setting: SearchSetting, done: Done<readonly PinnedSpace[]>) {
     this.context = context;
@@ -50,11 +61,12 @@ export class SnapshotSearch {
 
   /** Reads the directory, and begins the next round. */
   start(): void {
-    const { directory, directoryReplica } = this.context.node;
+    const { directory, directoryReplica, host } = this.context.node;
     const { choice } = this.setting;
+    this.roundStartMs = host.monotonicMs();
     catchUp(directoryReplica, this.deadline(), (error) => {
       if (this.isOver()) return undefined;
-      if (error !== undefined) return this.retry(notApplied(error.code, `the directory cannot be read: ${textOf(error)}`));
+      if (error !== undefined) return this.failed(notApplied(error.code, `the directory cannot be read: ${textOf(error)}`));
       if (directory.versionInForce < 2) return this.end(notApplied(olderNodes.code, olderNodes.text));
       const isLive = (space: SpaceRecord | undefined): space is SpaceRecord => space !== undefined && space.isDropping !== true;
       const chosen =
@@ -82,38 +94,66 @@ export class SnapshotSearch {
     const round = { ...limits, snapshot: setting.snapshot, round: ++this.round, holders, asked: setting.asked };
     this.rounds.run(this.spaces, round, (error, pinned) => {
       if (this.isOver()) return undefined;
-      if (error !== undefined) return this.retry(error);
+      if (pinned === undefined) return this.failed(error as ConsensusError);
       const { previous } = this;
-      this.previous = pinned;
-      if (pinned === undefined) return this.onChange();
+      this.previous = 'locked' in pinned ? undefined : pinned;
+      if ('locked' in pinned) return this.onChange(pinned);
       if (previous === undefined) return this.start();
-      return this.rounds.agree(previous, pinned) ? this.end(undefined, pinned) : this.onChange();
+      return this.rounds.agree(previous, pinned) ? this.end(undefined, pinned) : this.onChange({ locked: undefined });
     });
   }
 
   /** Every partition has just shown a quorum, so a pause is likely to be short. */
-  private onChange(): void {
+  private onChange(unrest: Unrest): void {
     const { node, pauses } = this.context;
-    const now = node.host.monotonicMs();
-    const nextMs = now + node.electionTimeoutMs / 500;
-    if (nextMs >= this.deadline()) return this.retry(notAtRest());
-    if (this.pause !== undefined) return void (this.timer = node.host.at(nextMs, () => this.start()));
+    const { host, electionTimeoutMs } = node;
+    const now = host.monotonicMs();
+    const nextMs = now + electionTimeoutMs / 500;
+    this.unrest = unrest;
+    if (nextMs >= this.deadline()) return this.retry(this.notAtRest());
+    if (this.pause !== undefined) return void (this.timer = host.at(nextMs, () => this.start()));
+    // Rounds show the round trips, but not how long writes take. So each pause in vain makes the next one longer.
+    this.fastestRoundMs = Math.min(this.fastestRoundMs, now - this.roundStartMs);
+    const firstMs = Math.max(pauseTimeouts * electionTimeoutMs, pauseRounds * this.fastestRoundMs);
+    const endMs = now + Math.min(++this.pauses * firstMs, maxPauseTimeouts * electionTimeoutMs);
     const ids = this.spaces.map(({ id }) => id);
-    const resume = pauses.pauseAll(`${this.setting.snapshot}/${++this.pauses}`, ids);
-    this.pause = { endMs: now + pauseTimeouts * node.electionTimeoutMs, resume };
+    this.pause = { startMs: now, endMs, resume: pauses.pauseAll(`${this.setting.snapshot}/${this.pauses}`, ids, endMs) };
     this.previous = undefined;
+    this.roundStartMs = now;
     return this.pinAll();
   }
 
-  /** After a pause in vain, writers get at least as long to themselves, and longer each time. */
+  /** A request that the end of a pause or of the call has cut short says nothing about the directory or a partition. */
+  private failed(error: ConsensusError): void {
+    const { host, electionTimeoutMs } = this.context.node;
+    const now = host.monotonicMs();
+    const hadMs = now - this.roundStartMs;
+    const isCutShort = now + electionTimeoutMs / 10 >= this.deadline() && hadMs < answerTimeouts * electionTimeoutMs;
+    if (!isCutShort) return this.retry(error);
+    if (this.pause !== undefined) return this.retry(this.notAtRest());
+    const text = `the timeout ended a round after ${Math.round(hadMs)} ms, so it may be too short. The round was waiting for this: ${textOf(error)}`;
+    return this.retry(this.obstacle ?? notApplied(error.code, text));
+  }
+
+  /** After a pause in vain, writers get as long to themselves. */
   private retry(obstacle: ConsensusError): void {
     const { host, electionTimeoutMs } = this.context.node;
-    const timeouts = this.pause === undefined ? 1 / 10 : pauseTimeouts * Math.min(this.pauses, 4);
-    const retryMs = host.monotonicMs() + timeouts * electionTimeoutMs;
-    // The end of a pause cuts a request short, which says nothing about its partition.
-    if (retryMs >= this.setting.until.deadlineMs) return this.end(this.pause === undefined ? obstacle : notAtRest());
+    const now = host.monotonicMs();
+    const retryMs = now + Math.max(electionTimeoutMs / 10, now - (this.pause?.startMs ?? now));
+    this.obstacle = obstacle;
+    if (retryMs >= this.setting.until.deadlineMs) return this.end(obstacle);
     this.resume();
     this.timer = host.at(retryMs, () => this.start());
+  }
+
+  private notAtRest(): ConsensusError {
+    const now = this.context.node.host.monotonicMs();
+    const pausedMs = Math.round(now - (this.pause?.startMs ?? now));
+    const { locked } = this.unrest;
+    const text = `the spaces did not come to rest while writes were paused for ${pausedMs} ms. A longer timeout allows longer pauses.`;
+    if (locked === undefined) return notApplied('E_CONFLICT', text);
+    const advice = 'If that stays so, another partition of the transaction has no quorum: see listGroups.';
+    return notApplied('E_CONFLICT', `${text} A transaction last held a lock in ${partitionName(locked)}. ${advice}`);
   }
 
   private resume(): void {
@@ -123,16 +163,12 @@ export class SnapshotSearch {
 
   private deadline(): number {
     const { host, electionTimeoutMs } = this.context.node;
-    return Math.min(this.setting.until.deadlineMs, this.pause?.endMs ?? host.monotonicMs() + roundTimeouts * electionTimeoutMs);
+    const endMs = host.monotonicMs() + roundTimeouts * electionTimeoutMs;
+    return Math.min(this.setting.until.deadlineMs, this.pause?.endMs ?? endMs, endMs);
   }
 
   private isOver(): boolean {
     if (this.setting.until.isCanceled?.() === true) this.end(notApplied('E_ABORTED', 'the caller stopped waiting.'));
     return this.done === undefined;
   }
-}
-
-function notAtRest(): ConsensusError {
-  const advice = 'Try again. If that does not help, look for a partition without a quorum in listGroups.';
-  return notApplied('E_CONFLICT', `the spaces kept changing, or stayed locked, until the timeout. ${advice}`);
 }

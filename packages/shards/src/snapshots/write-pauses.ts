@@ -1,9 +1,9 @@
 import type { ConsensusError } from '@quorate/interface';
-import type { NodeContext, SpaceId, Until } from '@quorate/groups/assembly';
+import type { NodeContext, NodeId, SpaceId, Until } from '@quorate/groups/assembly';
 import { notApplied } from '../errors.ts';
 import { askNode } from './relay.ts';
 
-/** A node resumes by itself after so many election timeouts. */
+/** A node resumes by itself if it has not been asked to pause for so many election timeouts. */
 export const pauseTimeouts = 2;
 
 type Steps = readonly { readonly space: SpaceId; readonly command: Uint8Array | undefined }[];
@@ -11,7 +11,7 @@ type Steps = readonly { readonly space: SpaceId; readonly command: Uint8Array | 
 interface Pause {
   readonly spaces: ReadonlySet<SpaceId>;
   readonly startMs: number;
-  readonly timer: { cancel(): void };
+  timer: { cancel(): void };
   /** Lets the calls go on that wait for this pause to end. */
   readonly parked: Set<() => void>;
 }
@@ -40,22 +40,28 @@ export class WritePauses {
     });
   }
 
-  /** Asks all nodes to pause, without waiting for them. Returns the function that lets them resume. */
-  pauseAll(id: string, spaces: readonly SpaceId[]): () => void {
+  /**
+   * Asks all nodes to pause, without waiting for them, and repeats that as often as they need to stay paused until `endMs`. The loss of this
+   * node therefore ends a long pause as soon as a short one. Returns the function that lets them resume.
+   */
+  pauseAll(id: string, spaces: readonly SpaceId[], endMs = 0): () => void {
     const { node } = this;
-    const timeoutMs = pauseTimeouts * node.electionTimeoutMs;
-    const resumes = [...node.directory.nodes.keys()].map((to) => {
-      // A relay could let the end of a pause overtake its beginning, so it waits for the reply too.
-      let awaited = 2;
-      const resume = (): void => {
-        awaited -= 1;
-        if (awaited === 0) askNode(node, { to, name: 'resume', body: id, timeoutMs });
-      };
-      askNode(node, { to, name: 'pause', body: { id, spaces }, timeoutMs }, resume);
-      return resume;
-    });
+    const { host, electionTimeoutMs } = node;
+    const timeoutMs = pauseTimeouts * electionTimeoutMs;
+    const nodes = [...node.directory.nodes.keys()];
+    let timer: { cancel(): void } | undefined;
+    let isOver = false;
+    const resume = (to: NodeId): void => askNode(node, { to, name: 'resume', body: id, timeoutMs });
+    const ask = (): void => {
+      // A relay could let the end of a pause overtake its beginning, so a late reply is followed by another end.
+      for (const to of nodes) askNode(node, { to, name: 'pause', body: { id, spaces }, timeoutMs }, () => isOver && resume(to));
+      if (host.monotonicMs() + timeoutMs < endMs) timer = host.at(host.monotonicMs() + electionTimeoutMs / 2, ask);
+    };
+    ask();
     return () => {
-      for (const resume of resumes) resume();
+      isOver = true;
+      timer?.cancel();
+      for (const to of nodes) resume(to);
     };
   }
 
@@ -101,9 +107,12 @@ export class WritePauses {
 
   private begin(id: string, spaces: readonly SpaceId[]): void {
     const { host, electionTimeoutMs } = this.node;
-    if (this.isStopped || this.active.has(id)) return;
+    if (this.isStopped) return;
     const startMs = host.monotonicMs();
     const timer = host.at(startMs + pauseTimeouts * electionTimeoutMs, () => this.end(id));
+    const renewed = this.active.get(id);
+    renewed?.timer.cancel();
+    if (renewed !== undefined) return void (renewed.timer = timer);
     this.active.set(id, { spaces: new Set(spaces), startMs, timer, parked: new Set() });
     for (const watcher of this.watchers)
       if (this.pauseOf(watcher.steps) !== undefined && this.watchers.delete(watcher)) watcher.onPause();

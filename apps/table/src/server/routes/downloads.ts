@@ -12,8 +12,6 @@ type Download = Parameters<typeof sendBackup>[0];
 
 /** Each backup costs memory, because it keeps the old version of everything that changes while it is sent. */
 const maxBackups = 2;
-/** Below the time for which the subcommands wait for an answer. */
-const timeoutMs = 10_000;
 // These headers stop proxies from buffering a download or compressing it in blocks.
 const headers = {
   'Content-Type': 'application/octet-stream',
@@ -40,7 +38,7 @@ export class Downloads {
       );
     this.#backups++;
     try {
-      const options = { timeoutMs, ...(tables.length > 0 && { spaces: tables }) };
+      const options = { timeoutMs: this.#timeoutMs(), ...(tables.length > 0 && { spaces: tables }) };
       return await this.#send(response, await openSpaceBackup(shardsOf(this.#context.node), serviceName, options));
     } finally {
       this.#backups--;
@@ -49,8 +47,13 @@ export class Downloads {
 
   async export(response: ServerResponse, table: string): Promise<object> {
     if (table === '') throw new RouteError(400, 'E_REQUEST_FORM', "add a table's name, as in /v1/export?table=NAME.");
-    const snapshot = await takeSnapshot(shardsOf(this.#context.node), { spaces: [table], timeoutMs });
+    const snapshot = await takeSnapshot(shardsOf(this.#context.node), { spaces: [table], timeoutMs: this.#timeoutMs() });
     return this.#send(response, { close: () => snapshot.close(), [Symbol.asyncIterator]: () => linesOf(at(snapshot.images, 0)) });
+  }
+
+  /** The time for a snapshot stays below the minute for which the subcommands wait for an answer. */
+  #timeoutMs(): number {
+    return Math.min(50_000, Math.max(10_000, 30 * shardsOf(this.#context.node).node.electionTimeoutMs));
   }
 
   async #send(response: ServerResponse, download: Download): Promise<object> {
