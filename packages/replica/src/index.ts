@@ -46,6 +46,7 @@ export { firstSnapshot } from './snapshots/first-snapshot.ts';
 export { initialSnapshotMark } from './backup/initial-snapshot-mark.ts';
 export type { InitialSnapshotMark } from './backup/initial-snapshot-mark.ts';
 export { forceStorage } from './backup/force-storage.ts';
+export type { PendingChange } from './membership/pending-changes.ts';
 export type { ForceOptions } from './backup/force-storage.ts';
 export type { StampedRecovery } from './backup/recovery-entries.ts';
 export { seedStorage } from './backup/seed-storage.ts';

@@ -21,3 +21,4 @@ export { envelopeKinds, EnvelopeReader } from './apply/envelope.ts';
 export { checkCommandId, isCommandId } from './commands/caller-commands.ts';
 export { commandIdDiskMark } from './versions/command-id-support.ts';
 export { SnapshotDecoder } from './snapshots/snapshot-format.ts';
+export { predecessorOf, successorOf } from './membership/same-address.ts';

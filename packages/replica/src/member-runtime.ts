@@ -350,6 +350,7 @@ export class MemberRuntime<M> implements Replica {
     const { role, identity } = member;
     const current = snapshots.current;
     const core = member.core?.status();
+    const pendingChanges = this.membership.pending.list();
     return {
       state: member.state,
       identity,
@@ -376,6 +377,7 @@ export class MemberRuntime<M> implements Replica {
       ...this.versions.status(),
       ...member.memory.status(),
       ...(member.options.repairs && { repairs: member.options.repairs.status() }),
+      ...(pendingChanges.length > 0 && { pendingChanges }),
       differing: this.comparison.differing,
       links: [...this.links.status(), ...(this.clientServer?.status() ?? [])],
       troubles: this.links.problems(),

@@ -9,6 +9,7 @@ import type {
   ReadReport,
   RoleChange,
 } from '@quorate/interface';
+import type { PendingChange } from './membership/pending-changes.ts';
 import type { RepairStatus } from './membership/repair-handler.ts';
 
 /** The lifecycle state of a member. */
@@ -74,6 +75,8 @@ export interface ReplicaStatus {
   /** The known reasons why links to members are down. */
   readonly troubles: readonly LinkProblem[];
   readonly sessions: number;
+  /** The repairs and other membership changes that have begun and not ended. Absent if there are none. */
+  readonly pendingChanges?: readonly PendingChange[];
   /** The repairs that this member has had and served. Absent without the option `selfRepair`. */
   readonly repairs?: RepairStatus;
   /**

@@ -2,7 +2,7 @@ import type { Config, Hello, Host, MemberId, MemberInfo } from '@quorate/interfa
 import { advice } from '@quorate/interface/internal';
 import type { MemberRequest } from '@quorate/replica';
 import { targetRoleOf } from '@quorate/replica/internal';
-import type { Contacts, Refusal, RepairCheck } from '@quorate/replica/internal';
+import type { Contacts, Refusal, RepairCheck, RepairHandler } from '@quorate/replica/internal';
 import { isRepairable } from './repair-options.ts';
 import type { SelfRepairOptions } from './repair-options.ts';
 
@@ -22,14 +22,16 @@ interface History {
   grantedId?: MemberId;
   /** A damaged member has no link, but its request shows that its release supports repairs. */
   hasAsked?: boolean;
-  lastRefusal?: string;
+  /** The last refusal, and the monotonic times of the first and the last request since the member last ran. */
+  waiting?: (Refusal & { readonly firstAtMs: number; readonly lastAtMs: number }) | undefined;
 }
 
 /** The healthy side of self-repair: it decides whether a damaged member gets a new id. */
 export class RepairGrants {
-  readonly counts: { granted: number; refused: number } = { granted: 0, refused: 0 };
+  private readonly counts: { granted: number; refused: number } = { granted: 0, refused: 0 };
   private readonly parts: GrantParts;
   private histories = new Map<string, History>();
+  private contacts: Contacts | undefined;
 
   constructor(parts: GrantParts) {
     this.parts = parts;
@@ -40,13 +42,34 @@ export class RepairGrants {
     const histories = new Map<string, History>();
     for (const { id, name } of members.filter(stays)) {
       const history = this.histories.get(name) ?? { id };
-      if (history.id !== id) Object.assign(history, { id, replacedAtMs: this.parts.host.monotonicMs() });
+      if (history.id !== id) Object.assign(history, { id, waiting: undefined, replacedAtMs: this.parts.host.monotonicMs() });
       histories.set(name, history);
     }
     this.histories = histories;
   }
 
+  status(): Omit<ReturnType<RepairHandler['status']>, 'own' | 'lastAtMs'> {
+    const { host } = this.parts;
+    const waiting = [...this.histories.keys()].flatMap((name) => {
+      const wait = this.waitOf(name);
+      if (wait === undefined) return [];
+      return {
+        name,
+        sinceMs: Math.round(host.wallMs() - host.monotonicMs() + wait.firstAtMs),
+        reason: `${wait.code}: ${wait.text}`,
+      };
+    });
+    return { ...this.counts, ...(waiting.length > 0 && { waiting }) };
+  }
+
+  /** A member that has stopped asking has died, or was mended by hand. */
+  private waitOf(name: string): History['waiting'] {
+    const waiting = this.histories.get(name)?.waiting;
+    return waiting && this.parts.host.monotonicMs() - waiting.lastAtMs < (this.contacts?.overdueMs ?? 0) ? waiting : undefined;
+  }
+
   screen(hello: Hello, config: Config, contacts: Contacts): Refusal | undefined {
+    this.contacts = contacts;
     const { name, cause } = requestOf(hello);
     const named = config.members.filter((info) => info.name === name);
     // The members of a new cluster ask each other before there is a quorum.
@@ -70,7 +93,7 @@ export class RepairGrants {
       this.granted(hello, own.id);
       return done(undefined);
     }
-    const refusal = this.refusal(own, member, contacts) ?? otherSwap(own, config);
+    const refusal = this.refusal(own, member, contacts) ?? otherSwap(own, config, contacts);
     if (refusal !== undefined) return done(refusal);
     // One change adds and removes, because fixed quorum sizes may not fit one voter fewer.
     const withRole = (role: string): (MemberId | { name: string; peerUrls: readonly string[] })[] =>
@@ -94,16 +117,17 @@ export class RepairGrants {
     if (cause === '' && code === 'E_NOT_MEMBER') return;
     this.counts.refused++;
     const history = this.histories.get(name);
-    if (history === undefined || history.lastRefusal === code) return;
-    history.lastRefusal = code;
-    this.parts.report(`self-repair: ${name} asks to be replaced, but is refused with ${code}: ${text}`);
+    if (history === undefined) return;
+    const [last, lastAtMs] = [this.waitOf(name), this.parts.host.monotonicMs()];
+    history.waiting = { code, text, firstAtMs: last?.firstAtMs ?? lastAtMs, lastAtMs };
+    if (last?.code !== code) this.parts.report(`self-repair: ${name} asks to be replaced, but is refused with ${code}: ${text}`);
   }
 
   private granted(hello: Hello, id: MemberId): void {
     const { name, cause } = requestOf(hello);
     const history = this.histories.get(name);
     if (history === undefined || history.grantedId === id) return;
-    Object.assign(history, { grantedId: id, lastRefusal: undefined });
+    Object.assign(history, { grantedId: id, waiting: undefined });
     this.counts.granted++;
     this.parts.report(`self-repair: ${name} is replaced by member ${id.toString(16)}, because of ${cause || 'an empty storage'}`);
   }
@@ -123,8 +147,14 @@ export class RepairGrants {
 
   private versionRefusal(own: MemberInfo, { members }: Config, contacts: Contacts): Refusal | undefined {
     const others = members.filter(({ name }) => name !== own.name);
+    const now = this.parts.host.monotonicMs();
+    // A member that has been away since this process started may never return to tell its release.
+    const isOverdue = now - (this.waitOf(own.name)?.firstAtMs ?? now) >= contacts.overdueMs;
     const supports = ({ id, name }: MemberInfo): boolean =>
-      name === this.parts.self || contacts.takesRepairs(id) || this.histories.get(name)?.hasAsked === true;
+      name === this.parts.self ||
+      contacts.takesRepairs(id) ||
+      this.histories.get(name)?.hasAsked === true ||
+      (isOverdue && !contacts.hasMet(id));
     const unknown = others.filter((info) => stays(info) && hasRun(info, contacts) && !supports(info)).map(({ name }) => name);
     if (unknown.length === 0) return undefined;
     return {
@@ -134,10 +164,13 @@ export class RepairGrants {
   }
 }
 
-function otherSwap(own: MemberInfo, { members }: Config): Refusal | undefined {
+function otherSwap(own: MemberInfo, { members }: Config, contacts: Contacts): Refusal | undefined {
   const isSwapped = (old: MemberInfo): boolean => !stays(old) && members.some((one) => stays(one) && one.name === old.name);
-  const swapped = members.find((info) => info.name !== own.name && isSwapped(info));
-  return swapped && { code: 'E_CHANGE_IN_PROGRESS', text: `${swapped.name} is being replaced, and must catch up first.` };
+  const swapped = members.find((info) => info.name !== own.name && isSwapped(info) && !contacts.isOverdue(info.id));
+  const limit = `It gets ${Math.round(contacts.overdueMs / 1000)} s for that.`;
+  return (
+    swapped && { code: 'E_CHANGE_IN_PROGRESS', text: `${swapped.name} is being replaced, and must catch up first. ${limit}` }
+  );
 }
 
 /** Returns why a member that was replaced `agoMs` ago is not replaced again, or undefined if it may be. */

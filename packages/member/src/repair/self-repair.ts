@@ -57,7 +57,7 @@ export class SelfRepair {
     this.handler = {
       token,
       replacesWiped: options.wiped,
-      status: () => ({ own: this.record.count, lastAtMs: this.record.lastAtMs, ...grants.counts }),
+      status: () => ({ own: this.record.count, lastAtMs: this.record.lastAtMs, ...grants.status() }),
       screen: (...given) => grants.screen(...given),
       decide: (...given) => grants.decide(...given),
       refused: (...given) => grants.refused(...given),

@@ -18,6 +18,7 @@ export class Leadership<M> {
   readonly cutLink: CutLink<M>;
   private readonly parts: MembershipParts<M>;
   private readonly pollMs: number;
+  private readonly refusalRetryMs: number;
   private readonly wake: () => void;
   private readonly preferred: readonly PreferredLeader<M>[];
   private calls: TransferCall[] = [];
@@ -28,6 +29,7 @@ export class Leadership<M> {
   constructor(parts: MembershipParts<M>, leader: ChangeLeader<M>, wake: () => void) {
     this.parts = parts;
     this.pollMs = leader.poll.everyMs;
+    this.refusalRetryMs = leader.poll.refusalRetryMs;
     this.wake = wake;
     this.transfers = new TransferLeader(parts, leader);
     this.cutLink = new CutLink(parts, this);
@@ -112,7 +114,8 @@ export class Leadership<M> {
   }
 
   private refused(token: number, refusal: Refusal | undefined): void {
-    if (refusal !== undefined) this.calls.find(({ open }) => open.delete(token))?.refused(refusal, this.parts.member.now());
+    if (refusal !== undefined)
+      this.calls.find(({ open }) => open.delete(token))?.refused(refusal, this.parts.member.now(), this.refusalRetryMs);
   }
 
   giveUpAll(): void {

@@ -1,6 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Config, MemberId } from '@quorate/interface';
-import { refusalRetryMs } from '../membership/change-call.ts';
 import { memberName } from '../membership/member-name.ts';
 import type { Refusal } from '../membership/plan-change.ts';
 import type { LeaderMove, LeaderMoved } from '../replica.ts';
@@ -67,8 +66,8 @@ export class TransferCall {
     return undefined;
   }
 
-  /** Called when a leader has refused one of the requests. */
-  refused(refusal: Refusal, now: number): void {
+  /** Called when a leader has refused one of the requests. The refusal is final once it has lasted for `refusalRetryMs`. */
+  refused(refusal: Refusal, now: number, refusalRetryMs: number): void {
     if (refusal.code === 'E_NOT_LEADER' || refusal.code === 'E_TRANSFERRING') {
       this.refusedSinceMs = undefined;
       return;

@@ -6,12 +6,6 @@ import { planChange } from './plan-change.ts';
 import type { ChangePlan, Refusal } from './plan-change.ts';
 import { targetRoleOf, roleOf } from './steps.ts';
 
-/**
- * A leader that has not polled the members yet may refuse a valid change. So such refusals are retried for this long before the
- * call fails.
- */
-export const refusalRetryMs = 2000;
-
 const superseded: Refusal = {
   code: 'E_CONFIG_ID',
   text: 'another membership change superseded this one. List the members to see the result.',
@@ -53,7 +47,7 @@ export class ChangeCall {
    * Advances the call according to the committed configuration. Returns the step to send to the leader, or undefined if the call
    * is waiting or has ended.
    */
-  advance(config: Config, newId: (member: NewMember) => MemberId): Config | undefined {
+  advance(config: Config, newId: (member: NewMember) => MemberId, isOverdue?: (id: MemberId) => boolean): Config | undefined {
     if (!this.isCurrent || config.next !== undefined) return undefined;
     if (this.request.do === 'list') this.succeed(config);
     if (this.isOver || config.id === 0) return undefined;
@@ -66,7 +60,11 @@ export class ChangeCall {
         return undefined;
       }
       this.open.clear();
-      const plan = planChange(config, this.request, newId);
+      const { request } = this;
+      const replaces =
+        request.do === 'reconfigure' &&
+        config.members.every(({ id, becomes }) => becomes === undefined || isOverdue?.(id) === true);
+      const plan = planChange(config, replaces ? { expectedConfigId: config.id, ...request } : request, newId);
       if ('code' in plan) {
         this.fail(plan);
         return undefined;
@@ -117,8 +115,8 @@ export class ChangeCall {
           };
   }
 
-  /** Called when a leader has refused one of the attempts. */
-  refused(refusal: Refusal, now: number): void {
+  /** Called when a leader has refused one of the attempts. The refusal is final once it has lasted for `refusalRetryMs`. */
+  refused(refusal: Refusal, now: number, refusalRetryMs: number): void {
     if (this.hasBegun || refusal.code === 'E_NOT_LEADER') return;
     this.obstacle = refusal;
     this.refusedSinceMs ??= now;

@@ -2,6 +2,7 @@ import { isChanged } from '@quorate/interface';
 import type { Config, MemberId, MemberInfo, RoleChange } from '@quorate/interface';
 import { memberName } from './member-name.ts';
 import type { MembershipParts } from './membership-parts.ts';
+import { PendingChanges } from './pending-changes.ts';
 import type { Refusal } from './plan-change.ts';
 import { ProgressPoll } from './progress-poll.ts';
 import { conflictIn, targetRoleOf, isChanging, nextStep, roleOf, withAddress } from './steps.ts';
@@ -13,6 +14,7 @@ import { oldReleaseRefusal } from './error-texts.ts';
  */
 export class ChangeLeader<M> {
   readonly poll: ProgressPoll<M>;
+  readonly pending: PendingChanges<M>;
   private readonly parts: MembershipParts<M>;
   /** The id of the configuration that the core's latest proposal replaces, and this member's role at that time. */
   private proposed: { readonly after: number; readonly role: RoleChange | undefined } | undefined;
@@ -20,6 +22,7 @@ export class ChangeLeader<M> {
   constructor(parts: MembershipParts<M>) {
     this.parts = parts;
     this.poll = new ProgressPoll(parts);
+    this.pending = new PendingChanges(parts, this.poll.timeoutMs);
   }
 
   get isSettledLeader(): boolean {
@@ -63,9 +66,11 @@ export class ChangeLeader<M> {
     const confirmed = [...together, ...confirmations.map(([id, address]) => withAddress(config, id, address))].find(
       (one) => conflictIn(one) === undefined,
     );
-    const step = nextStep(confirmed ?? config, this.poll.hasCaughtUp) ?? confirmed;
-    // A refusal can be ignored: the step is derived from the configuration or the roster, so the next call tries it again.
-    if (step !== undefined) this.propose(step);
+    const step = nextStep(confirmed ?? config, this.poll.hasCaughtUp, this.pending.mayPass) ?? confirmed;
+    // The step is derived from the configuration or the roster, so the next call tries a refused one again.
+    const refusal = step && this.propose(step);
+    this.pending.refusal = refusal?.code === 'E_CHANGE_IN_PROGRESS' ? undefined : refusal?.text;
+    this.pending.log();
     return true;
   }
 

@@ -12,7 +12,8 @@ import type { Contacts, RepairHandler } from './repair-handler.ts';
 
 /** The limit for requests in progress, and for admitted requests whose links are not up yet. A joiner beyond it asks again. */
 const maxRequests = 16;
-const timeoutMs = 5000;
+/** How long a request may take, in election timeouts, but at least in seconds. The asker waits longer. */
+const requestTimeouts = 5;
 /** A joiner has no id yet. Its connection is admitted under a number above all member ids, by which its link is recognised. */
 const firstTicket = 2 ** 48;
 
@@ -62,13 +63,14 @@ export class JoinRequests<M> {
   }
 
   private begin(ticket: number, link: LinkId): void {
+    const { member } = this.parts;
     const hello = this.admitted.get(ticket);
     this.admitted.delete(ticket);
     if (hello === undefined || this.requests.size >= maxRequests)
       return this.refuse(link, { code: 'E_OVERLOADED', text: 'too many processes are asking to join. Try again later.' });
-    const request = { link, hello, deadlineMs: this.parts.member.now() + timeoutMs };
+    const request = { link, hello, deadlineMs: member.now() + requestTimeouts * Math.max(1000, member.options.graceMs) };
     this.requests.set(link, request);
-    const refusal = this.repairsFor(hello)?.screen(hello, this.parts.member.roster.config, this.contacts);
+    const refusal = this.repairsFor(hello)?.screen(hello, member.roster.config, this.contacts);
     return refusal === undefined ? this.call(request, { do: 'list' }) : this.refuse(link, refusal);
   }
 
@@ -77,11 +79,14 @@ export class JoinRequests<M> {
   }
 
   private get contacts(): Contacts {
-    const { member, links } = this.parts;
+    const { member, links, membership } = this.parts;
     return {
       hasRun: (id) => member.identity?.peerDisks.has(id) === true,
       isLinked: (id) => id === member.options.self || links.linkOf(id) !== undefined,
       takesRepairs: (id) => member.roster.presences.get(id)?.takesRepairs === true,
+      hasMet: (id) => member.roster.presences.has(id),
+      isOverdue: membership.pending.isOverdue,
+      overdueMs: membership.pending.overdueMs,
     };
   }
 

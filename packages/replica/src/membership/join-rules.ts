@@ -6,7 +6,8 @@ import { memberName } from './member-name.ts';
 import type { Refusal } from './plan-change.ts';
 import type { Contacts } from './repair-handler.ts';
 import { isNewMember } from './request-check.ts';
-import { roleOf } from './steps.ts';
+import { predecessorOf } from './same-address.ts';
+import { demotedVoters, roleOf } from './steps.ts';
 
 /** How many members may be waiting for their vote before no further process can add itself. Each costs the leader a catch-up. */
 const maxJoiners = 8;
@@ -49,7 +50,8 @@ export function nextJoinStep(
   const voter = clashes.find(({ id }) => roleOf(config, id) === 'voter' || config.next?.voters.includes(id) === true);
   if (voter !== undefined) return taken(config, voter, 'voter');
   const [own, other] = clashes.filter(({ becomes }) => becomes?.leaves !== true);
-  if (own === undefined) return crowded(config) ?? { do: 'add', name, peerUrls, ...(joinsAsLearner && { learner: true }) };
+  if (own === undefined)
+    return crowded(config, contacts) ?? { do: 'add', name, peerUrls, ...(joinsAsLearner && { learner: true }) };
   if (other !== undefined || (own.name !== name && own.name !== '') || own.peerUrls.join() !== peerUrls.join())
     return taken(config, own, 'learner');
   if (own.diskId === '' && !contacts.hasRun(own.id))
@@ -78,9 +80,14 @@ function addedAsVoter(name: string, id: MemberId): Refusal {
   };
 }
 
-function crowded(config: Config): Refusal | undefined {
-  const waiting = config.members.filter(({ becomes }) => becomes?.votes === true).map(({ id }) => memberName(config, id));
-  if (waiting.length < maxJoiners) return undefined;
+/** Makes room by removing a joiner that has died, or else refuses. */
+function crowded(config: Config, contacts: Contacts): MemberRequest | Refusal | undefined {
+  const ids = config.members.filter(({ becomes }) => becomes?.votes === true).map(({ id }) => id);
+  if (ids.length < maxJoiners) return undefined;
+  const dead = ids.find((id) => contacts.isOverdue(id) && !contacts.isLinked(id) && predecessorOf(config, id) === undefined);
+  // The removal would cancel an operator's replacement of voters.
+  if (dead !== undefined && demotedVoters(config).length === 0) return { do: 'remove', id: dead };
+  const waiting = ids.map((id) => memberName(config, id));
   return {
     code: 'E_OVERLOADED',
     text: `${waiting.length} members are still joining: ${waiting.join(', ')}. Wait until they have caught up, or ${advice.removeJoiners.member} that will not start.`,

@@ -3,6 +3,7 @@ import type { Config, MemberId } from '@quorate/interface';
 import { toPromise } from '../replica-facade.ts';
 import type { CallOptions } from '../replica-facade.ts';
 import type { Replica } from '../replica.ts';
+import { isReplacedInPlace, predecessorOf } from './same-address.ts';
 
 /** A member that is not in the cluster yet. */
 export interface NewMember {
@@ -46,7 +47,7 @@ export interface MemberCalls {
   readonly listMembers: (options?: CallOptions) => Promise<Config>;
   /**
    * Adds the new members as learners, waits until they have caught up, switches all votes at once, and removes the members that
-   * are not listed. Rejects with `E_CHANGE_IN_PROGRESS` if another change is unfinished, unless `expectedConfigId` is given.
+   * are not listed. Rejects with `E_CHANGE_IN_PROGRESS` if another change is unfinished and not overdue, unless `expectedConfigId` is given.
    */
   readonly reconfigure: (change: Reconfiguration<MemberId | string>, options?: CallOptions) => Promise<Config>;
   /**
@@ -54,7 +55,7 @@ export interface MemberCalls {
    * up.
    */
   readonly addMember: (member: NewMember & { readonly learner?: boolean }, options?: CallOptions) => Promise<Config>;
-  /** Removes a member, which stops with `E_REMOVED` when it learns of that. */
+  /** Removes a member, which stops with `E_REMOVED` when it learns of that. The name of a member in repair stands for both its ids. */
   readonly removeMember: (member: MemberId | string, options?: CallOptions) => Promise<Config>;
   /**
    * Promotes a learner to a voter. Rejects with `E_NOT_CAUGHT_UP` if it lags behind, and with `E_NOT_LEARNER` if it is already a
@@ -82,7 +83,13 @@ export function memberCalls(
         options,
       );
     const hasNames = [request.id, request.voters, request.learners].flat().some((member) => typeof member === 'string');
-    return ask((hasNames ? withIds(request, await ask({ do: 'list' })) : request) as MemberRequest);
+    if (!hasNames) return ask(request as MemberRequest);
+    const config = await ask({ do: 'list' });
+    const byId = withIds(request, config) as MemberRequest;
+    // A member in repair has two ids. The old one goes first, because only its removal can be refused for want of a quorum.
+    const old = byId.do === 'remove' ? predecessorOf(config, byId.id) : undefined;
+    if (old !== undefined) await ask({ do: 'remove', id: old });
+    return ask(byId);
   };
   return {
     listMembers: (options) => call({ do: 'list' }, options),
@@ -99,7 +106,10 @@ type NamingRequest = { readonly do: MemberRequest['do'] } & Readonly<Record<stri
   Partial<Record<'id' | 'voters' | 'learners', unknown>>;
 
 /** Replaces the names in a request with ids. A member that takes over a name later is therefore not affected. */
-function withIds(request: NamingRequest, { members }: Config): NamingRequest {
+function withIds(request: NamingRequest, config: Config): NamingRequest {
+  const members = config.members.filter(
+    ({ id }) => !config.members.some((next) => isReplacedInPlace(config, id, next.id) && next.becomes?.leaves !== true),
+  );
   const idOf = (given: unknown): unknown => {
     if (typeof given !== 'string') return given;
     const [found, other] = members.filter(({ name }) => name === given && name !== '');

@@ -9,7 +9,9 @@ import { ChangeLeader } from './change-leader.ts';
 import { Joining } from './joining.ts';
 import type { MemberRequest, MembersDone } from './member-calls.ts';
 import type { MembershipParts } from './membership-parts.ts';
+import type { PendingChanges } from './pending-changes.ts';
 import type { Refusal } from './plan-change.ts';
+import { predecessorOf } from './same-address.ts';
 import { SelfHealing } from './self-healing.ts';
 import { nextStep } from './steps.ts';
 import { oldReleaseRefusal, removedFailure } from './error-texts.ts';
@@ -28,6 +30,7 @@ export class Membership<M> {
   deadlineMs: number = Number.POSITIVE_INFINITY;
   readonly leadership: Leadership<M>;
   readonly survey: PeerSurvey<M>;
+  readonly pending: PendingChanges<M>;
   private readonly parts: MembershipParts<M>;
   private readonly leader: ChangeLeader<M>;
   private readonly joining: Joining<M>;
@@ -42,11 +45,13 @@ export class Membership<M> {
   constructor(parts: MembershipParts<M>) {
     this.parts = parts;
     this.leader = new ChangeLeader(parts);
+    this.pending = this.leader.pending;
     this.joining = new Joining(parts, this.leader.poll);
     this.leadership = new Leadership(parts, this.leader, () => this.wake());
     this.survey = new PeerSurvey(parts, this.leader.poll, () => this.wake());
     const { roster, links, member } = parts;
     roster.onChange = () => {
+      this.pending.note();
       for (const peer of links.peers()) this.announceMembers(peer);
       links.flush();
       links.setPeers();
@@ -140,6 +145,7 @@ export class Membership<M> {
     if (this.removedAtMs !== undefined && hadCalls && this.calls.length === 0) this.removedAtMs = now;
     if (this.removedAtMs !== undefined && now >= this.removedAtMs + removalGraceMs) throw new MemberStop(removedFailure);
     const isJoining = this.joining.proceed(now);
+    if (isJoining) this.askForVote(now);
     const isBusy = this.lead(now) || isJoining || this.calls.length > 0 || this.removedAtMs !== undefined;
     this.deadlineMs = Math.min(
       isBusy ? now + this.leader.poll.everyMs : Number.POSITIVE_INFINITY,
@@ -147,6 +153,16 @@ export class Membership<M> {
       this.survey.proceed(now),
       ...this.calls.map((call) => call.deadlineMs),
     );
+  }
+
+  /** A leader of an older release lets a repair wait for every other new member, but takes the step if it is asked to. */
+  private askForVote(now: number): void {
+    const { member, roster } = this.parts;
+    const { self } = member.options;
+    this.pending.log(self);
+    const isDue = member.caughtUp && predecessorOf(roster.config, self) !== undefined && this.pending.isSlow(self);
+    // The outcome does not matter, because the request is repeated for as long as the repair is pending.
+    if (isDue && this.calls.length === 0) this.begin({ do: 'promote', id: self }, now + this.leader.poll.timeoutMs, () => {});
   }
 
   private lead(now: number): boolean {
@@ -164,7 +180,7 @@ export class Membership<M> {
     const isGone = this.removedAtMs !== undefined && roster.info(self)?.becomes?.leaves === true;
     const config = (isGone ? nextStep(roster.config, () => false) : undefined) ?? roster.config;
     for (const call of this.calls.filter(({ isOver }) => !isOver)) {
-      const step = call.advance(config, newMemberId);
+      const step = call.advance(config, newMemberId, this.pending.isOverdue);
       if (this.removedAtMs !== undefined) call.removed(self);
       if (now >= call.deadlineMs) call.fail();
       else if (step !== undefined && this.removedAtMs === undefined && call.open.size < maxCalls) this.ask(call, step);
@@ -200,7 +216,10 @@ export class Membership<M> {
   }
 
   private refused(token: number, refusal: Refusal | undefined): void {
-    if (refusal !== undefined) this.calls.find(({ open }) => open.delete(token))?.refused(refusal, this.parts.member.now());
+    if (refusal !== undefined)
+      this.calls
+        .find(({ open }) => open.delete(token))
+        ?.refused(refusal, this.parts.member.now(), this.leader.poll.refusalRetryMs);
   }
 
   giveUpAll(): void {

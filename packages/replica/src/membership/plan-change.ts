@@ -1,7 +1,8 @@
 import type { Config, ConsensusErrorCode, MemberId } from '@quorate/interface';
 import { memberName } from './member-name.ts';
 import type { MemberRequest, NewMember } from './member-calls.ts';
-import { conflictIn, targetRoleOf, isChanging, moved, roleOf, withAddress } from './steps.ts';
+import { predecessorOf } from './same-address.ts';
+import { conflictIn, demotedVoters, targetRoleOf, isChanging, moved, roleOf, withAddress } from './steps.ts';
 import type { Role } from './steps.ts';
 
 /** The reason why a membership change is refused. */
@@ -37,9 +38,11 @@ export function planChange(config: Config, request: MemberRequest, newId: (membe
     const info = { id, name: who.name ?? '', peerUrls: who.peerUrls, diskId: '' };
     grown = { ...grown, learners: [...grown.learners, id], members: [...grown.members, info] };
   }
+  const old = request.do === 'remove' || request.do === 'promote' ? predecessorOf(config, request.id) : undefined;
   // Removing a pending voter cancels the replacement that it was part of, so the old voters stay.
   if (request.do === 'remove' && roleOf(config, request.id) === 'learner' && targetRoleOf(config, request.id) === 'voter')
-    grown = moved(grown, new Map(config.voters.map((id) => [id, 'voter'])), []);
+    grown = moved(grown, new Map((old === undefined ? demotedVoters(config) : [old]).map((id) => [id, 'voter'])), []);
+  if (request.do === 'promote' && old !== undefined) grown = moved(grown, new Map(), [old]);
   const waits = request.do === 'update' || grown.members.length > config.members.length;
   const first = moved(grown, goals, waits ? [] : [...goals.keys()]);
   return resultRefusal(first) ?? { first, goals };
@@ -66,10 +69,11 @@ function targetsOf(config: Config, request: MemberRequest): readonly (readonly [
 function requestRefusal(config: Config, request: MemberRequest): Refusal | undefined {
   if (request.do === 'reconfigure') {
     const { expectedConfigId } = request;
+    const changing = new Set(config.members.flatMap(({ id, becomes }) => (becomes === undefined ? [] : memberName(config, id))));
     if (expectedConfigId === undefined && isChanging(config))
       return {
         code: 'E_CHANGE_IN_PROGRESS',
-        text: `another membership change is in progress. Wait for it, or replace it by passing expectedConfigId ${config.id}.`,
+        text: `another membership change is in progress, for ${[...changing].join(', ')}. Wait for it, or replace it by passing expectedConfigId ${config.id}.`,
       };
     if (expectedConfigId !== undefined && expectedConfigId !== config.id)
       return {

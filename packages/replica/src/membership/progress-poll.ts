@@ -25,6 +25,16 @@ export class ProgressPoll<M> {
     this.everyMs = Math.max(50, parts.member.options.graceMs / keptRounds);
   }
 
+  /** For how long a reply stays valid: an election timeout, but at least half a second. Other waits are multiples of it. */
+  get timeoutMs(): number {
+    return keptRounds * this.everyMs;
+  }
+
+  /** A leader that has not polled the members yet may refuse a valid request. So a refusal is final only after this long. */
+  get refusalRetryMs(): number {
+    return Math.max(2000, 2 * this.timeoutMs);
+  }
+
   /** Starts a polling round if one is due. */
   ask(now: number): void {
     const { apply } = this.parts;

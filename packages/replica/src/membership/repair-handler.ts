@@ -9,6 +9,11 @@ export interface Contacts {
   isLinked(id: MemberId): boolean;
   /** True if the member's latest hello to this process said that its release supports repairs. */
   takesRepairs(id: MemberId): boolean;
+  /** True if the member has connected to this process. */
+  hasMet(id: MemberId): boolean;
+  /** True if the member's pending change has lasted for `overdueMs`. */
+  isOverdue(id: MemberId): boolean;
+  readonly overdueMs: number;
 }
 
 /** The repairs that a member has had, and has served. */
@@ -21,6 +26,8 @@ export interface RepairStatus {
   readonly granted: number;
   /** The requests that it has refused or put off. A waiting member asks about once a second. */
   readonly refused: number;
+  /** The members whose last request this one has refused or put off, with the wall-clock time of the first. Absent if there are none. */
+  readonly waiting?: readonly { readonly name: string; readonly sinceMs: number; readonly reason: string }[];
 }
 
 /** Decides on the requests of damaged members to be replaced. `@quorate/member` implements it for the option `selfRepair`. */

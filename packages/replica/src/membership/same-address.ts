@@ -8,6 +8,17 @@ export function isReplacedInPlace({ members }: Config, id: MemberId, successor: 
   );
 }
 
+/** Returns the learner that is to take over the vote of `id` in place, if there is one. */
+export function successorOf(config: Config, id: MemberId): MemberId | undefined {
+  if (!config.voters.includes(id)) return undefined;
+  return config.members.find((one) => one.becomes?.votes === true && isReplacedInPlace(config, id, one.id))?.id;
+}
+
+/** Returns the voter whose vote `id` is to take over in place, if there is one. */
+export function predecessorOf(config: Config, id: MemberId): MemberId | undefined {
+  return config.members.find((old) => old.becomes?.leaves === true && successorOf(config, old.id) === id)?.id;
+}
+
 /** True for a transport's warning that such a successor has answered a dial for the member that it replaces, which is no mistake. */
 export function isAnsweredBySuccessor(config: Config, warning: string): boolean {
   const [, got = '', allowed = ''] = /^E_PEER_ID: .*\(got=([\da-f]+), allowed=([\da-f]+)\)/u.exec(warning) ?? [];

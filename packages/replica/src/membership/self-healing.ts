@@ -1,9 +1,11 @@
-import type { FailureDetector, MemberId } from '@quorate/interface';
+import type { Config, FailureDetector, MemberId } from '@quorate/interface';
 import type { HealingOptions } from '../replica-options.ts';
 import { memberName } from './member-name.ts';
 import type { ChangeLeader } from './change-leader.ts';
 import type { MembershipParts } from './membership-parts.ts';
-import { moved } from './steps.ts';
+import { successorOf } from './same-address.ts';
+import { demotedVoters, moved } from './steps.ts';
+import type { Role } from './steps.ts';
 
 /**
  * Watches the voters on behalf of the leader, and replaces dead ones. A new instance is created for each leadership, so that a
@@ -14,7 +16,7 @@ export class SelfHealing<M> {
   private readonly options: HealingOptions;
   private readonly detector: FailureDetector;
   private readonly suspectedSinceMs = new Map<MemberId, number>();
-  private unhealed: MemberId | undefined;
+  private lastWarning: string | undefined;
   private checkedAtMs: number | undefined;
 
   constructor(parts: MembershipParts<M>, options: HealingOptions) {
@@ -34,30 +36,26 @@ export class SelfHealing<M> {
     const { config } = roster;
     const { standbys, afterMs, detector } = this.options;
     leader.poll.ask(now);
-    this.watch(now, 10 * leader.poll.everyMs);
+    this.watch(now, leader.poll.timeoutMs);
     const silentMs = (id: MemberId): number => now - (this.suspectedSinceMs.get(id) ?? now);
-    const dead = config.voters.find((id) => silentMs(id) >= afterMs);
-    const isReplacing = config.next !== undefined || config.members.some(({ becomes }) => becomes?.votes === false);
-    if (dead === undefined) return;
+    // A repair gets as long as a restart does, counted from its grant.
+    const isDue = (id: MemberId): boolean =>
+      silentMs(id) >= afterMs && (successorOf(config, id) === undefined || leader.pending.ageMs(id) >= afterMs);
+    const dead = config.voters.find(isDue);
+    if (dead === undefined || config.next !== undefined) return;
     const standby = standbys
-      .flatMap((name) => config.learners.filter((id) => memberName(config, id) === name))
-      .find(leader.poll.hasCaughtUp);
-    if (standby === undefined || isReplacing) {
-      const why = isReplacing ? 'another membership change is in progress' : 'no standby has caught up';
-      if (this.unhealed !== dead)
-        member.log('warn', `self-healing: ${memberName(config, dead)} is due for replacement, but ${why}`, dead);
-      this.unhealed = dead;
+      .flatMap((name) => config.members.filter((info) => info.name === name && info.becomes === undefined))
+      .find(({ id }) => config.learners.includes(id) && leader.poll.hasCaughtUp(id))?.id;
+    const refusal = standby === undefined ? undefined : leader.propose(takeOver(config, dead, standby, leader.poll.isAlive));
+    if (refusal?.code === 'E_CHANGE_IN_PROGRESS') return;
+    if (standby === undefined || refusal !== undefined) {
+      const why =
+        refusal?.text ?? `no standby has caught up. Start it, or add and start one of ${standbys.join(', ')} as a learner.`;
+      const warning = `self-healing: ${memberName(config, dead)} is due for replacement, but ${why}`;
+      if (warning !== this.lastWarning) member.log('warn', warning, dead);
+      this.lastWarning = warning;
       return;
     }
-    const step = moved(
-      config,
-      new Map([
-        [dead, 'gone'],
-        [standby, 'voter'],
-      ]),
-      [dead, standby],
-    );
-    if (leader.propose(step) !== undefined) return;
     const alive = config.voters.filter(leader.poll.isAlive).length;
     const evidence = `${detector.name} has suspected it for ${Math.round(silentMs(dead))} ms (allowed: ${afterMs}), ${alive} of ${config.voters.length} voters answer`;
     member.log(
@@ -80,4 +78,14 @@ export class SelfHealing<M> {
       else if (status === 'suspect' && !suspectedSinceMs.has(id)) suspectedSinceMs.set(id, now);
     }
   }
+}
+
+/** Returns the step in which a standby takes the vote of a dead voter, whatever change is pending for that one. */
+function takeOver(config: Config, dead: MemberId, standby: MemberId, isAlive: (id: MemberId) => boolean): Config {
+  const goals = new Map<MemberId, Role>().set(dead, 'gone').set(standby, 'voter');
+  const successor = successorOf(config, dead);
+  if (successor !== undefined) goals.set(successor, isAlive(successor) ? 'learner' : 'gone');
+  const step = moved(config, goals, [dead, standby]);
+  // If the voter was about to leave, the standby holds the vote only until that change completes.
+  return demotedVoters(config).includes(dead) ? moved(step, new Map([[standby, 'learner']]), []) : step;
 }

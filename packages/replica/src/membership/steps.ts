@@ -1,4 +1,5 @@
 import type { Config, MemberId, MemberInfo } from '@quorate/interface';
+import { successorOf } from './same-address.ts';
 
 // Every membership change follows the same steps: new members join as learners, then votes change among the existing members, and
 // finally members leave as learners. So all members know a new voter before it counts, and the new voters have committed an entry
@@ -44,19 +45,35 @@ export function moved(config: Config, goals: ReadonlyMap<MemberId, Role>, now: r
   return result;
 }
 
+/** Returns the voters that are to lose their votes, except in a repair, which is a change of its own. */
+export function demotedVoters(config: Config): MemberId[] {
+  return config.voters.filter((id) => targetRoleOf(config, id) !== 'voter' && successorOf(config, id) === undefined);
+}
+
 /**
  * Returns the next step of an unfinished change. Returns undefined if there is none, or if it must wait for a learner to catch
- * up.
+ * up. `mayPass` tells whether a learner may get its vote before one that has not caught up.
  */
-export function nextStep(config: Config, hasCaughtUp: (id: MemberId) => boolean): Config | undefined {
+export function nextStep(
+  config: Config,
+  hasCaughtUp: (id: MemberId) => boolean,
+  mayPass: (id: MemberId, blocker: MemberId) => boolean = () => false,
+): Config | undefined {
   const step = (ids: readonly MemberId[]): Config | undefined => (ids.length === 0 ? undefined : moved(config, new Map(), ids));
   const leaving = config.learners.filter((id) => targetRoleOf(config, id) === 'gone');
   if (leaving.length > 0) return step(leaving);
   const promoted = config.learners.filter((id) => targetRoleOf(config, id) === 'voter');
-  const demoted = config.voters.filter((id) => targetRoleOf(config, id) !== 'voter');
   const ready = promoted.filter(hasCaughtUp);
-  // No voter is demoted until all new voters have caught up.
-  return demoted.length > 0 && ready.length < promoted.length ? undefined : step([...ready, ...demoted]);
+  const late = promoted.filter((id) => !ready.includes(id));
+  if (late.length === 0) return step([...ready, ...config.voters.filter((id) => targetRoleOf(config, id) !== 'voter')]);
+  // A repair waits for nobody else, because its old voter is gone already.
+  const repaired = ready.flatMap((id) =>
+    config.voters.filter((old) => successorOf(config, old) === id).flatMap((old) => [id, old]),
+  );
+  if (repaired.length > 0) return step(repaired);
+  // No other voter is demoted until all new voters have caught up.
+  const isFree = demotedVoters(config).length === 0;
+  return step(ready.filter((id) => isFree || late.every((blocker) => mayPass(id, blocker))));
 }
 
 /** Returns the configuration with a different name or different URLs for one member. */
