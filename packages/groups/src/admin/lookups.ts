@@ -8,7 +8,8 @@ import { partitionOnly } from '../directory/refusals.ts';
 import type { NodeId } from '../identifiers.ts';
 import { joinCallbacks } from '../node/join-callbacks.ts';
 import type { ControlContext } from '../node/control-context.ts';
-import type { PlacerNode } from '../placement/placer/view.ts';
+import type { PlacerNode, PlacerReplica } from '../placement/placer/view.ts';
+import { majority } from '../placement/requirements.ts';
 
 /** Returns the error of a call that has changed nothing. */
 export function refusal(code: ConsensusErrorCode, text: string): ConsensusError {
@@ -43,6 +44,13 @@ export function nodeNamed(context: ControlContext, name: string): NodeId | Conse
 
 export function isUp({ self, network }: ControlContext, node: NodeId): boolean {
   return node === self || network.isUp(node);
+}
+
+/** True if the voters that a survey has found running, and that are not on the nodes `without`, are a quorum. */
+export function hasLiveQuorum(context: ControlContext, voters: readonly PlacerReplica[], without: readonly NodeId[]): boolean {
+  const { votersNeeded = majority } = context.options.core;
+  const live = voters.filter(({ node, isFailed }) => isFailed === false && context.directory.nodes.has(node));
+  return live.filter(({ node }) => !without.includes(node)).length >= votersNeeded(voters.length);
 }
 
 /** Describes the nodes for the placer, as this node sees them. */

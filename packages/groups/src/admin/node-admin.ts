@@ -2,12 +2,14 @@ import { ConsensusError } from '@quorate/interface';
 import type { Config } from '@quorate/interface';
 import { nodeAdvice } from '@quorate/interface/internal';
 import type { MemberRequest } from '@quorate/replica';
+import { predecessorOf } from '@quorate/replica/internal';
+import type { Observations } from '../controller/observations.ts';
 import { propose } from '../directory/propose.ts';
 import type { GroupRecord } from '../directory/records.ts';
 import type { NodeId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
-import { canHold, describeFull, majority, placementProblem } from '../placement/requirements.ts';
-import { isUp, members, nodeNamed, refusal, survey } from './lookups.ts';
+import { canHold, describeFull, placementProblem } from '../placement/requirements.ts';
+import { hasLiveQuorum, isUp, members, nodeNamed, refusal, survey } from './lookups.ts';
 import type { Finished, Until, Waits } from './waits.ts';
 
 /** The calls that add, drain and remove nodes, in callback form. Their arguments must be valid; `AdminCalls` describes them. */
@@ -74,6 +76,15 @@ export class NodeAdmin {
     const { directory, self } = context;
     const obstacle = (): ConsensusError =>
       new ConsensusError('E_TIMEOUT', `${name} is being removed. ${nodeAdvice.listNodes.node} to check.`, 'unknown');
+    const removeEach = ([node, ...rest]: readonly NodeId[]): void => {
+      if (node === undefined) return done(undefined);
+      const isGone = (config: Config): boolean => config.members.every(({ id }) => id !== node);
+      const next: Finished = (error) => (error === undefined ? removeEach(rest) : done(error));
+      return this.change({ do: 'remove', id: node }, isGone, until, (error) => {
+        if (error !== undefined || node === self) done(error);
+        else this.waits.add(until, () => directory.nodes.get(node) && obstacle, next);
+      });
+    };
     this.withNode(name, until, done, (node) =>
       survey(context, until.deadlineMs, (seen) => {
         const isDrained = directory.nodes.get(node)?.isDraining !== false && this.replicasOn(node) === 0;
@@ -81,13 +92,11 @@ export class NodeAdmin {
           return done(
             refusal('E_USAGE', `${name} is running and has not been drained. ${nodeAdvice.drainFirst.node}, or stop it.`),
           );
-        const problem = until.force === true ? undefined : this.removalProblem(node);
-        if (problem !== undefined) return done(refusal('E_NO_QUORUM', `${name} cannot be removed: ${problem}`));
-        const isGone = (config: Config): boolean => config.members.every(({ id }) => id !== node);
-        return this.change({ do: 'remove', id: node }, isGone, until, (error) => {
-          if (error !== undefined || node === self) done(error);
-          else this.waits.add(until, () => directory.nodes.get(node) && obstacle, done);
-        });
+        // A node in repair has two ids, and its replicas belong to the old one.
+        const old = predecessorOf(context.directoryReplica.status().config, node);
+        const ids = old === undefined ? [node] : [old, node];
+        const problem = until.force === true ? undefined : this.removalProblem(ids, seen);
+        return problem === undefined ? removeEach(ids) : done(refusal('E_NO_QUORUM', `${name} cannot be removed: ${problem}`));
       }),
     );
   }
@@ -128,13 +137,17 @@ export class NodeAdmin {
   }
 
   /** A node that is down may only be restarting, so its removal must not cost a group its quorum for good. */
-  private removalProblem(id: NodeId): string | undefined {
-    const { directory, options } = this.context;
-    const { votersNeeded = majority } = options.core;
-    const lost = [...directory.groups.values()].filter(({ replicas, origin, seeding }) => {
-      const voters = replicas.filter(({ member }) => origin?.includes(member) ?? true);
-      const left = voters.filter(({ node }) => node !== id && directory.nodes.has(node));
-      return seeding === undefined && voters.some(({ node }) => node === id) && left.length < votersNeeded(voters.length);
+  private removalProblem(ids: readonly NodeId[], seen: Observations): string | undefined {
+    const { context } = this;
+    const lost = [...context.directory.groups.values()].filter((record) => {
+      const group = seen.groupOf(record);
+      // A group without a leader may be stuck at either end of its move.
+      const ends = group.leader === undefined ? (['joining', 'leaving'] as const) : (['joining'] as const);
+      const voterSets = ends.map((absent) => group.replicas.filter(({ change }) => change !== absent));
+      return (
+        record.seeding === undefined &&
+        voterSets.some((voters) => voters.some(({ node }) => ids.includes(node)) && !hasLiveQuorum(context, voters, ids))
+      );
     });
     if (lost.length === 0) return undefined;
     const names = lost
@@ -142,7 +155,7 @@ export class NodeAdmin {
       .map((group) => this.describe(group))
       .join(', ');
     const more = lost.length > 3 ? ` and ${lost.length - 3} more` : '';
-    return `these groups would never have a quorum again: ${names}${more}. Start and drain the node. If its data is lost, ${nodeAdvice.forceRemoval.node}`;
+    return `these groups have no running quorum without it, and might never have one again: ${names}${more}. Start the nodes that are down, and drain this one. If its data is lost, ${nodeAdvice.forceRemoval.node}`;
   }
 
   /** A partition's own name does not tell an operator what it holds. */

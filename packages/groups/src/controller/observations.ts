@@ -1,4 +1,5 @@
 import type { Config, MemberId } from '@quorate/interface';
+import { predecessorOf, successorOf } from '@quorate/replica/internal';
 import type { GroupRecord, NodeRecord } from '../directory/records.ts';
 import type { NodeId } from '../identifiers.ts';
 import type { PlacerGroup, PlacerNode, PlacerReplica } from '../placement/placer/view.ts';
@@ -75,9 +76,15 @@ export class Observations {
 /** The id under which the placer knows the directory group. */
 export const directoryGroup = 0;
 
-/** Describes the directory group for the placer. Its learners are left out, because every node has a copy. */
-export function directoryGroupOf({ members, voters }: Config, leader: NodeId): PlacerGroup {
+/**
+ * Describes the directory group for the placer. Its learners are left out, because every node has a copy. A node that has died in its repair
+ * appears under its old id alone, so that its vote is moved like that of any dead node.
+ */
+export function directoryGroupOf(config: Config, leader: NodeId, dead: readonly NodeId[]): PlacerGroup {
+  const { members, voters } = config;
   const replicas = members.flatMap(({ id, becomes }): PlacerReplica | [] => {
+    if (dead.includes(successorOf(config, id) ?? 0)) return { node: id };
+    if (dead.includes(id) && predecessorOf(config, id) !== undefined) return [];
     const [was, stays] = [voters.includes(id), becomes?.votes ?? voters.includes(id)];
     return was || stays ? { node: id, change: changeOf(was, stays) } : [];
   });

@@ -1,4 +1,5 @@
 import type { Config, MemberId } from '@quorate/interface';
+import { successorOf } from '@quorate/replica/internal';
 import type { Command } from '../directory/commands.ts';
 import { proposeAll } from '../directory/propose.ts';
 import type { GroupRecord } from '../directory/records.ts';
@@ -104,7 +105,7 @@ export class PlacementTask {
     // A member that has not announced itself would look like a removed one.
     const knowsAll = config.members.every(({ id }) => directory.nodes.has(id) || this.deadNodes.includes(id));
     if (knowsAll && !this.isChangingDirectory && config.id > 0 && config.next === undefined)
-      groups.unshift(directoryGroupOf(config, this.context.self));
+      groups.unshift(directoryGroupOf(config, this.context.self, this.deadNodes));
     const steps = planSteps({ nodes, groups, votersNeeded: options.core.votersNeeded });
     const suspected = new Set(nodes.flatMap(({ id }) => (this.cutLinks.isSuspected(id, now) ? id : [])));
     const mayStart = (step: PlacerStep): boolean => step.type !== 'transfer' || (isInformed && !suspected.has(step.to));
@@ -233,7 +234,8 @@ export class PlacementTask {
     };
     this.isChangingDirectory = true;
     if (step.type === 'transfer') return directoryReplica.moveLeader?.({ to: step.to }, deadlineMs, done);
-    const voters = step.type === 'cancel' ? config.voters : step.nodes;
+    // A repair stays pending, because the old id cannot return.
+    const voters = (step.type === 'cancel' ? config.voters : step.nodes).map((id) => successorOf(config, id) ?? id);
     const learners = config.members.filter(({ becomes }) => becomes?.leaves !== true).map(({ id }) => id);
     const able = voters.filter((id) => id !== self && config.voters.includes(id) && this.isUp(id));
     const successor = able[Math.floor(host.random() * able.length)];

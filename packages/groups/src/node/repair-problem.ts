@@ -1,9 +1,8 @@
 import type { Refusal } from '@quorate/replica/internal';
-import { isUp, survey } from '../admin/lookups.ts';
+import { hasLiveQuorum, survey } from '../admin/lookups.ts';
 import type { Observations } from '../controller/observations.ts';
 import type { GroupRecord } from '../directory/records.ts';
 import type { NodeId } from '../identifiers.ts';
-import { majority } from '../placement/requirements.ts';
 import type { ControlContext } from './control-context.ts';
 
 /**
@@ -42,12 +41,12 @@ export function repairProblem(
 
 /** A group in the middle of a move may have either set of voters, so both must have a quorum. */
 function worksWithout(context: ControlContext, seen: Observations, group: GroupRecord, damaged: NodeId): boolean {
-  const { votersNeeded = majority } = context.options.core;
   const { leader, replicas } = seen.groupOf(group);
-  const hasQuorumWithout = (change: string): boolean => {
-    const voters = replicas.filter((replica) => replica.change !== change);
-    const working = voters.filter(({ node, isFailed }) => node !== damaged && isUp(context, node) && isFailed === false);
-    return working.length >= votersNeeded(voters.length);
-  };
+  const hasQuorumWithout = (change: string): boolean =>
+    hasLiveQuorum(
+      context,
+      replicas.filter((replica) => replica.change !== change),
+      [damaged],
+    );
   return leader !== undefined && hasQuorumWithout('joining') && hasQuorumWithout('leaving');
 }

@@ -15,6 +15,9 @@ test.each([
     { isDown: true, earlier: [lost, replacing] },
     'E_NO_QUORUM',
   ],
+  ['is down, like another one', 3, { isDown: true, silent: 2 }, 'E_NO_QUORUM'],
+  ['is down, like another one, and is forced out', 3, { isDown: true, silent: 2, force: true }, undefined],
+  ['is down, while another replica has failed', 3, { isDown: true, failed: [2] }, 'E_NO_QUORUM'],
   ['is down, and is forced out', 3, { isDown: true, earlier: [lost], force: true }, undefined],
   ['is needed by a larger quorum', 3, { isDown: true, votersNeeded: () => 3 }, 'E_NO_QUORUM'],
   ['is reached only by others', 3, { isDown: true, reachable: [3] }, 'E_USAGE'],
@@ -22,12 +25,13 @@ test.each([
   ['is draining, and has one replica left', 3, { earlier: [drain(3)] }, 'E_USAGE'],
   ['is empty, but could get a replica', 4, {}, 'E_USAGE'],
   ['is drained', 4, { earlier: [drain(4)] }, undefined],
-])('the removal of a node that %s', (_case, id, { isDown, earlier = [], reachable = [], force, votersNeeded }, code) => {
+])('the removal of a node that %s', (_case, id, given, code) => {
+  const { isDown, earlier = [], reachable = [], failed = [], silent, force, votersNeeded } = given;
   const node = new ScriptedNode().withGroup();
   for (const command of earlier) node.apply(command);
   node.setUp(id, isDown !== true);
   node.options.core.votersNeeded = votersNeeded;
-  node.answer = () => ({ isFull: true, leaders: [], failed: [], others: [], reachable });
+  node.answer = (asked) => (asked === silent ? notApplied() : { isFull: true, leaders: [], failed, others: [], reachable });
   node.directoryReplica.changeMembers = (change, _deadlineMs, done) => {
     if (change.do === 'remove') node.apply({ do: 'remove', node: change.id });
     done();
