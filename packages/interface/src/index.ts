@@ -20,7 +20,7 @@ export type {
   Recovery,
   RecoveryCommand,
 } from './state-machine.ts';
-export type { Checkpoint, CheckpointExport, DurableContext, DurableState } from './durable/durable-state.ts';
+export type { Checkpoint, CheckpointExport, DurableContext, DurableState, ScrubStep } from './durable/durable-state.ts';
 export { durableStateMachine } from './durable/durable-state-machine.ts';
 export { decodeText, encodeText } from './encoding/text.ts';
 export { ConsensusError } from './errors.ts';

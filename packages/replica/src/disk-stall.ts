@@ -1,7 +1,7 @@
 import type { Member } from './member.ts';
 
 /** A disk has stalled once a write has stayed pending for this many checks, which are an election timeout apart. */
-const checksUntilStall = 5;
+export const checksUntilStall = 5;
 /** A healthy disk under load may take a second for a sync, however short the election timeout is. */
 const minCheckMs = 400;
 
@@ -11,7 +11,7 @@ export const stalledReason = 'E_DISK_STALLED: the disk of the refusing end does 
 export const stalledAdvice = 'the disk of this member does not complete writes, so it follows no leader. Ask another member.';
 
 /**
- * Notices that the journal's writes no longer complete. Such a member still answers heartbeats, so it withdraws by itself, and its
+ * Notices that the journal's writes no longer complete, and is told if the engine's do not. Such a member still answers heartbeats, so it withdraws by itself, and its
  * peers treat it as down. It does not exit, because all disks of a cluster may stall together and then return.
  */
 export class DiskStall<M> {
@@ -19,9 +19,11 @@ export class DiskStall<M> {
   isStalled = false;
   /** The time of the next check, or Infinity. */
   deadlineMs: number = Number.POSITIVE_INFINITY;
+  readonly checkMs: number;
   private readonly member: Member<M>;
-  private readonly checkMs: number;
-  /** This member if its own write has stalled, and the other replicas of its node of which that is true. */
+  /** What has stalled in this member, and the text that says so. */
+  private readonly causes = new Map<object, string>();
+  /** What has stalled in this member or in the other replicas of its node. */
   private readonly witnesses = new Set<object>();
   private target: Pick<DiskStall<M>, 'report'> = this;
   private checks = 0;
@@ -34,9 +36,10 @@ export class DiskStall<M> {
   /** Lets the directory's replica withdraw in place of this one, which takes the whole node with it. */
   delegate(target: Pick<DiskStall<M>, 'report'>): void {
     this.target = target;
-    if (!this.witnesses.has(this)) return;
-    this.report(this, false);
-    target.report(this, true);
+    for (const [witness, cause] of this.causes) {
+      this.report(witness, false);
+      target.report(witness, true, cause);
+    }
   }
 
   /** Called once per turn. Checks are counted instead of time, so that a pause of the process does not look like a stall. */
@@ -46,17 +49,31 @@ export class DiskStall<M> {
     else if (Number.isFinite(this.deadlineMs)) return;
     const isOver = this.checks >= checksUntilStall;
     this.deadlineMs = isOver ? Number.POSITIVE_INFINITY : now + this.checkMs;
-    if (isOver) this.target.report(this, true);
+    if (isOver) this.note(this, `the disk has completed no write for ${checksUntilStall * this.checkMs} ms`);
   }
 
-  /** Called whenever a write has become durable, and when the member ends. */
+  /** Called whenever a write has become durable. */
   reset(): void {
-    if (this.checks >= checksUntilStall) this.target.report(this, false);
+    if (this.checks >= checksUntilStall) this.note(this, undefined);
     this.checks = 0;
     this.deadlineMs = Number.POSITIVE_INFINITY;
   }
 
-  report(witness: object, isStalled: boolean): void {
+  /** Called when the member ends. */
+  end(): void {
+    this.reset();
+    for (const witness of this.causes.keys()) this.note(witness, undefined);
+  }
+
+  /** Records why a part of this member has stalled, or without a cause that it works. */
+  note(witness: object, cause: string | undefined): void {
+    if (this.causes.has(witness) === (cause !== undefined)) return;
+    if (cause === undefined) this.causes.delete(witness);
+    else this.causes.set(witness, cause);
+    this.target.report(witness, cause !== undefined, cause);
+  }
+
+  report(witness: object, isStalled: boolean, cause = 'the disk completes no writes'): void {
     const { member, witnesses } = this;
     if (isStalled) witnesses.add(witness);
     else witnesses.delete(witness);
@@ -65,7 +82,7 @@ export class DiskStall<M> {
     if (!member.alive) return;
     member.request();
     if (!isStalled) return member.log('info', 'the disk completes writes again');
-    const text = `E_DISK_STALLED: the disk has completed no write for ${checksUntilStall * this.checkMs} ms. Calls are refused and links are closed until it does. Check the disk.`;
+    const text = `E_DISK_STALLED: ${cause}. Calls are refused and links are closed until it returns. Check the disk.`;
     return member.log('warn', text);
   }
 }

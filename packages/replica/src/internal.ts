@@ -22,3 +22,4 @@ export { checkCommandId, isCommandId } from './commands/caller-commands.ts';
 export { commandIdDiskMark } from './versions/command-id-support.ts';
 export { SnapshotDecoder } from './snapshots/snapshot-format.ts';
 export { predecessorOf, successorOf } from './membership/same-address.ts';
+export { EngineScrub } from './checkpoints/engine-scrub.ts';

@@ -5,6 +5,7 @@ import { Apply } from './apply/apply.ts';
 import { StateCapture } from './backup/state-capture.ts';
 import type { CaptureDone } from './backup/captured-state.ts';
 import { NativeClientServer } from './clients/native-client-server.ts';
+import { isSpare } from './checkpoints/is-spare.ts';
 import { ClientPolls } from './clients/client-polls.ts';
 import { CallerCommands } from './commands/caller-commands.ts';
 import { ClusterClock } from './commands/cluster-clock.ts';
@@ -129,6 +130,7 @@ export class MemberRuntime<M> implements Replica {
     this.shutdown = shutdown;
     this.membership = membership;
     this.hooks = this.hooksOf(tenures, tracker);
+    if (snapshots.checkpoints !== undefined) snapshots.checkpoints.isSpare = () => isSpare(member, links);
     this.listen();
   }
 
@@ -157,6 +159,7 @@ export class MemberRuntime<M> implements Replica {
       snapshot: (deadlineMs, done) => this.snapshots.calls.begin(apply.applied, deadlineMs, done),
       disk: this.snapshots.guard,
       diskStall: member.diskStall,
+      isSpare: () => isSpare(member, this.links),
       logError: (text) => member.log('error', text),
       progress: () => ({
         index: apply.visible,
@@ -361,6 +364,7 @@ export class MemberRuntime<M> implements Replica {
       joining: member.joining,
       caughtUp: member.caughtUp,
       ...(member.diskStall.isStalled && { isDiskStalled: true }),
+      ...(snapshots.checkpoints && { engine: snapshots.checkpoints.status() }),
       ready: member.leading,
       settled: member.leading && role?.settled === true,
       applied: apply.applied,

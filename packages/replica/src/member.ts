@@ -1,6 +1,7 @@
 import { ConsensusError, InvariantViolation } from '@quorate/interface';
 import type { ConsensusErrorCode, Core, CoreInput, Identity, MemberId, Outcome, RoleChange } from '@quorate/interface';
 import { GuardedMachine } from './apply/guarded-machine.ts';
+import type { EngineWatch } from './checkpoints/engine-watch.ts';
 import { DiskStall } from './disk-stall.ts';
 import { Roster } from './membership/roster.ts';
 import type { ReplicaEvent } from './replica-event.ts';
@@ -46,6 +47,8 @@ export class Member<M> {
   /** From this time on, this member has had no link to a leader for longer than an election takes. Infinity while it has one. */
   cutOffAtMs: number = Number.POSITIVE_INFINITY;
   readonly diskStall: DiskStall<M>;
+  /** Defined if the state is on disk. */
+  engineWatch: EngineWatch<M> | undefined;
   readonly replay: ReplayBoundary = new ReplayBoundary();
   observer: ReplicaObserver | undefined;
   /** True if something has happened that the `ControlPlane` may have to react to. */
@@ -105,7 +108,7 @@ export class Member<M> {
   emit(event: ReplicaEvent): void {
     if (event.type === 'fatal' || event.type === 'stopped') {
       this.memory.replaced(0);
-      this.diskStall.reset();
+      this.diskStall.end();
     }
     if (event.type === 'fatal') this.observer?.stopped(event.failure);
     else if (event.type === 'stopped') this.observer?.stopped(undefined);

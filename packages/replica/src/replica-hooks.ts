@@ -69,6 +69,8 @@ export interface ReplicaHooks {
     delegate(target: { report(witness: object, isStalled: boolean): void }): void;
     report(witness: object, isStalled: boolean): void;
   };
+  /** True if the other voters that this member is connected to have a quorum without it. */
+  isSpare?(): boolean;
   /** Reports an error as a `log` event. */
   logError(text: string): void;
   /** Returns the parts of the status that are cheap enough to read for each request. */

@@ -41,8 +41,10 @@ export interface ReplicaStatus {
    * start, a leader change or a lost link to the leader, and stays false while the member needs a snapshot.
    */
   readonly caughtUp?: boolean;
-  /** Present while the disk has completed no write for five election timeouts. The member then refuses calls, and has no links. */
+  /** Present while the journal's or the engine's disk hangs. The member then refuses calls, and has no links. */
   readonly isDiskStalled?: true;
+  /** Absent unless the state machine has `durable`. */
+  readonly engine?: EngineStatus;
   readonly applied: Index;
   /** The number of commands applied up to `applied`. */
   readonly ordinal: number;
@@ -94,6 +96,21 @@ export interface ReplicaStatus {
   readonly messagesOut: Readonly<Record<string, number>>;
   /** The number of reads served since the process started, by method. */
   readonly readsServed?: Readonly<Partial<Record<ReadReport['method'], number>>>;
+}
+
+/** The engine of a state on disk. */
+export interface EngineStatus {
+  /** What the member has waited for longest: a method of `DurableState`, or a lower pressure. Absent if it waits for nothing. */
+  readonly waitsFor?: 'open' | 'checkpoint' | 'export' | 'close' | 'preload' | 'pressure';
+  /** For how long that wait has seen no progress, in whole election timeouts. */
+  readonly waitedMs: number;
+  /** The last result of `DurableState.pressure`. */
+  readonly pressure: number;
+  /** The last result of `DurableState.freeBytes`, if the engine tells. */
+  readonly freeBytes?: number;
+  /** The passes of `DurableState.scrub`, and whether it has found damage. Both are absent if the engine is not scrubbed. */
+  readonly scrubPasses?: number;
+  readonly isDamaged?: boolean;
 }
 
 /** One link that is up. */

@@ -35,6 +35,23 @@ export interface DurableState {
   checkpoint(head: Uint8Array, done: (checkpoint: Checkpoint | Failure) => void): void;
   /** Pins the last checkpoint for peers and backups, while later ones are taken. At most one export is open, and none during a restore. */
   export(done: (exported: CheckpointExport | Failure) => void): void;
+  /**
+   * Returns a number that changes whenever the engine gets on with its writes, such as the bytes that it has written. A member withdraws if
+   * commands wait five election timeouts for its engine, or a call takes sixty. With this method, only the time without a change counts.
+   * It may be called at any time, even while the engine is closed.
+   */
+  progress?(): number;
+  /**
+   * Returns how many more bytes the state may grow by, less what the engine needs for deletions. It is called in each turn, so it must be
+   * cheap. While the next checkpoint would not fit, the member refuses to grow. Without this method, it writes until a checkpoint fails.
+   */
+  freeBytes?(): number;
+  /**
+   * Verifies the next part of the stored data, and begins anew after the last. It must not block for long. It runs beside all other calls,
+   * and need not call back after `close`. A failure with the code `E_DATA_DAMAGED` counts as damage if the next call, which must verify the
+   * same part, repeats it. Without this method, damage is noticed only when the data is needed.
+   */
+  scrub?(done: (step: ScrubStep | Failure) => void): void;
   /** Closes the engine, and discards the changes since the last checkpoint. */
   close(done: (failure?: Failure) => void): void;
   /**
@@ -66,6 +83,14 @@ export interface Checkpoint {
   readonly bytes: number;
   /** The version of the snapshot's format. Default: `StateMachine.version`. */
   readonly version?: number;
+}
+
+/** What one call of {@link DurableState.scrub} has verified. */
+export interface ScrubStep {
+  /** The bytes that it has read. The replica pauses so that the calls read about 4 MiB a second. */
+  readonly bytes: number;
+  /** True if the pass is complete. */
+  readonly isLast: boolean;
 }
 
 /** A pinned checkpoint. */

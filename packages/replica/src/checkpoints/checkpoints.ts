@@ -4,14 +4,18 @@ import { checkpointPrefix } from '@quorate/interface/internal';
 import type { Apply } from '../apply/apply.ts';
 import type { Member } from '../member.ts';
 import { MemberStop } from '../member-stop.ts';
+import type { EngineStatus } from '../replica-status.ts';
 import { replicaStateOf } from '../snapshots/replica-state-of.ts';
 import { encodeReplicaState, snapshotTrailerBytes } from '../snapshots/snapshot-format.ts';
 import { keepServedMs } from '../snapshots/snapshot-schedule.ts';
 import { CheckpointExports } from './checkpoint-exports.ts';
 import { encodeHead } from './checkpoint-head.ts';
 import { Engine } from './engine.ts';
+import type { EngineScrub } from './engine-scrub.ts';
 import { ownerOf } from './engine-start.ts';
 import type { StartingHead } from './engine-start.ts';
+import { EngineWatch } from './engine-watch.ts';
+import { scrubOf } from './scrub-of.ts';
 import type { StoredCheckpoint } from './stored-checkpoint.ts';
 
 /** Changes wait at most this long for a checkpoint, so that an idle member has nothing to replay and no changes in memory. */
@@ -21,7 +25,7 @@ const maxUnsavedMs = 30_000;
 interface Marking {
   readonly current: SnapshotMeta | undefined;
   readonly calls: { readonly areWaiting: boolean; written(index: Index): boolean };
-  readonly guard: { readonly isTight: boolean };
+  readonly guard: { readonly isTight: boolean; readonly isFull: boolean; readonly engineFreeBytes: number };
   readonly isBetweenCommands: boolean;
   isDue(): boolean;
   nextMeta(prefix: string): SnapshotMeta | undefined;
@@ -49,11 +53,17 @@ export class Checkpoints<M> {
   resume: (() => void) | undefined;
   /** The pressure from which a restore waits. */
   restoreLimit = 2;
+  /** True if the other voters have a quorum without this member. */
+  isSpare: () => boolean = () => false;
   /** Until this time a peer is taken to need the entries after the marked checkpoint. */
   private logNeededUntilMs = 0;
   private readonly member: Member<M>;
   private readonly apply: Apply<M>;
   private readonly marking: Marking;
+  private readonly watch: EngineWatch<M>;
+  private readonly scrub: EngineScrub | undefined;
+  private isScrubbing = false;
+  private lastPressure = 0;
   private unmarked: SnapshotMeta | undefined;
   /** The position of the last checkpoint that was begun. The index is -1 after a restore, which the engine must be told to keep. */
   private begun = { index: 0, ordinal: 0 };
@@ -63,7 +73,9 @@ export class Checkpoints<M> {
     this.member = member;
     this.apply = apply;
     this.marking = marking;
-    this.engine = new Engine(member, durable);
+    this.watch = member.engineWatch = new EngineWatch(member, durable, marking.guard);
+    this.scrub = scrubOf(member, durable, () => this.isSpare());
+    this.engine = new Engine(member, durable, this.watch);
     this.exports = new CheckpointExports(member, this.engine);
   }
 
@@ -112,6 +124,17 @@ export class Checkpoints<M> {
     return this.member.machine.pressure(this.engine.durable);
   }
 
+  status(): EngineStatus {
+    const { watch, scrub, marking } = this;
+    const { engineFreeBytes: freeBytes } = marking.guard;
+    return {
+      ...watch.status(),
+      pressure: this.lastPressure,
+      ...(Number.isFinite(freeBytes) && { freeBytes }),
+      ...(scrub && { scrubPasses: scrub.passes, isDamaged: scrub.hasFoundDamage }),
+    };
+  }
+
   nextDeadlineMs(now: number): number {
     const later = [this.dueAtMs, this.unmarked === undefined ? 0 : this.logNeededUntilMs].filter((atMs) => atMs > now);
     return Math.min(this.exports.deadlineMs, ...later);
@@ -121,14 +144,20 @@ export class Checkpoints<M> {
   work(): void {
     if (!this.engine.isOpen) return;
     const { member, apply, marking, exports, resume } = this;
-    const pressure = this.pressure();
+    const pressure = (this.lastPressure = this.pressure());
     // Only a checkpoint relieves the engine, and none can begin in the middle of a command.
     apply.isHeld = pressure >= 2 && !apply.midCommand && apply.applied > (this.last?.index ?? 0);
     if (resume !== undefined && pressure < this.restoreLimit) {
       this.resume = undefined;
       member.post(resume);
     }
+    this.watch.holding((apply.isHeld && apply.unapplied > 0) || this.resume !== undefined);
     if (!this.hasState) return;
+    if (this.scrub !== undefined && !this.isScrubbing && member.state === 'running') {
+      this.isScrubbing = true;
+      // The groups of a node start together, and should not read together.
+      this.scrub.begin(member.options.scrubIntervalMs * (member.share === undefined ? 1 : 1 - member.options.host.random()));
+    }
     const isFree = (): boolean => !this.isTaking && !exports.isOpening && !apply.paused && marking.isBetweenCommands;
     exports.proceed(isFree() ? this.last : undefined, marking.calls.areWaiting);
     this.mark();
@@ -140,6 +169,7 @@ export class Checkpoints<M> {
   close(done: (failure?: Failure) => void): void {
     const { member, apply, engine, exports } = this;
     exports.giveUpAll();
+    this.scrub?.stop();
     engine.whenIdle(() => {
       exports.release();
       const isHealthy = member.state === 'stopping' && member.core !== undefined && member.machine.engineFailure === undefined;

@@ -2,7 +2,9 @@ import { invariant, isFailure } from '@quorate/interface';
 import type { DurableState, Failure } from '@quorate/interface';
 import type { Member } from '../member.ts';
 import { MemberStop } from '../member-stop.ts';
+import { contained } from './contained.ts';
 import { engineKey } from './engine-start.ts';
+import type { EngineWatch } from './engine-watch.ts';
 
 type Head = Parameters<Parameters<DurableState['open']>[1]>[0];
 
@@ -12,9 +14,11 @@ export class Engine<M> {
   isOpen = false;
   isBusy = false;
   private readonly member: Member<M>;
+  private readonly watch: EngineWatch<M>;
   private waiting: (() => void)[] = [];
 
-  constructor(member: Member<M>, durable: DurableState) {
+  constructor(member: Member<M>, durable: DurableState, watch: EngineWatch<M>) {
+    this.watch = watch;
     this.member = member;
     this.durable = durable;
   }
@@ -43,29 +47,20 @@ export class Engine<M> {
   }
 
   /** `done` may run at any time, even after the member has stopped. */
-  call<T>(method: string, run: (finish: (result: T) => void) => unknown, done: (result: T | Failure) => void): void {
+  call<T>(
+    method: 'open' | 'checkpoint' | 'export' | 'close',
+    run: (finish: (result: T) => void) => unknown,
+    done: (result: T | Failure) => void,
+  ): void {
     invariant(!this.isBusy, 'an engine runs one operation at a time');
     this.isBusy = true;
-    let isOver = false;
-    const finish = (result: T | Failure): void => {
-      if (isOver) return;
-      isOver = true;
+    this.watch.calling(method);
+    contained(this.member, method, run, (result) => {
       this.isBusy = false;
+      this.watch.calling();
       done(result);
       for (const task of this.waiting.splice(0)) this.whenIdle(task);
-    };
-    const failed = (error: unknown): void => {
-      // The exception is then the callback's.
-      if (isOver) throw error;
-      finish(this.member.machine.faultOf(`durable.${method}`, error));
-    };
-    try {
-      // An engine may use async functions, whose rejections would otherwise end the process.
-      const result = run(finish) as { then?(fulfilled: undefined, rejected: typeof failed): unknown } | undefined;
-      result?.then?.(undefined, failed);
-    } catch (error) {
-      failed(error);
-    }
+    });
   }
 
   whenIdle(task: () => void): void {

@@ -20,7 +20,7 @@ interface SnapshotSizes {
 }
 
 /**
- * Refuses new commands before the journal fills the disk. Only a snapshot lets the journal shrink, so that happens if the next one
+ * Refuses new commands before the journal or the engine fills its disk. Only a snapshot lets the journal shrink, so that happens if the next one
  * would not fit, and on a node also if a group's snapshots fail. Committed entries are never refused.
  */
 export class DiskGuard<M> {
@@ -30,8 +30,12 @@ export class DiskGuard<M> {
   isTight = false;
   /** True if the last snapshot has failed. */
   isFailing = false;
+  /** The free space of the state machine's engine, or Infinity if that is unknown. */
+  engineFreeBytes: number = Number.POSITIVE_INFINITY;
   private readonly member: Member<M>;
   private readonly snapshots: SnapshotSizes;
+  private asksEngine: boolean;
+  private isEngineFull = false;
   private spentBytes = 0;
   private begunAtMs = 0;
   private retryMs = minRetryMs;
@@ -42,6 +46,7 @@ export class DiskGuard<M> {
   constructor(member: Member<M>, snapshots: SnapshotSizes) {
     this.member = member;
     this.snapshots = snapshots;
+    this.asksEngine = member.options.stateMachine.durable?.freeBytes !== undefined;
   }
 
   /** Looks at the free space. Called once per turn. */
@@ -49,23 +54,39 @@ export class DiskGuard<M> {
     const { member, snapshots } = this;
     const { storage, stateMachine } = member.options;
     if (this.asked !== undefined && member.now() >= this.asked.untilMs) this.asked = undefined;
-    if (member.state !== 'running' || storage.freeBytes === undefined || !snapshots.isBetweenCommands) return;
+    const knowsSpace = storage.freeBytes !== undefined || stateMachine.durable?.freeBytes !== undefined;
+    if (member.state !== 'running' || !knowsSpace || !snapshots.isBetweenCommands) return;
+    if (this.asksEngine) this.askEngine();
+    const storageBytes = storage.freeBytes?.() ?? Number.POSITIVE_INFINITY;
     const grownBytes = storage.journal.grownBytes();
     // A checkpoint writes only what has changed.
     const nextBytes =
       stateMachine.durable === undefined
         ? (stateMachine.snapshotBytes?.() ?? (snapshots.current?.bytes ?? 0) + grownBytes)
         : grownBytes;
-    const roomBytes = storage.freeBytes() - Math.max(0, nextBytes - snapshots.doneBytes);
+    const roomBytes = Math.min(storageBytes, this.engineFreeBytes) - Math.max(0, nextBytes - snapshots.doneBytes);
     this.isTight = roomBytes <= grownBytes;
     if (this.isFull === roomBytes <= 0) return;
     this.isFull = !this.isFull;
     this.spentBytes = 0;
-    // On a node the directory's replica logs for all.
-    if (member.share !== undefined) return;
+    if (this.isFull) this.isEngineFull = this.engineFreeBytes < storageBytes;
+    // On a node the directory's replica logs for all, but it has no engine.
+    if (member.share !== undefined && !this.isEngineFull) return;
+    const disk = this.isEngineFull ? "the engine's disk" : 'the disk';
     if (this.isFull)
-      member.log('warn', 'E_QUOTA: the disk is nearly full, so writes are refused. Delete data, or free some space.');
-    else member.log('info', 'the disk has room again');
+      member.log('warn', `E_QUOTA: ${disk} is nearly full, so writes are refused. Delete data, or free some space.`);
+    else member.log('info', `${disk} has room again`);
+  }
+
+  /** After an error the engine is not asked again, because that would be logged in each turn. */
+  private askEngine(): void {
+    const { machine, options } = this.member;
+    this.asksEngine = machine.contain('durable.freeBytes', () => {
+      this.engineFreeBytes = Number.POSITIVE_INFINITY;
+      const bytes = options.stateMachine.durable?.freeBytes?.();
+      if (typeof bytes !== 'number' || Number.isNaN(bytes)) throw new TypeError('it must return a number');
+      this.engineFreeBytes = bytes;
+    });
   }
 
   /** The time from which a snapshot is due ahead of the schedule, or Infinity. */

@@ -1,0 +1,117 @@
+import type { DurableState } from '@quorate/interface';
+import { checksUntilStall } from '../disk-stall.ts';
+import type { Member } from '../member.ts';
+import type { EngineStatus } from '../replica-status.ts';
+
+/** A call that holds up no command may take this many checks, because an engine that reports no progress may just have much to do. */
+const checksUntilHang = 60;
+
+type Subject = NonNullable<EngineStatus['waitsFor']>;
+
+/** Something that a member waits for. Checks are counted instead of time, so that a pause of the process does not look like a stall. */
+interface Wait {
+  readonly subject: Subject;
+  checks: number;
+  progress: number | undefined;
+  timer?: { cancel(): void };
+}
+
+/**
+ * Notices that a state machine's engine hangs, and has the member withdraw as it does for its journal. The size of a checkpoint is no
+ * reason for that: what counts is that commands wait for an engine that makes no progress.
+ */
+export class EngineWatch<M> {
+  private readonly member: Member<M>;
+  private readonly durable: DurableState;
+  private readonly disk: { readonly isFull: boolean };
+  private readonly waits = new Map<'call' | 'pressure' | 'preload', Wait>();
+  /** The commands whose preload is unfinished: a leader loads for one of its own, and for one that was forwarded. */
+  private loading: Uint8Array[] = [];
+  private hasLoadedSinceCheck = false;
+
+  constructor(member: Member<M>, durable: DurableState, disk: { readonly isFull: boolean }) {
+    this.member = member;
+    this.durable = durable;
+    this.disk = disk;
+  }
+
+  /** Called when a method of the engine is called, and without one when that has called back. */
+  calling(method?: Subject): void {
+    if (method !== undefined) return this.begin('call', method);
+    this.end('call');
+    return this.end('pressure');
+  }
+
+  /** Called once per turn, with true if the pressure holds back committed entries or a restore. */
+  holding(isHolding: boolean): void {
+    if (isHolding) this.begin('pressure', 'pressure');
+    else this.end('pressure');
+  }
+
+  /** Called with each result of `DurableState.preload`. */
+  preloaded(command: Uint8Array, isDone: boolean): void {
+    if (isDone && this.loading.length === 0) return;
+    const others = this.loading.filter(
+      ({ buffer, byteOffset }) => buffer !== command.buffer || byteOffset !== command.byteOffset,
+    );
+    if (isDone && others.length < this.loading.length) this.end('preload');
+    this.loading = isDone ? others : [...others.slice(-1), command];
+    if (isDone) return;
+    this.hasLoadedSinceCheck = true;
+    this.begin('preload', 'preload');
+  }
+
+  status(): Pick<EngineStatus, 'waitsFor' | 'waitedMs'> {
+    const [longest] = [...this.waits.values()].toSorted((a, b) => b.checks - a.checks);
+    if (longest === undefined) return { waitedMs: 0 };
+    return { waitsFor: longest.subject, waitedMs: longest.checks * this.member.diskStall.checkMs };
+  }
+
+  private begin(kind: 'call' | 'pressure' | 'preload', subject: Subject): void {
+    if (this.waits.has(kind)) return;
+    const { member } = this;
+    const wait: Wait = { subject, checks: 0, progress: this.progress() };
+    const arm = (): void => {
+      wait.timer = member.options.host.at(member.now() + member.diskStall.checkMs, () => {
+        // Only a leader preloads, and only a call can outlast its member. That is reported once.
+        const isOver =
+          kind === 'preload' ? !this.hasLoadedSinceCheck : !member.alive && (kind !== 'call' || wait.checks >= checksUntilStall);
+        if (isOver) return this.end(kind);
+        if (kind === 'preload') this.hasLoadedSinceCheck = false;
+        arm();
+        return this.check(wait, kind === 'call');
+      });
+    };
+    this.waits.set(kind, wait);
+    arm();
+  }
+
+  private check(wait: Wait, isCall: boolean): void {
+    const { member } = this;
+    const progress = this.progress();
+    wait.checks = Object.is(progress, wait.progress) ? wait.checks + 1 : 0;
+    wait.progress = progress;
+    if (wait.checks === 0) return member.diskStall.note(wait, undefined);
+    const what = wait.subject === 'pressure' ? 'has held back commands' : `has not finished its ${wait.subject}`;
+    const cause = `the engine of ${member.options.stateMachine.name} ${what}, and has shown no progress for ${wait.checks * member.diskStall.checkMs} ms`;
+    if (isCall && wait.checks === checksUntilStall) member.log('warn', `${cause}. Check the engine's disk.`);
+    // A call may wait for space. The member then refuses growth, and must stay available for deletions.
+    const isHung = isCall ? wait.checks >= checksUntilHang && !this.disk.isFull : wait.checks >= checksUntilStall;
+    return isHung && member.alive ? member.diskStall.note(wait, cause) : undefined;
+  }
+
+  private end(kind: 'call' | 'pressure' | 'preload'): void {
+    const wait = this.waits.get(kind);
+    if (wait === undefined) return;
+    this.waits.delete(kind);
+    wait.timer?.cancel();
+    this.member.diskStall.note(wait, undefined);
+  }
+
+  private progress(): number | undefined {
+    let progress: number | undefined;
+    if (this.durable.progress !== undefined)
+      this.member.machine.contain('durable.progress', () => (progress = this.durable.progress?.()));
+    return progress;
+  }
+}
