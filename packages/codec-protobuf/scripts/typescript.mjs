@@ -240,7 +240,7 @@ function describe(field, strict) {
     nullable,
     required,
     // An optional number is always a property, so that the frequent messages that have one keep a single shape.
-    optional: strict && explicit && (single || field.type === 'bool'),
+    optional: strict && explicit && (single || field.type === 'bool' || field.type === 'string'),
     typeText: field.repeated ? `readonly ${list}` : required ? elementType : mutableText,
     mutableText,
     initial: field.repeated ? '[]' : nullable ? 'undefined' : scalar.initial,

@@ -34,8 +34,9 @@ export type Manifest<Capability extends string> = Readonly<
  * - `machineName`: `rememberMachine`.
  * - `clusterChange`: `rememberCluster`.
  * - `quorumSizes`: `rememberQuorumSizes`.
+ * - `history`: `rememberHistory`.
  */
 export type OptionalCapability = (typeof optionalCapabilities)[number];
 
 /** The values of {@link OptionalCapability}. */
-export const optionalCapabilities = ['lives', 'identity', 'machineName', 'clusterChange', 'quorumSizes'] as const;
+export const optionalCapabilities = ['lives', 'identity', 'machineName', 'clusterChange', 'quorumSizes', 'history'] as const;

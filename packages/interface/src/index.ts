@@ -99,6 +99,7 @@ export type {
   SnapshotChunk,
   SnapshotRead,
   StateHash,
+  HistoryReport,
   PrepareFailed,
 } from './network/runtime-messages.ts';
 export type { SnapshotMeta, SnapshotStore, SnapshotWriter } from './storage/snapshot.ts';

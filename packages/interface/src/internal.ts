@@ -3,5 +3,6 @@ export { advice, earlierAdvice, sharedStorageAdvice } from './advice/member-advi
 export { nodeAdvice, placementAdvice, placementCauses } from './advice/node-advice.ts';
 export { splitCode, textOf } from './advice/split-code.ts';
 export { filled, translator } from './advice/translator.ts';
+export { defaultElectionTimeoutMs, scaledWaitMs } from './core/timeouts.ts';
 export { checkpointPrefix, isCheckpointId } from './durable/checkpoint-id.ts';
 export { invalidOptions } from './validation/options.ts';

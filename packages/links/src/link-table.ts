@@ -28,7 +28,6 @@ const notPeer = 'E_NOT_MEMBER: no longer a peer';
 export class LinkTable implements ConnectionOwner, DiallerOwner, ConnectionAcceptor {
   readonly host: LinkHost;
   readonly options: LinkOptions;
-  readonly hello: Uint8Array;
   /** True after {@link LinkTable.close}: no more connections are accepted or dialled. */
   isClosing = false;
   private readonly binding: Binding;
@@ -52,12 +51,15 @@ export class LinkTable implements ConnectionOwner, DiallerOwner, ConnectionAccep
     this.host = binding.host;
     this.options = options;
     this.handlers = handlers;
-    this.hello = handlers.hello;
     this.log = createWarningLog(
       () => binding.host.monotonicMs(),
       (peer, text) => this.later(() => handlers.trouble(peer, text)),
     );
     this.tickIn(Math.min(options.idleMs, options.connectTimeoutMs) / 4);
+  }
+
+  get hello(): Uint8Array {
+    return this.handlers.hello;
   }
 
   accept<W extends Wire>(wrap: (connection: Connection) => W): W {

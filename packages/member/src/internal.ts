@@ -2,7 +2,8 @@
 export { memorySamples } from './memory-samples.ts';
 export { withRepairAdvice } from './repair/repair-options.ts';
 export { repairSamples } from './repair/repair-samples.ts';
-export { SelfRepair } from './repair/self-repair.ts';
+export type { SelfRepair } from './repair/self-repair.ts';
+export { MemberStart } from './bootstrap/member-start.ts';
 export { isStackOverflow, tryWithLessStack } from './state/memory/stack-trial.ts';
 export { callOptionNames, executeOptionNames, reportIgnoredOptions, warnOfUnknown } from './options/ignored-options.ts';
 export { hostsWithFaults, processWarnings } from './errors/process-warnings.ts';

@@ -1,4 +1,5 @@
 import type { Host } from '@quorate/interface';
+import { scaledWaitMs } from '@quorate/interface/internal';
 import { memberCalls } from '@quorate/replica';
 import type { CallOptions, MemberCalls, Replica } from '@quorate/replica';
 import type { LoggedEvent, StopSignalOptions } from './changes/change-stream.ts';
@@ -59,12 +60,12 @@ export function memberOf(
   host: Host,
   urlOf: (url: string) => string,
   onClosed: () => void,
-  { changes, tasks, calls }: Observers & { readonly calls: OperatorCalls },
+  { changes, tasks, calls, electionTimeoutMs }: Observers & { readonly calls: OperatorCalls; readonly electionTimeoutMs: number },
 ): Member {
   const changeMembers: Replica['changeMembers'] = (request, deadline, done) =>
     replica.changeMembers(withPeerUrls(request, urlOf), deadline, done);
   const changeDeadlineMs = (options: CallOptions | undefined): number =>
-    host.monotonicMs() + (warnOfUnknown('a membership call', options)?.timeoutMs ?? changeMs);
+    host.monotonicMs() + (warnOfUnknown('a membership call', options)?.timeoutMs ?? scaledWaitMs(changeMs, electionTimeoutMs));
   let closing: Promise<void> | undefined;
   const close = (): Promise<void> =>
     new Promise((resolve, reject) => {

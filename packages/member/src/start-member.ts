@@ -1,15 +1,15 @@
 import { protobufCodec } from '@quorate/codec-protobuf';
+import { invariant, isFailure } from '@quorate/interface';
 import type { Failure, MessageCodec, StateMachine, Transport } from '@quorate/interface';
 import type { Replica, ReplicaEvent } from '@quorate/replica';
 import { limitMemory } from '@quorate/replica/internal';
 import type { MemorySource, RepairCheck } from '@quorate/replica/internal';
-import { assembleMember } from './bootstrap/assemble-member.ts';
-import type { AssembledMember } from './bootstrap/assemble-member.ts';
-import { forceNewCluster } from './bootstrap/force-new-cluster.ts';
 import type { MachineChecks } from './bootstrap/machine-checks.ts';
-import { resolveIdentity } from './bootstrap/member-identity.ts';
 import type { IdentityRequest } from './bootstrap/member-identity.ts';
+import { MemberStart } from './bootstrap/member-start.ts';
+import type { StartPlan } from './bootstrap/member-start.ts';
 import { observeReplica } from './changes/observe-replica.ts';
+import type { Observers } from './changes/observe-replica.ts';
 import { emitWarning } from './errors/emit-warning.ts';
 import { orThrow, throwLater } from './errors/failures.ts';
 import { inOptionTerms } from './errors/option-terms.ts';
@@ -22,7 +22,7 @@ import { clusterOf, exposureWarning, peerUrlOf, urlRulesOf, usage } from './opti
 import type { UrlRules } from './options/member-addresses.ts';
 import type { ResolvedOptions } from './options/member-options.ts';
 import { withRepairAdvice } from './repair/repair-options.ts';
-import { SelfRepair } from './repair/self-repair.ts';
+import type { SelfRepair } from './repair/self-repair.ts';
 import { runningMachines } from './running-machines.ts';
 import { plainMachine } from './state/plain-machine.ts';
 import type { PlainMachine } from './state/plain-machine.ts';
@@ -63,11 +63,11 @@ async function startMachine<M>(
   platform: Platform,
   plain?: PlainMachine<object>,
 ): Promise<StartedMember> {
-  const { host, core, transport, clientTransport, storage, token, snapshotCount, compareStatesEvery, limits } = options;
+  const { host, core, transport, clientTransport, storage, token } = options;
   const { checks, urlRules = urlRulesOf(transport, options.insecure) } = platform;
   const { cluster, own } = clusterOf(options, urlRules);
   const codec = codecOf(options);
-  const onEvent = eventHandlerOf(options, () => selfRepair);
+  const onEvent = eventHandlerOf(options, () => start.selfRepair);
   const report = (text: string): void => onEvent({ type: 'log', level: 'warn', text, peer: undefined });
   const join = joinSettingsOf(options, own, stateMachine, urlRules);
   const joinTransport = joinTransportOf(options, join !== undefined, platform);
@@ -78,53 +78,58 @@ async function startMachine<M>(
     if (options.onEvent !== undefined) report(warning);
     emitWarning(warning);
   }
-  const selfRepair: SelfRepair | undefined = selfRepairOf({ ...options, stateMachine }, request, platform);
-  orThrow(await selfRepair?.prepare({ examines: true, isForced: options.forceNewCluster === true }));
-  const advised = <T>(result: T | Failure): T | Failure => (selfRepair === undefined ? withRepairAdvice(result) : result);
-  let identity = orThrow(advised(await resolveIdentity({ ...request, protocol: core.protocol })));
-  const settings = { ...options, electionTimeoutMs: core.electionTimeoutMs ?? 1000 };
-  const assemble = (): AssembledMember =>
-    assembleMember<M>(identity, request, settings, {
-      host,
-      core,
-      codec,
-      transport,
-      ...(clientTransport === undefined ? {} : { clientTransport }),
-      clientGuard: options.clientGuard,
-      allowJoin: joinRulesOf(options, urlRules),
-      selfRepair,
-      preferredLeader: options.preferredLeader,
-      preferredLeaders: options.preferredLeaders,
-      advertiseClientUrl: options.advertiseClientUrl,
-      stateMachine,
-      snapshotCount,
-      scrubIntervalMs: options.scrubIntervalMs,
-      compareStatesEvery,
-      readFrom: options.readFrom ?? 'leader',
-      ...(limits === undefined ? {} : { limits }),
-      onEvent,
-    });
-  // The replica is created before a new cluster is forced, because creating it validates the remaining options and forcing cannot
-  // be undone.
-  let assembled = assemble();
-  if (options.forceNewCluster === true) {
-    const listen = [transport, clientTransport].flatMap((one) => one?.exposure?.listen ?? []);
-    identity = orThrow(await forceNewCluster(identity, request, { core, service: '', stateMachine, listen }));
-    assembled = assemble();
-  }
-  const { replica } = assembled;
-  if (replica.hooks?.linkCauses !== undefined) replica.hooks.linkCauses.translate = inOptionTerms;
-  limitMemory(replica, platform.memory, host, { isOneText: plain !== undefined });
-  const observers = observeReplica(replica, plain, host);
-  const failed = await assembled.start();
-  if (failed !== undefined) await selfRepair?.noteFailure(failed);
-  orThrow(advised(failed));
+  let observers: Observers | undefined;
+  const start: MemberStart<M> = new MemberStart({
+    request,
+    settings: options,
+    core,
+    service: '',
+    repair: repairPlanOf(options, request, platform),
+    listen: [transport, clientTransport].flatMap((one) => one?.exposure?.listen ?? []),
+    machineFor: () => stateMachine,
+    partsFor: () => ({ ...replicaSettingsOf(options, urlRules), codec, stateMachine, onEvent }),
+    onCreated(replica) {
+      if (replica.hooks?.linkCauses !== undefined) replica.hooks.linkCauses.translate = inOptionTerms;
+      limitMemory(replica, platform.memory, host, { isOneText: plain !== undefined });
+      observers = observeReplica(replica, plain, host);
+    },
+  });
+  const { selfRepair, electionTimeoutMs } = start;
+  const started = await start.run();
+  if (isFailure(started) && start.isPrepared) await selfRepair?.noteFailure(started);
+  const replica = orThrow(selfRepair === undefined ? withRepairAdvice(started) : started);
+  invariant(observers !== undefined, 'a started replica has been created');
+  const { changes } = observers;
   runningMachines().add(stateMachine);
   const onClosed = (): void => void runningMachines().delete(stateMachine);
   const urlOf = (url: string): string => peerUrlOf(url, 'the member', urlRules);
-  const calls = operatorCalls(replica, host, settings.electionTimeoutMs, () => observers.changes.failure);
-  const member = memberOf(replica, host, urlOf, onClosed, { ...observers, calls });
-  return { member: plain === undefined ? member : stateMemberOf(member, plain, observers.changes), replica };
+  const calls = operatorCalls(replica, host, electionTimeoutMs, () => changes.failure);
+  const member = memberOf(replica, host, urlOf, onClosed, { ...observers, calls, electionTimeoutMs });
+  return { member: plain === undefined ? member : stateMemberOf(member, plain, changes), replica };
+}
+
+/** Returns the options that go to the replica as they are. */
+function replicaSettingsOf<M>(
+  options: ResolvedOptions<M>,
+  urlRules: UrlRules,
+): Omit<ReturnType<StartPlan<M>['partsFor']>, 'codec' | 'stateMachine' | 'onEvent'> {
+  const { host, transport, clientTransport, clientGuard, snapshotCount, scrubIntervalMs, compareStatesEvery, limits } = options;
+  const { preferredLeader, preferredLeaders, advertiseClientUrl, readFrom = 'leader' } = options;
+  return {
+    host,
+    transport,
+    ...(clientTransport === undefined ? {} : { clientTransport }),
+    clientGuard,
+    allowJoin: joinRulesOf(options, urlRules),
+    preferredLeader,
+    preferredLeaders,
+    advertiseClientUrl,
+    snapshotCount,
+    scrubIntervalMs,
+    compareStatesEvery,
+    readFrom,
+    ...(limits === undefined ? {} : { limits }),
+  };
 }
 
 /** Returns the option `codec`, or else the built-in codec of the protocol. Throws `E_USAGE` if there is neither. */
@@ -155,18 +160,14 @@ function eventHandlerOf<M>(
   };
 }
 
-function selfRepairOf<M>(
-  options: Omit<ResolvedOptions<M>, 'stateMachine'> & { readonly stateMachine: StateMachine },
-  request: IdentityRequest,
-  platform: Platform,
-): SelfRepair | undefined {
-  const { selfRepair = false, core, stateMachine, joinTransport, existing } = options;
+function repairPlanOf<M>(options: ResolvedOptions<M>, request: IdentityRequest, platform: Platform): StartPlan<M>['repair'] {
+  const { selfRepair = false, joinTransport, existing } = options;
   if (selfRepair === false) return undefined;
   const asksTwice = selfRepair !== true && selfRepair.wiped === true && request.joinTransport !== undefined;
   if (asksTwice && typeof joinTransport === 'object' && typeof existing !== 'object')
     throw usage('with selfRepair.wiped, a member that joins needs two transports: pass a function as the option "joinTransport"');
   const dial = dialerOf(joinTransport, platform, 'to ask for a repair', 'joinTransport');
-  return new SelfRepair(request, { options: selfRepair, core, service: '', stateMachine, dial, check: platform.checkRepair });
+  return { options: selfRepair, dial, check: platform.checkRepair, examines: true };
 }
 
 function joinTransportOf<M>(

@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
-import { textOf } from '@quorate/interface/internal';
+import { scaledWaitMs, textOf } from '@quorate/interface/internal';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions, Replica } from '@quorate/replica';
 import { barrierRequest } from '@quorate/replica/internal';
@@ -19,7 +19,8 @@ export function whenReady(
   options: CallOptions | undefined,
 ): Promise<void> {
   const begin = (done: (error: ConsensusError | undefined, result: undefined) => void): void => {
-    const deadlineMs = host.monotonicMs() + (warnOfUnknown('ready', options)?.timeoutMs ?? readyMs);
+    const deadlineMs =
+      host.monotonicMs() + (warnOfUnknown('ready', options)?.timeoutMs ?? scaledWaitMs(readyMs, electionTimeoutMs));
     const answer = (error: ConsensusError | undefined): void => {
       if (error === undefined) return done(undefined, undefined);
       const nextMs = host.monotonicMs() + retryMs;

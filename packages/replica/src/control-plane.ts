@@ -46,8 +46,9 @@ export class ControlPlane<M> {
   };
 
   readonly beforeCommands: Phase = (now) => {
-    const { startup, versions, membership } = this.parts;
+    const { startup, links, versions, membership } = this.parts;
     startup.proceed();
+    links.history.proceed();
     versions.proceed(now);
     membership.proceed(now);
     membership.leadership.cutLink.proceed(now);

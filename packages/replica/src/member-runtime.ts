@@ -357,6 +357,7 @@ export class MemberRuntime<M> implements Replica {
     return {
       state: member.state,
       identity,
+      ...(identity?.history !== undefined && { history: identity.history }),
       core,
       config: member.roster.config,
       role,

@@ -22,6 +22,8 @@ export class Member<M> {
   readonly counters: Required<ReplicaCounters> = newCounters();
   state: ReplicaState = 'created';
   identity: Identity | undefined;
+  /** The agreed id of the cluster's history. It is set before `identity` shows that it is durable. */
+  history: string | undefined;
   core: Core<M> | undefined;
   /** The active state machine version, which is part of the replicated state. */
   versionInForce = 1;
@@ -87,6 +89,16 @@ export class Member<M> {
   /** False once the member has failed or stopped, so that late completions are ignored. */
   get alive(): boolean {
     return this.state !== 'failed' && this.state !== 'stopped' && !this.closing;
+  }
+
+  /** True if this member takes part in agreeing on the id of the history. */
+  get keepsHistory(): boolean {
+    return this.options.history !== undefined && this.options.storage.rememberHistory !== undefined;
+  }
+
+  /** True if this member knows of a committed entry. Until then it has acknowledged nothing. */
+  get hasCommitted(): boolean {
+    return (this.core?.status().commit ?? 0) > 0;
   }
 
   /** The error code for requests that arrive while the member is not running. */

@@ -33,6 +33,8 @@ export type ReplicaEvent =
       readonly level: 'info' | 'warn' | 'error';
       readonly text: string;
       readonly peer: MemberId | undefined;
+      /** Set in the warning about a blocked event loop: by how many milliseconds a timer was late. */
+      readonly lateMs?: number;
     }
   /** The core's trace events. They are reported only if the option `tracing` is set. */
   | { readonly type: 'trace'; readonly events: readonly object[] }

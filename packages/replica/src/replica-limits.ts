@@ -1,4 +1,5 @@
 import type { CoreLimits } from '@quorate/interface';
+import { scaledWaitMs } from '@quorate/interface/internal';
 
 /**
  * The resource limits of a member. The defaults of most byte limits are derived from `commandBytes` and `core.windowBytes`, and
@@ -188,6 +189,16 @@ export function clientLinkBounds(given?: GivenLimits): LinkBounds {
 /**
  * Returns the maximum frame size for a payload. For many small commands, the per-entry overhead can be as large as the payload.
  */
+/** Lengthens the default waits for a long election timeout, which indicates distant members whose commands take longer even without load. */
+export function timedLimits(limits: ReplicaLimits, electionTimeoutMs: number | undefined): ReplicaLimits {
+  return {
+    ...limits,
+    waitMs: scaledWaitMs(limits.waitMs, electionTimeoutMs),
+    snapshotPatienceMs: scaledWaitMs(limits.snapshotPatienceMs, electionTimeoutMs),
+    requestTimeoutMs: scaledWaitMs(limits.requestTimeoutMs, electionTimeoutMs),
+  };
+}
+
 function frameOf(payloadBytes: number): number {
   return 2 * payloadBytes;
 }

@@ -14,13 +14,15 @@ import type {
   Storage,
   Transport,
 } from '@quorate/interface';
+import { scaledWaitMs } from '@quorate/interface/internal';
 import type { ClientGuard } from './clients/client-guard.ts';
 import { machineProblems } from './apply/machine-problems.ts';
 import { announcedRules, preferenceProblems } from './membership/announced-options.ts';
 import type { NewMember } from './membership/member-calls.ts';
 import type { RepairHandler } from './membership/repair-handler.ts';
+import { isHistoryId } from './peers/history.ts';
 import type { ReplicaEvent } from './replica-event.ts';
-import { defaultReplicaLimits, derivedLimits } from './replica-limits.ts';
+import { defaultReplicaLimits, derivedLimits, timedLimits } from './replica-limits.ts';
 import type { ReplicaLimits } from './replica-limits.ts';
 import { ResourcePool } from './sharing/shared-resources.ts';
 import type { SharedResources } from './sharing/shared-resources.ts';
@@ -92,6 +94,12 @@ export interface ReplicaOptions<M> {
    * the id.
    */
   readonly newDiskId: string;
+  /**
+   * Lets the members agree on a random id for their history, and refuse peers with another. `candidate` is a random hexadecimal text that
+   * this member proposes if it leads a cluster without an id. `known` is the id of the cluster that a new member has joined. `onStored`
+   * is called once the id is durable. Default: this member has no such id.
+   */
+  readonly history?: { readonly candidate: string; readonly known?: string | undefined; onStored?(id: string): void } | undefined;
   /** A random safe integer that identifies this start (see `Incarnation.id`). Default: drawn from `host.random`. */
   readonly newLifeId?: number;
   /**
@@ -111,7 +119,7 @@ export interface ReplicaOptions<M> {
   readonly commandIdObstacle?: (() => string | undefined) | undefined;
   /**
    * How long a starting member waits for peers that may know that its data directory is stale. It stops waiting once all peers
-   * have connected. Choose about an election timeout. Default: 1 000 ms.
+   * have connected. Choose about an election timeout. Default: the core's election timeout, but at least 1 000 ms.
    */
   readonly graceMs?: number;
   /**
@@ -187,8 +195,10 @@ export interface ResolvedOptions<M> extends ReplicaOptions<M> {
 
 /** Fills in the defaults and validates the options. Throws a `RangeError` (`E_USAGE`) that lists every problem. */
 export function resolveReplicaOptions<M>(options: ReplicaOptions<M>): ResolvedOptions<M> {
-  const limits = { options: limitRules(derivedLimits(options.limits)) };
-  const fitting = { ...table, rules: { ...table.rules, limits } };
+  const timeoutMs = (options.core as CoreKind<M> | undefined)?.electionTimeoutMs;
+  const limits = { options: limitRules(timedLimits(derivedLimits(options.limits), timeoutMs)) };
+  const defaults = { ...table.defaults, graceMs: scaledWaitMs(1000, timeoutMs), limits: limits.options.defaults };
+  const fitting = { ...table, defaults, rules: { ...table.rules, limits } };
   const resolved = resolveOptions(fitting as unknown as OptionTable<ResolvedOptions<M>>, options as Partial<ResolvedOptions<M>>);
   // The limits are read in every turn, and only a copy has fast properties in V8.
   return Object.assign(resolved, { limits: { ...resolved.limits } });
@@ -252,6 +262,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     clientTransport: undefined,
     clientGuard: undefined,
     service: '',
+    history: undefined,
     newLifeId: undefined,
     peerProgress: undefined,
     versionLimit: undefined,
@@ -266,7 +277,6 @@ const table: OptionTable<ResolvedOptions<never>> = {
     repairs: undefined,
     newMemberId: undefined,
     shared: undefined,
-    graceMs: 1000,
     scrubIntervalMs: defaultScrubIntervalMs,
     compareStatesEvery: 0,
     limits: defaultReplicaLimits,
@@ -303,6 +313,10 @@ const table: OptionTable<ResolvedOptions<never>> = {
     repairs: { having: ['decide'] },
     newMemberId: { type: 'function' },
     newDiskId: text,
+    history: {
+      words: 'an object with a hexadecimal candidate',
+      accepts: (value) => isHistoryId((value as { candidate?: string }).candidate),
+    },
     newLifeId: countOrNone,
     peerProgress: { type: 'function' },
     versionLimit: { type: 'function' },

@@ -1,4 +1,5 @@
 import type { Failure, MemberId } from '@quorate/interface';
+import { scaledWaitMs } from '@quorate/interface/internal';
 import type { Apply } from './apply/apply.ts';
 import type { NativeClientServer } from './clients/native-client-server.ts';
 import type { Forwarding } from './commands/forwarding.ts';
@@ -14,6 +15,7 @@ import type { DamageRepair } from './snapshots/damage-repair.ts';
 import type { SnapshotPull } from './snapshots/snapshot-pull.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
 import type { Startup } from './startup.ts';
+import { stopParts } from './stop-parts.ts';
 import type { TenureManager } from './commands/tenure-manager.ts';
 
 /** The components of the member that `Shutdown` uses. */
@@ -113,7 +115,8 @@ export class Shutdown<M> {
     // If all members are stopped together, the transfer target may disconnect before it is elected. Pick another one, if there is
     // any.
     if (this.transferTarget !== undefined && links.linkOf(this.transferTarget) === undefined) this.beginTransfer();
-    if (this.transferTarget !== undefined && !member.leading) this.newLeaderDueMs ??= now + newLeaderTimeoutMs;
+    if (this.transferTarget !== undefined && !member.leading)
+      this.newLeaderDueMs ??= now + scaledWaitMs(newLeaderTimeoutMs, member.options.core.electionTimeoutMs);
     // Stay up until the new leader is known. Followers of older releases keep forwarding commands here until then, and can retry
     // them only if they get a refusal.
     this.awaitsNewLeader = member.role?.leader === undefined && now < (this.newLeaderDueMs ?? now);
@@ -128,21 +131,15 @@ export class Shutdown<M> {
   }
 
   private close(): void {
-    const { member, writer, apply, proposals, tenures, reads, snapshots, pull, clientServer, links, startup } = this.parts;
+    const { member, writer, apply, snapshots, pull, clientServer, links, startup } = this.parts;
     const { transport, clientTransport } = member.options;
-    tenures.end();
-    proposals.refusals.giveUpAll('this member stopped');
-    reads.giveUpAll('This member stopped');
-    this.parts.membership.giveUpAll();
+    stopParts(this.parts, 'stopped');
     clientServer?.flush();
     links.flush();
-    snapshots.calls.giveUpAll();
     snapshots.abandon();
     pull.cancel();
     writer.finish(apply.applied);
     member.closing = true;
-    member.share?.close();
-    this.parts.repair.stop();
     const closeStorage = (): void => startup.closeStorage((problem) => this.finish(problem));
     const closeClients = (): void => (clientTransport === undefined ? closeStorage() : clientTransport.close(closeStorage));
     if (startup.listening) transport.close(closeClients);

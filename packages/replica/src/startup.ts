@@ -226,9 +226,18 @@ export class Startup<M> {
   }
 
   private openTransports(): void {
-    const { links, joins, receive } = this.parts;
+    const { member, admission, tracker, links, joins, receive } = this.parts;
+    const handlers = joins.handlers(links.handlers(receive));
+    let { history } = member;
+    let { hello } = handlers;
+    const current = (): Uint8Array => {
+      if (history !== member.history) [history, hello] = [member.history, admission.hello(tracker.isEnabled)];
+      return hello;
+    };
     this.listening = true;
-    this.startTransport('transport', joins.handlers(links.handlers(receive)), (problem) => this.membersOpened(problem));
+    this.startTransport('transport', Object.defineProperty(handlers, 'hello', { get: current }), (problem) =>
+      this.membersOpened(problem),
+    );
   }
 
   private startTransport(

@@ -46,7 +46,13 @@ export class TurnTimer<M> {
       counters.lateTurns += 1;
       // On a node the directory's replica warns for all.
       if (member.share === undefined)
-        member.log('warn', `a timer fired ${Math.round(lateness)} ms late: the event loop was blocked`);
+        member.emit({
+          type: 'log',
+          level: 'warn',
+          text: `a timer fired ${Math.round(lateness)} ms late: the event loop was blocked`,
+          peer: undefined,
+          lateMs: lateness,
+        });
     }
     member.request();
   }

@@ -20,6 +20,7 @@ import type { DamageRepair } from './snapshots/damage-repair.ts';
 import type { SnapshotPull } from './snapshots/snapshot-pull.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
 import type { Startup } from './startup.ts';
+import { stopParts } from './stop-parts.ts';
 import type { TenureManager } from './commands/tenure-manager.ts';
 import type { VersionNegotiator } from './versions/version-negotiator.ts';
 import { TurnTimer } from './turn-timer.ts';
@@ -389,13 +390,11 @@ export class Turn<M> {
    * reports the failure. Commands in flight fail with the outcome `unknown`.
    */
   private fail(problem: Failure): void {
-    const { member, proposals, tenures, reads, startup, shutdown } = this.parts;
+    const { member, startup, shutdown } = this.parts;
     if (!member.alive) return;
     const starting = member.state === 'starting';
     member.state = 'failed';
     this.timer.cancel();
-    member.share?.close();
-    this.parts.repair.stop();
     this.inbox = [];
     this.from = [];
     const { transport, clientTransport } = member.options;
@@ -404,12 +403,7 @@ export class Turn<M> {
       clientTransport?.close(() => {});
     }
     try {
-      tenures.end();
-      proposals.refusals.giveUpAll('this member failed');
-      reads.giveUpAll('This member failed');
-      this.parts.membership.giveUpAll();
-      this.parts.snapshots.calls.giveUpAll();
-      this.parts.snapshots.checkpoints?.exports.giveUpAll();
+      stopParts(this.parts, 'failed');
     } catch {
       // A caller's callback threw. The member has failed already, and the first reason is the one to report.
     }

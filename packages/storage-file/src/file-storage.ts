@@ -195,6 +195,10 @@ export class FileStorage implements Storage {
     this.#amend({ quorumSizes }, remembered);
   }
 
+  rememberHistory(id: string, isAgreed: boolean, remembered: Done): void {
+    this.#amend(isAgreed ? { history: id } : { historyCandidate: id }, remembered);
+  }
+
   rememberCluster(clusterId: string, remembered: Done): void {
     this.#amend({ clusterId }, remembered);
   }

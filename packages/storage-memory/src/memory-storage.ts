@@ -129,6 +129,7 @@ export class MemoryStorage implements Storage {
     // checked.
     const machine = known === undefined ? expected.machine : known.machine;
     const identity: Identity = {
+      ...known,
       clusterId,
       member,
       name,
@@ -137,7 +138,6 @@ export class MemoryStorage implements Storage {
       incarnation: (known?.incarnation ?? 0) + 1,
       peerDisks: known?.peerDisks ?? new Map(),
       ...(machine === undefined ? {} : { machine }),
-      ...(known?.quorumSizes && { quorumSizes: known.quorumSizes }),
     };
     content.identity = identity;
     content.formatVersion = formatVersion;
@@ -164,6 +164,10 @@ export class MemoryStorage implements Storage {
 
   rememberQuorumSizes(quorumSizes: readonly QuorumSizes[], done: (failed?: Failure) => void): void {
     this.#amend({ quorumSizes }, done);
+  }
+
+  rememberHistory(id: string, isAgreed: boolean, done: (failed?: Failure) => void): void {
+    this.#amend(isAgreed ? { history: id } : { historyCandidate: id }, done);
   }
 
   rememberCluster(clusterId: string, done: (failed?: Failure) => void): void {

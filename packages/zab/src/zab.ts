@@ -70,6 +70,8 @@ export function zab(options: Partial<ZabOptions> = {}): CoreKind<ZabMessage> {
     formatVersion: 1,
     needs: { fifoLinks: true },
     abilities: { outOfOrderChoice: false, quorumReads: false, reconfigure: true, electsThroughPartialLinks: false },
+    electionTimeoutMs: resolved.electionTimeoutMs,
+    timesLeaderOut: true,
     create: (setup) => createZab(setup, resolved),
     describe: describeMessage,
   };

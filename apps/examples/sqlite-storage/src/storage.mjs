@@ -93,6 +93,11 @@ class SqliteStorage {
     done(this.#update('identity', (old) => ({ ...old, quorumSizes })));
   }
 
+  /** @type {Required<Storage>['rememberHistory']} */
+  rememberHistory(id, isAgreed, done) {
+    done(this.#update('identity', (old) => ({ ...old, [isAgreed ? 'history' : 'historyCandidate']: id })));
+  }
+
   /** @type {Required<Storage>['rememberCluster']} */
   rememberCluster(clusterId, done) {
     done(this.#update('identity', (old) => ({ ...old, clusterId })));

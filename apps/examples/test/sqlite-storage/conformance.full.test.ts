@@ -45,6 +45,7 @@ const manifest = {
   lives: true,
   machineName: true,
   quorumSizes: true,
+  history: true,
   keepsPartials: true,
 } as const;
 for (const { title, skipped, run } of plan(storageSuite(openHarness), manifest)) test.skipIf(skipped)(title, run);

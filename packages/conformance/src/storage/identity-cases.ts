@@ -20,6 +20,7 @@ export const identityCases: readonly StorageCase[] = [
   },
   { name: 'a new storage records the state machine that first opens it', needs: ['machineName'], check: recordsFirstMachine },
   { name: 'an identity remembers the quorum sizes that it was given last', needs: ['quorumSizes'], check: remembersQuorumSizes },
+  { name: 'an identity remembers the id of the history, apart from its candidate', needs: ['history'], check: remembersHistory },
   { name: 'a member may change its name, and keeps its data', needs: [], check: renames },
   { name: 'a place that a newer format wrote is refused; an older one is taken over', needs: [], check: formats },
   { name: 'a place has one owner at a time, and is free after a close and after a crash', needs: [], check: locks },
@@ -106,6 +107,17 @@ async function remembersQuorumSizes(fixture: StorageFixture): Promise<void> {
     expectEqual(reopened.identity.quorumSizes, sizes, 'the list that rememberQuorumSizes recorded survives crashes');
     ({ storage } = reopened);
   }
+}
+
+async function remembersHistory(fixture: StorageFixture): Promise<void> {
+  const { storage } = await fixture.start();
+  await fixture.callOnce<Failure | undefined>('rememberHistory', (done) => storage.rememberHistory?.('aa', false, done));
+  const second = await fixture.restart();
+  const { history, historyCandidate } = second.identity;
+  expectEqual([history, historyCandidate], [undefined, 'aa'], 'a candidate survives a crash, and is not the agreed id');
+  await fixture.callOnce<Failure | undefined>('rememberHistory', (done) => second.storage.rememberHistory?.('bb', true, done));
+  await fixture.restart();
+  expectEqual((await fixture.restart()).identity.history, 'bb', 'the agreed id survives crashes');
 }
 
 async function knowsMachine(fixture: StorageFixture): Promise<void> {

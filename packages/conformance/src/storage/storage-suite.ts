@@ -74,6 +74,7 @@ function capabilitiesOf({ storage, journal }: OpenStorage): ReadonlySet<string> 
     machineName: has('rememberMachine'),
     clusterChange: has('rememberCluster'),
     quorumSizes: has('rememberQuorumSizes'),
+    history: has('rememberHistory'),
   };
   for (const [name, found] of Object.entries(parts))
     expectThat(new Set(found).size === 1, `a storage has either all or none of the methods of the capability ${name}`);

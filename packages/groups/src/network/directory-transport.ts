@@ -51,7 +51,9 @@ export class DirectoryTransport implements Transport {
     const { hub, listener, realLinks, clientLinks } = this;
     this.members.start(handlers, () => {});
     const real: TransportHandlers = {
-      hello: handlers.hello,
+      get hello() {
+        return handlers.hello;
+      },
       self: handlers.self,
       admit: (hello, credentials) => {
         const verdict = handlers.admit(hello, credentials);

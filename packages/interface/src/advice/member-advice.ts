@@ -43,6 +43,14 @@ export const advice = {
     member: 'start it without data and with the option "existing"',
   },
 
+  joinInstead: {
+    operator:
+      'To join it, run etcdctl member add NAME --peer-urls=http://HOST:PORT there (other services: POST /v1/members), then start this member with an empty --data-dir and --initial-cluster-state existing',
+    member:
+      'To join it, call addMember({ name, peerUrls }) there, then open this member with an empty "directory" and the option "existing"',
+    node: 'To join it, open this node with an empty "directory" and the option "join"',
+  },
+
   // Self-repair
   useRepair: {
     operator: 'With --self-repair on all members, a healthy quorum replaces this one by itself',

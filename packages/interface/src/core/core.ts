@@ -24,10 +24,12 @@ export interface CoreKind<M> {
   };
   readonly abilities: CoreAbilities;
   /**
-   * The election timeout. If the leader is silent for a little longer than this, the replica sends the core a `suspect` input
-   * with `lost` set. If absent, the replica does not report silence.
+   * The election timeout, from which a member derives its waits for the cluster. If the leader is silent for a little longer than this, the
+   * replica sends the core a `suspect` input with `lost` set. If absent, the replica does not report silence, and assumes 1 000 ms.
    */
   readonly electionTimeoutMs?: number | undefined;
+  /** True if the core gives up a silent leader after exactly `electionTimeoutMs`, as ZAB does. The replica then does not report silence. */
+  readonly timesLeaderOut?: boolean | undefined;
   /**
    * Returns the reason why the protocol's options do not work with this number of voters, or undefined if they do. If absent, any
    * number works.

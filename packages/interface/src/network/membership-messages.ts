@@ -41,6 +41,8 @@ export interface Presence {
   readonly takesRepairs?: boolean;
   /** True if the member can read the entries and snapshots of commands that have an id. */
   readonly takesCommandIds?: boolean;
+  /** True if the member understands `HistoryReport`, and its storage can keep the id. */
+  readonly takesHistory?: boolean;
 }
 
 /** Announces the latest committed configuration that the sender knows. The encoded configuration follows as raw bytes. */

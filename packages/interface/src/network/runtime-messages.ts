@@ -28,6 +28,7 @@ export type RuntimeMessage =
   | KnownIncarnations
   | IncarnationsAgreed
   | StateHash
+  | HistoryReport
   | MembershipMessage;
 
 /**
@@ -72,6 +73,15 @@ export interface Hello {
   readonly memoryLimit?: MemoryUse;
   /** Absent if the sender's protocol has no such option, or the sender runs an older release. */
   readonly quorumSizes?: QuorumSizes;
+  /** The id of the history that the sender's data belongs to (see `Identity.history`). Absent while the sender knows none. */
+  readonly history?: string;
+}
+
+/** Tells a peer the id of the cluster's history, or the candidate for it that the sender has stored. It needs `Presence.takesHistory`. */
+export interface HistoryReport {
+  readonly kind: 'history';
+  readonly id: string;
+  readonly isAgreed: boolean;
 }
 
 /** The state machine that a member replicates, or that a client expects. An empty string or version 0 means "not specified". */

@@ -105,7 +105,7 @@ export interface CertificateCredentials {
 
 /** The callbacks and handshake data that the owner of a transport passes to {@link Transport.start}. */
 export interface TransportHandlers {
-  /** The first frame to send on every connection. The transport does not interpret it. */
+  /** The first frame to send on every connection. The transport does not interpret it. It can change, so read it for each connection. */
   readonly hello: Uint8Array;
   /** This member's id, or 0 for a client. It breaks the tie when two members dial each other at the same time. */
   readonly self: MemberId;

@@ -9,6 +9,8 @@ export interface RepairRecord {
   readonly lastAtMs: number;
   /** The URLs of the other members, because a corrupt log cannot tell whom to ask. */
   readonly peerUrls: readonly string[];
+  /** A copy of `Identity.history`, for when the identity is the damaged part. */
+  readonly history?: string | undefined;
   /** The failure that calls for a repair, until the old data has been set aside. `member` is 0 and `clusterId` empty if unknown. */
   readonly pending?: {
     readonly code: string;
@@ -18,5 +20,10 @@ export interface RepairRecord {
     readonly clusterId: string;
   };
   /** The member's new identity, from when the old data has been set aside until the member has started. */
-  readonly assigned?: { readonly self: MemberId; readonly clusterId: string; readonly genesis: Config };
+  readonly assigned?: {
+    readonly self: MemberId;
+    readonly clusterId: string;
+    readonly genesis: Config;
+    readonly history?: string;
+  };
 }

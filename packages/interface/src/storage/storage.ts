@@ -32,6 +32,13 @@ export interface Identity {
   readonly machine?: MachineName;
   /** What was last passed to {@link Storage.rememberQuorumSizes}, if anything. */
   readonly quorumSizes?: readonly QuorumSizes[];
+  /**
+   * The random id of the cluster's history, on which its members have agreed. Unlike `clusterId`, it differs between two clusters that were
+   * founded with the same settings. Absent until all members run a release that has it.
+   */
+  readonly history?: string;
+  /** The id that this member has stored while the members were agreeing on `history`. */
+  readonly historyCandidate?: string;
 }
 
 /** The identity that the member's options require of its data directory. `newDiskId` is used only if the directory is new. */
@@ -58,7 +65,10 @@ export type StorageMark = 'forced' | 'restoring' | 'restored';
 /** The result of {@link Storage.readMember}: what a storage records about its member. */
 export interface StoredMember {
   /** The member that the data belongs to. Undefined if the storage was never opened. */
-  readonly owner: Pick<Identity, 'clusterId' | 'member' | 'name' | 'protocol' | 'diskId' | 'machine'> | undefined;
+  readonly owner:
+    | (Pick<Identity, 'clusterId' | 'member' | 'name' | 'protocol' | 'diskId' | 'machine' | 'history'> &
+        Partial<Pick<Identity, 'peerDisks'>>)
+    | undefined;
   /** The configuration that was last passed to `rememberGenesis`, if any. */
   readonly genesis: Config | undefined;
   readonly marks: readonly StorageMark[];
@@ -138,6 +148,11 @@ export interface Storage {
    * can lose committed entries goes unnoticed.
    */
   rememberQuorumSizes?(sizes: readonly QuorumSizes[], done: (failure?: Failure) => void): void;
+  /**
+   * Durably records `Identity.history`, or `Identity.historyCandidate` unless `isAgreed`. Without this optional method the cluster gets no
+   * such id, and only the disk ids of peers tell two clusters with the same settings apart.
+   */
+  rememberHistory?(id: string, isAgreed: boolean, done: (failure?: Failure) => void): void;
   /** Durably changes the cluster id of this storage. Without this optional method, a new cluster cannot be forced. */
   rememberCluster?(clusterId: string, done: (failure?: Failure) => void): void;
   /**

@@ -1,9 +1,19 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { decodeConfig, failure, parseFrame } from '@quorate/interface';
-import type { Failure, Host, MemberId, StateMachine, Transport, TransportFailure, TransportHandlers } from '@quorate/interface';
-import { advice, splitCode } from '@quorate/interface/internal';
-import { isMembersOnlyRefusal } from '@quorate/replica/internal';
-import { anonymousHello } from './join-cluster.ts';
+import type {
+  Failure,
+  Hello,
+  Host,
+  Identity,
+  MemberId,
+  StateMachine,
+  Transport,
+  TransportFailure,
+  TransportHandlers,
+} from '@quorate/interface';
+import { advice, scaledWaitMs, splitCode } from '@quorate/interface/internal';
+import { isJoinRefusal, isMembersOnlyRefusal } from '@quorate/replica/internal';
+import { anonymousHello, withHistory } from './join-cluster.ts';
 import type { AssignedIdentity } from './join-cluster.ts';
 import type { IdentityRequest } from './member-identity.ts';
 
@@ -26,6 +36,8 @@ export type Ask = (url: string, untilMs: number) => Promise<Answer>;
 /** A request to join, or with `repair` to be replaced. */
 interface Petition extends Omit<JoinSettings, 'timeoutMs'> {
   readonly repair?: { readonly cause: string; readonly member: MemberId; readonly clusterId: string; readonly service: string };
+  /** What damaged data records of its cluster. Only members that agree with it are asked. */
+  readonly known?: { readonly [Field in 'history' | 'peerDisks']?: Identity[Field] | undefined } | undefined;
 }
 
 /** A member answers within 5 s, even if it has no quorum. */
@@ -41,6 +53,9 @@ const noRepairs = 'E_VERSION: the member runs a release that does not support re
 
 const noLearners =
   'E_VERSION: the member runs a release that would make this one a voter. Upgrade it and open it with { allowJoin: true }, or call addMember with { learner: true } there and open this one with { existing: true }.';
+
+const otherDisk = (peer: string | undefined, name: string): string =>
+  `E_OTHER_HISTORY: ${peer ?? 'the member'} has another data directory than the one that ${name} knows, so ${name} keeps its damaged data. Start ${peer ?? 'that member'} with its earlier data.`;
 
 /**
  * Asks the members at the given URLs in turn to add this one, until one does, all have refused for good, or the time is up.
@@ -64,7 +79,10 @@ export async function withAsker<Result>(
   let receive: (answer: Answer) => void = () => undefined;
   const ask = async (url: string, untilMs: number): Promise<Answer> => {
     const answer = new Promise<Answer>((resolve) => (receive = resolve));
-    const timer = request.host.at(Math.min(untilMs, request.host.monotonicMs() + answerMs), () => receive(undefined));
+    const timer = request.host.at(
+      Math.min(untilMs, request.host.monotonicMs() + scaledWaitMs(answerMs, request.electionTimeoutMs)),
+      () => receive(undefined),
+    );
     // Each URL has its own id, because a transport limits the rate of its warnings for each peer.
     transport.setPeers([{ id: settings.urls.indexOf(url) + 1, urls: [url] }]);
     await answer;
@@ -115,7 +133,7 @@ export function pause(host: Host, delayMs: number): Promise<void> {
 
 function handlersOf(
   { name, peerUrls, token }: IdentityRequest,
-  { protocol, stateMachine, asLearner = false, repair }: Petition,
+  { protocol, stateMachine, asLearner = false, repair, known }: Petition,
   receive: (answer: Answer) => void,
 ): TransportHandlers {
   const machine = { service: repair?.service ?? '', name: stateMachine.name, version: stateMachine.version, versionInForce: 0 };
@@ -123,6 +141,7 @@ function handlersOf(
     receive(refuse);
     return { refuse };
   };
+  let admitted: Hello | undefined;
   return {
     self: 0,
     hello: runtimeCodec.encode({
@@ -130,6 +149,7 @@ function handlersOf(
       clusterId: repair?.clusterId ?? '',
       protocol,
       machine,
+      ...(known?.history !== undefined && { history: known.history }),
       presence: { name, peerUrls, configId: 0, takesCommandIds: true, ...(asLearner && { joinsAsLearner: true }) },
       join: { token, ...(repair && { repair: { cause: repair.cause, member: repair.member } }) },
     }),
@@ -140,14 +160,20 @@ function handlersOf(
       if (hello.takesJoins !== true) return refused(oldRelease);
       // A member acts on the request only once the link is up, so after this refusal it adds nobody.
       if (asLearner && hello.presence?.takesLearners !== true) return refused(noLearners);
+      if ((known?.peerDisks?.get(hello.member) ?? hello.diskId) !== hello.diskId)
+        return refused(otherDisk(hello.presence?.name, name));
+      admitted = hello;
       return { peer: hello.member, kind: 'member', incarnation: hello.incarnation };
     },
-    frame: (_link, bytes) => receive(answerIn(bytes, peerUrls)),
+    frame(_link, bytes) {
+      const answer = answerIn(bytes, peerUrls);
+      receive(typeof answer === 'object' ? withHistory(answer, admitted) : answer);
+    },
     // The first release takes the request for a native client that has dialled the wrong port, and later ones take a repair
     // for a join.
     trouble(_peer, text) {
       if (repair === undefined) return receive(isMembersOnlyRefusal(text) ? oldRelease : text);
-      return receive(isMembersOnlyRefusal(text) || text.includes('does not let members join') ? noRepairs : text);
+      return receive(isMembersOnlyRefusal(text) || isJoinRefusal(text) ? noRepairs : text);
     },
     unreachable: () => receive(undefined),
     linkDown: () => receive(undefined),

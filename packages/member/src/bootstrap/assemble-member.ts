@@ -7,20 +7,21 @@ import { forgetRepair } from '../repair/repair-record.ts';
 import type { SelfRepair } from '../repair/self-repair.ts';
 import { persistIdentity, persistNewIdentity } from './member-identity.ts';
 import type { IdentityRequest, MemberIdentity } from './member-identity.ts';
-import { newDiskId, newIncarnationId } from './member-ids.ts';
+import { historyCandidateOf, newDiskId, newIncarnationId } from './member-ids.ts';
+import { contradictedList } from './listed-members.ts';
 import { restoredMembersCheck } from './restored-members.ts';
 
 /** The default is long enough for a machine to reboot without being replaced. */
 export const defaultHealAfterMs = 300_000;
 
 /** The replica options that the caller of {@link assembleMember} supplies. */
-type MemberParts<M> = Omit<
+export type MemberParts<M> = Omit<
   ReplicaOptions<M>,
   keyof MemberIdentity | 'storage' | 'runtimeCodec' | 'newDiskId' | 'newLifeId' | 'healing' | 'repairs'
 > & { readonly selfRepair?: SelfRepair | undefined };
 
 /** The flags or options that {@link assembleMember} reads. */
-interface MemberSettings {
+export interface MemberSettings {
   readonly electionTimeoutMs: number;
   readonly standbys?: readonly string[];
   readonly healAfterMs?: number;
@@ -36,7 +37,7 @@ export interface AssembledMember {
 
 /** Creates the replica of an embedded member or of a member process, without touching its storage. Throws `E_USAGE` for invalid parts. */
 export function assembleMember<M>(
-  identity: MemberIdentity,
+  { history: known, ...identity }: MemberIdentity,
   request: IdentityRequest,
   settings: MemberSettings,
   { selfRepair, ...parts }: MemberParts<M>,
@@ -44,8 +45,10 @@ export function assembleMember<M>(
   const { standbys = [], healAfterMs: afterMs = defaultHealAfterMs, electionTimeoutMs: timeoutMs } = settings;
   const diskId = newDiskId(parts.host);
   const replica: Replica = createReplica<M>({
+    graceMs: timeoutMs,
     ...parts,
     ...identity,
+    history: { candidate: historyCandidateOf(diskId), known, onStored: (id) => selfRepair?.noteHistory(id) },
     ...(selfRepair && {
       repairs: selfRepair.handler,
       onEvent(event) {
@@ -75,7 +78,11 @@ export function assembleMember<M>(
           );
         onStarted?.();
         await persistIdentity(request, identity, settings.forceNewCluster);
-        selfRepair?.noteMembers(replica.status().config);
+        const { config, history } = replica.status();
+        const contradiction = contradictedList(request, identity, config);
+        if (contradiction !== undefined) request.report(contradiction);
+        selfRepair?.noteMembers(config);
+        if (history !== undefined) selfRepair?.noteHistory(history);
         const problem = selfRepair === undefined ? await forgetRepair(request.storage) : undefined;
         if (problem !== undefined) request.report(`${problem.code}: ${problem.text}`);
       } else await persistNewIdentity(request, identity, diskId);

@@ -1,11 +1,12 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { decodeConfig, failure, isFailure, parseFrame } from '@quorate/interface';
-import type { Failure, Hello, LinkId, Transport, TransportHandlers } from '@quorate/interface';
-import { advice } from '@quorate/interface/internal';
+import type { Failure, Hello, LinkId, MemberId, Transport, TransportHandlers } from '@quorate/interface';
+import { advice, scaledWaitMs } from '@quorate/interface/internal';
+import { isHistoryId } from '@quorate/replica/internal';
 import type { MemberIdentity, IdentityRequest } from './member-identity.ts';
 
 /** The part of its identity that a new member gets from the running cluster. */
-export type AssignedIdentity = Pick<MemberIdentity, 'self' | 'clusterId' | 'genesis'>;
+export type AssignedIdentity = Pick<MemberIdentity, 'self' | 'clusterId' | 'genesis' | 'history'>;
 
 /** A request to join. `directory` is the location of the storage, for error messages. */
 type JoinRequest = IdentityRequest & { readonly directory: string | undefined };
@@ -27,28 +28,43 @@ export async function joinCluster(
   if (isFailure(transport)) return transport;
   let trouble = 'no answer';
   let answered: string | undefined;
+  const hellos = new Map<MemberId, Hello>();
+  const peers = new Map<LinkId, MemberId>();
   const { host } = request;
   const timers: { cancel(): void }[] = [];
   const after = (delayMs: number, run: () => void): void => void timers.push(host.at(host.monotonicMs() + delayMs, run));
   const result = await new Promise<AssignedIdentity | Failure>((resolve) => {
     const frame = (link: LinkId, bytes: Uint8Array): void => {
       const answer = assignedIdentityIn(bytes, request);
-      if (typeof answer === 'object') return resolve(answer);
+      if (typeof answer === 'object') return resolve(withHistory(answer, hellos.get(peers.get(link) ?? 0)));
       answered = answer;
       // A member answers only once per link, so the link is closed to ask again.
       return after(retryMs, () => transport.closeLink(link, 'asking again'));
     };
     const onTrouble = (_peer: unknown, text: string): void => void (trouble = text);
-    const handlers = { ...clientHandlers(request, resolve), frame, trouble: onTrouble };
+    const linkUp = (peer: MemberId, link: LinkId): void => void peers.set(link, peer);
+    const handlers = {
+      ...clientHandlers(request, resolve, (hello) => void hellos.set(hello.member, hello)),
+      frame,
+      linkUp,
+      trouble: onTrouble,
+    };
     transport.start(handlers, (problem) => {
       if (problem === undefined) transport.setPeers(others.map(({ peerUrls }, i) => ({ id: i + 1, urls: peerUrls })));
       else resolve(failure(problem.code, problem.text, 78));
     });
-    after(timeoutMs, () => resolve(cannotJoin(request, answered ?? `${advice.nobodyReached.operator} (${trouble})`)));
+    after(scaledWaitMs(timeoutMs, request.electionTimeoutMs), () =>
+      resolve(cannotJoin(request, answered ?? `${advice.nobodyReached.operator} (${trouble})`)),
+    );
   });
   await new Promise<void>((resolve) => transport.close(resolve));
   for (const timer of timers) timer.cancel();
   return result;
+}
+
+/** Ties a new member to the history of the member that has admitted it, so that the new member cannot connect to another. */
+export function withHistory(assigned: AssignedIdentity, hello: Hello | undefined): AssignedIdentity {
+  return isHistoryId(hello?.history) ? { ...assigned, history: hello.history } : assigned;
 }
 
 /** The hello of a process that is not a member yet. */
@@ -69,7 +85,8 @@ const ignore = (): void => undefined;
 function clientHandlers(
   { name, peerUrls, protocol, onMachineName }: IdentityRequest,
   fail: (why: Failure) => void,
-): Omit<TransportHandlers, 'frame' | 'trouble'> {
+  onHello: (hello: Hello) => void,
+): Omit<TransportHandlers, 'frame' | 'linkUp' | 'trouble'> {
   return {
     self: 0,
     hello: runtimeCodec.encode({ ...anonymousHello, presence: { name, peerUrls, configId: 0 } }),
@@ -82,9 +99,9 @@ function clientHandlers(
         return { refuse: `E_PROTOCOL: a new member was started with ${protocol}. It has stopped.` };
       }
       if (hello.machine !== undefined) onMachineName?.(hello.machine.name);
+      onHello(hello);
       return { peer: hello.member, kind: 'member', incarnation: hello.incarnation };
     },
-    linkUp: ignore,
     linkDown: ignore,
     drained: ignore,
   };

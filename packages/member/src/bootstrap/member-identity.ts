@@ -13,7 +13,10 @@ import { missingMethods, readStored, rememberGenesis, setMark, unsupported } fro
 /** The identity of a member in its cluster, in the form of replica options. */
 export type MemberIdentity = Required<
   Pick<ReplicaOptions<never>, 'self' | 'name' | 'clusterId' | 'genesis' | 'peerUrls' | 'addresses'>
->;
+> & {
+  /** The id of the history of the cluster that a new member has joined. */
+  readonly history?: string;
+};
 
 /** What the flags or options say about a member, from which its identity is determined. */
 export interface IdentityRequest extends ClusterMember {
@@ -27,6 +30,8 @@ export interface IdentityRequest extends ClusterMember {
   /** If set, an empty storage asks these members to add it. Otherwise it must have been added already. */
   readonly join?: JoinSettings | undefined;
   readonly report: (text: string) => void;
+  /** The timeout from which the waits for other members derive. Default: 1 000 ms. */
+  readonly electionTimeoutMs?: number;
   /** This member's protocol. If it is given, the member does not join a cluster of another one. */
   readonly protocol?: string;
   /** Called with the name of the state machine of a running cluster that this member was added to. */
@@ -38,18 +43,10 @@ export interface IdentityRequest extends ClusterMember {
  * or from the cluster that it joins.
  */
 export async function resolveIdentity(request: IdentityRequest): Promise<MemberIdentity | Failure> {
-  const { name, peerUrls, token, cluster, storage, joinTransport } = request;
+  const { storage, joinTransport } = request;
   const stored = await readStored(storage, request.checks);
   if (isFailure(stored)) return stored;
-  const own = cluster.find((member) => member.name === name) ?? request;
-  const fresh = {
-    name,
-    peerUrls,
-    self: memberId(token, own),
-    clusterId: clusterIdOf(token, cluster),
-    genesis: genesisOf(token, cluster),
-    addresses: new Map(),
-  };
+  const fresh = identityOfSettings(request);
   if (stored.owner !== undefined) return storedIdentity(stored.owner, stored, fresh, request);
   const repaired = await repairedIdentity(storage);
   if (repaired !== undefined)
@@ -68,6 +65,20 @@ export async function resolveIdentity(request: IdentityRequest): Promise<MemberI
   // The configuration is stored before the identity, because a new member's log does not mention that member until it has caught
   // up.
   return (await rememberGenesis(storage, joined.genesis)) ?? { ...fresh, ...joined };
+}
+
+/** Returns the identity that the settings give a founding member. */
+export function identityOfSettings(request: IdentityRequest): MemberIdentity {
+  const { name, peerUrls, token, cluster } = request;
+  const self = memberId(token, cluster.find((member) => member.name === name) ?? request);
+  return {
+    name,
+    peerUrls,
+    self,
+    clusterId: clusterIdOf(token, cluster),
+    genesis: genesisOf(token, cluster),
+    addresses: new Map(),
+  };
 }
 
 function storedIdentity(

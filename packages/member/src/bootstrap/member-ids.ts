@@ -43,6 +43,11 @@ export function newDiskId(host: Pick<Host, 'random'>): string {
   return randomHex(host, 16).slice(0, -commandIdDiskMark.length) + commandIdDiskMark;
 }
 
+/** Returns the id that a member proposes for the history of a new cluster. `diskId` is drawn anew at each start, and supplies the randomness. */
+export function historyCandidateOf(diskId: string): string {
+  return digest(['history', diskId]).slice(0, 24);
+}
+
 /** Returns `bytes` random bytes in hexadecimal. */
 export function randomHex(host: Pick<Host, 'random'>, bytes: number): string {
   return bytesToHex(Uint8Array.from({ length: bytes }, () => Math.floor(host.random() * 256)));

@@ -6,14 +6,12 @@ import { emitWarning } from './emit-warning.ts';
 /** A warning of the same kind is repeated after this time. */
 const quietMs = 60_000;
 const maxKinds = 1024;
-/** These warnings are normal while members start and stop, so they are passed on only if they recur. */
-const passing = /^(?:E_UNREACHABLE|E_CONNECTION|E_NOT_MEMBER|a timer fired)/u;
-
-/**
- * The links of a member that shuts down or was removed are refused. Its removal is reported as its failure. A timer that is less than
- * a second late is common on a busy machine, and causes no election at the default timeouts.
- */
-const harmless = /^(?:E_STOPPED|E_REMOVED|a timer fired \d{1,3} ms)/u;
+/** These warnings are normal while members start and stop, so they are passed on only if they recur. So is a blocked event loop. */
+const passing = new Set(['E_UNREACHABLE', 'E_CONNECTION', 'E_NOT_MEMBER']);
+/** The links of a member that shuts down or was removed are refused. Its removal is reported as its failure. */
+const harmless = new Set(['E_STOPPED', 'E_REMOVED']);
+/** A timer that is less late is common on a busy machine, and causes no election at the default timeouts. */
+const harmlessLateMs = 1000;
 
 /** The hosts of members that a test cuts off, pauses and crashes on purpose. Their lost links cause no warnings. */
 export const hostsWithFaults: WeakSet<object> = new WeakSet();
@@ -27,17 +25,20 @@ export function processWarnings(
     if (event.type === 'link' && event.stage === 'up')
       for (const [kind, { peer }] of kinds) if (peer === event.peer) kinds.delete(kind);
     if (event.type !== 'log' || event.level === 'info') return;
-    const { text, peer, group } = event;
+    const { text, peer, group, lateMs } = event;
     if (event.level === 'warn') {
-      if (harmless.test(text) || (hostsWithFaults.has(host) && (passing.test(text) || text.startsWith('E_IDLE')))) return;
+      const { code = '' } = splitCode(text);
+      const isPassing = passing.has(code) || lateMs !== undefined;
+      if (harmless.has(code) || (lateMs !== undefined && lateMs < harmlessLateMs)) return;
+      if (hostsWithFaults.has(host) && (isPassing || code === 'E_IDLE')) return;
       // The group is no part of the kind, because the thousands of groups of a node tend to have the same problem.
-      const kind = `${group === undefined ? peer : 'group'} ${splitCode(text).code ?? text.replaceAll(/\d+/gu, '').slice(0, 40)}`;
+      const kind = `${group === undefined ? peer : 'group'} ${code || text.replaceAll(/\d+/gu, '').slice(0, 40)}`;
       const now = host.monotonicMs();
       const known = kinds.get(kind);
       const isRecent = known !== undefined && now < known.untilMs;
       if (isRecent && known.isEmitted) return;
       if (kinds.size >= maxKinds) kinds.clear();
-      const isEmitted = isRecent || !passing.test(text);
+      const isEmitted = isRecent || !isPassing;
       kinds.set(kind, { peer, untilMs: now + quietMs, isEmitted });
       if (!isEmitted) return;
     }

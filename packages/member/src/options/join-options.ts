@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { StateMachine } from '@quorate/interface';
-import { textOf } from '@quorate/interface/internal';
+import { scaledWaitMs, textOf } from '@quorate/interface/internal';
 import type { ReplicaOptions } from '@quorate/replica';
 import type { JoinSettings } from '../bootstrap/ask-to-join.ts';
 import type { ClusterMember } from '../bootstrap/member-ids.ts';
@@ -18,7 +18,13 @@ export function joinSettingsOf<M>(
   stateMachine: StateMachine,
   rules: UrlRules,
 ): JoinSettings | undefined {
-  const { join, existing = false, forceNewCluster, core, joinTimeoutMs = defaultJoinTimeoutMs } = options;
+  const {
+    join,
+    existing = false,
+    forceNewCluster,
+    core,
+    joinTimeoutMs = scaledWaitMs(defaultJoinTimeoutMs, core.electionTimeoutMs),
+  } = options;
   // Forcing needs a storage with data. With an empty one it must fail before anybody is asked.
   if (join === undefined || forceNewCluster === true) return undefined;
   if (existing !== false) throw usage('the options "join" and "existing" cannot be used together: remove one');

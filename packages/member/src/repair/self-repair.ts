@@ -129,6 +129,11 @@ export class SelfRepair {
       void this.save({ ...lasting, peerUrls });
   }
 
+  /** Must be given the id of the cluster's history, at the start and once the id is stored. */
+  noteHistory(history: string): void {
+    if (history !== this.record.history) void this.save({ ...this.record, history });
+  }
+
   private examine({
     clusterId,
     member,
@@ -173,7 +178,11 @@ export class SelfRepair {
     if (isFailure(transport)) return transport;
     const repair = { cause: pending?.code ?? '', member: pending?.member ?? 0, clusterId: pending?.clusterId ?? '', service };
     const deadlineMs = host.monotonicMs() + this.options.timeoutMs;
-    return withAsker(request, { urls, protocol: core.protocol, stateMachine, repair }, transport, (ask) =>
+    // The identity in a wiped storage is made up from the options, and says nothing about the cluster.
+    const stored = pending === undefined || pending.code === 'E_MEMBER_WIPED' ? undefined : await readStored(request.storage);
+    const owner = isFailure(stored) ? undefined : stored?.owner;
+    const known = stored && { history: owner?.history ?? this.record.history, peerDisks: owner?.peerDisks };
+    return withAsker(request, { urls, protocol: core.protocol, stateMachine, repair, known }, transport, (ask) =>
       askForRepair({ host, urls, deadlineMs, isTentative: pending === undefined, isCanceled, report }, ask),
     );
   }
@@ -184,7 +193,7 @@ export class SelfRepair {
     const uncleared = durable && (await engineResult((done) => durable.clear(engineKey(assigned.self, false), done)));
     if (uncleared !== undefined) return uncleared;
     const peerUrls = this.othersIn(assigned.genesis.members);
-    this.record = { count: this.record.count + 1, lastAtMs: host.wallMs(), peerUrls, assigned };
+    this.record = { count: this.record.count + 1, lastAtMs: host.wallMs(), peerUrls, history: assigned.history, assigned };
     const problem = await writeRepairRecord(storage, this.record);
     if (problem === undefined)
       report(`self-repair: this is now member ${assigned.self.toString(16)}, which copies the data from the others`);

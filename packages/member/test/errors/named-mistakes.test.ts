@@ -79,7 +79,8 @@ test('a warning is not repeated for a minute, and one that is normal during a st
   warn('E_UNREACHABLE: other peer', 2);
   warn('E_UNREACHABLE: still down');
   for (nowMs of [0, 59_999, 60_000]) warn(`E_QUOTA: at ${nowMs}`);
-  for (const ms of [999, 999, 1000, 2000]) warn(`a timer fired ${ms} ms late`);
+  for (const ms of [999, 999, 1000, 2000])
+    onEvent({ type: 'log', level: 'warn', text: `a timer fired ${ms} ms late`, peer: 1, lateMs: ms });
   for (const level of ['info', 'error', 'error']) warn(level, 1, level);
   expect(warnings).toEqual([
     'E_UNREACHABLE: still down',

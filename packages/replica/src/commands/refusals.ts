@@ -33,6 +33,8 @@ const minInFlightBytes = 131_072;
  * more each, and are subject to the load limit.
  */
 const minInFlightCommands = 1024;
+/** The commands that the leader tasks of a service may have in flight, such as expiries. The other half is left to clients. */
+export const maxPendingLeaderCommands: number = minInFlightCommands / 2;
 const ordinaryCommandBytes = 2048;
 
 /** The error code for each reason with which a core rejects a proposal. */

@@ -42,6 +42,7 @@ export class Roster<M> {
       configId: this.config.id,
       takesTransfers: true,
       takesCommandIds: true,
+      ...(this.member.keepsHistory && { takesHistory: true }),
       ...(prefers && { prefers }),
       ...(url !== undefined && { clients: { url } }),
       // The members of a node's groups are replaced by the placer.

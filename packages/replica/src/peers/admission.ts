@@ -21,7 +21,9 @@ import { joinProblem } from '../membership/join-rules.ts';
 import { QuorumGuard } from './quorum-guard.ts';
 import {
   commandIdRefusal,
+  foundedRefusal,
   isWipedRefusalOf,
+  otherHistoryRefusal,
   removedRefusal,
   versionRefusal,
   wipedRefusal,
@@ -82,7 +84,8 @@ export class PeerAdmission<M> {
   }
 
   /** Loads the peers' disk ids and the quorum sizes that the data directory has recorded. */
-  begin({ peerDisks, quorumSizes }: Identity): void {
+  begin({ peerDisks, quorumSizes, history }: Identity): void {
+    if (this.member.keepsHistory) this.member.history = history ?? this.member.options.history?.known;
     for (const [peer, diskId] of peerDisks) this.disks.set(peer, diskId);
     this.quorums.begin(quorumSizes);
   }
@@ -123,6 +126,7 @@ export class PeerAdmission<M> {
       takesJoins: true,
       ...(memory.announcedLimit && { memoryLimit: memory.announcedLimit }),
       ...(options.core.quorumSizes && { quorumSizes: options.core.quorumSizes }),
+      ...(this.member.history !== undefined && { history: this.member.history }),
       presence: this.member.roster.own,
       machine: { ...this.own, version: options.stateMachine.version, versionInForce: this.member.versionInForce },
     };
@@ -162,6 +166,9 @@ export class PeerAdmission<M> {
     // A client that connects for the first time does not know the cluster id yet.
     const named = hello.role === 'member' || hello.clusterId !== '';
     if (named && hello.clusterId !== options.clusterId) {
+      const mayBeFounder = hello.presence?.takesHistory === true && hello.history === undefined;
+      if (mayBeFounder && this.member.hasCommitted)
+        return `${foundedRefusal(hello.clusterId, options.clusterId, options.name)} ${clusterIdAdvice}`;
       return `E_CLUSTER_ID: the two ends belong to different clusters (got=${hello.clusterId}, allowed=${options.clusterId}). Check the address. ${clusterIdAdvice}`;
     }
     if (hello.minVersion > wireVersion || hello.maxVersion < wireVersion) {
@@ -170,7 +177,8 @@ export class PeerAdmission<M> {
     if (hello.machine !== undefined && !isSameMachine(hello.machine, this.own)) {
       return `E_SERVICE: this cluster runs ${describeMachine(this.own)} (got=${describeMachine(hello.machine)}). Run each service as a separate cluster, ${advice.separateClusters.operator}.`;
     }
-    if (hello.join !== undefined) return joinProblem(hello, listener, options) ?? this.versionProblem(hello);
+    if (hello.join !== undefined)
+      return joinProblem(hello, listener, options) ?? this.repairProblem(hello) ?? this.versionProblem(hello);
     // A joining process with an empty data directory connects as a client to ask for the member list.
     if (hello.role === 'client' && hello.presence !== undefined) return undefined;
     if (hello.role !== listener) return wrongListenerRefusal(listener, hello.role);
@@ -190,20 +198,44 @@ export class PeerAdmission<M> {
       return `E_DUP_NODE: the peer claims to be ${name}, which is this member. Give every member its own name and URLs.`;
     }
     const info = this.info(hello.member);
-    const nonMember = this.membershipProblem(hello);
-    if (nonMember !== undefined) return nonMember;
     const contact = this.firstContacts.get(hello.member);
     const first = contact?.saving === true ? contact.diskId : undefined;
     const configured = info?.diskId === '' ? undefined : info?.diskId;
     const known = this.disks.get(hello.member) ?? first ?? configured;
-    if (hello.diskId === '' || (known !== undefined && known !== hello.diskId)) {
-      return wipedRefusal(name, hello.diskId, known);
-    }
+    const isWiped = hello.diskId === '' || (known !== undefined && known !== hello.diskId);
+    // The refusals that stop a member must not come from another history. A member that has met nobody leaves the refusal to its peer,
+    // from which it may learn that it has lost its data.
+    const otherHistory = this.disks.size > 0 ? this.historyProblem(hello) : undefined;
+    const problem = (isWiped && this.isMember(hello.member) ? undefined : otherHistory) ?? this.membershipProblem(hello);
+    if (problem !== undefined) return problem;
+    if (isWiped) return wipedRefusal(name, hello.diskId, known);
     const newest = this.incarnations.get(hello.member) ?? 0;
     if (hello.incarnation < newest) {
       return `E_DUP_NODE: ${name} is already running in a process that started later (got=${hello.incarnation}, allowed=${newest}). Stop the older process.`;
     }
     return this.quorums.refusal(hello.member, hello.quorumSizes) ?? this.versionProblem(hello);
+  }
+
+  private historyProblem({ history, presence }: Hello): string | undefined {
+    const { member } = this;
+    const differs = history !== undefined && member.history !== undefined && history !== member.history;
+    return differs ? otherHistoryRefusal(presence?.name ?? 'the peer', history, member) : undefined;
+  }
+
+  /**
+   * A member gives up damaged data only for a cluster that shares its history. Where either side knows no id, this member must at least have
+   * met the asker: a cluster that was founded without the asker has none of its data.
+   */
+  private repairProblem(hello: Hello): string | undefined {
+    const { history, options } = this.member;
+    const cause = hello.join?.repair?.cause ?? '';
+    if (cause === '' || (hello.history !== undefined && history !== undefined)) return this.historyProblem(hello);
+    const name = hello.presence?.name;
+    const named = this.config.members.filter((info) => info.name === name);
+    const isUnmet = ({ id, diskId }: MemberInfo): boolean =>
+      diskId === '' && !this.disks.has(id) && this.config.voters.includes(id);
+    if (named.length === 0 || !named.every(isUnmet) || name === options.name) return undefined;
+    return `E_OTHER_HISTORY: ${options.name} has never met ${name}, so its cluster may lack the data of ${name}. Check which members have started without their volumes. If ${name} has never been connected, start it with an empty directory.`;
   }
 
   private versionProblem({ member: id, machine, presence }: Hello): string | undefined {

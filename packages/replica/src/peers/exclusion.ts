@@ -4,7 +4,7 @@ import { advice, splitCode } from '@quorate/interface/internal';
 import type { PeerAdmission } from './admission.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
-import { isVersionRefusalOf, removingConfigId } from './parsed-refusals.ts';
+import { founderRefusedBy, isVersionRefusalOf, removingConfigId } from './parsed-refusals.ts';
 
 /** The reason with which a member closes its links after learning that its disk was wiped. */
 export const wipedReason = 'E_MEMBER_WIPED: the data directory of this member was replaced; it cannot join';
@@ -37,7 +37,9 @@ export class Exclusion<M> {
       this.hasLoggedWiped = true;
       member.log('error', wipedText);
     }
-    member.log(wiped ? 'error' : 'warn', text, peer);
+    member.log(wiped || splitCode(text).code === 'E_OTHER_HISTORY' ? 'error' : 'warn', text, peer);
+    const owner = founderRefusedBy(text, member.options.clusterId);
+    if (owner !== undefined) member.post(() => this.stopFounding(owner));
     const isRemoved = removingConfigId(text, member.options.self) > admission.config.id;
     // An empty directory takes the id of the first start, which an earlier repair has removed.
     const isEmptied = isRemoved && this.replacesWiped && admission.config.id === 0 && member.identity?.peerDisks.size === 0;
@@ -47,6 +49,14 @@ export class Exclusion<M> {
       member.post(() => {
         throw new MemberStop(failure('E_VERSION', splitCode(text).text, 70));
       });
+  }
+
+  /** Keeps a new member from founding a second cluster with the other new ones, beside a listed member that has data. */
+  private stopFounding(owner: string): void {
+    const { member } = this.parts;
+    if (member.hasCommitted || member.history !== undefined) return;
+    const text = `this member would found a new cluster, but the listed member ${owner} has the data of a cluster with other members or another token. ${advice.joinInstead.operator}. If that data is not needed, start ${owner} with an empty directory. ${advice.sameCluster.operator}.`;
+    throw new MemberStop(failure('E_CLUSTER_STATE', text, 78));
   }
 
   private get replacesWiped(): boolean {
@@ -63,7 +73,7 @@ export class Exclusion<M> {
     // A single-member genesis commits without any peer. So with an empty directory this member has just created a second cluster,
     // and must stop.
     if (member.options.genesis.members.length === 1 && member.identity?.peerDisks.size === 0) throw new MemberStop(wipedFailure);
-    if (admission.isExcluded || (member.core?.status().commit ?? 0) > 0) return;
+    if (admission.isExcluded || member.hasCommitted) return;
     if (this.replacesWiped) throw new MemberStop(wipedFailure);
     admission.isExcluded = true;
     this.endLinks();

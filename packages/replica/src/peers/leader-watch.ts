@@ -37,7 +37,8 @@ export class LeaderWatch<M> {
 
   constructor(member: Member<M>) {
     this.member = member;
-    this.silenceMs = silenceInTimeouts * (member.options.core.electionTimeoutMs ?? Number.POSITIVE_INFINITY);
+    const { electionTimeoutMs = Number.POSITIVE_INFINITY, timesLeaderOut } = member.options.core;
+    this.silenceMs = timesLeaderOut === true ? Number.POSITIVE_INFINITY : silenceInTimeouts * electionTimeoutMs;
   }
 
   /**

@@ -4,7 +4,8 @@ import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 
 /** The refusals that last until somebody changes a member's settings, program or data. */
-const lasting = /^E_(?:PROTOCOL|PROTO_MAGIC|CLUSTER_ID|SERVICE|VERSION|QUORUM_SIZES|MEMBER_WIPED|PEER_URL|TLS_IDENTITY)$/u;
+const lasting =
+  /^E_(?:PROTOCOL|PROTO_MAGIC|CLUSTER_ID|SERVICE|VERSION|QUORUM_SIZES|MEMBER_WIPED|OTHER_HISTORY|PEER_URL|TLS_IDENTITY)$/u;
 const maxTextLength = 1000;
 
 /** Remembers why each peer is not connected, so that the errors of calls can name the cause of a missing leader. */

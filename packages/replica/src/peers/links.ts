@@ -5,6 +5,7 @@ import { decodeEntries, encodeEntries } from './entry-section.ts';
 import { Exclusion, wipedReason } from './exclusion.ts';
 import { durabilityMark, durabilityMarkBytes, readDurabilityMark } from '../incarnations/durability-mark.ts';
 import { IncarnationHandshake } from '../incarnations/incarnation-handshake.ts';
+import { History } from './history.ts';
 import { LeaderWatch } from './leader-watch.ts';
 import { LinkCauses } from './link-causes.ts';
 import type { IncarnationTracker } from '../incarnations/incarnation-tracker.ts';
@@ -45,6 +46,7 @@ export class Links<M> {
   readonly outbox: Outbox;
   readonly watch: LeaderWatch<M>;
   readonly causes: LinkCauses<M>;
+  readonly history: History<M>;
   /** `MemberRuntime` sets this before the transport starts. */
   listener: LinkListener | undefined;
   private readonly member: Member<M>;
@@ -71,6 +73,14 @@ export class Links<M> {
     this.tracker = tracker;
     this.watch = new LeaderWatch(member);
     this.causes = new LinkCauses(member);
+    this.history = new History(member, {
+      all: () => this.byLink.values(),
+      send: (link, report) => this.sendRuntime(link, 'control', report, []),
+      refuse: (link, refusal, isNew) => {
+        if (isNew) this.onWarning(this.peerOf(link), refusal);
+        this.end(link, refusal);
+      },
+    });
     this.exclusion = new Exclusion(parts, () => {
       for (const link of this.byLink.keys()) this.end(link, wipedReason);
     });
@@ -188,6 +198,7 @@ export class Links<M> {
     this.byLink.set(link, state);
     this.byPeer.set(peer, state);
     this.admission.linked(peer, true);
+    this.history.announce(peer, link);
     this.handshakes.link(peer, link, () => {
       state.handshakeDone = true;
       this.open(peer);
@@ -266,7 +277,7 @@ export class Links<M> {
     const state = this.byLink.get(link);
     if (state === undefined) return;
     if (!state.up) {
-      if (this.handshakes.take(link, bytes)) return;
+      if (this.handshakes.take(link, bytes) || this.history.take(state.peer, link, bytes)) return;
       const { heldBytes } = this.member.options.limits;
       // One frame above the limit is not counted, because its entry may have been admitted under higher limits.
       if (bytes.length <= heldBytes || state.held.some(({ length }) => length > heldBytes)) state.heldBytes += bytes.length;
@@ -300,6 +311,7 @@ export class Links<M> {
     }
     const message = this.member.options.runtimeCodec.decode(frame.head);
     if (message?.kind !== 'forward') this.member.isControlDue = true;
+    if (message?.kind === 'history') return this.history.receive(peer, link, message);
     if (message?.kind === 'lives') return this.gossip.receive(peer, message);
     // The peer resent its handshake message because the reply was slow.
     if (message?.kind === 'lives-agreed') return true;

@@ -14,6 +14,26 @@ export function isWipedRefusalOf(text: string, diskId: string): boolean {
   return text.startsWith('E_MEMBER_WIPED:') && text.includes(`(got=${diskId},`);
 }
 
+/** Refuses a member of another cluster that has the same settings. */
+export function otherHistoryRefusal(
+  name: string,
+  got: string,
+  own: { readonly history: string | undefined; readonly options: { readonly name: string } },
+): string {
+  return `E_OTHER_HISTORY: ${name} and ${own.options.name} hold the data of two clusters that were founded with the same settings (got=${got}, allowed=${own.history}). Check which members have started without their volumes, and start those with their earlier data.`;
+}
+
+/** Refuses a member with other settings that has no history yet, at a member that has data. */
+export function foundedRefusal(got: string, allowed: string, name: string): string {
+  return `E_CLUSTER_ID: ${name} has the data of another cluster (got=${got}, allowed=${allowed}).`;
+}
+
+/** If `text` is a `foundedRefusal` of a member with this cluster id, returns the name in it. */
+export function founderRefusedBy(text: string, clusterId: string): string | undefined {
+  const [, name, got] = /^E_CLUSTER_ID: (.*?) has the data of another cluster \(got=([^,]*),/u.exec(text) ?? [];
+  return got === clusterId ? name : undefined;
+}
+
 /** Refuses a member that was removed. */
 export function removedRefusal(id: MemberId, configId: number): string {
   return `E_REMOVED: member ${id.toString(16)} was removed from the cluster (configuration ${configId}).`;
@@ -53,4 +73,9 @@ export function wrongListenerRefusal(listener: LinkKind, role: string): string {
 /** True if `text` is the `wrongListenerRefusal` of a client. */
 export function isMembersOnlyRefusal(text: string): boolean {
   return text.startsWith('E_PROTOCOL: this address is for members');
+}
+
+/** True if `text` comes from a release that takes a request for a repair for one to join, and does not allow joins. */
+export function isJoinRefusal(text: string): boolean {
+  return text.startsWith('E_PERMISSION:') && text.includes('does not let members join');
 }

@@ -14,18 +14,16 @@ const queueShare = 1 / 32;
  * allow.
  */
 export function memberLimits(
-  flags: Pick<MemberFlags, 'maxRequestBytes' | 'electionTimeoutMs'>,
+  flags: Pick<MemberFlags, 'maxRequestBytes'>,
   largestRequestBytes: number,
   memory: ProcessMemory,
 ): Partial<Omit<ReplicaLimits, 'core'>> {
   // A command consists of a request plus some overhead.
   const commandBytes = Math.max(flags.maxRequestBytes, largestRequestBytes) + 524_288;
-  // A long election timeout indicates distant members, whose commands wait longer even without load.
-  const waitMs = Math.max(defaultReplicaLimits.waitMs, Math.round(flags.electionTimeoutMs / 2));
   const queueBytes = Math.floor(queueShare * memory.totalBytes);
-  if (queueBytes >= Math.max(defaultReplicaLimits.inFlightBytes, 8 * commandBytes)) return { commandBytes, waitMs };
+  if (queueBytes >= Math.max(defaultReplicaLimits.inFlightBytes, 8 * commandBytes)) return { commandBytes };
   // Even with little memory, the largest command and the largest reply must fit.
   const inFlightBytes = Math.max(queueBytes, 2 * commandBytes);
   const clientQueueBytes = Math.max(inFlightBytes, defaultReplicaLimits.clientBytes + commandBytes);
-  return { commandBytes, waitMs, inFlightBytes, clientQueueBytes };
+  return { commandBytes, inFlightBytes, clientQueueBytes };
 }

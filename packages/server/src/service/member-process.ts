@@ -1,14 +1,14 @@
 import { constants } from 'node:os';
-import { failure, isFailure } from '@quorate/interface';
+import { failure, invariant, isFailure } from '@quorate/interface';
 import type { NodeEvent } from '@quorate/groups';
 import type { Failure, MemberId, Storage, Transport } from '@quorate/interface';
 import { clientLinkBounds, linkBounds, memberName } from '@quorate/replica';
 import type { Replica, ReplicaLimits, ReplicaOptions } from '@quorate/replica';
 import { limitMemory } from '@quorate/replica/internal';
 import type { RepairCheck } from '@quorate/replica/internal';
-import { createMetrics, assembleMember, forceNewCluster, resolveIdentity } from '@quorate/member/assembly';
+import { createMetrics } from '@quorate/member/assembly';
 import type { IdentityRequest, MemberIdentity } from '@quorate/member/assembly';
-import { withRepairAdvice } from '@quorate/member/internal';
+import { MemberStart, withRepairAdvice } from '@quorate/member/internal';
 import type { SelfRepair } from '@quorate/member/internal';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { loadStorage, loadTransport } from '../bootstrap/load-parts.ts';
@@ -39,7 +39,6 @@ import type {
   ServiceDefinition,
   StateMachineContext,
 } from './service-definition.ts';
-import { prepareRepair } from './prepare-repair.ts';
 import { failureOf, must } from './start-failures.ts';
 import { waitForHealth } from './wait-for-health.ts';
 import { processMemorySource } from './state-memory.ts';
@@ -252,39 +251,51 @@ class MemberProcess {
     const dial = (): Promise<Transport | Failure> =>
       this.#loadPeerTransport({ listen: [], tls: flags.peerTls, curve: flags.peerCurve, ...linkBounds({}) });
     const request = identityRequestOf(flags, storage, this.#host, this.#output.logger, dial);
-    this.#selfRepair = await prepareRepair(flags, request, {
+    const forClients = this.#definition.defaults.clientDoor === false ? [] : flags.listenClientUrls;
+    let context: StateMachineContext | undefined;
+    let started: Replica | undefined;
+    const start = new MemberStart({
+      request,
+      settings: flags,
       core: parts.core,
       service: this.#definition.name,
-      createStateMachine: (identity) => state.createStateMachine(this.#stateContext(identity)),
-      dial,
-      check: checkRepair,
-      isCanceled: () => this.#stopping,
+      // Unlike an embedded member, a service does not examine its data first, because it can start again after the failure.
+      repair: flags.selfRepair && {
+        options: flags.selfRepair,
+        dial,
+        check: checkRepair,
+        isCanceled: () => this.#stopping,
+        examines: false,
+      },
+      listen: [...flags.listenPeerUrls, ...flags.listenNativeUrls, ...forClients, ...flags.listenApiUrls],
+      checkForce: () => forceRefusal(parts.core, flags),
+      machineFor: (identity) => state.createStateMachine(this.#stateContext(identity)),
+      partsFor: (identity) => {
+        context = this.#stateContext(identity);
+        this.#onSync = state.observeSyncs?.(context);
+        return {
+          ...parts,
+          stateMachine: state.createStateMachine(context),
+          clientGuard: parts.clientTransport && state.createClientGuard?.(context),
+          snapshotCount: flags.snapshotCount,
+          scrubIntervalMs: flags.scrubIntervalMs,
+          preferredLeaders: flags.preferredLeaders,
+          notifyFollowersFirst: state.notifyFollowersFirst ?? false,
+        };
+      },
+      onCreated: (replica) => {
+        this.#replica = replica;
+        limitMemory(replica, processMemorySource(), this.#host, { limitsOwnMemory: state.limitsOwnMemory === true });
+        this.#endTuning = tuneHeapHeadroom(() => started);
+      },
+      onStarted: (replica) => this.#logStarted((started = replica)),
     });
-    const identity = must(await this.#resolveIdentity(state, request, parts));
-    const context = this.#stateContext(identity);
-    this.#onSync = state.observeSyncs?.(context);
-    const member = assembleMember(identity, request, flags, {
-      ...parts,
-      stateMachine: state.createStateMachine(context),
-      clientGuard: parts.clientTransport && state.createClientGuard?.(context),
-      service: this.#definition.name,
-      selfRepair: this.#selfRepair,
-      graceMs: flags.electionTimeoutMs,
-      snapshotCount: flags.snapshotCount,
-      scrubIntervalMs: flags.scrubIntervalMs,
-      preferredLeaders: flags.preferredLeaders,
-      notifyFollowersFirst: state.notifyFollowersFirst ?? false,
-    });
-    const { replica } = member;
-    this.#replica = replica;
-    limitMemory(replica, processMemorySource(), this.#host, { limitsOwnMemory: state.limitsOwnMemory === true });
-    let started: Replica | undefined;
-    this.#endTuning = tuneHeapHeadroom(() => started);
-    const failed = await member.start(() => {
-      this.#logStarted(replica);
-      started = replica;
-    });
-    must(failed);
+    this.#selfRepair = start.selfRepair;
+    const result = await start.run();
+    // A repair that was refused must not be begun again.
+    if (isFailure(result) && !start.isPrepared) this.#selfRepair = undefined;
+    const replica = must(result);
+    invariant(context !== undefined, 'a started replica has a state machine');
     context.metrics.collect(processSamples(this.#host));
     return { context, replica };
   }
@@ -326,26 +337,6 @@ class MemberProcess {
       logger: this.#output.logger,
       metrics: createMetrics(),
     };
-  }
-
-  async #resolveIdentity(
-    state: StateDefinition,
-    request: IdentityRequest,
-    { core }: ProtocolParts,
-  ): Promise<MemberIdentity | Failure> {
-    const flags = this.#flags;
-    const identity = await resolveIdentity({ ...request, protocol: core.protocol });
-    if (isFailure(identity) || flags.forceNewCluster !== true) return identity;
-    must(votersRefusal(core, 1));
-    // Check the client TLS files now. The listeners would read them only after the new cluster has been forced, which cannot be
-    // undone.
-    const unusable = flags.clientTls && (await loadTransport('tcp', { listen: [], tls: flags.clientTls, ...linkBounds({}) }));
-    if (isFailure(unusable)) return unusable;
-    const { name: service, defaults } = this.#definition;
-    const stateMachine = state.createStateMachine(this.#stateContext(identity));
-    const forClients = defaults.clientDoor === false ? [] : flags.listenClientUrls;
-    const listen = [...flags.listenPeerUrls, ...flags.listenNativeUrls, ...forClients, ...flags.listenApiUrls];
-    return forceNewCluster(identity, request, { core, service, stateMachine, listen });
   }
 
   #loadStorage(state: StateDefinition): Promise<Storage> {
@@ -393,6 +384,13 @@ class MemberProcess {
     this.#output.logger.info('stopped');
     this.#end(0);
   }
+}
+
+/** The listeners would read the client TLS files only after the new cluster has been forced, which cannot be undone. */
+async function forceRefusal(core: ProtocolParts['core'], { clientTls }: MemberFlags): Promise<Failure | undefined> {
+  const unusable =
+    votersRefusal(core, 1) ?? (clientTls && (await loadTransport('tcp', { listen: [], tls: clientTls, ...linkBounds({}) })));
+  return isFailure(unusable) ? unusable : undefined;
 }
 
 function identityRequestOf(

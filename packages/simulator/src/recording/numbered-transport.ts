@@ -40,7 +40,9 @@ export function numberedTransport(transport: Transport, ledger: Ledger, record: 
     received[lane] = sequence + 1;
   };
   const seen = (handlers: TransportHandlers): TransportHandlers => ({
-    hello: handlers.hello,
+    get hello() {
+      return handlers.hello;
+    },
     self: handlers.self,
     admit: (hello, credentials) => handlers.admit(hello, credentials),
     linkUp: (peer, link, kind) => handlers.linkUp(peer, link, kind),

@@ -9,6 +9,7 @@ export function recordingCore<M>(kind: CoreKind<M>, ledger: Ledger, record: Memb
     needs: kind.needs,
     abilities: kind.abilities,
     electionTimeoutMs: kind.electionTimeoutMs,
+    timesLeaderOut: kind.timesLeaderOut,
     votersNeeded: kind.votersNeeded,
     votersProblem: kind.votersProblem,
     describe: (message) => kind.describe(message),

@@ -17,11 +17,12 @@ interface IdentityFile {
 
 /** Encodes the file `identity`: a line of JSON and its checksum. */
 export function encodeIdentity(identity: Identity, formatVersion: number, crc32: Crc32, isShared = false): Uint8Array {
-  const { clusterId, member, name, protocol, diskId, incarnation, peerDisks, machine, quorumSizes } = identity;
+  const { clusterId, member, name, protocol, diskId, incarnation, peerDisks, machine, quorumSizes, history, historyCandidate } =
+    identity;
   const peers = [...peerDisks].sort(([a], [b]) => a - b);
   const layout = isShared ? { format: sharedFormat, shared: true } : { format: directoryFormat };
   const fields = { ...layout, clusterId, member, name, protocol, protocolFormat: formatVersion, diskId, incarnation, peers };
-  return encodeChecked({ ...fields, machine, quorumSizes }, crc32);
+  return encodeChecked({ ...fields, machine, quorumSizes, history, historyCandidate }, crc32);
 }
 
 /** Creates the identity of a new directory. */
@@ -112,10 +113,16 @@ function identityOf(fields: Partial<Record<string, unknown>>): Identity | undefi
     peerDisks.set(peer, disk);
   }
   const machine = machineOf(fields['machine']);
-  const { quorumSizes } = fields;
+  const { quorumSizes, history, historyCandidate } = fields;
   if (quorumSizes !== undefined && !isSizeList(quorumSizes)) return undefined;
   const identity = { clusterId, member, name, protocol, diskId, incarnation, peerDisks };
-  return { ...identity, ...(machine && { machine }), ...(quorumSizes && { quorumSizes }) };
+  return {
+    ...identity,
+    ...(machine && { machine }),
+    ...(quorumSizes && { quorumSizes }),
+    ...(typeof history === 'string' && { history }),
+    ...(typeof historyCandidate === 'string' && { historyCandidate }),
+  };
 }
 
 function isSizeList(value: unknown): value is readonly QuorumSizes[] {

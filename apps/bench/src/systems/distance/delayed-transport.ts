@@ -67,7 +67,9 @@ class Receiver {
   delaying(handlers: TransportHandlers): TransportHandlers {
     const isStamped = this.#delays.ends === 'both';
     return {
-      hello: handlers.hello,
+      get hello() {
+        return handlers.hello;
+      },
       self: handlers.self,
       admit: (hello, credentials) => handlers.admit(hello, credentials),
       drained: (link) => handlers.drained(link),

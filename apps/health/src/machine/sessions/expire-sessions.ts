@@ -1,5 +1,6 @@
 import { ExpiryTracker } from '@quorate/failure-detector';
 import type { Tenure } from '@quorate/interface';
+import { maxPendingLeaderCommands } from '@quorate/replica/internal';
 import type { Command } from '../commands.ts';
 import type { HealthStateMachine } from '../health-state-machine.ts';
 import { encodeJson } from '../json.ts';
@@ -12,8 +13,7 @@ export function expireSessions(machine: HealthStateMachine, tenure: Tenure): () 
     clock: tenure,
     // Regular checks notice every stall, during which renewals may have waited unread.
     checkIntervalMs: 100,
-    // A member sheds no small command while fewer than 1 024 are in flight. Expiries leave half of that to clients.
-    maxPendingExpiries: 512,
+    maxPendingExpiries: maxPendingLeaderCommands,
     onExpired: (id) =>
       tenure.propose(encodeJson({ op: 'expireSession', id, renewIndex: table.get(id)?.renewIndex ?? 0 } satisfies Command)),
   });

@@ -2,13 +2,12 @@ import { StoredLease } from '@quorate/codec-protobuf/etcd';
 import { ExpiryTracker } from '@quorate/failure-detector';
 import { invariant } from '@quorate/interface';
 import type { Tenure } from '@quorate/interface';
+import { maxPendingLeaderCommands } from '@quorate/replica/internal';
 import { Method, withMethod } from '../method.ts';
 import type { LeaseClock, LeaseTable } from './lease-table.ts';
 
 /** How often the leader checks for expired leases while any exist. This is precise enough, because TTLs are whole seconds. */
 const checkIntervalMs = 50;
-/** A member sheds no small command while fewer than 1 024 are in flight. Expiries leave half of that to clients. */
-const maxPendingExpiries = 512;
 /** The maximum number of leases that one check starts timing after a leader change. Clients wait during a check. */
 const maxAdoptionsPerTurn = 8192;
 
@@ -27,7 +26,13 @@ export class LeaseExpiry implements LeaseClock {
       invariant(lease !== undefined, 'every timed lease exists');
       tenure.propose(withMethod(Method.leaseExpire, StoredLease.encode(lease)));
     };
-    this.tracker = new ExpiryTracker({ clock: tenure, onExpired, checkIntervalMs, maxPendingExpiries, maxAdoptionsPerTurn });
+    this.tracker = new ExpiryTracker({
+      clock: tenure,
+      onExpired,
+      checkIntervalMs,
+      maxPendingExpiries: maxPendingLeaderCommands,
+      maxAdoptionsPerTurn,
+    });
     leases.clock = this;
     if (leases.size === 0) return;
     tenure.propose(Uint8Array.of(Method.leaseExtendAll));

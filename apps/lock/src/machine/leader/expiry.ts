@@ -1,13 +1,14 @@
 import { lockCommandCodec, type LockCommand } from '@quorate/codec-protobuf/lock';
 import { ExpiryTracker } from '@quorate/failure-detector';
 import type { Tenure } from '@quorate/interface';
+import { maxPendingLeaderCommands } from '@quorate/replica/internal';
 import type { LockState } from '../lock-state.ts';
 import type { DelayClock } from '../locks/lock-table.ts';
 import type { SessionClock } from '../sessions/session-registry.ts';
 import type { Session } from '../sessions/session.ts';
 
-/** A member sheds no small command while fewer than 1 024 are in flight. The two trackers leave half of that to clients. */
-const maxPendingExpiries = 256;
+/** The two trackers share the limit. */
+const maxPendingExpiries = maxPendingLeaderCommands / 2;
 
 /**
  * The leader's timers for one tenure: they expire sessions that were not renewed, and end lock delays. A TTL or delay starts when
