@@ -8,6 +8,8 @@ import { fileURLToPath } from 'node:url';
 const { version } = createRequire(import.meta.url)('vite/package.json');
 // A cache of compiled sources, shared by all workers. Entries are keyed by a hash of their content, so none is ever stale.
 const cache = fileURLToPath(new URL(`../../.cache/stripped-by-vite-${version}/`, import.meta.url));
+// The one source file that `npm run mutate` replaces for this run, in memory: its path and its text.
+const mutant = JSON.parse(process.env.QUORATE_MUTANT ?? '{}');
 
 export function resolve(specifier, context, next) {
   return next(specifier, { ...context, conditions: ['@quorate/source', ...context.conditions] });
@@ -16,7 +18,7 @@ export function resolve(specifier, context, next) {
 export async function load(url, context, next) {
   if (!url.startsWith('file:') || !url.endsWith('.ts')) return next(url, context);
   const path = fileURLToPath(url);
-  const text = readFileSync(path, 'utf8');
+  const text = path === mutant.path ? mutant.text : readFileSync(path, 'utf8');
   const kept = cache + createHash('sha256').update(path).update(text).digest('hex');
   if (!existsSync(kept)) keep(kept, await stripTypes(text, path));
   return { format: 'module', source: readFileSync(kept), shortCircuit: true };
