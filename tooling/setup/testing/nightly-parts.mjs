@@ -45,7 +45,7 @@ export const nightlyParts = [
   mutants('mutants-protocols', 'interface multi-paxos quorum raft zab'),
   mutants(
     'mutants-runtime',
-    'client codec-protobuf failure-detector linearizability member replica storage-file transport-tcp transport-zeromq',
+    'client codec-protobuf engine-rocksdb failure-detector linearizability member replica storage-file transport-tcp transport-zeromq',
   ),
   mutants('mutants-services', 'groups health kv lock shards sim table'),
 ];
