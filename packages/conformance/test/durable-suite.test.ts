@@ -5,6 +5,7 @@ import { durableSuite } from '../src/durable/index.ts';
 import { plan } from '../src/index.ts';
 import { stateMachineSuite } from '../src/state-machine/index.ts';
 import { DurableShelf, durableShelfSubject, emptyImage } from './fixtures/durable-shelf.ts';
+import type { Disk } from './fixtures/durable-shelf.ts';
 import { readerOf, shelfSubject } from './fixtures/shelf.ts';
 
 type Spoil = (shelf: DurableShelf, sound: DurableState) => unknown;
@@ -41,6 +42,24 @@ const clearing =
       for (const key of disk.data.keys()) if (matches(key, given)) disk.data.delete(key);
       done();
     });
+/** Stores one half of a checkpoint, and the other one in the step that `later` runs. */
+const apart =
+  (first: 'head' | 'image', later: (disk: Disk, step: () => void) => unknown): Spoil =>
+  (shelf) =>
+    (shelf.durable.checkpoint = (head, done) => {
+      const { disk, context } = shelf;
+      const whole = { head, image: shelf.image() };
+      disk.due.push(() => {
+        const old = disk.data.get(context.key);
+        if (old !== undefined) disk.data.set(context.key, { ...old, [first]: whole[first] });
+        later(disk, () => {
+          disk.data.set(context.key, whole);
+          done({ bytes: whole.image.length + 10 });
+        });
+      });
+    });
+const inNextStep = (disk: Disk, step: () => void): unknown => disk.due.push(step);
+const together = 'a head is committed together with its state';
 
 /** What is wrong with an engine, the beginning of the name of the case that notices, the rule that it cites, and the defect. */
 const broken: readonly (readonly [string, string, string, Spoil])[] = [
@@ -154,6 +173,31 @@ const broken: readonly (readonly [string, string, string, Spoil])[] = [
       };
     },
   ],
+  ['commits its head before its data', 'has the head and', together, apart('head', inNextStep)],
+  ['commits its data before its head', 'has the head and', together, apart('image', inNextStep)],
+  ['commits twice without yielding', 'has the head and', together, apart('head', (disk, step) => [disk.onWrite?.(), step()])],
+  ['switches to a restored state before its head', 'has the old or', together, apart('image', inNextStep)],
+  ['never syncs', 'has a checkpoint after', 'the head of the last', ({ disk }) => (disk.synced ??= structuredClone(disk.data))],
+  [
+    'reports a checkpoint before it has written it',
+    'has a checkpoint after',
+    'the head of the last',
+    (shelf, sound) =>
+      (shelf.durable.checkpoint = (head, done) => {
+        sound.checkpoint(head, () => {});
+        done({ bytes: shelf.image().length + 10 });
+      }),
+  ],
+  [
+    'does not sync a deletion',
+    'is empty after a crash',
+    'expected "empty"',
+    ({ durable, disk }, sound) =>
+      (durable.clear = (key, done) => {
+        disk.synced = structuredClone(disk.data);
+        sound.clear(key, done);
+      }),
+  ],
   ['holds a whole restore', 'lowers', 'below 2 during a restore', (shelf) => (shelf.flush = () => {})],
   ['does not call onPressure', 'lowers', 'onPressure is called', (shelf) => (shelf.flush = () => void (shelf.unsaved = 0))],
   [
@@ -181,6 +225,14 @@ test.each(broken)('the suite fails an engine that %s', async (_defect, name, rul
 test('every case fails for some engine', () => {
   const cases = durableSuite(durableShelfSubject());
   expect(cases.filter(({ name }) => !broken.some(([, start]) => name.startsWith(start)))).toEqual([]);
+});
+
+test('a subject without crash skips the cases about crashes, and passes them if it runs them all the same', async () => {
+  const { commands, queries, open } = durableShelfSubject();
+  const cases = plan(durableSuite({ commands, queries, open }), { keys: true, pressure: true, unknownData: true });
+  const skipped = cases.filter((one) => one.skipped);
+  expect(skipped.map(({ title }) => title.endsWith('(the subject has no crash)'))).toEqual([true, true, true, true]);
+  for (const { run } of skipped) await expect(run()).resolves.toBeUndefined();
 });
 
 test('the suite for states in memory points to this one', async () => {

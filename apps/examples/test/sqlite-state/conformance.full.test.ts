@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { plan } from '@quorate/conformance';
@@ -26,9 +26,12 @@ const request = (type: string, input?: number): Uint8Array => encodeText(JSON.st
 // The fourth command fails halfway, on a duplicate key. The deletions leave free pages.
 const commands = [1000, 1200, 1400, 900, -1300, 2000, 2200, -2100].map((n) => request(n < 0 ? 'drop' : 'add', Math.abs(n)));
 
-function open(): Promise<DurableHarness> {
+type Harness = DurableHarness & { readonly directory: string };
+
+function harness(): Harness {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-sqlite-'));
-  return Promise.resolve({
+  return {
+    directory,
     create: () => sqliteState(numbers, { directory }),
     writeUnknown(key) {
       mkdirSync(join(directory, key), { recursive: true });
@@ -40,9 +43,22 @@ function open(): Promise<DurableHarness> {
         timeout: 30_000,
       }),
     close: async () => rmSync(directory, { recursive: true }),
-  });
+  };
 }
 
-const cases = durableSuite({ open, commands, queries: [request('totals')] });
+function crash(original: Harness): Harness {
+  const copy = harness();
+  try {
+    cpSync(original.directory, copy.directory, { recursive: true });
+    return copy;
+  } catch (error) {
+    // The engine deletes files in the background.
+    rmSync(copy.directory, { recursive: true });
+    if (existsSync((error as { path?: string }).path ?? '.')) throw error;
+    return crash(original);
+  }
+}
+
+const cases = durableSuite({ open: async () => harness(), crash, commands, queries: [request('totals')] });
 const manifest = { keys: true, pressure: true, unknownData: true } as const;
 for (const { title, skipped, run } of plan(cases, manifest)) test.skipIf(skipped)(title, run);

@@ -6,5 +6,8 @@ export interface DurableCase {
   readonly name: string;
   readonly needs?: readonly DurableCapability[];
   /** `engine` is open and empty. `create` returns a closed engine on the storage of `beside`, or else on new storage. */
-  readonly check: (engine: EngineDriver, create: (beside?: EngineDriver, key?: string) => Promise<EngineDriver>) => Promise<void>;
+  readonly check: (
+    engine: EngineDriver,
+    create: (beside?: Pick<EngineDriver, 'harness'>, key?: string) => Promise<EngineDriver>,
+  ) => Promise<void>;
 }

@@ -11,9 +11,18 @@ import type { StateMachineSubject } from '../state-machine/state-machine-subject
 export type DurableCapability = 'keys' | 'pressure' | 'unknownData';
 
 /** A state machine with `durable` under test, with the commands and queries that the suite needs. */
-export interface DurableSubject extends Pick<StateMachineSubject, 'commands' | 'queries' | 'eventData'> {
+export interface DurableSubject<Harness extends DurableHarness = DurableHarness> extends Pick<
+  StateMachineSubject,
+  'commands' | 'queries' | 'eventData'
+> {
   /** Returns a harness over new, empty storage. A case may have several at once. */
-  readonly open: () => Promise<DurableHarness>;
+  readonly open: () => Promise<Harness>;
+  /**
+   * Returns a harness over what a power loss at this instant would leave of a harness's storage, such as a copy of its directory. The
+   * original goes on undisturbed. Leave out what was not synced, or the suite cannot notice a missing sync. Without this function, the cases
+   * about crashes are skipped.
+   */
+  crash?(harness: Harness): DurableHarness;
 }
 
 /** The storage of one member or node, such as a temporary directory. */
@@ -22,6 +31,11 @@ export interface DurableHarness {
   create(): StateMachine;
   /** Stores data under `key` without a checkpoint, as another program would. The engine is closed. */
   writeUnknown?(key: string): void | Promise<void>;
+  /**
+   * The suite sets this while it wants crashes. Call it after each write or sync that the harness can see. Otherwise the suite crashes the
+   * engine only where that yields, and misses the moment between two synchronous writes.
+   */
+  onWrite?: (() => void) | undefined;
   /** Resolves once the condition holds. If it never does, rejects with an error that mentions `what`. */
   until(condition: () => boolean, what: string): Promise<void>;
   /** Releases the harness's resources at the end of the case. */

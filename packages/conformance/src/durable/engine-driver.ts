@@ -17,13 +17,20 @@ export interface Image extends Saved {
   readonly content: Uint8Array;
 }
 
+/** A call is crashed at its first so many moments, and then at ever fewer. */
+const denseCrashes = 16;
+
 /** Runs a state machine and its engine as a replica does. */
 export class EngineDriver extends MachineDriver {
   readonly harness: DurableHarness;
   readonly durable: DurableState;
   /** Violations inside callbacks, where the engine could catch an exception. */
   readonly broken: string[] = [];
+  /** What `crash` has returned. */
+  readonly crashed: DurableHarness[] = [];
   isOpen = false;
+  private readonly crashOf: () => DurableHarness | undefined;
+  private onMoment: ((isCallback: boolean) => void) | undefined;
   private readonly commands: readonly Uint8Array[];
   private readonly key: string;
   private onPressure = (): void => {};
@@ -31,6 +38,7 @@ export class EngineDriver extends MachineDriver {
   constructor(subject: DurableSubject, harness: DurableHarness, key: string) {
     super({ ...subject, create: () => harness.create(), malformed: [] });
     this.harness = harness;
+    this.crashOf = () => subject.crash?.(harness);
     this.durable = expectPresent(this.machine.durable, 'the state machine has durable; without it, use stateMachineSuite');
     this.commands = subject.commands;
     this.key = key;
@@ -38,11 +46,7 @@ export class EngineDriver extends MachineDriver {
 
   /** Opens the engine, which must have this checkpoint or this result. */
   async open(expected: Saved | 'empty' | 'unknown'): Promise<this> {
-    const onFailure = ({ text }: Failure): void => void this.broken.push(`onFailure is not called (${text})`);
-    const head = await this.call<Uint8Array | string>('open', (done) =>
-      this.durable.open({ key: this.key, onPressure: () => this.onPressure(), onFailure }, done),
-    );
-    this.isOpen = true;
+    const head = await this.openHead();
     this.ordinal = typeof expected === 'string' ? 0 : expected.ordinal;
     if (typeof expected === 'string') expectEqual(head, expected, 'open reports an engine without a checkpoint');
     else {
@@ -50,6 +54,47 @@ export class EngineDriver extends MachineDriver {
       expectEqual(this.answers(), expected.answers, 'the state after open is that of the last checkpoint');
     }
     return this;
+  }
+
+  /** Opens an engine that has crashed during the checkpoint `next`, and must have all of that or all of `old`. */
+  async openEither(old: Saved | 'empty', next: Saved, empty: readonly string[]): Promise<this> {
+    const head = await this.openHead();
+    const found = [...head].join() === next.head.join() ? next : old;
+    expectEqual(head, found === 'empty' ? found : found.head, 'open after a crash returns the old head or the new one');
+    const answers = found === 'empty' ? empty : found.answers;
+    expectEqual(this.answers(), answers, 'a head is committed together with its state');
+    this.ordinal = found === 'empty' ? 0 : found.ordinal;
+    return this;
+  }
+
+  /** Returns the storage as a crash at this instant would leave it. */
+  crash(): DurableHarness {
+    const harness = expectPresent(this.crashOf(), 'crash returns a harness');
+    this.crashed.push(harness);
+    return harness;
+  }
+
+  /** Makes one call, and returns what crashes would have left before and during it, and as it called back. */
+  async crashing<T>(run: () => Promise<T>): Promise<{ result: T; during: DurableHarness[]; atCallback: DurableHarness }> {
+    const during = [this.crash()];
+    let moments = 0;
+    let atCallback: DurableHarness | undefined;
+    this.onMoment = (isCallback) => {
+      if (atCallback !== undefined) return;
+      try {
+        if (isCallback) atCallback = this.crash();
+        else if (++moments <= denseCrashes || (moments & (moments - 1)) === 0) during.push(this.crash());
+      } catch (error) {
+        this.broken.push(`crash does not throw (${String(error)})`);
+      }
+    };
+    this.harness.onWrite = () => this.onMoment?.(false);
+    try {
+      const result = await run();
+      return { result, during, atCallback: expectPresent<DurableHarness>(atCallback, this.broken.join()) };
+    } finally {
+      this.onMoment = this.harness.onWrite = undefined;
+    }
   }
 
   async close(): Promise<void> {
@@ -123,10 +168,24 @@ export class EngineDriver extends MachineDriver {
     }
   }
 
+  private async openHead(): Promise<Uint8Array | string> {
+    const onFailure = ({ text }: Failure): void => void this.broken.push(`onFailure is not called (${text})`);
+    const head = await this.call<Uint8Array | string>('open', (done) =>
+      this.durable.open({ key: this.key, onPressure: () => this.onPressure(), onFailure }, done),
+    );
+    this.isOpen = true;
+    return head;
+  }
+
   private async call<T>(method: string, run: (done: (result?: T | Failure) => void) => void): Promise<T> {
     const results: (T | Failure | undefined)[] = [];
-    run((result) => void (results.push(result) > 1 && this.broken.push(`${method} calls back once`)));
-    await this.harness.until(() => results.length > 0, `${method} calls back`);
+    run((result) => {
+      this.onMoment?.(true);
+      if (results.push(result) > 1) this.broken.push(`${method} calls back once`);
+    });
+    // An engine may yield to promises between two writes, which is over before `until` looks again.
+    for (let turns = 0; this.onMoment !== undefined && turns < 4; turns++) await Promise.resolve(this.onMoment(false));
+    await this.harness.until(() => (this.onMoment?.(false), results.length > 0), `${method} calls back`);
     const [result] = results;
     if (isFailure(result)) throw unmet(`${method} succeeds (${result.code}: ${result.text})`);
     return result as T;
