@@ -142,6 +142,11 @@ export class Database {
     return freeBytes >= minFreeBytes && this.bytes() - freeBytes <= Math.min(freeBytes, cacheBytes);
   }
 
+  /** The size of the free pages, as far as the WAL has room to fill them. @param {number} diskBytes */
+  reusableBytes(diskBytes) {
+    return Math.min(diskBytes, this.#pragma('freelist_count') * this.#pragma('page_size'));
+  }
+
   /** Copies the last commit into an empty file, without free pages. Unlike VACUUM, this keeps all rowids. @param {string} path */
   copyTo(path) {
     const reader = new Sqlite(this.path, { readonly: true });

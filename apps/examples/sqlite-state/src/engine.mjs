@@ -1,14 +1,18 @@
 /** @import { DurableContext, DurableState, Failure, SnapshotSink } from '@quorate/interface' */
-import { appendFileSync, closeSync, existsSync, fsync, mkdirSync, openSync, rmSync } from 'node:fs';
+import { appendFileSync, closeSync, existsSync, fsync, mkdirSync, openSync, rmSync, statfsSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { failure, lostDataAdvice } from '@quorate/interface';
 import Sqlite from 'better-sqlite3';
-import { Database, sync } from './database.mjs';
+import { checkPages } from './check.mjs';
+import { cacheBytes, Database, sync } from './database.mjs';
 
 /** A commit blocks the event loop, for about 10 ms with this many rows. */
 const rowsPerCheckpoint = 1000;
+/** A commit writes the cache twice, to the WAL and to the file, even if it only deletes. */
+const reserveBytes = 2 * cacheBytes;
+const measureEveryMs = 100;
 
 /**
  * The durable contract on SQLite. A replica has the folder `directory/key`. Its state is in `state-N.db`. A restore, a rebuild or a VACUUM
@@ -35,6 +39,10 @@ export class Engine {
   /** The file that was opened or restored, which is exported until then. @type {Database | undefined} */
   #first;
   #folder;
+  #room = { atMs: Number.NEGATIVE_INFINITY, bytes: 0 };
+  /** The scrub's last check. @type {ReturnType<typeof checkPages> | undefined} */
+  #check;
+  #isExporting = false;
 
   /** @param {string} directory @param {() => void} opened Runs when a database becomes the state. */
   constructor(directory, opened) {
@@ -74,6 +82,31 @@ export class Engine {
     return isWalFull ? 2 : Math.max(unsaved / rowsPerCheckpoint, wantsVacuum ? 1 : 0);
   }
 
+  freeBytes() {
+    const atMs = performance.now();
+    if (atMs < this.#room.atMs + measureEveryMs) return this.#room.bytes;
+    const { bavail, bsize, blocks } = statfsSync(this.#folder);
+    // A deletion does not shrink the file, but new rows reuse its pages.
+    const bytes =
+      blocks === 0
+        ? Number.POSITIVE_INFINITY
+        : bavail * bsize - reserveBytes + this.guard(() => this.usable().reusableBytes(bavail * bsize));
+    this.#room = { atMs, bytes };
+    return bytes;
+  }
+
+  /** @type {NonNullable<DurableState['scrub']>} */
+  scrub(done) {
+    this.#run(done, async () => {
+      const database = this.#stored ?? this.#first;
+      // The replica calls again soon, and a restore is about to replace the file.
+      if (database === undefined || this.#isExporting || this.#restoring !== undefined) return { bytes: 1 << 20, isLast: false };
+      const bytes = database.bytes();
+      this.#check = checkPages(database.path);
+      return { bytes, isLast: await this.#check.result };
+    });
+  }
+
   /** @type {DurableState['checkpoint']} */
   checkpoint(head, done) {
     this.#run(done, async () => {
@@ -92,13 +125,21 @@ export class Engine {
   export(done) {
     this.#run(done, async () => {
       const state = this.usable();
-      return (this.#stored ?? this.#first ?? state).export();
+      this.#isExporting = true;
+      try {
+        // The check reads an older checkpoint, which would keep the last one out of the main file.
+        await this.#check?.stop();
+        return await (this.#stored ?? this.#first ?? state).export();
+      } finally {
+        this.#isExporting = false;
+      }
     });
   }
 
   /** @type {DurableState['close']} */
   close(done) {
     this.#run(done, async () => {
+      if (this.#check !== undefined) await this.#check.stop();
       this.#release();
       return undefined;
     });

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statfsSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { expect, test } from 'vitest';
@@ -70,4 +70,27 @@ test('a corrupt page stops the member, at the start or when it is read', async (
   await damaged.close();
   writeFileSync(path, bytes.fill(0xff));
   expect((await opened(blobs, state.directory)).head).toMatchObject({ code: 'E_DATA_DAMAGED' });
+});
+
+test('the scrub finds a corrupt page that nothing has read, and gives way to an export', async () => {
+  const state = await opened(blobs);
+  const scrub = (): Promise<unknown> => new Promise((resolve) => state.durable.scrub?.(resolve));
+  await state.execute('add', 1);
+  await state.checkpoint();
+  const interrupted = scrub();
+  (await state.pin()).close();
+  expect([await interrupted, await scrub()]).toMatchObject([{ isLast: false }, { isLast: true }]);
+  await state.close();
+  const path = join(state.directory, 'member/state-0.db');
+  const bytes = readFileSync(path);
+  writeFileSync(path, bytes.fill(0xff, bytes.length - 4096));
+  const { durable } = await opened(blobs, state.directory);
+  expect(await new Promise((resolve) => durable.scrub?.(resolve))).toMatchObject({ code: 'E_DATA_DAMAGED' });
+}, 60_000);
+
+test('the free space is that of its own disk', async () => {
+  const state = await opened(blobs);
+  await state.checkpoint();
+  const { bavail, bsize } = statfsSync(state.directory);
+  expect((state.durable.freeBytes?.() ?? 0) / (bavail * bsize)).toBeCloseTo(1, 0);
 });
