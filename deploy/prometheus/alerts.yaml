@@ -91,6 +91,30 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'The disk of {{ $labels.instance }} completes no writes, so it refuses calls. Check that disk.'
+      - alert: QuorateEngineSlow
+        expr: |
+          quorate_engine_wait_seconds > 0 or quorate_node_engine_wait_seconds > 0 or quorate_node_database_write_stalled == 1
+        for: 3m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The engine of {{ $labels.instance }} does not keep up with its writes. Check its log and its disk.'
+      - alert: QuorateEngineErrors
+        expr: increase(quorate_node_database_errors_total[15m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: 'A flush or a compaction has failed on {{ $labels.instance }}. Its log names the cause.'
+      - alert: QuorateEngineDiskAlmostFull
+        expr: quorate_engine_free_bytes < 256 * 2^20 or quorate_node_engine_free_bytes < 256 * 2^20
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The engine of {{ $labels.instance }} has less than 256 MiB of room. Delete data, or free some space.'
+      - alert: QuorateEngineDamaged
+        expr: quorate_engine_damaged == 1 or quorate_node_engine_damaged == 1 or quorate_node_database_damaged == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The engine of {{ $labels.instance }} is damaged, and has not been replaced. Its log says what to do.'
       - alert: QuorateDamageFound
         expr: increase(quorate_damage_found_total[1h]) > 0 or increase(quorate_node_damage_found_total[1h]) > 0
         labels: { severity: warning }

@@ -18,6 +18,12 @@ export interface NativeTransaction extends NativeView {
   abort(): void;
 }
 
+/** An error of a write, a flush or a compaction. */
+export interface BackgroundError extends Error {
+  readonly severity: number;
+  readonly writesDisabled: boolean;
+}
+
 /** An open database. */
 export interface NativeDatabase extends NativeView {
   readonly store: object;
@@ -25,6 +31,11 @@ export interface NativeDatabase extends NativeView {
   syncWalSync(): void;
   compact(options: { readonly bottommost: boolean }): Promise<void>;
   getDBIntProperty(name: string): number | undefined;
+  on(event: 'error' | 'writeStall', listener: (error: BackgroundError) => void): unknown;
+  getLastError(): BackgroundError | null;
+  setLastError(error: null): void;
+  resume(): void;
+  isWriteStalled(): boolean;
   close(): void;
 }
 

@@ -43,6 +43,11 @@ export class DiskSpace {
     return Math.floor(freeBytes - baseBytes - rewrittenBytes - 2 * pendingBytes);
   }
 
+  /** True if the write buffers can be flushed. */
+  canFlush(): boolean {
+    return this.measure().freeBytes >= baseBytes / 2;
+  }
+
   /** RocksDB compacts only as it is written to, which a full node no longer does. */
   reclaim(liveBytes: number, failed: (error: unknown) => void): void {
     const { atMs, freeBytes, rewrittenBytes } = this.measure();

@@ -2,7 +2,8 @@ import type { Buffer } from 'node:buffer';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { invariant } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
-import type { DatabaseBatch, DatabaseView, EngineDatabase, EngineRequest } from '@quorate/shards/internal';
+import type { DatabaseBatch, DatabaseView, EngineDatabase, EngineHealth, EngineRequest } from '@quorate/shards/internal';
+import { BackgroundWork } from './background-work.ts';
 import type { Binding, NativeDatabase, NativeTransaction, NativeView } from './binding.ts';
 import { DiskSpace } from './disk-space.ts';
 import { failureOf } from './failure-of.ts';
@@ -35,6 +36,7 @@ export class RocksDatabase implements EngineDatabase {
   private readonly request: EngineRequest;
   private readonly native: NativeDatabase;
   private readonly space: DiskSpace;
+  private readonly background: BackgroundWork;
   private readonly pins = new Set<NativeTransaction>();
   private staged: NativeTransaction | undefined;
   private batches: number;
@@ -49,12 +51,14 @@ export class RocksDatabase implements EngineDatabase {
     this.request = request;
     this.native = binding.RocksDatabase.open(path, { ...nativeOptions, readOnly: request.mode === 'read' });
     this.space = new DiskSpace(this.native, path);
+    this.background = new BackgroundWork(this.native, path, request, () => this.space.canFlush());
     try {
       this.batches = this.lastBatch();
     } catch (error) {
       this.native.close();
       throw error;
     }
+    this.background.begin();
   }
 
   get(key: string): Uint8Array | undefined {
@@ -119,6 +123,10 @@ export class RocksDatabase implements EngineDatabase {
     });
   }
 
+  health(): EngineHealth {
+    return this.background.health();
+  }
+
   stopWaiting(): void {
     this.mayWait = false;
   }
@@ -126,6 +134,7 @@ export class RocksDatabase implements EngineDatabase {
   close(done: (failure?: Failure) => void): void {
     let failed: Failure | undefined;
     this.isClosed = true;
+    this.background.stop();
     try {
       for (const open of [...this.pins, this.staged]) open?.abort();
       this.pins.clear();
@@ -151,8 +160,8 @@ export class RocksDatabase implements EngineDatabase {
   private async commit(staged: NativeTransaction): Promise<void> {
     staged.removeSync(numberKey(this.batches));
     staged.putSync(numberKey(this.batches + 1), nothing);
-    // RocksDB recovers by itself once there is space, and a transaction that has failed can be committed again.
-    await this.untilThereIsSpace(() => staged.commit());
+    // A transaction that has failed can be committed again, once the database has recovered or was resumed.
+    await this.untilWritable(() => staged.commit());
     this.staged = undefined;
     this.batches += 1;
     this.space.hasGarbage = true;
@@ -160,16 +169,17 @@ export class RocksDatabase implements EngineDatabase {
     await this.native.syncWal();
   }
 
-  private async untilThereIsSpace(write: () => Promise<unknown>): Promise<void> {
+  private async untilWritable(write: () => Promise<unknown>): Promise<void> {
     for (;;) {
       try {
         await write();
         this.isWaiting = false;
         return;
       } catch (error) {
-        if (!this.mayWait || this.failureOf(error).code !== 'E_DISK_FULL') throw error;
-        if (!this.isWaiting) this.request.warn(`E_DISK_FULL: checkpoints wait for space in ${this.path}. Free some.`);
-        this.isWaiting = true;
+        const isFull = this.failureOf(error).code === 'E_DISK_FULL';
+        if (!this.mayWait || !(isFull || this.background.willResume)) throw error;
+        if (isFull && !this.isWaiting) this.request.warn(`E_DISK_FULL: checkpoints wait for space in ${this.path}. Free some.`);
+        this.isWaiting = isFull;
       }
       await sleep(retryMs);
     }

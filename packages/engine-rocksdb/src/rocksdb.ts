@@ -63,9 +63,13 @@ function open(binding: Binding, request: EngineRequest): EngineDatabase | Failur
       const text = `${join(directory, foreign)} is the database of another node, or of an earlier data directory. Move it away, or use another directory; it was not changed.`;
       return failure('E_MEMBER_ID', text, 78);
     }
+    // A volume that is not mounted looks the same, so self-repair needs its opt-in.
+    if (mode !== 'create' && (!existsSync(path) || readdirSync(path).length === 0)) {
+      const text = `the database ${path} does not exist, although this node has used it. Check its path, and that its volume is mounted. If it is lost, replace the node.`;
+      return failure('E_DATA_OLD', text, 65);
+    }
     // RocksDB would create an empty database, and delete the files that it does not know.
-    if (mode !== 'create' && !existsSync(join(path, 'CURRENT')))
-      throw new Error('it does not exist or has lost its file CURRENT, although this node has used it; check its path');
+    if (mode !== 'create' && !existsSync(join(path, 'CURRENT'))) throw new Error('its file CURRENT does not exist');
     if (mode === 'create') makeDurably(path);
     checkRecordTypes(path);
     return new RocksDatabase(binding, path, request);

@@ -145,7 +145,7 @@ test('refuses a record type on which RocksDB would hang', () => {
   expect(tryOpen(directory, 'write')).toMatchObject({ code: 'E_DATA_DAMAGED' });
 });
 
-test('reports a commit that fails because a compaction has met damage', async () => {
+test('reports at once that a compaction has met damage, and fails the next commit', async () => {
   const directory = scratch();
   const written = open(directory);
   await stage(written, [['key', randomBytes(5000)]])();
@@ -156,7 +156,7 @@ test('reports a commit that fails because a compaction has met damage', async ()
   const database = rocksdb().open({ directory, owner: 'a', mode: 'write', ...listeners }) as EngineDatabase;
   database.reclaim(0);
   await expect.poll(() => warnings, { timeout: 30_000 }).toHaveLength(1);
+  await expect.poll(() => failures, { timeout: 30_000 }).toMatchObject([{ code: 'E_DATA_DAMAGED' }]);
   expect(await stage(database, [])()).toMatchObject({ code: 'E_DATA_DAMAGED' });
-  expect(failures).toMatchObject([{ code: 'E_DATA_DAMAGED' }]);
   database.close(() => undefined);
 });

@@ -51,7 +51,7 @@ test('a node refuses to open without its engine or its database, or with that of
   const [engine, away] = [join(directory, 'engine'), scratch()];
   await expect(open(directory, members, { engine: undefined })).rejects.toThrow(/^E_ENGINE: .*engine: rocksdb\(\)/u);
   renameSync(engine, away);
-  await expect(open(directory, members)).rejects.toThrow(/^E_DATA_DAMAGED: .*does not exist/u);
+  await expect(open(directory, members)).rejects.toThrow(/^E_DATA_OLD: .*does not exist/u);
   const moved = { engine: rocksdb({ directory: away }) };
   await expect(open(scratch(), members, moved)).rejects.toThrow(/^E_MEMBER_ID: .*database of another node/u);
   await using node = await open(directory, members, moved);

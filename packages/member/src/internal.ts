@@ -13,6 +13,8 @@ export { holdingParts } from './options/hold-parts.ts';
 export { readyMadePart } from './options/member-options.ts';
 export { callEngine } from './engine/call-engine.ts';
 export { engineResult } from './engine/engine-result.ts';
+export { engineSamples } from './engine/engine-samples.ts';
+export { warnOfHang } from './engine/warn-of-hang.ts';
 export { readingContext } from './engine/reading-context.ts';
 export type { OpenedEngine } from './engine/reading-context.ts';
 export { sha256 } from '@noble/hashes/sha2.js';

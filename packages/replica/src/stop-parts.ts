@@ -8,6 +8,7 @@ export function stopParts<M>(parts: Omit<ShutdownParts<M>, 'forwarding'>, how: '
   const { member, repair, tenures, proposals, reads, membership, snapshots } = parts;
   member.share?.close();
   repair.stop();
+  snapshots.checkpoints?.scrub?.stop();
   tenures.end();
   proposals.refusals.giveUpAll(`this member ${how}`);
   reads.giveUpAll(`This member ${how}`);

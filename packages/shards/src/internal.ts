@@ -11,7 +11,7 @@ export { SpaceSalvage, type Salvaged } from './salvage/space-salvage.ts';
 export { decodeReport, machinesOf } from './salvage/program-terms.ts';
 export { bytesOf, keyOf } from './keys.ts';
 export type { DatabaseBatch, DatabaseView, RecordDatabase } from './engine/record-database.ts';
-export type { EngineDatabase, EngineRequest } from './engine/record-engine.ts';
+export type { EngineDatabase, EngineHealth, EngineRequest } from './engine/record-engine.ts';
 export { DurablePartition } from './engine/durable-partition.ts';
 export { RecordStore } from './engine/record-store.ts';
 export { sortedMap, type SortedMap } from './partition/sorted-map.ts';

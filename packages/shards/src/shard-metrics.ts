@@ -66,7 +66,19 @@ export function shardMetrics(
     counter('engine_reads', 'Reads from the engine.', engine?.store?.totals.reads ?? 0),
     counter('engine_commits', 'Batches that the engine has stored.', engine?.store?.totals.batches ?? 0),
   ]);
+  if (engine !== undefined) metrics.collect(() => databaseSamples(engine));
   return metrics.render;
+}
+
+function databaseSamples({ database, scrub, hasDamage }: NodeEngine): MetricSample[] {
+  const { backgroundErrors = 0, writeStalls = 0, isWriteStalled = false } = database?.health?.() ?? {};
+  return [
+    counter('database_errors', "Failed flushes and compactions of the engine's database.", backgroundErrors),
+    counter('database_write_stalls', 'How often it has begun to delay writes.', writeStalls),
+    gauge('database_write_stalled', 'Whether it delays writes, or has stopped them after an error.', Number(isWriteStalled)),
+    counter('database_scrub_passes', 'Completed checks of its records.', scrub?.passes ?? 0),
+    gauge('database_damaged', 'Whether a read or the scrub has found a corrupt file in it.', Number(hasDamage)),
+  ];
 }
 
 function gauge(name: string, help: string, value: number): MetricSample {

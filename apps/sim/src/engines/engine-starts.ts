@@ -17,13 +17,19 @@ export class EngineStarts {
   private readonly count: (mark: EngineMark) => void;
   private readonly journals = new Map<MemberRecord, Recovered>();
   private readonly unfit = new Map<MemberRecord, keyof typeof refusals>();
+  private readonly codes = new Map<MemberRecord, string>();
 
   constructor(count: (mark: EngineMark) => void) {
     this.count = count;
   }
 
   /** Only if a `fault` has replaced the engine's data may the member refuse it. */
-  opened(record: MemberRecord, found: Commit | 'empty' | 'unknown', fault: 'none' | 'foreign' | 'other'): void {
+  opened(
+    record: MemberRecord,
+    found: Commit | 'empty' | 'unknown',
+    fault: 'none' | 'foreign' | 'other',
+    isOnNode: boolean,
+  ): void {
     const journal = this.journals.get(record);
     if (journal === undefined) return;
     const { snapshot, commit, runs } = journal;
@@ -35,7 +41,12 @@ export class EngineStarts {
     else if (index > commit) this.count('engine ahead of the stored commit index');
     else if (index > 0) this.count(index > mark ? 'engine ahead of the mark' : 'engine at the mark');
     const unfit = this.unfit.get(record);
-    if (unfit !== undefined && fault !== 'none') record.expectedCode = refusals[unfit];
+    if (unfit !== undefined) {
+      const isWrongMount = unfit === 'engine behind the mark' && !isOnNode;
+      const code = isWrongMount ? 'E_DATA_OLD' : refusals[unfit];
+      this.codes.set(record, code);
+      if (fault !== 'none') record.expectedCode = code;
+    }
     // The entries of a checkpoint were committed, so the core must not start with a lower commit index.
     if (unfit === undefined) record.commit = Math.max(record.commit, index);
   }
@@ -47,7 +58,7 @@ export class EngineStarts {
     };
     const ended = (record: MemberRecord, code: string | undefined): void => {
       const unfit = this.unfit.get(record);
-      if (unfit !== undefined && code === refusals[unfit]) this.count(`${unfit} refused`);
+      if (unfit !== undefined && code === this.codes.get(record)) this.count(`${unfit} refused`);
       this.unfit.delete(record);
     };
     return {

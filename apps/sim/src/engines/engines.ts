@@ -180,7 +180,7 @@ export class Engines {
       else [found, fault] = [next() < 0.15 ? 'unknown' : pick(['empty' as const, ...past], next()), 'other'];
     }
     if (fault === 'foreign' || found === 'unknown') this.misplaced.add(record.id);
-    starts.opened(record, found, fault);
+    starts.opened(record, found, fault, this.scene.plan.nodes !== undefined);
     // The workloads would take a foreign state for one that this replica has reached.
     return fault === 'foreign' && typeof found === 'object' ? { ...found, state: pristine } : found;
   }

@@ -1,7 +1,7 @@
 import { createMetrics } from '@quorate/member/assembly';
 import type { MetricLabels, MetricSample } from '@quorate/member/assembly';
 import type { ReplicaCounters, ReplicaStatus } from '@quorate/replica';
-import { memorySamples, repairSamples } from '@quorate/member/internal';
+import { engineSamples, memorySamples, repairSamples } from '@quorate/member/internal';
 import { nodesSeenBy } from '../admin/lookups.ts';
 import { Observations } from '../controller/observations.ts';
 import { reportOf } from '../controller/reporter.ts';
@@ -75,6 +75,10 @@ export function nodeMetrics(context: NodeContext): () => string {
       'unapplied_entries',
       'Committed entries that are not applied yet.',
       sum(({ queues }) => queues.unapplied),
+    );
+    yield* engineSamples(
+      statuses.flatMap(({ engine }) => engine ?? []),
+      'quorate_node',
     );
     for (const [i, [key, name, help]] of summed.entries())
       yield counter(name, help, (endedCounts[i] ?? 0) + sum(({ counters }) => counters[key]));

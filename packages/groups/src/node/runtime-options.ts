@@ -30,6 +30,8 @@ export interface NodeRuntimeOptions extends Protocol {
   /** How long a node must be down before its replicas are replaced. */
   readonly healAfterMs: number;
   readonly snapshotCount: number;
+  /** The pause before each pass of the scrub of a group's engine. Default: an hour. */
+  readonly scrubIntervalMs?: number | undefined;
   readonly limits: NodeLimits;
   /** Default: the states have no memory limit. */
   readonly memory?: MemorySource | undefined;

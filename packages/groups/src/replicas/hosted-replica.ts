@@ -1,7 +1,7 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { failure, invariant, isFailure } from '@quorate/interface';
 import type { Failure, MemberId, StateMachine, Storage } from '@quorate/interface';
-import { callEngine } from '@quorate/member/internal';
+import { callEngine, warnOfHang } from '@quorate/member/internal';
 import { createReplica } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
 import { engineKey } from '@quorate/replica/internal';
@@ -107,9 +107,13 @@ export class HostedReplica {
     // Data that the start has refused as somebody else's is not this replica's to delete.
     if (durable === undefined || ['E_MEMBER_ID', 'E_SERVICE'].includes(this.failure?.code ?? '')) return done();
     const waiting: (() => void)[] = (this.afterClearing = []);
+    const { host, electionTimeoutMs } = this.context;
+    const report = (text: string): void => this.context.log('warn', text, this.description.name);
+    const timer = warnOfHang('clear', { host, electionTimeoutMs, report });
     return callEngine<Failure | undefined>(
       (cleared) => durable.clear(engineKey(this.member, true), cleared),
       (problem) => {
+        timer.cancel();
         this.afterClearing = undefined;
         done(problem);
         for (const resume of waiting) resume();
@@ -162,6 +166,7 @@ export class HostedReplica {
       commandIdObstacle: () => context.directoryReplica.hooks?.commandIdObstacle?.(),
       graceMs: context.electionTimeoutMs,
       snapshotCount: options.snapshotCount,
+      scrubIntervalMs: options.scrubIntervalMs,
       limits: hostedReplicaLimits,
       shared: context.shared,
       onEvent: (event) => this.onEvent(event),

@@ -82,3 +82,35 @@ it.each(protocols)('backs up a group, and revives it from its engine after force
   expect(await read(cluster, 'n5')).toBe('a,b,(force)');
   expect(keys('n1')).toEqual([expect.not.stringMatching(`^${old.join()}$`)]);
 });
+
+it.each(protocols)('withdraws a node whose engine hangs, and takes it back: %s', async (_name, core) => {
+  const { cluster } = await setUp(core);
+  const [leader = ''] = cluster.holders('g', 'leader');
+  const [other = ''] = names.filter((name) => name !== leader);
+  const [hosted] = cluster.get(leader).context.replicas.all();
+  const durable = hosted?.machine?.durable as DurableState;
+  const [checkpoint, held]: [DurableState['checkpoint'], (() => void)[]] = [durable.checkpoint.bind(durable), []];
+  const hanging: DurableState['checkpoint'] = (head, done) => checkpoint(head, (result) => held.push(() => done(result)));
+  Object.assign(durable, { pressure: () => 2, checkpoint: hanging });
+  await write(cluster, other, 'b');
+  await cluster.until(() => cluster.node(leader).metrics().includes('quorate_node_disk_stalled 1'));
+  expect(cluster.node(leader).metrics()).toMatch(/^quorate_node_engine_wait_seconds 5$/mu);
+  expect(JSON.stringify(cluster.get(leader).events)).toContain('E_DISK_STALLED: the engine of notes');
+  await cluster.until(() => cluster.holders('g', 'leader').some((name) => name !== leader));
+  await write(cluster, other, 'c');
+  Object.assign(durable, { pressure: () => 0, checkpoint });
+  for (const finish of held) finish();
+  await cluster.advance(5000);
+  expect(await read(cluster, leader)).toBe('a,b,c');
+});
+
+it('replaces a replica in whose engine the scrub finds damage', async () => {
+  const { cluster, machinesOf, keys } = await setUp();
+  const old = keys('n3').join();
+  const damage = failure('E_DATA_DAMAGED', 'a page is corrupt.', 65);
+  const scrub: DurableState['scrub'] = (done) => done(keys('n3').includes(old) ? damage : { bytes: 1, isLast: true });
+  await cluster.close('n3');
+  await cluster.restart('n3', { machines: machinesOf('n3', { scrub }), scrubIntervalMs: 1000 });
+  await cluster.until(() => !keys('n3').includes(old) && cluster.holders('g').length === 3);
+  expect(await read(cluster, 'n3')).toBe('a');
+});

@@ -37,8 +37,8 @@ export interface DurableState {
   export(done: (exported: CheckpointExport | Failure) => void): void;
   /**
    * Returns a number that changes whenever the engine gets on with its writes, such as the bytes that it has written. A member withdraws if
-   * commands wait five election timeouts for its engine, or a call takes sixty. With this method, only the time without a change counts.
-   * It may be called at any time, even while the engine is closed.
+   * commands wait for five election timeouts and twice as long as the last checkpoint took, or if a call takes sixty. With this method,
+   * only the time without a change counts. It may be called at any time, even while the engine is closed.
    */
   progress?(): number;
   /**

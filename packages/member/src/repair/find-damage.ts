@@ -6,6 +6,8 @@ import { withOpenStorage } from '../bootstrap/stored-member.ts';
 import { engineResult } from '../engine/engine-result.ts';
 import { readingContext } from '../engine/reading-context.ts';
 import type { OpenedEngine } from '../engine/reading-context.ts';
+import { warnOfHang } from '../engine/warn-of-hang.ts';
+import type { HangWarning } from '../engine/warn-of-hang.ts';
 
 type Machine = Pick<StateMachine, 'name' | 'version' | 'durable'>;
 
@@ -15,13 +17,18 @@ const chunkBytes = 1_048_576;
  * Reads what a start would read, and returns the first failure. A start that fails has used up the program's transport and state machine, so
  * an embedded member must find damage before it.
  */
-export async function findDamage(storage: Storage, expected: ExpectedIdentity, machine: Machine): Promise<Failure | undefined> {
+export async function findDamage(
+  storage: Storage,
+  expected: ExpectedIdentity,
+  machine: Machine,
+  warning?: HangWarning,
+): Promise<Failure | undefined> {
   const result = await withOpenStorage(storage, expected, async (identity) => {
     const recovered = await new Promise<Recovered | Failure>((resolve) => storage.journal.open(resolve));
     if (isFailure(recovered)) return recovered;
     if (recovered.damaged.length > 0) return failure('E_DATA_DAMAGED', `the journal has corrupt entries. ${lostDataAdvice}`, 65);
     const lives = await new Promise((resolve) => (storage.readLives ? storage.readLives(resolve) : resolve(undefined)));
-    return isFailure(lives) ? lives : stateDamage(storage, identity, recovered, machine);
+    return isFailure(lives) ? lives : stateDamage(storage, identity, recovered, { machine, warning });
   });
   return isFailure(result) ? result : undefined;
 }
@@ -30,7 +37,7 @@ async function stateDamage(
   storage: Storage,
   identity: Identity,
   recovered: Recovered,
-  stateMachine: Machine,
+  { machine: stateMachine, warning }: { readonly machine: Machine; readonly warning: HangWarning | undefined },
 ): Promise<Failure | undefined> {
   const { durable } = stateMachine;
   const marked = recovered.snapshot;
@@ -38,10 +45,12 @@ async function stateDamage(
   if (isFailure(listed)) return listed;
   const hasFile = listed.some(({ id }) => id === marked?.id);
   if (durable !== undefined) {
+    const timer = warning && warnOfHang('open', warning);
     const found = await engineResult<OpenedEngine>((done) =>
       durable.open(readingContext(engineKey(identity.member, false)), done),
     );
     const unclosed = isFailure(found) ? undefined : await engineResult((done) => durable.close(done));
+    timer?.cancel();
     const head = engineStart(found, {
       identity,
       isOnNode: false,

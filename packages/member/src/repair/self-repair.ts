@@ -9,6 +9,7 @@ import type { IdentityRequest } from '../bootstrap/member-identity.ts';
 import { newDiskId } from '../bootstrap/member-ids.ts';
 import { readStored, unsupported } from '../bootstrap/stored-member.ts';
 import { engineResult } from '../engine/engine-result.ts';
+import { warnOfHang } from '../engine/warn-of-hang.ts';
 import { askForRepair } from './ask-for-repair.ts';
 import { findDamage } from './find-damage.ts';
 import { RepairGrants, tooSoon } from './repair-grants.ts';
@@ -190,7 +191,9 @@ export class SelfRepair {
   private async adopt(assigned: AssignedIdentity): Promise<Failure | undefined> {
     const { storage, host, report } = this.request;
     const { durable } = this.setup.stateMachine;
+    const timer = durable && warnOfHang('clear', this.request);
     const uncleared = durable && (await engineResult((done) => durable.clear(engineKey(assigned.self, false), done)));
+    timer?.cancel();
     if (uncleared !== undefined) return uncleared;
     const peerUrls = this.othersIn(assigned.genesis.members);
     this.record = { count: this.record.count + 1, lastAtMs: host.wallMs(), peerUrls, history: assigned.history, assigned };

@@ -43,6 +43,7 @@ interface Marking {
 export class Checkpoints<M> {
   readonly engine: Engine<M>;
   readonly exports: CheckpointExports<M>;
+  readonly scrub: EngineScrub | undefined;
   /** The engine's checkpoint, unless a restored state is about to replace it. */
   last: StoredCheckpoint | undefined;
   /** True from the beginning of a checkpoint until its result is handled. */
@@ -61,7 +62,6 @@ export class Checkpoints<M> {
   private readonly apply: Apply<M>;
   private readonly marking: Marking;
   private readonly watch: EngineWatch<M>;
-  private readonly scrub: EngineScrub | undefined;
   private isScrubbing = false;
   private lastPressure = 0;
   private unmarked: SnapshotMeta | undefined;
@@ -169,7 +169,6 @@ export class Checkpoints<M> {
   close(done: (failure?: Failure) => void): void {
     const { member, apply, engine, exports } = this;
     exports.giveUpAll();
-    this.scrub?.stop();
     engine.whenIdle(() => {
       exports.release();
       const isHealthy = member.state === 'stopping' && member.core !== undefined && member.machine.engineFailure === undefined;

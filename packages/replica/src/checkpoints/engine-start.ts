@@ -65,8 +65,10 @@ export function engineStart(
   if (head !== undefined && head.index >= (marked?.index ?? 0)) return head;
   if (marked === undefined || log.hasFile || !isCheckpointId(marked.id, identity.member)) return undefined;
   const has = head === undefined ? 'is empty' : `ends at entry ${head.index}`;
-  const text = `${engine} ${has}, but the log continues after entry ${marked.index}. Check the path of the engine's data. ${lostAdvice(log)}`;
-  return failure('E_DATA_DAMAGED', text, 65);
+  const text = `${engine} ${has}, but the log continues after entry ${marked.index}. Check the path of the engine's data, and that its volume is mounted. ${lostAdvice(log)}`;
+  // A wrong mount looks the same, so self-repair needs its opt-in. A node replaces a single replica whatever the code.
+  // `E_MEMBER_WIPED` would make a repair distrust the stored identity, which keeps it from crossing into another history.
+  return failure(log.isOnNode ? 'E_DATA_DAMAGED' : 'E_DATA_OLD', text, 65);
 }
 
 function refusalOf(head: StartingHead, log: StoredLog, engine: string): Failure | undefined {

@@ -28,6 +28,8 @@ export class EngineWatch<M> {
   /** The commands whose preload is unfinished: a leader loads for one of its own, and for one that was forwarded. */
   private loading: Uint8Array[] = [];
   private hasLoadedSinceCheck = false;
+  /** Commands may wait twice as long as the last checkpoint took, because some engines write their whole state each time. */
+  private holdChecks = checksUntilStall;
 
   constructor(member: Member<M>, durable: DurableState, disk: { readonly isFull: boolean }) {
     this.member = member;
@@ -38,6 +40,9 @@ export class EngineWatch<M> {
   /** Called when a method of the engine is called, and without one when that has called back. */
   calling(method?: Subject): void {
     if (method !== undefined) return this.begin('call', method);
+    const call = this.waits.get('call');
+    if (call?.subject === 'checkpoint')
+      this.holdChecks = Math.min(checksUntilHang, Math.max(checksUntilStall, 2 * (call.checks + 1)));
     this.end('call');
     return this.end('pressure');
   }
@@ -96,7 +101,8 @@ export class EngineWatch<M> {
     const cause = `the engine of ${member.options.stateMachine.name} ${what}, and has shown no progress for ${wait.checks * member.diskStall.checkMs} ms`;
     if (isCall && wait.checks === checksUntilStall) member.log('warn', `${cause}. Check the engine's disk.`);
     // A call may wait for space. The member then refuses growth, and must stay available for deletions.
-    const isHung = isCall ? wait.checks >= checksUntilHang && !this.disk.isFull : wait.checks >= checksUntilStall;
+    const limit = wait.subject === 'pressure' ? this.holdChecks : checksUntilStall;
+    const isHung = isCall ? wait.checks >= checksUntilHang && !this.disk.isFull : wait.checks >= limit;
     return isHung && member.alive ? member.diskStall.note(wait, cause) : undefined;
   }
 

@@ -15,9 +15,7 @@ export function scrubOf<M>(member: Member<M>, durable: DurableState, isSpare: ()
   return new EngineScrub({
     host,
     intervalMs,
-    step: (done) => {
-      if (member.alive) contained<ScrubStep | Failure, M>(member, 'scrub', (finish) => durable.scrub?.(finish), done);
-    },
+    step: (done) => contained<ScrubStep | Failure, M>(member, 'scrub', (finish) => durable.scrub?.(finish), done),
     report: (event) => {
       if (event.type === 'passed') return void (member.counters.scrubBytes += event.bytes);
       if (event.type === 'found') member.counters.damageFound += 1;
@@ -25,6 +23,6 @@ export function scrubOf<M>(member: Member<M>, durable: DurableState, isSpare: ()
     },
     // A node replaces any replica that fails.
     replace: repairs !== undefined || member.share !== undefined ? stop : undefined,
-    isSpare: () => !member.alive || isSpare(),
+    isSpare,
   });
 }

@@ -104,8 +104,8 @@ describe.each(kinds)('checkpoints over %s', (_name, kind) => {
     const [{ head, state }, { batches }] = [engine, node.disk];
     const damaged = Uint8Array.from(head as Uint8Array, (byte, i) => byte ^ Number(i === 30));
     for (const [contents, code, text] of [
-      [older, 'E_DATA_DAMAGED', 'ends at entry'],
-      [{ head: undefined, state: undefined }, 'E_DATA_DAMAGED', 'is empty'],
+      [older, 'E_DATA_OLD', 'ends at entry'],
+      [{ head: undefined, state: undefined }, 'E_DATA_OLD', 'is empty'],
       [{ head: damaged, state }, 'E_DATA_DAMAGED', 'corrupt checkpoint'],
       [{ head: 'unknown' }, 'E_SERVICE', 'no member has written'],
     ] as const) {

@@ -61,6 +61,20 @@ describe('a hanging engine', () => {
     }
   });
 
+  test('is told from one whose checkpoints have grown long', () => {
+    const { cluster, node, machine } = single();
+    machine(1).capacity = 0.5;
+    for (const checks of [4, 8, 16, 16, 40]) {
+      machine(1).commitMs = checks * checkMs;
+      expect(cluster.wait(cluster.submit(node, 'set a 1', 60 * checkMs), 60 * checkMs).error).toBeUndefined();
+      cluster.world.pass(1);
+    }
+    expect(logOf(node).join()).not.toContain('E_DISK_STALLED');
+    cluster.submit(node, 'set a 2');
+    cluster.world.pass(35 * checkMs);
+    expect(isStalled(node)).toBe(true);
+  });
+
   test('is named while the start waits for it', () => {
     const { cluster } = durableCluster(kind, { members: 1 }, [], { open() {} });
     const node = cluster.node(1);

@@ -175,7 +175,7 @@ test('the commands of a service read a crashed member without changing it, also 
   expect(await run(['backup', file('again'), `--data-dir=${file('new')}`])).toMatch(/^0 Saved/u);
   expect(await run(['inspect', file('again')])).toMatch(/^0 .*notes +large,a,\(restore\)\n/su);
   rmSync(file('crashed', 'engine'), { recursive: true });
-  expect(await run(['verify', file('crashed')])).toMatch(/^65 E_DATA_DAMAGED: the engine .* is empty/u);
+  expect(await run(['verify', file('crashed')])).toMatch(/^65 E_DATA_OLD: the engine .* is empty/u);
 });
 
 test('a node restores the backup of a group beside the group', async () => {

@@ -123,7 +123,12 @@ export async function startShardNode(
   platform?: Parameters<typeof startNode>[1],
 ): Promise<StartedNode & { readonly node: ShardNode; readonly shards: Shards }> {
   const engine =
-    chosen && new NodeEngine(chosen, options.storage, { host: options.host, hasSelfRepair: Boolean(options.selfRepair) });
+    chosen &&
+    new NodeEngine(chosen, options.storage, {
+      host: options.host,
+      hasSelfRepair: Boolean(options.selfRepair),
+      scrubIntervalMs: options.scrubIntervalMs,
+    });
   const machines = Object.entries(records).map(([name, kind]) => {
     const [recordFunction, isTried] = [recordFunctionOf(name, kind), kind.trial ?? true];
     const create = (): GuardedPartition =>

@@ -1,8 +1,10 @@
 import { encodeText, failure, invariant, isFailure } from '@quorate/interface';
 import type { Failure, Host, Journal, ScrubEvent, SharedStorage } from '@quorate/interface';
+import { defaultScrubIntervalMs, EngineScrub } from '@quorate/replica/internal';
 import type { Shards } from '../start-shards.ts';
-import type { EngineDatabase, RecordEngine } from './record-engine.ts';
+import type { EngineDatabase, EngineRequest, RecordEngine } from './record-engine.ts';
 import { RecordStore } from './record-store.ts';
+import { scrubSteps } from './scrub-steps.ts';
 import { SpaceReclaimer } from './space-reclaimer.ts';
 
 type Done = (failure?: Failure) => void;
@@ -22,6 +24,7 @@ interface Setup {
   /** For a salvage, which opens a database only if the node has used one. */
   readonly isReadOnly?: boolean;
   readonly hasSelfRepair?: boolean;
+  readonly scrubIntervalMs?: number | undefined;
 }
 
 /**
@@ -34,6 +37,8 @@ export class NodeEngine {
   /** Defined while the database is open. */
   store: RecordStore | undefined;
   database: EngineDatabase | undefined;
+  /** Defined once the node runs, unless the scrub is turned off. */
+  scrub: EngineScrub | undefined;
   private shards: Shards | undefined;
   private readonly engine: RecordEngine;
   private readonly inner: SharedStorage;
@@ -82,7 +87,10 @@ export class NodeEngine {
     this.shards = shards;
     const { store, database } = this;
     const reclaimer = store && database && new SpaceReclaimer(this.setup.host, store, database, () => shards.partitions.bytes());
+    this.scrub = store && this.scrubOf(store, shards);
+    this.scrub?.begin();
     shards.node.beforeStop((_, next) => {
+      this.scrub?.stop();
       reclaimer?.stop();
       this.database?.stopWaiting();
       next();
@@ -103,6 +111,31 @@ export class NodeEngine {
     return this.isFull ? 0 : roomBytes;
   }
 
+  /** True if a read or the scrub has found a corrupt file. */
+  get hasDamage(): boolean {
+    return this.isDamaged || this.scrub?.hasFoundDamage === true;
+  }
+
+  private scrubOf(store: RecordStore, { node }: Shards): EngineScrub | undefined {
+    const { host, hasSelfRepair, scrubIntervalMs: intervalMs = defaultScrubIntervalMs } = this.setup;
+    if (intervalMs === 0) return undefined;
+    const step = scrubSteps(store);
+    const replicas = () => [...node.replicas.all()].flatMap(({ state, replica }) => (state === 'running' && replica) || []);
+    return new EngineScrub({
+      host,
+      intervalMs,
+      step: (done) => done(step()),
+      report: (event) => void (event.type !== 'passed' && this.report(event)),
+      replace: hasSelfRepair === true ? (damage) => this.inner.journal.onFailure(damage) : undefined,
+      isSpare: () => [node.directoryReplica, ...replicas()].every(({ hooks }) => hooks?.isSpare?.()),
+    });
+  }
+
+  private report(event: Exclude<ScrubEvent, { type: 'passed' }>): void {
+    if (this.reportScrub === undefined) this.shards?.node.log(event.type === 'found' ? 'error' : 'warn', event.text);
+    else this.reportScrub(event);
+  }
+
   private isMarked(): boolean {
     return this.inner.replicas().some(({ member }) => member === markerMember);
   }
@@ -115,13 +148,26 @@ export class NodeEngine {
     const { journal } = this.inner;
     const warn = (text: string): void => this.shards?.node.log('warn', text);
     return this.locate(done, (directory) => {
-      const database = this.engine.open({ directory, owner, mode, warn, onFailure: (failed) => journal.onFailure(failed) });
-      if (isFailure(database)) return done(database);
-      this.store = new RecordStore(database, host, overlayBytes, { isReadOnly });
-      this.store.onWarning = warn;
-      if (!isReadOnly) this.store.onDamage = (damage) => host.endOfTurn(() => this.damaged(damage));
-      this.database = database;
-      return done();
+      this.openDatabase({ directory, owner, mode, warn, onFailure: (failed) => journal.onFailure(failed) }, (database) => {
+        if (isFailure(database)) return done(database);
+        this.store = new RecordStore(database, host, overlayBytes, { isReadOnly });
+        this.store.onWarning = warn;
+        if (!isReadOnly) this.store.onDamage = (damage) => host.endOfTurn(() => this.damaged(damage));
+        this.database = database;
+        return done();
+      });
+    });
+  }
+
+  /** The repair of a wiped storage has nothing to set aside there, but the former database may have survived in another directory. */
+  private openDatabase(request: EngineRequest, done: (database: EngineDatabase | Failure) => void): void {
+    const { engine, inner } = this;
+    const database = engine.open(request);
+    const isForeign = isFailure(database) && database.code === 'E_MEMBER_ID';
+    if (!isForeign || request.mode !== 'create' || inner.readRepair === undefined) return done(database);
+    return inner.readRepair((record) => {
+      if (isFailure(record) || record?.assigned === undefined) done(database);
+      else done(engine.setAside(request.directory) ?? engine.open(request));
     });
   }
 
@@ -129,10 +175,10 @@ export class NodeEngine {
   private damaged(damage: Failure): void {
     if (this.isDamaged || this.store === undefined) return;
     this.isDamaged = true;
+    this.scrub?.stop();
     const text = `${damage.code}: the database of this node has a corrupt file, and the node will stop once a compaction reads it. Replace the node.`;
     if (this.setup.hasSelfRepair === true) this.inner.journal.onFailure(damage);
-    else if (this.reportScrub === undefined) this.shards?.node.log('error', text);
-    else this.reportScrub({ type: 'found', text });
+    else this.report({ type: 'found', text });
   }
 
   private locate(fail: Done, found: (directory: string) => void): void {
@@ -162,6 +208,7 @@ export class NodeEngine {
         for (const waiting of this.closing.splice(0)) waiting(first ?? second);
       });
     [this.store, this.database] = [undefined, undefined];
+    this.scrub?.stop();
     database?.stopWaiting();
     if (store === undefined) closeStorage();
     else store.close(closeStorage);

@@ -49,6 +49,11 @@ export class PartitionEngine implements DurableState {
     return records === undefined ? 0 : this.store.budget.pressure(records.owner, records === this.restoring);
   }
 
+  /** A checkpoint may queue behind those of all other partitions of the node. */
+  progress(): number {
+    return this.store.totals.batches;
+  }
+
   preload(command: Uint8Array): boolean {
     return this.machine.readAhead.forTrial(command);
   }

@@ -22,7 +22,7 @@ export interface EngineRequest {
   /** Only `create` accepts a missing database, and `read` changes no file. */
   readonly mode: 'create' | 'write' | 'read';
   readonly warn: (text: string) => void;
-  /** Called if a commit fails, which ends the use of the database. */
+  /** Called if a commit or background work fails for good, which ends the use of the database. */
   readonly onFailure: (failure: Failure) => void;
 }
 
@@ -34,6 +34,16 @@ export interface EngineDatabase extends RecordDatabase {
   reclaim(liveBytes: number): void;
   /** From now on, a commit that finds the disk full fails. */
   stopWaiting(): void;
+  /** Absent if the database has no background work. */
+  health?(): EngineHealth;
+}
+
+/** How a database's background work has fared since it was opened. */
+export interface EngineHealth {
+  readonly backgroundErrors: number;
+  readonly writeStalls: number;
+  /** True while it delays writes, or has stopped them after an error. */
+  readonly isWriteStalled: boolean;
 }
 
 /** The rule for the option `engine`. */

@@ -66,7 +66,7 @@ function answers({ url, output }: Container, path: string | undefined): Promise<
 const misnamed =
   /^(?:quorate_journal_(?:last|max)_sync_ms|etcd_debugging_mvcc_(?:keys|slow_watcher|watch_stream|watcher)_total|etcd_server_proposals_(?:applied|committed)_total)$/u;
 
-/** The metrics of the alerts and the dashboard that each service must have. */
+/** The metrics of the alerts and the dashboard that each service must have. None of them runs with an engine here. */
 const ownMetrics = {
   // It runs without --self-repair.
   kv: /^(?!quorate_(?:lock|node|table)_|\w+repair)/u,
@@ -77,7 +77,9 @@ const ownMetrics = {
 async function expectMonitoredMetrics({ url }: Container, service: keyof typeof ownMetrics): Promise<void> {
   const page = await (await fetch(`${url}/metrics`)).text();
   const text = textOf('deploy/prometheus/alerts.yaml') + textOf('deploy/grafana/dashboard.json');
-  const used = (text.match(/\b(?:quorate|process|nodejs|etcd)_\w+/gu) ?? []).filter((name) => ownMetrics[service].test(name));
+  const used = (text.match(/\b(?:quorate|process|nodejs|etcd)_\w+/gu) ?? []).filter(
+    (name) => ownMetrics[service].test(name) && !/_engine_|_database_/u.test(name),
+  );
   expect(used.filter((name) => !page.includes(`# TYPE ${name.replace(/_bucket$/u, '')} `) || misnamed.test(name))).toEqual([]);
   expect(page).toContain(`# TYPE quorate_${service === 'table' ? 'node_' : ''}journal_syncs_total counter`);
   const { stderr } = spawnSync('promtool', ['check', 'metrics'], { input: page, encoding: 'utf8' });
