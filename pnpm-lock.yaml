@@ -597,6 +597,9 @@ importers:
       '@quorate/lock':
         specifier: workspace:^
         version: link:../lock
+      '@quorate/member':
+        specifier: workspace:^
+        version: link:../../packages/member
       '@quorate/playground':
         specifier: workspace:^
         version: link:../playground
@@ -610,7 +613,7 @@ importers:
         specifier: workspace:*
         version: link:../../packages/shards
       '@quorate/simulator':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/simulator
       '@quorate/storage-file':
         specifier: workspace:^
@@ -619,9 +622,6 @@ importers:
         specifier: workspace:^
         version: link:../../packages/testing
     devDependencies:
-      '@quorate/member':
-        specifier: workspace:^
-        version: link:../../packages/member
       '@quorate/multi-paxos':
         specifier: workspace:^
         version: link:../../packages/multi-paxos

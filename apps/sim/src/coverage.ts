@@ -3,6 +3,8 @@ import type { MemberRecord, Observer, SimulationContext } from '@quorate/simulat
 import { engineMarks } from './engines/engine-marks.ts';
 import type { EngineMark } from './engines/engine-marks.ts';
 import { leaderChanges } from './leader-changes.ts';
+import { lifecycleMarks } from './lifecycle/lifecycle-marks.ts';
+import type { LifecycleMark } from './lifecycle/lifecycle-marks.ts';
 import { baseWorkload } from './workloads/base-workload.ts';
 import { nodeMarks, releaseMarks, shardMarks } from './nodes/node-marks.ts';
 import type { NodeMark, ShardMark } from './nodes/node-marks.ts';
@@ -187,6 +189,7 @@ export type CoveragePoint =
   | ZooKeeperMark
   | HealthMark
   | EngineMark
+  | LifecycleMark
   | NodeMark
   | ShardMark;
 
@@ -222,6 +225,7 @@ export const marks: readonly CoveragePoint[] = [
   ...new Set([...commonMarks, ...Object.values(ownMarks).flat(), ...kvMarks, ...Object.values(workloadMarks).flat()]),
   ...quiesceMarks,
   ...engineMarks,
+  ...lifecycleMarks,
 ];
 
 /**
@@ -229,6 +233,8 @@ export const marks: readonly CoveragePoint[] = [
  * they were not tested.
  */
 export function marksOf(protocol: string, workload: string, quiesces = false): readonly CoveragePoint[] {
+  if (workload === 'lifecycle') return lifecycleMarks;
+  if (workload === 'lifecycle-nodes') return lifecycleMarks.filter((mark) => mark !== 'standby took a vote');
   const all = [
     ...commonMarks,
     ...(ownMarks[protocol] ?? []),

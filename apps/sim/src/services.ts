@@ -3,6 +3,7 @@ import { kvStateMachine, Method } from '@quorate/kv/state-machine';
 import { lockCommands, lockStateMachine } from '@quorate/lock/state-machine';
 import type { Plan, SimulationContext } from '@quorate/simulator';
 import type { SimulatedService } from '@quorate/testing/seeds';
+import { lifecycleNames } from './lifecycle/lifecycle-plan.ts';
 import { heavyPlan } from './nodes/heavy-plan.ts';
 import type { NodeBugs } from './nodes/node-cluster.ts';
 import { nodePlan } from './nodes/node-plan.ts';
@@ -119,7 +120,7 @@ const allServices: readonly ServiceUnderTest[] = [
 export const serviceNames: readonly string[] = services.map(({ name }) => name);
 
 /** The values of `--workload`. */
-export const workloadNames: readonly string[] = allServices.map(({ name }) => name);
+export const workloadNames: readonly string[] = [...allServices.map(({ name }) => name), ...lifecycleNames];
 
 /** Returns the service with this name (see {@link serviceNames}), or undefined if there is none. */
 export function serviceNamed(name: string): ServiceUnderTest | undefined {

@@ -2,6 +2,8 @@ import { invariant } from '@quorate/interface';
 import type { BugInjectors, Plan } from '@quorate/simulator';
 import type { Config } from './config.ts';
 import { Coverage } from './coverage.ts';
+import { lifecycleNames, lifecyclePlan } from './lifecycle/lifecycle-plan.ts';
+import { runLifecycle } from './lifecycle/run-lifecycle.ts';
 import { nodeCrc32 } from './node-crc32.ts';
 import { protocolNamed } from './protocols.ts';
 import type { ProtocolUnderTest } from './protocols.ts';
@@ -9,6 +11,8 @@ import { quiescingPlan } from './quiesce/quiescing-plan.ts';
 import { planOf, runSeed } from './run-seed.ts';
 import type { SeedReport, SeedRun } from './run-seed.ts';
 import { serviceNamed } from './services.ts';
+import { traced } from './trace/traced-run.ts';
+import type { TracedRun } from './trace/traced-run.ts';
 
 /** What a run tests, as plain data: a protocol with one of the services, or with the state of a config. */
 export interface SubjectNames {
@@ -28,7 +32,38 @@ export interface Subject {
   run(plan: Plan, hooks?: Pick<SeedRun, 'watch' | 'told'>): SeedReport & { readonly describe?: () => string };
 }
 
+/** A lifecycle workload. Its runs are asynchronous, always have a trace, and cannot be watched. */
+interface LifecycleSubject extends Omit<Subject, 'run'> {
+  runTraced(plan: Plan): Promise<TracedRun>;
+}
+
+export type AnySubject = Subject | LifecycleSubject;
+
+type SubjectReport = ReturnType<Subject['run']>;
+
 /** Returns the subject of names that have been validated. */
+export function anySubjectOf(names: SubjectNames, config: Config | undefined): AnySubject {
+  const [protocol, { workload }] = [protocolNamed(names.protocol), names];
+  if (config !== undefined || protocol === undefined || !lifecycleNames.includes(workload)) return subjectOf(names, config);
+  const onNodes = workload === 'lifecycle-nodes';
+  return {
+    names: { protocol: protocol.name, workload },
+    planOf: (seed, seconds) => lifecyclePlan(seed, seconds, onNodes),
+    runTraced: (plan) => runLifecycle({ protocol, onNodes }, plan),
+  };
+}
+
+/** Runs a plan. */
+export async function runPlan(subject: AnySubject, plan: Plan): Promise<SubjectReport> {
+  return 'run' in subject ? subject.run(plan) : (await subject.runTraced(plan)).report;
+}
+
+/** Runs a plan, and records its events. */
+export async function tracePlan(subject: AnySubject, plan: Plan): Promise<TracedRun & { readonly report: SubjectReport }> {
+  return 'run' in subject ? traced((hooks) => subject.run(plan, hooks)) : subject.runTraced(plan);
+}
+
+/** Returns the subject of a service or a config. */
 export function subjectOf({ protocol, workload, quiesce }: SubjectNames, config: Config | undefined): Subject {
   if (config !== undefined) return configSubject(config, protocol);
   const known = protocolNamed(protocol);

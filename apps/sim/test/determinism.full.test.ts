@@ -40,8 +40,8 @@ const roll = (): BugInjectors => ({
     })),
 });
 
-test.each([5, 8, 17, 24])('seed %i gives the same run every time', (seed) => {
-  const { failures, runs } = performSeed(serviceSubject(raft, 'kv'), task(seed));
+test.each([5, 8, 17, 24])('seed %i gives the same run every time', async (seed) => {
+  const { failures, runs } = await performSeed(serviceSubject(raft, 'kv'), task(seed));
   expect(runs).toBe(2);
   expect(failures).toEqual([]);
 });
@@ -50,14 +50,14 @@ test.each([
   [5, 'lock'],
   [8, 'lock'],
   [8, 'health'],
-])('seed %i of the %s workload gives the same run every time', (seed, workload) => {
-  const { failures, runs } = performSeed(serviceSubject(raft, workload), task(seed, workload));
+])('seed %i of the %s workload gives the same run every time', async (seed, workload) => {
+  const { failures, runs } = await performSeed(serviceSubject(raft, workload), task(seed, workload));
   expect(runs).toBe(2);
   expect(failures).toEqual([]);
 });
 
-test('one Math.random anywhere is found by running a seed twice', () => {
-  const { failures } = performSeed(serviceSubject(raft, 'kv', roll), task(8));
+test('one Math.random anywhere is found by running a seed twice', async () => {
+  const { failures } = await performSeed(serviceSubject(raft, 'kv', roll), task(8));
   expect(failures.map(({ invariant }) => invariant)).toEqual(['determinism']);
   expect(failures[0]?.text).toMatch(
     /^the same seed gave two different runs: trace hash [0-9a-f]{8} after \d+ events and [0-9.]+ ms, and [0-9a-f]{8} after \d+ events/u,

@@ -2,3 +2,6 @@
 export { nextInstant, TimeDriver } from './awaiting/time-driver.ts';
 export { nodeUrl, VirtualNodes } from './awaiting/virtual-nodes.ts';
 export type { NetworkOptions } from './awaiting/virtual-nodes.ts';
+export { noDiskCounts } from './disk/disk-events.ts';
+export { createMachinesWithVolumes } from './machines.ts';
+export type { BootWithVolume, MachinesWithVolumes } from './machines.ts';

@@ -4,6 +4,7 @@ import { healthyDisk } from './disk/disk-faults.ts';
 import { SimMedium } from './disk/sim-medium.ts';
 import { MemberClock } from './member-clock.ts';
 import { calmNetwork } from './network/network-faults.ts';
+import type { NetworkCounters } from './network/network-faults.ts';
 import type { Distances } from './network/sim-network.ts';
 import { drawKinds } from './random-source.ts';
 import type { VirtualTime } from './scheduler.ts';
@@ -36,11 +37,28 @@ export interface SimMachines {
  * Creates simulated machines. The same seed and the same calls give the same run. `distancesMs` adds a one-way delay between each
  * pair of machines, starting with machine 1. Default: none.
  */
-export function createMachines(
+export function createMachines(seed: number, crc32: Crc32, options: { readonly distancesMs?: Distances } = {}): SimMachines {
+  return createMachinesWithVolumes(seed, crc32, options);
+}
+
+/** A boot whose process can also end while the machine stays on. */
+export interface BootWithVolume extends SimBoot {
+  kill(): void;
+}
+
+/** Machines whose disks the caller owns, so that it can damage and exchange them. */
+export interface MachinesWithVolumes extends SimMachines {
+  readonly counters: NetworkCounters;
+  newMedium(sparesTail: (path: string) => boolean): SimMedium;
+  bootWith(medium: SimMedium, machine: number, crashed: (error: unknown) => void, beforeChange: () => void): BootWithVolume;
+}
+
+/** Implements {@link createMachines}. */
+export function createMachinesWithVolumes(
   seed: number,
   crc32: Crc32,
-  { distancesMs }: { readonly distancesMs?: Distances } = {},
-): SimMachines {
+  { distancesMs, idleMs = 5000 }: { readonly distancesMs?: Distances; readonly idleMs?: number },
+): MachinesWithVolumes {
   const faults = { ...calmNetwork(), jitterMs: 0.1 };
   const world = new World({
     seed,
@@ -50,44 +68,52 @@ export function createMachines(
       faults,
       delivery: 'fifo',
       numbered: false,
-      idleMs: 5000,
+      idleMs,
       queueBytes: 64 * 1024 * 1024,
       ...(distancesMs && { distancesMs }),
     },
   });
   const { time, chance, network } = world;
   const media = new Map<number, SimMedium>();
-  const newMedium = (member: number): SimMedium =>
+  const newMedium = (member: number, sparesTail: (path: string) => boolean): SimMedium =>
     new SimMedium({
       scheduler: time,
       chance,
       member,
       crc32,
       faults: { ...healthyDisk(), sync: { ms: 1, spreadMs: 1 } },
-      // Recovery cannot tell a corrupt last batch from a torn write, so that case is excluded.
-      sparesTail: () => true,
+      sparesTail,
     });
-  let boots = 0;
+  let [boots, volumes] = [0, 0];
+  const bootWith: MachinesWithVolumes['bootWith'] = (medium, machine, crashed, beforeChange) => {
+    // Monotonic clocks have nothing in common, while wall clocks agree.
+    const startMs = chance.draw(drawKinds.host, machine, ++boots, 1) * 5000;
+    const process = world.process(new MemberClock(time.nowMs, startMs, 1_700_000_000_000 + time.nowMs), crashed);
+    const end = (how: 'kill' | 'powerLoss'): void => {
+      if (!process.alive) return;
+      process.kill();
+      medium[how]();
+      network.processEnded(machine, how === 'powerLoss');
+    };
+    return {
+      host: process.host,
+      disk: routedDisk(medium.disk(process), process, { beforeChange }),
+      transport: (url) => network.transport(process, machine, url),
+      pause: (ms) => process.hold(time.nowMs + ms),
+      powerOff: () => end('powerLoss'),
+      kill: () => end('kill'),
+    };
+  };
   return {
     time,
+    counters: network.counters,
+    newMedium: (sparesTail) => newMedium(++volumes, sparesTail),
+    bootWith,
     boot(machine, crashed) {
-      const medium = media.get(machine) ?? newMedium(machine);
+      // Recovery cannot tell a corrupt last batch from a torn write, so that case is excluded.
+      const medium = media.get(machine) ?? newMedium(machine, () => true);
       media.set(machine, medium);
-      // Monotonic clocks have nothing in common, while wall clocks agree.
-      const startMs = chance.draw(drawKinds.host, machine, ++boots, 1) * 5000;
-      const process = world.process(new MemberClock(time.nowMs, startMs, 1_700_000_000_000 + time.nowMs), crashed);
-      return {
-        host: process.host,
-        disk: routedDisk(medium.disk(process), process, { beforeChange: () => undefined }),
-        transport: (url) => network.transport(process, machine, url),
-        pause: (ms) => process.hold(time.nowMs + ms),
-        powerOff() {
-          if (!process.alive) return;
-          process.kill();
-          medium.powerLoss();
-          network.processEnded(machine, true);
-        },
-      };
+      return bootWith(medium, machine, crashed, () => undefined);
     },
     partition: (isBlocked) => network.block('partition', isBlocked),
   };

@@ -7,15 +7,15 @@ import { loadConfig } from '../config.ts';
 import type { Config } from '../config.ts';
 import { injectedBugNamed } from '../injected-bugs/catalogue.ts';
 import { detectInjectedBug } from '../injected-bugs/detect.ts';
+import { asideFirst, detectAsideFirst } from '../lifecycle/lifecycle-bugs.ts';
 import { nodeCrc32 } from '../node-crc32.ts';
 import { benchSystems, systemProtocol } from '../view/bench-systems.ts';
 import { protocolNamed } from '../protocols.ts';
 import type { SeedReport } from '../run-seed.ts';
 import { runName } from '../services.ts';
-import { subjectOf } from '../subject.ts';
-import type { Subject } from '../subject.ts';
+import { anySubjectOf, runPlan, tracePlan } from '../subject.ts';
+import type { AnySubject } from '../subject.ts';
 import { traceText } from '../trace/trace-format.ts';
-import { traced } from '../trace/traced-run.ts';
 import type { Answer, Failure, ScenarioAnswer, ScenarioTask, SeedAnswer, SeedTask, Task } from './task.ts';
 
 /** The configs that this thread has loaded, by path. */
@@ -25,13 +25,15 @@ const configs = new Map<string, Config>();
 export async function perform(task: Task): Promise<Answer> {
   if (task.kind === 'injected-bug') {
     const [protocol, bug] = [protocolNamed(task.protocol), injectedBugNamed(task.plant)];
+    if (protocol !== undefined && task.plant === asideFirst.name)
+      return { kind: 'injected-bug', report: await detectAsideFirst(protocol) };
     invariant(protocol !== undefined && bug !== undefined, 'the protocol and the injected bug must be known ones');
     return { kind: 'injected-bug', report: detectInjectedBug(protocol, bug) };
   }
   if (task.kind === 'scenario') return performScenario(task);
-  const subject = subjectOf(task, task.config === undefined ? undefined : await configAt(task.config));
+  const subject = anySubjectOf(task, task.config === undefined ? undefined : await configAt(task.config));
   if (task.kind === 'seed') return performSeed(subject, task);
-  const { violations, describe } = subject.run(task.plan);
+  const { violations, describe } = await runPlan(subject, task.plan);
   return { kind: 'plan', violations, ...(describe && violations.length > 0 && { description: describe() }) };
 }
 
@@ -57,9 +59,9 @@ async function configAt(path: string): Promise<Config> {
 }
 
 /** Runs one seed, and writes a trace if it fails. */
-export function performSeed(subject: Subject, task: SeedTask): SeedAnswer {
+export async function performSeed(subject: AnySubject, task: SeedTask): Promise<SeedAnswer> {
   const plan = subject.planOf(task.seed, task.seconds);
-  const report = subject.run(plan);
+  const report = await runPlan(subject, plan);
   const failures = report.violations.map(({ invariant: name, text, atMs }): Failure => ({
     seed: task.seed,
     invariant: name,
@@ -69,17 +71,22 @@ export function performSeed(subject: Subject, task: SeedTask): SeedAnswer {
   // A config's own code may be what is not deterministic, and then the violation says more.
   const twice = task.twice && (task.config === undefined || failures.length === 0);
   const advice = task.config === undefined ? '' : '. The functions of the config must depend only on their arguments.';
-  if (twice) failures.push(...checkTwice(report, subject.run(plan)).map((each) => ({ ...each, text: each.text + advice })));
+  if (twice)
+    failures.push(...checkTwice(report, await runPlan(subject, plan)).map((each) => ({ ...each, text: each.text + advice })));
   const { seed, ending, events, virtualMs, committed, operations, partitions, unknownPartitions, faults, marks } = report;
   const numbers = { seed, ending, events, virtualMs, committed, operations, partitions, unknownPartitions, faults, marks };
-  const trace = failures.length === 0 ? '' : writeTrace(subject, plan, task);
+  const trace = failures.length === 0 ? '' : await writeTrace(subject, plan, task);
   return { kind: 'seed', ...numbers, runs: twice ? 2 : 1, failures: failures.map((failure) => ({ ...failure, trace })) };
 }
 
-function writeTrace(subject: Subject, plan: Plan, { protocol, workload, seed, traceDirectory }: SeedTask): string {
+async function writeTrace(
+  subject: AnySubject,
+  plan: Plan,
+  { protocol, workload, seed, traceDirectory }: SeedTask,
+): Promise<string> {
   const trace = join(traceDirectory, `${runName(protocol, workload)}-seed-${seed}.trace`);
   mkdirSync(traceDirectory, { recursive: true });
-  writeFileSync(trace, traceText(traced((hooks) => subject.run(plan, hooks)).lines));
+  writeFileSync(trace, traceText((await tracePlan(subject, plan)).lines));
   return trace;
 }
 

@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import type { FlagValue } from '@quorate/server/service';
 import { duration } from '../campaign/progress.ts';
 import type { Executor } from '../campaign/task.ts';
+import { lifecycleNames } from '../lifecycle/lifecycle-plan.ts';
 import { protocolNames } from '../protocols.ts';
 import { failureLines, reportText, verdictLine } from '../report/report-text.ts';
 import type { Report } from '../report/report.ts';
@@ -27,7 +28,8 @@ export async function campaignCommand(
   const folder = folderOf(String(values.get('out')));
   io.stdout(`starting at seed ${firstSeed}; reports, traces and shrunk plans go to ${folder}\n`);
   const reports: Report[] = [];
-  for (const [protocol, workload] of protocolNames.flatMap((name) => serviceNames.map((service) => [name, service] as const))) {
+  const workloads = [...serviceNames, ...lifecycleNames];
+  for (const [protocol, workload] of protocolNames.flatMap((name) => workloads.map((service) => [name, service] as const))) {
     const name = runName(protocol, workload);
     const run = { protocol, workload, 'first-seed': firstSeed, 'keep-going': true, shrink: true, 'trace-dir': folder };
     const report = await reportRun({ values: new Map<string, FlagValue>([...values, ...Object.entries(run)]) }, executorFor, io);
@@ -50,7 +52,7 @@ function runLines(name: string, report: Report): readonly string[] {
   const { failures, speed } = report;
   return [
     `${name}: ${verdictLine(report)}, in ${duration(speed.wallSeconds)}`,
-    ...failures.flatMap((failure) => failureLines(failure)),
+    ...failures.flatMap((failure) => failureLines(failure, report)),
   ];
 }
 

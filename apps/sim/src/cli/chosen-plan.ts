@@ -2,12 +2,12 @@ import type { FlagValue } from '@quorate/server/service';
 import type { Plan } from '@quorate/simulator';
 import type { Config } from '../config.ts';
 import { readPlanFile } from '../shrink/plan-file.ts';
-import { subjectOf } from '../subject.ts';
-import type { Subject } from '../subject.ts';
+import { anySubjectOf } from '../subject.ts';
+import type { AnySubject } from '../subject.ts';
 
 /** The plan that `replay` or `shrink` runs: that of a seed, of a file, or of a config's `replay`. */
 export interface ChosenPlan {
-  readonly subject: Subject;
+  readonly subject: AnySubject;
   readonly plan: Plan;
   /** A warning to print before the run. */
   readonly note?: string;
@@ -29,7 +29,7 @@ export async function chosenPlan(
   if (config !== undefined && !values.has('seed')) return planOfReplay(config);
   const seed = Number(values.get('seed'));
   const protocol = String(values.get('protocol') ?? config?.fuzzer.protocolOf(seed).name);
-  const subject = subjectOf(
+  const subject = anySubjectOf(
     { protocol, workload: String(values.get('workload')), quiesce: values.get('quiesce') === true },
     config,
   );
@@ -41,7 +41,7 @@ function planOfFile(path: string, workload: FlagValue | undefined, config: Confi
   if ('problem' in file) return file;
   if (workload !== undefined && workload !== file.workload)
     return { problem: `E_FLAG_CONFLICT: ${path} is a plan for the workload ${file.workload}. Remove --workload.`, exit: 64 };
-  const chosen = { subject: subjectOf(file, config), plan: file.plan };
+  const chosen = { subject: anySubjectOf(file, config), plan: file.plan };
   if (file.unknown.length === 0) return chosen;
   return { ...chosen, note: `${path}: ignoring fields that this version does not know: ${file.unknown.join(', ')}` };
 }
@@ -53,7 +53,7 @@ async function planOfReplay(config: Config): Promise<ChosenPlan | Refusal> {
     return { problem: `E_FLAG_MISSING: pass either --seed N or --plan FILE, or set replay in ${path}.`, exit: 64 };
   try {
     const { protocol, plan } = await fuzzer.replayed(replay);
-    return { subject: subjectOf({ protocol: protocol.name, workload: fuzzer.name }, config), plan };
+    return { subject: anySubjectOf({ protocol: protocol.name, workload: fuzzer.name }, config), plan };
   } catch (error) {
     return { problem: `E_FORMAT: ${path}: ${(error as Error).message}`, exit: 65 };
   }

@@ -1,5 +1,6 @@
 import { flagValues, parseSubcommand } from '@quorate/server/service';
 import type { FlagDefinition, FlagValue, Subcommand } from '@quorate/server/service';
+import { lifecycleNames, lifecycleSeconds } from '../lifecycle/lifecycle-plan.ts';
 import { runsOnNodes } from '../nodes/node-plan.ts';
 import { serviceNamed } from '../services.ts';
 import { parseShard } from '../campaign/shard.ts';
@@ -119,7 +120,9 @@ export function parseCommandLine(argv: readonly string[], version: string): Comm
   if (wrong.length === 0) wrong.push(...contradictions(name, values, new Set(given.values.keys())));
   if (name === 'merge' && files.length === 0) wrong.push('E_FLAG_MISSING: merge needs the report files of the shards.');
   if (wrong.length > 0) return { kind: 'error', problems: wrong };
-  const seconds = given.values.has('seconds') ? undefined : serviceNamed(String(values.get('workload')))?.seconds;
+  const workload = String(values.get('workload'));
+  const usual = lifecycleNames.includes(workload) ? lifecycleSeconds : serviceNamed(workload)?.seconds;
+  const seconds = given.values.has('seconds') ? undefined : usual;
   return {
     kind: name,
     values: seconds === undefined ? values : new Map([...values, ['seconds', seconds]]),
@@ -149,6 +152,8 @@ function contradictions(name: CommandName, values: ReadonlyMap<string, FlagValue
     return ['E_FLAG_CONFLICT: --quiesce cannot be combined with --config, which has its own plans. Remove one of them.'];
   if (given.has('quiesce') && runsOnNodes(values.get('workload')))
     return ['E_FLAG_CONFLICT: --quiesce is for plain members, and the groups of nodes always quiesce. Remove it.'];
+  if (given.has('quiesce') && lifecycleNames.includes(String(values.get('workload'))))
+    return ['E_FLAG_CONFLICT: --quiesce cannot be combined with a lifecycle workload, which has its own plans. Remove it.'];
   if (given.has('shard') && parseShard(String(values.get('shard'))) === undefined)
     return [
       `E_FLAG_VALUE: --shard must be I/N with I from 0 to N - 1, such as 0/4, but is ${JSON.stringify(values.get('shard'))}.`,

@@ -19,14 +19,14 @@ const seconds: FlagDefinition = {
   default: '60',
   min: 1,
   max: 86_400,
-  help: 'length of the fault phase of each seed, in virtual seconds; recovery takes extra time. The default is 8 for groups, 3 for shards, and 15 for the heavy workloads',
+  help: 'length of the fault phase of each seed, in virtual seconds; recovery takes extra time. The default is 8 for groups, 3 for shards, 15 for the heavy workloads, and 30 for the lifecycle ones',
 };
 const workload: FlagDefinition = {
   name: 'workload',
   kind: 'choice',
   default: 'kv',
   choices: workloadNames,
-  help: 'the service that clients use: the key-value store, the lock service, the health-check service, many groups on whole nodes, or spaces with splits and transactions on them. kv-light has the faults of kv with fewer calls and no overload. The heavy ones check ten times as many calls, during rolling upgrades and rollbacks',
+  help: 'the service that clients use: the key-value store, the lock service, the health-check service, many groups on whole nodes, or spaces with splits and transactions on them. kv-light has the faults of kv with fewer calls and no overload. The heavy ones check ten times as many calls, during rolling upgrades and rollbacks. The lifecycle ones open members or nodes as programs do, and check repairs, joins and standbys',
 };
 const quiesce: FlagDefinition = {
   name: 'quiesce',

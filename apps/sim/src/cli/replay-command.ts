@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { invariantDescriptions } from '@quorate/simulator';
+import { tracePlan } from '../subject.ts';
 import { traceJsonLines, traceText } from '../trace/trace-format.ts';
-import { traced } from '../trace/traced-run.ts';
 import { chosenPlan } from './chosen-plan.ts';
 import type { CommandInput, CommandIo } from './command-io.ts';
 
@@ -13,7 +13,7 @@ export async function replayCommand({ values, config }: CommandInput, { stdout, 
     return chosen.exit;
   }
   if (chosen.note !== undefined) stderr(`${chosen.note}\n`);
-  const { report, lines } = traced((hooks) => chosen.subject.run(chosen.plan, hooks));
+  const { report, lines } = await tracePlan(chosen.subject, chosen.plan);
   const text = values.get('trace-format') === 'jsonl' ? traceJsonLines(lines) : traceText(lines);
   const path = String(values.get('trace'));
   if (path === '-') stdout(text);

@@ -12,12 +12,14 @@ import type { Config } from '../config.ts';
 import { configMarksOf } from '../coverage.ts';
 import { injectedBugFor } from '../injected-bugs/catalogue.ts';
 import type { BugDetectionReport } from '../injected-bugs/detect.ts';
+import { asideFirst } from '../lifecycle/lifecycle-bugs.ts';
+import { lifecycleNames } from '../lifecycle/lifecycle-plan.ts';
 import { checkoutOf } from '../report/checkout.ts';
 import { reportText } from '../report/report-text.ts';
 import { exitCodeOf, reportOf } from '../report/report.ts';
 import type { Report, RunFacts, ShrunkFailure } from '../report/report.ts';
 import { runName } from '../services.ts';
-import { subjectOf } from '../subject.ts';
+import { anySubjectOf } from '../subject.ts';
 import type { CommandInput, CommandIo } from './command-io.ts';
 import { ProgressMeter } from './progress-meter.ts';
 import { shrinkFailure } from './shrink-command.ts';
@@ -113,7 +115,7 @@ async function checkInjectedBug(
   executor: Executor,
   { stderr }: CommandIo,
 ): Promise<BugDetectionReport | undefined> {
-  const bug = injectedBugFor(protocol, workload, firstSeed);
+  const bug = lifecycleNames.includes(workload) ? asideFirst : injectedBugFor(protocol, workload, firstSeed);
   stderr(`injected bug: ${bug.text} … `);
   const answer = await executor.run({ kind: 'injected-bug', protocol, plant: bug.name });
   const report = answer?.kind === 'injected-bug' ? answer.report : undefined;
@@ -136,7 +138,7 @@ async function shrinkAll(
   for (const { seed, invariant } of first.values()) {
     if (invariant === 'determinism' || invariant === 'process' || plans.has(seed)) continue;
     const protocol = campaign.protocolOf(seed);
-    const subject = subjectOf({ ...campaign, protocol }, config);
+    const subject = anySubjectOf({ ...campaign, protocol }, config);
     const out = join(traceDirectory, `${runName(protocol, workload)}-seed-${seed}.plan.json`);
     const small = await shrinkFailure(subject.names, subject.planOf(seed, seconds), { ...context, out });
     if (small !== undefined) plans.set(seed, { plan: out, ...(small.text !== undefined && { shrunk: small.text }) });

@@ -83,7 +83,12 @@ function scenarioView(run: string | undefined, io: CommandIo): View | Refusal {
 }
 
 /** A seed runs here and not in the page, which has neither the services nor the state of a config. */
-function seedView({ subject, plan, note }: ChosenPlan, { stderr }: CommandIo): View {
+function seedView({ subject, plan, note }: ChosenPlan, { stderr }: CommandIo): View | Refusal {
+  if (!('run' in subject))
+    return {
+      problem: `E_USAGE: the page cannot show ${subject.names.workload}. Use "quorate-sim replay" for a trace.`,
+      exit: 64,
+    };
   if (note !== undefined) stderr(`${note}\n`);
   const { protocol, workload } = subject.names;
   const recorder = new Recorder(protocol);

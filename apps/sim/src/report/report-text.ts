@@ -1,15 +1,18 @@
 import { duration } from '../campaign/progress.ts';
+import { lifecycleNames } from '../lifecycle/lifecycle-plan.ts';
 import { describeCheckout } from './checkout.ts';
 import type { Report, ReportedFailure } from './report.ts';
 import { planCommandOf, unknownShare, viewCommandOf } from './report.ts';
 
 /** Formats a report for people. The verdict comes last, so that it ends up next to the shell prompt. */
 export function reportText(report: Report): string {
-  const parts = [head(report), counts('faults that took effect', report.faults), counts('situations reached', report.marks)];
+  // The lifecycle workloads have other faults, and count them as situations.
+  const faults = lifecycleNames.includes(report.workload) ? [] : [counts('faults that took effect', report.faults)];
+  const parts = [head(report), ...faults, counts('situations reached', report.marks)];
   if (report.marksNeverReached.length > 0) parts.push(['never reached:', ...report.marksNeverReached.map((mark) => `  ${mark}`)]);
   parts.push(['not covered by any plan:', ...report.restrictions.map((text) => `  ${text}`)]);
   if (report.config === undefined) parts.push(injectedBugLines(report));
-  parts.push(...report.failures.map((failure) => failureLines(failure, report.config)), [verdictLine(report)]);
+  parts.push(...report.failures.map((failure) => failureLines(failure, report)), [verdictLine(report)]);
   return `${parts.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 
@@ -45,14 +48,16 @@ function injectedBugLines({ plant }: Report): string[] {
 }
 
 /** Formats a failure, with the command that reproduces it. */
-export function failureLines(failure: ReportedFailure, config?: string): string[] {
+export function failureLines(failure: ReportedFailure, { config, workload }: Pick<Report, 'config' | 'workload'>): string[] {
   const { seed, commit, invariant, claim, atMs, text, reproduce, trace, plan, shrunk } = failure;
   return [
     `seed ${seed}, commit ${commit.slice(0, 12)}: ${invariant} at ${atMs.toFixed(1)} ms`,
     `  ${text.replaceAll('\n', '\n  ')}`,
     `  claim:  ${claim}`,
     `  again:  ${reproduce}`,
-    `  view:   ${viewCommandOf(plan === undefined ? reproduce : planCommandOf(plan, config))}`,
+    ...(lifecycleNames.includes(workload)
+      ? []
+      : [`  view:   ${viewCommandOf(plan === undefined ? reproduce : planCommandOf(plan, config))}`]),
     ...(trace === undefined ? [] : [`  trace:  ${trace}`]),
     ...(plan === undefined ? [] : [`  smaller: ${planCommandOf(plan, config)}`]),
     ...(shrunk === undefined ? [] : [`    ${shrunk.replaceAll('\n', '\n    ')}`]),

@@ -8,6 +8,7 @@ import { marksOf } from '../coverage.ts';
 import type { CoverageCounts, CoveragePoint } from '../coverage.ts';
 import { engineMarksOf } from '../engines/engine-marks.ts';
 import type { BugDetectionReport } from '../injected-bugs/detect.ts';
+import { lifecycleNames } from '../lifecycle/lifecycle-plan.ts';
 import { baseWorkload } from '../workloads/base-workload.ts';
 import { runsOnNodes } from '../nodes/node-plan.ts';
 import { kvUnderTest } from '../services.ts';
@@ -35,6 +36,12 @@ const nodeRestrictions: readonly string[] = [
 const shardRestrictions: readonly string[] = [
   'a partition that has lost its majority for good: such a run counts as halted',
   'stale data directories, quotas, splits by load, new versions of a record function (except in shards-heavy), and dropping a space by force',
+];
+
+const lifecycleRestrictions: readonly string[] = [
+  ...restrictions.slice(0, 2),
+  'stale copies that no reachable member can notice: a run has at most one, and all members have seen its successor',
+  'forcing a new cluster or salvaging after a majority is lost for good: such a run counts as halted',
 ];
 
 /**
@@ -188,6 +195,7 @@ export function reportOf(totals: Totals, facts: RunFacts): Report {
 
 function restrictionsOf({ config, workload, leftOut = [] }: RunFacts): readonly string[] {
   if (config !== undefined) return [...new Set([...restrictions.filter((text) => text !== fixedMembership), ...leftOut])];
+  if (lifecycleNames.includes(workload)) return lifecycleRestrictions;
   if (!runsOnNodes(workload)) return restrictions;
   const own = baseWorkload(workload) === 'shards' ? shardRestrictions : [];
   return [...restrictions.slice(0, restrictions.indexOf(fixedMembership)), ...nodeRestrictions, ...own];

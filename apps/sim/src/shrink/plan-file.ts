@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { readJsonFile } from '@quorate/server/service';
 import type { Plan } from '@quorate/simulator';
 import type { Config } from '../config.ts';
+import { lifecycleNames } from '../lifecycle/lifecycle-plan.ts';
 import { protocolNames } from '../protocols.ts';
 import { workloadNames } from '../services.ts';
 import { isRecord, shapedPlan } from './plan-shape.ts';
@@ -54,5 +55,7 @@ export function readPlanFile(path: string, config?: Config): ReadPlan | { readon
     return wrong(`workload is ${JSON.stringify(workload)}, but must be one of ${workloads.join(', ')}`);
   const shaped = shapedPlan(plan);
   if ('problem' in shaped) return wrong(shaped.problem);
+  if (config === undefined && lifecycleNames.includes(workload) !== (shaped.plan.lifecycle !== undefined))
+    return wrong(`plan.lifecycle must be present for ${lifecycleNames.join(' and ')}, and only for them`);
   return { commit: '', invariant: '', text: '', ...about, protocol, workload, ...shaped };
 }

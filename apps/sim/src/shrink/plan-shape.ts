@@ -1,5 +1,6 @@
 import { faultKinds, referencePlan } from '@quorate/simulator';
 import type { NodeAction, Plan } from '@quorate/simulator';
+import { parseKind } from '../lifecycle/lifecycle-plan.ts';
 import { defaultNodes, isNodeActionKind } from '../nodes/node-plan.ts';
 
 /** The optional fields of a plan. */
@@ -7,6 +8,7 @@ const optionalFields: Readonly<Record<OptionalKey<Plan>, true>> = {
   calls: true,
   distancesMs: true,
   engines: true,
+  lifecycle: true,
   nodeActions: true,
   nodes: true,
   nodeShare: true,
@@ -37,6 +39,7 @@ export function shapedPlan(
     quiesceProblem(plan.quiesce) ??
     enginesProblem(plan.engines) ??
     differenceOf(0, plan.scrubIntervalMs ?? 0, 'plan.scrubIntervalMs') ??
+    lifecycleProblem(plan) ??
     nodesProblem(plan);
   return problem === undefined
     ? { plan, unknown: unknownFields({ ...defaults, ...optionalFields }, value, 'plan') }
@@ -92,6 +95,16 @@ function enginesProblem(engines: Plan['engines']): string | undefined {
   return engines === undefined ? undefined : differenceOf(like, engines, 'plan.engines');
 }
 
+function lifecycleProblem({ lifecycle, voters, spares = 0 }: Plan): string | undefined {
+  if (lifecycle === undefined) return undefined;
+  const like = { founding: '', hasStandby: false, repairsWiped: false, limitsRepairs: false, sparesQuorum: false };
+  const problem = differenceOf(like, lifecycle, 'plan.lifecycle');
+  if (problem !== undefined) return problem;
+  if (!['listed', 'joined', 'one-absent'].includes(lifecycle.founding))
+    return `plan.lifecycle.founding is ${JSON.stringify(lifecycle.founding)}, but must be listed, joined or one-absent`;
+  return voters >= 3 && spares >= 1 ? undefined : 'plan.lifecycle needs at least 3 voters and 1 spare';
+}
+
 function callsProblem(calls: unknown = []): string | undefined {
   if (!Array.isArray(calls)) return 'plan.calls must be an array';
   const isCount = (value: unknown): boolean => Number.isInteger(value) && Number(value) >= 0;
@@ -99,12 +112,12 @@ function callsProblem(calls: unknown = []): string | undefined {
   return i < 0 ? undefined : `plan.calls[${i}] must have the whole numbers id, atMs and client`;
 }
 
-function nodesProblem({ nodes = defaultNodes, nodeActions = [] }: Plan): string | undefined {
+function nodesProblem({ nodes = defaultNodes, nodeActions = [], lifecycle }: Plan): string | undefined {
   if (!Array.isArray(nodeActions)) return 'plan.nodeActions must be an array';
   for (const [i, action] of (nodeActions as readonly NodeAction[]).entries()) {
     const problem = differenceOf({ id: 0, atMs: 0, kind: '', forMs: 0 }, action, `plan.nodeActions[${i}]`);
     if (problem !== undefined) return problem;
-    if (!isNodeActionKind(action.kind))
+    if (lifecycle === undefined ? !isNodeActionKind(action.kind) : parseKind(action.kind) === undefined)
       return `plan.nodeActions[${i}].kind is ${JSON.stringify(action.kind)}, which is not a known kind`;
   }
   return differenceOf(defaultNodes, nodes, 'plan.nodes');

@@ -22,7 +22,7 @@ beforeEach(() => (folder = mkdtempSync(join(tmpdir(), 'quorate-sim-test-'))));
 afterEach(() => rmSync(folder, { recursive: true }));
 
 /** Performs a task with a bug injected into every cluster. */
-function buggy(task: Task): Answer {
+function buggy(task: Task): Answer | Promise<Answer> {
   switch (task.kind) {
     case 'seed':
       return performSeed(serviceSubject(raft, task.workload, forgottenCommand.plants), task);
@@ -48,7 +48,7 @@ function buggy(task: Task): Answer {
 }
 
 describe('a real failure', () => {
-  test('is exported as a trace that ends with the violation', () => {
+  test('is exported as a trace that ends with the violation', async () => {
     const task = {
       kind: 'seed',
       protocol: 'raft',
@@ -58,7 +58,7 @@ describe('a real failure', () => {
       twice: false,
       traceDirectory: folder,
     } as const;
-    const [failure] = performSeed(serviceSubject(raft, task.workload, forgottenCommand.plants), task).failures;
+    const [failure] = (await performSeed(serviceSubject(raft, task.workload, forgottenCommand.plants), task)).failures;
     expect(failure).toMatchObject({ seed: 11, invariant: 'equal-states', trace: join(folder, 'raft-seed-11.trace') });
     const lines = readFileSync(failure?.trace ?? '', 'utf8')
       .trimEnd()

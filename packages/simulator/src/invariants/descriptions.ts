@@ -69,6 +69,11 @@ export const invariantDescriptions = {
     'If the survivors hold every committed entry, a salvage loses and tears nothing. Otherwise it reports each tear that their logs show.',
   'spaces-settle':
     'After the faults end, no lock, remembered transaction or split is left, and the ranges tile each space as the directory says.',
+  'copies-kept':
+    'No acknowledged write is lost, and data is set aside only if it is damaged or the operator allows it, and its own cluster agrees.',
+  'redundancy-returns':
+    'While a quorum is healthy, repairs, joins and standbys restore redundancy within 120 election timeouts, and a backup succeeds.',
+  'waits-explained': 'A member that does not serve says why, and following its advice restores full redundancy.',
   'primary-order': 'ZAB commits transactions in the order in which each leader proposed them, without gaps.',
   'history-first': 'A ZAB leader proposes nothing until a quorum has synchronised with its history.',
   'legal-messages': 'No ZAB member receives a message that is malformed or not allowed in its current phase.',

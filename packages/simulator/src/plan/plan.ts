@@ -58,6 +58,18 @@ export interface Plan {
   readonly nodeActions?: readonly NodeAction[];
   /** Present if some machines keep their state on disk. Default: all keep it in memory. */
   readonly engines?: EnginesPlan;
+  /** Present if the members or nodes are opened as programs do it. `nodeActions` then has all faults. */
+  readonly lifecycle?: {
+    /** Whether the first members list each other, join the first one, or list one that never starts. */
+    readonly founding: 'listed' | 'joined' | 'one-absent';
+    readonly hasStandby: boolean;
+    /** The option `selfRepair.wiped`. */
+    readonly repairsWiped: boolean;
+    /** True if a member is repaired only once a day. */
+    readonly limitsRepairs: boolean;
+    /** True if a lasting fault is left out when it could end the quorum. */
+    readonly sparesQuorum: boolean;
+  };
 }
 
 /** The settings of the simulated storage engines. */

@@ -33,7 +33,8 @@ function shorterRun(plan: Plan): readonly Reduction[] {
 function smallerCluster(plan: Plan): readonly Reduction[] {
   const { voters, workload } = plan;
   const reductions: Reduction[] = [{ what: 'no learners', plan: withMembers(plan, voters, 0) }];
-  for (const count of [1, 2, 3, 5])
+  // Fewer than three members cannot repair each other.
+  for (const count of plan.lifecycle === undefined ? [1, 2, 3, 5] : [3])
     if (count < voters) reductions.push({ what: `${count} voters`, plan: withMembers(plan, count, 0) });
   for (const clients of [1, Math.ceil(workload.clients / 2)]) {
     if (clients < workload.clients)

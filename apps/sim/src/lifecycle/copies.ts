@@ -1,0 +1,133 @@
+import { isFailure } from '@quorate/interface';
+import type { Config, Identity, MemberId, Storage } from '@quorate/interface';
+import type { ReplicaEvent } from '@quorate/replica';
+import type { Machine } from './cluster.ts';
+import type { Step } from './lifecycle-plan.ts';
+import type { Scene } from './scene.ts';
+
+/**
+ * Follows which ids and disks belong to the original cluster, and checks that no copy of its data is given up without its consent. It does
+ * not rely on what the members believe about their history.
+ */
+export class Copies {
+  /** The newest configuration that the original cluster has committed, and the last one that it has proposed. */
+  config: Config = { id: -1, voters: [], learners: [], members: [] };
+  proposed: Config = this.config;
+  /** The machine that has last become the leader, of the directory if they are nodes. */
+  leader: Machine | undefined;
+  onStep: (step: Step, machine: Machine | undefined) => void = () => undefined;
+  private readonly scene: Scene;
+  private readonly machines: readonly Machine[];
+  /** The disk with which each id first linked to another member. */
+  private readonly disks = new Map<MemberId, string>();
+  /** The ids that the original cluster has committed, with their names, and those of other clusters. */
+  private readonly names = new Map<MemberId, string>();
+  private readonly foreignIds = new Set<MemberId>();
+
+  constructor(scene: Scene, machines: readonly Machine[]) {
+    this.scene = scene;
+    this.machines = machines;
+  }
+
+  /** False if the machine has taken the id of another disk, or got its id from a machine that has. */
+  isGenuine({ identity }: Machine): boolean {
+    if (identity === undefined) return false;
+    const { member, diskId } = identity;
+    return (this.disks.get(member) ?? diskId) === diskId && (this.names.has(member) || !this.foreignIds.has(member));
+  }
+
+  /** The number of ids that the cluster has given to a name. */
+  idsOf({ name }: Machine): number {
+    return [...this.names.values()].filter((other) => other === name).length;
+  }
+
+  heard(machine: Machine, event: ReplicaEvent): void {
+    const isGenuine = this.isGenuine(machine);
+    if (event.type === 'config' && !isGenuine) for (const { id } of event.config.members) this.foreignIds.add(id);
+    if (!isGenuine || machine.identity === undefined) return;
+    if (event.type === 'role' && event.role.role === 'leader') this.leader = machine;
+    if (event.type === 'link' && event.stage === 'up') {
+      machine.peers.add(event.peer);
+      this.linked(machine, machine.identity);
+    }
+    if (event.type !== 'config') return;
+    if (event.stage === 'committed') this.committed(event.config);
+    else if (event.config.id > this.config.id) this.proposed = event.config;
+  }
+
+  /** No event reports the first configuration. An absent founder gets a number that is nobody's id. */
+  founded(first: readonly Machine[]): void {
+    const members = first.map(({ name, ownId, number }) => ({ id: ownId ?? -number, name, peerUrls: [], diskId: '' }));
+    this.committed({ id: 0, voters: members.map(({ id }) => id), learners: [], members });
+  }
+
+  private committed(config: Config): void {
+    const before = this.config;
+    if (config.id <= before.id) return;
+    this.config = config;
+    if (config.id >= this.proposed.id) this.proposed = config;
+    this.scene.trace('cluster', 'config', describeConfig(config));
+    for (const { id, name } of config.members) {
+      const machine = this.machines.find((one) => one.name === name);
+      if (before.id >= 0 && !this.names.has(id)) this.onStep('added', machine);
+      if (before.learners.includes(id) && !config.learners.includes(id)) this.onStep('votes-changed', machine);
+      this.names.set(id, name);
+    }
+  }
+
+  /** Observes the calls of a storage that mark the steps of a repair. */
+  watch(machine: Machine, storage: Storage, isAlive: () => boolean): void {
+    const open = storage.open.bind(storage);
+    const [setAside, writeRepair] = [storage.setAside?.bind(storage), storage.writeRepair?.bind(storage)];
+    storage.open = (expected, done) =>
+      open(expected, (identity) => {
+        if (!isFailure(identity) && isAlive()) this.opened(machine, identity);
+        done(identity);
+      });
+    storage.writeRepair = (record, done) => {
+      if (record.pending !== undefined && isAlive()) this.onStep('damage-recorded', machine);
+      writeRepair?.(record, done);
+    };
+    storage.setAside = (...given) => {
+      if (isAlive()) this.settingAside(machine);
+      setAside?.(...given);
+    };
+  }
+
+  private opened(machine: Machine, identity: Identity): void {
+    const { member, diskId } = identity;
+    if (machine.identity?.diskId !== diskId) this.scene.trace(machine.name, 'identity', `${member.toString(16)} on ${diskId}`);
+    machine.identity = identity;
+    if (!this.disks.has(member) && this.names.has(member)) this.onStep('new-id', machine);
+  }
+
+  private linked(machine: Machine, { member, diskId }: Identity): void {
+    const { mounted } = machine;
+    if (!this.disks.has(member)) machine.isDamaged = false;
+    this.disks.set(member, diskId);
+    mounted.data.lastId = member;
+    if (this.machines.every((other) => other === machine || other.own?.data !== mounted.data))
+      Object.assign(machine, { own: mounted, ownId: member });
+  }
+
+  private settingAside(machine: Machine): void {
+    const { scene } = this;
+    const { name, mounted } = machine;
+    scene.count('old data set aside');
+    this.onStep('set-aside', machine);
+    if (mounted.data.lastId === undefined) return;
+    if (![...this.names].some(([id, other]) => other === name && !this.disks.has(id)))
+      scene.violate('copies-kept', `${name} sets its data aside, although the cluster that wrote it has not given it a new id`);
+    if (!scene.settings.repairsWiped && mounted.data.wasDamaged !== true && mounted.engine.wasDamaged !== true)
+      scene.violate('copies-kept', `${name} sets intact data aside, although the operator has not allowed that`);
+  }
+}
+
+/** Describes a configuration in one line. */
+export function describeConfig({ id, members, voters, next }: Config): string {
+  const described = members.map(({ id: member, name, becomes }) => {
+    const goal = becomes === undefined ? '' : ` to ${becomes.leaves ? 'leave' : becomes.votes ? 'vote' : 'learn'}`;
+    return `${name}=${member.toString(16)} ${voters.includes(member) ? 'voter' : 'learner'}${goal}`;
+  });
+  return `${id}${next === undefined ? '' : ' (joint)'}: ${described.join(', ')}`;
+}

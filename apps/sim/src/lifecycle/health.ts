@@ -1,0 +1,36 @@
+import type { Config } from '@quorate/interface';
+import type { Cluster, Machine } from './cluster.ts';
+import { isTroubled } from './volume.ts';
+
+export function hasOwnVolumes({ mounted, own }: Machine): boolean {
+  return mounted.data === own?.data && mounted.engine === own.engine;
+}
+
+export function hasTrouble({ mounted }: Machine): boolean {
+  return isTroubled(mounted.data) || isTroubled(mounted.engine);
+}
+
+/** True if the faults have left every quorum intact, even without the machines in `without`. A flipped bit counts as fatal. */
+export function hasHealthyQuorum({ machines, copies, setup }: Cluster, without: readonly Machine[] = []): boolean {
+  const healthy = machines.filter(
+    (one) => one.state === 'used' && hasOwnVolumes(one) && !hasTrouble(one) && one.isDamaged !== true && !without.includes(one),
+  );
+  const lacking = (ids: readonly number[]): number => ids.filter((id) => healthy.every((one) => one.ownId !== id)).length;
+  const holds = ({ voters, learners, next }: Config): boolean =>
+    2 * lacking(voters) < voters.length &&
+    (next === undefined || holds(next)) &&
+    // Any two nodes may hold the majority of a group.
+    (!setup.onNodes || lacking([...voters, ...learners]) <= (voters.length + learners.length >= 3 ? 1 : 0));
+  return holds(copies.config) && holds(copies.proposed);
+}
+
+/** True if the machine must come back without an operator, provided that there is a quorum. */
+export function healsItself(cluster: Cluster, machine: Machine): boolean {
+  const { repairsWiped, limitsRepairs } = cluster.scene.settings;
+  if (machine.state !== 'used' || hasTrouble(machine)) return false;
+  if (hasOwnVolumes(machine) && machine.isDamaged !== true) return true;
+  if (limitsRepairs && cluster.copies.idsOf(machine) > 1) return false;
+  const { data } = machine.mounted;
+  const isOwnOrEmpty = data.lastId === undefined ? !cluster.mayFoundAgain : data.lastId === machine.ownId;
+  return hasOwnVolumes(machine) || (repairsWiped && isOwnOrEmpty);
+}

@@ -1,0 +1,26 @@
+import { lifecycleKinds, steps } from './lifecycle-plan.ts';
+import type { LifecycleKind, Step } from './lifecycle-plan.ts';
+
+const situations = [
+  'stale copy put back',
+  'old data set aside',
+  'standby took a vote',
+  'empty volumes founded a second cluster',
+  'healed without an operator',
+  'waited without a quorum, and said so',
+  'waited beside a quorum, and gave advice',
+  'pending change shown',
+  'operator mounted the right volume',
+  'operator replaced a machine',
+  'backup checked',
+  'ran with engines',
+] as const;
+
+/** A coverage point of the lifecycle workloads. The names are keys of JSON reports, so they must not change. */
+export type LifecycleMark = (typeof situations)[number] | `fault: ${LifecycleKind}` | `second fault at ${Step}`;
+
+export const lifecycleMarks: readonly LifecycleMark[] = [
+  ...lifecycleKinds.map((kind) => `fault: ${kind}` as const),
+  ...steps.map((step) => `second fault at ${step}` as const),
+  ...situations,
+];
