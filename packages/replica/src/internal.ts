@@ -1,5 +1,7 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
 export { counterAfterRecovery } from './apply/fencing-tokens.ts';
+export { Interpreter } from './apply/interpreter.ts';
+export { ReplyCollector } from './apply/reply-collector.ts';
 export { checkWakeUps } from './check-wake-ups.ts';
 export { memoryGateOf } from './memory/gate-of.ts';
 export { limitMemory } from './memory/limit-memory.ts';

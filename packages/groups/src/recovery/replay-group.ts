@@ -1,6 +1,13 @@
 import { crc32, failure, invariant, InvariantViolation, isFailure } from '@quorate/interface';
-import type { ApplySink, Failure, Index, StateMachine } from '@quorate/interface';
-import { committedUpTo, envelopeKinds, EnvelopeReader, SnapshotDecoder } from '@quorate/replica/internal';
+import type { CoreAbilities, Failure, Index, StateMachine } from '@quorate/interface';
+import {
+  committedUpTo,
+  envelopeKinds,
+  EnvelopeReader,
+  Interpreter,
+  ReplyCollector,
+  SnapshotDecoder,
+} from '@quorate/replica/internal';
 import type { StartingHead } from '@quorate/replica/internal';
 import { thrown, waitFor } from './coroutine.ts';
 import type { Coroutine } from './coroutine.ts';
@@ -9,7 +16,8 @@ import type { StoredLog, StoredReplica } from './stored-log.ts';
 
 /** What {@link replayGroup} needs besides the replicas. */
 export interface ReplayOptions {
-  readonly protocol: string;
+  /** What the replicas' core declares, if that is known. */
+  readonly abilities: Pick<CoreAbilities, 'outOfOrderChoice'> | undefined;
   /** It keeps its state in memory, even if that comes from a replica's engine. */
   readonly machine: StateMachine;
   readonly warn: (text: string) => void;
@@ -25,13 +33,13 @@ export interface Replay {
   readonly unconfirmed: number;
 }
 
-type Position = Record<'index' | 'ordinal' | 'clusterMs' | 'wallMs' | 'tenure' | 'version', number>;
+/** The index of a snapshot or checkpoint, and the replica's part of it. Without one, the index is 0. */
+type Start = Pick<StartingHead, 'index'> & Partial<Pick<StartingHead, 'state'>>;
 
 /** A log, with the checkpoint of its engine if that can be used. */
 type Survivor = StoredLog & { readonly head?: StartingHead };
 
 const readBytes = 1024 * 1024;
-const noCaller: ApplySink = { awaited: false, reply() {}, emit() {} };
 
 /**
  * Brings a new state machine as far as the stopped replicas of a group can: from the newest snapshot or checkpoint up to the first entry that all of them
@@ -42,50 +50,45 @@ export function* replayGroup(replicas: readonly StoredReplica[], options: Replay
   invariant(machine.durable === undefined, 'a replay must not write to an engine');
   const logs: Survivor[] = [];
   for (const replica of replicas) logs.push(yield* withCheckpoint(yield* readLog(replica, warn), warn));
-  const entryAt = mergeLogs(logs, options.protocol);
-  const position = yield* restoreNewest(logs, options);
+  const entryAt = mergeLogs(logs, options.abilities?.outOfOrderChoice, warn);
+  const start = yield* restoreNewest(logs, options);
   const reader = new EnvelopeReader();
   const isCommand = (envelope: Uint8Array | undefined): boolean => envelope !== undefined && reader.read(envelope) === 'ok';
   const retained: Uint8Array[] = [];
-  for (let index = position.index, entry = entryAt(index); entry !== undefined; entry = entryAt(--index))
+  for (let { index } = start, entry = entryAt(index); entry !== undefined; entry = entryAt(--index))
     if (isCommand(entry.envelope) && reader.kind === envelopeKinds.command) retained.push(reader.command());
   options.onRestored?.(retained.toReversed());
 
   const committed = Math.max(...logs.map(({ recovered }) => recovered.commit));
-  let unconfirmed = 0;
-  for (let entry = entryAt(++position.index); entry !== undefined; entry = entryAt(++position.index)) {
-    const check = entry.envelope && reader.read(entry.envelope);
-    if (check === 'version') throw tooOld('an entry was written by a newer release');
-    if (check !== 'ok') continue;
+  const interpreter = new Interpreter({ versionInForce: 1 }, machine);
+  if (start.state !== undefined) interpreter.restore(start.state);
+  let [index, unconfirmed] = [start.index + 1, 0];
+  for (let entry = entryAt(index); entry !== undefined; entry = entryAt(++index)) {
+    const { ordinal } = interpreter;
     try {
-      applyEnvelope(reader, machine, position);
+      if (entry.envelope !== undefined) applyEntry(interpreter, machine, entry.envelope, index);
     } catch (error) {
-      // In Multi-Paxos a survivor may have a value that was not chosen, so what follows can lack its precondition, as after a hole.
-      if (position.index <= committed || !(error instanceof InvariantViolation)) throw error;
+      // If slots are decided singly, a survivor may have a value that was not chosen. What follows can lack its precondition, as after a hole.
+      if (index <= committed || !(error instanceof InvariantViolation)) throw error;
       break;
     }
-    if (position.index > committed) unconfirmed += 1;
+    if (index > committed) unconfirmed += interpreter.ordinal - ordinal;
   }
   const last: Index = Math.max(committed, ...logs.map(({ recovered }) => recovered.runs.at(-1)?.to ?? 0));
-  if (position.index <= last)
-    warn(`entry ${position.index} is missing or does not fit, so the entries up to ${last} were left out`);
-  return { wallMs: position.wallMs, unconfirmed };
+  if (index <= last) warn(`entry ${index} is missing or does not fit, so the entries up to ${last} were left out`);
+  return { wallMs: interpreter.wallMs, unconfirmed };
 }
 
-function applyEnvelope(reader: EnvelopeReader, machine: StateMachine, position: Position): void {
-  const { kind, number } = reader;
-  invariant(kind !== envelopeKinds.sessionCommand, 'the groups of a node have no native clients');
-  invariant(kind !== envelopeKinds.idCommand, 'the commands of the directory and of partitions have no ids');
-  position.ordinal += 1;
-  position.clusterMs = Math.max(position.clusterMs, reader.clusterMs);
-  position.wallMs = reader.wallMs;
-  // An idle replica opens an unused session when it needs a new snapshot to repair damage.
-  if (kind === envelopeKinds.openSession) return;
-  if (kind === envelopeKinds.beginTenure) position.tenure = position.ordinal;
-  else if (kind === envelopeKinds.useVersion) {
-    if (number > position.version) activate(machine, (position.version = number));
-  } else if (kind === envelopeKinds.command || number === position.tenure)
-    machine.apply(reader.command(), { ...position }, noCaller);
+function applyEntry(interpreter: Interpreter, machine: StateMachine, envelope: Uint8Array, index: Index): void {
+  const verdict = interpreter.begin(envelope, 0, envelope.length, index);
+  if (verdict === 'newer-release') throw tooOld('an entry was written by a newer release');
+  if (verdict === 'newer-machine' || verdict === 'version-activated') activate(machine, interpreter.reader.number);
+  if (verdict !== 'run') return;
+  const collector = new ReplyCollector();
+  collector.begin(interpreter.storesReply);
+  machine.apply(interpreter.reader.command(), interpreter.stampAt(index), collector);
+  while (collector.step?.() === false);
+  interpreter.finish(collector.result ?? new Uint8Array(0));
 }
 
 function activate(machine: StateMachine, version: number): void {
@@ -103,17 +106,17 @@ function* withCheckpoint(log: StoredLog, warn: ReplayOptions['warn']): Coroutine
 }
 
 function unusable(node: string, { code, text }: Failure): string {
-  return `${node} has an engine that cannot be used (${code}: ${text.split('. ')[0]})`;
+  return `${node} has an engine that cannot be used (${code}). Keep it as it is. A start would say: "${text}"`;
 }
 
-function* restoreNewest(logs: readonly Survivor[], { machine, warn }: ReplayOptions): Coroutine<Position> {
+function* restoreNewest(logs: readonly Survivor[], { machine, warn }: ReplayOptions): Coroutine<Start> {
   const indexOf = ({ recovered, head }: Survivor): Index => (head ?? recovered.snapshot)?.index ?? 0;
   for (const { node, snapshots, recovered, head, engine } of logs.toSorted((a, b) => indexOf(b) - indexOf(a))) {
     if (head !== undefined && engine !== undefined) {
       const problem = yield* engine.copyTo(machine);
       if (problem === undefined) {
         activate(machine, head.state.version);
-        return positionOf(head.index, head.state);
+        return head;
       }
       warn(unusable(node, problem));
       continue;
@@ -135,13 +138,9 @@ function* restoreNewest(logs: readonly Survivor[], { machine, warn }: ReplayOpti
     const sink = machine.restore(meta.version);
     for (const chunk of chunks) sink.write(chunk);
     sink.finish();
-    return positionOf(meta.index, decoder.state);
+    return { index: meta.index, state: decoder.state };
   }
-  return { index: 0, ordinal: 0, clusterMs: 0, wallMs: 0, tenure: 0, version: 1 };
-}
-
-function positionOf(index: Index, { ordinal, clusterMs, wallMs, tenure, version }: Omit<Position, 'index'>): Position {
-  return { index, ordinal, clusterMs, wallMs, tenure, version };
+  return { index: 0 };
 }
 
 function tooOld(cause: string): Error {

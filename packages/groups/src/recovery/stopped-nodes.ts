@@ -1,5 +1,6 @@
 import { failure, isFailure } from '@quorate/interface';
 import type {
+  CoreKind,
   Failure,
   Identity,
   MemberId,
@@ -28,6 +29,9 @@ export interface StoppedNode {
   readonly storage: SharedStorage;
 }
 
+/** What a salvage needs to know about a protocol. */
+export type KnownCore = Pick<CoreKind<never>, 'protocol' | 'abilities'>;
+
 interface Held {
   readonly node: string;
   readonly path: string;
@@ -43,11 +47,18 @@ export class StoppedNodes {
   /** Says what was damaged or left out. */
   readonly warnings: string[] = [];
   clusterId = '';
-  private protocol = '';
+  protocol = '';
+  private readonly cores: readonly KnownCore[];
   /** The disk id of each member, as far as the storages know it, and the storage that has told it. */
   private readonly disks = new Map<MemberId, { readonly id: string; readonly path: string }>();
+  private history: { readonly id: string; readonly path: string } | undefined;
   private readonly opened: SharedStorage[] = [];
   private readonly held = new Map<GroupId, Held[]>();
+
+  /** If the nodes' protocol is not among `cores`, a log ends where the survivors differ. */
+  constructor(cores: readonly KnownCore[] = []) {
+    this.cores = cores;
+  }
 
   /** Opens the storages, and returns the newest directory in them. A node creates only replicas that its directory has, so that knows all. */
   *open(nodes: readonly StoppedNode[]): Coroutine<DirectoryView> {
@@ -55,7 +66,7 @@ export class StoppedNodes {
     for (const node of nodes) replicas.push(yield* this.add(node));
     const machine = new DirectoryMachine();
     yield* replayGroup(replicas, {
-      protocol: this.protocol,
+      abilities: this.abilities(),
       machine,
       warn: (text) => this.warnings.push(`the directory: ${text}`),
     });
@@ -85,7 +96,7 @@ export class StoppedNodes {
       else replicas.push({ ...replica, engine: own?.durable && new StoppedEngine(own, own.durable, owner) });
     }
     if (replicas.length === 0) return undefined;
-    const replay = yield* replayGroup(replicas, { ...options, protocol: this.protocol, warn });
+    const replay = yield* replayGroup(replicas, { ...options, abilities: this.abilities(), warn });
     return { ...replay, nodes: replicas.map(({ node }) => node) };
   }
 
@@ -94,15 +105,17 @@ export class StoppedNodes {
     for (const storage of this.opened.splice(0)) yield* waitFor((done) => storage.close(done));
   }
 
+  private abilities(): KnownCore['abilities'] | undefined {
+    return this.cores.find(({ protocol }) => protocol === this.protocol)?.abilities;
+  }
+
   private *add({ path, storage }: StoppedNode): Coroutine<StoredReplica> {
     const must = <T>(result: T | Failure): T => {
       if (!isFailure(result)) return result;
+      if (result.code === 'E_DATA_LOCKED') throw thrown({ ...result, text: `${path} is in use. Stop that node first.` });
       // The storage's own advice, to replace the node, would destroy what is left of it.
-      const [cause] = result.text.split('. ');
-      if (result.code === 'E_DATA_LOCKED') throw thrown({ ...result, text: `${cause}. Stop that node first.` });
-      throw thrown(
-        result.exit === 65 ? { ...result, text: `${path} is damaged, so leave it out. The cause: ${cause}.` } : result,
-      );
+      const text = `${path} is damaged, so leave it out, but keep it as it is. A start would say: "${result.text}"`;
+      throw thrown(result.exit === 65 ? { ...result, text } : result);
     };
     const { owner } = must(yield* waitFor<StoredMember | Failure>((done) => storage.readMember?.(done)));
     if (owner === undefined)
@@ -131,8 +144,13 @@ export class StoppedNodes {
     return directory;
   }
 
-  /** Clusters that were founded with the same flags have the same id, but their members have other disks. */
-  private checkSameCluster(path: string, { member, diskId, peerDisks }: Identity): void {
+  /** Clusters that were founded with the same flags have the same id, but other histories. In older data only their disks differ. */
+  private checkSameCluster(path: string, { member, diskId, peerDisks, history }: Identity): void {
+    const first = history === undefined ? undefined : (this.history ??= { id: history, path });
+    if (first !== undefined && first.id !== history) {
+      const text = `${path} and ${first.path} belong to different clusters with the same id, whose histories are ${history} and ${first.id}. Leave out the directories of one of them.`;
+      throw thrown(failure('E_CLUSTER_ID', text, 78));
+    }
     for (const [id, disk] of [...peerDisks, [member, diskId] as const]) {
       const known = this.disks.get(id) ?? { id: disk, path };
       const text = `${path} and ${known.path} belong to different clusters with the same id, or one was wiped. Leave one of them out.`;

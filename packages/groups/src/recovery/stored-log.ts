@@ -44,8 +44,16 @@ export function* readLog(replica: StoredReplica, warn: (text: string) => void): 
   return { ...replica, entries };
 }
 
-/** Returns a function that picks the entry at an index: the committed one if a replica knows it, and otherwise what a new leader would keep. */
-export function mergeLogs(logs: readonly StoredLog[], protocol: string): (index: Index) => StoredEntry | undefined {
+/**
+ * Returns a function that picks the entry at an index: the committed one if a replica knows it, and otherwise what a new leader would keep.
+ * A core that chooses out of order decides each slot by itself. Under any other, the log with the latest last entry wins as a whole. If
+ * that is not known, an entry counts only if both rules pick it.
+ */
+export function mergeLogs(
+  logs: readonly StoredLog[],
+  choosesOutOfOrder: boolean | undefined,
+  warn: (text: string) => void,
+): (index: Index) => StoredEntry | undefined {
   const ends = logs.map((log) => {
     const { runs, snapshot, commit } = log.recovered;
     const last = Math.max(commit, runs.at(-1)?.to ?? 0);
@@ -55,15 +63,19 @@ export function mergeLogs(logs: readonly StoredLog[], protocol: string): (index:
   const ranked = ends
     .filter(({ last }) => last >= committed)
     .toSorted((a, b) => compareEpochs(b.epoch, a.epoch) || b.last - a.last);
-  // Multi-Paxos decides each slot by itself. In the other protocols the log with the latest last entry wins as a whole.
-  const candidates = protocol === 'multi-paxos' ? logs : ranked.slice(0, 1).map(({ log }) => log);
-  const entriesAt = (index: Index, among: readonly StoredLog[]): StoredEntry[] =>
-    among.flatMap(({ entries }) => entries.get(index) ?? []);
+  const winner = ranked.slice(0, 1).map(({ log }) => log);
+  const latestAt = (index: Index, among: readonly StoredLog[]): StoredEntry | undefined =>
+    among.flatMap(({ entries }) => entries.get(index) ?? []).toSorted((a, b) => compareEpochs(b.epoch, a.epoch))[0];
   return (index) => {
-    const sure = logs.filter(({ recovered }) => index <= recovered.commit && index > (recovered.snapshot?.index ?? 0));
-    const [known] = entriesAt(index, sure);
-    return (
-      known ?? entriesAt(index, index <= committed ? logs : candidates).toSorted((a, b) => compareEpochs(b.epoch, a.epoch))[0]
+    const sure = logs.find(
+      ({ recovered, entries }) => index <= recovered.commit && index > (recovered.snapshot?.index ?? 0) && entries.has(index),
     );
+    if (sure !== undefined) return sure.entries.get(index);
+    const latest = latestAt(index, logs);
+    if (latest === undefined || index <= committed || choosesOutOfOrder === true) return latest;
+    const kept = latestAt(index, winner);
+    if (choosesOutOfOrder === false || (kept !== undefined && compareEpochs(kept.epoch, latest.epoch) === 0)) return kept;
+    warn(`the survivors differ at entry ${index}, and only their protocol can decide. Give salvageSpaces the nodes' "core"`);
+    return undefined;
   };
 }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { decodeText, failure } from '@quorate/interface';
 import type { CoreKind, DurableState, StateMachine } from '@quorate/interface';
 import { memorySharedStorage } from '@quorate/storage-memory';
+import { raft } from '../../../raft/src/index.ts';
 import { webHost } from '../../../host/src/index.ts';
 import { expect, it, onTestFinished } from 'vitest';
 import { durableNotes, keysIn } from '../../../../tests/support/durable-notes.ts';
@@ -56,7 +57,7 @@ it('replays a stopped group from the newest checkpoint that can be read, and the
   await write(cluster, 'n2', 'c');
   for (const name of ['n2', 'n3']) cluster.crash(name);
   writeFileSync(join(folder, 'n2', keys('n2').join()), 'garbage');
-  const [nodes, machine] = [new StoppedNodes(), notes()];
+  const [nodes, machine] = [new StoppedNodes([raft()]), notes()];
   const storageOf = (name: string) => memorySharedStorage({ host: webHost(), medium: cluster.machine(name).medium });
   function* replay() {
     const directory = yield* nodes.open(names.map((path) => ({ path, storage: storageOf(path) })));

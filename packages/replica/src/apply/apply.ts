@@ -1,18 +1,19 @@
-import { decodeText, failure, invariant, isFailure, lastOf, lostDataAdvice } from '@quorate/interface';
+import { failure, invariant, isFailure, lastOf, lostDataAdvice } from '@quorate/interface';
 import type { EntryBatch, Failure, Index, Stamp, WriteNumber } from '@quorate/interface';
-import { CommandIdTable } from './command-id-table.ts';
+import type { AppliedCommand, CommandIdTable } from './command-id-table.ts';
 import { EntryCursor } from './entry-cursor.ts';
 import { EntryFetcher, fetchBytes } from './entry-fetcher.ts';
-import { envelopeKinds, EnvelopeReader } from './envelope.ts';
-import { initialTokens, tokensAfter } from './fencing-tokens.ts';
+import { EnvelopeReader } from './envelope.ts';
 import type { TokenState } from './fencing-tokens.ts';
+import { Interpreter } from './interpreter.ts';
+import type { Verdict } from './interpreter.ts';
 import { upgradeAdvice } from './machine-problems.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import type { RestoredState } from '../snapshots/snapshot-format.ts';
 import type { EventListener } from '../replica.ts';
 import { ReplyCollector } from './reply-collector.ts';
-import { SessionTable } from './session-table.ts';
+import type { SessionCheck, SessionTable } from './session-table.ts';
 import type { Waiters } from '../commands/waiters.ts';
 
 /**
@@ -31,19 +32,12 @@ const malformedAdvice = 'An earlier release wrote such entries when a command wa
 
 /**
  * Applies committed entries to the state machine in time slices, and delivers replies and events in log order. An entry is
- * applied only after the journal write that gates its commit is durable on this member. The sessions, the command ids, the
- * ordinal and cluster time change only here, and depend only on the log.
+ * applied only after the journal write that gates its commit is durable on this member.
  */
 export class Apply<M> {
   applied: Index = 0;
-  ordinal = 0;
-  clusterMs = 0;
-  wallMs = 0;
-  /** The ordinal of the latest `beginTenure` command, or 0 if there was none. */
-  tenure = 0;
-  tokens: TokenState = initialTokens;
-  readonly sessions: SessionTable = new SessionTable();
-  readonly commandIds: CommandIdTable = new CommandIdTable();
+  readonly sessions: SessionTable;
+  readonly commandIds: CommandIdTable;
   readonly listeners: Set<EventListener> = new Set();
   /** True while a snapshot is about to replace the state, so that no entries may be applied. */
   paused = false;
@@ -58,7 +52,7 @@ export class Apply<M> {
   private readonly member: Member<M>;
   private readonly fetcher: EntryFetcher<M>;
   private cursor: EntryCursor;
-  private reader = new EnvelopeReader();
+  private readonly interpreter: Interpreter;
   private readonly clockMask: number;
   private readonly collector = new ReplyCollector();
   /**
@@ -82,16 +76,39 @@ export class Apply<M> {
 
   constructor(member: Member<M>) {
     this.member = member;
+    this.interpreter = new Interpreter(member, member.options.stateMachine);
+    this.sessions = this.interpreter.sessions;
+    this.commandIds = this.interpreter.commandIds;
     this.fetcher = new EntryFetcher(member);
     this.cursor = new EntryCursor(member.options.host.crc32);
     this.clockMask = member.share === undefined ? clockStride - 1 : 0;
+  }
+
+  get ordinal(): number {
+    return this.interpreter.ordinal;
+  }
+
+  get clusterMs(): number {
+    return this.interpreter.clusterMs;
+  }
+
+  get wallMs(): number {
+    return this.interpreter.wallMs;
+  }
+
+  get tenure(): number {
+    return this.interpreter.tenure;
+  }
+
+  get tokens(): TokenState {
+    return this.interpreter.tokens;
   }
 
   /** Lets go of the entries that were applied last. */
   trim(): void {
     if (this.isBehind) return;
     this.cursor = new EntryCursor(this.member.options.host.crc32);
-    this.reader = new EnvelopeReader();
+    this.interpreter.reader = new EnvelopeReader();
     this.fetched = [];
     this.fetcher.forget();
   }
@@ -224,71 +241,60 @@ export class Apply<M> {
   }
 
   private applyCommand(): void {
-    const { reader, cursor } = this;
-    const check = reader.read(cursor.chunk, cursor.start, cursor.end);
-    if (check === 'version') {
-      const text = `entry ${this.applied + 1} was written by a newer release of this program. Upgrade this member and start it again. The data was not changed.`;
-      throw new MemberStop(failure('E_VERSION', text, 70));
-    }
-    if (check === 'malformed') {
+    const { interpreter, cursor, member } = this;
+    const verdict = interpreter.begin(cursor.chunk, cursor.start, cursor.end, this.applied + 1);
+    if (verdict === 'malformed') {
       this.malformedCount += 1;
       return;
     }
-    this.ordinal += 1;
-    if (reader.clusterMs > this.clusterMs) this.clusterMs = reader.clusterMs;
-    this.wallMs = reader.wallMs;
-    const { member, waiters } = this;
+    const { reader } = interpreter;
     const own = reader.origin === member.options.self && reader.incarnation === member.identity?.incarnation;
-    const sequence = own && waiters?.has(reader.sequence) === true ? reader.sequence : 0;
-    if (reader.kind === envelopeKinds.openSession) {
-      this.sessions.open(this.ordinal, this.clusterMs, decodeText(reader.command()));
-      if (sequence !== 0) this.answer(sequence, encodeSessionId(this.ordinal));
-    } else if (reader.kind === envelopeKinds.sessionCommand) {
-      this.applyInSession(sequence);
-    } else if (reader.kind === envelopeKinds.beginTenure) {
-      this.tenure = this.ordinal;
-      const position = { index: this.applied + 1, ordinal: this.ordinal, wallMs: this.wallMs };
-      this.tokens = tokensAfter(this.tokens, reader.command(), position);
-      this.onTenure();
-      if (sequence !== 0) this.answer(sequence, noReply);
-    } else if (reader.kind === envelopeKinds.useVersion) {
-      this.useVersion(reader.number);
-    } else if ((reader.kind === envelopeKinds.tenureCommand || reader.number !== 0) && reader.number !== this.tenure) {
-      // A deposed leader proposed this command, and a later leader committed it. The reason for it may no longer hold, so it is
-      // skipped.
-      member.counters.voided += 1;
-      if (sequence !== 0) waiters?.answer(sequence, member.error('E_NOT_LEADER', tenureIsOver, 'not-applied'), undefined);
-    } else if (reader.kind === envelopeKinds.idCommand) {
-      this.applyOnce(sequence);
-    } else this.run(sequence);
+    const sequence = own && this.waiters?.has(reader.sequence) === true ? reader.sequence : 0;
+    if (verdict === 'run') this.run(sequence);
+    else this.follow(verdict, sequence);
   }
 
-  /**
-   * Activates a state machine version. A version that is not higher than the active one is ignored, because two leaders may both
-   * have proposed one.
-   */
-  private useVersion(version: number): void {
+  /** Acts on an entry that the state machine does not apply. */
+  private follow(verdict: Exclude<Verdict, 'run' | 'malformed'>, sequence: number): void {
     const { member } = this;
-    const { stateMachine } = member.options;
-    const what = `activates version ${version} of the state machine ${stateMachine.name}`;
-    if (version > stateMachine.version) throw new MemberStop(this.failed('E_VERSION', `${what}${upgradeAdvice(stateMachine)}`));
-    if (version <= member.versionInForce) return;
-    member.versionInForce = version;
-    member.machine.versionActivated(version);
-    member.observer?.upgraded();
-    member.log('info', `entry ${this.applied + 1} ${what}`);
+    switch (verdict) {
+      case 'newer-release': {
+        const what =
+          'was written by a newer release of this program. Upgrade this member and start it again. The data was not changed.';
+        throw new MemberStop(this.failed('E_VERSION', what));
+      }
+      case 'newer-machine':
+        throw new MemberStop(this.failed('E_VERSION', `${this.activation()}${upgradeAdvice(member.options.stateMachine)}`));
+      case 'version-activated':
+        member.machine.versionActivated(member.versionInForce);
+        member.observer?.upgraded();
+        return member.log('info', `entry ${this.applied + 1} ${this.activation()}`);
+      case 'old-version':
+        return;
+      case 'session-opened':
+        if (sequence !== 0) this.answer(sequence, encodeSessionId(this.ordinal));
+        return;
+      case 'tenure-begun':
+        this.onTenure();
+        if (sequence !== 0) this.answer(sequence, noReply);
+        return;
+      case 'tenure-over':
+        member.counters.voided += 1;
+        if (sequence !== 0) this.waiters?.answer(sequence, member.error('E_NOT_LEADER', tenureIsOver, 'not-applied'), undefined);
+        return;
+      default:
+        member.counters.duplicates += 1;
+        if (sequence === 0) return;
+        return verdict === 'id-used' ? this.answerUsedId(sequence) : this.answerInSession(verdict, sequence);
+    }
   }
 
-  private applyInSession(sequence: number): void {
-    const { session, sessionSequence, lowestUnanswered } = this.reader;
-    const check = this.sessions.check(session, sessionSequence, this.clusterMs);
-    if (check === 'fresh') {
-      this.sessions.trim(session, lowestUnanswered);
-      this.run(sequence);
-      return;
-    }
-    this.member.counters.duplicates += 1;
-    if (sequence === 0) return;
+  private activation(): string {
+    return `activates version ${this.interpreter.reader.number} of the state machine ${this.member.options.stateMachine.name}`;
+  }
+
+  private answerInSession(check: Exclude<SessionCheck, 'fresh'>, sequence: number): void {
+    const { session, sessionSequence } = this.interpreter.reader;
     if (check === 'duplicate') {
       this.answer(sequence, this.sessions.result(session, sessionSequence) ?? noReply);
     } else if (check === 'ahead') {
@@ -303,13 +309,10 @@ export class Apply<M> {
     }
   }
 
-  private applyOnce(sequence: number): void {
+  private answerUsedId(sequence: number): void {
     const { member } = this;
-    const { text, checksum } = this.reader.id();
-    const first = this.commandIds.find(text, this.clusterMs);
-    if (first === undefined) return this.run(sequence);
-    member.counters.duplicates += 1;
-    if (sequence === 0) return;
+    const { text, checksum } = this.interpreter.reader.id();
+    const first = this.commandIds.find(text, this.clusterMs) as AppliedCommand;
     const what = `the id ${JSON.stringify(text)}`;
     if (first.checksum !== checksum)
       member.log('warn', `a command was not applied, because a different one has used ${what}. Give each command its own id.`);
@@ -319,18 +322,12 @@ export class Apply<M> {
   }
 
   private run(sequence: number): void {
-    const { collector, member, reader } = this;
-    const stamp: Stamp = {
-      clusterMs: this.clusterMs,
-      wallMs: this.wallMs,
-      ordinal: this.ordinal,
-      index: this.applied + 1,
-      version: this.member.versionInForce,
-    };
+    const { collector, member, interpreter } = this;
+    const stamp = interpreter.stampAt(this.applied + 1);
     this.stamp = stamp;
     this.sequence = sequence;
-    collector.begin(sequence !== 0 || reader.kind === envelopeKinds.sessionCommand || reader.kind === envelopeKinds.idCommand);
-    member.machine.apply(reader.command(), stamp, collector);
+    collector.begin(sequence !== 0 || interpreter.storesReply);
+    member.machine.apply(interpreter.reader.command(), stamp, collector);
     if (!this.midCommand) this.finishCommand(stamp);
   }
 
@@ -346,22 +343,17 @@ export class Apply<M> {
     return true;
   }
 
-  /** Finishes the current command after the state machine has applied it. `reader` still holds this command's envelope. */
+  /** Finishes the current command after the state machine has applied it. The interpreter still holds its envelope. */
   private finishCommand(stamp: Stamp): void {
-    const { collector, member, reader, sequence } = this;
+    const { collector, member, sequence } = this;
     collector.end();
     const { events, result = noReply } = collector;
     // Drop the references, so that a large reply is not kept alive until the next command.
     collector.events = undefined;
     collector.result = undefined;
-    if (reader.kind === envelopeKinds.idCommand) {
-      const { text: id, checksum } = reader.id();
-      // The reply is copied, because its caller may modify it, and because it may be a small part of a large buffer.
-      this.commandIds.add({ id, checksum, appliedMs: stamp.clusterMs, reply: new Uint8Array(result) });
-    }
+    this.interpreter.finish(result);
     member.observer?.applied(events, stamp, member.replay.isReplayed(stamp, sequence !== 0));
     if (events !== undefined) this.notifyListeners(events, stamp);
-    if (reader.kind === envelopeKinds.sessionCommand) this.sessions.store(reader.session, reader.sessionSequence, result);
     if (sequence !== 0) this.answerRun(sequence, result);
     this.onApplied(stamp.ordinal);
   }
@@ -403,14 +395,7 @@ export class Apply<M> {
     this.applied = index;
     this.committed = Math.max(this.committed, index);
     this.open = Math.max(this.open, index);
-    this.ordinal = state.ordinal;
-    this.clusterMs = state.clusterMs;
-    this.wallMs = state.wallMs;
-    this.tenure = state.tenure;
-    this.tokens = state.tokens ?? initialTokens;
-    this.member.versionInForce = state.version;
-    this.sessions.replace(state.sessions);
-    this.commandIds.replace(state.commandIds);
+    this.interpreter.restore(state);
     this.fetched = [];
     this.fetcher.forget();
     this.generation += 1;

@@ -62,7 +62,9 @@ export class GuardedMachine<M> {
   /** An exception ends the loading. `prepare` meets it again, and fails the command. */
   preload(command: Uint8Array): boolean {
     try {
-      return this.machine.durable?.preload?.(command) !== false;
+      const isDone = this.machine.durable?.preload?.(command) !== false;
+      this.member.engineWatch?.preloaded(command, isDone);
+      return isDone;
     } catch (error) {
       rethrowInternal(error);
       return true;

@@ -1,0 +1,134 @@
+import { decodeText } from '@quorate/interface';
+import type { Index, Stamp } from '@quorate/interface';
+import type { RestoredState } from '../snapshots/snapshot-format.ts';
+import { CommandIdTable } from './command-id-table.ts';
+import { envelopeKinds, EnvelopeReader } from './envelope.ts';
+import { initialTokens, tokensAfter } from './fencing-tokens.ts';
+import type { TokenState } from './fencing-tokens.ts';
+import { SessionTable } from './session-table.ts';
+import type { SessionCheck } from './session-table.ts';
+
+/**
+ * What an entry means. Only four verdicts ask something of whoever holds the state machine:
+ *
+ * - `run`: apply the command, and then call `finish`.
+ * - `version-activated`: tell the state machine the version in force.
+ * - `newer-release`, `newer-machine`: stop, because this program cannot follow the log.
+ *
+ * The others say why the state machine does not see the entry, which matters only to a caller who waits for it.
+ */
+export type Verdict =
+  | 'run'
+  | 'version-activated'
+  | 'newer-release'
+  | 'newer-machine'
+  | 'malformed'
+  | 'old-version'
+  | 'session-opened'
+  | 'tenure-begun'
+  | 'tenure-over'
+  | 'id-used'
+  | Exclude<SessionCheck, 'fresh'>;
+
+/**
+ * Decides what each entry of a log means, and keeps the replicated state that lies outside the state machine. That state depends only on
+ * the log. Running replicas and salvages both use this class, so they cannot disagree on a kind of entry.
+ */
+export class Interpreter {
+  ordinal = 0;
+  clusterMs = 0;
+  wallMs = 0;
+  /** The ordinal of the latest `beginTenure` command, or 0 if there was none. */
+  tenure = 0;
+  tokens: TokenState = initialTokens;
+  readonly sessions: SessionTable = new SessionTable();
+  readonly commandIds: CommandIdTable = new CommandIdTable();
+  /** Holds the envelope of the current entry. */
+  reader: EnvelopeReader = new EnvelopeReader();
+  private readonly owner: { versionInForce: number };
+  private readonly machine: { readonly version: number };
+
+  /** It keeps the active version of `machine` in `owner`. */
+  constructor(owner: { versionInForce: number }, machine: { readonly version: number }) {
+    this.owner = owner;
+    this.machine = machine;
+  }
+
+  /** True if the reply to the current command becomes part of the replicated state. */
+  get storesReply(): boolean {
+    return this.reader.kind === envelopeKinds.sessionCommand || this.reader.kind === envelopeKinds.idCommand;
+  }
+
+  /** Takes the entry at `index`, whose payload lies from `start` up to `end`. A plain command allocates nothing here. */
+  begin(bytes: Uint8Array, start: number, end: number, index: Index): Verdict {
+    const { reader } = this;
+    const check = reader.read(bytes, start, end);
+    if (check !== 'ok') return check === 'version' ? 'newer-release' : check;
+    this.ordinal += 1;
+    if (reader.clusterMs > this.clusterMs) this.clusterMs = reader.clusterMs;
+    this.wallMs = reader.wallMs;
+    switch (reader.kind) {
+      case envelopeKinds.command:
+        return 'run';
+      case envelopeKinds.sessionCommand:
+        return this.inSession();
+      case envelopeKinds.openSession:
+        this.sessions.open(this.ordinal, this.clusterMs, decodeText(reader.command()));
+        return 'session-opened';
+      case envelopeKinds.beginTenure:
+        this.tenure = this.ordinal;
+        this.tokens = tokensAfter(this.tokens, reader.command(), { index, ordinal: this.ordinal, wallMs: this.wallMs });
+        return 'tenure-begun';
+      case envelopeKinds.useVersion:
+        return this.useVersion(reader.number);
+      // A deposed leader may have proposed a command that a later leader has committed. The reason for it may no longer hold.
+      case envelopeKinds.tenureCommand:
+        return reader.number === this.tenure ? 'run' : 'tenure-over';
+      case envelopeKinds.idCommand:
+        if (reader.number !== 0 && reader.number !== this.tenure) return 'tenure-over';
+        return this.commandIds.find(reader.id().text, this.clusterMs) === undefined ? 'run' : 'id-used';
+    }
+  }
+
+  stampAt(index: Index): Stamp {
+    return { clusterMs: this.clusterMs, wallMs: this.wallMs, ordinal: this.ordinal, index, version: this.owner.versionInForce };
+  }
+
+  /** Takes the state machine's reply to the current command. */
+  finish(reply: Uint8Array): void {
+    const { reader } = this;
+    if (reader.kind === envelopeKinds.sessionCommand) this.sessions.store(reader.session, reader.sessionSequence, reply);
+    else if (reader.kind === envelopeKinds.idCommand) {
+      const { text: id, checksum } = reader.id();
+      // The reply is copied, because its caller may modify it, and because it may be a small part of a large buffer.
+      this.commandIds.add({ id, checksum, appliedMs: this.clusterMs, reply: new Uint8Array(reply) });
+    }
+  }
+
+  restore(state: RestoredState): void {
+    this.ordinal = state.ordinal;
+    this.clusterMs = state.clusterMs;
+    this.wallMs = state.wallMs;
+    this.tenure = state.tenure;
+    this.tokens = state.tokens ?? initialTokens;
+    this.owner.versionInForce = state.version;
+    this.sessions.replace(state.sessions);
+    this.commandIds.replace(state.commandIds);
+  }
+
+  private inSession(): Verdict {
+    const { session, sessionSequence, lowestUnanswered } = this.reader;
+    const check = this.sessions.check(session, sessionSequence, this.clusterMs);
+    if (check !== 'fresh') return check;
+    this.sessions.trim(session, lowestUnanswered);
+    return 'run';
+  }
+
+  /** A version that is not higher than the active one is ignored, because two leaders may both have proposed one. */
+  private useVersion(version: number): Verdict {
+    if (version > this.machine.version) return 'newer-machine';
+    if (version <= this.owner.versionInForce) return 'old-version';
+    this.owner.versionInForce = version;
+    return 'version-activated';
+  }
+}
