@@ -7,6 +7,7 @@ export type { Page } from './calls/reads.ts';
 export type { RangeImage, SpaceImage, SpaceImages } from './snapshots/space-image.ts';
 export type { SalvagedRange, SalvageReport, UnsettledTransaction } from './salvage/salvage-report.ts';
 export { imageOfSalvaged, type SalvagedSpace } from './salvage/salvaged-space.ts';
+export { measureRecords, mergeRecords, RecordSorter, recordsWithin, type Spill } from './salvage/spilled-records.ts';
 export { SpaceSalvage, type Salvaged } from './salvage/space-salvage.ts';
 export { decodeReport, machinesOf } from './salvage/program-terms.ts';
 export { bytesOf, keyOf } from './keys.ts';

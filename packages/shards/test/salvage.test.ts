@@ -24,7 +24,7 @@ test.each([
   ['prepare commit', 'earlier later', ['new', undefined], ['possibly-torn']],
   ['prepare commit', 'later', ['new', undefined], []],
 ])('the logs "%s" and "%s" leave %j, and report %j', (first, second, values, findings) => {
-  const evidence = new TransactionEvidence();
+  const evidence = new TransactionEvidence((bytes) => () => bytes);
   const partitions = [first, second].map((log, i) => {
     const partition = new TestPartition();
     evidence.watch(i + 1, partition.machine, []);

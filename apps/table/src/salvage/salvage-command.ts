@@ -10,7 +10,7 @@ export const salvageFlags: readonly FlagDefinition[] = [
     placeholder: 'DIR,...',
     help: 'data directories of all surviving nodes, which must be stopped; they are only read',
   },
-  { ...engineFlag, help: 'rocksdb if any of the survivors has run with it; all items must fit into memory even so' },
+  { ...engineFlag, help: 'rocksdb if any of the survivors has run with it' },
   fileFlag('report', 'the new file for the report in JSON; without it, FILE plus .report.json'),
   {
     name: 'accept-lost-ranges',

@@ -1,4 +1,4 @@
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { encodeText } from '@quorate/interface';
 import { deferSignals, inEngineFlagTerms, openSalvage, withSpaceBackup } from '@quorate/server/internal';
 import { CommandError, readCommandFlags, withNewFile } from '@quorate/server/service';
@@ -28,14 +28,16 @@ export async function salvageTables(path: string, argv: readonly string[], print
     throw new CommandError('E_FLAG_CONFLICT', '--report names the file of the backup. Choose another name.', 64);
   const engine = flags.get('engine') === 'rocksdb' ? await loadRocksdb() : undefined;
   let release: (() => void) | undefined;
+  let close: (() => void) | undefined;
   const report = await withNewFile(reportPath, (saveReport) =>
     withNewFile(path, async (save, partial) => {
-      const salvage = await openSalvage(directories, recordKinds, engine).catch((error: Error) => {
+      const salvage = await openSalvage({ directories, records: recordKinds, engine }, dirname(path)).catch((error: Error) => {
         throw Object.assign(error, { message: inEngineFlagTerms(error.message) });
       });
+      ({ close } = salvage);
       const found = tableReport(salvage);
       if (flags.get('accept-lost-ranges') !== true) refuseLosses(found);
-      for (const space of salvage.spaces) rebuildIndexes(space);
+      for (const space of salvage.spaces) rebuildIndexes(space, salvage.spill);
       await saveReport(linesOf(found));
       await save(salvage.backup(serviceName));
       await withSpaceBackup(partial, serviceName, factsOf);
@@ -43,7 +45,10 @@ export async function salvageTables(path: string, argv: readonly string[], print
       release = deferSignals('the salvage');
       return found;
     }),
-  ).finally(() => release?.());
+  ).finally(() => {
+    close?.();
+    release?.();
+  });
   print(`Salvaged the cluster ${report.clusterId} from ${report.survivors.join(', ')} into ${path}.`);
   for (const table of report.tables) print(summaryOf(table));
   for (const warning of report.warnings) print(`Warning: ${warning}`);

@@ -1,4 +1,4 @@
-import { bytesOf, keyOf } from '@quorate/shards/internal';
+import { bytesOf, keyOf, measureRecords } from '@quorate/shards/internal';
 import type { Salvaged, SalvagedRange, UnsettledTransaction } from '@quorate/shards/internal';
 import { uint32At } from '../storage/bytes.ts';
 import { hashCount, segmentRange } from '../storage/keys.ts';
@@ -35,7 +35,7 @@ export interface TableReport extends Pick<Salvaged['report'], 'clusterId' | 'sur
 const afterItems = keyOf(segmentRange(0).end);
 
 /** Describes a salvage in terms of items. It leaves out index entries, which are rebuilt, and tokens. */
-export function tableReport({ spaces, report }: Salvaged): TableReport {
+export function tableReport({ spaces, report }: Pick<Salvaged, 'spaces' | 'report'>): TableReport {
   const definitions = new Map(spaces.map(({ space }) => [space.name, definitionOf(JSON.parse(space.settings))]));
   const transaction = ({ writes, missing }: UnsettledTransaction<string, Uint8Array>): ReportedTransaction => ({
     writes: writes.flatMap(({ space: table, key, values }) => {
@@ -52,7 +52,7 @@ export function tableReport({ spaces, report }: Salvaged): TableReport {
     const partitions = own(report.partitions).map(({ nodes, lastCommandMs, unconfirmed, ...range }) => {
       return { share: shareOf([range]), nodes, lastCommandAt: new Date(lastCommandMs).toISOString(), unconfirmed };
     });
-    const items = records.forRange('', afterItems, false);
+    const items = measureRecords(records({ start: '', end: afterItems })).records;
     return { name, items, lostShare: shareOf(own(report.lost)), outdatedShare: shareOf(own(report.outdated)), partitions };
   });
   const torn = report.possiblyTorn.filter(({ missing }) => missing.length === 0 || missing.some(hasItems));

@@ -1,7 +1,6 @@
-import { keyOf } from '@quorate/shards/internal';
+import { keyOf, RecordSorter } from '@quorate/shards/internal';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sortedMap } from '../../../../packages/shards/src/partition/sorted-map.ts';
 import { decodeItemKey } from '../../src/salvage/decode-item-key.ts';
 import { rebuildIndexes } from '../../src/salvage/rebuild-indexes.ts';
 import { tableReport } from '../../src/salvage/table-report.ts';
@@ -16,9 +15,13 @@ const person = (age: object) => ({ id: { S: 'ann' }, age });
 const [young, old] = [person({ N: '1' }), person({ N: '2' })];
 const [key, youngEntry, oldEntry] = [itemKey(table, old), entryKey(table, index, young), entryKey(table, index, old)].map(keyOf);
 
+const spill = (bytes: Uint8Array) => () => bytes;
+const keysIn = ({ records }) => [...records()].map(([one]) => one).toReversed();
+
 function spaceWith(item: object, ...otherKeys: string[]) {
-  const records = sortedMap();
-  for (const one of [key, ...otherKeys]) records.set(one, { version: 1, bytes: encodeItem(item) });
+  const sorter = new RecordSorter(spill);
+  for (const one of [key, ...otherKeys]) sorter.add(one, 1, encodeItem(item));
+  const records = sorter.finish();
   return { space: { name: 'people', settings: JSON.stringify(table) }, records, ranges: [{ generation: 3 }] };
 }
 
@@ -39,11 +42,11 @@ test("an item's key is decoded into its attributes", () => {
 test('indexes are rebuilt from the items, whatever their partitions and a later definition have left', () => {
   const token = keyOf(tokenKey('token'));
   const space = spaceWith(old, youngEntry, keyOf(backfillKey), token);
-  rebuildIndexes(space);
-  expect([space.records.keysArray(), space.ranges]).toEqual([[key, oldEntry, token], [{ generation: 0 }]]);
+  rebuildIndexes(space, spill);
+  expect([keysIn(space), space.ranges]).toEqual([[key, oldEntry, token], [{ generation: 0 }]]);
   const unfit = spaceWith(person({ BOOL: true }));
-  rebuildIndexes(unfit);
-  expect(unfit.records.keysArray()).toEqual([key]);
+  rebuildIndexes(unfit, spill);
+  expect(keysIn(unfit)).toEqual([key]);
 });
 
 test('the report shows items and shares, and leaves out what concerns only indexes', () => {

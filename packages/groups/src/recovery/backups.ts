@@ -232,6 +232,5 @@ function noQuorum({ code }: ConsensusError): ConsensusError {
 }
 
 function interrupted(error: ConsensusError): ConsensusError {
-  const cause = textOf(error).split('. ')[0]?.replace(/\.$/u, '');
-  return refusal(error.code, `the backup was interrupted: ${cause}. Take another one.`);
+  return refusal(error.code, `the backup was interrupted, so take another one. The cause: ${textOf(error)}`);
 }

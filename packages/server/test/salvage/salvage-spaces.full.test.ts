@@ -92,6 +92,8 @@ test('a damaged snapshot is taken from another directory', async () => {
 test.each([
   ['E_USAGE', { directories: [] }],
   ['E_USAGE', { records: {} }],
+  ['E_USAGE', { core: 'raft' }],
+  ['E_PROTOCOL', { core: { protocol: 'own', abilities: {} } }],
   ['E_IDENTITY_MISSING', { directories: [path('nowhere')] }],
   ['E_SERVICE', { records: { count: { ...records.count, encoding: 'bytes' } } }],
 ])('is refused with %s for %j', async (code, options) => {

@@ -1,21 +1,24 @@
 import type { GroupId, GroupRecord, PartitionRecord, SpaceRecord } from '@quorate/groups/assembly';
 import { runCoroutine, StoppedNodes } from '@quorate/groups/internal';
-import type { Coroutine, StoppedNode } from '@quorate/groups/internal';
+import type { Coroutine, KnownCore, StoppedNode } from '@quorate/groups/internal';
 import { at } from '@quorate/interface';
 import { DurablePartition } from '../engine/durable-partition.ts';
 import type { RecordStore } from '../engine/record-store.ts';
+import type { StoredRecord } from '../format/fields.ts';
 import { compareKeys, endOfKeys } from '../keys.ts';
 import type { Key, KeyRange } from '../keys.ts';
 import type { PartitionMachine } from '../partition/partition-machine.ts';
-import { scan } from '../partition/records.ts';
-import { sortedMap } from '../partition/sorted-map.ts';
+import type { SortedMap } from '../partition/sorted-map.ts';
 import type { SalvagedRange, SalvageReport, UnsettledTransaction } from './salvage-report.ts';
 import type { SalvagedSpace } from './salvaged-space.ts';
+import { measureRecords, mergeRecords, recordsWithin, spillRecords } from './spilled-records.ts';
+import type { RecordSource, Spill } from './spilled-records.ts';
 import { TransactionEvidence } from './transaction-evidence.ts';
 import type { Finding } from './transaction-evidence.ts';
 
 /** The result of a {@link SpaceSalvage}. The report has keys and records as partitions store them. */
 export interface Salvaged {
+  readonly protocol: string;
   readonly spaces: readonly SalvagedSpace[];
   readonly report: SalvageReport<Key, Uint8Array>;
 }
@@ -26,6 +29,7 @@ interface Partition extends KeyRange {
   readonly space: SpaceRecord;
   /** A partition without a survivor has a machine that owns no keys. */
   readonly machine: PartitionMachine;
+  readonly records: RecordSource;
   readonly replay: { readonly nodes: readonly string[]; readonly wallMs: number; readonly unconfirmed: number } | undefined;
 }
 
@@ -38,15 +42,19 @@ interface Piece extends KeyRange {
 /** A stopped node, with its database if it has one. */
 type Survivor = StoppedNode & { readonly store?: RecordStore | undefined };
 
-/** Rebuilds all spaces of a cluster, in memory, from the storages of some of its stopped nodes. It may be run once. */
+/** Rebuilds all spaces of a cluster from the storages of some of its stopped nodes, with one partition in memory at a time. It may be run once. */
 export class SpaceSalvage {
-  readonly evidence: TransactionEvidence = new TransactionEvidence();
-  private readonly nodes = new StoppedNodes();
+  readonly evidence: TransactionEvidence;
+  private readonly nodes: StoppedNodes;
+  private readonly spill: Spill;
   private readonly partitions = new Map<GroupId, Partition>();
   private readonly createMachine: (space: SpaceRecord) => PartitionMachine;
 
-  constructor(createMachine: (space: SpaceRecord) => PartitionMachine) {
+  constructor(createMachine: (space: SpaceRecord) => PartitionMachine, spill: Spill, cores: readonly KnownCore[]) {
     this.createMachine = createMachine;
+    this.spill = spill;
+    this.nodes = new StoppedNodes(cores);
+    this.evidence = new TransactionEvidence(spill);
   }
 
   /** Opens and closes the storages. `done` gets the result, or whatever a storage or a state machine has thrown. */
@@ -67,7 +75,7 @@ export class SpaceSalvage {
     const wanted = [...directory.spaces.values()].filter(({ isDropping }) => isDropping !== true);
     const tiles = wanted.map((space) => this.tile(space, this.inOrder(directory.partitionsOf(space.id))));
     const spaces = wanted.map((space, i) => assemble(space, at(tiles, i)));
-    return { spaces, report: this.report(spaces, tiles.flat(), findings) };
+    return { protocol: this.nodes.protocol, spaces, report: this.report(spaces, tiles.flat(), findings) };
   }
 
   private *replay(group: GroupRecord, space: SpaceRecord, survivors: readonly Survivor[]): Coroutine<void> {
@@ -78,7 +86,9 @@ export class SpaceSalvage {
       return store && new DurablePartition(machine.kind, false, store);
     };
     const replay = yield* this.nodes.replay(group, { machine, onRestored, machineAt });
-    if (space.isDropping !== true) this.partitions.set(group.id, { id: group.id, space, machine, replay, start: '', end: '' });
+    const records = spillUnlocked(machine, this.spill);
+    if (space.isDropping !== true)
+      this.partitions.set(group.id, { id: group.id, space, machine, records, replay, start: '', end: '' });
   }
 
   /** Sorts the partitions of a space, and gives them their ranges. The source of a split has the target's too, until the split has ended. */
@@ -125,7 +135,7 @@ export class SpaceSalvage {
     return {
       clusterId,
       survivors,
-      spaces: spaces.map(({ space, records }) => ({ name: space.name, records: records.size })),
+      spaces: spaces.map(({ space, records }) => ({ name: space.name, records: measureRecords(records()).records })),
       partitions: pieces.flatMap(({ owner, ...range }) => {
         if (owner?.replay === undefined) return [];
         const { nodes, wallMs, unconfirmed } = owner.replay;
@@ -153,15 +163,31 @@ function rangeOf({ space, start, end }: KeyRange & { readonly space: SpaceRecord
   return { space: space.name, start, end: end === endOfKeys ? undefined : end };
 }
 
+/** Only the locked records stay in the machine, where the end of their transactions may still change them. */
+function spillUnlocked({ state }: PartitionMachine, spill: Spill): RecordSource {
+  const kept = state.records as SortedMap<StoredRecord>;
+  const spilled = spillRecords(
+    spill,
+    kept
+      .toArray()
+      .filter(([key]) => !state.locks.has(key))
+      .reverse(),
+  );
+  const locked = state.locks.keysArray().map((key) => [key, kept.get(key)] as const);
+  kept.clear();
+  for (const [key, record] of locked) if (record !== undefined) kept.set(key, record);
+  const inMemory: RecordSource = (range) => kept.getRange(range?.start ?? '', range?.end ?? endOfKeys, false).reverse();
+  return mergeRecords([spilled, inMemory]);
+}
+
 /** The versions of a lost range are unknown, so every range continues from the highest in its space. */
 function assemble(space: SpaceRecord, pieces: readonly Piece[]): SalvagedSpace {
-  const records: SalvagedSpace['records'] = sortedMap();
+  const sources = pieces.toReversed().flatMap((piece) => (piece.owner ? recordsWithin(piece.owner.records, piece) : []));
+  const records: RecordSource = function* (range) {
+    for (const source of sources) yield* source(range);
+  };
   let [lastVersion, kindVersion] = [0, 1];
-  for (const { owner, start, end } of pieces) {
-    for (const [key, record] of owner === undefined ? [] : scan(owner.machine.state.records, { start, end }, false)) {
-      if (key >= end) break;
-      if (record !== null) records.set(key, record);
-    }
+  for (const { owner } of pieces) {
     lastVersion = Math.max(lastVersion, owner?.machine.state.lastVersion ?? 0);
     kindVersion = Math.max(kindVersion, owner?.machine.activeVersion ?? 1);
   }

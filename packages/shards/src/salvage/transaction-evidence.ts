@@ -1,12 +1,15 @@
 import type { GroupId, NodeId } from '@quorate/groups/assembly';
 import type { ApplySink } from '@quorate/interface';
+import { ByteReader, ByteWriter, copyOf } from '../format/byte-streams.ts';
 import { decodeLogEntry, encodeLogEntry } from '../format/commands.ts';
 import type { LogEntry } from '../format/commands.ts';
-import { isUpTo, nameOf } from '../format/fields.ts';
+import { isUpTo, nameOf, readId, readNumber, writeId, writeNumber } from '../format/fields.ts';
 import type { TransactionId } from '../format/fields.ts';
 import type { Key } from '../keys.ts';
 import type { PartitionMachine } from '../partition/partition-machine.ts';
 import type { HeldTransaction } from '../partition/partition-state.ts';
+import { RecordSorter } from './spilled-records.ts';
+import type { Spill } from './spilled-records.ts';
 
 /** A write of a transaction. */
 export interface TracedWrite {
@@ -37,12 +40,22 @@ const noCaller: ApplySink = { awaited: false, reply() {}, emit() {} };
 
 /** Collects the traces of transactions while partitions are replayed, and then ends those that are still prepared. */
 export class TransactionEvidence {
+  /** What the partition that is being replayed knows. That of the earlier ones has been spilled, to be sorted by transaction. */
   private readonly all = new Map<string, Evidence>();
+  private readonly sorter: RecordSorter;
+  private readonly machines = new Map<GroupId, PartitionMachine>();
+  private current: GroupId = 0;
   /** For each partition that started from a snapshot, the oldest transaction of each router in its log. */
   private readonly oldest = new Map<GroupId, Map<NodeId, TransactionId>>();
 
-  /** Follows a machine that has just restored its snapshot, if any. `retained` are the commands before that which a log still has. */
+  constructor(spill: Spill) {
+    this.sorter = new RecordSorter(spill);
+  }
+
+  /** Follows a machine that has just restored its snapshot, if any, until the next call. `retained` are the commands before that which a log still has. */
   watch(group: GroupId, machine: PartitionMachine, retained: readonly Uint8Array[]): void {
+    this.spillCurrent();
+    this.machines.set((this.current = group), machine);
     if (machine.state.ordinal > 0) this.oldest.set(group, new Map());
     for (const entry of retained.map(decodeLogEntry)) {
       const { command } = entry;
@@ -71,7 +84,8 @@ export class TransactionEvidence {
   /** Commits what must have been committed. The others stay prepared, so their writes are not among the records. */
   settle(): Finding[] {
     const findings: Finding[] = [];
-    for (const evidence of this.all.values()) {
+    this.spillCurrent();
+    for (const evidence of this.combined()) {
       const { id, participants, traces, prepared } = evidence;
       const outcome = this.outcomeOf(evidence);
       const missing = participants.filter((group) => !traces.has(group));
@@ -83,7 +97,41 @@ export class TransactionEvidence {
         if (behind.length > 0) findings.push({ is: 'possibly-torn', traces, missing: behind });
       } else if (outcome === 'unknown' && prepared.size > 0) findings.push({ is: 'in-doubt', traces, missing });
     }
-    return findings.filter(({ traces }) => [...traces.values()].some((writes) => writes?.length !== 0));
+    return findings.filter(({ traces }) => [...traces.values()].some((writes) => writes?.length !== 0)).reverse();
+  }
+
+  private spillCurrent(): void {
+    const { all, current: group } = this;
+    const out = new ByteWriter();
+    for (const [name, { id, participants, isCommitted, isAborted, traces, prepared }] of all) {
+      const writes = traces.get(group);
+      writeId(out, id).list(participants, writeNumber).flag(isCommitted).flag(isAborted).flag(prepared.has(group));
+      out
+        .flag(traces.has(group))
+        .flag(writes !== undefined)
+        .list(writes ?? [], writeTraced);
+      this.sorter.add(`${name} ${group}`, group, out.finish());
+    }
+    all.clear();
+  }
+
+  /** Yields, for one transaction after the other, what all partitions know of it. */
+  private *combined(): Generator<Evidence, void> {
+    let evidence: Evidence | undefined;
+    for (const [, { version: group, bytes }] of this.sorter.finish()()) {
+      const from = new ByteReader(bytes);
+      const [id, participants] = [readId(from), from.list(readNumber)];
+      if (evidence === undefined || nameOf(evidence.id) !== nameOf(id)) {
+        if (evidence !== undefined) yield evidence;
+        evidence = noEvidence(id);
+      }
+      if (participants.length > 0) evidence.participants = participants;
+      if (from.flag()) evidence.isCommitted = true;
+      if (from.flag()) evidence.isAborted = true;
+      if (from.flag()) evidence.prepared.set(group, this.machines.get(group) as PartitionMachine);
+      if (from.flag()) evidence.traces.set(group, from.flag() ? from.list(readTraced) : undefined);
+    }
+    if (evidence !== undefined) yield evidence;
   }
 
   /** Unlike in a running cluster, a participant without a trace proves no abort: its replica may lag, or it has forgotten the commit. */
@@ -121,9 +169,25 @@ export class TransactionEvidence {
   }
 
   private of(id: TransactionId): Evidence {
-    let evidence = this.all.get(nameOf(id));
-    evidence ??= { id, participants: [], isCommitted: false, isAborted: false, traces: new Map(), prepared: new Map() };
+    const evidence = this.all.get(nameOf(id)) ?? noEvidence(id);
     this.all.set(nameOf(id), evidence);
     return evidence;
   }
+}
+
+function noEvidence(id: TransactionId): Evidence {
+  return { id, participants: [], isCommitted: false, isAborted: false, traces: new Map(), prepared: new Map() };
+}
+
+function writeTraced(out: ByteWriter, { key, values }: TracedWrite): ByteWriter {
+  return out
+    .key(key)
+    .bytes(values?.before)
+    .bytes(values?.after)
+    .flag(values !== undefined);
+}
+
+function readTraced(from: ByteReader): TracedWrite {
+  const [key, before, after] = [from.key(), copyOf(from.bytes()), copyOf(from.bytes())];
+  return from.flag() ? { key, values: { before, after } } : { key };
 }

@@ -31,7 +31,8 @@ type Call = Pick<RecordCall, 'appends' | 'note'> & { readonly outcome: ListTrans
 /** Returns how a salvage has broken its promise, or undefined if it has not. */
 export function salvageProblem(salvaged: Salvaged, truth: Truth, holdings: Holdings): string | undefined {
   const spaces = new Map(salvaged.spaces.map((one) => [one.space.id, one]));
-  const listOf = (space: SpaceId, key: string): number[] => decodeList(spaces.get(space)?.records.get(key)?.bytes);
+  const records = new Map(salvaged.spaces.map((one) => [one.space.id, new Map(one.records())]));
+  const listOf = (space: SpaceId, key: string): number[] => decodeList(records.get(space)?.get(key)?.bytes);
   for (const { appends: all, note, outcome } of callsOf(truth)) {
     const appends = all.filter(({ space }) => spaces.has(space));
     const present = appends.filter(({ space, key, value }) => listOf(space, key).includes(value));

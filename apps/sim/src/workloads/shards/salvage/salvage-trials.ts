@@ -46,7 +46,7 @@ export class SalvageTrials {
     if (sound.length === 0) return;
     const machines = new Set(Array.from({ length: pick([1, 1, 2, 3], next()) }, () => pick(sound, next()).machine));
     const time = new VirtualTime();
-    const hasHoles = sound[0]?.context.options.core.protocol === 'multi-paxos';
+    const hasHoles = sound[0]?.context.options.core.abilities.outOfOrderChoice === true;
     const faults = { next, share: pick([0, 0.3, 0.7], next()), hasHoles };
     const copies = [...machines].map((machine) => new SurvivorCopy(scene, machine, time, faults, this.stores));
     const adopted = new Set<string>();
@@ -61,14 +61,16 @@ export class SalvageTrials {
   }
 
   private salvage(copies: readonly SurvivorCopy[], time: VirtualTime, adopted: Set<string>): Salvaged | string {
-    const salvage = new SpaceSalvage(() => {
+    const createMachine = (): PartitionMachine => {
       const machine = new PartitionMachine({ ...listRecords, version: 1000 });
       machine.listener = (command) => {
         for (const [key, { bytes }] of command?.do === 'adopt' ? command.entries : [])
           for (const value of decodeList(bytes)) adopted.add(`${key}=${value}`);
       };
       return machine;
-    });
+    };
+    const cores = this.nodes.running.map(({ context }) => context.options.core);
+    const salvage = new SpaceSalvage(createMachine, (bytes) => () => bytes, cores);
     this.bugs?.salvage?.(salvage);
     for (const { storage } of copies) this.bugs?.storage?.(storage);
     let result: Salvaged | string | undefined;
