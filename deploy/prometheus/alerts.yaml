@@ -132,6 +132,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.instance }} has refused or put off the repair of a peer. The log of that peer gives the reason.'
+      - alert: QuorateChangeOverdue
+        expr: max by (job) (quorate_overdue_changes or quorate_node_overdue_changes) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: 'A repair or membership change of {{ $labels.job }} has not finished. The status page says what it waits for.'
   - name: quorate-nodes
     rules:
       # A node counts the others that it cannot reach as down, so only what all nodes see is certain.

@@ -1,7 +1,7 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
 export { memorySamples } from './memory-samples.ts';
 export { withRepairAdvice } from './repair/repair-options.ts';
-export { repairSamples } from './repair/repair-samples.ts';
+export { changeSamples, repairSamples } from './repair/repair-samples.ts';
 export type { SelfRepair } from './repair/self-repair.ts';
 export { MemberStart } from './bootstrap/member-start.ts';
 export { isStackOverflow, tryWithLessStack } from './state/memory/stack-trial.ts';

@@ -44,16 +44,25 @@ export function keepRefreshing(load, show, { whileHidden = false } = {}) {
 }
 
 /** Fills the heading and the verdict from `status.json`. `alarms` are the service's own problems, as sentences. */
-export function showCluster({ name, protocol, clusterId, health, leader, members }, { alarms = [], waiting = 'Requests' } = {}) {
+export function showCluster(
+  { name, protocol, clusterId, health, leader, members, pendingChanges = [] },
+  { alarms = [], waiting = 'Requests' } = {},
+) {
   fill('name', [name]);
   fill('cluster', [`${protocols[protocol] ?? protocol ?? 'Protocol'} · cluster ${clusterId}`]);
   const missing = members.filter(({ isLinked }) => !isLinked).map((member) => member.name);
-  const problems = missing.length > 0 ? [...alarms, `This member has no link to ${missing.join(', ')}.`] : alarms;
+  const links = missing.length > 0 ? [`This member has no link to ${missing.join(', ')}.`] : [];
+  const problems = [...alarms, ...links, ...pendingChanges.map(describeChange)];
   if (typeof leader !== 'string')
     showVerdict('No leader', [`${waiting} wait until a majority of the voters has elected a leader.`, ...problems]);
   else if (!health.healthy) showVerdict('Not ready', [health.reason, ...problems]);
   else if (alarms.length > 0) showVerdict('Alarm', problems);
-  else showVerdict(missing.length > 0 ? 'Degraded' : 'Healthy', problems);
+  else showVerdict(problems.length > 0 ? 'Degraded' : 'Healthy', problems);
+}
+
+function describeChange({ kind, name, sinceMs, waitsFor }) {
+  const doing = { repair: 'in repair', join: 'joining', leave: 'leaving' }[kind];
+  return `${name} has been ${doing} since ${new Date(sinceMs).toLocaleString()}, and waits for ${waitsFor}`;
 }
 
 export function leaderTile({ leader, members }) {

@@ -28,7 +28,7 @@ import { encodeGenesis, readMember, writeGenesis, writeMark } from './identity/m
 import { resolveFileStorageOptions } from './options.ts';
 import type { FileStorageOptions, GivenOptions } from './options.ts';
 import { readRepair, writeRepair } from './repair/repair-file.ts';
-import { setAside } from './repair/set-aside.ts';
+import { missingRoom, setAside } from './repair/set-aside.ts';
 import { DiskReserve } from './reserve/disk-reserve.ts';
 import { reservedDisk } from './reserve/reserved-disk.ts';
 import { Scrub } from './scrub/scrub.ts';
@@ -61,6 +61,7 @@ export class FileStorage implements Storage {
   readonly #reserve: DiskReserve;
   readonly #options: Required<FileStorageOptions>;
   readonly #smallFiles: SmallFiles;
+  #scrub: Scrub | undefined;
   #journal: Journal | undefined;
   #snapshots: FileSnapshotStore | undefined;
   #identity: Identity | undefined;
@@ -115,6 +116,10 @@ export class FileStorage implements Storage {
   setAside(label: number, done: Done): void {
     invariant(!this.#locked, 'the storage must be closed');
     this.#rewriteLocked(done, (finish) => setAside(this.#options.disk, this.#options.directory, label, finish));
+  }
+
+  missingRoom(label: number, done: (bytes: number) => void): void {
+    missingRoom(this.#options.disk, this.#options.directory, label, this.#begin(done));
   }
 
   /** Like `#rewrite`, but a closed storage takes the lock meanwhile. */
@@ -243,6 +248,7 @@ export class FileStorage implements Storage {
       ...this.journalTargets(this.#options.directory),
     ];
     const scrub = new Scrub(this.#options, targets, intervalMs, report);
+    this.#scrub = scrub;
     scrub.begin();
     return () => scrub.stop();
   }
@@ -341,6 +347,7 @@ export class FileStorage implements Storage {
     // The salt is derived from the disk id, so that batches from another data directory are rejected.
     const owner = { group, salt: disk.crc32(encodeText(identity.diskId), 0) };
     const { incarnation } = identity;
+    const onReadFailure = (path: string, failed: Failure): void => this.#scrub?.noteReadFailure(path, failed);
     this.#journal = this.createJournal({
       disk,
       host,
@@ -350,10 +357,11 @@ export class FileStorage implements Storage {
       segmentBytes,
       report,
       onSync,
+      onReadFailure,
       reservesMarker: reserve,
       isShort: (idleBytes) => this.#reserve.isShort(idleBytes),
     });
-    this.#snapshots = createFileSnapshots({ disk: this.snapshotDisk, directory: `${directory}/snapshots` });
+    this.#snapshots = createFileSnapshots({ disk: this.snapshotDisk, directory: `${directory}/snapshots`, onReadFailure });
   }
 
   #unlock(done: Done): void {

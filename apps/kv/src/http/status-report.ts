@@ -43,6 +43,8 @@ export function statusReport(service: StatusContext, { writes }: CallMeter, heal
     state: protocolState(core?.detail ?? {}, nameOf),
     writes,
     memory: status.memory,
+    pendingChanges: status.pendingChanges,
+    repairs: status.repairs,
     store: options.machine === service.machine ? storeOf(service) : {},
   };
 }

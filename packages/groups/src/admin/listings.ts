@@ -6,7 +6,7 @@ import type { ControlContext } from '../node/control-context.ts';
 import type { Locality, Placement } from '../placement/placement.ts';
 import { healthJudge } from '../placement/placer/health.ts';
 import type { GroupHealth, HealthReport } from '../placement/placer/health.ts';
-import { isUp, survey } from './lookups.ts';
+import { isListed, isUp, survey } from './lookups.ts';
 
 /** A node of the cluster. Its locality is absent, and it has no `machines`, until it has started for the first time. */
 export interface NodeInfo extends Partial<Locality> {
@@ -116,7 +116,7 @@ function groupsOf(context: ControlContext, seen: Observations): GroupInfo[] {
   const cuts = seen.cutLinks();
   const stalled = stalledNodes(context);
   const records = [...directory.groups.values()].filter(
-    ({ seeding, partition }) => seeding === undefined && !directory.hiddenSpaces.has(partition?.space ?? 0),
+    (record) => isListed(record) && !directory.hiddenSpaces.has(record.partition?.space ?? 0),
   );
   return records.toSorted(byName).map((record): GroupInfo => {
     const { name, machine, placement } = record;

@@ -28,6 +28,14 @@ export function plainGroupNamed(context: ControlContext, name: string): GroupRec
   return isPartitionName(name) ? refusal(partitionOnly.code, partitionOnly.text) : groupNamed(context, name);
 }
 
+/**
+ * False for a group that has no health yet: one that is being restored, or the new half of a split that waits for room. That half owns no
+ * key, because the old partition serves them all until it is placed.
+ */
+export function isListed({ seeding, partition, replicas }: GroupRecord): boolean {
+  return seeding === undefined && (partition?.splitFrom === undefined || replicas.length > 0);
+}
+
 /** Returns the members of the directory, which include the nodes that have never announced themselves. */
 export function members({ directoryReplica }: ControlContext): readonly MemberInfo[] {
   return directoryReplica.status().config.members;

@@ -54,7 +54,7 @@ export interface AdminCalls<Kinds extends Machines = Machines> {
   /**
    * Removes a node that has been drained or is down, for good. Any replicas on it are lost, and are replaced at once in the groups that
    * have a quorum without them. Rejects with `E_USAGE` if the node is running and has not been drained, and with `E_NO_QUORUM` if a
-   * group would lose its quorum for good, unless `force` is true.
+   * group has no running quorum without it, unless `force` is true.
    */
   removeNode(node: string, options?: CallOptions & { readonly force?: boolean }): Promise<void>;
   /** Lists the nodes by name. Without a directory quorum, it answers from this node's copy of the directory. */

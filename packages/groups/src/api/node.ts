@@ -33,8 +33,11 @@ export interface GroupNode<Kinds extends Machines = Machines> extends AdminCalls
    * series belongs to one group.
    */
   metrics(): string;
-  /** Returns the memory that this node's replicas use together, and its limit. `memory` is absent unless `@quorate/server` runs the node. */
-  status(): Pick<ReplicaStatus, 'memory'>;
+  /**
+   * Returns the memory that this node's replicas use together with its limit, and the repairs and unfinished changes of nodes. `memory` is
+   * absent unless `@quorate/server` runs the node.
+   */
+  status(): Pick<ReplicaStatus, 'memory' | 'repairs' | 'pendingChanges'>;
   /** Shuts down gracefully: transfers leaderships, finishes the calls in flight, and closes files and sockets. It may be called more than once. */
   close(): Promise<void>;
 }
@@ -77,7 +80,11 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
     ...adminCalls(context, group, urlOf),
     ...recoveryCalls(context),
     metrics: nodeMetrics(context),
-    status: () => (context.memory === undefined ? {} : { memory: context.memory.budget.status() }),
+    status() {
+      const { repairs, pendingChanges } = context.directoryReplica.status();
+      const memory = context.memory?.budget.status();
+      return { ...(memory && { memory }), ...(repairs && { repairs }), ...(pendingChanges && { pendingChanges }) };
+    },
     close: () => (closing ??= close()),
   });
 }

@@ -1,8 +1,8 @@
 import { createMetrics } from '@quorate/member/assembly';
 import type { MetricLabels, MetricSample } from '@quorate/member/assembly';
 import type { ReplicaCounters, ReplicaStatus } from '@quorate/replica';
-import { engineSamples, memorySamples, repairSamples } from '@quorate/member/internal';
-import { nodesSeenBy } from '../admin/lookups.ts';
+import { changeSamples, engineSamples, memorySamples, repairSamples } from '@quorate/member/internal';
+import { isListed, nodesSeenBy } from '../admin/lookups.ts';
 import { Observations } from '../controller/observations.ts';
 import { reportOf } from '../controller/reporter.ts';
 import type { NodeContext } from '../node/node-context.ts';
@@ -39,6 +39,7 @@ export function nodeMetrics(context: NodeContext): () => string {
   metrics.collect(() => clusterSamples(context));
   metrics.collect(() => memorySamples(context.memory?.budget.status()));
   metrics.collect(() => repairSamples(context.directoryReplica.status().repairs, 'quorate_node'));
+  metrics.collect(() => changeSamples(context.directoryReplica.status(), 'quorate_node'));
   metrics.collect(function* () {
     const hosted = [...replicas.all()];
     const statuses = hosted.flatMap((one) => (ended.has(one) ? [] : (one.replica?.status() ?? [])));
@@ -92,7 +93,7 @@ function* clusterSamples(context: NodeContext): Iterable<MetricSample> {
   const seen = new Observations();
   seen.take(self, reportOf(context));
   const judge = healthJudge(nodes, options.core.votersNeeded);
-  const groups = [...directory.groups.values()].filter(({ seeding }) => seeding === undefined);
+  const groups = [...directory.groups.values()].filter(isListed);
   const healths = groups.map((group) => judge(seen.groupOf(group)).health);
   for (const health of ['ok', 'at-risk', 'under-replicated', 'no-quorum'])
     yield gauge(

@@ -1,15 +1,27 @@
-import type { Refusal } from '@quorate/replica/internal';
-import { hasLiveQuorum, survey } from '../admin/lookups.ts';
+import type { Refusal, RepairCheck } from '@quorate/replica/internal';
+import { hasLiveQuorum, members, survey } from '../admin/lookups.ts';
 import type { Observations } from '../controller/observations.ts';
 import type { GroupRecord } from '../directory/records.ts';
 import type { NodeId } from '../identifiers.ts';
 import type { ControlContext } from './control-context.ts';
 
+/** Returns what self-repair must know about the groups of a node. `contextOf` returns undefined until the node has started. */
+export function repairCheck(contextOf: () => ControlContext | undefined): RepairCheck {
+  const check: RepairCheck = (...given) => repairProblem(contextOf(), ...given);
+  return Object.assign(check, { isHealed: () => isHealed(contextOf()) });
+}
+
+function isHealed(context: ControlContext | undefined): boolean {
+  if (context === undefined) return false;
+  const staying = new Set(members(context).flatMap(({ id, becomes }) => (becomes?.leaves === true ? [] : id)));
+  return [...context.directory.groups.values()].every(({ replicas }) => replicas.every(({ node }) => staying.has(node)));
+}
+
 /**
  * Calls `done` with the reason why a damaged node must not be replaced now, if there is one. All its replicas go with it, so each of their
  * groups must be working without it. This node's copy of the directory must be current.
  */
-export function repairProblem(
+function repairProblem(
   context: ControlContext | undefined,
   node: NodeId,
   older: Refusal | undefined,

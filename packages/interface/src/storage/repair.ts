@@ -11,6 +11,8 @@ export interface RepairRecord {
   readonly peerUrls: readonly string[];
   /** A copy of `Identity.history`, for when the identity is the damaged part. */
   readonly history?: string | undefined;
+  /** The label of the data that a repair has set aside, until the member has copied everything. A further repair must not delete it. */
+  readonly lastCopy?: number;
   /** The failure that calls for a repair, until the old data has been set aside. `member` is 0 and `clusterId` empty if unknown. */
   readonly pending?: {
     readonly code: string;

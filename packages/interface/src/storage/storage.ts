@@ -111,10 +111,15 @@ export interface Storage {
   /** Durably replaces the record of repairs. */
   writeRepair?(record: RepairRecord, done: (failure?: Failure) => void): void;
   /**
-   * Durably empties a closed storage except for the record of repairs, and keeps the old data under `label` in place of any earlier one.
-   * The identity must go first. After a crash, a call with the same label completes the work.
+   * Durably empties a closed storage except for the record of repairs, and keeps the old data under `label` in place of any earlier one
+   * but the record's `lastCopy`. The identity must go first. After a crash, a call with the same label completes the work.
    */
   setAside?(label: number, done: (failure?: Failure) => void): void;
+  /**
+   * Reports how many more bytes must be free for the data to be copied anew after `setAside` with this label, or 0. It must work on a closed
+   * storage. Without this optional method, a repair begins whether or not it has room.
+   */
+  missingRoom?(label: number, done: (bytes: number) => void): void;
   /** Durably sets or clears one mark. */
   setMark?(mark: StorageMark, isSet: boolean, done: (failure?: Failure) => void): void;
   /**

@@ -11,7 +11,7 @@ export interface SelfRepairOptions {
   readonly wiped?: boolean;
   /** A member is replaced at most once in this many milliseconds, so that a bad disk gets noticed. Default 86 400 000: a day. */
   readonly minIntervalMs?: number;
-  /** How many milliseconds opening waits for a healthy quorum before it fails with the error about the damage. Default: no limit. */
+  /** How many milliseconds opening waits for room and a healthy quorum before it fails with the error about the damage. Default: no limit. */
   readonly timeoutMs?: number;
 }
 

@@ -1,6 +1,22 @@
 import type { ReplicaStatus } from '@quorate/replica';
 import type { MetricSample } from '../metrics.ts';
 
+/** Returns the metrics of unfinished membership changes. `prefix` is that of `repairSamples`. */
+export function* changeSamples({ pendingChanges = [] }: ReplicaStatus, prefix: string): Iterable<MetricSample> {
+  const overdue = pendingChanges.filter(({ isOverdue }) => isOverdue).length;
+  yield {
+    kind: 'gauge',
+    name: `${prefix}_overdue_changes`,
+    help: 'Repairs and other membership changes that are overdue.',
+    value: overdue,
+  };
+  for (const { kind, name, id, sinceMs } of pendingChanges) {
+    const help = 'When this process learned of an unfinished repair or other membership change.';
+    const labels = { kind, member: name, id: id.toString(16) };
+    yield { kind: 'gauge', name: `${prefix}_pending_change_timestamp_seconds`, help, value: sinceMs / 1000, labels };
+  }
+}
+
 /** Returns the metrics of self-repair, if it is on. `prefix` is `quorate` for a member, and `quorate_node` for a node. */
 export function repairSamples(repairs: ReplicaStatus['repairs'], prefix: string): readonly MetricSample[] {
   if (repairs === undefined) return [];

@@ -1,9 +1,9 @@
-import { failure, invariant, isFailure } from '@quorate/interface';
+import { failure, invariant, isFailure, lostDataAdvice } from '@quorate/interface';
 import type { Config, CoreKind, Failure, RepairRecord, StateMachine, Transport } from '@quorate/interface';
 import { advice } from '@quorate/interface/internal';
 import { engineKey } from '@quorate/replica/internal';
 import type { RepairCheck, RepairHandler } from '@quorate/replica/internal';
-import { withAsker } from '../bootstrap/ask-to-join.ts';
+import { pause, withAsker } from '../bootstrap/ask-to-join.ts';
 import type { AssignedIdentity } from '../bootstrap/join-cluster.ts';
 import type { IdentityRequest } from '../bootstrap/member-identity.ts';
 import { newDiskId } from '../bootstrap/member-ids.ts';
@@ -28,6 +28,8 @@ export interface RepairSetup {
   readonly check?: RepairCheck | undefined;
   readonly isCanceled?: () => boolean;
 }
+
+const roomRetryMs = 1000;
 
 type Pending = NonNullable<RepairRecord['pending']>;
 
@@ -59,6 +61,7 @@ export class SelfRepair {
       token,
       replacesWiped: options.wiped,
       status: () => ({ own: this.record.count, lastAtMs: this.record.lastAtMs, ...grants.status() }),
+      noteProgress: (hasCaughtUp) => this.noteProgress(hasCaughtUp),
       screen: (...given) => grants.screen(...given),
       decide: (...given) => grants.decide(...given),
       refused: (...given) => grants.refused(...given),
@@ -135,6 +138,31 @@ export class SelfRepair {
     if (history !== this.record.history) void this.save({ ...this.record, history });
   }
 
+  /** The old data may be deleted by a later repair only once this member has copied everything. */
+  private noteProgress(hasCaughtUp: boolean): boolean {
+    const { lastCopy, ...rest } = this.record;
+    if (lastCopy === undefined) return false;
+    if (!hasCaughtUp || this.setup.check?.isHealed?.() === false) return true;
+    this.request.report(`self-repair: all data has been copied, so damaged-${lastCopy} may be deleted`);
+    void this.save(rest);
+    return false;
+  }
+
+  /** Waits until the disk has room for a second copy, before the cluster gives up the old id. Resolves with the reason if it gives up. */
+  private async awaitRoom(label: number, deadlineMs: number): Promise<string | undefined> {
+    const { storage, host, report } = this.request;
+    for (let isFirst = true; ; isFirst = false) {
+      const bytes = await new Promise<number>((resolve) =>
+        storage.missingRoom ? storage.missingRoom(label, resolve) : resolve(0),
+      );
+      if (bytes === 0) return undefined;
+      const text = `the disk has no room for a second copy of the data. Free ${Math.ceil(bytes / 2 ** 20)} MiB, or move the folders in the data directory to another disk.`;
+      if (host.monotonicMs() >= deadlineMs || this.setup.isCanceled?.() === true) return text;
+      if (isFirst) report(`self-repair: waiting, because ${text}`);
+      await pause(host, roomRetryMs);
+    }
+  }
+
   private examine({
     clusterId,
     member,
@@ -157,20 +185,26 @@ export class SelfRepair {
     const obstacle = this.record.count > 0 ? tooSoon(host.wallMs() - this.record.lastAtMs, this.options) : undefined;
     if (obstacle !== undefined) return refusal(pending, obstacle);
     if (urls.length === 0) return refusal(pending, `${advice.nobodyToAsk.operator}.`);
-    report(`self-repair: asking the other members to replace this one, because of ${code}: ${text.split('. ')[0]}`);
-    const answer = await this.ask(pending, urls);
+    report(
+      `self-repair: asking the other members to replace this one, because of ${code}: ${text.replace(lostDataAdvice, '').trim()}`,
+    );
+    const deadlineMs = host.monotonicMs() + this.options.timeoutMs;
+    const lack = await this.awaitRoom(atMs, deadlineMs);
+    if (lack !== undefined) return refusal(pending, lack);
+    const answer = await this.ask(pending, urls, deadlineMs);
     invariant(answer !== undefined, 'a request for a known damage has an answer');
     if (typeof answer === 'string') return refusal(pending, answer);
     if (isFailure(answer)) return answer;
     const problem = await new Promise<Failure | undefined>((resolve) => storage.setAside?.(atMs, resolve));
     if (problem !== undefined) return problem;
     report(`self-repair: the old data is kept as damaged-${atMs}`);
-    return this.adopt(answer);
+    return this.adopt(answer, this.record.lastCopy ?? atMs);
   }
 
   private async ask(
     pending: Pending | undefined,
     urls: readonly string[],
+    deadlineMs = this.request.host.monotonicMs() + this.options.timeoutMs,
   ): Promise<AssignedIdentity | string | Failure | undefined> {
     const { request, setup } = this;
     const { host, report } = request;
@@ -178,7 +212,6 @@ export class SelfRepair {
     const transport = await setup.dial();
     if (isFailure(transport)) return transport;
     const repair = { cause: pending?.code ?? '', member: pending?.member ?? 0, clusterId: pending?.clusterId ?? '', service };
-    const deadlineMs = host.monotonicMs() + this.options.timeoutMs;
     // The identity in a wiped storage is made up from the options, and says nothing about the cluster.
     const stored = pending === undefined || pending.code === 'E_MEMBER_WIPED' ? undefined : await readStored(request.storage);
     const owner = isFailure(stored) ? undefined : stored?.owner;
@@ -188,7 +221,7 @@ export class SelfRepair {
     );
   }
 
-  private async adopt(assigned: AssignedIdentity): Promise<Failure | undefined> {
+  private async adopt(assigned: AssignedIdentity, lastCopy = this.record.lastCopy): Promise<Failure | undefined> {
     const { storage, host, report } = this.request;
     const { durable } = this.setup.stateMachine;
     const timer = durable && warnOfHang('clear', this.request);
@@ -196,7 +229,14 @@ export class SelfRepair {
     timer?.cancel();
     if (uncleared !== undefined) return uncleared;
     const peerUrls = this.othersIn(assigned.genesis.members);
-    this.record = { count: this.record.count + 1, lastAtMs: host.wallMs(), peerUrls, history: assigned.history, assigned };
+    this.record = {
+      count: this.record.count + 1,
+      lastAtMs: host.wallMs(),
+      peerUrls,
+      history: assigned.history,
+      assigned,
+      ...(lastCopy !== undefined && { lastCopy }),
+    };
     const problem = await writeRepairRecord(storage, this.record);
     if (problem === undefined)
       report(`self-repair: this is now member ${assigned.self.toString(16)}, which copies the data from the others`);

@@ -61,9 +61,8 @@ export class ChangeCall {
       }
       this.open.clear();
       const { request } = this;
-      const replaces =
-        request.do === 'reconfigure' &&
-        config.members.every(({ id, becomes }) => becomes === undefined || isOverdue?.(id) === true);
+      const awaited = config.members.filter(({ becomes }) => becomes?.votes === true);
+      const replaces = request.do === 'reconfigure' && awaited.length > 0 && awaited.every(({ id }) => isOverdue?.(id) === true);
       const plan = planChange(config, replaces ? { expectedConfigId: config.id, ...request } : request, newId);
       if ('code' in plan) {
         this.fail(plan);

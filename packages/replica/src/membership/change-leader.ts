@@ -92,7 +92,9 @@ export class ChangeLeader<M> {
     // Every release that has nodes supports changes.
     if (isChanged(config) || member.share !== undefined) return undefined;
 
-    const isBehind = ({ id }: MemberInfo): boolean => {
+    const isBehind = ({ id, diskId }: MemberInfo): boolean => {
+      // A founder that has never started may never do so, and has no data that an older release would have to read.
+      if (diskId === '' && !presences.has(id) && member.identity?.peerDisks.has(id) === false) return false;
       if (targetRoleOf(step, id) === 'gone' && links.linkOf(id) === undefined) return false;
       // An absent peer is safe if it has tracked incarnations. Every such release supports changes, and its data directory cannot
       // be opened by an earlier one.

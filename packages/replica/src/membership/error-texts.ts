@@ -14,7 +14,7 @@ export const removedFailure: Failure = failure(
 export function oldReleaseRefusal(names: string): Refusal {
   return {
     code: 'E_VERSION',
-    text: `not known to run a version that can change members: ${names}. Upgrade and start each of them first.`,
+    text: `not known to run a version that can change members: ${names}. Upgrade and start each of them first, or remove one that is down.`,
   };
 }
 

@@ -1,6 +1,6 @@
 import { encodeConfig, frameHead, frameTypes } from '@quorate/interface';
 import type { Config, ConsensusError, Hello, LinkId, Presence, RuntimeMessage, TransportHandlers } from '@quorate/interface';
-import { textOf } from '@quorate/interface/internal';
+import { scaledWaitMs, textOf } from '@quorate/interface/internal';
 import type { Member } from '../member.ts';
 import type { Links } from '../peers/links.ts';
 import type { ChangeCall } from './change-call.ts';
@@ -12,8 +12,8 @@ import type { Contacts, RepairHandler } from './repair-handler.ts';
 
 /** The limit for requests in progress, and for admitted requests whose links are not up yet. A joiner beyond it asks again. */
 const maxRequests = 16;
-/** How long a request may take, in election timeouts, but at least in seconds. The asker waits longer. */
-const requestTimeouts = 5;
+/** How long a request may take at the default election timeout. The asker waits longer. */
+const timeoutMs = 5000;
 /** A joiner has no id yet. Its connection is admitted under a number above all member ids, by which its link is recognised. */
 const firstTicket = 2 ** 48;
 
@@ -68,7 +68,7 @@ export class JoinRequests<M> {
     this.admitted.delete(ticket);
     if (hello === undefined || this.requests.size >= maxRequests)
       return this.refuse(link, { code: 'E_OVERLOADED', text: 'too many processes are asking to join. Try again later.' });
-    const request = { link, hello, deadlineMs: member.now() + requestTimeouts * Math.max(1000, member.options.graceMs) };
+    const request = { link, hello, deadlineMs: member.now() + scaledWaitMs(timeoutMs, member.options.core.electionTimeoutMs) };
     this.requests.set(link, request);
     const refusal = this.repairsFor(hello)?.screen(hello, member.roster.config, this.contacts);
     return refusal === undefined ? this.call(request, { do: 'list' }) : this.refuse(link, refusal);
@@ -83,7 +83,9 @@ export class JoinRequests<M> {
     return {
       hasRun: (id) => member.identity?.peerDisks.has(id) === true,
       isLinked: (id) => id === member.options.self || links.linkOf(id) !== undefined,
-      takesRepairs: (id) => member.roster.presences.get(id)?.takesRepairs === true,
+      // The id of the history was agreed only after all members had a release with repairs.
+      takesRepairs: (id) =>
+        member.roster.presences.has(id) ? member.roster.presences.get(id)?.takesRepairs === true : member.history !== undefined,
       hasMet: (id) => member.roster.presences.has(id),
       isOverdue: membership.pending.isOverdue,
       overdueMs: membership.pending.overdueMs,

@@ -146,7 +146,8 @@ export class Membership<M> {
     if (this.removedAtMs !== undefined && now >= this.removedAtMs + removalGraceMs) throw new MemberStop(removedFailure);
     const isJoining = this.joining.proceed(now);
     if (isJoining) this.askForVote(now);
-    const isBusy = this.lead(now) || isJoining || this.calls.length > 0 || this.removedAtMs !== undefined;
+    const isInRepair = member.options.repairs?.noteProgress(member.caughtUp && !isJoining) === true;
+    const isBusy = this.lead(now) || isJoining || isInRepair || this.calls.length > 0 || this.removedAtMs !== undefined;
     this.deadlineMs = Math.min(
       isBusy ? now + this.leader.poll.everyMs : Number.POSITIVE_INFINITY,
       this.leadership.proceed(now),

@@ -7,7 +7,7 @@ export interface Contacts {
   /** True if the member has ever connected, so that it has had a storage. */
   hasRun(id: MemberId): boolean;
   isLinked(id: MemberId): boolean;
-  /** True if the member's latest hello to this process said that its release supports repairs. */
+  /** True if the member's latest hello to this process, or else the cluster's history, shows that its release supports repairs. */
   takesRepairs(id: MemberId): boolean;
   /** True if the member has connected to this process. */
   hasMet(id: MemberId): boolean;
@@ -37,6 +37,8 @@ export interface RepairHandler {
   /** If true, this member fails with `E_MEMBER_WIPED` instead of withdrawing, so that it can be replaced. */
   readonly replacesWiped: boolean;
   status(): RepairStatus;
+  /** Is told whether this member has caught up. Returns true while its own repair is unfinished, so that it wants to be told again. */
+  noteProgress(hasCaughtUp: boolean): boolean;
   /** Returns a refusal that needs no quorum, if there is one. `config` may be outdated. */
   screen(hello: Hello, config: Config, contacts: Contacts): Refusal | undefined;
   /** Calls `done` with a membership change, a refusal, or nothing if the current configuration has a new id for the asker. */
@@ -49,4 +51,8 @@ export interface RepairHandler {
  * Calls `done` with the reason why the data of this member of a directory must not be given up now, if there is one. `older` is the refusal
  * for members whose hellos have not shown that they support repairs, which the directory may know better.
  */
-export type RepairCheck = (member: MemberId, older: Refusal | undefined, done: (refusal: Refusal | undefined) => void) => void;
+export interface RepairCheck {
+  (member: MemberId, older: Refusal | undefined, done: (refusal: Refusal | undefined) => void): void;
+  /** True once no group counts on a replica of a node that was replaced. */
+  readonly isHealed?: () => boolean;
+}

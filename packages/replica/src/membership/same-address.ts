@@ -19,8 +19,8 @@ export function predecessorOf(config: Config, id: MemberId): MemberId | undefine
   return config.members.find((old) => old.becomes?.leaves === true && successorOf(config, old.id) === id)?.id;
 }
 
-/** True for a transport's warning that such a successor has answered a dial for the member that it replaces, which is no mistake. */
-export function isAnsweredBySuccessor(config: Config, warning: string): boolean {
-  const [, got = '', allowed = ''] = /^E_PEER_ID: .*\(got=([\da-f]+), allowed=([\da-f]+)\)/u.exec(warning) ?? [];
-  return isReplacedInPlace(config, Number.parseInt(allowed, 16), Number.parseInt(got, 16));
+/** True if a dial between these two may reach a successor in place of the member that it replaces, which is no mistake. */
+export function isAnsweredBySuccessor(config: Config, self: MemberId, peer: MemberId | undefined): boolean {
+  const ids = config.members.map(({ id }) => id);
+  return ids.some((old) => ids.some((next) => (next === self || old === (peer ?? old)) && isReplacedInPlace(config, old, next)));
 }

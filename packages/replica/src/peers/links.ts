@@ -171,7 +171,7 @@ export class Links<M> {
   }
 
   private onWarning(peer: MemberId | undefined, text: string): void {
-    if (isAnsweredBySuccessor(this.admission.config, text)) return;
+    if (codeOf(text) === 'E_PEER_ID' && isAnsweredBySuccessor(this.admission.config, this.member.options.self, peer)) return;
     const wiped = this.admission.namesOwnDisk(text);
     // While its disk is stalled this member refuses the links itself, which is no problem of the peer.
     if (peer !== undefined && !this.member.diskStall.isStalled) this.lastProblems.set(peer, { peer, code: codeOf(text), wiped });

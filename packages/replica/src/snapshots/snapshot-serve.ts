@@ -6,6 +6,8 @@ import type { Links } from '../peers/links.ts';
 import type { Member } from '../member.ts';
 import type { Snapshots } from './snapshots.ts';
 
+const lostFile = new Set(['E_SNAP_DAMAGED', 'E_SNAP_MISSING', 'E_DISK_MISSING', 'E_DISK_IO']);
+
 /** Serves chunks of stored snapshots to other members, at most `limits.snapshotReads` at a time. */
 export class SnapshotServe<M> {
   private readonly member: Member<M>;
@@ -64,6 +66,8 @@ export class SnapshotServe<M> {
         this.reading -= 1;
         if (isFailure(chunk)) {
           member.log('error', `${chunk.code}: ${chunk.text}`);
+          // The peer would be offered the same snapshot again and again, so it is replaced even if the scrub is off.
+          if (meta.id === snapshots.current?.id && lostFile.has(chunk.code)) storage.journal.onDamage?.(chunk);
           this.deny(link, request);
           return;
         }

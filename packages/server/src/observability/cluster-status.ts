@@ -12,6 +12,10 @@ export interface ClusterStatus {
   readonly leader: string | null;
   /** The memory of the state and its limit, if it has one. */
   readonly memory?: ReplicaStatus['memory'];
+  /** The unfinished repairs and other membership changes, if there are any. */
+  readonly pendingChanges?: ReplicaStatus['pendingChanges'];
+  /** The repairs that this member has had, granted and put off, if it has self-repair. */
+  readonly repairs?: ReplicaStatus['repairs'];
   readonly members: readonly {
     /** In hexadecimal, as log messages show it. */
     readonly id: string;
@@ -30,7 +34,17 @@ export interface ClusterStatus {
 
 /** Describes the cluster from a replica's status at the monotonic time `nowMs`. `self` defaults to the identity in the status. */
 export function clusterStatus(
-  { identity, config, core, leader, memory, links = [], troubles = [] }: Partial<ReplicaStatus> & Pick<ReplicaStatus, 'config'>,
+  {
+    identity,
+    config,
+    core,
+    leader,
+    memory,
+    pendingChanges,
+    repairs,
+    links = [],
+    troubles = [],
+  }: Partial<ReplicaStatus> & Pick<ReplicaStatus, 'config'>,
   nowMs: number,
   self: MemberId | undefined = identity?.member,
 ): ClusterStatus {
@@ -42,6 +56,8 @@ export function clusterStatus(
     protocol: identity?.protocol ?? '',
     leader: leader === undefined ? null : memberName(config, leader),
     ...(memory && { memory }),
+    ...(pendingChanges && { pendingChanges }),
+    ...(repairs && { repairs }),
     members: config.members.map(({ id }) => {
       const peer = peers.get(id);
       const role = config.learners.includes(id) ? 'learner' : 'voter';

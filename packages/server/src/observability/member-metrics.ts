@@ -3,7 +3,7 @@ import { memberName } from '@quorate/replica';
 import type { Replica, ReplicaStatus } from '@quorate/replica';
 import type { MetricLabels, MetricSample } from '@quorate/member/assembly';
 import type { NodeHost } from '@quorate/host/node';
-import { engineSamples, memorySamples, repairSamples } from '@quorate/member/internal';
+import { changeSamples, engineSamples, memorySamples, repairSamples } from '@quorate/member/internal';
 import { processMemory } from '../service/process-memory.ts';
 
 /** The journal statistics that only increase. Each is exported as a `_total` counter, and also under its released gauge name. */
@@ -41,6 +41,7 @@ export function memberSamples(replica: Replica): () => Iterable<MetricSample> {
       ...queueSamples(status),
       ...memorySamples(status.memory),
       ...repairSamples(status.repairs, 'quorate'),
+      ...changeSamples(status, 'quorate'),
       ...journalSamples(status),
       ...engineSamples(status.engine === undefined ? [] : [status.engine], 'quorate'),
       ...linkSamples(status),

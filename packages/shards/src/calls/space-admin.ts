@@ -119,7 +119,11 @@ export class SpaceAdmin {
     const { node, client } = this.context;
     node.admin.list(until.deadlineMs, (listing) => {
       const groups = new Map(listing.groups().map((group) => [group.name, group]));
-      const records = node.directory.partitionsOf(space).toSorted((a, b) => compareKeys(a.partition.start, b.partition.start));
+      // The new half of a split is not listed before it is placed.
+      const records = node.directory
+        .partitionsOf(space)
+        .filter(({ name, partition }) => partition.splitFrom === undefined || groups.has(name))
+        .toSorted((a, b) => compareKeys(a.partition.start, b.partition.start));
       const reports = records.map((record): PartitionReport => ({ record, group: groups.get(record.name), status: undefined }));
       const deadlineMs = Math.min(until.deadlineMs, node.host.monotonicMs() + node.electionTimeoutMs);
       const asks = reports.map((report) => (next: () => void) => {

@@ -34,7 +34,9 @@ export function readEntriesOf(
   const finish: ReadDone = (result) => {
     segment.readers--;
     // If the range was compacted during the read, the segment may already hold other batches, so the result is discarded.
-    done(range.from < index.below ? 'compacted' : result);
+    if (range.from < index.below) return done('compacted');
+    if (isFailure(result)) context.onReadFailure?.(segment.path, result);
+    done(result);
   };
   if (first.payloadBytes > maxBytes && first.payloadBytes > gapBytes)
     readPart(context, { row: first, segment, range, maxBytes }, finish);

@@ -20,6 +20,8 @@ export interface Segment {
 
 /** The settings and dependencies that all parts of one journal share. */
 export interface JournalContext {
+  /** @internal Is told when a reader cannot read a file. */
+  readonly onReadFailure?: ((path: string, failed: Failure) => void) | undefined;
   readonly disk: Disk;
   readonly host: Pick<Host, 'at' | 'monotonicMs'>;
   readonly directory: string;

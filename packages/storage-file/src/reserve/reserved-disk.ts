@@ -63,6 +63,7 @@ export function reservedDisk(options: Required<FileStorageOptions>, reserve: Dis
     remove: (path, done) => disk.remove(path, done),
     list: (path, done) => disk.list(path, done),
     unlock: (path, done) => disk.unlock(path, done),
+    ...(disk.freeBytes && { freeBytes: disk.freeBytes.bind(disk) }),
     ...(disk.bypassCache && { bypassCache: disk.bypassCache.bind(disk) }),
     ...(disk.readInto && { readInto: disk.readInto.bind(disk) }),
     ...(disk.readUncached && { readUncached: disk.readUncached.bind(disk) }),

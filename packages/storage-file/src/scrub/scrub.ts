@@ -55,6 +55,13 @@ export class Scrub {
     this.#after(this.#intervalMs, () => this.#pass());
   }
 
+  /** Has a file repaired at once in which another reader has met damage. */
+  noteReadFailure(path: string, failed: Failure): void {
+    if (this.#isStopped || this.#damaged.has(path) || !damageCodes.test(failed.code)) return;
+    const target = this.#targets().find((one) => one.path === path);
+    if (target?.isNeeded() === true) this.#found(target, failed);
+  }
+
   stop(): void {
     this.#isStopped = true;
     for (const timer of this.#timers) timer.cancel();
@@ -91,6 +98,7 @@ export class Scrub {
 
   #found(target: ScrubTarget, damage: Failure): void {
     const { path } = target;
+    if (this.#damaged.has(path)) return;
     if (!damageCodes.test(damage.code))
       return this.#report({ type: 'skipped', text: `${damage.code}: the scrub could not check ${path}: ${damage.text}` });
     this.#damaged.add(path);

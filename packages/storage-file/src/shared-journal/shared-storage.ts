@@ -75,7 +75,7 @@ class FileSharedStorage extends FileStorage implements SharedStorage {
 
   protected override createJournal(context: JournalContext): Journal {
     const journal = new SharedJournal(context, () => this.onFlushNeeded());
-    const folders = new SnapshotFolders({ ...this.#options, disk: this.snapshotDisk });
+    const folders = new SnapshotFolders({ ...this.#options, disk: this.snapshotDisk, onReadFailure: context.onReadFailure });
     this.parts = { journal, folders };
     return new DirectoryJournal(journal, (done) => folders.open((member) => journal.state.replicas.has(member), done));
   }

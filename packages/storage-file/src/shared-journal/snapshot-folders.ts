@@ -1,18 +1,17 @@
 import { isFailure } from '@quorate/interface';
-import type { Disk, Failure, Host, MemberId, SnapshotMeta, SnapshotStore, SnapshotWriter } from '@quorate/interface';
+import type { Failure, Host, MemberId, SnapshotMeta, SnapshotStore, SnapshotWriter } from '@quorate/interface';
 import { inOrder } from '../io/loop.ts';
 import type { Done } from '../io/whole-file.ts';
 import { createFileSnapshots } from '../snapshots/file-snapshots.ts';
 import type { FileSnapshotStore } from '../snapshots/file-snapshots.ts';
+import type { SnapshotContext } from '../snapshots/snapshot-file.ts';
 
 /** A snapshot that was not read to its end is closed after this time without a read. */
 const idleMs = 1_000;
 
 /** The disk and the data directory of a node. */
-interface FolderContext {
-  readonly disk: Disk;
+interface FolderContext extends SnapshotContext {
   readonly host: Pick<Host, 'at' | 'monotonicMs'>;
-  readonly directory: string;
 }
 
 /** The snapshots of a node's replicas, in the folders `replicas/MEMBER`. A replica gets its folder with its first snapshot. */
@@ -20,8 +19,8 @@ export class SnapshotFolders {
   readonly #context: FolderContext;
   readonly #stores = new Map<MemberId, ReplicaSnapshots>();
 
-  constructor({ disk, host, directory }: FolderContext) {
-    this.#context = { disk, host, directory };
+  constructor({ disk, host, directory, onReadFailure }: FolderContext) {
+    this.#context = { disk, host, directory, onReadFailure };
   }
 
   /** Finds the folders, and removes those of dropped replicas, which a crash has left behind. */
@@ -136,7 +135,7 @@ class ReplicaSnapshots implements SnapshotStore {
   }
 
   #store(): FileSnapshotStore {
-    return (this.#files ??= createFileSnapshots({ disk: this.#context.disk, directory: this.#folder() }));
+    return (this.#files ??= createFileSnapshots({ ...this.#context, directory: this.#folder() }));
   }
 
   #folder(): string {

@@ -61,8 +61,13 @@ class FileSnapshots implements FileSnapshotStore {
     });
   }
 
-  read(id: string, offset: number, maxBytes: number, done: (chunk: Uint8Array | Failure, checksum?: number) => void): void {
-    if (!isSafe(id)) return done(badId(id));
+  read(id: string, offset: number, maxBytes: number, read: (chunk: Uint8Array | Failure, checksum?: number) => void): void {
+    if (!isSafe(id)) return read(badId(id));
+    const { directory, onReadFailure } = this.#context;
+    const done: typeof read = (chunk, checksum) => {
+      if (isFailure(chunk)) onReadFailure?.(`${directory}/${id}.snap`, chunk);
+      read(chunk, checksum);
+    };
     if (this.#reading?.snapshot.meta.id === id) return this.#readBlocks(this.#reading, { offset, maxBytes }, done);
     this.#open(id, (opened) => {
       if (isFailure(opened)) return done(opened);

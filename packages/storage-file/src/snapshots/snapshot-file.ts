@@ -13,6 +13,8 @@ const formatVersion = 1;
 
 /** The dependencies that all parts of a snapshot store share. */
 export interface SnapshotContext {
+  /** Is told when a reader cannot read a file. */
+  readonly onReadFailure?: ((path: string, failed: Failure) => void) | undefined;
   readonly disk: Disk;
   readonly directory: string;
 }

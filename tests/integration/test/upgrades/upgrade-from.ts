@@ -15,12 +15,14 @@ import { moveToRocksdb } from '../engine/move-to-rocksdb.ts';
 import { buildRelease, lacksRelease } from '../fixtures/build-release.ts';
 import { protocols } from '../fixtures/operated-cluster.ts';
 import { upgradeToCommandIds } from './embedded-members.ts';
+import { repairUnderOlderLeader } from './repair-under-older-leader.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const cells = [kv, lock, health, table, embeddedNode].flatMap((subject) => protocols.map((protocol) => ({ subject, protocol })));
 /** The releases with all four services, but without an engine on disk. */
 const withoutRocksdb = new Set(['4ab447f']);
 const lastWithoutCommandIds = 'c9a6ab8';
+const firstWithRepairs = 'c9a6ab8';
 
 /** Defines the tests that mix this checkout with a release which has all four services. */
 export function testUpgradeFrom(release: string): void {
@@ -47,6 +49,11 @@ export function testUpgradeFrom(release: string): void {
     test.runIf(release === lastWithoutCommandIds)(
       'embedded members fence their tasks at once, and take command ids after the upgrade',
       () => upgradeToCommandIds(built.root),
+    );
+
+    test.runIf(release === firstWithRepairs).each(['raft', 'multi-paxos', 'zab'] as const)(
+      'a repair under its leader does not wait for a member that never started, with %s',
+      (protocol) => repairUnderOlderLeader(built.root, protocol),
     );
 
     // ../engine/move-to-rocksdb.nightly.ts has the other protocols.

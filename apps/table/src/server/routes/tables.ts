@@ -61,7 +61,23 @@ export async function gatherStatus(context: ServerContext): Promise<object> {
       placement: partitions[0]?.placement,
       health: worstFirst[rank],
     }));
-  const { name, clusterId, protocol, leader, memory } = clusterStatus(replica.status(), host.monotonicMs());
+  const { name, clusterId, protocol, leader, memory, pendingChanges, repairs } = clusterStatus(
+    replica.status(),
+    host.monotonicMs(),
+  );
   const partitions = Object.fromEntries(worstFirst.map((one) => [one, groups.filter((group) => group.health === one).length]));
-  return { name, clusterId, protocol, leader, memory, health: health(), nodes, tableCount: byTable.size, tables, partitions };
+  return {
+    name,
+    clusterId,
+    protocol,
+    leader,
+    memory,
+    pendingChanges,
+    repairs,
+    health: health(),
+    nodes,
+    tableCount: byTable.size,
+    tables,
+    partitions,
+  };
 }
