@@ -15,6 +15,7 @@ import { envelopeKinds } from './apply/envelope.ts';
 import { Forwarding } from './commands/forwarding.ts';
 import { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
 import { JournalWriter } from './journal-writer.ts';
+import { answerAddedMember } from './peers/added-member.ts';
 import { Links } from './peers/links.ts';
 import { Member } from './member.ts';
 import { JoinRequests } from './membership/join-requests.ts';
@@ -181,6 +182,7 @@ export class MemberRuntime<M> implements Replica {
     const { member, pull, forwarding, proposals, versions } = this;
     this.links.listener = {
       message: (link, peer, message, raw) => this.take({ link, peer }, message, raw),
+      membersAsked: (link) => answerAddedMember({ member, links: this.links, membership: this.membership }, link),
       up: (peer) => {
         versions.linkUp(peer);
         this.membership.announceMembers(peer);

@@ -36,6 +36,8 @@ export interface LinkListener {
   message(link: LinkId, peer: MemberId, message: RuntimeMessage, raw: Uint8Array): boolean;
   up(peer: MemberId): void;
   down(peer: MemberId, link: LinkId): void;
+  /** Called for the link of a process that has been added, and asks for its id. */
+  membersAsked(link: LinkId): void;
 }
 
 /**
@@ -130,7 +132,8 @@ export class Links<M> {
         member.post(() => {
           if (!this.byPeer.has(peer)) this.watch.reportLost(peer);
         }),
-      linkUp: (peer, link, kind) => member.post(() => (kind === 'client' ? this.sendMembers(link) : this.linkUp(peer, link))),
+      linkUp: (peer, link, kind) =>
+        member.post(() => (kind === 'client' ? this.listener?.membersAsked(link) : this.linkUp(peer, link))),
       linkDown: (_peer, link, reason) => member.post(() => this.linkDown(link, reason)),
       frame: receive,
       drained: () => {},

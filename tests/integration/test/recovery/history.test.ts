@@ -182,6 +182,21 @@ describe.each(cores)('%s', (_protocol, core) => {
     expect(cluster.historyOf(2)).toBe(cluster.historyOf(1));
   });
 
+  test('an added member does not take the id of its removed predecessor from a member that is behind', async () => {
+    const { world, driver, up, start, found, itemsOf } = machines(core, 4);
+    await found([1, 2, 3], 'kept', { members: membersOf(1, 2, 3) });
+    const add = (): Promise<unknown> =>
+      driver.run(Promise.resolve(up.get(2)?.addMember({ name: 'n4', peerUrls: ['sim://n4'], learner: true })));
+    await add();
+    await driver.advance(500);
+    world.partition((from, to) => (from === 1 || to === 1) && from !== 4 && to !== 4);
+    await driver.advance(5000);
+    await driver.run(Promise.resolve(up.get(2)?.removeMember('n4')));
+    await add();
+    start(4, { existing: true });
+    expect(await itemsOf(4)).toEqual(['kept']);
+  });
+
   test('a running cluster gets a history once all members are upgraded', async () => {
     const { driver, all, start, stop, found, historyOf } = machines(core);
     await found(all, 'kept', { isOlder: true });

@@ -1,0 +1,23 @@
+import type { LinkId } from '@quorate/interface';
+import type { Member } from '../member.ts';
+import type { Membership } from '../membership/membership.ts';
+import type { Links } from './links.ts';
+
+/**
+ * Sends the configuration to a process that has been added, and asks for its id. The process keeps that id for good, and an outdated
+ * configuration may still list a removed member at its address. So a member answers at once only if a quorum confirms its configuration.
+ * Otherwise it waits an election timeout, in which better informed members can answer.
+ */
+export function answerAddedMember<M>(
+  { member, links, membership }: { readonly member: Member<M>; readonly links: Links<M>; readonly membership: Membership<M> },
+  link: LinkId,
+): void {
+  const { graceMs, transport } = member.options;
+  const deadlineMs = member.now() + graceMs;
+  membership.begin({ do: 'list' }, deadlineMs, (error) =>
+    member.post(() => {
+      if (error === undefined || member.now() >= deadlineMs) links.sendMembers(link);
+      else transport.closeLink(link, error.message);
+    }),
+  );
+}
