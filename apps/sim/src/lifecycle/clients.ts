@@ -19,12 +19,13 @@ export class Clients {
   }
 
   /** Writes through all machines until the run ends, also through those that have the wrong data. */
-  async keepWriting(): Promise<void> {
-    const { scene, lists } = this.cluster;
+  async keepWriting(list: string): Promise<void> {
+    const { scene } = this.cluster;
     for (;;) {
-      await scene.sleep(scene.next() * scene.timeouts(1.5));
+      await scene.sleep(scene.next() * scene.timeouts(2));
       const machine = scene.pick(this.cluster.used.filter(({ program }) => program !== undefined));
-      if (machine !== undefined) scene.spawn(this.append(machine, scene.pick(lists) ?? ''));
+      // The client waits a little for each answer, so that its writes do not pile up on distant nodes.
+      if (machine !== undefined) await scene.attempt(this.append(machine, list), scene.timeouts(3));
     }
   }
 

@@ -130,8 +130,10 @@ export class Faults {
     },
     stale: (strike) => this.rollBack(strike),
     swap: ({ machine, next }) => {
-      const other = pick(this.cluster.used, next());
-      if (!hasOwnVolumes(machine) || !hasOwnVolumes(other) || !this.mayHarm(machine, other)) return;
+      const others = this.cluster.used.filter((one) => one !== machine && hasOwnVolumes(one) && this.mayHarm(machine, one));
+      if (!hasOwnVolumes(machine) || others.length === 0) return;
+      this.cluster.scene.count('volumes swapped');
+      const other = pick(others, next());
       const { mounted } = machine;
       this.cluster.mount(machine, other.mounted);
       this.cluster.mount(other, mounted);

@@ -2,6 +2,7 @@ import { lifecycleKinds, steps } from './lifecycle-plan.ts';
 import type { LifecycleKind, Step } from './lifecycle-plan.ts';
 
 const situations = [
+  'volumes swapped',
   'stale copy put back',
   'old data set aside',
   'standby took a vote',

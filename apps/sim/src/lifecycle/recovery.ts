@@ -163,7 +163,8 @@ export class Recovery {
   }
 
   private async needsReplacement(machine: Machine): Promise<boolean> {
-    return machine.state !== 'used' || this.isSuperseded(machine) || (await this.checkWords(machine, true));
+    if (machine.state !== 'used' || this.isSuperseded(machine)) return true;
+    return !healsItself(this.cluster, machine) && this.checkWords(machine, true);
   }
 
   private advised({ name }: Machine, problem: string | undefined): void {

@@ -21,7 +21,7 @@ export async function runLifecycle(setup: ClusterSetup, plan: Plan): Promise<Tra
   let isLive = false;
   const whole = async (): Promise<void> => {
     const founded = found(cluster, operator);
-    scene.spawn(founded.then(() => clients.keepWriting()));
+    for (const list of cluster.lists) scene.spawn(founded.then(() => clients.keepWriting(list)));
     await new Faults(cluster, operator, clients).run(founded);
     isLive = await new Recovery(cluster, operator, clients).run();
   };
