@@ -60,8 +60,8 @@ export function recordEngine({ volume, host, next, delayMs, mayChange }: EngineM
     open({ owner, mode }) {
       if (mode === 'create') volume.records ??= { owner, disk: new ModelDisk() };
       const { records } = volume;
-      if (records === undefined || records.isCorrupt === true)
-        return failure('E_DATA_DAMAGED', `the database is missing or corrupt. ${lostDataAdvice}`, 65);
+      if (records === undefined) return failure('E_DATA_OLD', `the database does not exist. ${lostDataAdvice}`, 65);
+      if (records.isCorrupt === true) return failure('E_DATA_DAMAGED', `the database is corrupt. ${lostDataAdvice}`, 65);
       if (records.owner !== owner)
         return failure('E_MEMBER_ID', `the database belongs to another data directory. ${lostDataAdvice}`, 78);
       const roomBytes = (): number => (isFull(medium) ? 0 : Number.POSITIVE_INFINITY);
