@@ -230,14 +230,16 @@ export class Startup<M> {
     const handlers = joins.handlers(links.handlers(receive));
     let { history } = member;
     let { hello } = handlers;
-    const current = (): Uint8Array => {
-      if (history !== member.history) [history, hello] = [member.history, admission.hello(tracker.isEnabled)];
-      return hello;
-    };
+    // The members may agree on their history after the transport has started.
+    Object.defineProperty(handlers, 'hello', {
+      get() {
+        if (history !== member.history) [history, hello] = [member.history, admission.hello(tracker.isEnabled)];
+        return hello;
+      },
+      set: (other: Uint8Array) => void (hello = other),
+    });
     this.listening = true;
-    this.startTransport('transport', Object.defineProperty(handlers, 'hello', { get: current }), (problem) =>
-      this.membersOpened(problem),
-    );
+    this.startTransport('transport', handlers, (problem) => this.membersOpened(problem));
   }
 
   private startTransport(
