@@ -1,9 +1,9 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createAuthority, fourLetterWord, type LaunchedMember } from '@quorate/processes';
 import { expect } from 'vitest';
 import { json, portOf, text, user } from './calls.ts';
-import { eventually, planned, row } from './cells.ts';
+import { eventually, planned, row, small } from './cells.ts';
 import { flipBit, loginOf, metric } from './repairs.ts';
 
 const bearer = { authorization: `Bearer ${user.password}` };
@@ -60,4 +60,31 @@ row('self-repair: a member with a flipped bit serves again, with TLS and logins'
   await eventually(async () => belongings[cell.subject.name]?.check(victim));
   // The old and the new id share an address until the swap ends, which is no mistake of the operator.
   expect(readFileSync(join(cluster.directory, `${victim.name}.log`), 'utf8')).not.toMatch(/E_DUP_NODE|E_PEER_ID/u);
+});
+
+row('self-repair: the last copy is kept while two members run without their volumes', loginOf, async (cell) => {
+  const { cluster, first } = await planned(cell, { size: 3 });
+  const flags = ['--self-repair'];
+  const [, second = expect.unreachable(), last = expect.unreachable()] = cluster.members;
+  await cluster.serve({ flags });
+  await cell.subject.prepare?.(first);
+  await eventually(() => cell.subject.write(first, small('a', 'b')));
+  await eventually(async () => expect(await cell.subject.count(last, 'local')).toBe(2));
+  await Promise.all(cluster.members.map((member) => member.end('SIGTERM')));
+  flipBit(last);
+
+  for (const { plan } of [first, second]) renameSync(plan.directory, `${plan.directory}.volume`);
+  await Promise.all([first, second].map((member) => member.serve({ flags })));
+  last.start({ flags });
+  const log = (): string => readFileSync(join(cluster.directory, `${last.name}.log`), 'utf8');
+  await eventually(async () => expect(log().match(/waiting, because of \S+ E_OTHER_HISTORY/gu)?.length).toBeGreaterThan(1));
+  expect(readdirSync(last.plan.directory).filter((name) => name.startsWith('damaged-'))).toEqual([]);
+
+  await Promise.all([first, second].map((member) => member.end('SIGTERM')));
+  for (const { plan } of [first, second]) {
+    rmSync(plan.directory, { recursive: true });
+    renameSync(`${plan.directory}.volume`, plan.directory);
+  }
+  await Promise.all([first, second].map((member) => member.serve({ flags })));
+  await eventually(async () => expect(await cell.subject.count(last)).toBe(2));
 });
