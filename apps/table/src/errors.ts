@@ -51,6 +51,8 @@ export class ApiError extends Error {
   readonly type: ErrorType;
   /** Further fields of the response, such as `CancellationReasons`. */
   readonly fields: object;
+  /** Tells apart some errors of one type, for code that words or explains them differently. It is not sent. */
+  subject: 'index-key' | 'number' | 'duplicates' | undefined;
 
   constructor(type: ErrorType, message: string, fields: object = {}) {
     super(message);
@@ -66,6 +68,11 @@ export class ApiError extends Error {
   toJSON(): object {
     return { __type: `${errorTypes[this.type][0]}#${this.type}`, message: this.message, ...this.fields };
   }
+}
+
+/** Returns the error with this `subject`. */
+export function about(subject: ApiError['subject'], error: ApiError): ApiError {
+  return Object.assign(error, { subject });
 }
 
 /** Returns a `ValidationException`. */

@@ -49,7 +49,7 @@ export class ProtobufReader extends Reader {
     const length = this.size();
     const end = this.pos + length;
     if (end > this.len) throw new RangeError('a nested message is truncated');
-    if (--this.depthLeft < 0) throw new RangeError('messages are nested too deeply');
+    if (--this.depthLeft < 0) throw beyondLimit('messages are nested too deeply');
     return end;
   }
 
@@ -61,7 +61,7 @@ export class ProtobufReader extends Reader {
 
   /** Counts one element of a repeated field. */
   countItem(): void {
-    if (--this.itemsLeft < 0) throw new RangeError('too many repeated items');
+    if (--this.itemsLeft < 0) throw beyondLimit('too many repeated items');
   }
 
   /** Skips an unknown field, which a newer version may have added. Throws for a known field with a wrong wire type. */
@@ -129,4 +129,9 @@ export class ProtobufReader extends Reader {
     }
     throw new RangeError('a varint is longer than 64 bits');
   }
+}
+
+/** The code tells input that exceeds the limits from malformed input. */
+function beyondLimit(text: string): RangeError {
+  return Object.assign(new RangeError(text), { code: 'E_TOO_LARGE' });
 }

@@ -18,4 +18,3 @@ export { RecordStore } from './engine/record-store.ts';
 export { sortedMap, type SortedMap } from './partition/sorted-map.ts';
 export { NodeEngine } from './engine/node-engine.ts';
 export { engineRule } from './engine/record-engine.ts';
-export { snapshotTimeoutMs } from './snapshots/snapshots.ts';

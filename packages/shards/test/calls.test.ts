@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
+import { raft } from '../../raft/src/index.ts';
 import { isRefused } from '../src/index.ts';
 import { resolveShardNodeOptions } from '../src/assembly.ts';
 import { account, all, keyAt, scripted, startBank } from './support/cluster.ts';
@@ -230,4 +231,14 @@ test.each([
   expect(() =>
     resolveShardNodeOptions({ name: 'n1', members: { n1: 'sim://n1' }, core, host, transport, storage, ...options }),
   ).toThrow(text);
+});
+
+test('the default timeouts grow with an election timeout above a second', async () => {
+  const { cluster, node, accounts } = await startBank(1, { core: () => raft({ electionTimeoutMs: 3000 }) });
+  await cluster.run(node.createGroup('g', { machine: 'counter' }));
+  for (const name of ['n2', 'n3']) cluster.crash(name);
+  const startMs = cluster.nowMs;
+  const calls = [accounts.read('a'), node.group('g', { machine: 'counter' }).execute(1), node.listSpaces()];
+  const failedAfter = (call: Promise<unknown>) => call.catch(() => Math.round((cluster.nowMs - startMs) / 5000) * 5);
+  expect(await cluster.run(Promise.all(calls.map(failedAfter)))).toEqual([15, 15, 90]);
 });

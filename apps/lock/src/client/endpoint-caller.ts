@@ -156,8 +156,7 @@ function objectOf(text: string): Readonly<Record<string, unknown>> | undefined {
 
 /** Returns the same error with the outcome `unknown`, because an earlier attempt may still arrive and succeed. */
 function withUnknownOutcome(refusal: LockClientError): LockClientError {
-  const text = refusal.message.replace(`${refusal.code}: `, '');
-  return new LockClientError(refusal.code, text, 'unknown', { cause: refusal });
+  return new LockClientError(refusal.code, refusal.message, 'unknown', { cause: refusal });
 }
 
 /** Parses the error in the body of a response. */

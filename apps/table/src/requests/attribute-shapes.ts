@@ -38,7 +38,9 @@ export const item: Shape<Item> = attributes((error) => error);
 
 /** DynamoDB names the parameter only for mistakes that are not about numbers or repetitions. */
 export const startKey: Shape<Item> = attributes((error) =>
-  /number|numeric|duplicates/i.test(error.message) ? error : invalid(`The provided starting key is invalid: ${error.message}`),
+  error.subject === 'number' || error.subject === 'duplicates'
+    ? error
+    : invalid(`The provided starting key is invalid: ${error.message}`),
 );
 
 export const expressionValues: Shape<Item> = attributes((whole, json) => {

@@ -1,4 +1,4 @@
-import { invalid, invalidParameter } from '../errors.ts';
+import { about, invalid, invalidParameter } from '../errors.ts';
 import type { Path } from '../expressions/syntax.ts';
 import type { KeyAttribute, KeySchema, TableDefinition } from '../tables/definition.ts';
 import { valueSize } from '../values/size.ts';
@@ -50,18 +50,25 @@ export function checkIndexKeys({ indexes }: TableDefinition, item: Item, old?: I
       if (value === undefined || value === old?.[name]) continue;
       const actual = typeOf(value);
       if (actual !== type)
-        throw invalidParameter(
-          `Type mismatch for Index Key ${name} Expected: ${type} Actual: ${actual} IndexName: ${index.name}`,
+        throw about(
+          'index-key',
+          invalidParameter(`Type mismatch for Index Key ${name} Expected: ${type} Actual: ${actual} IndexName: ${index.name}`),
         );
       const size = valueSize(value);
       if (size === 0)
-        throw invalid(
-          `${notValid} A value specified for a secondary index key is not supported. ${emptyKey(value)} IndexName: ${index.name}, IndexKey: ${name}`,
+        throw about(
+          'index-key',
+          invalid(
+            `${notValid} A value specified for a secondary index key is not supported. ${emptyKey(value)} IndexName: ${index.name}, IndexKey: ${name}`,
+          ),
         );
       const limit = maxKeyBytes[position] as number;
       if (size > limit)
-        throw invalidParameter(
-          `Size limit exceeded for Index Key ${name} Actual Size: ${size} bytes Max Size: ${limit} bytes IndexName: ${index.name}`,
+        throw about(
+          'index-key',
+          invalidParameter(
+            `Size limit exceeded for Index Key ${name} Actual Size: ${size} bytes Max Size: ${limit} bytes IndexName: ${index.name}`,
+          ),
         );
     }
 }

@@ -1,3 +1,4 @@
+import { textOf } from '@quorate/interface/internal';
 import { CommandError } from '@quorate/server/service';
 import type { RecordEngine } from '@quorate/shards';
 
@@ -6,8 +7,8 @@ export async function loadRocksdb(): Promise<RecordEngine> {
   try {
     return (await import('@quorate/engine-rocksdb')).rocksdb();
   } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    if (code === 'E_ENGINE') throw new CommandError(code, message.replace(`${code}: `, ''), 78);
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'E_ENGINE') throw new CommandError(code, textOf(error as Error), 78);
     if (code !== 'ERR_MODULE_NOT_FOUND') throw error;
     throw new CommandError('E_ENGINE', 'the optional package for RocksDB is missing. Install @quorate/engine-rocksdb.', 78);
   }

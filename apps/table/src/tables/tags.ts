@@ -63,11 +63,14 @@ export function placementOf(tags: Tags): Placement {
 }
 
 /** Words the library's `E_PLACEMENT` for someone who has tags and flags, not options. */
-const inTermsOfTags = translator(Object.values(placementAdvice), ['node'], 'operator');
+const inTermsOfTags = translator(
+  [...Object.values(placementAdvice), { node: placementCauses.regions, operator: `quorate:${placementCauses.regions}` }],
+  ['node'],
+  'operator',
+);
 
 export function unmetPlacement(message: string): ApiError {
   const cause = splitCode(message).text;
-  const tagPrefix = cause.startsWith(placementCauses.regions) ? 'quorate:' : '';
-  const text = `The nodes cannot meet the placement of the table: ${tagPrefix}${inTermsOfTags(cause)}`;
+  const text = `The nodes cannot meet the placement of the table: ${inTermsOfTags(cause)}`;
   return cause.includes(placementCauses.fullNodes) ? new ApiError('LimitExceededException', text) : invalid(text);
 }

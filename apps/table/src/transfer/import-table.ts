@@ -17,6 +17,7 @@ import type { SavedDefinition } from './saved-definition.ts';
 import { openClient, openProgress, pathsOf } from './settings.ts';
 import { damaged, sourcesOf } from './sources.ts';
 import type { Source } from './sources.ts';
+import { RefusedCall } from './table-client.ts';
 import type { TableClient } from './table-client.ts';
 
 type Print = (line: string) => void;
@@ -75,7 +76,8 @@ async function prepareTable(
     const release = deferSignals('the creation of the table');
     await createTable(client, saved, table).catch((error: unknown) => {
       release();
-      if (error instanceof CommandError && error.message.includes('quorate:'))
+      const isPlaced = createRequestOf(saved, table).Tags?.some(({ Key }) => Key.startsWith('quorate:')) === true;
+      if (isPlaced && error instanceof RefusedCall && error.type === 'ValidationException')
         error.message += ' The tags are in the file of --definition.';
       throw error;
     });
@@ -106,12 +108,10 @@ async function* writesOf({ name, open, itemCount }: Source, schema: TableDefinit
     throw damaged(`${name} has ${count} items, but the manifest gives ${itemCount}`);
 }
 
-function adviceOn({ type, message }: ApiError): string {
+function adviceOn({ type, subject }: ApiError): string {
   if (type === 'SerializationException') return '. Each value must name its type, as in {"S":"a"} or {"N":"1"}';
   // An index that was added to an existing table has no entry for such an item.
-  return message.includes('IndexName: ')
-    ? '. To keep the item, delete that index with UpdateTable, import again, and add the index'
-    : '';
+  return subject === 'index-key' ? '. To keep the item, delete that index with UpdateTable, import again, and add the index' : '';
 }
 
 /** It checks what the service would, because the service refuses a batch without saying which item is wrong. */

@@ -82,12 +82,14 @@ export function expiryAttributeOf({ TimeToLiveDescription: expiry }: SavedDefini
 
 export async function createTable(client: TableClient, saved: SavedDefinition, TableName: string): Promise<void> {
   // The client repeats a call whose answer was lost, and then finds its own work done.
-  const once = (operation: string, request: object, ifRepeated: string): Promise<unknown> =>
-    client.call(operation, request).catch((error: unknown) => {
-      if (!(error instanceof RefusedCall && error.message.includes(ifRepeated))) throw error;
-    });
-  await once('CreateTable', createRequestOf(saved, TableName), 'ResourceInUseException');
+  await client.call('CreateTable', createRequestOf(saved, TableName)).catch((error: unknown) => {
+    if (!(error instanceof RefusedCall && error.type === 'ResourceInUseException')) throw error;
+  });
   const AttributeName = expiryAttributeOf(saved);
   if (AttributeName === undefined) return;
-  await once('UpdateTimeToLive', { TableName, TimeToLiveSpecification: { Enabled: true, AttributeName } }, 'already enabled');
+  const request = { TableName, TimeToLiveSpecification: { Enabled: true, AttributeName } };
+  await client.call('UpdateTimeToLive', request).catch(async (error: unknown) => {
+    const found = error instanceof RefusedCall ? await fetchDefinition(client, TableName) : undefined;
+    if (found === undefined || expiryAttributeOf(found) !== AttributeName) throw error;
+  });
 }

@@ -1,4 +1,4 @@
-import { ApiError, invalid, invalidParameter } from '../errors.ts';
+import { about, ApiError, invalid, invalidParameter } from '../errors.ts';
 import { isCanonicalBase64 } from './base64.ts';
 import { canonicalNumber } from './numbers.ts';
 import { maxDepth } from './size.ts';
@@ -91,15 +91,17 @@ function typedValue(type: string, json: unknown, depth: number): Value | undefin
 /** The odd grammar and spacing of these messages are DynamoDB's. */
 function checkSet(type: 'SS' | 'NS' | 'BS', elements: string[]): string[] {
   if (elements.length === 0) {
-    throw invalidParameter(
-      type === 'BS' ? 'Binary sets should not be empty' : `An ${type === 'SS' ? 'string' : 'number'} set  may not be empty`,
+    throw about(
+      type === 'NS' ? 'number' : undefined,
+      invalidParameter(
+        type === 'BS' ? 'Binary sets should not be empty' : `An ${type === 'SS' ? 'string' : 'number'} set  may not be empty`,
+      ),
     );
   }
   if (new Set(elements).size === elements.length) return elements;
-  if (type === 'NS') throw invalid('Input collection contains duplicates');
-  throw invalidParameter(
-    `Input collection [${excerpt(elements.join(', '))}]${type === 'BS' ? 'of type BS' : ''} contains duplicates.`,
-  );
+  if (type === 'NS') throw about('duplicates', invalid('Input collection contains duplicates'));
+  const listed = `[${excerpt(elements.join(', '))}]${type === 'BS' ? 'of type BS' : ''}`;
+  throw about('duplicates', invalidParameter(`Input collection ${listed} contains duplicates.`));
 }
 
 function textOf(json: unknown): string {

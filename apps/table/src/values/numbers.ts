@@ -1,6 +1,6 @@
 import { Big } from 'big.js';
 import { excerpt } from './text.ts';
-import { invalid } from '../errors.ts';
+import { about, invalid } from '../errors.ts';
 
 /** A number as ±d.ddd × 10^exponent. `digits` has no leading or trailing zeros, so it is empty for zero. */
 export interface Decimal {
@@ -53,16 +53,20 @@ export function canonicalNumber(text: string): string {
   if (text.length <= maxDigits && canonicalSyntax.test(text)) return text;
   const [, sign, mantissa, power = '0'] = numberSyntax.exec(text) ?? [];
   if (mantissa === undefined) {
-    throw invalid(`The parameter cannot be converted to a numeric value${text === '' ? '' : `: ${excerpt(text)}`}`);
+    throw about(
+      'number',
+      invalid(`The parameter cannot be converted to a numeric value${text === '' ? '' : `: ${excerpt(text)}`}`),
+    );
   }
   const { digits, exponent: shift } = decimalOf(mantissa);
   if (digits === '') return '0';
   const exponent = shift + Number(power);
   if (exponent > maxExponent)
-    throw invalid('Number overflow. Attempting to store a number with magnitude larger than supported range');
+    throw about('number', invalid('Number overflow. Attempting to store a number with magnitude larger than supported range'));
   if (exponent < minExponent)
-    throw invalid('Number underflow. Attempting to store a number with magnitude smaller than supported range');
-  if (digits.length > maxDigits) throw invalid('Attempting to store more than 38 significant digits in a Number');
+    throw about('number', invalid('Number underflow. Attempting to store a number with magnitude smaller than supported range'));
+  if (digits.length > maxDigits)
+    throw about('number', invalid('Attempting to store more than 38 significant digits in a Number'));
   return textOfDecimal({ isNegative: sign === '-', digits, exponent });
 }
 

@@ -130,6 +130,9 @@ test.each([
   ['GetItem', { ExpressionAttributeNames: { '#a': '\uD800' } }, 'Member must be valid Unicode'],
   ['Query', { Limit: 0 }, "Value '0' at 'limit' failed to satisfy constraint: Member must have value greater than or equal to 1"],
   ['Query', { ExclusiveStartKey: { id: {} } }, 'The provided starting key is invalid: Supplied AttributeValue is empty'],
+  ['Query', { ExclusiveStartKey: { id: { N: 'one' } } }, /^\w+: The parameter cannot be converted/],
+  ['Query', { ExclusiveStartKey: { id: { NS: [] } } }, /^\w+: One or more .* number set/],
+  ['Query', { ExclusiveStartKey: { id: { SS: ['a', 'a'] } } }, /^\w+: One or more .* duplicates/],
   [
     'Query',
     { ExpressionAttributeValues: { ':a': { S: '' }, ':b': {} } },

@@ -79,6 +79,21 @@ test('a bad line is named, and exactly the lines before it are imported', async 
   }
 });
 
+test('the advice to delete an index follows the mistake, and not a value that looks like its message', async () => {
+  const { call, run, save } = await startTransfers();
+  const [id, age] = ['id', 'age'].map((AttributeName) => ({ AttributeName, KeyType: 'HASH' }));
+  await call('CreateTable', {
+    TableName: 'people',
+    BillingMode: 'PAY_PER_REQUEST',
+    AttributeDefinitions: ['id', 'age'].map((AttributeName) => ({ AttributeName, AttributeType: 'N' })),
+    KeySchema: [id],
+    GlobalSecondaryIndexes: [{ IndexName: 'ages', KeySchema: [age], Projection: { ProjectionType: 'ALL' } }],
+  });
+  const importAge = (value: object) => run('import', 'people', '--file', save('in', linesOf([{ id: { N: '1' }, age: value }])));
+  expect(await importAge({ S: 'old' })).toEqual(failure(65, 'delete that index'));
+  expect(await importAge({ N: 'IndexName: x' })).toEqual(failure(65, 'IndexName: x.\nNothing is imported'));
+});
+
 test('a failure of the service says how far the import has come', async () => {
   const { call, run, save, faults } = await startTransfers();
   const file = save('in', linesOf(Array.from({ length: 80 }, (_, id) => itemOf(id))));

@@ -1,5 +1,6 @@
 import { checkCallOptions, argumentError, ConsensusError, describeValue, resolveOptions } from '@quorate/interface';
 import type { OptionTest } from '@quorate/interface';
+import { scaledWaitMs } from '@quorate/interface/internal';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
 import type { ReplicaMove } from '../admin/group-admin.ts';
@@ -77,22 +78,23 @@ const urls = {
  * URL, and throws if it is not allowed.
  */
 export function adminCalls(
-  { host, admin }: NodeContext,
+  context: NodeContext,
   handleOf: (name: string, options: { readonly machine: string }) => never,
   urlOf: (url: string) => string,
 ): AdminCalls {
+  const { admin } = context;
   const call = (
     options: CallOptions | undefined,
     begin: (until: Until, done: Finished) => void,
     timeoutMs?: number,
   ): Promise<void> =>
-    toPromise<void>((done) => begin(untilOf({ host }, options, timeoutMs), (error) => done(error, undefined)), true, options);
+    toPromise<void>((done) => begin(untilOf(context, options, timeoutMs), (error) => done(error, undefined)), true, options);
   const list = (options: CallOptions | undefined): Promise<Listing> =>
     toPromise<Listing>(
       (done) => {
         if (admin.isStopped)
           throw new ConsensusError('E_STOPPED', 'this node is closed or has failed. Ask another node.', 'not-applied');
-        admin.list(untilOf({ host }, options).deadlineMs, (listing) => done(undefined, listing));
+        admin.list(untilOf(context, options).deadlineMs, (listing) => done(undefined, listing));
       },
       false,
       options,
@@ -141,13 +143,13 @@ export function adminCalls(
 
 /** Returns how long a call with these options may take. */
 export function untilOf(
-  { host }: Pick<NodeContext, 'host'>,
+  { host, electionTimeoutMs }: Pick<NodeContext, 'host'> & { readonly electionTimeoutMs?: number },
   options: CallOptions | undefined,
   timeoutMs: number = defaultTimeoutMs,
 ): Until {
   checkCallOptions(options, 0);
   return {
-    deadlineMs: host.monotonicMs() + (options?.timeoutMs ?? timeoutMs),
+    deadlineMs: host.monotonicMs() + (options?.timeoutMs ?? scaledWaitMs(timeoutMs, electionTimeoutMs)),
     isCanceled: () => options?.signal?.aborted === true,
   };
 }

@@ -1,5 +1,6 @@
 import { argumentError, checkBytes, checkCallback, decodeText, describeValue } from '@quorate/interface';
 import type { Consistency, StateMachine } from '@quorate/interface';
+import { scaledWaitMs } from '@quorate/interface/internal';
 import type { CopyOf, Execute, LeaderTask, StateDefinition, StateView, StopSignalOptions } from '@quorate/member';
 import { copyOfAnswer, decodeReply, encodeCommand, readOnly, wholeState } from '@quorate/member/assembly';
 import type { PlainMachine } from '@quorate/member/assembly';
@@ -73,11 +74,11 @@ const readOptions = ['timeoutMs', 'signal', 'consistency'];
 
 /** Returns the monotonic time at which a call with these options times out. */
 export function deadlineOf(
-  { host }: Pick<NodeContext, 'host'>,
+  { host, electionTimeoutMs }: Pick<NodeContext, 'host' | 'electionTimeoutMs'>,
   options: CallOptions | undefined,
   defaultMs: number = defaultReplicaLimits.requestTimeoutMs,
 ): number {
-  return host.monotonicMs() + (options?.timeoutMs ?? defaultMs);
+  return host.monotonicMs() + (options?.timeoutMs ?? scaledWaitMs(defaultMs, electionTimeoutMs));
 }
 
 /** Creates the handle of a group. It holds no state, and follows the name if the group is restored or revived. */

@@ -1,4 +1,5 @@
 import { argumentError, describeValue } from '@quorate/interface';
+import { scaledWaitMs } from '@quorate/interface/internal';
 import type { Closable } from '@quorate/member';
 import { closable, errorOf } from '@quorate/member/assembly';
 import { whenReady } from '@quorate/member/internal';
@@ -69,8 +70,9 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
   const close = (): Promise<void> =>
     new Promise((resolve, reject) => {
       tasks.close();
-      runtime.stop({ handOver: true, deadlineMs: context.host.monotonicMs() + closeMs }, (failed) =>
-        failed === undefined || failed.code === 'E_REMOVED' ? resolve() : reject(errorOf(failed)),
+      runtime.stop(
+        { handOver: true, deadlineMs: context.host.monotonicMs() + scaledWaitMs(closeMs, context.electionTimeoutMs) },
+        (failed) => (failed === undefined || failed.code === 'E_REMOVED' ? resolve() : reject(errorOf(failed))),
       );
     });
   return closable({

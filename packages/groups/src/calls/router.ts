@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { ConsensusErrorCode, Consistency, StateMachine } from '@quorate/interface';
-import { textOf } from '@quorate/interface/internal';
+import { scaledWaitMs, textOf } from '@quorate/interface/internal';
 import type { Done, ExecuteOptions } from '@quorate/replica';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
@@ -230,7 +230,8 @@ export class Router {
     if (free === undefined) return this.end(call, overloaded());
     const { operation, bytes, deadlineMs } = call;
     const request = encodeCall({ operation, group: group.id, timeoutMs: deadlineMs - host.monotonicMs(), bytes, id });
-    return this.exchange.ask(node, [request], deadlineMs + responseMs, (error, response) => {
+    const lateMs = deadlineMs + scaledWaitMs(responseMs, this.context.electionTimeoutMs);
+    return this.exchange.ask(node, [request], lateMs, (error, response) => {
       free();
       if (error !== undefined) return this.failed(call, error);
       const { leader, result } = decodeResult(response as Uint8Array);

@@ -1,4 +1,5 @@
 import type { LinkId, MemberId } from '@quorate/interface';
+import { splitCode } from '@quorate/interface/internal';
 import type { NodeConnection } from './node-connection.ts';
 import type { RemoteNode } from './remote-node.ts';
 import { VirtualLink } from './virtual-link.ts';
@@ -80,7 +81,7 @@ export class Peer {
 
   /** Called when either end has refused the link that is being opened. */
   refused(reason: string, connection: NodeConnection): void {
-    const isRoutine = reason.startsWith('E_NO_GROUP:') && this.attempts < quietAttempts;
+    const isRoutine = splitCode(reason).code === 'E_NO_GROUP' && this.attempts < quietAttempts;
     if (!isRoutine && reason !== this.lastRefusal) {
       this.lastRefusal = reason;
       this.replica.handlers?.trouble(this.id, reason);

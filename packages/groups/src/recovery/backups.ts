@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Consistency } from '@quorate/interface';
-import { textOf } from '@quorate/interface/internal';
+import { scaledWaitMs, textOf } from '@quorate/interface/internal';
 import type { CapturedState } from '@quorate/replica';
 import { plainGroupNamed, refusal } from '../admin/lookups.ts';
 import { catchUp } from '../directory/propose.ts';
@@ -129,7 +129,7 @@ export class Backups {
         const ask = (name: string, then: Parameters<typeof requests.ask>[4]): void =>
           this.isStopped
             ? then(stopped(), undefined, new Uint8Array(0))
-            : requests.ask(source.node, name, reply.key, host.monotonicMs() + idleMs, then);
+            : requests.ask(source.node, name, reply.key, host.monotonicMs() + scaledWaitMs(idleMs, electionTimeoutMs), then);
         return done(undefined, {
           info: reply.info,
           next: (got) =>
@@ -202,9 +202,9 @@ export class Backups {
   }
 
   private keep(id: number, session: Session): void {
-    const { host } = this.context;
+    const { host, electionTimeoutMs } = this.context;
     session.timer?.cancel();
-    session.timer = host.at(host.monotonicMs() + idleMs, () => this.end(id));
+    session.timer = host.at(host.monotonicMs() + scaledWaitMs(idleMs, electionTimeoutMs), () => this.end(id));
     this.sessions.set(id, session);
   }
 

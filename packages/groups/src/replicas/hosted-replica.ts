@@ -1,6 +1,7 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { failure, invariant, isFailure } from '@quorate/interface';
 import type { Failure, MemberId, StateMachine, Storage } from '@quorate/interface';
+import { splitCode } from '@quorate/interface/internal';
 import { callEngine, warnOfHang } from '@quorate/member/internal';
 import { createReplica } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
@@ -184,7 +185,7 @@ export class HostedReplica {
     if (event.type === 'role' || event.type === 'config') this.refresh();
     this.notify(this, event);
     // A replica that has moved away is refused by its former peers, which is no cause for a warning.
-    if (event.type === 'log' && event.text.startsWith('E_REMOVED')) return undefined;
+    if (event.type === 'log' && splitCode(event.text).code === 'E_REMOVED') return undefined;
     return event.type === 'stopped' ? undefined : this.context.options.onEvent({ group: this.description.name, ...event });
   }
 

@@ -16,12 +16,12 @@ const maxPathLength = 200;
  * Describes the first part of a value that JSON cannot represent, such as `command.at is a Date`. Returns undefined if the value
  * is plain data.
  */
-export function plainProblem(value: unknown, kind: PlainKind): string | undefined {
+export function plainProblem(value: unknown, kind: PlainKind, name: string = kind): string | undefined {
   // Most values are small and plain. They need no set of objects, because a cycle would exceed the depth.
   if (kind !== 'state' && problemIn(value, kind, { seen: undefined, depth: 0 }) === undefined) return undefined;
   const problem = problemIn(value, kind, { seen: new Set(), depth: 0 });
   if (problem === undefined) return undefined;
-  return `${kind}${problem.length > maxPathLength ? `…${problem.slice(-maxPathLength)}` : problem}`;
+  return `${name}${problem.length > maxPathLength ? `…${problem.slice(-maxPathLength)}` : problem}`;
 }
 
 /**

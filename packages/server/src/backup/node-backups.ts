@@ -2,10 +2,11 @@ import type { Writable } from 'node:stream';
 import type { Placement } from '@quorate/groups';
 import { anyValue, isName, resolvePlacement, untilOf } from '@quorate/groups/assembly';
 import { ConsensusError } from '@quorate/interface';
+import { scaledWaitMs } from '@quorate/interface/internal';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
 import type { Shards } from '@quorate/shards/assembly';
-import { checkOptions, snapshotTimeoutMs, SpaceRestore, withoutEffect } from '@quorate/shards/internal';
+import { checkOptions, SpaceRestore, withoutEffect } from '@quorate/shards/internal';
 import type { SavedSpace, SpaceImages } from '@quorate/shards/internal';
 import type { BackupInfo } from './backup-format.ts';
 import type { BackupStream } from './backup-stream.ts';
@@ -60,7 +61,7 @@ export async function openSpaceBackup(shards: Shards, service: string, options: 
 
 /** Takes a snapshot of the named spaces, or of all that exist at its moment. */
 export async function takeSnapshot(shards: Shards, options: SpaceBackupOptions): Promise<SpaceImages> {
-  const until = untilOf(shards.node, options, snapshotTimeoutMs(shards.node));
+  const until = untilOf(shards.node, options);
   const names = options.spaces && new Set(options.spaces);
   // Not given the signal, because a snapshot that arrived after an abort would stay open. `until` ends the wait.
   const snapshot = await toPromise<SpaceImages>(
@@ -92,7 +93,7 @@ export async function restoreFrom(
   const restore = new SpaceRestore(shards, {
     spaces,
     wallMs: backup.info.wallMs,
-    timeoutMs: options.timeoutMs ?? snapshotTimeoutMs(shards.node),
+    timeoutMs: options.timeoutMs ?? scaledWaitMs(30_000, shards.node.electionTimeoutMs),
   });
   let summary;
   try {

@@ -70,6 +70,7 @@ export function builtInCore(name: string, options: Timing): Promise<CoreKind<nev
 export async function loadProtocol(
   name: string,
   flags: Timing & Pick<MemberFlags, 'protocolOptions'>,
+  otherAdvice = `--protocol, which is ${name}`,
 ): Promise<ProtocolParts | Failure> {
   const codec = protobufCodec(name);
   if (!protocolNames.includes(name) || codec === undefined) {
@@ -83,7 +84,7 @@ export async function loadProtocol(
     };
   } catch (error) {
     if (protocolOptions === undefined || !(error instanceof RangeError)) throw error;
-    return failure('E_FLAG_VALUE', `--protocol-options has ${textOf(error)} Correct them, or --protocol, which is ${name}.`, 64);
+    return failure('E_FLAG_VALUE', `--protocol-options has ${textOf(error)} Correct them, or ${otherAdvice}.`, 64);
   }
 }
 

@@ -6,7 +6,6 @@ import { toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
 import type { Page } from '../calls/reads.ts';
 import { covers, successor } from '../keys.ts';
-import { snapshotTimeoutMs } from '../snapshots/snapshots.ts';
 import type { RangeImage, SpaceImage, SpaceImages } from '../snapshots/space-image.ts';
 import type { Shards } from '../start-shards.ts';
 import { checkOptions } from './check-options.ts';
@@ -54,7 +53,7 @@ export async function snapshot(
     throw argumentError(`space ${i} must come from createSpace or openSpace at this node, got ${describeValue(space)}.`);
   });
   const ids = [...new Set(owners.map(({ id }) => id))];
-  const until = { ...untilOf(shards.node, options, snapshotTimeoutMs(shards.node)), idleTimeoutMs: options.idleTimeoutMs };
+  const until = { ...untilOf(shards.node, options), idleTimeoutMs: options.idleTimeoutMs };
   const taken = await toPromise<SpaceImages>((done) => shards.snapshots.take(ids, until, done), false, options);
   return closable({
     spaces: owners.map((owner) => spaceSnapshot(owner, at(taken.images, ids.indexOf(owner.id)))),

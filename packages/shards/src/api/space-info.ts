@@ -58,9 +58,8 @@ function frozen(json: string): unknown {
 }
 
 export function encodeSettings(settings: unknown): string {
-  const problem = plainProblem(settings, 'command');
-  if (problem !== undefined)
-    throw argumentError(`${problem.replace('command', 'settings')}. Settings may contain only JSON values.`);
+  const problem = plainProblem(settings, 'command', 'settings');
+  if (problem !== undefined) throw argumentError(`${problem}. Settings may contain only JSON values.`);
   const json = JSON.stringify(settings);
   if (json.length <= maxSettingsLength) return json;
   throw notApplied(

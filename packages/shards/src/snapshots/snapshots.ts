@@ -17,11 +17,6 @@ import type { SpaceImages } from './space-image.ts';
 const maxOpen = 64;
 const defaultIdleTimeoutMs = 300_000;
 
-/** Returns how long a snapshot may take unless its caller says otherwise. */
-export function snapshotTimeoutMs({ electionTimeoutMs }: { readonly electionTimeoutMs: number }): number {
-  return Math.max(30_000, 30 * electionTimeoutMs);
-}
-
 /** Takes snapshots of spaces, in callback form, and holds pins for those of all nodes. */
 export class Snapshots {
   readonly pins: PinStore;

@@ -30,7 +30,8 @@ export async function offerOf({ system, memberCounts }: OfferRequest): Promise<O
     const majority = Math.floor(members / 2) + 1;
     const needed = core.votersNeeded?.(members) ?? majority;
     quorums.push({ members, commit: core.quorumSizes === undefined ? needed : core.quorumSizes.q2 || majority, needed });
-    if (takesSizes(system))
+    // A config fixes the options of its systems.
+    if (system.config === undefined && core.quorumSizes !== undefined)
       for (let commit = 2; commit < majority; commit++) quorums.push({ members, commit, needed: members + 1 - commit });
   }
   return { quorums, ownTimeoutMs };
@@ -38,10 +39,5 @@ export async function offerOf({ system, memberCounts }: OfferRequest): Promise<O
 
 /** The options that give a system these quorums, or undefined if it has them anyway. */
 export function optionsOf(system: SystemDescription, { commit, needed }: Quorums): Readonly<Record<string, number>> | undefined {
-  return takesSizes(system) && commit !== needed ? { q1Size: needed, q2Size: commit } : undefined;
-}
-
-/** A config fixes the options of its systems. */
-function takesSizes({ config, builtIn }: SystemDescription): boolean {
-  return config === undefined && builtIn.protocol === 'multi-paxos';
+  return system.config === undefined && commit !== needed ? { q1Size: needed, q2Size: commit } : undefined;
 }

@@ -23,12 +23,9 @@ export async function withProtocolOptions(
         `E_FLAG_CONFLICT: --protocol-options applies only to built-in protocols, and ${name} has its own core or codec. Pass the options in the config.`,
         usageExit,
       );
-    const loaded = await loadProtocol(builtIn.protocol, { electionTimeoutMs, heartbeatMs, protocolOptions });
-    if (isFailure(loaded)) {
-      const choose = config === undefined ? 'choose the protocol with --protocols' : 'pass them in the config';
-      const cause = loaded.text.replace(/ Correct them, .*$/u, '');
-      throw new Refusal(`${loaded.code}: for ${builtIn.protocol}, ${cause} Correct them, or ${choose}.`, usageExit);
-    }
+    const choose = config === undefined ? 'choose the protocol with --protocols' : 'pass them in the config';
+    const loaded = await loadProtocol(builtIn.protocol, { electionTimeoutMs, heartbeatMs, protocolOptions }, choose);
+    if (isFailure(loaded)) throw new Refusal(`${loaded.code}: for ${builtIn.protocol}, ${loaded.text}`, usageExit);
     const problem = points.map(({ members }) => loaded.core.votersProblem?.(members)).find(Boolean);
     if (problem !== undefined)
       throw new Refusal(`E_QUORUM_SIZES: ${problem}. Correct --protocol-options, or the number of members.`, usageExit);

@@ -6,14 +6,14 @@ export class EtcdError extends Error {
   override readonly name = 'EtcdError';
   readonly code: number;
 
-  constructor(code: number, text: string) {
-    super(text);
+  constructor(code: number, text: string, cause?: Error) {
+    super(text, { cause });
     this.code = code;
   }
 
   /** True if the request certainly never entered the log. Otherwise it may or may not have been applied. */
   get neverApplied(): boolean {
-    return this.code === 3 || this.code === 8 || this.message.includes('connect ECONNREFUSED');
+    return this.code === 3 || this.code === 8 || (this.cause as NodeJS.ErrnoException | undefined)?.code === 'ECONNREFUSED';
   }
 }
 
@@ -87,13 +87,13 @@ function callOnce(session: ClientHttp2Session, { path, request, timeoutMs, token
     stream.on('response', readStatus);
     stream.on('trailers', readStatus);
     stream.on('data', (chunk: Buffer) => chunks.push(chunk));
-    let reason = 'the connection was lost';
+    let cause: Error | undefined;
     // The 'close' event follows, and rejects the call.
-    stream.on('error', (error: Error) => (reason = (error.cause as Error | undefined)?.message || error.message));
+    stream.on('error', (error: Error) => (cause = (error.cause as Error | undefined) ?? error));
     stream.on('close', () => {
       clearTimeout(timer);
       if (status === 'ok') resolve(Buffer.concat(chunks).subarray(prefixBytes));
-      else reject(status ?? new EtcdError(unavailable, reason));
+      else reject(status ?? new EtcdError(unavailable, cause?.message || 'the connection was lost', cause));
     });
     stream.end(framed(request));
   });

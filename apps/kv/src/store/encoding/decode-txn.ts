@@ -16,7 +16,7 @@ export function txnDecodeError(bytes: Uint8Array): Status {
   try {
     TxnRequest.read(new ProtobufReader(bytes, limits), bytes.length);
   } catch (error) {
-    if (/too many|too deep/u.test(String(error))) return Status.tooManyOperations;
+    if ((error as { readonly code?: string }).code === 'E_TOO_LARGE') return Status.tooManyOperations;
   }
   return Status.malformed;
 }
