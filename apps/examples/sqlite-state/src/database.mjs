@@ -12,6 +12,8 @@ export const cacheBytes = 8 << 20;
 const maxWalBytes = 64 << 20;
 const maxStatements = 1000;
 const minFreeBytes = 1 << 20;
+/** The disk space that is kept for the commits of deletions. */
+const reserveBytes = 2 * cacheBytes;
 
 /** Syncs a file or a directory in the background. @param {string} path */
 export async function sync(path, flags = 'r') {
@@ -142,9 +144,13 @@ export class Database {
     return freeBytes >= minFreeBytes && this.bytes() - freeBytes <= Math.min(freeBytes, cacheBytes);
   }
 
-  /** The size of the free pages, as far as the WAL has room to fill them. @param {number} diskBytes */
-  reusableBytes(diskBytes) {
-    return Math.min(diskBytes, this.#pragma('freelist_count') * this.#pragma('page_size'));
+  /** Returns by how much the rows may still grow, on a disk with this much free space. @param {number} diskBytes */
+  roomBytes(diskBytes) {
+    // The main file has yet to grow by the pages that are only in the WAL or the cache.
+    const owedBytes = Math.max(0, this.bytes() - fstatSync(this.file).size);
+    // A deletion does not shrink the file, but new rows reuse its pages. They still pass through the WAL, so most of the reserve stays.
+    const reusableBytes = Math.min(reserveBytes / 4, this.#pragma('freelist_count') * this.#pragma('page_size'));
+    return diskBytes - owedBytes - reserveBytes + reusableBytes;
   }
 
   /** Copies the last commit into an empty file, without free pages. Unlike VACUUM, this keeps all rowids. @param {string} path */

@@ -6,12 +6,10 @@ import { promisify } from 'node:util';
 import { failure, lostDataAdvice } from '@quorate/interface';
 import Sqlite from 'better-sqlite3';
 import { checkPages } from './check.mjs';
-import { cacheBytes, Database, sync } from './database.mjs';
+import { Database, sync } from './database.mjs';
 
 /** A commit blocks the event loop, for about 10 ms with this many rows. */
 const rowsPerCheckpoint = 1000;
-/** A commit writes the cache twice, to the WAL and to the file, even if it only deletes. */
-const reserveBytes = 2 * cacheBytes;
 const measureEveryMs = 100;
 
 /**
@@ -86,11 +84,7 @@ export class Engine {
     const atMs = performance.now();
     if (atMs < this.#room.atMs + measureEveryMs) return this.#room.bytes;
     const { bavail, bsize, blocks } = statfsSync(this.#folder);
-    // A deletion does not shrink the file, but new rows reuse its pages.
-    const bytes =
-      blocks === 0
-        ? Number.POSITIVE_INFINITY
-        : bavail * bsize - reserveBytes + this.guard(() => this.usable().reusableBytes(bavail * bsize));
+    const bytes = blocks === 0 ? Number.POSITIVE_INFINITY : this.guard(() => this.usable().roomBytes(bavail * bsize));
     this.#room = { atMs, bytes };
     return bytes;
   }

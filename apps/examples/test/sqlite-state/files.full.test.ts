@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync, statfsSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Sqlite from 'better-sqlite3';
-import { expect, test } from 'vitest';
-import { needsAddon } from '../sqlite-storage/example.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import { Database } from '../../sqlite-state/src/database.mjs';
+import { needsAddon, scratch } from '../sqlite-storage/example.ts';
 import { blobs } from './blobs.ts';
 import { opened } from './opened.ts';
 
@@ -87,6 +88,18 @@ test('the scrub finds a corrupt page that nothing has read, and gives way to an 
   const { durable } = await opened(blobs, state.directory);
   expect(await new Promise((resolve) => durable.scrub?.(resolve))).toMatchObject({ code: 'E_DATA_DAMAGED' });
 }, 60_000);
+
+test('the room on the disk leaves out what the next checkpoint will write, and counts some deleted rows', () => {
+  const database = new Database(join(scratch(), 'state.db'), 0);
+  onTestFinished(() => database.close());
+  const mebibytes = (): number => Math.round(database.roomBytes(100 << 20) / 2 ** 20);
+  database.configure();
+  expect(mebibytes()).toBe(84);
+  database.connection.exec('CREATE TABLE blobs (bytes BLOB); INSERT INTO blobs VALUES (zeroblob(10 << 20))');
+  expect(mebibytes()).toBe(74);
+  database.connection.exec('DELETE FROM blobs');
+  expect(mebibytes()).toBe(78);
+});
 
 test('the free space is that of its own disk', async () => {
   const state = await opened(blobs);
