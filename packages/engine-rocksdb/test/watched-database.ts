@@ -1,3 +1,4 @@
+import { at } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import { loadBinding } from '../src/binding.ts';
 import type { Binding, NativeDatabase } from '../src/binding.ts';
@@ -12,5 +13,5 @@ export function watchedDatabase(directory: string) {
   const listeners = { warn: (text: string) => warnings.push(text), onFailure: (failed: Failure) => failures.push(failed) };
   const binding = { Transaction: real.Transaction, RocksDatabase: { open, config() {} } };
   const database = new RocksDatabase(binding, directory, { directory, owner: 'a', mode: 'create', ...listeners });
-  return { database, native: handles[0] as NativeDatabase, Transaction: real.Transaction, warnings, failures };
+  return { database, native: at(handles, 0), Transaction: real.Transaction, warnings, failures };
 }

@@ -1,9 +1,8 @@
 import { readdirSync, readFileSync, statfsSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Sqlite from 'better-sqlite3';
-import { expect, onTestFinished, test } from 'vitest';
-import { Database } from '../../sqlite-state/src/database.mjs';
-import { needsAddon, scratch } from '../sqlite-storage/example.ts';
+import { expect, test } from 'vitest';
+import { needsAddon } from '../sqlite-storage/example.ts';
 import { blobs } from './blobs.ts';
 import { opened } from './opened.ts';
 
@@ -89,15 +88,14 @@ test('the scrub finds a corrupt page that nothing has read, and gives way to an 
   expect(await new Promise((resolve) => durable.scrub?.(resolve))).toMatchObject({ code: 'E_DATA_DAMAGED' });
 }, 60_000);
 
-test('the room on the disk leaves out what the next checkpoint will write, and counts some deleted rows', () => {
-  const database = new Database(join(scratch(), 'state.db'), 0);
-  onTestFinished(() => database.close());
+test('the room on the disk leaves out what the next checkpoint will write, and counts some deleted rows', async () => {
+  const state = await opened({ ...blobs, commands: { ...blobs.commands, drop: (sql) => sql.run('DELETE FROM blobs') } });
+  const { database } = state.durable as unknown as { database: { roomBytes(diskBytes: number): number } };
   const mebibytes = (): number => Math.round(database.roomBytes(100 << 20) / 2 ** 20);
-  database.configure();
   expect(mebibytes()).toBe(84);
-  database.connection.exec('CREATE TABLE blobs (bytes BLOB); INSERT INTO blobs VALUES (zeroblob(10 << 20))');
+  await state.execute('add', 10 << 20);
   expect(mebibytes()).toBe(74);
-  database.connection.exec('DELETE FROM blobs');
+  await state.execute('drop');
   expect(mebibytes()).toBe(78);
 });
 

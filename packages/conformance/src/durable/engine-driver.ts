@@ -59,7 +59,7 @@ export class EngineDriver extends MachineDriver {
   /** Opens an engine that has crashed during the checkpoint `next`, and must have all of that or all of `old`. */
   async openEither(old: Saved | 'empty', next: Saved, empty: readonly string[]): Promise<this> {
     const head = await this.openHead();
-    const found = [...head].join() === next.head.join() ? next : old;
+    const found = typeof head !== 'string' && head.join() === next.head.join() ? next : old;
     expectEqual(head, found === 'empty' ? found : found.head, 'open after a crash returns the old head or the new one');
     const answers = found === 'empty' ? empty : found.answers;
     expectEqual(this.answers(), answers, 'a head is committed together with its state');

@@ -75,6 +75,23 @@ describe('a hanging engine', () => {
     expect(isStalled(node)).toBe(true);
   });
 
+  test('that never finishes a preload makes its member withdraw, until nothing is left to load', () => {
+    let isSlow = true;
+    const { cluster, world, node } = single({
+      preload() {
+        // The member asks again in each turn, so time passes only here.
+        world.nowMs += 50;
+        return !isSlow;
+      },
+    });
+    Object.assign(node.machine, { prepare: (command: Uint8Array) => command });
+    const waiting = cluster.submit(node, 'set a 1', 60 * checkMs);
+    world.until(() => isStalled(node), 'the stall', 6 * checkMs);
+    expect(node.replica.status().engine).toMatchObject({ waitsFor: 'preload', waitedMs: 5 * checkMs });
+    isSlow = false;
+    expect([cluster.wait(waiting).error, isStalled(node)]).toEqual([undefined, false]);
+  });
+
   test('is named while the start waits for it', () => {
     const { cluster } = durableCluster(kind, { members: 1 }, [], { open() {} });
     const node = cluster.node(1);

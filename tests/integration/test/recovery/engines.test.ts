@@ -94,7 +94,10 @@ describe.each(cores)('%s', (_protocol, core) => {
     const { driver, member, write, leader, follower, engine } = await setUp(core);
     const { epoch } = member(leader).status().role ?? {};
     Object.assign(engine, { pressure: () => 1, checkpoint() {} });
-    for (let i = 0; i < 4; i++) await Promise.all([await write(follower, 'b'), driver.advance(10_000)]);
+    for (let i = 0; i < 4; i++) {
+      await write(follower, 'b');
+      await driver.advance(10_000);
+    }
     expect(member(leader).status()).toMatchObject({ ready: true, role: { epoch }, engine: { waitsFor: 'checkpoint' } });
   });
 
