@@ -3,10 +3,9 @@ import { basename, join } from 'node:path';
 import { nodeHost } from '@quorate/host/node';
 import { DurablePartition, RecordStore } from '@quorate/shards/internal';
 import { expect, test, vi } from 'vitest';
+import { partitionCalls, texts } from '../../../tests/support/partition-subject.ts';
 import { durableSuite } from '../../conformance/src/durable/index.ts';
 import { plan } from '../../conformance/src/index.ts';
-import { partitionCalls } from '../../shards/test/support/durable-subject.ts';
-import { store as kind } from '../../shards/test/support/machine.ts';
 import { filesIn, scratch } from './scratch.ts';
 import { watchedDatabase } from './watched-database.ts';
 
@@ -24,7 +23,7 @@ function harnessOf(directory: string, skipsSyncs: boolean) {
   const store = new RecordStore(database, nodeHost(), 4096);
   return {
     state,
-    create: () => new DurablePartition(kind, true, store),
+    create: () => new DurablePartition(texts, true, store),
     until: (condition: () => boolean, what: string) =>
       vi.waitFor(() => expect(condition(), what).toBe(true), { interval: 1, timeout: 30_000 }),
     close: () => new Promise<void>((resolve) => store.close(() => resolve())),

@@ -1,15 +1,14 @@
 import { test } from 'vitest';
+import { partitionCalls, texts } from '../../../../tests/support/partition-subject.ts';
 import { durableSuite } from '../../../conformance/src/durable/index.ts';
 import { plan } from '../../../conformance/src/index.ts';
 import { DurablePartition } from '../../src/engine/durable-partition.ts';
 import { ModelDisk, TestStore } from '../support/disk-partition.ts';
-import { partitionCalls } from '../support/durable-subject.ts';
-import { store } from '../support/machine.ts';
 
 function harnessOf(node: TestStore) {
   return {
     node,
-    create: () => new DurablePartition(store, true, node.store),
+    create: () => new DurablePartition(texts, true, node.store),
     async until(condition: () => boolean, what: string) {
       while (!condition()) if (!node.time.step(Number.POSITIVE_INFINITY)) throw new Error(`never: ${what}`);
     },
