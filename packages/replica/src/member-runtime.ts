@@ -5,7 +5,7 @@ import { Apply } from './apply/apply.ts';
 import { StateCapture } from './backup/state-capture.ts';
 import type { CaptureDone } from './backup/captured-state.ts';
 import { NativeClientServer } from './clients/native-client-server.ts';
-import { isSpare } from './checkpoints/is-spare.ts';
+import { isSpare } from './checkpoints/spare.ts';
 import { ClientPolls } from './clients/client-polls.ts';
 import { CallerCommands } from './commands/caller-commands.ts';
 import { ClusterClock } from './commands/cluster-clock.ts';

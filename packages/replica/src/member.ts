@@ -1,7 +1,6 @@
 import { ConsensusError, InvariantViolation } from '@quorate/interface';
 import type { ConsensusErrorCode, Core, CoreInput, Identity, MemberId, Outcome, RoleChange } from '@quorate/interface';
 import { GuardedMachine } from './apply/guarded-machine.ts';
-import type { EngineWatch } from './checkpoints/engine-watch.ts';
 import { DiskStall } from './disk-stall.ts';
 import { Roster } from './membership/roster.ts';
 import type { ReplicaEvent } from './replica-event.ts';
@@ -50,7 +49,7 @@ export class Member<M> {
   cutOffAtMs: number = Number.POSITIVE_INFINITY;
   readonly diskStall: DiskStall<M>;
   /** Defined if the state is on disk. */
-  engineWatch: EngineWatch<M> | undefined;
+  engineWatch: { preloaded(command: Uint8Array, isDone: boolean): void } | undefined;
   readonly replay: ReplayBoundary = new ReplayBoundary();
   observer: ReplicaObserver | undefined;
   /** True if something has happened that the `ControlPlane` may have to react to. */

@@ -87,7 +87,7 @@ it.each(protocols)('backs up a group, and revives it from its engine after force
 it.each(protocols)('withdraws a node whose engine hangs, and takes it back: %s', async (_name, core) => {
   const { cluster } = await setUp(core);
   const [leader = ''] = cluster.holders('g', 'leader');
-  const [other = ''] = names.filter((name) => name !== leader);
+  const other = names.find((name) => name !== leader) ?? '';
   const [hosted] = cluster.get(leader).context.replicas.all();
   const durable = hosted?.machine?.durable as DurableState;
   const [checkpoint, held]: [DurableState['checkpoint'], (() => void)[]] = [durable.checkpoint.bind(durable), []];
