@@ -10,8 +10,8 @@ async function keepBusy({ cluster, at }): Promise<void> {
     const name = `n${1 + (caller % 3)}`;
     const [node, space] = [cluster.node(name), await at(name)];
     const transfer = (k: number): void => {
-      const next = (): void => void cluster.machines.time.at(cluster.nowMs + 1, () => transfer(k + 5));
-      node.transact([space.step(keyAt(k % 12), -1), space.step(keyAt((k + 7) % 12), 1)]).then(next, next);
+      const again = (): void => void cluster.machines.time.at(cluster.nowMs + 1, () => transfer(k + 5));
+      node.transact([space.step(keyAt(k % 12), -1), space.step(keyAt((k + 7) % 12), 1)]).then(again, again);
     };
     transfer(caller * 3);
   }

@@ -171,12 +171,12 @@ function spillUnlocked({ state }: PartitionMachine, spill: Spill): RecordSource 
     kept
       .toArray()
       .filter(([key]) => !state.locks.has(key))
-      .reverse(),
+      .toReversed(),
   );
   const locked = state.locks.keysArray().map((key) => [key, kept.get(key)] as const);
   kept.clear();
   for (const [key, record] of locked) if (record !== undefined) kept.set(key, record);
-  const inMemory: RecordSource = (range) => kept.getRange(range?.start ?? '', range?.end ?? endOfKeys, false).reverse();
+  const inMemory: RecordSource = (range) => kept.getRange(range?.start ?? '', range?.end ?? endOfKeys, false).toReversed();
   return mergeRecords([spilled, inMemory]);
 }
 

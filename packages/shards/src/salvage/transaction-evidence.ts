@@ -97,7 +97,7 @@ export class TransactionEvidence {
         if (behind.length > 0) findings.push({ is: 'possibly-torn', traces, missing: behind });
       } else if (outcome === 'unknown' && prepared.size > 0) findings.push({ is: 'in-doubt', traces, missing });
     }
-    return findings.filter(({ traces }) => [...traces.values()].some((writes) => writes?.length !== 0)).reverse();
+    return findings.filter(({ traces }) => [...traces.values()].some((writes) => writes?.length !== 0)).toReversed();
   }
 
   private spillCurrent(): void {
