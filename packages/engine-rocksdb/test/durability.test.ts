@@ -14,6 +14,7 @@ function modelBinding(keys: readonly string[] = []) {
   const native = Object.assign(new EventEmitter(), {
     getRange: ({ start }) => [...disk.written].toSorted().flatMap((key) => (key >= start ? { key } : [])),
     getDBIntProperty: () => 0,
+    getLastError: () => null,
     syncWal: () => Promise.resolve().then(syncWalSync),
     syncWalSync,
     close() {},
