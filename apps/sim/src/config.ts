@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { crc32 } from 'node:zlib';
-import { splitCode } from '@quorate/interface/internal';
 import { Fuzzer } from '@quorate/testing/seeds';
 
 /** The module of `--config`, whose default export is the argument of `fuzz`. */
@@ -32,7 +31,6 @@ export async function loadConfig(path: string): Promise<Config | { readonly prob
   } catch (error) {
     if (!(error instanceof Error)) return wrong(`loading it failed: ${String(error)}`);
     // An error without a code comes from the user's own code, so its location matters.
-    const { code, text } = splitCode(error.message);
-    return wrong(`loading it failed: ${'code' in error ? (code === 'E_USAGE' ? text : error.message) : error.stack}`);
+    return wrong(`loading it failed: ${'code' in error ? error.message.replace(/^E_USAGE: /u, '') : error.stack}`);
   }
 }

@@ -1,4 +1,3 @@
-import { textOf } from '@quorate/interface/internal';
 import type { FlagDefinition, MemberFlags } from '@quorate/server/service';
 import { Certificates } from '@quorate/transport-tcp';
 import type { RedisTls } from './dial-redis.ts';
@@ -52,6 +51,6 @@ export function readRedisTls(
       return { serverName, context: () => certificates.current().context };
     };
   } catch (error) {
-    return void refuse(`TLS for Redis: ${textOf(error as Error)}`);
+    return void refuse(`TLS for Redis: ${(error as Error).message.replace(/^E_\w+: /u, '')}`);
   }
 }
