@@ -43,6 +43,8 @@ export class Member<M> {
   staleCheckDone = false;
   /** True while this member was added as a voter but cannot be relied on for a quorum yet. It serves no reads meanwhile. */
   joining = false;
+  /** Returns a sentence, after a space, on what a joining member waits for, or nothing. */
+  joiningAdvice: () => string = () => '';
   /** True once this member has applied everything that was committed when it last (re)connected to the leader. */
   caughtUp = false;
   /** From this time on, this member has had no link to a leader for longer than an election takes. Infinity while it has one. */

@@ -50,6 +50,10 @@ export class Membership<M> {
     this.leadership = new Leadership(parts, this.leader, () => this.wake());
     this.survey = new PeerSurvey(parts, this.leader.poll, () => this.wake());
     const { roster, links, member } = parts;
+    member.joiningAdvice = () => {
+      const own = this.pending.list().find(({ id }) => id === member.options.self);
+      return own === undefined ? '' : ` It waits for ${own.waitsFor}`;
+    };
     roster.onChange = () => {
       this.pending.note();
       for (const peer of links.peers()) this.announceMembers(peer);

@@ -347,7 +347,7 @@ export class Reads<M> {
         query,
         member.error(
           'E_NOT_READY',
-          'this member is still joining the cluster, and serves no reads yet. Ask another member.',
+          `this member is still joining the cluster, and serves no reads yet. Ask another member.${member.joiningAdvice()}`,
           'not-applied',
         ),
       );

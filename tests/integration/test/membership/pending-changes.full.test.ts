@@ -110,6 +110,7 @@ describe.each(protocols)('%s', (protocol) => {
     await run(n1.addMember(described(7)));
     await run(scene.open(7));
     await scene.logged(7, /the vote of n7 waits for n6 to connect/u);
+    await expect(run(scene.member(7).read((items) => items.length))).rejects.toThrow(/^E_NOT_READY: .* waits for n6 to connect/u);
     await scene.serves(7);
     await run(n1.reconfigure({ voters: ['n1', 'n2', 'n7'], learners: ['n4'] }));
     await scene.settles(1, 'n1 n2 n7', 'n4');
