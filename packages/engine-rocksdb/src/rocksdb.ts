@@ -78,11 +78,12 @@ function open(binding: Binding, request: EngineRequest): EngineDatabase | Failur
   }
 }
 
-function setAside(directory: string): Failure | undefined {
-  const target = join(directory, 'damaged');
+function setAside(directory: string, keepsEarlier = false): Failure | undefined {
+  const [first, second] = [join(directory, 'damaged'), join(directory, 'damaged-again')];
+  const target = keepsEarlier && existsSync(first) ? second : first;
   try {
     for (const name of databasesIn(directory)) {
-      rmSync(target, { recursive: true, force: true });
+      for (const path of [second, target]) rmSync(path, { recursive: true, force: true });
       renameSync(join(directory, name), target);
       syncDirectory(directory);
     }

@@ -1,4 +1,4 @@
-import { readdirSync, renameSync, rmSync } from 'node:fs';
+import { mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { rocksdb } from '../src/index.ts';
@@ -71,4 +71,16 @@ test('the scrub finds a corrupt file, and the node has itself replaced once the 
   await expect.poll(() => failed, slow).toEqual(['E_DATA_DAMAGED']);
   await Promise.allSettled([damaged.close()]);
   await expectRepaired();
+});
+
+test('the database of an unfinished repair does not displace the last whole one', () => {
+  const directory = scratch();
+  const kept = (['whole', 'partial', 'another', 'later'] as const).map((name) => {
+    mkdirSync(join(directory, 'node-1', name), { recursive: true });
+    rocksdb().setAside(directory, name === 'partial' || name === 'another');
+    return readdirSync(directory)
+      .flatMap((folder) => readdirSync(join(directory, folder)))
+      .toSorted();
+  });
+  expect(kept).toEqual([['whole'], ['partial', 'whole'], ['another', 'whole'], ['later']]);
 });

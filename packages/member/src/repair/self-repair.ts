@@ -1,4 +1,4 @@
-import { failure, invariant, isFailure, lostDataAdvice } from '@quorate/interface';
+import { failure, invariant, isFailure, lostDataAdvice, noDataAdvice } from '@quorate/interface';
 import type { Config, CoreKind, Failure, RepairRecord, StateMachine, Transport } from '@quorate/interface';
 import { advice } from '@quorate/interface/internal';
 import { engineKey } from '@quorate/replica/internal';
@@ -30,6 +30,8 @@ export interface RepairSetup {
 }
 
 const roomRetryMs = 1000;
+const byHand =
+  'If you mend the data yourself while it waits, stop this member and delete the file "repair" in its data directory.';
 
 type Pending = NonNullable<RepairRecord['pending']>;
 
@@ -176,7 +178,7 @@ export class SelfRepair {
     const { protocol, formatVersion } = core;
     const machine = { service, name: stateMachine.name };
     const expected = { clusterId, member, name, protocol, formatVersion, machine, newDiskId: newDiskId(this.request.host) };
-    return findDamage(this.request.storage, expected, stateMachine);
+    return findDamage(this.request.storage, expected, stateMachine, this.request);
   }
 
   private async repair(pending: Pending, urls: readonly string[]): Promise<Failure | undefined> {
@@ -186,7 +188,7 @@ export class SelfRepair {
     if (obstacle !== undefined) return refusal(pending, obstacle);
     if (urls.length === 0) return refusal(pending, `${advice.nobodyToAsk.operator}.`);
     report(
-      `self-repair: asking the other members to replace this one, because of ${code}: ${text.replace(lostDataAdvice, '').trim()}`,
+      `self-repair: asking the other members to replace this one, because of ${code}: ${text.replace(lostDataAdvice, '').trim()} ${byHand}`,
     );
     const deadlineMs = host.monotonicMs() + this.options.timeoutMs;
     const lack = await this.awaitRoom(atMs, deadlineMs);
@@ -266,5 +268,7 @@ export class SelfRepair {
 }
 
 function refusal({ code, text }: Pick<Failure, 'code' | 'text'>, why: string): Failure {
-  return failure(code, `${text} Self-repair is not possible: ${why}`, 65);
+  // The failures of an engine, or of an empty storage, do not say how to replace a member by hand.
+  const next = text.includes(noDataAdvice) ? '' : ` ${lostDataAdvice}`;
+  return failure(code, `${text} Self-repair is not possible: ${why}${next}`, 65);
 }

@@ -167,7 +167,7 @@ export class NodeEngine {
     if (!isForeign || request.mode !== 'create' || inner.readRepair === undefined) return done(database);
     return inner.readRepair((record) => {
       if (isFailure(record) || record?.assigned === undefined) done(database);
-      else done(engine.setAside(request.directory) ?? engine.open(request));
+      else done(engine.setAside(request.directory, record.lastCopy !== undefined) ?? engine.open(request));
     });
   }
 
@@ -195,9 +195,12 @@ export class NodeEngine {
 
   /** The storage goes first, because it takes along a database in its directory. After a crash the repair calls both again. */
   private setAside(label: number, done: Done): void {
-    this.inner.setAside?.(label, (failed) =>
-      failed === undefined ? this.locate(done, (directory) => done(this.engine.setAside(directory))) : done(failed),
-    );
+    const { inner, engine } = this;
+    const moveDatabase = (directory: string): void =>
+      inner.readRepair?.((record) =>
+        done(isFailure(record) ? record : engine.setAside(directory, record?.lastCopy !== undefined)),
+      );
+    inner.setAside?.(label, (failed) => (failed === undefined ? this.locate(done, moveDatabase) : done(failed)));
   }
 
   private close(done: Done): void {

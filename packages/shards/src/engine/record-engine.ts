@@ -10,8 +10,11 @@ export interface RecordEngine {
   /** Where the database is. Default: `engine` in the node's data directory. */
   readonly directory: string | undefined;
   open(request: EngineRequest): EngineDatabase | Failure;
-  /** Moves a closed database out of the way of a new one, if the directory has one. */
-  setAside(directory: string): Failure | undefined;
+  /**
+   * Moves a closed database out of the way of a new one, if the directory has one. It takes the place of one that was set aside earlier,
+   * unless `keepsEarlier` says that the earlier repair never finished.
+   */
+  setAside(directory: string, keepsEarlier?: boolean): Failure | undefined;
 }
 
 /** What a node asks of its engine, while it holds the lock of its data directory. */

@@ -191,5 +191,6 @@ test('a repair without room fails after timeoutMs', async () => {
   scene.freeBytes = 100;
   await scene.restartDamaged(3);
   await scene.logged(3, /^E_IDENTITY_DAMAGED: .* not possible: the disk has no room/u);
+  expect(scene.log(3)).toContain('delete the file "repair"');
   expect(scene.roles(1)).toEqual({ voters: 'n1 n2 n3', learners: '' });
 });
