@@ -24,6 +24,7 @@ export type {
   LinkProblem,
   MemberContact,
   PeerStatus,
+  PendingChange,
   ReplicaCounters,
   ReplicaState,
   ReplicaQueues,
@@ -47,7 +48,6 @@ export { firstSnapshot } from './snapshots/first-snapshot.ts';
 export { initialSnapshotMark } from './backup/initial-snapshot-mark.ts';
 export type { InitialSnapshotMark } from './backup/initial-snapshot-mark.ts';
 export { forceStorage } from './backup/force-storage.ts';
-export type { PendingChange } from './membership/pending-changes.ts';
 export type { ForceOptions } from './backup/force-storage.ts';
 export type { StampedRecovery } from './backup/recovery-entries.ts';
 export { seedStorage } from './backup/seed-storage.ts';

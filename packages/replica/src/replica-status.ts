@@ -9,7 +9,6 @@ import type {
   ReadReport,
   RoleChange,
 } from '@quorate/interface';
-import type { PendingChange } from './membership/pending-changes.ts';
 import type { RepairStatus } from './membership/repair-handler.ts';
 
 /** The lifecycle state of a member. */
@@ -113,6 +112,20 @@ export interface EngineStatus {
   /** The passes of `DurableState.scrub`, and whether it has found damage. Both are absent if the engine is not scrubbed. */
   readonly scrubPasses?: number;
   readonly isDamaged?: boolean;
+}
+
+/** A member whose role is about to change. */
+export interface PendingChange {
+  /** `repair`: it takes over the vote of an old id with its name and address. `join`: it gets a vote. `leave`: it loses its vote or is removed. */
+  readonly kind: 'repair' | 'join' | 'leave';
+  readonly id: MemberId;
+  readonly name: string;
+  /** The wall-clock time in milliseconds at which this process learned of the change. */
+  readonly sinceMs: number;
+  /** True after 60 election timeouts. The change can still complete, but holds up no other one. */
+  readonly isOverdue: boolean;
+  /** What the change waits for, and what an operator can do about it. */
+  readonly waitsFor: string;
 }
 
 /** One link that is up. */

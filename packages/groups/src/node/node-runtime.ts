@@ -17,7 +17,7 @@ import { ReplicaSet } from '../replicas/replica-set.ts';
 import type { HostingContext } from './hosting-context.ts';
 import { joinCallbacks } from './join-callbacks.ts';
 import type { NodeContext } from './node-context.ts';
-import { repairCheck } from './repair-problem.ts';
+import { repairCheck } from './repair-check.ts';
 import type { NodeRuntimeOptions } from './runtime-options.ts';
 import { NodeMemory } from '../limits/node-memory.ts';
 

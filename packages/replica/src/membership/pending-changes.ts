@@ -1,22 +1,9 @@
 import type { Config, MemberId, MemberInfo } from '@quorate/interface';
+import type { PendingChange } from '../replica-status.ts';
 import { memberName } from './member-name.ts';
 import type { MembershipParts } from './membership-parts.ts';
 import { predecessorOf, successorOf } from './same-address.ts';
 import { demotedVoters, targetRoleOf } from './steps.ts';
-
-/** A member whose role is about to change. */
-export interface PendingChange {
-  /** `repair`: it takes over the vote of an old id with its name and address. `join`: it gets a vote. `leave`: it loses its vote or is removed. */
-  readonly kind: 'repair' | 'join' | 'leave';
-  readonly id: MemberId;
-  readonly name: string;
-  /** The wall-clock time in milliseconds at which this process learned of the change. */
-  readonly sinceMs: number;
-  /** True after 60 election timeouts. The change can still complete, but holds up no other one. */
-  readonly isOverdue: boolean;
-  /** What the change waits for, and what an operator can do about it. */
-  readonly waitsFor: string;
-}
 
 /** The deadline of a change, and the time after which it is worth a line in the log, in election timeouts. */
 const overdueTimeouts = 60;

@@ -67,9 +67,7 @@ export function nextStep(
   const late = promoted.filter((id) => !ready.includes(id));
   if (late.length === 0) return step([...ready, ...config.voters.filter((id) => targetRoleOf(config, id) !== 'voter')]);
   // A repair waits for nobody else, because its old voter is gone already.
-  const repaired = ready.flatMap((id) =>
-    config.voters.filter((old) => successorOf(config, old) === id).flatMap((old) => [id, old]),
-  );
+  const repaired = ready.flatMap((id) => config.voters.flatMap((old) => (successorOf(config, old) === id ? [id, old] : [])));
   if (repaired.length > 0) return step(repaired);
   // No other voter is demoted until all new voters have caught up.
   const isFree = demotedVoters(config).length === 0;

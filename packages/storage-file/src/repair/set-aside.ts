@@ -61,8 +61,8 @@ function listFolders(
     disk.list(directory, (names) => {
       if (isFailure(record)) return done(record);
       if (isFailure(names)) return done(names);
-      const kept = [label, record?.lastCopy].map((one) => `damaged-${one}`);
-      done({ names, obsolete: names.filter((name) => /^damaged-\d+$/u.test(name) && !kept.includes(name)) });
+      const kept = new Set([label, record?.lastCopy].map((one) => `damaged-${one}`));
+      done({ names, obsolete: names.filter((name) => /^damaged-\d+$/u.test(name) && !kept.has(name)) });
     }),
   );
 }
