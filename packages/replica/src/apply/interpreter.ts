@@ -87,6 +87,9 @@ export class Interpreter {
       case envelopeKinds.idCommand:
         if (reader.number !== 0 && reader.number !== this.tenure) return 'tenure-over';
         return this.commandIds.find(reader.id().text, this.clusterMs) === undefined ? 'run' : 'id-used';
+      default:
+        // A new kind of entry does not compile until it has a case.
+        return reader.kind satisfies never;
     }
   }
 

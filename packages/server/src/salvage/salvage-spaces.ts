@@ -37,7 +37,7 @@ const rules = {
   },
   core: {
     words: 'a core, such as raft()',
-    accepts: (value: unknown) => value === undefined || typeof (value as Partial<CoreKind<never>> | null)?.abilities === 'object',
+    accepts: (value: unknown) => value === undefined || (typeof value === 'object' && value !== null && 'abilities' in value),
   },
   acceptLostRanges: { oneOf: [true, false] },
 } as const;
