@@ -126,3 +126,10 @@ describe.each(cores)('%s', (_protocol, core) => {
     expect([await notesOf(follower), member(follower).status().repairs?.own]).toEqual(['a,b', 1]);
   });
 });
+
+test('a member that looks for damage before its start says that its engine does not open', async () => {
+  const { driver, start, logged, follower } = await setUp(raft as unknown as () => CoreKind<never>);
+  start(follower, {}, { open() {} });
+  await driver.advance(6000);
+  expect(logged(follower, 'the engine has not finished its open')).toBe(true);
+});
