@@ -31,6 +31,7 @@ export const nightlyParts = [
   files('library', 'packages/', 'apps/examples/', 'tests/integration/test/conformance/'),
   files('simulator', 'apps/sim/test/seeds', 'apps/sim/test/injected-bugs/', 'apps/sim/test/scenarios/'),
   files('nodes', 'apps/sim/test/workloads/'),
+  files('lifecycle', 'apps/sim/test/lifecycle/'),
   files('table', 'apps/table/'),
   files('redis', 'apps/health/'),
   files('bench', 'apps/bench/', 'tests/interop/'),

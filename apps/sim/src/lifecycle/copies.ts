@@ -98,6 +98,8 @@ export class Copies {
     const { member, diskId } = identity;
     if (machine.identity?.diskId !== diskId) this.scene.trace(machine.name, 'identity', `${member.toString(16)} on ${diskId}`);
     machine.identity = identity;
+    if (machine.mounted.data.lastId === member && this.disks.get(member) !== diskId)
+      this.scene.violate('copies-kept', `${machine.name} runs under its old id, although it has set its data aside`);
     if (!this.disks.has(member) && this.names.has(member)) this.onStep('new-id', machine);
   }
 

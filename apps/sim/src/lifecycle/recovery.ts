@@ -83,7 +83,7 @@ export class Recovery {
   }
 
   /** Returns what keeps the cluster from having the redundancy that the expected machines allow. */
-  private async redundancyProblem(isExpected: (machine: Machine) => boolean): Promise<string | undefined> {
+  async redundancyProblem(isExpected: (machine: Machine) => boolean): Promise<string | undefined> {
     const { cluster } = this;
     const { copies, scene, standby } = cluster;
     const isWanted = (one: Machine): boolean => this.isListed(one) || (one.state === 'used' && copies.idsOf(one) === 0);

@@ -87,8 +87,12 @@ export class Scene {
   }
 
   /** Asks for a problem until there is none. Resolves with the last one if the time is up. */
-  async until(limitMs: number, problemOf: () => Promise<string | undefined>): Promise<string | undefined> {
-    for (const endMs = this.nowMs + limitMs; ; await this.sleep(this.timeouts(2))) {
+  async until(
+    limitMs: number,
+    problemOf: () => Promise<string | undefined>,
+    everyMs: number = this.timeouts(2),
+  ): Promise<string | undefined> {
+    for (const endMs = this.nowMs + limitMs; ; await this.sleep(everyMs)) {
       const isLast = this.nowMs >= endMs;
       const problem = await problemOf();
       if (problem === undefined || isLast) return problem;

@@ -3,7 +3,6 @@ import { slowTransferPlan } from '../../src/engines/with-engines.ts';
 import { crashingEngines } from '../../src/injected-bugs/engine-bugs.ts';
 import { subjectOf } from '../../src/subject.ts';
 import { runEngineSeeds } from '../fixtures/engine-seeds.ts';
-import { runRepairSeed } from '../fixtures/repair/repair-seed.ts';
 
 const store = (protocol: string) => subjectOf({ protocol, workload: 'kv' }, undefined);
 
@@ -32,8 +31,4 @@ test.each([
   ['raft', 'groups', [1], 'engine cleared'],
 ])('states on disk survive the faults of seeds, with %s and the workload %s', (protocol, workload, offsets, mark) => {
   expect(runEngineSeeds(protocol, workload, offsets)).toContain(mark);
-});
-
-test('a member repairs itself after the loss of its engine', async () => {
-  expect(await runRepairSeed({ kind: 'members', protocol: 'zab', seed: 3, damage: 'engine', onDisk: true })).toBeGreaterThan(0);
 });

@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { engineMarksOf } from '../../src/engines/engine-marks.ts';
 import { protocolNames } from '../../src/protocols.ts';
 import { runEngineSeeds } from '../fixtures/engine-seeds.ts';
-import { runRepairSeed } from '../fixtures/repair/repair-seed.ts';
 
 const first = (count: number): number[] => Array.from({ length: count }, (_, i) => i);
 
@@ -21,15 +20,5 @@ describe.each(protocolNames)('states on disk under %s', (protocol) => {
       expect(runEngineSeeds(protocol, workload, first(seeds))).toContain('engine at the mark');
     },
     900_000,
-  );
-
-  test.each(['members', 'nodes'] as const)(
-    'are repaired by their %s',
-    async (kind) => {
-      let repairs = 0;
-      for (const seed of first(4)) repairs += await runRepairSeed({ kind, protocol, seed: 200 + seed, onDisk: true });
-      expect(repairs).toBeGreaterThan(0);
-    },
-    600_000,
   );
 });
