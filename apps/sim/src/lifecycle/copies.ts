@@ -15,6 +15,8 @@ export class Copies {
   proposed: Config = this.config;
   /** The machine that has last become the leader, of the directory if they are nodes. */
   leader: Machine | undefined;
+  /** The number of ids that have left since all groups of the nodes were last seen whole. Their replicas may still be missing. */
+  departures = 0;
   onStep: (step: Step, machine: Machine | undefined) => void = () => undefined;
   private readonly scene: Scene;
   private readonly machines: readonly Machine[];
@@ -65,6 +67,7 @@ export class Copies {
     const before = this.config;
     if (config.id <= before.id) return;
     this.config = config;
+    this.departures += before.members.filter(({ id }) => config.members.every((info) => info.id !== id)).length;
     if (config.id >= this.proposed.id) this.proposed = config;
     this.scene.trace('cluster', 'config', describeConfig(config));
     for (const { id, name } of config.members) {

@@ -121,12 +121,16 @@ export class Faults {
     },
     unmount: async ({ machine, forMs, next }) => {
       const { mounted } = machine;
+      const ids = this.cluster.copies.idsOf(machine);
       const empty = this.partOf(machine, this.cluster.scene.newVolumes(), next);
       this.cluster.mount(machine, empty);
       if (next() < 0.6) return;
       await this.cluster.scene.sleep(2 * forMs);
       const isFree = this.cluster.machines.every((other) => other.mounted.data !== mounted.data || other === machine);
-      if (machine.mounted === empty && isFree) this.cluster.mount(machine, mounted);
+      if (machine.mounted !== empty || !isFree) return;
+      // A repair that has begun meanwhile has made the earlier volumes the wrong ones.
+      if (this.cluster.copies.idsOf(machine) > ids && machine.own === mounted) Object.assign(machine, { own: empty, ownId: undefined });
+      this.cluster.mount(machine, mounted);
     },
     stale: (strike) => this.rollBack(strike),
     swap: ({ machine, next }) => {

@@ -20,8 +20,19 @@ export function hasHealthyQuorum({ machines, copies, setup }: Cluster, without: 
     2 * lacking(voters) < voters.length &&
     (next === undefined || holds(next)) &&
     // Any two nodes may hold the majority of a group.
-    (!setup.onNodes || lacking([...voters, ...learners]) <= (voters.length + learners.length >= 3 ? 1 : 0));
+    (!setup.onNodes || lacking([...voters, ...learners]) + copies.departures <= (voters.length + learners.length >= 3 ? 1 : 0));
   return holds(copies.config) && holds(copies.proposed);
+}
+
+/** Notes when the groups of nodes have made up for the nodes that have left, until the run ends. */
+export async function watchGroups(cluster: Cluster): Promise<void> {
+  const { scene, copies } = cluster;
+  for (;;) {
+    await scene.sleep(scene.timeouts(4));
+    const { departures } = copies;
+    const asked = departures === 0 ? undefined : scene.pick(cluster.running);
+    if (asked !== undefined && (await scene.attempt(asked.program.groupProblem())) === undefined) copies.departures -= departures;
+  }
 }
 
 /** True if the machine must come back without an operator, provided that there is a quorum. */

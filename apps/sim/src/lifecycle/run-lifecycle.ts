@@ -9,6 +9,7 @@ import { Clients } from './clients.ts';
 import { Cluster } from './cluster.ts';
 import type { ClusterSetup } from './cluster.ts';
 import { Faults } from './faults.ts';
+import { watchGroups } from './health.ts';
 import { Operator } from './operator.ts';
 import { boundTimeouts, Recovery } from './recovery.ts';
 import { Scene } from './scene.ts';
@@ -22,6 +23,7 @@ export async function runLifecycle(setup: ClusterSetup, plan: Plan): Promise<Tra
   const whole = async (): Promise<void> => {
     const founded = found(cluster, operator);
     for (const list of cluster.lists) scene.spawn(founded.then(() => clients.keepWriting(list)));
+    if (setup.onNodes) scene.spawn(watchGroups(cluster));
     await new Faults(cluster, operator, clients).run(founded);
     isLive = await new Recovery(cluster, operator, clients).run();
   };
