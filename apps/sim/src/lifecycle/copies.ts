@@ -32,10 +32,14 @@ export class Copies {
   }
 
   /** False if the machine has taken the id of another disk, or got its id from a machine that has. */
-  isGenuine({ identity }: Machine): boolean {
-    if (identity === undefined) return false;
-    const { member, diskId } = identity;
-    return (this.disks.get(member) ?? diskId) === diskId && (this.names.has(member) || !this.foreignIds.has(member));
+  isGenuine(machine: Machine): boolean {
+    if (machine.identity === undefined) return false;
+    const { member, diskId } = machine.identity;
+    return (this.disks.get(member) ?? diskId) === diskId && !this.hasForeignId(machine);
+  }
+
+  hasForeignId({ identity }: Machine): boolean {
+    return identity !== undefined && this.foreignIds.has(identity.member) && !this.names.has(identity.member);
   }
 
   /** The number of ids that the cluster has given to a name. */

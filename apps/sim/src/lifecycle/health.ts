@@ -38,7 +38,7 @@ export async function watchGroups(cluster: Cluster): Promise<void> {
 /** True if the machine must come back without an operator, provided that there is a quorum. */
 export function healsItself(cluster: Cluster, machine: Machine): boolean {
   const { repairsWiped, limitsRepairs } = cluster.scene.settings;
-  if (machine.state !== 'used' || hasTrouble(machine)) return false;
+  if (machine.state !== 'used' || hasTrouble(machine) || cluster.copies.hasForeignId(machine)) return false;
   if (hasOwnVolumes(machine) && machine.isDamaged !== true) return true;
   if (limitsRepairs && cluster.copies.idsOf(machine) > 1) return false;
   const { data } = machine.mounted;

@@ -11,7 +11,7 @@ export const boundTimeouts = 120;
 
 /** The advice that the simulated operator understands. */
 const toMount =
-  /directory that it had before|(?:copy of its|or another) data directory|Correct the option "directory"|written together|\bmount/iu;
+  /directory that it had before|(?:copy of its|or another) data directory|Correct the option "directory"|earlier data|written together|\bmount/iu;
 const toForget = /delete the file "?repair/u;
 const toReplace = /\bremove(?:Member|Node)\b|\baddMember\b|remove the node|empty directory/u;
 
