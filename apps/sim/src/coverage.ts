@@ -3,7 +3,7 @@ import type { MemberRecord, Observer, SimulationContext } from '@quorate/simulat
 import { engineMarks } from './engines/engine-marks.ts';
 import type { EngineMark } from './engines/engine-marks.ts';
 import { leaderChanges } from './leader-changes.ts';
-import { lifecycleMarks } from './lifecycle/lifecycle-marks.ts';
+import { lifecycleMarks, memberOnlyMarks } from './lifecycle/lifecycle-marks.ts';
 import type { LifecycleMark } from './lifecycle/lifecycle-marks.ts';
 import { baseWorkload } from './workloads/base-workload.ts';
 import { nodeMarks, releaseMarks, shardMarks } from './nodes/node-marks.ts';
@@ -234,7 +234,7 @@ export const marks: readonly CoveragePoint[] = [
  */
 export function marksOf(protocol: string, workload: string, quiesces = false): readonly CoveragePoint[] {
   if (workload === 'lifecycle') return lifecycleMarks;
-  if (workload === 'lifecycle-nodes') return lifecycleMarks.filter((mark) => mark !== 'standby took a vote');
+  if (workload === 'lifecycle-nodes') return lifecycleMarks.filter((mark) => !memberOnlyMarks.includes(mark));
   const all = [
     ...commonMarks,
     ...(ownMarks[protocol] ?? []),

@@ -88,6 +88,11 @@ export class Cluster {
     return 2 * this.founders.filter((one) => this.emptied.has(one)).length > this.founders.length;
   }
 
+  /** True if the committed configuration has a member of this name. */
+  isListed(machine: Machine): boolean {
+    return this.copies.config.members.some(({ name }) => name === machine.name);
+  }
+
   /** Takes a machine into use. It founds a cluster with the others, asks them to add it, or has been added. */
   enlist(machine: Machine, how: 'found' | 'join' | 'existing', others: readonly Machine[]): void {
     const listed = how === 'join' ? [machine] : [...others, machine];

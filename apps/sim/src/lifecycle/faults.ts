@@ -45,7 +45,7 @@ export class Faults {
   async run(founded: Promise<void>): Promise<void> {
     const { scene, machines } = this.cluster;
     const { nodeActions = [], chaosMs } = scene.plan;
-    await Promise.all([...nodeActions.map((action) => this.schedule(action, founded)), founded, scene.sleep(chaosMs)]);
+    await Promise.all([...nodeActions.map((action) => this.schedule(action, founded)), founded.then(() => scene.sleep(chaosMs))]);
     // The steps that the last fault causes are still to come.
     if (this.traps.size > 0) await scene.sleep(scene.timeouts(12));
     this.isOver = true;
@@ -61,8 +61,9 @@ export class Faults {
     const { kind, step } = parsed;
     const next = createRandomSource(scene.plan.seed).stream(drawKinds.nodeAction, id);
     const anyMachine = (): Machine | undefined => cluster.used[id % cluster.used.length];
+    // Founding takes very different times, so only the earliest faults count from the start of the run.
+    if (atMs > scene.timeouts(4) || !passingKinds.some((one) => one === kind)) await founded;
     await scene.sleep(atMs);
-    if (!passingKinds.some((one) => one === kind)) await founded;
     if (step === undefined) return this.strike(kind, anyMachine(), forMs, next);
     const spring = (subject: Machine | undefined): void => {
       const machine = pick([subject, subject, subject, cluster.copies.leader, anyMachine()], next());
@@ -129,12 +130,13 @@ export class Faults {
       const isFree = this.cluster.machines.every((other) => other.mounted.data !== mounted.data || other === machine);
       if (machine.mounted !== empty || !isFree) return;
       // A repair that has begun meanwhile has made the earlier volumes the wrong ones.
-      if (this.cluster.copies.idsOf(machine) > ids && machine.own === mounted) Object.assign(machine, { own: empty, ownId: undefined });
+      if (this.cluster.copies.idsOf(machine) > ids && machine.own === mounted)
+        Object.assign(machine, { own: empty, ownId: undefined });
       this.cluster.mount(machine, mounted);
     },
     stale: (strike) => this.rollBack(strike),
     swap: ({ machine, next }) => {
-      const others = this.cluster.used.filter((one) => one !== machine && hasOwnVolumes(one) && this.mayHarm(machine, one));
+      const others = this.cluster.used.filter((one) => one !== machine && hasOwnVolumes(one));
       if (!hasOwnVolumes(machine) || others.length === 0) return;
       this.cluster.scene.count('volumes swapped');
       const other = pick(others, next());
@@ -160,8 +162,8 @@ export class Faults {
     'back-up': ({ machine }) => this.clients.backUp(machine),
   };
 
-  private mayHarm(...machines: Machine[]): boolean {
-    return !this.cluster.scene.settings.sparesQuorum || hasHealthyQuorum(this.cluster, machines);
+  private mayHarm(machine: Machine): boolean {
+    return !this.cluster.scene.settings.sparesQuorum || hasHealthyQuorum(this.cluster, [machine]);
   }
 
   private turnOff(machines: readonly Machine[], how: 'kill' | 'powerOff', forMs: number): Promise<void> {

@@ -20,6 +20,13 @@ const situations = [
 /** A coverage point of the lifecycle workloads. The names are keys of JSON reports, so they must not change. */
 export type LifecycleMark = (typeof situations)[number] | `fault: ${LifecycleKind}` | `second fault at ${Step}`;
 
+/** Nodes have no standbys, their directory gives up a pending vote by itself, and a second cluster of them has no lists. */
+export const memberOnlyMarks: readonly LifecycleMark[] = [
+  'standby took a vote',
+  'pending change shown',
+  'empty volumes founded a second cluster',
+];
+
 export const lifecycleMarks: readonly LifecycleMark[] = [
   ...lifecycleKinds.map((kind) => `fault: ${kind}` as const),
   ...steps.map((step) => `second fault at ${step}` as const),

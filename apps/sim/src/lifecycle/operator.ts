@@ -6,6 +6,7 @@ export class Operator {
   /** The number of members that the operator has tried to remove. */
   removals = 0;
   private readonly cluster: Cluster;
+  private readonly draining = new Set<Machine>();
 
   constructor(cluster: Cluster) {
     this.cluster = cluster;
@@ -32,7 +33,7 @@ export class Operator {
   async add(machine: Machine, how: 'join' | 'voter' | 'learner' | 'absent', limitMs: number): Promise<string | undefined> {
     const { cluster } = this;
     const { name } = machine;
-    const isListed = (other: Machine): boolean => cluster.copies.config.members.some((info) => info.name === other.name);
+    const isListed = (other: Machine): boolean => cluster.isListed(other);
     machine.state = how === 'absent' ? 'lost' : 'retired';
     const call = async (program: Program): Promise<unknown> => isListed(machine) || program.add(name, how === 'learner');
     const problem = how === 'join' ? undefined : await this.ask(`adding ${name}`, limitMs, call);
@@ -50,7 +51,17 @@ export class Operator {
     const call = (program: Program): Promise<void> => program.remove(name, machine.program !== undefined);
     const problem = await this.ask(`removing ${name}`, limitMs, call, machine);
     if (problem === undefined) this.retire(machine);
+    else this.draining.add(machine);
     return problem;
+  }
+
+  /** Ends the drains of the removals that have failed, because a draining node is no free machine. */
+  async undrain(limitMs: number): Promise<void> {
+    for (const machine of this.draining) {
+      const call = async (program: Program): Promise<unknown> =>
+        this.cluster.isListed(machine) && program.undrain?.(machine.name);
+      if ((await this.ask(`keeping ${machine.name}`, limitMs, call)) === undefined) this.draining.delete(machine);
+    }
   }
 
   /** Stops a member, removes it, and adds it again with empty volumes. */

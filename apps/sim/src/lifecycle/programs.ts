@@ -24,6 +24,8 @@ export interface Program {
   add(name: string, learner: boolean): Promise<unknown>;
   /** Removes all ids with this name. */
   remove(name: string, isRunning: boolean): Promise<void>;
+  /** Ends the drain that a removal has begun. */
+  undrain?(name: string): Promise<void>;
   /** Resolves with the reason why a group lacks redundancy, if one does. */
   groupProblem(): Promise<string | undefined>;
 }
@@ -128,6 +130,7 @@ export async function openListNode({ options, engine, isPlain, call }: Launch): 
       if (isRunning) await node.drain(name, call);
       while ((await node.listNodes(call)).some((info) => info.name === name)) await node.removeNode(name, call);
     },
+    undrain: (name) => node.undrain(name, call),
     async groupProblem() {
       const groups = await node.listGroups(call);
       const weak = groups.find(({ health, replicas }) => health !== 'ok' || replicas.some(({ change }) => change !== undefined));

@@ -44,7 +44,7 @@ export class Recovery {
     if (fixable.length > 0) hasQuorum = await this.heal();
     if (!hasQuorum) return false;
     for (const machine of cluster.machines) {
-      if (!this.isListed(machine)) operator.retire(machine);
+      if (!this.cluster.isListed(machine)) operator.retire(machine);
       else if (await this.needsReplacement(machine)) this.advised(machine, await operator.replace(machine, this.boundMs));
     }
     for (const machine of cluster.machines) {
@@ -65,6 +65,7 @@ export class Recovery {
     const { scene } = cluster;
     const isOwed = hasHealthyQuorum(cluster);
     const unserved = await scene.until(isOwed ? this.boundMs : scene.timeouts(20), () => this.writeProblem());
+    if (unserved === undefined) await this.operator.undrain(scene.timeouts(20));
     const problem =
       unserved ?? (await scene.until(this.boundMs, () => this.redundancyProblem((one) => healsItself(cluster, one))));
     if (problem === undefined) return true;
@@ -86,7 +87,7 @@ export class Recovery {
   async redundancyProblem(isExpected: (machine: Machine) => boolean): Promise<string | undefined> {
     const { cluster } = this;
     const { copies, scene, standby } = cluster;
-    const isWanted = (one: Machine): boolean => this.isListed(one) || (one.state === 'used' && copies.idsOf(one) === 0);
+    const isWanted = (one: Machine): boolean => this.cluster.isListed(one) || (one.state === 'used' && copies.idsOf(one) === 0);
     const expected = cluster.machines.filter((one) => isWanted(one) && isExpected(one));
     const problems = await Promise.all(expected.map(async (one) => this.withWords(one, await this.clients.read(one))));
     const { config } = copies;
@@ -126,7 +127,7 @@ export class Recovery {
         ? undefined
         : unserved;
     });
-    if (problem !== undefined && this.isListed(machine))
+    if (problem !== undefined && this.cluster.isListed(machine))
       scene.violate(
         'waits-explained',
         this.withWords(machine, `${problem}, and it gives no ${hasQuorum ? 'advice' : 'reason'}`) ?? '',
@@ -177,10 +178,6 @@ export class Recovery {
   private isSuperseded({ name, identity }: Machine): boolean {
     const named = this.cluster.copies.config.members.filter((info) => info.name === name);
     return named.length > 1 && named.some(({ id, becomes }) => id === identity?.member && becomes?.leaves === true);
-  }
-
-  private isListed(machine: Machine): boolean {
-    return this.cluster.copies.config.members.some(({ name }) => name === machine.name);
   }
 
   private withWords({ said }: Machine, problem: string | undefined): string | undefined {
