@@ -1,0 +1,64 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import { simProgram } from '../../src/cli/sim-program.ts';
+import { lifecyclePlan } from '../../src/lifecycle/lifecycle-plan.ts';
+import { FakeIo } from '../fixtures/fake-io.ts';
+import { inlineExecutor } from '../fixtures/inline-executor.ts';
+import { runLifecycleSeeds } from '../fixtures/lifecycle-seeds.ts';
+
+// The mutants `sim-lifecycle-*` undo the rule that each of these seeds needs.
+test.each([
+  ['the last copy is kept from a cluster on empty volumes', 'raft', [108, 127], 'fault: bad-boot'],
+  ['a repair does not wait for a member that never starts', 'multi-paxos', [8, 36], 'pending change shown'],
+  ['a standby replaces a member that dies in its repair', 'zab', [117], 'standby took a vote'],
+])('%s', { timeout: 120_000 }, async (_, protocol, seeds, mark) => {
+  expect(await runLifecycleSeeds(protocol, 'lifecycle', seeds)).toContain(mark);
+});
+
+test('nodes repair themselves', { timeout: 120_000 }, async () => {
+  expect(await runLifecycleSeeds('multi-paxos', 'lifecycle-nodes', [155])).toContain('old data set aside');
+});
+
+describe('the command', { timeout: 120_000 }, () => {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-sim-test-'));
+  afterAll(() => rmSync(folder, { recursive: true }));
+
+  async function command(line: string) {
+    const io = new FakeIo();
+    return { code: await simProgram(line.split(' '), inlineExecutor, io), out: io.out, err: io.err };
+  }
+
+  function planFile(workload: string, change: object): string {
+    const path = join(folder, 'plan.json');
+    writeFileSync(path, JSON.stringify({ protocol: 'zab', workload, plan: { ...lifecyclePlan(2, 30, false), ...change } }));
+    return path;
+  }
+
+  test('finds its injected bug, and gets the same run twice from each seed', async () => {
+    const { code, out } = await command(`run --workload lifecycle --seeds 3 --replay-twice --trace-dir ${folder}`);
+    expect(out).toMatch(/3 of them run twice[^]*fault: flip[^]*found by copies-kept[^]*clean: 3 seeds\n$/u);
+    expect(code).toBe(0);
+  });
+
+  test('replays a plan file like its seed', async () => {
+    const trace = join(folder, 'trace');
+    const ofSeed = await command(`replay --protocol zab --workload lifecycle --seed 2 --trace ${trace}`);
+    expect(readFileSync(trace, 'utf8')).toContain('the faults have ended');
+    expect(await command(`replay --plan ${planFile('lifecycle', {})} --trace ${trace}`)).toEqual({ ...ofSeed, code: 0 });
+  });
+
+  test.each([
+    ['kv', {}, 'plan.lifecycle must be present'],
+    ['lifecycle', { voters: 2 }, 'at least 3 voters'],
+    ['lifecycle', { nodeActions: [{ id: 1, atMs: 1, kind: 'lose at noon', forMs: 1 }] }, 'not a known kind'],
+  ])('refuses a plan of %s with %j', async (workload, change, text) => {
+    const { code, err } = await command(`replay --plan ${planFile(workload, change)}`);
+    expect([code, err]).toEqual([65, expect.stringContaining(text)]);
+  });
+
+  test.each(['view --seed 1', 'run --quiesce'])('refuses %s', async (line) => {
+    expect(await command(`${line} --workload lifecycle`)).toMatchObject({ code: 64, err: expect.stringContaining('lifecycle') });
+  });
+});
