@@ -13,6 +13,8 @@ export class Copies {
   /** The newest configuration that the original cluster has committed, and the last one that it has proposed. */
   config: Config = { id: -1, voters: [], learners: [], members: [] };
   proposed: Config = this.config;
+  /** The committed configurations, the newest first, each with the machines that have learned of it. */
+  readonly history: { readonly config: Config; readonly witnesses: Set<Machine> }[] = [];
   /** The machine that has last become the leader, of the directory if they are nodes. */
   leader: Machine | undefined;
   /** The number of ids that have left since all groups of the nodes were last seen whole. Their replicas may still be missing. */
@@ -57,8 +59,10 @@ export class Copies {
       this.linked(machine, machine.identity);
     }
     if (event.type !== 'config') return;
-    if (event.stage === 'committed') this.committed(event.config);
-    else if (event.config.id > this.config.id) this.proposed = event.config;
+    if (event.stage === 'committed') {
+      this.committed(event.config);
+      this.history.find(({ config }) => config.id === event.config.id)?.witnesses.add(machine);
+    } else if (event.config.id > this.config.id) this.proposed = event.config;
   }
 
   /** No event reports the first configuration. An absent founder gets a number that is nobody's id. */
@@ -71,6 +75,7 @@ export class Copies {
     const before = this.config;
     if (config.id <= before.id) return;
     this.config = config;
+    this.history.unshift({ config, witnesses: new Set() });
     this.departures += before.members.filter(({ id }) => config.members.every((info) => info.id !== id)).length;
     if (config.id >= this.proposed.id) this.proposed = config;
     this.scene.trace('cluster', 'config', describeConfig(config));

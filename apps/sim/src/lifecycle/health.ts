@@ -21,7 +21,10 @@ export function hasHealthyQuorum({ machines, copies, setup }: Cluster, without: 
     (next === undefined || holds(next)) &&
     // Any two nodes may hold the majority of a group.
     (!setup.onNodes || lacking([...voters, ...learners]) + copies.departures <= (voters.length + learners.length >= 3 ? 1 : 0));
-  return holds(copies.config) && holds(copies.proposed);
+  // An old majority is needed until a survivor knows that the change has been committed.
+  const known = copies.history.findIndex(({ witnesses }) => healthy.some((one) => witnesses.has(one)));
+  const needed = copies.history.slice(0, known < 0 ? undefined : known + 1);
+  return needed.every(({ config }) => holds(config)) && holds(copies.proposed);
 }
 
 /** Notes when the groups of nodes have made up for the nodes that have left, until the run ends. */
