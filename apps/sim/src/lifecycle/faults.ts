@@ -24,7 +24,7 @@ export class Faults {
   private readonly operator: Operator;
   private readonly clients: Clients;
   private readonly traps = new Set<{ readonly step: Step; readonly spring: (subject: Machine | undefined) => void }>();
-  private readonly tasks: (Promise<unknown> | void)[] = [];
+  private readonly tasks: Promise<unknown>[] = [];
   private readonly cuts = new Set<(from: number, to: number) => boolean>();
   private isOver = false;
   private mayRollBack: boolean;
@@ -80,7 +80,7 @@ export class Faults {
     scene.trace('world', 'fault', `${kind} ${machine.name} for ${forMs} ms${step === undefined ? '' : ` at ${step}`}`);
     scene.count(`fault: ${kind}`);
     if (step !== undefined) scene.count(`second fault at ${step}`);
-    const task = this.kinds[kind]({ machine, forMs, next });
+    const task = Promise.resolve(this.kinds[kind]({ machine, forMs, next }));
     scene.spawn(task);
     this.tasks.push(task);
   }

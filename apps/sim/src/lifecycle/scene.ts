@@ -100,8 +100,8 @@ export class Scene {
   }
 
   /** Lets a task run beside the others. */
-  spawn(task: Promise<unknown> | void): void {
-    task?.catch((error: Error) => this.violate('process', String(error.stack)));
+  spawn(task: Promise<unknown>): void {
+    task.catch((error: Error) => this.violate('process', String(error.stack)));
   }
 
   /** Moves time until the task has ended or an invariant is violated. */
