@@ -66,7 +66,7 @@ function run(context: Context, operation: Operation, json: unknown): Promise<obj
 const forwardable: ReadonlySet<string> = new Set<Operation>(['PutItem', 'UpdateItem', 'DeleteItem', 'TransactWriteItems']);
 
 export function startTableApi({ node, shards, host, onError, maxBatchBytes }: TableApiOptions): TableApi {
-  const catalog = new Catalog(node);
+  const catalog = new Catalog(node, shards.node.electionTimeoutMs);
   const indexer = new Indexer({ node, host, catalog }, onError);
   const writer = new Writer(node, host, catalog);
   const context: Context = { node, host, maxBatchBytes, catalog, indexer, writer };

@@ -1,5 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
+import { scaledWaitMs } from '@quorate/interface/internal';
 import type { ShardNode } from '@quorate/shards';
 import type { Catalog } from './storage/catalog.ts';
 import type { recordKinds } from './storage/record-kinds.ts';
@@ -13,8 +14,10 @@ export interface CallContext {
   readonly catalog: Catalog;
 }
 
-/** How long a call waits for a quorum, or for a locked item. */
-export const callTimeoutMs = 5000;
+/** Returns how long a call waits for a quorum, or for a locked item. */
+export function callTimeoutOf(electionTimeoutMs?: number): number {
+  return scaledWaitMs(5000, electionTimeoutMs);
+}
 
 /** True unless the error is one that a healthy service must expect, such as a conflict, overload or a missing quorum. */
 export function isDefect(error: unknown): boolean {

@@ -1,6 +1,6 @@
 import { ConsensusError, decodeText, encodeText } from '@quorate/interface';
 import type { Shards } from '@quorate/shards/assembly';
-import { callTimeoutMs } from './context.ts';
+import { callTimeoutOf } from './context.ts';
 import { ApiError } from './errors.ts';
 import type { Write } from './storage/plans.ts';
 
@@ -9,7 +9,7 @@ type Reply = { readonly result: object } | { readonly error: Pick<ApiError, 'typ
 
 /** Forwarded calls pass no listener's admission, so these two bound their memory. */
 const [maxBytes, maxCalls] = [32 * 1024, 512];
-/** The other node ends a call after `callTimeoutMs`, and its answer needs some time too. */
+/** The other node ends a call after its timeout, and its answer needs some time too. */
 const replyMs = 1000;
 
 /** Ends a write that has had no effect, so that its call is forwarded to `node`. */
@@ -60,7 +60,7 @@ export class WriteForwarding {
 
   /** Sends a call once. Resolves with undefined if it has certainly had no effect, as at a node of an older release. */
   forward(to: number, operation: string, json: unknown): Promise<object | undefined> {
-    const { requests, host } = this.#shards.node;
+    const { requests, host, electionTimeoutMs } = this.#shards.node;
     const bytes = encodeText(JSON.stringify(json));
     return new Promise((resolve, reject) => {
       if (bytes.length > maxBytes) return resolve(undefined);
@@ -69,7 +69,14 @@ export class WriteForwarding {
         if ('result' in reply) return resolve(reply.result);
         return reject(new ApiError(reply.error.type, reply.error.message, reply.error.fields));
       };
-      return requests.ask(to, 'table-write', operation, host.monotonicMs() + callTimeoutMs + replyMs, answered, bytes);
+      return requests.ask(
+        to,
+        'table-write',
+        operation,
+        host.monotonicMs() + callTimeoutOf(electionTimeoutMs) + replyMs,
+        answered,
+        bytes,
+      );
     });
   }
 

@@ -15,7 +15,7 @@ import { envelopeKinds } from './apply/envelope.ts';
 import { Forwarding } from './commands/forwarding.ts';
 import { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
 import { JournalWriter } from './journal-writer.ts';
-import { answerAddedMember } from './peers/added-member.ts';
+import { answerAddedMember } from './peers/answer-added-member.ts';
 import { Links } from './peers/links.ts';
 import { Member } from './member.ts';
 import { JoinRequests } from './membership/join-requests.ts';

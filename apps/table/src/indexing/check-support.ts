@@ -1,5 +1,4 @@
 import { ConsensusError } from '@quorate/interface';
-import { callTimeoutMs } from '../context.ts';
 import type { CallContext } from '../context.ts';
 import { invalid } from '../errors.ts';
 import { raiseFence } from '../storage/fence.ts';
@@ -11,13 +10,13 @@ const retryMs = 250;
 
 /** Rejects unless every node can write to a table whose indexes have changed, and every partition of this table can apply such writes. */
 export async function checkSupport({ node, host, catalog }: CallContext, table: Table): Promise<void> {
-  const nodes = await node.listNodes({ timeoutMs: callTimeoutMs });
+  const nodes = await node.listNodes({ timeoutMs: catalog.callTimeoutMs });
   const older = nodes.filter(({ machines }) => !machines.includes('records/fenced-item')).map(({ name }) => name);
   if (older.length > 0)
     throw invalid(
       `Indexes can be added or removed only once all nodes support it. Start these with this release, or remove them: ${older.join(', ')}`,
     );
-  const deadlineMs = host.monotonicMs() + callTimeoutMs;
+  const deadlineMs = host.monotonicMs() + catalog.callTimeoutMs;
   // A partition never returns to an older version, and its keys never move to one, so the first change settles this for good.
   for (let current = table; current.definition.generation === undefined; current = await catalog.refresh(table))
     try {

@@ -1,5 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
-import { callTimeoutMs } from '../context.ts';
+import { callTimeoutOf } from '../context.ts';
 import type { TableNode } from '../context.ts';
 import type { Table } from '../tables/definition.ts';
 import { definitionOf } from '../tables/stored-definition.ts';
@@ -11,10 +11,12 @@ export function isMissingTable(error: unknown): boolean {
 
 /** Opens tables by name, and keeps the handles of their spaces. */
 export class Catalog {
+  readonly callTimeoutMs: number;
   readonly #node: TableNode;
   readonly #spaces = new Map<string, Table['space']>();
 
-  constructor(node: TableNode) {
+  constructor(node: TableNode, electionTimeoutMs?: number) {
+    this.callTimeoutMs = callTimeoutOf(electionTimeoutMs);
     this.#node = node;
   }
 
@@ -22,7 +24,7 @@ export class Catalog {
   async open(name: string, consistency: 'local' | 'linearizable'): Promise<Table> {
     const known = consistency === 'local' ? this.#known(name) : undefined;
     if (known !== undefined) return known;
-    const space = await this.#node.openSpace(name, { records: 'item', consistency, timeoutMs: callTimeoutMs });
+    const space = await this.#node.openSpace(name, { records: 'item', consistency, timeoutMs: this.callTimeoutMs });
     this.#spaces.set(name, space);
     return tableOf(space);
   }
@@ -51,7 +53,7 @@ export class Catalog {
 
   /** Opens all tables, and forgets those that were deleted. It needs a quorum of the directory. */
   async held(): Promise<Table[]> {
-    const spaces = await this.#node.listSpaces({ timeoutMs: callTimeoutMs });
+    const spaces = await this.#node.listSpaces({ timeoutMs: this.callTimeoutMs });
     const names = new Set(spaces.filter(({ isDropping }) => !isDropping).map(({ name }) => name));
     for (const name of this.#spaces.keys()) if (!names.has(name)) this.forget(name);
     const tables: Table[] = [];

@@ -2,7 +2,6 @@ import { at, ConsensusError, invariant } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
 import { isRefused } from '@quorate/shards';
 import type { Refusal } from '@quorate/shards';
-import { callTimeoutMs } from '../context.ts';
 import type { TableNode } from '../context.ts';
 import { backOff, minAttemptMs } from './attempt-timing.ts';
 import type { Catalog } from './catalog.ts';
@@ -46,13 +45,13 @@ export class Writer {
    * other calls compete for some items, `divert` gets their writes before each attempt. If it throws, the call ends without an effect.
    */
   write(writes: readonly Write[], token?: Token, divert?: (hot: readonly Write[]) => void): Promise<Outcome> {
-    const deadlineMs = this.#host.monotonicMs() + callTimeoutMs;
+    const deadlineMs = this.#host.monotonicMs() + this.#catalog.callTimeoutMs;
     const keys = writes.filter(isIndexed).map(recordName);
     if (keys.length === 0) return this.#attempts(writes, token, deadlineMs);
     const beforeAttempt = (): void => {
       const hot = divert === undefined ? [] : this.#hotItems.among(writes);
       // Another node begins a new timeout, so a call that has waited long stays here.
-      if (hot.length > 0 && deadlineMs - this.#host.monotonicMs() > callTimeoutMs / 2) divert?.(hot);
+      if (hot.length > 0 && deadlineMs - this.#host.monotonicMs() > this.#catalog.callTimeoutMs / 2) divert?.(hot);
     };
     return new Promise((resolve, fail) => {
       beforeAttempt();

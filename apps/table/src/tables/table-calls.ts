@@ -1,5 +1,4 @@
 import type { Host } from '@quorate/interface';
-import { callTimeoutMs } from '../context.ts';
 import type { CallContext } from '../context.ts';
 import { ApiError, invalid } from '../errors.ts';
 import { checkSupport } from '../indexing/check-support.ts';
@@ -100,8 +99,8 @@ export const tableCalls: { readonly [Op in keyof TableRequests]: Call<TableReque
     return { Table: describeTable(TableName, table.definition, statusOf(table.definition), await measure(table)) };
   }),
 
-  async ListTables({ node }, { Limit = 100, ExclusiveStartTableName = '' }) {
-    const spaces = await node.listSpaces({ timeoutMs: callTimeoutMs });
+  async ListTables({ node, catalog }, { Limit = 100, ExclusiveStartTableName = '' }) {
+    const spaces = await node.listSpaces({ timeoutMs: catalog.callTimeoutMs });
     const names = spaces.filter(({ name, isDropping }) => !isDropping && name > ExclusiveStartTableName).map(({ name }) => name);
     return { TableNames: names.slice(0, Limit), ...(names.length > Limit && { LastEvaluatedTableName: names[Limit - 1] }) };
   },

@@ -1,5 +1,4 @@
 import { ConsensusError } from '@quorate/interface';
-import { callTimeoutMs } from '../context.ts';
 import type { CallContext } from '../context.ts';
 import { ApiError, invalid } from '../errors.ts';
 import type { Table, TableDefinition } from './definition.ts';
@@ -23,11 +22,17 @@ export function checkLength(definition: TableDefinition): void {
 }
 
 /** Creates the space of a table, and resolves once it serves calls. */
-export async function createTableSpace({ node }: CallContext, name: string, definition: TableDefinition): Promise<void> {
+export async function createTableSpace({ node, catalog }: CallContext, name: string, definition: TableDefinition): Promise<void> {
   checkLength(definition);
   const placement = placementOf(definition.tags);
   try {
-    await node.createSpace(name, { records: 'item', placement, settings: definition, exclusive: true, timeoutMs: callTimeoutMs });
+    await node.createSpace(name, {
+      records: 'item',
+      placement,
+      settings: definition,
+      exclusive: true,
+      timeoutMs: catalog.callTimeoutMs,
+    });
   } catch (error) {
     if (hasCode(error, 'E_SPACE_EXISTS')) throw new ApiError('ResourceInUseException', `Table already exists: ${name}`);
     if (hasCode(error, 'E_CHANGE_IN_PROGRESS')) throw inUse(`Table is being deleted: ${name}`);
@@ -47,7 +52,7 @@ export async function changeTable(
   name: string,
   change: (current: TableDefinition) => TableDefinition,
 ): Promise<Table> {
-  const deadlineMs = host.monotonicMs() + callTimeoutMs;
+  const deadlineMs = host.monotonicMs() + catalog.callTimeoutMs;
   do {
     const { space } = await catalog.open(name, 'linearizable');
     const { revision, settings } = space.info();
@@ -60,7 +65,7 @@ export async function changeTable(
     try {
       await space.update(
         { settings: settingsOf(definition), ...(isMoved && { placement }) },
-        { ifRevision: revision, timeoutMs: callTimeoutMs },
+        { ifRevision: revision, timeoutMs: catalog.callTimeoutMs },
       );
       return { name, space, definition };
     } catch (error) {
@@ -82,7 +87,7 @@ export async function dropTable({ node, catalog }: CallContext, name: string): P
   if (definition.isProtected)
     throw invalid('Resource cannot be deleted as it is currently protected against deletion. Disable deletion protection first.');
   try {
-    await node.dropSpace(name, { ifUnchanged, timeoutMs: callTimeoutMs });
+    await node.dropSpace(name, { ifUnchanged, timeoutMs: catalog.callTimeoutMs });
   } catch (error) {
     if (hasCode(error, 'E_CONFLICT')) throw inUse(`Another call has just changed the table ${name}. Try again.`);
     if (!hasCode(error, 'E_TIMEOUT') || !space.info().isDropping) throw error;

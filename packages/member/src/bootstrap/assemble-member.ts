@@ -8,7 +8,7 @@ import type { SelfRepair } from '../repair/self-repair.ts';
 import { persistIdentity, persistNewIdentity } from './member-identity.ts';
 import type { IdentityRequest, MemberIdentity } from './member-identity.ts';
 import { historyCandidateOf, newDiskId, newIncarnationId } from './member-ids.ts';
-import { contradictedList } from './listed-members.ts';
+import { contradictedList } from './contradicted-list.ts';
 import { restoredMembersCheck } from './restored-members.ts';
 
 /** The default is long enough for a machine to reboot without being replaced. */

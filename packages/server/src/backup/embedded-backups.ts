@@ -1,5 +1,5 @@
 import type { Writable } from 'node:stream';
-import { argumentError } from '@quorate/interface';
+import { argumentError, checkCallOptions } from '@quorate/interface';
 import type { Host, StateMachine } from '@quorate/interface';
 import type { Replica } from '@quorate/replica';
 import { loadStorage } from '../bootstrap/load-parts.ts';
@@ -44,9 +44,13 @@ export function saveBackup(
   replica: Replica,
   host: Host,
   target: string | Writable,
-  options?: BackupOptions,
+  options: BackupOptions | undefined,
+  defaultMs: number,
 ): Promise<BackupInfo> {
-  return saveTo(target, () => openBackup(replica, options, host.monotonicMs()));
+  return saveTo(target, () => {
+    checkCallOptions(options, 0);
+    return openBackup(replica, { ...options, timeoutMs: options?.timeoutMs ?? defaultMs }, host.monotonicMs());
+  });
 }
 
 /** Writes a backup to a new file or to a stream. It is opened only once the target has been checked. */

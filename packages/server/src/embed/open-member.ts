@@ -1,8 +1,10 @@
 import type { Writable } from 'node:stream';
 import { nodeHost } from '@quorate/host/node';
+import { scaledWaitMs } from '@quorate/interface/internal';
 import type * as portable from '@quorate/member';
 import { startMember } from '@quorate/member/assembly';
 import { holdingParts } from '@quorate/member/internal';
+import { defaultReplicaLimits } from '@quorate/replica';
 import type { BackupInfo } from '../backup/backup-format.ts';
 import type { BackupOptions } from '../backup/backup-stream.ts';
 import { saveBackup } from '../backup/embedded-backups.ts';
@@ -69,6 +71,7 @@ export async function openMember(given: object): Promise<object> {
     (started) => started.replica,
   );
   await markOrClose(options, member);
-  const backup: Member['backup'] = (target, backupOptions) => saveBackup(replica, host, target, backupOptions);
+  const timeoutMs = scaledWaitMs(defaultReplicaLimits.requestTimeoutMs, all.core.electionTimeoutMs);
+  const backup: Member['backup'] = (target, backupOptions) => saveBackup(replica, host, target, backupOptions, timeoutMs);
   return Object.assign(member, { backup });
 }
