@@ -236,7 +236,9 @@ export class Startup<M> {
         if (history !== member.history) [history, hello] = [member.history, admission.hello(tracker.isEnabled)];
         return hello;
       },
-      set: (other: Uint8Array) => void (hello = other),
+      set(other: Uint8Array) {
+        hello = other;
+      },
     });
     this.listening = true;
     this.startTransport('transport', handlers, (problem) => this.membersOpened(problem));

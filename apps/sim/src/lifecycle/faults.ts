@@ -82,7 +82,7 @@ export class Faults {
     if (step !== undefined) scene.count(`second fault at ${step}`);
     const task = Promise.resolve(this.kinds[kind]({ machine, forMs, next }));
     scene.spawn(task);
-    this.tasks.push(task);
+    this.tasks.push(Promise.resolve(task));
   }
 
   private readonly kinds: Record<LifecycleKind, (strike: Strike) => Promise<unknown> | void> = {

@@ -81,7 +81,7 @@ test.each(['the same table', 'a new table of the same name'])(
 
 test('writes that were planned before an index, and reach any partition after its backfill, are in it', async () => {
   const { cluster, context, send, put, completeAfter, scan } = await start({ partitionBytes: 2048 });
-  const keys = [...'abcdefghijkl'];
+  const keys = 'abcdefghijkl'.split('');
   await cluster.run(Promise.all(keys.map((pk) => put(pk, { note: 'x'.repeat(200) }))));
   await cluster.until(() => isSettled(cluster));
   expect(cluster.get('n1').context.directory.groups.size).toBeGreaterThan(2);
@@ -93,13 +93,17 @@ test('writes that were planned before an index, and reach any partition after it
   await cluster.until(() => held.length === keys.length);
   spy.mockRestore();
   await cluster.run(send('UpdateTable', byColour));
-  await cluster.run(completeAfter(() => Promise.all([...held.map((release) => release()), writes])));
+  const releaseAll = () => {
+    for (const release of held) release();
+    return writes;
+  };
+  await cluster.run(completeAfter(releaseAll));
   expect(await cluster.run(scan('byColour'))).toEqual(keys);
 });
 
 test('items that are written between the scan and the commit of a backfill have their new entries, and the others theirs', async () => {
   const { cluster, context, send, put, complete, scan } = await start();
-  const keys = [...'abcd'];
+  const keys = 'abcd'.split('');
   const story = async () => {
     for (const pk of keys) await put(pk, { colour: 'red' });
     await send('UpdateTable', byColour);

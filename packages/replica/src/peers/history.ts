@@ -3,6 +3,7 @@ import type { HistoryReport, Identity, LinkId, MemberId } from '@quorate/interfa
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
+import { isHistoryId } from './is-history-id.ts';
 import { otherHistoryRefusal } from './parsed-refusals.ts';
 
 /** The operations on links that the agreement needs. They include the links whose handshake is in progress. */
@@ -111,9 +112,4 @@ export class History<M> {
       }),
     );
   }
-}
-
-/** True if a text from a peer has the form of a history id. */
-export function isHistoryId(text: string | undefined): text is string {
-  return text !== undefined && /^[0-9a-f]{1,64}$/u.test(text);
 }

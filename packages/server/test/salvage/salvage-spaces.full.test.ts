@@ -97,7 +97,7 @@ test.each([
   ['E_IDENTITY_MISSING', { directories: [path('nowhere')] }],
   ['E_SERVICE', { records: { count: { ...records.count, encoding: 'bytes' } } }],
 ])('is refused with %s for %j', async (code, options) => {
-  const salvage = salvageSpaces(path('refused'), { directories: [path('east')], records, ...options });
+  const salvage = salvageSpaces(path('refused'), { directories: [path('east')], records, ...(options as object) });
   await expect(salvage).rejects.toMatchObject({ code });
   expect([existsSync(path('refused')), existsSync(path('nowhere'))]).toEqual([false, false]);
 });

@@ -28,7 +28,7 @@ function restarted({ disk }: TestStore) {
 }
 
 test('a record that was read ahead for a command that never came is not served after a write', () => {
-  const keys = [...'abcdef'];
+  const keys = 'abcdef'.split('');
   const { partition, write } = stored(keys);
   const command = { do: 'run', steps: keys.map((key) => put(key, 'never')), mayGrow: true };
   expect(partition.durable.preload(encodeLogEntry({ command, forget: [] }))).toBe(true);
