@@ -164,6 +164,17 @@ test('a first member finds those that joined it later', async () => {
   expect(statusOf(cluster.at(0))).toMatchObject({ repairs: { own: 1 } });
 });
 
+test('a new member is repaired if its list of members is damaged before its log has one', async () => {
+  const cluster = await DirectedCluster.started();
+  const joiner = cluster.at(3);
+  await cluster.run(cluster.operator.add(joiner, 'voter', 10_000));
+  await cluster.until(() => joiner.identity !== undefined, 1);
+  cluster.damage(joiner, 'genesis.json');
+  cluster.start(joiner);
+  expect(await failure(cluster, joiner)).toMatch(/^E_DATA_DAMAGED: the stored list/u);
+  await cluster.verify();
+});
+
 test('a node with the only replica of a group waits until that group is dropped', async () => {
   const cluster = await DirectedCluster.started({ onNodes: true });
   await cluster.run(cluster.node(0).createGroup('single', { machine: 'list', placement: { replicas: 1 } }));

@@ -71,6 +71,8 @@ export interface StoredMember {
     | undefined;
   /** The configuration that was last passed to `rememberGenesis`, if any. */
   readonly genesis: Config | undefined;
+  /** Present if that configuration is stored but corrupt, in which case `genesis` is undefined. */
+  readonly isGenesisDamaged?: true;
   readonly marks: readonly StorageMark[];
   /**
    * The path of the data, if the storage is a directory. Error messages mention it, and the server checks it for files of etcd or

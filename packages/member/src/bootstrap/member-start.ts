@@ -1,4 +1,4 @@
-import { isFailure } from '@quorate/interface';
+import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
 import type { CoreKind, Failure, StateMachine } from '@quorate/interface';
 import { defaultElectionTimeoutMs } from '@quorate/interface/internal';
 import type { Replica } from '@quorate/replica';
@@ -9,6 +9,7 @@ import type { AssembledMember, MemberParts, MemberSettings } from './assemble-me
 import { forceNewCluster } from './force-new-cluster.ts';
 import { identityOfSettings, resolveIdentity } from './member-identity.ts';
 import type { IdentityRequest, MemberIdentity } from './member-identity.ts';
+import { readStored } from './stored-member.ts';
 
 /** What differs between the starts of an embedded member, a service, and the directory of a node. */
 export interface StartPlan<M> {
@@ -83,7 +84,16 @@ export class MemberStart<M> {
     }
     const { replica } = assembled;
     plan.onCreated(replica);
-    return (await assembled.start(() => plan.onStarted?.(replica))) ?? replica;
+    const failed = await assembled.start(() => plan.onStarted?.(replica));
+    const lacksMembers = failed?.code === 'E_CLUSTER_ID' && identity.genesis.voters.length === 0;
+    return (lacksMembers ? await this.genesisDamage() : undefined) ?? failed ?? replica;
+  }
+
+  /** A new member's log names no members at first, so nothing can stand in for its stored configuration. */
+  private async genesisDamage(): Promise<Failure | undefined> {
+    const stored = await readStored(this.request.storage);
+    if (isFailure(stored) || stored.isGenesisDamaged !== true) return undefined;
+    return failure('E_DATA_DAMAGED', `the stored list of the cluster's members is corrupt. ${lostDataAdvice}`, 65);
   }
 
   private assemble(identity: MemberIdentity): AssembledMember {

@@ -32,7 +32,8 @@ export function readMember(
       if (isFailure(owner)) return done(owner);
       read(genesisName, (bytes) => {
         const genesis = bytes === undefined || isFailure(bytes) ? undefined : decodeGenesis(bytes, disk.crc32);
-        done({ owner, genesis, marks: allMarks.filter((mark) => names.includes(mark)), directory });
+        const damage = bytes !== undefined && !isFailure(bytes) && genesis === undefined && ({ isGenesisDamaged: true } as const);
+        done({ owner, genesis, ...damage, marks: allMarks.filter((mark) => names.includes(mark)), directory });
       });
     });
   });
