@@ -9,7 +9,7 @@ export { MemoryBudget } from './memory/memory-budget.ts';
 export type { MemorySource } from './memory/memory-budget.ts';
 export { addUse, lowerUse, memoryStatus, noMemory, usedShare } from './memory/memory-use.ts';
 export type { MemoryLevel } from './memory/memory-use.ts';
-export { isHistoryId } from './peers/is-history-id.ts';
+export { isHistoryId } from './peers/history-id.ts';
 export { isJoinRefusal, isMembersOnlyRefusal } from './peers/parsed-refusals.ts';
 export type { Refusal } from './membership/plan-change.ts';
 export type { Contacts, RepairCheck, RepairHandler } from './membership/repair-handler.ts';

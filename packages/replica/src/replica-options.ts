@@ -20,7 +20,7 @@ import { machineProblems } from './apply/machine-problems.ts';
 import { announcedRules, preferenceProblems } from './membership/announced-options.ts';
 import type { NewMember } from './membership/member-calls.ts';
 import type { RepairHandler } from './membership/repair-handler.ts';
-import { isHistoryId } from './peers/is-history-id.ts';
+import { isHistoryId } from './peers/history-id.ts';
 import type { ReplicaEvent } from './replica-event.ts';
 import { defaultReplicaLimits, derivedLimits, timedLimits } from './replica-limits.ts';
 import type { ReplicaLimits } from './replica-limits.ts';

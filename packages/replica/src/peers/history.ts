@@ -3,7 +3,7 @@ import type { HistoryReport, Identity, LinkId, MemberId } from '@quorate/interfa
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
-import { isHistoryId } from './is-history-id.ts';
+import { isHistoryId } from './history-id.ts';
 import { otherHistoryRefusal } from './parsed-refusals.ts';
 
 /** The operations on links that the agreement needs. They include the links whose handshake is in progress. */
