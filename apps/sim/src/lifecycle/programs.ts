@@ -133,7 +133,9 @@ export async function openListNode({ options, engine, isPlain, call }: Launch): 
     undrain: (name) => node.undrain(name, call),
     async groupProblem() {
       const groups = await node.listGroups(call);
-      const weak = groups.find(({ health, replicas }) => health !== 'ok' || replicas.some(({ change }) => change !== undefined));
+      const weak =
+        groups.find(({ health }) => health === 'no-quorum') ??
+        groups.find(({ health, replicas }) => health !== 'ok' || replicas.some(({ change }) => change !== undefined));
       return weak && `the group ${weak.name} is ${weak.health}: ${weak.reason ?? JSON.stringify(weak.replicas)}`;
     },
   };

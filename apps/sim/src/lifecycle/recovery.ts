@@ -123,9 +123,10 @@ export class Recovery {
       const isUnaware = !hasQuorum && this.cluster.mayFoundAgain && !this.cluster.copies.isGenuine(machine);
       // The simulated transport logs no refused connections, so the error of the call has to name the missing members.
       const isCutOff = !hasQuorum && unserved?.includes('is not connected') === true;
-      return isServing || isStarting || isUnaware || isCutOff || wanted.some((words) => has(machine, words))
-        ? undefined
-        : unserved;
+      if (isServing || isStarting || isUnaware || isCutOff || wanted.some((words) => has(machine, words))) return undefined;
+      // A healthy node does not wait itself. Its list of groups must name the one that does.
+      const listed = hasQuorum || machine.program === undefined ? undefined : await scene.attempt(machine.program.groupProblem());
+      return typeof listed === 'string' && listed.includes('no-quorum') ? undefined : unserved;
     });
     if (problem !== undefined && this.cluster.isListed(machine))
       scene.violate(
