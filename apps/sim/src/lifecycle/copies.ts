@@ -17,7 +17,7 @@ export class Copies {
   readonly history: { readonly config: Config; readonly witnesses: Set<Machine> }[] = [];
   /** The machine that has last become the leader, of the directory if they are nodes. */
   leader: Machine | undefined;
-  /** The number of ids that have left since all groups of the nodes were last seen whole. Their replicas may still be missing. */
+  /** How many nodes have left or lost their engine since all groups were last seen whole. Their replicas may still be missing. */
   departures = 0;
   onStep: (step: Step, machine: Machine | undefined) => void = () => undefined;
   private readonly scene: Scene;
@@ -118,6 +118,8 @@ export class Copies {
   private linked(machine: Machine, { member, diskId }: Identity): void {
     const { mounted } = machine;
     if (!this.disks.has(member)) machine.isDamaged = false;
+    // A node links to the others even if its replicas have failed on the wrong engine.
+    if (member === machine.ownId && mounted.engine !== machine.own?.engine) this.departures += 1;
     this.disks.set(member, diskId);
     mounted.data.lastId = member;
     if (this.machines.every((other) => other === machine || other.own?.data !== mounted.data))
