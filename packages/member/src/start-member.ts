@@ -1,6 +1,7 @@
 import { protobufCodec } from '@quorate/codec-protobuf';
 import { invariant, isFailure } from '@quorate/interface';
 import type { Failure, MessageCodec, StateMachine, Transport } from '@quorate/interface';
+import { scaledWaitMs } from '@quorate/interface/internal';
 import type { Replica, ReplicaEvent } from '@quorate/replica';
 import { limitMemory } from '@quorate/replica/internal';
 import type { MemorySource, RepairCheck } from '@quorate/replica/internal';
@@ -128,6 +129,8 @@ function replicaSettingsOf<M>(
     scrubIntervalMs,
     compareStatesEvery,
     readFrom,
+    // A short election timeout does not make a peer redial sooner.
+    graceMs: scaledWaitMs(1000, options.core.electionTimeoutMs),
     ...(limits === undefined ? {} : { limits }),
   };
 }

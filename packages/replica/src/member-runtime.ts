@@ -91,7 +91,7 @@ export class MemberRuntime<M> implements Replica {
     // Spreads come last. Otherwise V8 gives each of these objects its own hidden class, which is slow with many members in a process.
     const shared = { member, tracker, writer: new JournalWriter(member, tracker), links, apply, snapshots, clientServer };
     const membership = new Membership({ member, roster: member.roster, tracker, links, apply, reads });
-    const joins = new JoinRequests({ member, links, membership });
+    const joins = new JoinRequests({ member, links, membership, tracker });
     const repair = new DamageRepair({ member, apply, proposals, snapshots });
     const startup = new Startup({ repair, admission, owner: new DataOwner(member), joins, listenToJournal, receive, ...shared });
     const parts = { repair, proposals, tenures, reads, pull, startup, membership, ...shared };

@@ -65,8 +65,16 @@ export interface Hello {
    * Set by a client that asks to be added as the member which `presence`, `protocol` and `machine` describe. `token` is its
    * cluster token. The reply is a configuration that includes it, or a `change-refused` message. With `repair` it asks instead to replace
    * the member of that name: `cause` is the code of its failure, or empty for an empty storage, and `member` its old id, or 0 if unknown.
+   * `witnessed` has the latest incarnation of each member that the damaged data records.
    */
-  readonly join?: { readonly token: string; readonly repair?: { readonly cause: string; readonly member: MemberId } };
+  readonly join?: {
+    readonly token: string;
+    readonly repair?: {
+      readonly cause: string;
+      readonly member: MemberId;
+      readonly witnessed?: { readonly known: readonly IncarnationHistory[] };
+    };
+  };
   /** True if the sender understands `join`, whether or not it allows it. An older release ignores that field. */
   readonly takesJoins?: boolean;
   /** The memory that the sender has for the state. Absent if it has no limit, or runs an older release. */

@@ -26,6 +26,5 @@ export interface RepairRecord {
     readonly self: MemberId;
     readonly clusterId: string;
     readonly genesis: Config;
-    readonly history?: string;
   };
 }

@@ -139,7 +139,8 @@ export interface Storage {
    * Reads the incarnation histories that `writeLives` last stored, or undefined if it was never called.
    *
    * `readLives`, `writeLives`, `Journal.sequence` and `Journal.met` are optional as a group. Without them, a member cannot detect
-   * that its data directory is stale, for example because it was copied back from a file-system backup.
+   * that its data directory is stale, for example because it was copied back from a file-system backup. Self-repair also calls `readLives`
+   * while the storage is closed.
    */
   readLives?(done: (lives: readonly IncarnationHistory[] | undefined | Failure) => void): void;
   /** Durably replaces the stored incarnation histories of all members. */

@@ -4,7 +4,6 @@ import type {
   Failure,
   Hello,
   Host,
-  Identity,
   MemberId,
   StateMachine,
   Transport,
@@ -13,6 +12,7 @@ import type {
 } from '@quorate/interface';
 import { advice, scaledWaitMs, splitCode } from '@quorate/interface/internal';
 import { isJoinRefusal, isMembersOnlyRefusal } from '@quorate/replica/internal';
+import type { KnownCluster } from '../repair/known-cluster.ts';
 import { anonymousHello, withHistory } from './join-cluster.ts';
 import type { AssignedIdentity } from './join-cluster.ts';
 import type { IdentityRequest } from './member-identity.ts';
@@ -37,7 +37,7 @@ export type Ask = (url: string, untilMs: number) => Promise<Answer>;
 interface Petition extends Omit<JoinSettings, 'timeoutMs'> {
   readonly repair?: { readonly cause: string; readonly member: MemberId; readonly clusterId: string; readonly service: string };
   /** What damaged data records of its cluster. Only members that agree with it are asked. */
-  readonly known?: { readonly [Field in 'history' | 'peerDisks']?: Identity[Field] | undefined } | undefined;
+  readonly known?: KnownCluster | undefined;
 }
 
 /** A member answers within 5 s, even if it has no quorum. */
@@ -151,7 +151,12 @@ function handlersOf(
       machine,
       ...(known?.history !== undefined && { history: known.history }),
       presence: { name, peerUrls, configId: 0, takesCommandIds: true, ...(asLearner && { joinsAsLearner: true }) },
-      join: { token, ...(repair && { repair: { cause: repair.cause, member: repair.member } }) },
+      join: {
+        token,
+        ...(repair && {
+          repair: { cause: repair.cause, member: repair.member, ...(known?.lives && { witnessed: { known: known.lives } }) },
+        }),
+      },
     }),
     admit(bytes) {
       const hello = runtimeCodec.decode(bytes);

@@ -23,7 +23,8 @@ export function writeRepairRecord(storage: Storage, record: RepairRecord): Promi
 export async function repairedIdentity(storage: Storage): Promise<AssignedIdentity | Failure | undefined> {
   const record = await readRepairRecord(storage);
   if (isFailure(record)) return record;
-  if (record.pending === undefined) return record.assigned;
+  const { assigned, history } = record;
+  if (record.pending === undefined) return assigned && { ...assigned, ...(history !== undefined && { history }) };
   return failure(record.pending.code, `the repair of this member has not finished. ${advice.finishRepair.operator}.`, 65);
 }
 

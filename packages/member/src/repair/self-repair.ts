@@ -12,6 +12,7 @@ import { engineResult } from '../engine/engine-result.ts';
 import { warnOfHang } from '../engine/warn-of-hang.ts';
 import { askForRepair } from './ask-for-repair.ts';
 import { findDamage } from './find-damage.ts';
+import { readKnownCluster } from './known-cluster.ts';
 import { RepairGrants, tooSoon } from './repair-grants.ts';
 import { isRepairable, resolveRepairOptions } from './repair-options.ts';
 import type { SelfRepairOptions } from './repair-options.ts';
@@ -50,6 +51,8 @@ export class SelfRepair {
   private record = noRepairs;
   /** True if the storage holds a pending repair that was dropped. */
   private isOutdated = false;
+  private missingBytes: number | undefined;
+  private hasPutOff = false;
 
   constructor(request: IdentityRequest, setup: RepairSetup) {
     const { name: self, host, report, token } = request;
@@ -64,6 +67,7 @@ export class SelfRepair {
       replacesWiped: options.wiped,
       status: () => ({ own: this.record.count, lastAtMs: this.record.lastAtMs, ...grants.status() }),
       noteProgress: (hasCaughtUp) => this.noteProgress(hasCaughtUp),
+      mayStop: () => this.mayStop(),
       screen: (...given) => grants.screen(...given),
       decide: (...given) => grants.decide(...given),
       refused: (...given) => grants.refused(...given),
@@ -150,6 +154,24 @@ export class SelfRepair {
     return false;
   }
 
+  /** The room is measured in the background, so the first answer is no. */
+  private mayStop(): boolean {
+    const { storage, host, report } = this.request;
+    if (storage.missingRoom === undefined) this.missingBytes = 0;
+    else storage.missingRoom(Math.floor(host.wallMs()), (bytes) => (this.missingBytes = bytes));
+    const obstacle =
+      this.tooSoon() ?? ((this.missingBytes ?? 0) > 0 ? 'the disk has no room for a second copy of the data.' : undefined);
+    if (obstacle !== undefined && !this.hasPutOff)
+      report(`self-repair: this member keeps serving with its damage, because ${obstacle}`);
+    this.hasPutOff ||= obstacle !== undefined;
+    return obstacle === undefined && this.missingBytes === 0;
+  }
+
+  private tooSoon(): string | undefined {
+    const { count, lastAtMs } = this.record;
+    return count > 0 ? tooSoon(this.request.host.wallMs() - lastAtMs, this.options) : undefined;
+  }
+
   /** Waits until the disk has room for a second copy, before the cluster gives up the old id. Resolves with the reason if it gives up. */
   private async awaitRoom(label: number, deadlineMs: number): Promise<string | undefined> {
     const { storage, host, report } = this.request;
@@ -184,7 +206,7 @@ export class SelfRepair {
   private async repair(pending: Pending, urls: readonly string[]): Promise<Failure | undefined> {
     const { storage, host, report } = this.request;
     const { code, text, atMs } = pending;
-    const obstacle = this.record.count > 0 ? tooSoon(host.wallMs() - this.record.lastAtMs, this.options) : undefined;
+    const obstacle = this.tooSoon();
     if (obstacle !== undefined) return refusal(pending, obstacle);
     if (urls.length === 0) return refusal(pending, `${advice.nobodyToAsk.operator}.`);
     report(
@@ -215,15 +237,14 @@ export class SelfRepair {
     if (isFailure(transport)) return transport;
     const repair = { cause: pending?.code ?? '', member: pending?.member ?? 0, clusterId: pending?.clusterId ?? '', service };
     // The identity in a wiped storage is made up from the options, and says nothing about the cluster.
-    const stored = pending === undefined || pending.code === 'E_MEMBER_WIPED' ? undefined : await readStored(request.storage);
-    const owner = isFailure(stored) ? undefined : stored?.owner;
-    const known = stored && { history: owner?.history ?? this.record.history, peerDisks: owner?.peerDisks };
+    const isEmpty = pending === undefined || pending.code === 'E_MEMBER_WIPED';
+    const known = isEmpty ? undefined : await readKnownCluster(request.storage, this.record);
     return withAsker(request, { urls, protocol: core.protocol, stateMachine, repair, known }, transport, (ask) =>
       askForRepair({ host, urls, deadlineMs, isTentative: pending === undefined, isCanceled, report }, ask),
     );
   }
 
-  private async adopt(assigned: AssignedIdentity, lastCopy = this.record.lastCopy): Promise<Failure | undefined> {
+  private async adopt({ history, ...assigned }: AssignedIdentity, lastCopy = this.record.lastCopy): Promise<Failure | undefined> {
     const { storage, host, report } = this.request;
     const { durable } = this.setup.stateMachine;
     const timer = durable && warnOfHang('clear', this.request);
@@ -235,7 +256,8 @@ export class SelfRepair {
       count: this.record.count + 1,
       lastAtMs: host.wallMs(),
       peerUrls,
-      history: assigned.history,
+      // An earlier release takes each field of `assigned` for an option, so the history stays outside.
+      history,
       assigned,
       ...(lastCopy !== undefined && { lastCopy }),
     };

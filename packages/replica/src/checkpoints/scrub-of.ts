@@ -23,6 +23,6 @@ export function scrubOf<M>(member: Member<M>, durable: DurableState, isSpare: ()
     },
     // A node replaces any replica that fails.
     replace: repairs !== undefined || member.share !== undefined ? stop : undefined,
-    isSpare,
+    isSpare: () => isSpare() && repairs?.mayStop() !== false,
   });
 }

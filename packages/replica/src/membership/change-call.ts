@@ -47,7 +47,7 @@ export class ChangeCall {
    * Advances the call according to the committed configuration. Returns the step to send to the leader, or undefined if the call
    * is waiting or has ended.
    */
-  advance(config: Config, newId: (member: NewMember) => MemberId, isOverdue?: (id: MemberId) => boolean): Config | undefined {
+  advance(config: Config, newId: (member: NewMember) => MemberId, isAbandoned?: (id: MemberId) => boolean): Config | undefined {
     if (!this.isCurrent || config.next !== undefined) return undefined;
     if (this.request.do === 'list') this.succeed(config);
     if (this.isOver || config.id === 0) return undefined;
@@ -62,7 +62,8 @@ export class ChangeCall {
       this.open.clear();
       const { request } = this;
       const awaited = config.members.filter(({ becomes }) => becomes?.votes === true);
-      const replaces = request.do === 'reconfigure' && awaited.length > 0 && awaited.every(({ id }) => isOverdue?.(id) === true);
+      const replaces =
+        request.do === 'reconfigure' && awaited.length > 0 && awaited.every(({ id }) => isAbandoned?.(id) === true);
       const plan = planChange(config, replaces ? { expectedConfigId: config.id, ...request } : request, newId);
       if ('code' in plan) {
         this.fail(plan);

@@ -1,6 +1,8 @@
 import { encodeConfig, frameHead, frameTypes } from '@quorate/interface';
 import type { Config, ConsensusError, Hello, LinkId, Presence, RuntimeMessage, TransportHandlers } from '@quorate/interface';
 import { scaledWaitMs, textOf } from '@quorate/interface/internal';
+import { missingIncarnations } from '../incarnations/compare-incarnations.ts';
+import type { IncarnationTracker } from '../incarnations/incarnation-tracker.ts';
 import type { Member } from '../member.ts';
 import type { Links } from '../peers/links.ts';
 import type { ChangeCall } from './change-call.ts';
@@ -31,7 +33,12 @@ interface JoinRequest {
  * transport's authentication and `PeerAdmission` before anything is done for it.
  */
 export class JoinRequests<M> {
-  private readonly parts: { readonly member: Member<M>; readonly links: Links<M>; readonly membership: Membership<M> };
+  private readonly parts: {
+    readonly member: Member<M>;
+    readonly links: Links<M>;
+    readonly membership: Membership<M>;
+    readonly tracker: IncarnationTracker<M>;
+  };
   private readonly admitted = new Map<number, JoinHello>();
   private readonly requests = new Map<LinkId, JoinRequest>();
   private nextTicket = firstTicket;
@@ -70,8 +77,19 @@ export class JoinRequests<M> {
       return this.refuse(link, { code: 'E_OVERLOADED', text: 'too many processes are asking to join. Try again later.' });
     const request = { link, hello, deadlineMs: member.now() + scaledWaitMs(timeoutMs, member.options.core.electionTimeoutMs) };
     this.requests.set(link, request);
-    const refusal = this.repairsFor(hello)?.screen(hello, member.roster.config, this.contacts);
+    const refusal = this.staleness(hello) ?? this.repairsFor(hello)?.screen(hello, member.roster.config, this.contacts);
     return refusal === undefined ? this.call(request, { do: 'list' }) : this.refuse(link, refusal);
+  }
+
+  /** A member on a stale directory must not replace the member that may hold what the directory lacks. */
+  private staleness({ join, presence }: JoinHello): Refusal | undefined {
+    const { member, tracker } = this.parts;
+    const { self, name } = member.options;
+    const witnessed = join?.repair?.witnessed?.known.find((history) => history.member === self);
+    const [own] = tracker.isEnabled ? tracker.report().known : [];
+    if (witnessed === undefined || own === undefined || missingIncarnations(witnessed, own).length === 0) return undefined;
+    const text = `${name} runs on an older copy of its data directory than ${presence.name} has seen, so ${presence.name} keeps its damaged data. Start ${name} with its newest data.`;
+    return { code: 'E_NOT_READY', text };
   }
 
   private repairsFor({ join }: Hello): RepairHandler | undefined {

@@ -185,7 +185,7 @@ export class Membership<M> {
     const isGone = this.removedAtMs !== undefined && roster.info(self)?.becomes?.leaves === true;
     const config = (isGone ? nextStep(roster.config, () => false) : undefined) ?? roster.config;
     for (const call of this.calls.filter(({ isOver }) => !isOver)) {
-      const step = call.advance(config, newMemberId, this.pending.isOverdue);
+      const step = call.advance(config, newMemberId, this.pending.isAbandoned);
       if (this.removedAtMs !== undefined) call.removed(self);
       if (now >= call.deadlineMs) call.fail();
       else if (step !== undefined && this.removedAtMs === undefined && call.open.size < maxCalls) this.ask(call, step);

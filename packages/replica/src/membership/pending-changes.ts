@@ -33,9 +33,10 @@ export class PendingChanges<M> {
     const { member, roster } = this.parts;
     const { config } = roster;
     if (config === this.noted) return config;
+    // The members of one request must have equal times.
+    const now = { atMs: member.now(), wallMs: member.options.host.wallMs() };
     const timeOf = (id: MemberId): { atMs: number; wallMs: number } => ({
-      ...(this.times.get(id) ??
-        this.times.get(predecessorOf(config, id) ?? 0) ?? { atMs: member.now(), wallMs: member.options.host.wallMs() }),
+      ...(this.times.get(id) ?? this.times.get(predecessorOf(config, id) ?? 0) ?? now),
     });
     this.times = new Map(config.members.filter(({ becomes }) => becomes !== undefined).map(({ id }) => [id, timeOf(id)]));
     this.noted = config;
@@ -50,6 +51,10 @@ export class PendingChanges<M> {
   }
 
   readonly isOverdue = (id: MemberId): boolean => this.ageMs(id) >= this.overdueMs;
+
+  /** True if an overdue member is not connected either. A connected member may merely have much to copy. */
+  readonly isAbandoned = (id: MemberId): boolean =>
+    this.isOverdue(id) && id !== this.parts.member.options.self && this.parts.links.linkOf(id) === undefined;
 
   readonly isSlow = (id: MemberId): boolean => this.ageMs(id) >= this.slowMs;
 

@@ -39,6 +39,8 @@ export interface RepairHandler {
   status(): RepairStatus;
   /** Is told whether this member has caught up. Returns true while its own repair is unfinished, so that it wants to be told again. */
   noteProgress(hasCaughtUp: boolean): boolean;
+  /** False while this member could not be repaired if it stopped now. It is asked about damage that nothing has needed yet. */
+  mayStop(): boolean;
   /** Returns a refusal that needs no quorum, if there is one. `config` may be outdated. */
   screen(hello: Hello, config: Config, contacts: Contacts): Refusal | undefined;
   /** Calls `done` with a membership change, a refusal, or nothing if the current configuration has a new id for the asker. */

@@ -1,5 +1,5 @@
 import { failure, frameTypes, parseFrame } from '@quorate/interface';
-import type { HistoryReport, Identity, LinkId, MemberId } from '@quorate/interface';
+import type { HistoryReport, Identity, LinkId, MemberId, MemberInfo } from '@quorate/interface';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
@@ -9,6 +9,7 @@ import { otherHistoryRefusal } from './parsed-refusals.ts';
 /** The operations on links that the agreement needs. They include the links whose handshake is in progress. */
 interface HistoryLinks {
   all(): Iterable<{ readonly peer: MemberId; readonly link: LinkId }>;
+  isUp(peer: MemberId): boolean;
   send(link: LinkId, report: HistoryReport): void;
   refuse(link: LinkId, refusal: string, isNew: boolean): void;
 }
@@ -88,11 +89,17 @@ export class History<M> {
     return ofMajority ?? (stored.length === voters.length ? stored[0] : undefined);
   }
 
-  /** An older release would drop the stored id, so the leader waits for the upgrade of every member that has ever run. */
+  /**
+   * The leader waits for every member that has ever run. An older release would drop the stored id, and a member that is down may have kept
+   * an id that the others have dropped in this way.
+   */
   private mayDraw({ peerDisks }: Identity): boolean {
-    const { roster, leading } = this.member;
-    const isReady = (id: MemberId): boolean => !peerDisks.has(id) || roster.presences.get(id)?.takesHistory === true;
-    return leading && roster.config.members.every(({ id }) => isReady(id));
+    const { roster, leading, options } = this.member;
+    const isReady = ({ id, diskId }: MemberInfo): boolean =>
+      (diskId === '' && !peerDisks.has(id)) ||
+      id === options.self ||
+      (roster.presences.get(id)?.takesHistory === true && this.links.isUp(id));
+    return leading && roster.config.members.every(isReady);
   }
 
   private store(fields: { readonly history: string } | { readonly historyCandidate: string }): void {

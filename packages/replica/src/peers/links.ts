@@ -77,6 +77,7 @@ export class Links<M> {
     this.causes = new LinkCauses(member);
     this.history = new History(member, {
       all: () => this.byLink.values(),
+      isUp: (peer) => this.linkOf(peer) !== undefined,
       send: (link, report) => this.sendRuntime(link, 'control', report, []),
       refuse: (link, refusal, isNew) => {
         if (isNew) this.onWarning(this.peerOf(link), refusal);

@@ -124,6 +124,11 @@ describe.each(cores)('%s', (_protocol, core) => {
     await driver.until(() => logged(follower, 'failed E_DATA_DAMAGED'));
     start(follower);
     expect([await notesOf(follower), member(follower).status().repairs?.own]).toEqual(['a,b', 1]);
+
+    // A second repair within a day would be refused, so the member does not stop for it.
+    start(follower, { scrubIntervalMs: 1000 }, { scrub: (done) => done(failure('E_DATA_DAMAGED', 'a page is corrupt.', 65)) });
+    await driver.advance(10_000);
+    expect([logged(follower, 'keeps serving with its damage'), await notesOf(follower)]).toEqual([true, 'a,b']);
   });
 });
 

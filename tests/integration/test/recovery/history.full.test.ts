@@ -58,6 +58,25 @@ describe.each(protocols)('%s', (protocol) => {
     for (const n of [1, 2]) void scene.open(n, { lacksHistory });
     await scene.serves(3);
   });
+});
+
+describe.each(protocols)('other data under %s', (protocol) => {
+  test('the last current copy is kept from a majority that runs on stale copies', async () => {
+    const scene = new RepairScene(protocol);
+    await run(scene, three, 'first');
+    for (const n of three) scene.powerOff(n);
+    for (const n of [1, 2]) await scene.copy(n, 'data', 'old');
+    await run(scene, three, 'second');
+    scene.powerOff(3);
+    await run(scene, [1, 2], 'other', { directory: 'old' });
+    await scene.restartDamaged(3);
+    await scene.driver.advance(10_000);
+    expect(scene.log(3)).toContain('n1 runs on an older copy of its data directory than n3 has seen');
+    expect(scene.log(3)).not.toContain('old data is kept');
+    for (const n of [1, 2]) void scene.open(n);
+    await scene.serves(3);
+    expect(await scene.driver.run(scene.member(3).read((items) => [...items]))).toEqual(['first', 'second']);
+  });
 
   test.each([false, true])('two histories that have never met refuse each other (hello read once: %s)', async (copiesHello) => {
     const scene = new RepairScene(protocol, { size: 5 });

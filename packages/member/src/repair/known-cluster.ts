@@ -1,0 +1,24 @@
+import { isFailure } from '@quorate/interface';
+import type { Failure, Identity, IncarnationHistory, RepairRecord, Storage } from '@quorate/interface';
+import { readStored } from '../bootstrap/stored-member.ts';
+
+/** What damaged data still records of its cluster. A member that contradicts any of it may lack entries that only this data has. */
+export interface KnownCluster {
+  readonly history: string | undefined;
+  readonly peerDisks: Identity['peerDisks'] | undefined;
+  /** The latest incarnation of each other member. */
+  readonly lives: readonly IncarnationHistory[] | undefined;
+}
+
+/** Reads the parts of a closed storage that are intact. */
+export async function readKnownCluster(storage: Storage, record: RepairRecord): Promise<KnownCluster> {
+  const stored = await readStored(storage);
+  const owner = isFailure(stored) ? undefined : stored.owner;
+  // A storage that was written for an earlier release may throw while it is closed, and then has no such evidence.
+  const all = await new Promise<readonly IncarnationHistory[] | Failure | undefined>((resolve) =>
+    storage.readLives ? storage.readLives(resolve) : resolve(undefined),
+  ).catch(() => undefined);
+  const others = isFailure(all) ? undefined : all?.filter(({ member }) => member !== owner?.member);
+  const lives = others?.map((history) => ({ ...history, lives: history.lives.slice(-1) }));
+  return { history: owner?.history ?? record.history, peerDisks: owner?.peerDisks, lives };
+}
