@@ -43,7 +43,8 @@ export function statusReport(service: StatusContext, { writes }: CallMeter, heal
     state: protocolState(core?.detail ?? {}, nameOf),
     writes,
     memory: status.memory,
-    pendingChanges: status.pendingChanges,
+    history: status.history,
+    pendingChanges: status.pendingChanges?.map((change) => ({ ...change, id: change.id.toString(16) })),
     repairs: status.repairs,
     store: options.machine === service.machine ? storeOf(service) : {},
   };

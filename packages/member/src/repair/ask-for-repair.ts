@@ -30,15 +30,19 @@ const notYet = /^E_(?:NO_QUORUM|CHANGE_IN_PROGRESS|NOT_READY): /u;
 export async function askForRepair(petition: RepairPetition, ask: Ask): Promise<AssignedIdentity | string | undefined> {
   const { host, urls, deadlineMs, isTentative, isCanceled, report } = petition;
   const reasons = new Map<string, string>();
+  const logged = new Map<string, string>();
   for (;;) {
     const answers: string[] = [];
     for (const url of urls) {
       if (isCanceled()) return isTentative ? undefined : 'the member is stopping.';
-      const answer = (await ask(url, deadlineMs)) ?? 'no answer.';
+      const given = await ask(url, deadlineMs);
+      const answer = given ?? 'no answer.';
       if (typeof answer === 'object') return answer;
       if (ofCluster.test(answer) && !(isTentative && answer.startsWith('E_NOT_MEMBER'))) return `${url} refuses with ${answer}`;
-      if (answer !== reasons.get(url) && (!isTentative || notYet.test(answer)))
-        report(`self-repair: waiting, because of ${url}: ${answer}`);
+      // A transport limits the rate of its warnings, so a repeated refusal often comes without its text.
+      const isNew = answer !== logged.get(url) && (given !== undefined || !logged.has(url));
+      if (isNew && (!isTentative || notYet.test(answer))) report(`self-repair: waiting, because of ${url}: ${answer}`);
+      if (isNew) logged.set(url, answer);
       reasons.set(url, answer);
       answers.push(answer);
       // The pause also lets the events of the last connection pass, so that they are not taken for the next answer.

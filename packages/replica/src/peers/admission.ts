@@ -26,6 +26,7 @@ import {
   otherHistoryRefusal,
   removedRefusal,
   versionRefusal,
+  volumesAdvice,
   wipedRefusal,
   wrongListenerRefusal,
 } from './parsed-refusals.ts';
@@ -168,7 +169,7 @@ export class PeerAdmission<M> {
     if (named && hello.clusterId !== options.clusterId) {
       const mayBeFounder = hello.presence?.takesHistory === true && hello.history === undefined;
       if (mayBeFounder && this.member.hasCommitted)
-        return `${foundedRefusal(hello.clusterId, options.clusterId, options.name)} ${clusterIdAdvice}`;
+        return `${foundedRefusal(hello.clusterId, options.clusterId, options.name)} Keep it, and correct the other end. ${clusterIdAdvice}`;
       return `E_CLUSTER_ID: the two ends belong to different clusters (got=${hello.clusterId}, allowed=${options.clusterId}). Check the address. ${clusterIdAdvice}`;
     }
     if (hello.minVersion > wireVersion || hello.maxVersion < wireVersion) {
@@ -202,13 +203,12 @@ export class PeerAdmission<M> {
     const first = contact?.saving === true ? contact.diskId : undefined;
     const configured = info?.diskId === '' ? undefined : info?.diskId;
     const known = this.disks.get(hello.member) ?? first ?? configured;
-    const isWiped = hello.diskId === '' || (known !== undefined && known !== hello.diskId);
     // The refusals that stop a member must not come from another history. A member that has met nobody leaves the refusal to its peer,
     // from which it may learn that it has lost its data.
     const otherHistory = this.disks.size > 0 ? this.historyProblem(hello) : undefined;
-    const problem = (isWiped && this.isMember(hello.member) ? undefined : otherHistory) ?? this.membershipProblem(hello);
+    const problem = otherHistory ?? this.membershipProblem(hello);
     if (problem !== undefined) return problem;
-    if (isWiped) return wipedRefusal(name, hello.diskId, known);
+    if (hello.diskId === '' || (known !== undefined && known !== hello.diskId)) return wipedRefusal(name, hello.diskId, known);
     const newest = this.incarnations.get(hello.member) ?? 0;
     if (hello.incarnation < newest) {
       return `E_DUP_NODE: ${name} is already running in a process that started later (got=${hello.incarnation}, allowed=${newest}). Stop the older process.`;
@@ -235,7 +235,7 @@ export class PeerAdmission<M> {
     const isUnmet = ({ id, diskId }: MemberInfo): boolean =>
       diskId === '' && !this.disks.has(id) && this.config.voters.includes(id);
     if (named.length === 0 || !named.every(isUnmet) || name === options.name) return undefined;
-    return `E_OTHER_HISTORY: ${options.name} has never met ${name}, so its cluster may lack the data of ${name}. Check which members have started without their volumes. If ${name} has never been connected, start it with an empty directory.`;
+    return `E_OTHER_HISTORY: ${options.name} has never met ${name}, so its cluster may lack the data of ${name}. ${volumesAdvice} Empty the directory of ${name} only if it has never been part of a running cluster.`;
   }
 
   private versionProblem({ member: id, machine, presence }: Hello): string | undefined {

@@ -4,7 +4,7 @@ import { advice, splitCode } from '@quorate/interface/internal';
 import type { PeerAdmission } from './admission.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
-import { founderRefusedBy, isVersionRefusalOf, removingConfigId } from './parsed-refusals.ts';
+import { founderRefusedBy, isHistoryRefusalOf, isVersionRefusalOf, removingConfigId } from './parsed-refusals.ts';
 
 /** The reason with which a member closes its links after learning that its disk was wiped. */
 export const wipedReason = 'E_MEMBER_WIPED: the data directory of this member was replaced; it cannot join';
@@ -32,12 +32,13 @@ export class Exclusion<M> {
   /** Logs a warning from the transport, and excludes or stops this member if the warning is such a refusal. */
   onWarning(peer: MemberId | undefined, text: string): void {
     const { admission, member } = this.parts;
-    const wiped = admission.namesOwnDisk(text);
+    const isOtherHistory = splitCode(text).code === 'E_OTHER_HISTORY';
+    const wiped = admission.namesOwnDisk(text) || (this.hasFoundedAlone && isHistoryRefusalOf(text, member.history));
     if (wiped && !this.hasLoggedWiped) {
       this.hasLoggedWiped = true;
       member.log('error', wipedText);
     }
-    member.log(wiped || splitCode(text).code === 'E_OTHER_HISTORY' ? 'error' : 'warn', text, peer);
+    member.log(wiped || isOtherHistory ? 'error' : 'warn', text, peer);
     const owner = founderRefusedBy(text, member.options.clusterId);
     if (owner !== undefined) member.post(() => this.stopFounding(owner));
     const isRemoved = removingConfigId(text, member.options.self) > admission.config.id;
@@ -59,6 +60,11 @@ export class Exclusion<M> {
     throw new MemberStop(failure('E_CLUSTER_STATE', text, 78));
   }
 
+  private get hasFoundedAlone(): boolean {
+    const { options, identity } = this.parts.member;
+    return options.genesis.members.length === 1 && identity?.peerDisks.size === 0;
+  }
+
   private get replacesWiped(): boolean {
     return this.parts.member.options.repairs?.replacesWiped === true;
   }
@@ -72,7 +78,7 @@ export class Exclusion<M> {
     const { admission, member } = this.parts;
     // A single-member genesis commits without any peer. So with an empty directory this member has just created a second cluster,
     // and must stop.
-    if (member.options.genesis.members.length === 1 && member.identity?.peerDisks.size === 0) throw new MemberStop(wipedFailure);
+    if (this.hasFoundedAlone) throw new MemberStop(wipedFailure);
     if (admission.isExcluded || member.hasCommitted) return;
     if (this.replacesWiped) throw new MemberStop(wipedFailure);
     admission.isExcluded = true;

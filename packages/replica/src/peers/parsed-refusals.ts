@@ -14,13 +14,22 @@ export function isWipedRefusalOf(text: string, diskId: string): boolean {
   return text.startsWith('E_MEMBER_WIPED:') && text.includes(`(got=${diskId},`);
 }
 
+/** What helps if two clusters have the same settings. */
+export const volumesAdvice =
+  'Stop all members that have started without their volumes, and then start them with their earlier data.';
+
 /** Refuses a member of another cluster that has the same settings. */
 export function otherHistoryRefusal(
   name: string,
   got: string,
   own: { readonly history: string | undefined; readonly options: { readonly name: string } },
 ): string {
-  return `E_OTHER_HISTORY: ${name} and ${own.options.name} hold the data of two clusters that were founded with the same settings (got=${got}, allowed=${own.history}). Check which members have started without their volumes, and start those with their earlier data.`;
+  return `E_OTHER_HISTORY: ${name} and ${own.options.name} hold the data of two clusters that were founded with the same settings (got=${got}, allowed=${own.history}). ${volumesAdvice}`;
+}
+
+/** True if `text` is an `otherHistoryRefusal` of this history. */
+export function isHistoryRefusalOf(text: string, history: string | undefined): boolean {
+  return text.startsWith('E_OTHER_HISTORY:') && text.includes(`(got=${history},`);
 }
 
 /** Refuses a member with other settings that has no history yet, at a member that has data. */

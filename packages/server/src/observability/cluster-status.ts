@@ -1,5 +1,5 @@
 import type { MemberId } from '@quorate/interface';
-import { memberName, type ReplicaStatus } from '@quorate/replica';
+import { memberName, type PendingChange, type ReplicaStatus } from '@quorate/replica';
 import { peerProgress } from './protocol-state.ts';
 
 /** One member's view of its cluster, as JSON for a status page. */
@@ -8,12 +8,14 @@ export interface ClusterStatus {
   readonly name: string;
   readonly clusterId: string;
   readonly protocol: string;
+  /** The id of the cluster's history, once the members have agreed on it. */
+  readonly history?: string;
   /** The name of the leader, or null if this member knows none. */
   readonly leader: string | null;
   /** The memory of the state and its limit, if it has one. */
   readonly memory?: ReplicaStatus['memory'];
   /** The unfinished repairs and other membership changes, if there are any. */
-  readonly pendingChanges?: ReplicaStatus['pendingChanges'];
+  readonly pendingChanges?: readonly (Omit<PendingChange, 'id'> & { readonly id: string })[] | undefined;
   /** The repairs that this member has had, granted and put off, if it has self-repair. */
   readonly repairs?: ReplicaStatus['repairs'];
   readonly members: readonly {
@@ -54,9 +56,10 @@ export function clusterStatus(
     name: identity?.name ?? '',
     clusterId: identity?.clusterId ?? '',
     protocol: identity?.protocol ?? '',
+    ...(identity?.history !== undefined && { history: identity.history }),
     leader: leader === undefined ? null : memberName(config, leader),
     ...(memory && { memory }),
-    ...(pendingChanges && { pendingChanges }),
+    ...(pendingChanges && { pendingChanges: pendingChanges.map((change) => ({ ...change, id: change.id.toString(16) })) }),
     ...(repairs && { repairs }),
     members: config.members.map(({ id }) => {
       const peer = peers.get(id);

@@ -94,6 +94,27 @@ describe.each(protocols)('other data under %s', (protocol) => {
     await scene.serves(1);
   });
 
+  test('a member that returns with its volume is not told that it has lost its data', async () => {
+    const scene = new RepairScene(protocol);
+    await run(scene, three, 'first');
+    scene.powerOff(3);
+    await run(scene, [1, 2], 'other', { directory: 'mount-point' });
+    void scene.open(1);
+    await scene.logged(1, /E_OTHER_HISTORY.* Stop all members that have started without their volumes/u);
+    await scene.driver.advance(5000);
+    expect(scene.log(1)).not.toContain('E_MEMBER_WIPED');
+  });
+
+  test('the founder of a grown cluster stops if it starts without its volume', async () => {
+    const scene = await RepairScene.started(protocol, { size: 1 });
+    await scene.addLearner(2);
+    scene.world.partition(() => true);
+    await run(scene, [1], 'other', { directory: 'mount-point' });
+    scene.world.partition(undefined);
+    await scene.driver.until(() => statusOf(scene, 1)?.state === 'failed', 20_000);
+    expect(scene.log(1)).toContain('E_MEMBER_WIPED');
+  });
+
   test('a running cluster gets a history once all members are upgraded', async () => {
     const scene = new RepairScene(protocol);
     await run(scene, three, 'first', { lacksHistory: true });

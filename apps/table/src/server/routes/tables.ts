@@ -61,7 +61,7 @@ export async function gatherStatus(context: ServerContext): Promise<object> {
       placement: partitions[0]?.placement,
       health: worstFirst[rank],
     }));
-  const { name, clusterId, protocol, leader, memory, pendingChanges, repairs } = clusterStatus(
+  const { name, clusterId, protocol, history, leader, memory, pendingChanges, repairs } = clusterStatus(
     replica.status(),
     host.monotonicMs(),
   );
@@ -70,6 +70,7 @@ export async function gatherStatus(context: ServerContext): Promise<object> {
     name,
     clusterId,
     protocol,
+    history,
     leader,
     memory,
     pendingChanges,
