@@ -38,7 +38,7 @@ export class Downloads {
       );
     this.#backups++;
     try {
-      const options = { timeoutMs: this.#timeoutMs(), ...(tables.length > 0 && { spaces: tables }) };
+      const options = { ...this.#waitFor(response), ...(tables.length > 0 && { spaces: tables }) };
       return await this.#send(response, await openSpaceBackup(shardsOf(this.#context.node), serviceName, options));
     } finally {
       this.#backups--;
@@ -47,13 +47,17 @@ export class Downloads {
 
   async export(response: ServerResponse, table: string): Promise<object> {
     if (table === '') throw new RouteError(400, 'E_REQUEST_FORM', "add a table's name, as in /v1/export?table=NAME.");
-    const snapshot = await takeSnapshot(shardsOf(this.#context.node), { spaces: [table], timeoutMs: this.#timeoutMs() });
+    const snapshot = await takeSnapshot(shardsOf(this.#context.node), { spaces: [table], ...this.#waitFor(response) });
     return this.#send(response, { close: () => snapshot.close(), [Symbol.asyncIterator]: () => linesOf(at(snapshot.images, 0)) });
   }
 
-  /** The time for a snapshot stays below the minute for which the subcommands wait for an answer. */
-  #timeoutMs(): number {
-    return Math.min(50_000, Math.max(10_000, 30 * shardsOf(this.#context.node).node.electionTimeoutMs));
+  /** The time for a snapshot stays below the minute for which the subcommands wait for an answer. Taking it pauses writers, so it ends with its client. */
+  #waitFor(response: ServerResponse): { timeoutMs: number; signal: AbortSignal } {
+    const gone = new AbortController();
+    if (response.destroyed) gone.abort();
+    else response.once('close', () => gone.abort());
+    const timeoutMs = Math.min(50_000, Math.max(10_000, 30 * shardsOf(this.#context.node).node.electionTimeoutMs));
+    return { timeoutMs, signal: gone.signal };
   }
 
   async #send(response: ServerResponse, download: Download): Promise<object> {
