@@ -6,8 +6,8 @@ let worker;
 
 /**
  * Copies a database's committed pages from its WAL into its main file and syncs that, in a worker thread. SQLite calls this a checkpoint.
- * It resolves with the number of pages in the WAL, or undefined if a reader of an older state has kept some from being copied.
- * @param {string} path @returns {Promise<number | undefined>}
+ * It resolves with the number of pages in the WAL. `isWhole` is false if a reader of an older state has kept some from being copied.
+ * @param {string} path @returns {Promise<{ pages: number, isWhole: boolean }>}
  */
 export function backfill(path) {
   worker ??= new Worker(new URL(import.meta.url), { workerData: import.meta.url, execArgv: [] });
@@ -15,7 +15,7 @@ export function backfill(path) {
   const { port1, port2 } = new MessageChannel();
   worker.postMessage({ path, port: port2 }, [port2]);
   return new Promise((resolve, reject) =>
-    port1.once('message', ({ pages, error }) => (error === undefined ? resolve(pages) : reject(error))),
+    port1.once('message', ({ error, ...result }) => (error === undefined ? resolve(result) : reject(error))),
   );
 }
 
@@ -26,7 +26,7 @@ if (workerData === import.meta.url)
       connection = new Sqlite(path, { fileMustExist: true }).exec('PRAGMA synchronous = NORMAL; PRAGMA fullfsync = ON');
       const [{ busy, log, checkpointed }] = /** @type {any} */ (connection.pragma('wal_checkpoint(PASSIVE)'));
       connection.close();
-      port.postMessage({ pages: busy === 0 && checkpointed === log ? log : undefined });
+      port.postMessage({ pages: log, isWhole: busy === 0 && checkpointed === log });
     } catch (/** @type {any} */ { code, message }) {
       connection?.close();
       port.postMessage({ error: { code, message } });

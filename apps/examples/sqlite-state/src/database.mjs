@@ -179,16 +179,18 @@ export class Database {
     [this.unsaved, this.redo, this.origin, this.#isSound] = [0, [], undefined, false];
   }
 
-  /** Makes the last commit durable. */
+  /** Makes the last commit durable. Resolves with true if a reader keeps the WAL above its limit. */
   async flush() {
     await sync(`${this.path}-wal`, 'r+');
-    const pages = (await backfill(this.path)) ?? 0;
-    this.isWalFull = pages * this.#pragma('page_size') > maxWalBytes && this.connection.inTransaction;
+    const { pages, isWhole } = await backfill(this.path);
+    const isLarge = pages * this.#pragma('page_size') > maxWalBytes;
+    this.isWalFull = isLarge && isWhole && this.connection.inTransaction;
+    return isLarge && !isWhole;
   }
 
   /** Makes the main file equal to the last commit, and keeps it so. @returns {Promise<import('@quorate/interface').CheckpointExport>} */
   async export() {
-    if ((await backfill(this.path)) === undefined) throw new Error('another program is still reading an older checkpoint');
+    if (!(await backfill(this.path)).isWhole) throw new Error('another program is still reading an older checkpoint');
     // While this transaction reads, no connection can backfill later commits.
     const pin = new Sqlite(this.path, { readonly: true }).exec('BEGIN; SELECT version FROM quorate');
     const snapshot = () => {

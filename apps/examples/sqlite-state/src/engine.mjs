@@ -108,7 +108,8 @@ export class Engine {
       database.commit(head);
       if (database.wantsVacuum || database.isSparse()) (database = this.fork()).commit(head);
       const checkpoint = { bytes: database.bytes(), version: database.version };
-      await database.flush();
+      // The scrub's check is one read transaction, during which the WAL only grows. It begins again later.
+      if (await database.flush()) await this.#check?.stop();
       if (this.#stored !== database || this.#databases.size > 1) await this.#makeCurrent(database);
       this.#context?.onPressure();
       return checkpoint;

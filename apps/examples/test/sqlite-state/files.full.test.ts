@@ -1,21 +1,28 @@
+import { ChildProcess } from 'node:child_process';
 import { readdirSync, readFileSync, statfsSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Sqlite from 'better-sqlite3';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { needsAddon } from '../sqlite-storage/example.ts';
 import { blobs } from './blobs.ts';
 import { opened } from './opened.ts';
 
 needsAddon();
 
-test('a WAL above 64 MiB holds commands back for one checkpoint, unless an export pins it, and is then reused', async () => {
+test('a WAL above 64 MiB holds commands back for one checkpoint, unless a reader pins it, ends a scrub, and is then reused', async () => {
   const state = await opened(blobs);
   const walBytes = (): number => statSync(join(state.directory, 'member/state-0.db-wal')).size;
   const overlapped = (): Promise<unknown> => Promise.all([state.checkpoint(), state.execute('add', 1)]);
   await state.checkpoint();
   const pin = await state.pin();
+  const kill = vi.spyOn(ChildProcess.prototype, 'kill');
+  onTestFinished(() => kill.mockRestore());
+  state.durable.scrub?.(() => {});
+  await overlapped();
+  expect(kill).not.toHaveBeenCalled();
   await state.execute('add', 65 << 20);
   await overlapped();
+  expect(kill).toHaveBeenCalledOnce();
   expect(state.durable.pressure()).toBeLessThan(1);
   pin.close();
   await overlapped();
