@@ -37,7 +37,7 @@ test('a timeout that is too short is not blamed on the directory or a quorum', a
   }
 });
 
-test('each pause in vain is followed by a longer one, and the error names the locked partition', async () => {
+test('a lock that stays does not lengthen the pauses, and the error names its partition', async () => {
   const { cluster, node, accounts } = await startBank(2);
   const { shards } = cluster.get('n1');
   const { id } = accounts.info();
@@ -47,13 +47,13 @@ test('each pause in vain is followed by a longer one, and the error names the lo
     const pin = pins.pin.bind(pins);
     pins.pin = (...given) => (isLocked ? 'locked' : pin(...given));
   }
-  await expect(cluster.run(node.snapshot([accounts], { timeoutMs: 12_100 }))).rejects.toMatchObject({
+  await expect(cluster.run(node.snapshot([accounts], { timeoutMs: 30_100 }))).rejects.toMatchObject({
     code: 'E_CONFLICT',
     message: expect.stringContaining(`a lock in partition/${id}`),
   });
   isLocked = false;
   await cluster.until(() => !shards.pauses.isPaused(id), 100);
-  expect(metric(node, 'write_pause_seconds_total')).toBeCloseTo(2 + 4 + 0.1, 0);
+  expect(metric(node, 'write_pause_seconds_total') / metric(node, 'write_pauses_total')).toBeCloseTo(2, 0);
 });
 
 test('a long pause lasts while its node renews it, and ends soon after that node is lost', async () => {

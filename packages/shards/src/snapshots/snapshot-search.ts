@@ -1,5 +1,5 @@
 import type { ConsensusError } from '@quorate/interface';
-import { textOf } from '@quorate/interface/internal';
+import { scaledWaitMs, textOf } from '@quorate/interface/internal';
 import { catchUp, olderNodes, partitionName } from '@quorate/groups/assembly';
 import type { GroupId, NodeId, SpaceId, SpaceRecord, Until } from '@quorate/groups/assembly';
 import { finalError, notApplied } from '../errors.ts';
@@ -25,6 +25,8 @@ const roundTimeouts = 8;
 /** A pause has time for so many rounds: running transactions take about three to end, and then two must agree. */
 const pauseRounds = 6;
 const maxPauseTimeouts = 16;
+/** A write with the default timeout of 5 s outlasts a pause of this length. Only slow rounds justify a longer one. */
+const harmlessPauseMs = 4000;
 
 /**
  * Pins spaces in rounds, until two agree. Marks never recur, so the pins were all current from the end of the first of these rounds to the
@@ -44,6 +46,8 @@ export class SnapshotSearch {
   private timer: { cancel(): void } | undefined;
   private round = 0;
   private pauses = 0;
+  /** The length of a pause, as a multiple of the first. */
+  private stretch = 0;
   /** When the current round began, or the read of the directory before it. */
   private roundStartMs = 0;
   private fastestRoundMs = Number.POSITIVE_INFINITY;
@@ -109,13 +113,20 @@ export class SnapshotSearch {
     const { host, electionTimeoutMs } = node;
     const now = host.monotonicMs();
     const nextMs = now + electionTimeoutMs / 500;
+    const isSameLock = this.pauses > 0 && unrest.locked !== undefined && unrest.locked === this.unrest.locked;
     this.unrest = unrest;
     if (nextMs >= this.deadline()) return this.retry(this.notAtRest());
     if (this.pause !== undefined) return void (this.timer = host.at(nextMs, () => this.start()));
-    // Rounds show the round trips, but not how long writes take. So each pause in vain makes the next one longer.
+    const isFirstMeasure = !Number.isFinite(this.fastestRoundMs);
     this.fastestRoundMs = Math.min(this.fastestRoundMs, now - this.roundStartMs);
-    const firstMs = Math.max(pauseTimeouts * electionTimeoutMs, pauseRounds * this.fastestRoundMs);
-    const endMs = now + Math.min(++this.pauses * firstMs, maxPauseTimeouts * electionTimeoutMs);
+    const [neededMs, harmlessMs] = [pauseRounds * this.fastestRoundMs, scaledWaitMs(harmlessPauseMs, electionTimeoutMs)];
+    // A single round may have been slow by chance.
+    if (isFirstMeasure && neededMs > harmlessMs) return this.start();
+    // Rounds show the round trips, but not how long writes take. So a pause in vain makes the next one longer, unless a lock has stayed.
+    if (!isSameLock) this.stretch += 1;
+    const lengthMs = Math.max(Math.min(this.stretch * pauseTimeouts * electionTimeoutMs, harmlessMs), this.stretch * neededMs);
+    const endMs = now + Math.min(lengthMs, maxPauseTimeouts * electionTimeoutMs);
+    this.pauses += 1;
     const ids = this.spaces.map(({ id }) => id);
     this.pause = { startMs: now, endMs, resume: pauses.pauseAll(`${this.setting.snapshot}/${this.pauses}`, ids, endMs) };
     this.previous = undefined;
