@@ -10,6 +10,8 @@ export const stalledReason = 'E_DISK_STALLED: the disk of the refusing end does 
 /** The text with which it refuses calls. Their code is `E_NO_LEADER`, at which all clients turn to another member. */
 export const stalledAdvice = 'the disk of this member does not complete writes, so it follows no leader. Ask another member.';
 
+type Target = Pick<DiskStall<unknown>, 'report' | 'rank'>;
+
 /**
  * Notices that the journal's writes no longer complete, and is told if the engine's do not. Such a member still answers heartbeats, so it withdraws by itself, and its
  * peers treat it as down. It does not exit, because all disks of a cluster may stall together and then return.
@@ -20,12 +22,15 @@ export class DiskStall<M> {
   /** The time of the next check, or Infinity. */
   deadlineMs: number = Number.POSITIVE_INFINITY;
   readonly checkMs: number;
+  /** The further checks that this member waits for a slow engine, or Infinity while the others need it for a quorum. */
+  rank: () => number = () => Number.POSITIVE_INFINITY;
   private readonly member: Member<M>;
   /** What has stalled in this member, and the text that says so. */
   private readonly causes = new Map<object, string>();
   /** What has stalled in this member or in the other replicas of its node. */
   private readonly witnesses = new Set<object>();
-  private target: Pick<DiskStall<M>, 'report'> = this;
+  private journalTarget: Target = this;
+  private engineTarget: Target = this;
   private checks = 0;
 
   constructor(member: Member<M>) {
@@ -33,13 +38,23 @@ export class DiskStall<M> {
     this.checkMs = Math.max(minCheckMs, member.options.core.electionTimeoutMs ?? 1000);
   }
 
-  /** Lets the directory's replica withdraw in place of this one, which takes the whole node with it. */
-  delegate(target: Pick<DiskStall<M>, 'report'>): void {
-    this.target = target;
+  /**
+   * Lets the directory's replica withdraw in place of this one, which takes the whole node with it. An engine that is not the node's says
+   * nothing about the other groups, so only this replica withdraws for it.
+   */
+  delegate(target: Target, sharesEngine: boolean): void {
+    this.journalTarget = target;
+    if (sharesEngine) this.engineTarget = target;
     for (const [witness, cause] of this.causes) {
+      if (this.targetOf(witness) === this) continue;
       this.report(witness, false);
       target.report(witness, true, cause);
     }
+  }
+
+  /** The rank of whoever would withdraw for the engine. */
+  engineRank(): number {
+    return this.engineTarget.rank();
   }
 
   /** Called once per turn. Checks are counted instead of time, so that a pause of the process does not look like a stall. */
@@ -70,7 +85,7 @@ export class DiskStall<M> {
     if (this.causes.has(witness) === (cause !== undefined)) return;
     if (cause === undefined) this.causes.delete(witness);
     else this.causes.set(witness, cause);
-    this.target.report(witness, cause !== undefined, cause);
+    this.targetOf(witness).report(witness, cause !== undefined, cause);
   }
 
   report(witness: object, isStalled: boolean, cause = 'the disk completes no writes'): void {
@@ -84,5 +99,9 @@ export class DiskStall<M> {
     if (!isStalled) return member.log('info', 'the disk completes writes again');
     const text = `E_DISK_STALLED: ${cause}. Calls are refused and links are closed until it returns. Check the disk.`;
     return member.log('warn', text);
+  }
+
+  private targetOf(witness: object): Target {
+    return witness === this ? this.journalTarget : this.engineTarget;
   }
 }

@@ -5,7 +5,7 @@ import { Apply } from './apply/apply.ts';
 import { StateCapture } from './backup/state-capture.ts';
 import type { CaptureDone } from './backup/captured-state.ts';
 import { NativeClientServer } from './clients/native-client-server.ts';
-import { isSpare } from './checkpoints/spare.ts';
+import { replaceRank, withdrawRank } from './checkpoints/spare.ts';
 import { ClientPolls } from './clients/client-polls.ts';
 import { CallerCommands } from './commands/caller-commands.ts';
 import { ClusterClock } from './commands/cluster-clock.ts';
@@ -131,7 +131,8 @@ export class MemberRuntime<M> implements Replica {
     this.shutdown = shutdown;
     this.membership = membership;
     this.hooks = this.hooksOf(tenures, tracker);
-    if (snapshots.checkpoints !== undefined) snapshots.checkpoints.isSpare = () => isSpare(member, links);
+    if (snapshots.checkpoints !== undefined) snapshots.checkpoints.replaceRank = () => replaceRank(member, links);
+    member.diskStall.rank = () => withdrawRank(member, links);
     this.listen();
   }
 
@@ -160,7 +161,7 @@ export class MemberRuntime<M> implements Replica {
       snapshot: (deadlineMs, done) => this.snapshots.calls.begin(apply.applied, deadlineMs, done),
       disk: this.snapshots.guard,
       diskStall: member.diskStall,
-      isSpare: () => isSpare(member, this.links),
+      replaceRank: () => replaceRank(member, this.links),
       logError: (text) => member.log('error', text),
       progress: () => ({
         index: apply.visible,

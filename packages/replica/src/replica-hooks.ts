@@ -66,11 +66,12 @@ export interface ReplicaHooks {
   /** What makes a member withdraw while its disk completes no writes. The replicas of a node delegate that to the directory's. */
   readonly diskStall?: {
     readonly isStalled: boolean;
-    delegate(target: { report(witness: object, isStalled: boolean): void }): void;
+    rank(): number;
+    delegate(target: { rank(): number; report(witness: object, isStalled: boolean): void }, sharesEngine: boolean): void;
     report(witness: object, isStalled: boolean): void;
   };
-  /** True if the other voters that this member is connected to have a quorum without it. */
-  isSpare?(): boolean;
+  /** This member's place in the order in which damaged copies are given up, or Infinity while the others need it. */
+  replaceRank?(): number;
   /** Reports an error as a `log` event. */
   logError(text: string): void;
   /** Returns the parts of the status that are cheap enough to read for each request. */

@@ -19,10 +19,11 @@ export class CutOffReplicas {
 
   /**
    * Returns `cut-off` if the replica reaches no leader, and only some of the group's other nodes. That is also how the loss of the
-   * leader's node begins, so for the time of an election the answer is `suspected`.
+   * leader's node begins, so for the time of an election the answer is `suspected`. A replica that has withdrawn is cut off too.
    */
   stateOf(hosted: HostedReplica): 'linked' | 'suspected' | 'cut-off' {
     const { directory, network, self, electionTimeoutMs } = this.context;
+    if (hosted.replica?.hooks?.diskStall?.isStalled === true) return 'cut-off';
     const leaderlessMs = this.leaderlessMs(hosted);
     if (leaderlessMs === undefined) return 'linked';
     const others = directory.groups.get(hosted.description.group)?.replicas.filter(({ node }) => node !== self) ?? [];

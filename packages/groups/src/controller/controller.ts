@@ -1,6 +1,7 @@
 import { sameEpoch } from '@quorate/interface';
 import type { Epoch, RoleChange } from '@quorate/interface';
 import type { ReplicaEvent } from '@quorate/replica';
+import { isPartitionMachineKey } from '../directory/partition-names.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import type { HostedEvent, HostedReplica } from '../replicas/hosted-replica.ts';
 import { Announcer } from './announcer.ts';
@@ -82,7 +83,8 @@ export class Controller {
     const { group } = hosted.description;
     const directoryStall = this.context.directoryReplica.hooks?.diskStall;
     // The directory may have nothing to write, and the node's connections end only with its links.
-    if (type === 'started' && directoryStall !== undefined) hosted.replica?.hooks?.diskStall?.delegate(directoryStall);
+    if (type === 'started' && directoryStall !== undefined)
+      hosted.replica?.hooks?.diskStall?.delegate(directoryStall, isPartitionMachineKey(hosted.description.machine));
     if (type === 'started' || type === 'role' || type === 'config') this.mover.check(group);
     if (event.type === 'snapshot' && event.stage === 'failed') this.journalLimits.onSnapshotFailed(hosted);
     // The placer weighs groups in whole MiB, and every report makes it run.

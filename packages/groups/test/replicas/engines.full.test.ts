@@ -84,7 +84,7 @@ it.each(protocols)('backs up a group, and revives it from its engine after force
   expect(keys('n1')).toEqual([expect.not.stringMatching(`^${old.join()}$`)]);
 });
 
-it.each(protocols)('withdraws a node whose engine hangs, and takes it back: %s', async (_name, core) => {
+it.each(protocols)('withdraws only the replica whose own engine hangs, and takes it back: %s', async (_name, core) => {
   const { cluster } = await setUp(core);
   const [leader = ''] = cluster.holders('g', 'leader');
   const other = names.find((name) => name !== leader) ?? '';
@@ -94,11 +94,12 @@ it.each(protocols)('withdraws a node whose engine hangs, and takes it back: %s',
   const hanging: DurableState['checkpoint'] = (head, done) => checkpoint(head, (result) => held.push(() => done(result)));
   Object.assign(durable, { pressure: () => 2, checkpoint: hanging });
   await write(cluster, other, 'b');
-  await cluster.until(() => cluster.node(leader).metrics().includes('quorate_node_disk_stalled 1'));
-  expect(cluster.node(leader).metrics()).toMatch(/^quorate_node_engine_wait_seconds 5$/mu);
+  await cluster.until(() => hosted?.replica?.status().isDiskStalled === true);
+  expect(cluster.node(leader).metrics()).toContain('quorate_node_disk_stalled 0');
+  expect(cluster.node(leader).metrics()).toMatch(/^quorate_node_engine_wait_seconds 7$/mu);
   expect(JSON.stringify(cluster.get(leader).events)).toContain('E_DISK_STALLED: the engine of notes');
   await cluster.until(() => cluster.holders('g', 'leader').some((name) => name !== leader));
-  await write(cluster, other, 'c');
+  await write(cluster, leader, 'c');
   Object.assign(durable, { pressure: () => 0, checkpoint });
   for (const finish of held) finish();
   await cluster.advance(5000);

@@ -20,6 +20,8 @@ import type { StoredCheckpoint } from './stored-checkpoint.ts';
 
 /** Changes wait at most this long for a checkpoint, so that an idle member has nothing to replay and no changes in memory. */
 const maxUnsavedMs = 30_000;
+/** The fractions of its multiples are spread evenly. */
+const goldenRatio = 1.618_034;
 
 /** What `Checkpoints` shares with the snapshots of a state in memory: the schedule, the ids, and the way to the journal's mark. */
 interface Marking {
@@ -54,8 +56,8 @@ export class Checkpoints<M> {
   resume: (() => void) | undefined;
   /** The pressure from which a restore waits. */
   restoreLimit = 2;
-  /** True if the other voters have a quorum without this member. */
-  isSpare: () => boolean = () => false;
+  /** See `ScrubSetup.rank`. */
+  replaceRank: () => number = () => Number.POSITIVE_INFINITY;
   /** Until this time a peer is taken to need the entries after the marked checkpoint. */
   private logNeededUntilMs = 0;
   private readonly member: Member<M>;
@@ -74,7 +76,7 @@ export class Checkpoints<M> {
     this.apply = apply;
     this.marking = marking;
     this.watch = member.engineWatch = new EngineWatch(member, durable, marking.guard);
-    this.scrub = scrubOf(member, durable, () => this.isSpare());
+    this.scrub = scrubOf(member, durable, () => this.replaceRank());
     this.engine = new Engine(member, durable, this.watch);
     this.exports = new CheckpointExports(member, this.engine);
   }
@@ -151,12 +153,16 @@ export class Checkpoints<M> {
       this.resume = undefined;
       member.post(resume);
     }
-    this.watch.holding((apply.isHeld && apply.unapplied > 0) || this.resume !== undefined);
+    // During a restore the entries wait for its bytes, however high the pressure of the replaced state is.
+    const isRestoring = apply.paused && !this.engine.isBusy;
+    this.watch.holding((apply.isHeld && apply.unapplied > 0 && !isRestoring) || this.resume !== undefined);
     if (!this.hasState) return;
     if (this.scrub !== undefined && !this.isScrubbing && member.state === 'running') {
       this.isScrubbing = true;
-      // The groups of a node start together, and should not read together.
-      this.scrub.begin(member.options.scrubIntervalMs * (member.share === undefined ? 1 : 1 - member.options.host.random()));
+      // Members that start together should not read together, nor should the groups of a node.
+      const { self, host, scrubIntervalMs } = member.options;
+      const early = member.share === undefined ? (((self % 1009) * goldenRatio) % 1) / 2 : host.random();
+      this.scrub.begin(scrubIntervalMs * (1 - early));
     }
     const isFree = (): boolean => !this.isTaking && !exports.isOpening && !apply.paused && marking.isBetweenCommands;
     exports.proceed(isFree() ? this.last : undefined, marking.calls.areWaiting);

@@ -16,8 +16,8 @@ export interface ScrubSetup {
   readonly report: (event: ScrubEvent) => void;
   /** Undefined if nothing would replace the damaged copy. */
   readonly replace: ((damage: Failure) => void) | undefined;
-  /** True if the others have a quorum without this copy. */
-  readonly isSpare: () => boolean;
+  /** This copy's place in the order in which damaged ones are given up, from 0, or Infinity while the others need it. */
+  readonly rank: () => number;
 }
 
 /**
@@ -61,7 +61,7 @@ export class EngineScrub {
   }
 
   private failed(damage: Failure): void {
-    const { report, replace, isSpare } = this.setup;
+    const { report, replace, rank } = this.setup;
     if (damage.code !== 'E_DATA_DAMAGED') {
       this.begin();
       return report({ type: 'skipped', text: `${damage.code}: the scrub could not check the engine: ${damage.text}` });
@@ -73,8 +73,13 @@ export class EngineScrub {
         ? 'Replace this member or node, or turn on self-repair.'
         : 'This copy is replaced once the others have a quorum without it.';
     report({ type: 'found', text: `${damage.code}: found damage in the engine: ${what} ${next}` });
-    const attempt = (): void => (isSpare() ? replace?.(damage) : this.after(spareCheckMs, attempt));
-    return replace && attempt();
+    // The members' checks are not in step, so each rank waits for two more, in which it sees an earlier one leave.
+    const attempt = (spareChecks: number): void => {
+      const place = rank();
+      if (spareChecks >= 2 * place) replace?.(damage);
+      else this.after(spareCheckMs, () => attempt(Number.isFinite(place) ? spareChecks + 1 : 0));
+    };
+    return replace && attempt(0);
   }
 
   private after(delayMs: number, run: () => void): void {

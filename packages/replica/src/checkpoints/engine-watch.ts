@@ -18,7 +18,8 @@ interface Wait {
 
 /**
  * Notices that a state machine's engine hangs, and has the member withdraw as it does for its journal. The size of a checkpoint is no
- * reason for that: what counts is that commands wait for an engine that makes no progress.
+ * reason for that: what counts is that commands wait for an engine that makes no progress. All members apply the same commands, so all
+ * engines may be slow together. Members therefore withdraw in turn, and only while the others keep a quorum.
  */
 export class EngineWatch<M> {
   private readonly member: Member<M>;
@@ -100,10 +101,12 @@ export class EngineWatch<M> {
     const what = wait.subject === 'pressure' ? 'has held back commands' : `has not finished its ${wait.subject}`;
     const cause = `the engine of ${member.options.stateMachine.name} ${what}, and has shown no progress for ${wait.checks * member.diskStall.checkMs} ms`;
     if (isCall && wait.checks === checksUntilStall) member.log('warn', `${cause}. Check the engine's disk.`);
-    // A call may wait for space. The member then refuses growth, and must stay available for deletions.
-    const limit = wait.subject === 'pressure' ? this.holdChecks : checksUntilStall;
-    const isHung = isCall ? wait.checks >= checksUntilHang && !this.disk.isFull : wait.checks >= limit;
-    return isHung && member.alive ? member.diskStall.note(wait, cause) : undefined;
+    // A call may wait for space. The member then refuses growth, and must stay available for deletions. An export matters only once it
+    // keeps a checkpoint from relieving the pressure.
+    if (!member.alive || (isCall && (this.disk.isFull || wait.subject === 'export'))) return undefined;
+    const holdLimit = wait.subject === 'pressure' ? this.holdChecks : checksUntilStall;
+    const lateChecks = wait.checks - (isCall ? checksUntilHang : holdLimit);
+    return lateChecks >= 0 && lateChecks >= member.diskStall.engineRank() ? member.diskStall.note(wait, cause) : undefined;
   }
 
   private end(kind: 'call' | 'pressure' | 'preload'): void {

@@ -5,7 +5,7 @@ import { contained } from './contained.ts';
 import { EngineScrub } from './engine-scrub.ts';
 
 /** Returns the scrub of a member's engine, which has not begun, or undefined if there is none. */
-export function scrubOf<M>(member: Member<M>, durable: DurableState, isSpare: () => boolean): EngineScrub | undefined {
+export function scrubOf<M>(member: Member<M>, durable: DurableState, rank: () => number): EngineScrub | undefined {
   const { host, scrubIntervalMs: intervalMs, repairs } = member.options;
   if (durable.scrub === undefined || intervalMs === 0) return undefined;
   const stop = (damage: Failure): void =>
@@ -23,6 +23,6 @@ export function scrubOf<M>(member: Member<M>, durable: DurableState, isSpare: ()
     },
     // A node replaces any replica that fails.
     replace: repairs !== undefined || member.share !== undefined ? stop : undefined,
-    isSpare: () => isSpare() && repairs?.mayStop() !== false,
+    rank: () => (Number.isFinite(rank()) && repairs?.mayStop() !== false ? rank() : Number.POSITIVE_INFINITY),
   });
 }

@@ -101,14 +101,14 @@ describe('a hanging engine', () => {
     expect(logOf(node)).toEqual([expect.stringContaining('has not finished its open')]);
   });
 
-  test('is named while a backup waits for its export, and the member withdraws in the end', () => {
+  test('is named while a backup waits for its export, which is no reason to withdraw', () => {
     const { world, node, write } = single({ export() {} });
     write(1);
     node.replica.capture?.('local', Infinity, () => expect.unreachable());
     world.pass(6 * checkMs);
     expect([isStalled(node), logOf(node)]).toEqual([false, [expect.stringContaining('has not finished its export')]]);
-    world.pass(55 * checkMs);
-    expect(isStalled(node)).toBe(true);
+    world.pass(65 * checkMs);
+    expect(isStalled(node)).toBe(false);
   });
 });
 

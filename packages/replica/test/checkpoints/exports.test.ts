@@ -26,7 +26,7 @@ describe.each(kinds)('exports over %s', (_name, kind) => {
     expect([1, 2, 3].map((id) => machine(id).opened)).toEqual([0, 0, 0]);
   });
 
-  test('commands that were never saved do not hold back a restore', () => {
+  test('commands that were never saved do not hold back a restore, which is no hanging engine however slow', () => {
     const { cluster, write, machine } = durableCluster(kind, { snapshotCount: 5 });
     const leader = cluster.start().elected();
     const { id } = cluster.follower();
@@ -42,8 +42,10 @@ describe.each(kinds)('exports over %s', (_name, kind) => {
       cluster.world.pass(1);
     }
     cluster.network.blocked = () => false;
-    cluster.world.until(() => machine(id).applied.length === 130, 'the restore');
+    cluster.node(id).disk.snapshotReadMs = 10_000;
+    cluster.world.until(() => machine(id).applied.length === 130, 'the restore', 60_000);
     expect(machine(id).restores).toBe(1);
+    expect(JSON.stringify(cluster.node(id).events)).not.toContain('E_DISK_STALLED');
   });
 
   test('the log after a download is kept while the peer may still need it', () => {

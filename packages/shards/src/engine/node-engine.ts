@@ -121,13 +121,17 @@ export class NodeEngine {
     if (intervalMs === 0) return undefined;
     const step = scrubSteps(store);
     const replicas = () => [...node.replicas.all()].flatMap(({ state, replica }) => (state === 'running' && replica) || []);
+    const rankOf = ({ hooks }: Pick<typeof node.directoryReplica, 'hooks'>): number =>
+      hooks?.replaceRank?.() ?? Number.POSITIVE_INFINITY;
     return new EngineScrub({
       host,
       intervalMs,
       step: (done) => done(step()),
       report: (event) => void (event.type !== 'passed' && this.report(event)),
       replace: hasSelfRepair === true ? (damage) => this.inner.journal.onFailure(damage) : undefined,
-      isSpare: () => [node.directoryReplica, ...replicas()].every(({ hooks }) => hooks?.isSpare?.()),
+      // Only the directory's order is the same on all nodes.
+      rank: () =>
+        replicas().every((one) => Number.isFinite(rankOf(one))) ? rankOf(node.directoryReplica) : Number.POSITIVE_INFINITY,
     });
   }
 

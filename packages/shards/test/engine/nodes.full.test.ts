@@ -140,3 +140,19 @@ test('a node with an engine holds more than its memory, and a node without one i
   expect(cluster.node('n3').status().memory.isFull).toBe(false);
   expect([cluster.get('n1').context.memory.hasRoom(n3.self, id), n3.memory.hasRoom(n4.self, id)]).toEqual([true, false]);
 });
+
+test('a node withdraws as a whole for its database, but only one of three if all databases hang', async () => {
+  const disks = { n1: new ModelDisk(), n2: new ModelDisk(), n3: new ModelDisk() };
+  const { cluster } = await startNodes(disks);
+  const space = await cluster.run(cluster.node('n1').createSpace('a', { records: 'account' }));
+  await cluster.advance(3000);
+  for (const name of Object.keys(disks))
+    for (const { machine } of cluster.get(name).context.replicas.all())
+      Object.assign(machine?.durable ?? {}, { pressure: () => 2, checkpoint() {} });
+  for (const key of ['a', 'b']) void space.execute(key, 1).catch(() => undefined);
+  await cluster.advance(100);
+  void space.execute('c', 1).catch(() => undefined);
+  await cluster.advance(15_000);
+  expect(Object.keys(disks).filter((name) => cluster.node(name).metrics().includes('node_disk_stalled 1'))).toHaveLength(1);
+  for (const name of Object.keys(disks)) cluster.crash(name);
+});

@@ -71,7 +71,7 @@ async function setUp(core: () => CoreKind<never>) {
   const leader = all.find((i) => member(i).status().ready) ?? 0;
   const [follower = 0, third = 0] = all.filter((i) => i !== leader);
   const engine = engines.get(leader) as DurableState;
-  return { driver, volume, start, stop, member, write, notesOf, logged, leader, follower, third, engine };
+  return { driver, volume, start, stop, member, write, notesOf, logged, leader, follower, third, engine, engines };
 }
 
 describe.each(cores)('%s', (_protocol, core) => {
@@ -88,6 +88,41 @@ describe.each(cores)('%s', (_protocol, core) => {
     for (const finish of held) finish();
     await driver.advance(100);
     expect(await notesOf(leader)).toBe('a,b,c,d');
+  });
+
+  test('if all engines are slow, the leader and a quorum stay, and commands wait', async () => {
+    const { driver, member, write, leader, engines } = await setUp(core);
+    const { epoch } = member(leader).status().role ?? {};
+    let isSlow = true;
+    const held: (() => void)[] = [];
+    for (const engine of engines.values()) {
+      const checkpoint = engine.checkpoint.bind(engine);
+      const slow: DurableState['checkpoint'] = (head, done) =>
+        checkpoint(head, (result) => (isSlow ? held.push(() => done(result)) : done(result)));
+      Object.assign(engine, { pressure: () => (isSlow ? 2 : 0), checkpoint: slow });
+    }
+    await write(leader, 'b');
+    const waiting = member(leader).execute(encodeText('c'), { timeoutMs: 30_000 });
+    await driver.advance(15_000);
+    expect(all.filter((i) => member(i).status().isDiskStalled)).toHaveLength(1);
+    expect(member(leader).status()).toMatchObject({ ready: true, role: { epoch } });
+    isSlow = false;
+    for (const finish of held) finish();
+    await driver.run(waiting);
+  });
+
+  test('of two members whose scrubs find damage together, only one stops', async () => {
+    const { driver, start, notesOf, logged, follower, third } = await setUp(core);
+    const steps: ((damage: Failure) => void)[] = [];
+    const damage = failure('E_DATA_DAMAGED', 'a page is corrupt.', 65);
+    for (const i of [follower, third]) {
+      start(i, { scrubIntervalMs: 1000 }, { scrub: (done) => (steps.push(done) > 2 ? done(damage) : undefined) });
+      await notesOf(i);
+    }
+    await driver.advance(3000);
+    for (const step of steps.slice(0, 2)) step(damage);
+    await driver.advance(10_000);
+    expect([follower, third].filter((i) => logged(i, 'failed E_DATA_DAMAGED'))).toHaveLength(1);
   });
 
   test('a leader keeps leading through a checkpoint of 40 election timeouts that holds up no command', async () => {
