@@ -54,7 +54,7 @@ export async function startServiceNode(
     startDirectory: async (own) => (directory = await startDirectory(own)).replica,
   }).catch((error: unknown) => must<never>(nodeFailure(error, 78)));
   invariant(directory !== undefined, 'a node starts its directory');
-  memoryGateOf(directory.replica).report = () => node.status().memory;
+  memoryGateOf(directory.replica).report = () => context.memory?.budget.status();
   serviceShards.set(node, shards);
   const { metrics } = directory.context;
   let hasStarted = false;

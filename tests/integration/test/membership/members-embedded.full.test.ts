@@ -120,7 +120,11 @@ test('a dead voter stays a member until a standby has caught up', async () => {
   const { one, three, open, joiner, log } = await cluster(raft(times), () => ({ standbys: ['n4'], healAfterMs: 500 }));
   await one.addMember({ ...joiner(4), learner: true });
   await three.close();
-  await expect.poll(() => log, waitOptions).toContain('self-healing: n3 is due for replacement, but no standby has caught up');
+  await expect
+    .poll(() => log, waitOptions)
+    .toContain(
+      'self-healing: n3 is due for replacement, but no standby has caught up. Start it, or add and start one of n4 as a learner.',
+    );
   expect(partsOf(await one.listMembers())).toBe('(n4) n1 n2 n3');
   const four = await open(4);
   await expect.poll(async () => partsOf(await four.listMembers()), waitOptions).toBe('n1 n2 n4');
