@@ -167,7 +167,9 @@ export class PeerAdmission<M> {
     // A client that connects for the first time does not know the cluster id yet.
     const named = hello.role === 'member' || hello.clusterId !== '';
     if (named && hello.clusterId !== options.clusterId) {
-      const mayBeFounder = hello.presence?.takesHistory === true && hello.history === undefined;
+      // A member of another program could not join, so its address is wrong and it keeps waiting for the right peer.
+      const isAlike = hello.machine !== undefined && isSameMachine(hello.machine, this.own);
+      const mayBeFounder = isAlike && hello.presence?.takesHistory === true && hello.history === undefined;
       if (mayBeFounder && this.member.hasCommitted)
         return `${foundedRefusal(hello.clusterId, options.clusterId, options.name)} Keep it, and correct the other end. ${clusterIdAdvice}`;
       return `E_CLUSTER_ID: the two ends belong to different clusters (got=${hello.clusterId}, allowed=${options.clusterId}). Check the address. ${clusterIdAdvice}`;

@@ -183,7 +183,12 @@ test('E_SERVICE between members: each gets a cluster of its own', async () => {
     .poll(() => JSON.stringify(log), { timeout: 10_000 })
     .toMatch(/E_SERVICE: .*Run each service as a separate cluster/u);
   await other.close();
-  expect(await count({ ...outsider, members: { n2: otherUrl }, token: 'other', directory: `${spare}.own` })).toBe(1);
+  const own = await open({ ...outsider, members: { n2: otherUrl }, token: 'other', directory: `${spare}.own` });
+  onTestFinished(() => own.close());
+  expect(await own.execute('add')).toBe(1);
+  // The first member has founded nothing yet, and must not take the other service for a cluster that it should join.
+  await expect.poll(() => JSON.stringify(log), { timeout: 10_000 }).toContain('E_CLUSTER_ID: the two ends belong to different');
+  await own.close();
   expect(await count({ ...shared, name: 'n2', directory: spare })).toBe(1);
 });
 
