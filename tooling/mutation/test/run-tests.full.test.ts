@@ -18,7 +18,7 @@ test('real tests kill a mutant, and the source stays as it is', async () => {
 });
 
 test('tests that hang are ended at the limit', async () => {
-  const mutated = { path, text: 'for (;;);' };
+  const mutated = { path, text: `${readFileSync(path, 'utf8')}for (;;);` };
   const ended = await runTests(join(root, 'packages/quorum'), { mutated, limitMs: 3000 });
   expect(ended).toEqual({ verdict: 'late', about: 'timed out after 3 s' });
 });
