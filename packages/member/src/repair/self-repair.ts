@@ -149,8 +149,10 @@ export class SelfRepair {
     const { lastCopy, ...rest } = this.record;
     if (lastCopy === undefined) return false;
     if (!hasCaughtUp || this.setup.check?.isHealed?.() === false) return true;
-    this.request.report(`self-repair: all data has been copied, so damaged-${lastCopy} may be deleted`);
-    void this.save(rest);
+    // Until the record is durable, a crash would make the next repair take that folder for the last whole copy.
+    void this.save(rest).then(
+      (isSaved) => isSaved && this.request.report(`self-repair: all data has been copied, so damaged-${lastCopy} may be deleted`),
+    );
     return false;
   }
 

@@ -96,10 +96,14 @@ test("a node restores a member's backup, and refuses bad files without creating 
   expect(readdirSync(file('')).toSorted()).toEqual(['backup', 'damaged', 'n1', 'streamed']);
   expect((await node.listGroups()).map(({ name }) => name)).toEqual(['diary']);
 
+  // These exist only with an engine, or during a change of the members.
+  const conditional = /^quorate_node_(?:database_|engine_(?:damaged|free_bytes|pressure|wait_seconds)|pending_change_)/u;
   const documented = readFileSync(new URL('../../../../docs/reference/metrics.md', import.meta.url), 'utf8').match(
     /(?<=`)quorate_(?:node|state_memory)_\w+(?=`)/gu,
   );
-  expect(new Set(node.metrics().match(/(?<=^# TYPE )\S+/gmu))).toEqual(new Set(documented));
+  expect(new Set(node.metrics().match(/(?<=^# TYPE )\S+/gmu))).toEqual(
+    new Set(documented?.filter((name) => !conditional.test(name))),
+  );
 });
 
 test('a node refuses unsafe options before there is a directory', async () => {
