@@ -12,7 +12,7 @@ export const sqliteStorage = ({ directory }) => new SqliteStorage(resolve(direct
 /**
  * A member's identity, and the owner of its journal and snapshots.
  *
- * @implements {Required<Omit<Storage, 'freeBytes' | 'scrub' | 'readRepair' | 'writeRepair' | 'setAside'>>}
+ * @implements {Required<Omit<Storage, 'freeBytes' | 'missingRoom' | 'scrub' | 'readRepair' | 'writeRepair' | 'setAside'>>}
  */
 class SqliteStorage {
   #database;
