@@ -138,7 +138,6 @@ export class MemberRuntime<M> implements Replica {
 
   private hooksOf(tenures: TenureManager<M>, tracker: IncarnationTracker<M>): ReplicaHooks {
     const { member, apply, clientServer } = this;
-    const { survey } = this.membership;
     return {
       observe: (observer) => void (member.observer = observer),
       servePolls: (handler) => {
@@ -156,8 +155,8 @@ export class MemberRuntime<M> implements Replica {
       },
       marksOf: (peer) => tracker.marksOf(peer),
       takePeerProgress: () => tracker.progressToWrite(),
-      leader: () => (member.alive && member.leader !== undefined ? survey.contactOf(member.leader) : undefined),
-      peers: (deadlineMs, done) => survey.begin(deadlineMs, done),
+      leader: () => (member.alive && member.leader !== undefined ? this.membership.survey.contactOf(member.leader) : undefined),
+      peers: (deadlineMs, done) => this.membership.survey.begin(deadlineMs, done),
       snapshot: (deadlineMs, done) => this.snapshots.calls.begin(apply.applied, deadlineMs, done),
       disk: this.snapshots.guard,
       diskStall: member.diskStall,
