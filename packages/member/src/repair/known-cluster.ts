@@ -11,13 +11,20 @@ export interface KnownCluster {
 }
 
 /** Reads the parts of a closed storage that are intact. */
-export async function readKnownCluster(storage: Storage, record: RepairRecord): Promise<KnownCluster> {
+export async function readKnownCluster(
+  storage: Storage,
+  record: RepairRecord,
+  report: (text: string) => void,
+): Promise<KnownCluster> {
   const stored = await readStored(storage);
   const owner = isFailure(stored) ? undefined : stored.owner;
   // A storage that was written for an earlier release may throw while it is closed, and then has no such evidence.
   const all = await new Promise<readonly IncarnationHistory[] | Failure | undefined>((resolve) =>
     storage.readLives ? storage.readLives(resolve) : resolve(undefined),
-  ).catch(() => undefined);
+  ).catch((error: unknown) => {
+    report(`self-repair: cannot check the other members for stale data, because readLives threw ${String(error)}`);
+    return undefined;
+  });
   const others = isFailure(all) ? undefined : all?.filter(({ member }) => member !== owner?.member);
   const lives = others?.map((history) => ({ ...history, lives: history.lives.slice(-1) }));
   return { history: owner?.history ?? record.history, peerDisks: owner?.peerDisks, lives };

@@ -62,7 +62,7 @@ export class RepairGrants {
     return { ...this.counts, ...(waiting.length > 0 && { waiting }) };
   }
 
-  /** A member that has stopped asking has died, or was mended by hand. */
+  /** A member that has stopped asking has died, or was repaired by hand. */
   private waitOf(name: string): History['waiting'] {
     const waiting = this.histories.get(name)?.waiting;
     return waiting && this.parts.host.monotonicMs() - waiting.lastAtMs < (this.contacts?.overdueMs ?? 0) ? waiting : undefined;

@@ -240,7 +240,7 @@ export class SelfRepair {
     const repair = { cause: pending?.code ?? '', member: pending?.member ?? 0, clusterId: pending?.clusterId ?? '', service };
     // The identity in a wiped storage is made up from the options, and says nothing about the cluster.
     const isEmpty = pending === undefined || pending.code === 'E_MEMBER_WIPED';
-    const known = isEmpty ? undefined : await readKnownCluster(request.storage, this.record);
+    const known = isEmpty ? undefined : await readKnownCluster(request.storage, this.record, report);
     return withAsker(request, { urls, protocol: core.protocol, stateMachine, repair, known }, transport, (ask) =>
       askForRepair({ host, urls, deadlineMs, isTentative: pending === undefined, isCanceled, report }, ask),
     );
