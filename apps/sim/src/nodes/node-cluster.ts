@@ -18,7 +18,6 @@ import type { CoverageCounts } from '../coverage.ts';
 import type { EngineMark } from '../engines/engine-marks.ts';
 import { Engines } from '../engines/engines.ts';
 import { decorateSend } from '../injected-bugs/decorate.ts';
-import { protocolNamed } from '../protocols.ts';
 import type { ProtocolUnderTest } from '../protocols.ts';
 import type { NodeMark, ShardMark } from './node-marks.ts';
 import { defaultNodes, regionOf } from './node-plan.ts';
@@ -281,7 +280,7 @@ export class NodeCluster {
     const known = this.groups.get(id);
     if (known !== undefined) return known;
     const { protocol, hasUniqueCommands } = this.setup;
-    const changesAtOnce = protocol.changesAtOnce ?? protocolNamed(protocol.core(this.scene.plan).protocol)?.changesAtOnce ?? true;
+    const changesAtOnce = protocol.changesAtOnce ?? protocol.core(this.scene.plan).abilities.changesAtOnce ?? true;
     const group: SimGroup = new SimGroup(this.scene, {
       name: `g${id}`,
       genesis,

@@ -74,6 +74,11 @@ export interface CoreAbilities {
    * that another member takes over.
    */
   readonly failover?: boolean;
+  /**
+   * False if the majorities of consecutive configurations always overlap, as in Raft. The simulator then checks that. Default: true, which
+   * means that one entry may replace all voters.
+   */
+  readonly changesAtOnce?: boolean;
 }
 
 /** Everything that a core receives when it is created. */

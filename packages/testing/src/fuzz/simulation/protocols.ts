@@ -15,10 +15,7 @@ export interface SimulatedProtocol {
   readonly core: (plan: Plan) => CoreKind<never>;
   /** Encodes the core's messages. Default: the built-in codec of the core's protocol. */
   readonly codec?: MessageCodec<unknown> | undefined;
-  /**
-   * False if the majorities of consecutive configurations must overlap. Default: as for the built-in protocol of the core, or else
-   * true.
-   */
+  /** False if the majorities of consecutive configurations must overlap. Default: as the core's `abilities` declare. */
   readonly changesAtOnce?: boolean;
 }
 
@@ -26,7 +23,6 @@ export interface SimulatedProtocol {
 export const builtInProtocols: readonly SimulatedProtocol[] = [
   {
     name: 'raft',
-    changesAtOnce: false,
     core: ({ electionTimeoutMs, heartbeatMs, variant, quiesce }) =>
       raft({
         electionTimeoutMs,

@@ -5,7 +5,6 @@ import type { MessageCodec, StateMachine, Storage } from '@quorate/interface';
 import type { Assembly, AssemblyContext, Plan, SimulationSetup } from '@quorate/simulator';
 import { fileStorage } from '@quorate/storage-file';
 import { HandleCodec } from './handle-codec.ts';
-import { builtInProtocols } from './protocols.ts';
 import type { SimulatedProtocol } from './protocols.ts';
 
 /** What the members of a simulated cluster replicate, and where they store it. */
@@ -37,7 +36,7 @@ export function simulationSetup(
     needsFifo: core.needs.fifoLinks,
     failover: core.abilities.failover,
     votersNeeded: core.votersNeeded,
-    changesAtOnce: protocol.changesAtOnce ?? builtInProtocols.find(({ name }) => name === core.protocol)?.changesAtOnce ?? true,
+    changesAtOnce: protocol.changesAtOnce ?? core.abilities.changesAtOnce ?? true,
     loadCommand: (ordinal, bytes) => service.loadCommand(ordinal, bytes),
     ...(service.wholeRead && { wholeRead: service.wholeRead }),
   };
