@@ -366,7 +366,7 @@ importers:
         specifier: workspace:*
         version: link:../../packages/replica
       '@quorate/server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/server
       '@quorate/transport-tcp':
         specifier: workspace:^

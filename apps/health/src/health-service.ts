@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { invariant } from '@quorate/interface';
 import type { ServiceContext, ServiceDefinition } from '@quorate/server/service';
+import { requestTimeoutOf } from '@quorate/server/internal';
 import { startAgent, type Agent } from './agent/start-agent.ts';
 import { DeadlineFile } from './checks/deadline-file.ts';
 import { probe } from './checks/probe.ts';
@@ -71,7 +72,15 @@ function runningMember(
   settings: Settings & { readonly version: string },
 ): RunningMember {
   const { self, replica, host, logger, flags } = context;
-  const member = { self, clientUrls: flags.advertiseClientUrls, machine, replica, host, logger };
+  const member = {
+    self,
+    clientUrls: flags.advertiseClientUrls,
+    requestTimeoutMs: requestTimeoutOf(flags),
+    machine,
+    replica,
+    host,
+    logger,
+  };
   const deadlines = flags.storage === 'file' ? new DeadlineFile(flags.dataDir, (text) => logger.warn(text)) : undefined;
   const tls = settings.redisTls?.((text) => logger.warn(text));
   const agent = startAgent(member, probe, (address, onClose) => dialRedis(address, onClose, tls), deadlines);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Metrics, ServiceContext, ServiceDefinition, ServiceListener, StateMachineContext } from '@quorate/server/service';
-import { memoryGateOf } from '@quorate/replica/internal';
+import { requestTimeoutOf } from '@quorate/server/internal';
 import { storeClientGuard } from './api/auth/store-client-guard.ts';
 import { publishMember } from './api/cluster/member-publisher.ts';
 import { schemeRecord } from './api/cluster/peer-url-schemes.ts';
@@ -17,9 +17,6 @@ import type { KvStateMachine } from './store/kv-state-machine.ts';
  * numbers.
  */
 const etcdVersion = '3.7.0';
-
-// A request times out after this time plus two election timeouts, as in etcd.
-const baseTimeoutMs = 5000;
 
 // Allowing more concurrent calls per connection gains nothing: they would queue here instead of at the client, and shedding them
 // would cost more.
@@ -85,7 +82,7 @@ async function startServer(context: ServiceContext, machine: KvStateMachine | un
     genesis,
     httpsPeerUrls: flags.httpsPeerUrls,
     maxRequestBytes: flags.maxRequestBytes,
-    requestTimeoutMs: baseTimeoutMs + 2 * flags.electionTimeoutMs,
+    requestTimeoutMs: requestTimeoutOf(flags),
     version: etcdVersion,
     observe: callMetrics(metrics),
     listenUrls: flags.listenClientUrls,
@@ -100,7 +97,8 @@ async function startServer(context: ServiceContext, machine: KvStateMachine | un
     registry: flags.extra.get('metrics') === 'basic' ? basicMetrics(metrics) : metrics,
     trouble: (text) => logger.warn(text),
   });
-  reportLimits(context, machine);
+  const service = machine instanceof StoreMachine ? serviceOf(machine) : undefined;
+  reportLimits(context, service);
   logger.info('serving clients', { urls: server.urls.join(',') });
   const attributes = { name: self.name, clientUrls: flags.advertiseClientUrls };
   const ownHttpsUrls = flags.httpsPeerUrls?.filter((url) =>
@@ -112,14 +110,12 @@ async function startServer(context: ServiceContext, machine: KvStateMachine | un
     for (const stop of publishers) stop();
     return server.close(deadlineMs);
   };
-  return [{ ...server, close }];
+  return [{ ...server, close, memoryStatus: () => service?.space.memoryStatus() }];
 }
 
-function reportLimits({ logger, replica }: ServiceContext, machine: KvStateMachine | undefined): void {
-  const service = machine instanceof StoreMachine ? serviceOf(machine) : undefined;
+function reportLimits({ logger }: ServiceContext, service: ReturnType<typeof serviceOf>): void {
   if (service === undefined) return;
   const { space, settings, options } = service;
-  memoryGateOf(replica).report = () => space.memoryStatus();
   logger.info('limits', {
     memoryBytes: options.memory?.totalBytes,
     quotaBytes: space.quotaBytes,

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { invariant } from '@quorate/interface';
 import { processMemory } from '@quorate/server/service';
 import type { Counter, ServiceListener, MemberFlags, Metrics, ServiceContext, ServiceDefinition } from '@quorate/server/service';
+import { requestTimeoutOf } from '@quorate/server/internal';
 import { createAuthenticator, type Authenticator } from './access/authenticator.ts';
 import { lockClientGuard } from './access/native-guard.ts';
 import { lockBackup, restoreMarginFlag } from './backup/backup-definition.ts';
@@ -17,9 +18,6 @@ import { zooCfgImporter } from './zoo-cfg/importer.ts';
 import { treeVersion } from './machine/znodes/tree-commands.ts';
 import { openZooKeeperListener, type ZooKeeperListener } from './zookeeper/sockets/zookeeper-listener.ts';
 import { checkZooKeeperFlags, saslUsers, zooKeeperFlags, zooKeeperSettings } from './zookeeper/sockets/zookeeper-flags.ts';
-
-// The request timeout is this plus two election timeouts, as in the key-value store.
-const baseTimeoutMs = 5000;
 
 const requestArrivesMs = 10_000;
 
@@ -72,7 +70,7 @@ export function lockService(): ServiceDefinition {
     openDoors: async (context) => {
       running = context;
       invariant(machine !== undefined, 'the state machine must be created before the listeners are opened');
-      const requestTimeoutMs = baseTimeoutMs + 2 * context.flags.electionTimeoutMs;
+      const requestTimeoutMs = requestTimeoutOf(context.flags);
       const limits = memberLimits(processMemory(), Number(context.flags.extra.get('jute-maxbuffer')));
       // Open the ZooKeeper port first, so that it already accepts clients when the HTTP API reports the member as ready.
       const zooKeeper = await openZooKeeperListener(context, machine, requestTimeoutMs, {

@@ -29,3 +29,4 @@ export { shardsOf } from './service/node-shards.ts';
 export type { SavedSpace, SpaceImage } from '@quorate/shards/internal';
 export { inEngineFlagTerms } from './service/in-engine-flag-terms.ts';
 export { openSalvage } from './salvage/open-salvage.ts';
+export { requestTimeoutOf } from './service/request-timeout.ts';

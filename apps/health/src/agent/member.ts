@@ -9,19 +9,20 @@ export interface Member {
   readonly self: { readonly id: MemberId; readonly name: string };
   /** The advertised client URLs, with the schemes `http`, `https`, `dns`, `redis` and `rediss`. */
   readonly clientUrls: readonly string[];
+  /** How long a request waits for a leader. Default: 7 000 ms, as in Consul, which suits the default election timeout. */
+  readonly requestTimeoutMs?: number;
   readonly machine: HealthStateMachine;
   readonly replica: Pick<Replica, 'submit' | 'query' | 'status' | 'transfer'>;
   readonly host: Pick<Host, 'monotonicMs' | 'at' | 'random' | 'endOfTurn'>;
   readonly logger: Readonly<Record<'info' | 'warn', (text: string, fields?: Readonly<Record<string, string | number>>) => void>>;
 }
 
-/** How long a request waits for a leader. It is the same as in Consul. */
-const requestTimeoutMs = 7000;
+const defaultTimeoutMs = 7000;
 const noBytes = new Uint8Array(0);
 
 /** Replicates a command. `done` gets an error or the reply. An `urgent` command is exempt from load shedding. */
 export function submit<O extends Op>(
-  { replica, host }: Member,
+  { replica, host, requestTimeoutMs = defaultTimeoutMs }: Member,
   command: Command<O> & { readonly op: O },
   done: (error: ConsensusError | undefined, reply: Reply<O>) => void,
   urgent = false,
@@ -36,6 +37,9 @@ export function submit<O extends Op>(
 }
 
 /** Calls `done` once this member has applied every command that was acknowledged before the call, or with an error. */
-export function readBarrier({ replica, host }: Member, done: (error: ConsensusError | undefined) => void): void {
+export function readBarrier(
+  { replica, host, requestTimeoutMs = defaultTimeoutMs }: Member,
+  done: (error: ConsensusError | undefined) => void,
+): void {
   replica.query(noBytes, 'linearizable', host.monotonicMs() + requestTimeoutMs, (error) => done(error));
 }

@@ -60,14 +60,17 @@ describe('a request', () => {
     expect([statuses(''), statuses('wrong'), statuses('secret')]).toEqual([403, 403, 200].map((one) => [one, one, one]));
   });
 
-  it('waits 7 s for a leader and then gets 500, unless it accepts a stale answer', async () => {
-    const cluster = await startCluster();
+  it.each([
+    [7000, {}],
+    [25_000, { requestTimeoutMs: 25_000 }],
+  ])('waits %i ms for a leader and then gets 500, unless it accepts a stale answer', async (waitMs, options) => {
+    const cluster = await startCluster(options);
     const [member] = cluster.followers();
     member.http('PUT /v1/kv/a', 'old');
     cluster.isolate(member.name);
     cluster.advance(6000);
     const requests = [member.begin('GET /v1/kv/a'), member.begin('PUT /v1/kv/a')];
-    expect(cluster.until(() => requests.some(({ isDone }) => isDone))).toBeGreaterThanOrEqual(7000);
+    expect(cluster.until(() => requests.some(({ isDone }) => isDone))).toBeGreaterThanOrEqual(waitMs);
     cluster.advance(200);
     for (const request of requests) expect(request).toMatchObject({ status: 500, text: 'No cluster leader' });
     expect(member.http('GET /v1/kv/a?stale&raw')).toMatchObject({ text: 'old', headers: { 'x-consul-knownleader': 'false' } });

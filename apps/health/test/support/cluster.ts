@@ -31,6 +31,7 @@ export interface ClusterOptions {
   /** Default 3. The members are called `n1`, `n2` and so on. */
   readonly size?: number;
   readonly snapshotCount?: number;
+  readonly requestTimeoutMs?: number;
   /** The state machine versions of the members that run an older release, by name. They are read at each start. */
   readonly versions?: Readonly<Record<string, number>>;
   /** The tokens of `--token-file`. */
@@ -162,7 +163,7 @@ export class Cluster {
     const clientUrls = [`http://127.0.0.${name.slice(1)}:8500`, `redis://127.0.0.${name.slice(1)}:26379`];
     const logger = { info() {}, warn: (text: string) => void this.warnings.push(text) };
     const member = this.#complete(
-      { self, clientUrls, machine, replica, host, logger },
+      { self, clientUrls, requestTimeoutMs: this.#options.requestTimeoutMs, machine, replica, host, logger },
       this.#deadlinesOf(name, () => host.wallMs()),
     );
     this.#running.set(name, { boot, member });

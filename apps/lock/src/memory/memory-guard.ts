@@ -1,6 +1,5 @@
 import { invariant } from '@quorate/interface';
 import type { ServiceListener, ServiceContext } from '@quorate/server/service';
-import { memoryGateOf } from '@quorate/replica/internal';
 import type { LockStateMachine } from '../machine/lock-state-machine.ts';
 import type { MemoryUsage } from '../machine/memory-budget.ts';
 import { LimitAnnouncer } from './limit-announcer.ts';
@@ -29,7 +28,7 @@ export function guardMemory(
   };
   logger.info('memory limits', { stateBytes, ...zooKeeper, httpConnections: http.maxConnections });
   const announcer = new LimitAnnouncer({ replica, usage, host, logger, stateBytes });
-  memoryGateOf(replica).report = () => {
+  const memoryStatus: MemoryGuard['memoryStatus'] = () => {
     const [{ usedBytes }, limitBytes] = [usage(), Math.min(usage().limitBytes, stateBytes)];
     return { usedBytes, limitBytes, isFull: usedBytes + smallGrowthBytes > limitBytes };
   };
@@ -48,7 +47,7 @@ export function guardMemory(
     releaseHeap();
     return Promise.resolve();
   };
-  return { close, expectGrowth: () => announcer.expectGrowth() };
+  return { close, memoryStatus, expectGrowth: () => announcer.expectGrowth() };
 }
 
 function gauge(name: string, help: string, value: number): { kind: 'gauge'; name: string; help: string; value: number } {

@@ -6,6 +6,7 @@ import type { ServiceContext } from '../service/service-definition.ts';
 import { MemberRoutes } from './member-routes.ts';
 import { routeTable, type FoundPath } from './route-table.ts';
 import type { ServiceApiOptions } from './service-api.ts';
+import { requestTimeoutOf } from '../service/request-timeout.ts';
 
 /** A route that every service has. */
 export interface BuiltInRoute {
@@ -18,8 +19,6 @@ export interface BuiltInRoute {
 
 type Row = readonly [method: string, path: string, level: BuiltInRoute['level'], serve: BuiltInRoute['serve']];
 
-// The request timeout is this plus two election timeouts.
-const baseTimeoutMs = 5000;
 const maxMemberBytes = 16_384;
 const metricsHeaders = { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8', 'Cache-Control': 'no-store' };
 
@@ -62,7 +61,7 @@ export function builtInRoutes(
 ): (path: string) => FoundPath<BuiltInRoute> | undefined {
   const { replica, host, flags, metrics, health } = context;
   const { version, probeQuery = new Uint8Array(0), page = [] } = options;
-  const member = new MemberRoutes({ ...context, probeQuery, requestTimeoutMs: baseTimeoutMs + 2 * flags.electionTimeoutMs });
+  const member = new MemberRoutes({ ...context, probeQuery, requestTimeoutMs: requestTimeoutOf(flags) });
   const status = (): object => ({
     ...clusterStatus(replica.status(), host.monotonicMs()),
     health: health(),

@@ -4,7 +4,7 @@ import type { NodeEvent } from '@quorate/groups';
 import type { Failure, MemberId, Storage, Transport } from '@quorate/interface';
 import { clientLinkBounds, linkBounds, memberName } from '@quorate/replica';
 import type { Replica, ReplicaLimits, ReplicaOptions } from '@quorate/replica';
-import { limitMemory } from '@quorate/replica/internal';
+import { limitMemory, memoryGateOf } from '@quorate/replica/internal';
 import type { RepairCheck } from '@quorate/replica/internal';
 import { createMetrics } from '@quorate/member/assembly';
 import type { IdentityRequest, MemberIdentity } from '@quorate/member/assembly';
@@ -200,6 +200,7 @@ class MemberProcess {
     const { context, replica } = running;
     const service: ServiceContext = { ...context, replica, host: this.#host, health: () => this.#health(service, running) };
     if (!this.#stopping) this.#listeners = await running.openDoors(service);
+    memoryGateOf(replica).report = [running, ...this.#listeners].find((part) => part.memoryStatus)?.memoryStatus;
     if (!this.#stopping)
       this.#listeners = [...this.#listeners, await openMetricsListener(service, this.#listeners, definition.version)];
     this.#ready = true;

@@ -9,7 +9,7 @@ export interface StartedReplica {
 }
 
 /** A started member or node, as its process uses it. */
-export interface Running extends StartedReplica {
+export interface Running extends StartedReplica, Pick<ServiceListener, 'memoryStatus'> {
   readonly minVersionInForce?: number | undefined;
   notReadyReason(service: ServiceContext): string | undefined;
   openDoors(service: ServiceContext): Promise<readonly ServiceListener[]>;

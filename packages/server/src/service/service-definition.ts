@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Config, CoreKind, Host, MemberId, MessageCodec, StateMachine, Storage, Transport } from '@quorate/interface';
-import type { ClientGuard, Replica } from '@quorate/replica';
+import type { ClientGuard, Replica, ReplicaStatus } from '@quorate/replica';
 import type { Machines } from '@quorate/groups';
 import type { NodeOptions, RecordEngine, RecordKinds, ShardNode } from '@quorate/shards';
 import type { BackupDefinition } from '../backup/backup-definition.ts';
@@ -193,6 +193,8 @@ export interface ServiceListener {
    * metrics.
    */
   serveMonitoring?(request: IncomingMessage, response: ServerResponse, target: HttpTarget): void;
+  /** Returns `status().memory` for a service with `limitsOwnMemory`. The first listener that has this function is asked. */
+  readonly memoryStatus?: () => ReplicaStatus['memory'];
   /** Refuses new requests, lets running ones finish until the monotonic deadline, then closes the remaining connections. Never rejects. */
   close(deadlineMs: number): Promise<void>;
 }

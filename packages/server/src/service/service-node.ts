@@ -3,7 +3,6 @@ import type { DirectoryParts } from '@quorate/groups/assembly';
 import { failure, invariant } from '@quorate/interface';
 import type { ExitCode, Failure, Host, SharedStorage, Transport } from '@quorate/interface';
 import { splitCode } from '@quorate/interface/internal';
-import { memoryGateOf } from '@quorate/replica/internal';
 import { resolveShardNodeOptions, startShardNode } from '@quorate/shards/assembly';
 import { loadSharedStorage } from '../bootstrap/load-parts.ts';
 import type { ProtocolParts } from '../bootstrap/load-parts.ts';
@@ -54,13 +53,13 @@ export async function startServiceNode(
     startDirectory: async (own) => (directory = await startDirectory(own)).replica,
   }).catch((error: unknown) => must<never>(nodeFailure(error, 78)));
   invariant(directory !== undefined, 'a node starts its directory');
-  memoryGateOf(directory.replica).report = () => context.memory?.budget.status();
   serviceShards.set(node, shards);
   const { metrics } = directory.context;
   let hasStarted = false;
   return {
     replica: directory.replica,
     context: { ...directory.context, metrics: { ...metrics, render: () => metrics.render() + node.metrics() } },
+    memoryStatus: () => context.memory?.budget.status(),
     notReadyReason() {
       // Replicas that start later, for a split or a move, do not make the node unready.
       const { replicas, self } = context;
