@@ -51,6 +51,8 @@ export class SelfRepair {
   private record = noRepairs;
   /** True if the storage holds a pending repair that was dropped. */
   private isOutdated = false;
+  /** True if the last write of the record has failed. */
+  private isUnsaved = false;
   private missingBytes: number | undefined;
   private hasPutOff = false;
 
@@ -209,7 +211,7 @@ export class SelfRepair {
     const { storage, host, report } = this.request;
     const { code, text, atMs } = pending;
     const obstacle = this.tooSoon();
-    if (obstacle !== undefined) return refusal(pending, obstacle);
+    if (obstacle !== undefined) return refusal(pending, `${obstacle} ${byHand}`);
     if (urls.length === 0) return refusal(pending, `${advice.nobodyToAsk.operator}.`);
     report(
       `self-repair: asking the other members to replace this one, because of ${code}: ${text.replace(lostDataAdvice, '').trim()} ${byHand}`,
@@ -217,6 +219,9 @@ export class SelfRepair {
     const deadlineMs = host.monotonicMs() + this.options.timeoutMs;
     const lack = await this.awaitRoom(atMs, deadlineMs);
     if (lack !== undefined) return refusal(pending, lack);
+    // Without the record, a start after the data is set aside would take the empty directory for that of a founder.
+    const unsaved = this.isUnsaved ? await writeRepairRecord(storage, this.record) : undefined;
+    if (unsaved !== undefined) return unsaved;
     const answer = await this.ask(pending, urls, deadlineMs);
     invariant(answer !== undefined, 'a request for a known damage has an answer');
     if (typeof answer === 'string') return refusal(pending, answer);
@@ -273,6 +278,7 @@ export class SelfRepair {
     this.record = record;
     this.isOutdated = false;
     const problem = await writeRepairRecord(this.request.storage, record);
+    this.isUnsaved = problem !== undefined;
     if (problem !== undefined)
       this.request.report(`self-repair: cannot write the record of repairs: ${problem.code}: ${problem.text}`);
     return problem === undefined;

@@ -11,7 +11,7 @@ async function interrupted(code: string) {
     ['a', 'b', 'c'].map((name) => [name, { medium: memoryMedium(), record: undefined as RepairRecord | undefined }]),
   );
   const calls: string[] = [];
-  const optionsOf = (name: string, selfRepair: object | boolean): object => {
+  const optionsOf = (name: string, selfRepair: object | boolean) => {
     const disk = disks[name];
     const storage = Object.assign(memoryStorage({ host: cluster.world.host(), medium: disk.medium }), {
       readRepair: (done: (record: RepairRecord | undefined) => void) => done(disk.record),
@@ -36,7 +36,11 @@ async function interrupted(code: string) {
     disk: disks['c'],
     member,
     calls,
-    open: (selfRepair: object | boolean) => cluster.open('c', optionsOf('c', selfRepair)),
+    open(selfRepair: object | boolean, faults: object = {}) {
+      const options = optionsOf('c', selfRepair);
+      Object.assign(options.storage, faults);
+      return cluster.open('c', options);
+    },
   };
 }
 
@@ -55,4 +59,24 @@ test('a storage that an unfinished repair has emptied does not start under the o
 test('data that was taken for a stale copy is kept once the option for that is withdrawn', async () => {
   const { member, calls, open } = await interrupted('E_DATA_OLD');
   expect([(await open(true)).status().identity.member, calls]).toEqual([member, []]);
+});
+
+test('a member that cannot record its damage keeps its data', async () => {
+  const { disk, calls, open } = await interrupted('E_JOURNAL_CORRUPT');
+  disk.record = undefined;
+  const faults = {
+    readMember: (done) => done(failure('E_IDENTITY_DAMAGED', 'damaged.', 65)),
+    writeRepair: (_record, done) => done(failure('E_DISK_FULL', 'the disk is full.', 74)),
+  };
+  await expect(open(true, faults)).rejects.toThrow('the disk is full');
+  expect(calls).toEqual([]);
+});
+
+test('a repair that comes too soon says how to start once the right volume is back', async () => {
+  const { disk, member, open } = await interrupted('E_DATA_OLD');
+  disk.record = { ...disk.record, count: 1 };
+  const selfRepair = { wiped: true, minIntervalMs: Number.MAX_SAFE_INTEGER };
+  await expect(open(selfRepair)).rejects.toThrow(/already replaced.*delete the file "repair"/u);
+  disk.record = undefined;
+  expect((await open(selfRepair)).status().identity.member).toBe(member);
 });
