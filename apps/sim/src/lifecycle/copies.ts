@@ -121,7 +121,7 @@ export class Copies {
     // A node links to the others even if its replicas have failed on the wrong engine.
     if (member === machine.ownId && mounted.engine !== machine.own?.engine) this.departures += 1;
     this.disks.set(member, diskId);
-    mounted.data.lastId = member;
+    mounted.data.lastId = mounted.engine.lastId = member;
     if (this.machines.every((other) => other === machine || other.own?.data !== mounted.data))
       Object.assign(machine, { own: mounted, ownId: member });
   }

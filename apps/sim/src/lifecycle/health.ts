@@ -44,7 +44,10 @@ export function healsItself(cluster: Cluster, machine: Machine): boolean {
   if (machine.state !== 'used' || hasTrouble(machine) || cluster.copies.hasForeignId(machine)) return false;
   if (hasOwnVolumes(machine) && machine.isDamaged !== true) return true;
   if (limitsRepairs && cluster.copies.idsOf(machine) > 1) return false;
-  const { data } = machine.mounted;
+  const { data, engine } = machine.mounted;
+  // The engine of another id may be somebody's only copy, so the member leaves it to the operator.
+  const isForeignEngine = cluster.scene.plan.engines !== undefined && (engine.lastId ?? data.lastId) !== data.lastId;
+  if (data.lastId !== undefined && isForeignEngine) return false;
   const isOwnOrEmpty = data.lastId === undefined ? !cluster.mayFoundAgain : data.lastId === machine.ownId;
   return hasOwnVolumes(machine) || (repairsWiped && isOwnOrEmpty);
 }
