@@ -58,6 +58,14 @@ export class Copies {
       machine.peers.add(event.peer);
       this.linked(machine, machine.identity);
     }
+    // A member that still has its whole log rebuilds an empty engine, which has the newest data from its first checkpoint on.
+    if (
+      event.type === 'snapshot' &&
+      event.stage === 'taken' &&
+      event.meta.stateMachine === 'list' &&
+      machine.own?.data === machine.mounted.data
+    )
+      machine.own = machine.mounted;
     if (event.type !== 'config') return;
     if (event.stage === 'committed') {
       this.committed(event.config);
