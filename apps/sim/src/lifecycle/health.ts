@@ -42,7 +42,7 @@ export async function watchGroups(cluster: Cluster): Promise<void> {
 export function healsItself(cluster: Cluster, machine: Machine): boolean {
   const { repairsWiped, limitsRepairs } = cluster.scene.settings;
   if (machine.state !== 'used' || hasTrouble(machine) || cluster.copies.hasForeignId(machine)) return false;
-  if (hasOwnVolumes(machine) && machine.isDamaged !== true) return true;
+  if (hasOwnVolumes(machine) && machine.isDamaged !== true) return !hasRemovedId(cluster, machine);
   if (limitsRepairs && cluster.copies.idsOf(machine) > 1) return false;
   const { data, engine } = machine.mounted;
   // The engine of another id may be somebody's only copy, so the member leaves it to the operator.
@@ -50,4 +50,9 @@ export function healsItself(cluster: Cluster, machine: Machine): boolean {
   if (data.lastId !== undefined && isForeignEngine) return false;
   const isOwnOrEmpty = data.lastId === undefined ? !cluster.mayFoundAgain : data.lastId === machine.ownId;
   return hasOwnVolumes(machine) || (repairsWiped && isOwnOrEmpty);
+}
+
+/** A standby may have replaced a machine while its volumes were missing. Only an operator lets a removed member back in. */
+function hasRemovedId({ copies }: Cluster, { ownId, identity }: Machine): boolean {
+  return ownId !== undefined && identity?.member === ownId && copies.config.members.every(({ id }) => id !== ownId);
 }
