@@ -176,7 +176,7 @@ export class CoreRules<M> {
       const run = this.answered(first, count);
       expectThat(mayAppend, 'proposals are accepted by a ready leader only');
       for (let i = 0; i < count; i++) {
-        if (this.isReplaced(index + i, epoch, effects.write)) continue;
+        if (this.isReplaced(index + i, epoch, effects)) continue;
         const entry = entryAt(this.context.disk.latest, index + i);
         expectEqual(
           payloadOf(entry, index + i),
@@ -198,9 +198,13 @@ export class CoreRules<M> {
   }
 
   /** True if an entry was appended and then overwritten by a newer leader within the same turn. */
-  private isReplaced(index: Index, epoch: Epoch, write: JournalBatch | undefined): boolean {
+  private isReplaced(index: Index, epoch: Epoch, { write, role }: Effects<M>): boolean {
     const entry = this.context.disk.latest.entries.get(index);
-    return (write?.truncateFrom ?? Infinity) <= index && (entry === undefined || compareEpochs(entry.epoch, epoch) > 0);
+    const isTruncated = (write?.truncateFrom ?? Infinity) <= index;
+    if (entry === undefined) return isTruncated;
+    // Multi-Paxos overwrites a slot without truncating the log, but the higher ballot then also deposes the member.
+    const isDeposed = role !== undefined && role.role !== 'leader';
+    return (isTruncated || isDeposed) && compareEpochs(entry.epoch, epoch) > 0;
   }
 
   /** Checks that a batch of proposals is appended or rejected exactly once, and as a whole. */
