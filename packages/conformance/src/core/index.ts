@@ -9,6 +9,12 @@ export { coreManifest } from './core-subject.ts';
 export type { CoreCapability, CoreSubject, ImpossibleMessage } from './core-subject.ts';
 export { coreSuite } from './core-suite.ts';
 
+// Run a core through every placement of a few faults.
+export { exploreCore } from './exploration/explore-core.ts';
+export type { Exploration, ExplorationOptions } from './exploration/explore-core.ts';
+export type { FaultKind } from './exploration/faults.ts';
+export { replayFaults } from './exploration/replay-faults.ts';
+
 // Write further tests for your core, with a group of members whose disks, links and messages the test controls.
 export { chaosGroup, runChaos } from './group/chaos.ts';
 export type { ChaosKind, ChaosSetup } from './group/chaos.ts';

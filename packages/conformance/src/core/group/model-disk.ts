@@ -102,7 +102,7 @@ function emptyContents(): DiskContents {
   return { entries: new Map(), snapshot: undefined, hardState: undefined, commit: 0, compactBelow: 0 };
 }
 
-function copyOf(contents: DiskContents): DiskContents {
+export function copyOf(contents: DiskContents): DiskContents {
   return { ...contents, entries: new Map(contents.entries) };
 }
 
