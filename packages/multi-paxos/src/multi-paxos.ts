@@ -17,7 +17,7 @@ import { onElectionTimeout } from './election/canvass.ts';
 import { learnValues, maybeLearn, onLearnReply } from './catch-up/catch-up.ts';
 import { checkQuorum } from './election/check-quorum.ts';
 import { learnRuns, maybeChoose } from './replication/choice.ts';
-import { durableUpTo, recordPersisted } from './log/durability.ts';
+import { durableUpTo, isDiskBehind, recordPersisted } from './log/durability.ts';
 import { endTurn } from './effects.ts';
 import {
   schedulePrepare,
@@ -314,7 +314,7 @@ function onLearned(state: MultiPaxosState, peer: Peer, message: Learned): void {
 
 function onChosen(state: MultiPaxosState, from: MemberId, { runs }: Chosen, entries: readonly EntryBatch[]): void {
   learnRuns(state, from, runs);
-  if (entries.length === 0) return;
+  if (entries.length === 0 || isDiskBehind(state)) return;
   learnValues(state, from, entries);
   state.learnedNow = true;
 }

@@ -1,4 +1,4 @@
-import { invariant } from '@quorate/interface';
+import { invariant, payloadBytes } from '@quorate/interface';
 import type {
   Config,
   CoreLimits,
@@ -48,6 +48,8 @@ export interface MultiPaxosState extends TurnState<MultiPaxosMessage> {
 
   // ── Journal writes ──
   readonly writesInFlight: WriteInFlight[];
+  /** The size of the entries in those writes. */
+  writingBytes: number;
   /**
    * The number of the write that contains the current promise. If `promiseChanged` is true, the next write will contain a newer
    * one.
@@ -225,6 +227,7 @@ export function takeWrite(state: MultiPaxosState, promise: Uint8Array | undefine
   const write = ++state.writeNumber;
   const { entries } = batch;
   state.writesInFlight.push({ write, entries, lowest: state.unwritten.installs ? 0 : lowestSlot(entries), since: state.now });
+  for (const written of entries) state.writingBytes += payloadBytes(written);
   state.unwritten.installs = false;
   if (promise === undefined) return batch;
   state.promiseWrite = write;

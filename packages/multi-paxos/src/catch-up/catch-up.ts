@@ -4,7 +4,7 @@ import { send } from '@quorate/replicated-log';
 import { instanceOf } from '../ballot.ts';
 import { nextRunFrom, runAt } from '../log/ballot-runs.ts';
 import { agrees, markChosen } from '../replication/choice.ts';
-import { storeVotes } from '../log/durability.ts';
+import { isDiskBehind, storeVotes } from '../log/durability.ts';
 import { gapMs, never, recordChosenElsewhere } from './gaps.ts';
 import type { LearnReply } from '../messages.ts';
 import { observeBallot } from '../election/roles.ts';
@@ -35,7 +35,7 @@ export function maybeLearn(state: MultiPaxosState): void {
 /** Returns when the next LearnRequest is due, or Infinity if none is needed or possible. */
 export function learnDeadline(state: MultiPaxosState): number {
   const { catchUp } = state;
-  if (state.commitIndex >= catchUp.known || state.links.size === 0 || isPulling(state)) return never;
+  if (state.commitIndex >= catchUp.known || state.links.size === 0 || isPulling(state) || isDiskBehind(state)) return never;
   return catchUp.askedAt === never ? catchUp.gapSince + gapMs(state) : catchUp.askedAt + 2 * gapMs(state);
 }
 

@@ -1,4 +1,4 @@
-import { at, invariant, lastOf, sameEpoch } from '@quorate/interface';
+import { at, invariant, lastOf, payloadBytes, sameEpoch } from '@quorate/interface';
 import type { EntryBatch, Index, WriteNumber } from '@quorate/interface';
 import { writeEntries } from '@quorate/replicated-log';
 import { putVotes } from './log.ts';
@@ -24,6 +24,7 @@ export function recordPersisted(state: MultiPaxosState, write: WriteNumber): boo
   const { writesInFlight, ownAcked, ballot, phase } = state;
   while (writesInFlight.length > 0 && at(writesInFlight, 0).write <= write) {
     const entries = writesInFlight.shift()?.entries ?? [];
+    for (const batch of entries) state.writingBytes -= payloadBytes(batch);
     if (phase !== 'steady') continue;
     for (const batch of entries) {
       if (!sameEpoch(batch.epoch, ballot) || lastOf(batch) <= state.commitIndex) continue;
@@ -32,6 +33,14 @@ export function recordPersisted(state: MultiPaxosState, write: WriteNumber): boo
     }
   }
   return true;
+}
+
+/**
+ * True if so much waits for the disk that this member takes no new slots. The leader's window alone is no bound, because probes,
+ * catch-up and a learner's replies do not wait for the disk. One window is for the leader's Accepts, and one for catch-up.
+ */
+export function isDiskBehind({ writingBytes, limits }: MultiPaxosState): boolean {
+  return writingBytes > 2 * limits.windowBytes;
 }
 
 /** Returns the number of the write after which all slots up to `slot` are durable here, or 0 if they already are. */

@@ -131,10 +131,6 @@ function createState(
     promised,
     log,
     snapshot: setup.recovered.snapshot,
-    writeNumber: 0,
-    persisted: 0,
-    persistedAt: 0,
-    writesInFlight: [],
     promiseWrite: 0,
     promiseChanged: false,
     unwritten: { ...createNextBatch(), installs: false },
@@ -173,6 +169,7 @@ function createState(
     quorumReads: createQuorumReads(),
     now: setup.now,
     ...noElection(),
+    ...noWrites(),
     announcedDeadline: never,
     stallCompensated: false,
     receiving: undefined,
@@ -215,4 +212,8 @@ function noCounters(): MultiPaxosState['counters'] {
     lateWakes: 0,
     untaught: 0,
   };
+}
+
+function noWrites(): Pick<MultiPaxosState, 'writeNumber' | 'persisted' | 'persistedAt' | 'writesInFlight' | 'writingBytes'> {
+  return { writeNumber: 0, persisted: 0, persistedAt: 0, writesInFlight: [], writingBytes: 0 };
 }

@@ -3,7 +3,7 @@ import type { EntryBatch, Index, MemberId } from '@quorate/interface';
 import { recordGrant, send } from '@quorate/replicated-log';
 import { nextRunFrom, runAt } from '../log/ballot-runs.ts';
 import { agrees, learnRuns } from './choice.ts';
-import { storeVotes } from '../log/durability.ts';
+import { isDiskBehind, storeVotes } from '../log/durability.ts';
 import { recordChosenElsewhere } from '../catch-up/gaps.ts';
 import { bytesBetween } from '../log/log.ts';
 import type { Accept, Accepted, HeartbeatResponse } from '../messages.ts';
@@ -33,7 +33,7 @@ export function onAccept(state: MultiPaxosState, from: MemberId, message: Accept
 
 function acceptBatch(state: MultiPaxosState, from: MemberId, batch: EntryBatch): boolean {
   if (batch.first > state.log.last && batch.first > state.commitIndex) {
-    if (isFull(state)) return true;
+    if (isFull(state) || isDiskBehind(state)) return true;
     storeVotes(state, batch);
     scheduleAccepted(state, from, batch, lastOf(batch));
     return true;

@@ -49,3 +49,22 @@ test('an acceptor that waits for earlier chosen slots stores at most uncommitted
   net.settle();
   expect(logOf(net.member(3)).at(-1)).toContain('again');
 });
+
+test.each([
+  ['an acceptor', 3],
+  ['a learner', 4],
+])('%s takes no new slots while two windows wait for its disk, and catches up afterwards', (_role, id) => {
+  const net = new Network({ voters: 3, learners: 1, limits: { windowBytes: 300 } });
+  net.makeLeader(1);
+  net.advance(500);
+  const slow = net.member(id);
+  slow.syncs = false;
+  for (let n = 0; n < 40; n++) {
+    net.member(1).propose('x'.repeat(100));
+    net.advance(100);
+  }
+  expect(slow.status.last).toBeLessThan(12);
+  slow.syncs = true;
+  net.advance(3000);
+  expect(slow.appliedIndex).toBe(net.member(1).appliedIndex);
+});
