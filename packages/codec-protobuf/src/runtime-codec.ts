@@ -28,6 +28,8 @@ function headOf(message: RuntimeMessage): RuntimeHead {
   switch (message.kind) {
     case 'hello':
       return { ...message, role: message.role === 'member' ? 1 : 2, keepsLives: message.keepsLives === true };
+    case 'progress':
+      return { ...message, hasSlowDisk: message.hasSlowDisk === true };
     case 'forward':
       return { ...message, hearsUnprepared: message.hearsUnprepared === true };
     case 'forward-refused':
@@ -58,6 +60,10 @@ function messageOf(head: RuntimeHead): RuntimeMessage | undefined {
       if (!isOneOrTwo(head.role)) return undefined;
       const { keepsLives, ...hello } = head;
       return { ...hello, role: head.role === 1 ? 'member' : 'client', ...(keepsLives ? { keepsLives } : {}) };
+    }
+    case 'progress': {
+      const { hasSlowDisk, ...progress } = head;
+      return hasSlowDisk ? head : progress;
     }
     case 'forward': {
       const { hearsUnprepared, ...forward } = head;

@@ -79,6 +79,8 @@ export interface Progress {
   readonly kind: 'progress';
   readonly round: number;
   readonly applied: Index;
+  /** True while the sender declines leadership, because its disk has recently fallen behind. Older releases ignore it. */
+  readonly hasSlowDisk?: boolean;
 }
 
 /** Asks the leader to transfer its leadership. It is sent only to a member whose {@link Presence} sets `takesTransfers`. */
