@@ -65,9 +65,14 @@ export class TransferLeader<M> {
     const problem = targetProblem(roster.config, id);
     if (problem !== undefined) return problem;
     poll.ask(now);
+    const name = memberName(roster.config, id);
+    if (poll.hasSlowDisk(id))
+      return {
+        code: 'E_NOT_CAUGHT_UP',
+        text: `the disk of ${name} has recently fallen behind. Try again later, or choose another voter.`,
+      };
     // A release without membership changes answers no polls, so its link is the only sign of life.
     if (poll.hasCaughtUp(id) || (roster.presences.get(id) === undefined && links.linkOf(id) !== undefined)) return undefined;
-    const name = memberName(roster.config, id);
     return poll.isAlive(id)
       ? { code: 'E_NOT_CAUGHT_UP', text: `${name} has not caught up. Try again later, or choose another voter.` }
       : { code: 'E_UNAVAILABLE', text: `${name} is down, or the leader cannot reach it. Start it, or choose another voter.` };

@@ -67,10 +67,15 @@ export class ProgressPoll<M> {
     return this.isAlive(id) ? (this.answers.get(id)?.applied ?? 0) : 0;
   }
 
-  /** True if polling is in progress, and the member has not shown that it has caught up. */
+  /** True if the member has recently replied that its disk is too slow for it to lead. */
+  hasSlowDisk(id: MemberId): boolean {
+    return this.isAlive(id) && this.answers.get(id)?.hasSlowDisk === true;
+  }
+
+  /** True if polling is in progress, and the member has not shown that it has caught up and that its disk keeps up. */
   isKnownBehind(id: MemberId, now: number): boolean {
     const lastMs = this.rounds.at(-1)?.atMs ?? Number.NEGATIVE_INFINITY;
-    return now - lastMs < keptRounds * this.everyMs && !this.hasCaughtUp(id);
+    return now - lastMs < keptRounds * this.everyMs && (!this.hasCaughtUp(id) || this.hasSlowDisk(id));
   }
 
   readonly isAlive = (id: MemberId): boolean => {
