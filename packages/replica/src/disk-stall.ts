@@ -10,7 +10,7 @@ export const stalledReason = 'E_DISK_STALLED: the disk of the refusing end does 
 /** The text with which it refuses calls. Their code is `E_NO_LEADER`, at which all clients turn to another member. */
 export const stalledAdvice = 'the disk of this member does not complete writes, so it follows no leader. Ask another member.';
 
-type Target = Pick<DiskStall<unknown>, 'report' | 'rank'>;
+type Target = Pick<DiskStall<unknown>, 'report' | 'rank'> & { slowUntilMs?: number };
 
 /**
  * Notices that the journal's writes no longer complete, and is told if the engine's do not. Such a member still answers heartbeats, so it withdraws by itself, and its
@@ -22,6 +22,8 @@ export class DiskStall<M> {
   /** The time of the next check, or Infinity. */
   deadlineMs: number = Number.POSITIVE_INFINITY;
   readonly checkMs: number;
+  /** The time until which the disk counts as slow. On a node, the directory's replica keeps it for all groups. */
+  slowUntilMs: number = Number.NEGATIVE_INFINITY;
   /** The further checks that this member waits for a slow engine, or Infinity while the others need it for a quorum. */
   rank: () => number = () => Number.POSITIVE_INFINITY;
   private readonly member: Member<M>;
@@ -29,6 +31,8 @@ export class DiskStall<M> {
   private readonly causes = new Map<object, string>();
   /** What has stalled in this member or in the other replicas of its node. */
   private readonly witnesses = new Set<object>();
+  /** The witness of `noteOverflow`. */
+  private readonly overflow = {};
   private journalTarget: Target = this;
   private engineTarget: Target = this;
   private checks = 0;
@@ -50,6 +54,20 @@ export class DiskStall<M> {
       this.report(witness, false);
       target.report(witness, true, cause);
     }
+  }
+
+  /** True while this member declines leadership, because its disk has recently fallen behind. */
+  get isSlow(): boolean {
+    return this.member.now() < (this.journalTarget.slowUntilMs ?? Number.NEGATIVE_INFINITY);
+  }
+
+  markSlow(untilMs: number): void {
+    this.journalTarget.slowUntilMs = untilMs;
+  }
+
+  /** Withdraws the node while more entries wait for its disk than it may keep in memory. */
+  noteOverflow(isOver: boolean): void {
+    this.note(this.overflow, isOver ? 'too many entries wait for the disk' : undefined);
   }
 
   /** The rank of whoever would withdraw for the engine. */
@@ -102,6 +120,6 @@ export class DiskStall<M> {
   }
 
   private targetOf(witness: object): Target {
-    return witness === this ? this.journalTarget : this.engineTarget;
+    return witness === this || witness === this.overflow ? this.journalTarget : this.engineTarget;
   }
 }

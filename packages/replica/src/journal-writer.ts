@@ -1,4 +1,4 @@
-import { invariant } from '@quorate/interface';
+import { invariant, payloadBytes } from '@quorate/interface';
 import type { Index, JournalBatch, WriteNumber } from '@quorate/interface';
 import type { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
 import type { Member } from './member.ts';
@@ -22,6 +22,8 @@ export class JournalWriter<M> {
   private readonly member: Member<M>;
   private readonly tracker: IncarnationTracker<M>;
   private coreWrites = 0;
+  /** The size of the entries in each of the core's writes in flight, oldest first. */
+  private readonly sizes: number[] = [];
   private commitWrites = 0;
   /** The journal's number of the commit-only batch in flight, or 0. */
   private commitInFlight: WriteNumber = 0;
@@ -42,6 +44,10 @@ export class JournalWriter<M> {
   /** Appends a batch of the core without flushing it, and returns its number in the core's numbering. */
   append(batch: JournalBatch): WriteNumber {
     this.coreWrites += 1;
+    let bytes = 0;
+    for (const entries of batch.entries) bytes += payloadBytes(entries);
+    this.sizes.push(bytes);
+    this.member.unwrittenBytes += bytes;
     this.write(batch.commit < this.stored ? { ...batch, commit: this.stored } : batch);
     return this.coreWrites;
   }
@@ -51,6 +57,7 @@ export class JournalWriter<M> {
     this.member.diskStall.reset();
     if (write >= this.commitInFlight) this.commitInFlight = 0;
     this.durable = write - this.commitWrites + Number(this.commitInFlight !== 0);
+    while (this.sizes.length > Math.max(this.coreWrites - this.durable, 0)) this.member.unwrittenBytes -= this.sizes.shift() ?? 0;
   }
 
   /** Stores the commit of this configuration without delay, because after a restart it decides whose votes are needed. */

@@ -50,6 +50,8 @@ export class Member<M> {
   /** From this time on, this member has had no link to a leader for longer than an election takes. Infinity while it has one. */
   cutOffAtMs: number = Number.POSITIVE_INFINITY;
   readonly diskStall: DiskStall<M>;
+  /** The size of the entries that the journal has been given, but has not made durable yet. */
+  unwrittenBytes = 0;
   /** Defined if the state is on disk. */
   engineWatch: { preloaded(command: Uint8Array, isDone: boolean): void } | undefined;
   readonly replay: ReplayBoundary = new ReplayBoundary();
@@ -111,6 +113,11 @@ export class Member<M> {
   get leading(): boolean {
     const role = this.role;
     return role !== undefined && role.role === 'leader' && role.ready;
+  }
+
+  /** True if too much waits for the disk to accept commands. The core's limit misses the entries that the followers have committed. */
+  get isJournalBehind(): boolean {
+    return this.unwrittenBytes > this.options.limits.core.uncommittedBytes;
   }
 
   /** The leader, while it is known to be working. */

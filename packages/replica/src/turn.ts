@@ -7,6 +7,7 @@ import type { NativeClientServer } from './clients/native-client-server.ts';
 import type { ClusterClock } from './commands/cluster-clock.ts';
 import type { LearnerThrottle } from './snapshots/learner-throttle.ts';
 import { sendCoreMessages } from './peers/core-sends.ts';
+import { DiskLag } from './disk-lag.ts';
 import { stalledReason } from './disk-stall.ts';
 import type { JournalWriter } from './journal-writer.ts';
 import type { Links } from './peers/links.ts';
@@ -76,6 +77,7 @@ export class Turn<M> {
   readonly control: ControlPlane<M>;
   private readonly parts: TurnParts<M>;
   private readonly timer: TurnTimer<M>;
+  private readonly diskLag: DiskLag<M>;
   private isScheduled = false;
   private running = false;
   private journalFailure: Failure | undefined;
@@ -100,6 +102,7 @@ export class Turn<M> {
     this.parts = parts;
     this.control = new ControlPlane(parts);
     this.timer = new TurnTimer(parts.member);
+    this.diskLag = new DiskLag(parts);
     const { member } = parts;
     member.schedule = () => this.request();
     member.post = (task) => this.receive(0, task);
@@ -171,6 +174,7 @@ export class Turn<M> {
     if (member.share?.beginTrim(now, links.watch.isQuiescent) === true) this.drainAll();
     if (!member.alive) return;
     control.visit(control.afterCommands, now);
+    this.diskLag.proceed(now);
     reads.answer();
     clientServer?.flush();
     links.flush();
@@ -202,6 +206,7 @@ export class Turn<M> {
         snapshots.nextDeadlineMs(now),
         snapshots.calls.deadlineMs,
         member.diskStall.deadlineMs,
+        this.diskLag.deadlineMs,
         member.share?.deadlineMs ?? Number.POSITIVE_INFINITY,
       ),
       now,

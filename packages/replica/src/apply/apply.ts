@@ -61,9 +61,9 @@ export class Apply<M> {
    */
   private stamp: Stamp | undefined;
   private sequence = 0;
-  private committed: Index = 0;
+  committed: Index = 0;
   /** The highest index that is committed and durable here, so that it may be applied. */
-  private open: Index = 0;
+  open: Index = 0;
   private gated: { index: Index; gate: WriteNumber }[] = [];
   private fetched: readonly EntryBatch[] = [];
   /** True if the journal has already verified the checksums of the current batch. */

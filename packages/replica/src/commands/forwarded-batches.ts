@@ -58,7 +58,7 @@ export class ForwardedBatches<M> {
     if (member.role?.role !== 'leader') return 'E_NOT_LEADER';
     if (!member.leading || this.versions.holdsCommands()) return 'E_NOT_READY';
     if (member.state !== 'running') return 'E_TRANSFERRING';
-    if (member.memory.beginBatch(false) === 0) return 'E_OVERLOADED';
+    if (member.isJournalBehind || member.memory.beginBatch(false) === 0) return 'E_OVERLOADED';
     const isFull = apply.unapplied > member.options.limits.unappliedEntries || member.share?.commands.take(bytes) === false;
     return isFull ? 'E_OVERLOADED' : undefined;
   }

@@ -47,6 +47,8 @@ export class Proposals<M> {
   readonly refusals: Refusals<M>;
   readonly inDoubt: InDoubtCommands<M>;
   readonly parts: ProposalParts<M>;
+  /** The index of the last command that this member has appended as the leader. */
+  appendedUpTo: Index = 0;
   private slab: CommandSlab;
   private stamper = new EnvelopeStamper();
   private builder: RunBuilder;
@@ -55,7 +57,6 @@ export class Proposals<M> {
   private nextId = 1;
   /** The highest index that may hold a command forwarded by another member. */
   private forwardedUpTo: Index = 0;
-  private appendedUpTo: Index = 0;
   private lastForwarder: LinkId = 0;
   /** After a refusal, no command is passed to the leader before this time, unless the leader changes. */
   private holdUntilMs = 0;

@@ -82,7 +82,7 @@ export class Refusals<M> {
     // A leader asks later, when the state machine can tell it what the command does.
     const noRoom = member.leading ? undefined : this.parts.disk.refusal(bytes, urgent ? false : undefined);
     if (noRoom !== undefined) return noRoom;
-    const full = waiters.full || waiters.bytes + bytes > limits.inFlightBytes;
+    const full = waiters.full || waiters.bytes + bytes > limits.inFlightBytes || (member.leading && member.isJournalBehind);
     const fits = !full && (urgent || this.hasCapacity) && apply.unapplied <= limits.unappliedEntries;
     if (fits && member.share?.commands.take(bytes + commandOverheadBytes, urgent) !== false) return undefined;
     member.counters.overloaded += 1;

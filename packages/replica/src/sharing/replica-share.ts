@@ -42,6 +42,7 @@ export class ReplicaShare {
   private readonly appended: { readonly last: Index; readonly bytes: number; readonly isOwn: boolean }[] = [];
   private ownBytes = 0;
   private forwardedBytes = 0;
+  private unwrittenBytes = 0;
   private seenApplied: Index = 0;
   private seenSequence = 1;
   private isTrimming = false;
@@ -60,6 +61,14 @@ export class ReplicaShare {
     this.appended.push({ last, bytes, isOwn });
     if (isOwn) this.ownBytes += bytes;
     else this.forwardedBytes += bytes;
+  }
+
+  /** Sets this replica's part of the pool's `unwrittenBytes`. Returns false if they exceed their limit by more than a window. */
+  holdUnwritten(bytes: number): boolean {
+    const { pool } = this;
+    pool.unwrittenBytes += bytes - this.unwrittenBytes;
+    this.unwrittenBytes = bytes;
+    return pool.unwrittenBytes <= pool.maxUnwrittenBytes + this.coreLimits.windowBytes;
   }
 
   /** Sets the size of the core's cache for this turn. Called before the core is drained. */
@@ -117,6 +126,7 @@ export class ReplicaShare {
     const { pool, member } = this;
     this.commands.set(0);
     this.reads.set(0);
+    this.holdUnwritten(0);
     this.setDeadline(Number.POSITIVE_INFINITY);
     pool.journal.leave(this.journal);
     pool.taking.release(member);

@@ -40,6 +40,9 @@ export class ResourcePool implements SharedResources {
   readonly cachedBytes: number;
   /** The number of replicas that may have entries in their caches, which share `cachedBytes` equally. */
   caching = 0;
+  /** The size of the entries that all followers have waiting for the disk, and its limit. Those of leaders count as `commands`. */
+  unwrittenBytes = 0;
+  readonly maxUnwrittenBytes: number;
 
   constructor(limits: SharedLimits) {
     this.commands = createQuota(limits.inFlightBytes);
@@ -48,6 +51,8 @@ export class ResourcePool implements SharedResources {
     this.taking = new Slots(limits.snapshotsTaken);
     this.receiving = new Slots(limits.snapshotsReceived);
     this.learners = createBucket(limits.learnerBytesPerSecond);
+    // In a backlog that all nodes share, a node follows about twice as much as it leads.
+    this.maxUnwrittenBytes = 2 * limits.inFlightBytes;
     this.cachedBytes = limits.cachedBytes;
   }
 }
