@@ -101,6 +101,8 @@ export interface Heartbeat {
   readonly readContext: number;
   /** True to request a lease grant. If it is absent, the leader holds no lease and releases all earlier grants. */
   readonly lease?: boolean;
+  /** True in the last heartbeat of a leader that has stepped down. Older releases take it for an ordinary one. */
+  readonly resigned?: boolean;
 }
 
 /** The response to a heartbeat. Echoing `readContext` proves that the sender was still in `term` after that read round began. */
@@ -184,6 +186,7 @@ export function describeMessage(message: RaftMessage): string {
         ? `append-response ${term} match ${message.matchIndex}`
         : `append-response ${term} refused ${message.rejectedIndex} hint ${message.hintIndex}@${message.hintTerm}`;
     case 'heartbeat':
+      if (message.resigned === true) return `heartbeat ${term} resigned`;
       return `heartbeat ${term} commit ${message.commit}${message.readContext > 0 ? ` read ${message.readContext}` : ''}`;
     case 'heartbeat-response':
       return `heartbeat-response ${term}${message.readContext > 0 ? ` read ${message.readContext}` : ''}`;

@@ -55,6 +55,8 @@ export interface RaftState extends WrittenLog<RaftMessage> {
   leaderContactAt: number;
   /** True if the replica reported the leader as lost and no leader has been heard from since. */
   leaderLost: boolean;
+  /** The latest term whose leader has said that it stepped down, or 0. Volatile. */
+  resignedTerm: number;
   /** The snapshot that the replica is currently pulling, if any. */
   receiving: { readonly peer: MemberId; readonly meta: SnapshotMeta } | undefined;
   /**

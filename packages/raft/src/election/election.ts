@@ -44,6 +44,15 @@ export function becomeFollower(state: RaftState, term: number, leader: MemberId)
   if (was === 'leader') resetElectionTimer(state);
 }
 
+/** Steps down without a successor, and tells the followers, which would otherwise wait for another election timeout. */
+export function resign(state: RaftState): void {
+  const { currentTerm: term, self: leader } = state;
+  // The heartbeat asks for no lease, so it also releases the grants that would delay the next election.
+  const message = { kind: 'heartbeat', term, leader, commit: 0, readContext: state.reads.round, resigned: true } as const;
+  becomeFollower(state, term, 0);
+  for (const { id } of state.peers) send(state, id, 'control', message, false);
+}
+
 function stepDown(state: RaftState): void {
   failReads(state);
   state.transferTarget = 0;
@@ -255,5 +264,5 @@ export function checkQuorum(state: RaftState): void {
     (id) => id === self || (peerById.get(id)?.respondedAt ?? Number.NEGATIVE_INFINITY) >= since,
   );
   const isStalled = peers.length > 0 && isDiskStalled(state, options.electionTimeoutMs);
-  if (!reached || isStalled) becomeFollower(state, state.currentTerm, 0);
+  if (!reached || isStalled) resign(state);
 }

@@ -36,6 +36,14 @@ export function onLeaderLost(state: RaftState, leader: MemberId): void {
   }
 }
 
+/** Called when the leader says that it has stepped down. */
+export function onLeaderResigned(state: RaftState, leader: MemberId): void {
+  state.resignedTerm = state.currentTerm;
+  // The suspicion shortens the timer even under options that rule out fast failover.
+  onSuspect(state, leader);
+  onLeaderLost(state, leader);
+}
+
 /**
  * Saves a pre-vote request that was ignored because we still hear the leader. Its sender may just have noticed the leader's
  * failure first, so we answer it if we lose the leader too.

@@ -1,7 +1,7 @@
 import type { MemberId } from '@quorate/interface';
 import { isVoter } from '@quorate/quorum';
 import { send } from '@quorate/replicated-log';
-import { becomeFollower } from './election.ts';
+import { resign } from './election.ts';
 import type { RaftState } from '../state.ts';
 
 /**
@@ -30,5 +30,5 @@ export function maybeAbortTransfer(state: RaftState): void {
   if (state.transferTarget === 0 || state.now < state.transferDeadline) return;
   state.transferTarget = 0;
   if (state.tracing) state.out.trace.push({ event: 'transfer-given-up' });
-  if (!state.isVoter) becomeFollower(state, state.currentTerm, 0);
+  if (!state.isVoter) resign(state);
 }

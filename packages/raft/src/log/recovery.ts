@@ -112,6 +112,7 @@ function createState(setup: CoreSetup, options: RaftOptions, { hardState, log, c
     electionDeadline: never,
     leaderContactAt: Number.NEGATIVE_INFINITY,
     leaderLost: false,
+    resignedTerm: 0,
     announcedDeadline: never,
     stallCompensated: false,
     receiving: undefined,

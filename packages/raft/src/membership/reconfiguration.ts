@@ -1,7 +1,7 @@
 import { at } from '@quorate/interface';
 import type { Config } from '@quorate/interface';
 import { canReconfigure, successorAmong } from '@quorate/replicated-log';
-import { becomeFollower } from '../election/election.ts';
+import { resign } from '../election/election.ts';
 import { proposeConfig } from './membership.ts';
 import { isSettled } from '../reads.ts';
 import { currentConfig } from '../state.ts';
@@ -33,6 +33,6 @@ export function continueReconfiguration(state: RaftState): void {
   if (config.next !== undefined) return proposeConfig(state, config.next);
   if (state.isVoter) return;
   const successor = successorAmong(state.peers, config, ({ match }) => match);
-  if (successor === undefined) becomeFollower(state, state.currentTerm, 0);
+  if (successor === undefined) resign(state);
   else onTransfer(state, successor);
 }

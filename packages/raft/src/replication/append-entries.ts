@@ -2,6 +2,7 @@ import { invariant, lastOf, lostDataAdvice, sliceEntries } from '@quorate/interf
 import type { EntryBatch, Index, MemberId } from '@quorate/interface';
 import { advanceCommit, appendEntries, halt, offsetAfter, send, truncateEntries, withGrant } from '@quorate/replicated-log';
 import { becomeFollower, resetElectionTimer } from '../election/election.ts';
+import { onLeaderResigned } from '../election/lost-leader.ts';
 import { firstConflict, hasEntry, newestWithTermAtMost, termAt } from '../log/log.ts';
 import { recordConfigs, revertConfigs } from '../membership/membership.ts';
 import type { AppendEntries, Heartbeat } from '../messages.ts';
@@ -9,7 +10,7 @@ import type { RaftState } from '../state.ts';
 
 /**
  * Accepts the sender of an append, heartbeat or snapshot as leader of the current term, since only the leader sends those (Raft
- * §5.2). If another leader of this term is already known, the member halts and the result is false.
+ * §5.2). If another leader of this term is already known, the member halts. Returns false if the message must be ignored.
  */
 export function followLeader(state: RaftState, from: MemberId): boolean {
   const other = state.role === 'leader' ? state.self : state.leader;
@@ -17,6 +18,8 @@ export function followLeader(state: RaftState, from: MemberId): boolean {
     halt(state, `E_DIVERGED: members ${other} and ${from} both lead term ${state.currentTerm} (Raft §5.2, Election Safety).`);
     return false;
   }
+  // A message that the resignation has overtaken must not cancel the election.
+  if (state.resignedTerm === state.currentTerm) return false;
   if (state.role !== 'follower' || state.leader !== from) becomeFollower(state, state.currentTerm, from);
   state.leaderContactAt = state.now;
   state.leaderLost = false;
@@ -144,6 +147,7 @@ function rejectAppend(state: RaftState, from: MemberId, rejectedIndex: Index, pr
  */
 export function onHeartbeat(state: RaftState, from: MemberId, message: Heartbeat): void {
   if (!followLeader(state, from)) return;
+  if (message.resigned === true) return onLeaderResigned(state, from);
   if (message.commit > state.log.lastIndex) {
     // A heartbeat's commit index never exceeds what this member acknowledged in this term. So these entries were durable here,
     // and the disk has lost them.

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { heartbeat, Lone, preVote, recoveredLog } from '../fixtures/lone.ts';
+import { Network } from '../fixtures/network.ts';
 
 const lost = { type: 'suspect', peer: 3, lost: true } as const;
 
@@ -70,4 +71,21 @@ test.each([true, false])('the first command needs no probe if the vote reported 
   lone.propose('a');
   expect(lone.sent('append')).toHaveLength(sameLog ? 1 : 0);
   expect(lone.detail.peers[0]?.match).toBe(0);
+});
+
+test.each([{}, { lease: { durationMs: 900, maxDrift: 0.1 } }])(
+  'a leader that receives nothing is replaced without a second timeout: %o',
+  (options) => {
+    const net = new Network({ voters: 3, options });
+    const deaf = net.elect();
+    net.advance(1500, ({ to }) => to !== deaf.id);
+    expect(net.others(deaf.id).filter(({ status }) => status.role.settled)).toHaveLength(1);
+  },
+);
+
+test('a heartbeat that the resignation has overtaken does not cancel the election', () => {
+  const lone = follower();
+  lone.hear(3, { ...heartbeat(1, 3), resigned: true });
+  lone.hear(3, heartbeat(1, 3));
+  expect(lone.role).toBe('candidate');
 });

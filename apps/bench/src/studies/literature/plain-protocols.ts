@@ -28,14 +28,18 @@ export function plainSystem(name: PlainProtocol): SystemDescription {
 }
 
 /**
- * Creates the parts of a protocol of the papers. Its core is never told that the leader's connections have closed, which turns off the
- * fast failover and the early retry after a split vote.
+ * Creates the parts of a protocol of the papers. Its core is never told that the leader's connections have closed or that it has
+ * stepped down, which turns off the fast failover and the early retry after a split vote.
  */
 export async function plainParts(name: PlainProtocol, voters: number, timers: Timers): Promise<SimulatedParts> {
   const { electionTimeoutMs, heartbeatMs } = timers;
   const { of, codec } = await simulatedParts(plainSystem(name), voters, { electionTimeoutMs, heartbeatMs });
-  const core = ignoring(protocols[name].core(timers) as CoreKind<never>, ({ type }) => type === 'suspect');
+  const core = ignoring<never>(protocols[name].core(timers) as CoreKind<never>, reportsLostLeader);
   return { core, codec, of: (context) => ({ ...of(context), core }) };
+}
+
+function reportsLostLeader(input: CoreInput<{ readonly resigned?: boolean }>): boolean {
+  return input.type === 'suspect' || (input.type === 'message' && input.message.resigned === true);
 }
 
 /** Wraps a core so that some inputs do not reach it. */
