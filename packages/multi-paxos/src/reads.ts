@@ -16,6 +16,7 @@ import {
 } from '@quorate/replicated-log';
 import type { WaitingRead } from '@quorate/replicated-log';
 import type { ReadRequest } from './messages.ts';
+import { isInContact } from './election/check-quorum.ts';
 import type { MultiPaxosState } from './state.ts';
 
 // Linearizable reads through the leader. Reads wait until the leader has applied every slot that an earlier ballot may have
@@ -54,7 +55,7 @@ export function startReadRound(state: MultiPaxosState): boolean {
 function readByLease(state: MultiPaxosState): boolean {
   const moved = maintainLease(
     state,
-    isSettled(state) && state.transfer.target === 0 && !state.instance.isStopping,
+    isSettled(state) && state.transfer.target === 0 && !state.instance.isStopping && isInContact(state),
     state.heartbeat.deadline,
   );
   for (const read of takeLeased(state, (counts) => isQuorum(state.q2, counts))) answer(state, read, state.commitIndex, true);

@@ -19,7 +19,7 @@ export function onSuspect(state: MultiPaxosState, peer: MemberId): void {
   if (state.isVoter) state.electionDeadline = Math.min(state.electionDeadline, early);
 }
 
-/** Called when the replica reports the leader as lost. Announces that to the other voters. */
+/** Called when the replica reports the leader as lost, or the leader says that it cannot make progress. Announces that to the other voters. */
 export function onLeaderLost(state: MultiPaxosState, leader: MemberId): void {
   if (state.phase !== 'idle' || !state.isVoter || leader !== state.leader || lossOf(state, state.self) !== undefined) return;
   const message = { kind: 'learned', chosenUpTo: state.commitIndex, lost: state.seen } as const;

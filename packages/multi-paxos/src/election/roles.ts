@@ -2,7 +2,7 @@ import { compareEpochs, noEpoch, sameEpoch } from '@quorate/interface';
 import type { MemberId } from '@quorate/interface';
 import { failForwards } from '@quorate/replicated-log';
 import type { Ballot } from '../ballot.ts';
-import { retractLoss } from './lost-leader.ts';
+import { onLeaderLost, retractLoss } from './lost-leader.ts';
 import { resetPeer } from '../replication/progress.ts';
 import { failReads } from '../reads.ts';
 import type { MultiPaxosState } from '../state.ts';
@@ -66,12 +66,12 @@ export function setLeader(state: MultiPaxosState, leader: MemberId): void {
 
 /**
  * Accepts the sender of an Accept or heartbeat as leader if `ballot` is the highest seen. A leader that has no quorum
- * (`inContact` is false) is followed, but with damping its messages no longer reset the election timer.
+ * (`inContact` is false) is followed, but with damping it counts as lost, so that a successor need not wait for a timeout.
  */
 export function followLeader(state: MultiPaxosState, from: MemberId, ballot: Ballot, inContact: boolean): void {
   if (!sameEpoch(ballot, state.seen) || state.phase !== 'idle') return;
   setLeader(state, from);
-  if (!inContact && state.options.damping) return;
+  if (!inContact && state.options.damping) return onLeaderLost(state, from);
   retractLoss(state);
   state.canvass.leaderContactAt = state.now;
   if (state.followedSince === 0) state.followedSince = state.now;

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { ballot, heartbeat, Lone } from '../fixtures/lone.ts';
+import { Network } from '../fixtures/network.ts';
 
 const loss = { kind: 'learned', chosenUpTo: 0, lost: ballot('1.3') } as const;
 const takenBack = { kind: 'learned', chosenUpTo: 0 } as const;
@@ -64,3 +65,13 @@ test.each<[string, (lone: Lone) => unknown]>([
   outdate(lone);
   expect(lose(lone).role).toBe('follower');
 });
+
+test.each([{}, { lease: { durationMs: 900, maxDrift: 0.1 } }])(
+  'a leader that receives nothing is replaced without a second timeout: %o',
+  (options) => {
+    const net = new Network({ voters: 3, options });
+    const deaf = net.elect();
+    net.advance(1200, ({ to }) => to !== deaf.id);
+    expect(net.others(deaf.id).filter(({ status }) => status.role.settled)).toHaveLength(1);
+  },
+);
