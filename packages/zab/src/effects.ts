@@ -15,7 +15,7 @@ export function endTurn(state: ZabState, write: JournalBatch | undefined): Effec
 
 function nextDeadline(state: ZabState): number {
   const { role, election, follower } = state;
-  if (role === 'looking') return Math.min(election.notifyDeadline, election.finalizeDeadline);
+  if (role === 'looking') return Math.min(election.notifyDeadline, election.finalizeDeadline, election.exclusionDeadline);
   if (role === 'following') return Math.min(follower.deadline, readDeadline(state.reads));
   const regular = Math.min(state.heartbeatDeadline, state.quorumDeadline);
   const phased = state.phase === 'discovery' ? Math.min(regular, state.discoveryDeadline) : regular;

@@ -49,6 +49,10 @@ export interface Notification {
    * The sender's active configuration, with the candidate's pending one as `next`. Absent if the membership has never changed.
    */
   readonly config?: Config;
+  /** The candidates that a looking sender excludes from this round, because they established no epoch. Absent if there are none. */
+  readonly excluded?: { readonly ids: readonly MemberId[] };
+  /** True if the sender leads a quorum of synchronised followers. */
+  readonly established?: boolean;
 }
 
 /** CEPOCH (FOLLOWERINFO or OBSERVERINFO in ZooKeeper): a learner's first message to its leader, sent once per link. */
@@ -237,7 +241,8 @@ export function describeMessage(message: ZabMessage): string {
   switch (message.kind) {
     case 'notification': {
       const { leader, round, state, peerEpoch } = message;
-      return `vote for ${leader} round ${round} e${peerEpoch} ${zxid(message)} ${stateNames[state] ?? 'unknown'}`;
+      const without = message.excluded === undefined ? '' : ` without ${message.excluded.ids.join(',')}`;
+      return `vote for ${leader} round ${round} e${peerEpoch} ${zxid(message)} ${stateNames[state] ?? 'unknown'}${without}`;
     }
     case 'cepoch':
       return `CEPOCH e${message.acceptedEpoch}`;

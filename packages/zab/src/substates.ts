@@ -37,6 +37,16 @@ export interface ElectionState {
   redialled: MemberId;
   /** When the election ends unless a better vote arrives. Infinity while no quorum agrees with our vote. */
   finalizeDeadline: number;
+  /** The candidates that won earlier rounds but established no epoch. This round ignores votes for them. */
+  excluded: readonly MemberId[];
+  /** When a round without exclusions begins, unless this one has ended. Infinity if nobody is excluded. */
+  exclusionDeadline: number;
+  /** The leader that the last election ended with, if this member voted for it; otherwise 0. */
+  winner: MemberId;
+  /** When `winner` won the first of its consecutive elections. */
+  wonAt: number;
+  /** True if a candidate has been excluded since the last broadcast phase. */
+  isRetry: boolean;
 }
 
 /** A follower's or observer's session with its leader. All of this state ends with the link. */

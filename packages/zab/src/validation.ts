@@ -51,6 +51,7 @@ function malformedOther(message: Exclude<ZabMessage, Propose | Inform>): string 
   switch (message.kind) {
     case 'notification':
       if (message.state > serverStates.observing) return 'an unknown server state';
+      if (message.excluded?.ids.every((id) => isCount(id)) === false) return 'an excluded candidate with an invalid id';
       if (message.config !== undefined && !hasVoters(message.config)) return 'a configuration without voters';
       return (
         malformedCounts(message.leader, message.peerEpoch, message.round, message.state) ??

@@ -53,8 +53,8 @@ import { encodeEpochStarts, encodeHardState } from './zxid.ts';
 
 /**
  * The ZAB protocol (Zab 1.0 as in ZooKeeper; Junqueira, Reed & Serafini 2011). It needs FIFO links without loss, commits in zxid
- * order, and serves reads with a SYNC that a quorum confirms. An election is only guaranteed to finish among members that can all
- * reach each other.
+ * order, and serves reads with a SYNC that a quorum confirms. An election is only guaranteed to finish if the members of some
+ * majority can all reach each other.
  *
  * Omitted options come from {@link defaultZabOptions}. Throws a `RangeError` (`E_USAGE`) that lists every invalid option.
  *

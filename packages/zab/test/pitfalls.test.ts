@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { encodeHardState } from '../src/zxid.ts';
-import { entry, Lone, metaOf, proposal, recoveredLog } from './fixtures/lone.ts';
+import { entry, Lone, metaOf, proposal, recoveredLog, vote } from './fixtures/lone.ts';
 
 // Known bugs of ZooKeeper and of programs like it, replayed. Those that need a whole group are golden traces and seeds of the simulator.
 
@@ -191,6 +191,8 @@ test('ZOOKEEPER-4712: a write from an earlier session that completes late does n
   lone.pass(1_000);
   expect(lone.detail.phase).toBe('LOOKING');
   lone.linkUp(1);
+  // A later round does not exclude it.
+  lone.hear(2, vote(2, 3));
   lone.elect(3, [1, 2], [0, 0], 0);
   lone.hear(1, { kind: 'cepoch', acceptedEpoch: 0 });
   expect(lone.detail.newEpoch).toBe(2);

@@ -116,7 +116,7 @@ export class PlacementTask {
     this.earliestRunMs = endMs + Math.max(electionTimeoutMs / 100, 19 * (endMs - now));
   }
 
-  /** Under ZAB a node with a cut link may be unable to follow this leader, and so does not know where to report. */
+  /** A ZAB node of an older release with a cut link may be unable to follow this leader, and so does not know where to report. */
   private poll(nodes: readonly PlacerNode[], now: number): void {
     const { requests, electionTimeoutMs } = this.context;
     const mute = nodes.filter(

@@ -61,17 +61,27 @@ const strandedTimeouts = 3;
  * but its pings would prevent a new election for ever.
  */
 function checkQuorum(state: ZabState): void {
-  const { self, peerById, peers, options, now, phase } = state;
-  const reached = isQuorum(state.quorum, (id) => {
+  const { peers, options } = state;
+  const reached = reachesQuorum(state);
+  const isStalled = peers.length > 0 && isDiskStalled(state, options.electionTimeoutMs);
+  if (reached && !isStalled) return;
+  if (state.tracing) state.out.trace.push({ event: reached ? 'disk-hangs' : 'quorum-lost', epoch: state.currentEpoch });
+  becomeLooking(state);
+}
+
+function reachesQuorum(state: ZabState): boolean {
+  const { self, peerById, options, now, phase } = state;
+  return isQuorum(state.quorum, (id) => {
     if (id === self) return true;
     const peer = peerById.get(id);
     if (peer === undefined || peer.link === 0 || now - peer.lastContactAt > options.electionTimeoutMs) return false;
     return peer.stage === 'synced' || (phase === 'synchronization' && peer.stage !== 'none');
   });
-  const isStalled = peers.length > 0 && isDiskStalled(state, options.electionTimeoutMs);
-  if (reached && !isStalled) return;
-  if (state.tracing) state.out.trace.push({ event: reached ? 'disk-hangs' : 'quorum-lost', epoch: state.currentEpoch });
-  becomeLooking(state);
+}
+
+/** True if this member leads a quorum of synchronised followers, and is not handing over. */
+export function isEstablished(state: ZabState): boolean {
+  return state.role === 'leading' && state.phase === 'broadcast' && state.transferTarget === 0 && reachesQuorum(state);
 }
 
 /** Sends one shared ping to all learners if it is due or a read round has just begun. */

@@ -1,6 +1,7 @@
 import { isChanged } from '@quorate/interface';
 import type { LinkId, MemberId } from '@quorate/interface';
 import { failForwards } from '@quorate/replicated-log';
+import { endAttempt } from './exclusion.ts';
 import { connect, clearLeader } from './follower.ts';
 import { endSession } from '../replication/progress.ts';
 import { failReads } from '../reads.ts';
@@ -56,6 +57,7 @@ export function becomeLooking(state: ZabState): void {
   const { role, follower } = state;
   const { leader } = follower;
   const wasLeading = role === 'leading';
+  const excluded = endAttempt(state);
   state.role = 'looking';
   state.phase = 'election';
   if (wasLeading) stepDown(state);
@@ -67,7 +69,7 @@ export function becomeLooking(state: ZabState): void {
   if (state.suspectedAt === 0 || role !== 'looking') state.suspectedAt = state.now;
   state.electedAt = 0;
   state.readyAt = 0;
-  startElection(state);
+  startElection(state, excluded);
 }
 
 function stepDown(state: ZabState): void {

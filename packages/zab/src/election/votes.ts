@@ -2,6 +2,7 @@ import type { MemberId } from '@quorate/interface';
 import { isQuorum, majorities } from '@quorate/quorum';
 import type { QuorumSystem } from '@quorate/quorum';
 import { isDiskStalled } from '@quorate/replicated-log';
+import { setExclusions } from './exclusion.ts';
 import { zxidAt } from '../log/log.ts';
 import { pendingConfig } from '../state.ts';
 import type { ZabState } from '../state.ts';
@@ -24,6 +25,11 @@ export function createElectionState(): ElectionState {
     notifyWaitMs: 0,
     redialled: 0,
     finalizeDeadline: Number.POSITIVE_INFINITY,
+    excluded: [],
+    exclusionDeadline: Number.POSITIVE_INFINITY,
+    winner: 0,
+    wonAt: 0,
+    isRetry: false,
   };
 }
 
@@ -32,13 +38,14 @@ export function createElectionState(): ElectionState {
  * member whose disk is stalled does not stand. Its unwritten txns could make its history the longest, so it would win and then
  * fail in discovery, over and over.
  */
-export function startElection(state: ZabState): void {
+export function startElection(state: ZabState, excluded: readonly MemberId[] = []): void {
   const { election, log } = state;
   election.round++;
   election.ownVote = isCandidate(state)
     ? { leader: state.self, peerEpoch: state.currentEpoch, zxid: zxidAt(log, log.lastIndex), pending: pendingConfig(state) }
     : noVote;
-  election.vote = election.ownVote;
+  setExclusions(state, excluded);
+  election.vote = bestVote(state, [election.ownVote]);
   election.settled.clear();
   startRound(state);
   broadcastVote(state);
@@ -70,6 +77,13 @@ export function isBetter(a: Vote, b: Vote): boolean {
   if (a.peerEpoch !== b.peerEpoch) return a.peerEpoch > b.peerEpoch;
   const order = compareZxids(a.zxid, b.zxid);
   return order === 0 ? a.leader > b.leader : order > 0;
+}
+
+/** Returns the best of the votes whose candidates this round does not exclude, or `noVote` if there is none. */
+export function bestVote({ election }: ZabState, votes: readonly Vote[]): Vote {
+  let best = noVote;
+  for (const vote of votes) if (!election.excluded.includes(vote.leader) && isBetter(vote, best)) best = vote;
+  return best;
 }
 
 function isSame(a: Vote, b: Vote): boolean {
@@ -124,7 +138,9 @@ export function countVotes(state: ZabState): void {
   else {
     const isLinked = vote.leader === state.self || state.links.has(vote.leader);
     const awaitsDial = election.redialled !== 0 && !state.links.has(election.redialled);
+    // A failed attempt closes links, so in a retry a voter without one may be about to return.
     const isUnanimous =
+      !election.isRetry &&
       isLinked &&
       !awaitsDial &&
       state.peers.every((peer) => !takesPartInElection(state, peer.id) || peer.link === 0 || agrees(peer.id));
