@@ -67,8 +67,8 @@ function run(name: string, { action, problem, plants, sabotage }: Story): string
 }
 
 describe.each(protocolNames)('under %s', (name) => {
-  test('the member that reaches all takes over from a leader with a cut link, if the third can then follow it', () => {
-    expect(run(name, { action: cutLink, problem: name === 'zab' ? follow(1, 1, undefined) : follow(2, 2, 2) })).toEqual([]);
+  test('the member that reaches all takes over from a leader with a cut link, and the third follows it', () => {
+    expect(run(name, { action: cutLink, problem: follow(2, 2, 2) })).toEqual([]);
   });
 
   test.each([1, 3])('member %i withdraws while its disk hangs, and returns', (id) => {

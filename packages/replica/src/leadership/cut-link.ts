@@ -58,8 +58,7 @@ export class CutLink<M> {
     const { config } = roster;
     const [leader, now] = [member.role?.leader, member.now()];
     if (leader === undefined || leader === options.self || now < this.nextTakeoverMs) return;
-    // Under ZAB a member follows only a leader that a majority vouches for, so it would gain nothing.
-    if (hasFixedLeader(options.core) || !options.core.abilities.electsThroughPartialLinks) return;
+    if (hasFixedLeader(options.core)) return;
     if (!config.voters.includes(options.self) || !config.members.every(({ id }) => this.reaches(id))) return;
     // A preferred leader would get its leadership back, again and again.
     const names = preferredNames(options);
