@@ -81,6 +81,8 @@ export interface Progress {
   readonly applied: Index;
   /** True while the sender declines leadership, because its disk has recently fallen behind. Older releases ignore it. */
   readonly hasSlowDisk?: boolean;
+  /** True if the sender is a voter that reaches too few voters to lead. Older releases never set it. */
+  readonly lacksQuorum?: boolean;
 }
 
 /** Asks the leader to transfer its leadership. It is sent only to a member whose {@link Presence} sets `takesTransfers`. */

@@ -21,7 +21,7 @@ export function targetProblem(config: Config, id: MemberId): Refusal | undefined
 
 /**
  * The leader's side of leadership transfers. A core rejects commands during a transfer, for an election timeout if it fails. So a
- * transfer starts only if the target has just answered a poll and has caught up.
+ * transfer starts only if the target has just answered a poll, reaches a quorum and has caught up.
  */
 export class TransferLeader<M> {
   /** The election timeout, after which a core gives up a transfer. */
@@ -71,6 +71,8 @@ export class TransferLeader<M> {
         code: 'E_NOT_CAUGHT_UP',
         text: `the disk of ${name} has recently fallen behind. Try again later, or choose another voter.`,
       };
+    if (poll.lacksQuorum(id))
+      return { code: 'E_UNAVAILABLE', text: `${name} reaches too few voters to lead. Check its links, or choose another voter.` };
     // A release without membership changes answers no polls, so its link is the only sign of life.
     if (poll.hasCaughtUp(id) || (roster.presences.get(id) === undefined && links.linkOf(id) !== undefined)) return undefined;
     return poll.isAlive(id)

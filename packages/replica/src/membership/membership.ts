@@ -110,11 +110,9 @@ export class Membership<M> {
 
   /** Handles a membership message from a peer. Returns false if it is malformed. */
   take({ link, peer }: { link: LinkId; peer: MemberId }, message: MembershipMessage, raw: Uint8Array): boolean {
-    const { member, roster, links, apply } = this.parts;
-    if (message.kind === 'progress-asked') {
-      const disk = member.diskStall.isSlow && { hasSlowDisk: true };
-      links.sendRuntime(link, 'control', { kind: 'progress', round: message.round, applied: apply.applied, ...disk }, []);
-    } else if (message.kind === 'change-refused') this.refused(message.token, message);
+    const { member, roster, links } = this.parts;
+    if (message.kind === 'progress-asked') links.sendRuntime(link, 'control', this.leader.poll.answer(peer, message.round), []);
+    else if (message.kind === 'change-refused') this.refused(message.token, message);
     else if (message.kind === 'transfer-asked' || message.kind === 'transfer-refused') this.leadership.take(link, message);
     else if (message.kind === 'progress') {
       this.leader.poll.receive(peer, message);

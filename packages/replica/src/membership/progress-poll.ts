@@ -1,4 +1,5 @@
 import type { Index, MemberId, Progress } from '@quorate/interface';
+import { preferredNames } from '../leadership/preference.ts';
 import type { MembershipParts } from './membership-parts.ts';
 
 /**
@@ -56,6 +57,33 @@ export class ProgressPoll<M> {
       if (link !== undefined) links.sendRuntime(link, 'control', { kind: 'progress-asked', round }, []);
     }
     return round;
+  }
+
+  /** Returns this member's reply to a peer's poll. */
+  answer(peer: MemberId, round: number): Progress {
+    const { member, roster, apply } = this.parts;
+    const { options } = member;
+    const { voters } = roster.config;
+    const now = member.now();
+    // A silent link stays up for seconds, so a member that may be handed the leadership tests its links with polls of its own.
+    if (peer === member.role?.leader && preferredNames(options).includes(options.name)) this.ask(now);
+    const reached = voters.filter((id) => id === options.self || this.mayReach(id, now)).length;
+    const needed = options.core.votersNeeded?.(voters.length) ?? Math.floor(voters.length / 2) + 1;
+    const lacksQuorum = voters.includes(options.self) && reached < needed;
+    const disk = member.diskStall.isSlow && { hasSlowDisk: true };
+    return { kind: 'progress', round, applied: apply.applied, ...disk, ...(lacksQuorum && { lacksQuorum }) };
+  }
+
+  /** True if the peer has a link, and has not ignored this member's recent polls. */
+  private mayReach(id: MemberId, now: number): boolean {
+    const { links, roster } = this.parts;
+    const isOverdue = this.rounds.some(({ atMs }) => now - atMs >= this.timeoutMs / 2 && now - atMs < this.timeoutMs);
+    return isOverdue && roster.presences.get(id) !== undefined ? this.isAlive(id) : links.linkOf(id) !== undefined;
+  }
+
+  /** True if the member has recently replied that it reaches too few voters to lead. */
+  lacksQuorum(id: MemberId): boolean {
+    return this.isAlive(id) && this.answers.get(id)?.lacksQuorum === true;
   }
 
   receive(peer: MemberId, answer: Progress): void {

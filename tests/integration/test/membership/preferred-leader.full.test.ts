@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ignoringTransfers, protocols, withMembers } from '../fixtures/virtual-members.ts';
+import { ignoringTransfers, protocols, urlOf, withMembers } from '../fixtures/virtual-members.ts';
 
 // These tests run in virtual time, but minutes of it cost too much CPU for the quick tier.
 describe.each(protocols)('%s', { timeout: 60_000 }, (_name, core) => {
@@ -35,6 +35,24 @@ describe.each(protocols)('%s', { timeout: 60_000 }, (_name, core) => {
       await cluster.openFounder(preferredLeader, options);
       await cluster.until(() => attempts.length === 3);
       expect(attempts.slice(1).map((atMs, i) => Math.floor((atMs - (attempts[i] ?? 0)) / 1000))).toEqual([6, 12]);
+    }));
+
+  test('a preferred leader that reaches only the leader is not handed the leadership until its links return', () =>
+    withMembers(core, async (cluster) => {
+      const attempts: number[] = [];
+      const names = ['n1', 'n2', 'n3', 'n4', 'n5'];
+      const members = Object.fromEntries(names.map((name) => [name, urlOf(name)]));
+      const options = { members, preferredLeader: 'n1', core: ignoringTransfers(core(), attempts) };
+      for (const name of names.slice(1)) await cluster.open(name, options);
+      await cluster.at('n2').execute(1, { timeoutMs: 30_000 });
+      const others = names.slice(1).filter((name) => name !== cluster.leader);
+      cluster.connect('cut', 'n1', others);
+      await cluster.open('n1', options);
+      await cluster.pass(5000);
+      expect(await cluster.at('n1').execute(1)).toBe(2);
+      expect(attempts).toEqual([]);
+      cluster.connect('heal', 'n1', others);
+      await cluster.until(() => attempts.length === 1);
     }));
 
   test.each([
