@@ -12,7 +12,7 @@ import type { ProtocolUnderTest } from './protocols.ts';
 import { protocolFor, quiesceObservers } from './quiesce/quiescing-run.ts';
 import { scrubObservers } from './scrub/scrub-observers.ts';
 import { withScrub } from './scrub/with-scrub.ts';
-import { kvUnderTest } from './services.ts';
+import { kvUnderTest, partitionsUnderTest } from './services.ts';
 import type { ServiceUnderTest } from './services.ts';
 import type { CheckedWorkload, UnknownCall } from './workloads/workload.ts';
 
@@ -44,6 +44,8 @@ export interface SeedReport extends SimulationResult {
 export function planOf(protocol: ProtocolUnderTest, seed: number, seconds: number, service?: ServiceUnderTest): Plan {
   const plan = drawnPlan(protocol, seed, seconds);
   const adapted = withScrub(service?.adaptPlan?.(plan) ?? plan);
+  // Engines come with crashes, which the time limit under a network partition does not allow for.
+  if (service === partitionsUnderTest) return adapted;
   // Partitions have a database of their own.
   return baseWorkload(service?.name ?? '') === 'shards' ? adapted : withEngines(adapted);
 }

@@ -7,6 +7,8 @@ import { lifecycleNames } from './lifecycle/lifecycle-plan.ts';
 import { heavyPlan } from './nodes/heavy-plan.ts';
 import type { NodeBugs } from './nodes/node-cluster.ts';
 import { nodePlan } from './nodes/node-plan.ts';
+import { scheduleLastingPartition } from './partitions/lasting-partition.ts';
+import { partitionPlan } from './partitions/partition-plan.ts';
 import type { ProtocolUnderTest } from './protocols.ts';
 import { GroupsWorkload } from './workloads/groups/groups-workload.ts';
 import { appendCommand, ListMachine } from './workloads/groups/list-machine.ts';
@@ -110,9 +112,22 @@ const heavyServices: readonly ServiceUnderTest[] = [
   { ...shardsUnderTest(), name: 'shards-heavy', seconds: 15, adaptPlan: (plan) => heavyPlan(shardPlan(plan), 6) },
 ];
 
+/** The store under a partition that does not heal, but leaves a majority fully connected. */
+export const partitionsUnderTest: ServiceUnderTest = {
+  ...kvUnderTest,
+  name: 'kv-partitions',
+  seconds: 20,
+  adaptPlan: partitionPlan,
+  workload(scene) {
+    scheduleLastingPartition(scene);
+    return new KvWorkload(scene);
+  },
+};
+
 const allServices: readonly ServiceUnderTest[] = [
   ...services,
   { ...kvUnderTest, name: 'kv-light', adaptPlan: lightPlan },
+  partitionsUnderTest,
   ...heavyServices,
 ];
 

@@ -1,10 +1,11 @@
 const bases: ReadonlyMap<string, string> = new Map([
   ['kv-light', 'kv'],
+  ['kv-partitions', 'kv'],
   ['groups-heavy', 'groups'],
   ['shards-heavy', 'shards'],
 ]);
 
-/** Returns the workload that a light or heavy one is made from, and any other as it is. */
+/** Returns the workload that a variant is made from, and any other as it is. */
 export function baseWorkload(name: string): string {
   return bases.get(name) ?? name;
 }

@@ -18,6 +18,7 @@ export const partitions: readonly Partition[] = [
   { name: 'Chain of five', voters: 5, cut: only('AB BC CD DE') },
   { name: 'Star around the leader', voters: 5, cut: only('AB AC AD AE') },
   { name: 'Star without the leader', voters: 5, cut: only('BC BD BE') },
+  { name: 'Leader behind a bridge', voters: 5, cut: only('AB BC BD CD') },
   { name: 'Deaf leader', voters: 3, cut: (_from, to) => to === 'A' },
   { name: 'Mute leader', voters: 3, cut: (from) => from === 'A' },
   { name: 'Deaf follower', voters: 3, cut: (_from, to) => to === 'C' },

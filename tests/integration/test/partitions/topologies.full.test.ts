@@ -1,0 +1,4 @@
+import { testTopologies } from './topologies.ts';
+
+testTopologies(3, 1);
+testTopologies(5, 199);

@@ -1,0 +1,3 @@
+import { testTopologies } from './topologies.ts';
+
+testTopologies(5, 1);
