@@ -10,7 +10,7 @@ export interface Member {
   /** The advertised client URLs, with the schemes `http`, `https`, `dns`, `redis` and `rediss`. */
   readonly clientUrls: readonly string[];
   /** How long a request waits for a leader. Default: 7 000 ms, as in Consul, which suits the default election timeout. */
-  readonly requestTimeoutMs?: number;
+  readonly requestTimeoutMs?: number | undefined;
   readonly machine: HealthStateMachine;
   readonly replica: Pick<Replica, 'submit' | 'query' | 'status' | 'transfer'>;
   readonly host: Pick<Host, 'monotonicMs' | 'at' | 'random' | 'endOfTurn'>;
