@@ -35,8 +35,17 @@ export type Manifest<Capability extends string> = Readonly<
  * - `clusterChange`: `rememberCluster`.
  * - `quorumSizes`: `rememberQuorumSizes`.
  * - `history`: `rememberHistory`.
+ * - `protocolChange`: `unbindProtocol`.
  */
 export type OptionalCapability = (typeof optionalCapabilities)[number];
 
 /** The values of {@link OptionalCapability}. */
-export const optionalCapabilities = ['lives', 'identity', 'machineName', 'clusterChange', 'quorumSizes', 'history'] as const;
+export const optionalCapabilities = [
+  'lives',
+  'identity',
+  'machineName',
+  'clusterChange',
+  'quorumSizes',
+  'history',
+  'protocolChange',
+] as const;

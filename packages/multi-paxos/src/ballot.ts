@@ -1,5 +1,5 @@
 import { compareEpochs, noEpoch } from '@quorate/interface';
-import type { Epoch, MemberId } from '@quorate/interface';
+import type { Config, Epoch, MemberId } from '@quorate/interface';
 
 /** A ballot number (Paxos Made Simple §2.2): a round and the member that owns it, compared in this order. No two members ever share one. */
 export type Ballot = Epoch;
@@ -66,4 +66,9 @@ export function instanceOf({ round }: Ballot): number {
 /** Returns a ballot above all ballots of earlier instances, and below every ballot that is prepared in this one. */
 export function openingBallot(instance: number, owner: MemberId): Ballot {
   return { round: instance * roundsPerInstance, owner };
+}
+
+/** Returns the ballot of a log that begins with this configuration: the first that a voter could have prepared in its instance. */
+export function baseBallot({ id, voters }: Config): Ballot {
+  return { round: Math.max(0, id - 1) * roundsPerInstance + 1, owner: Math.min(...voters) };
 }

@@ -12,7 +12,7 @@ import {
 } from '@quorate/replicated-log';
 import { recordLearned, onAccept, onAccepted, onHeartbeatResponse, sendAccepted } from './replication/acceptor.ts';
 import { sendAccepts } from './replication/send-accepts.ts';
-import { encodePromised } from './ballot.ts';
+import { baseBallot, encodePromised } from './ballot.ts';
 import { onElectionTimeout } from './election/canvass.ts';
 import { learnValues, maybeLearn, onLearnReply } from './catch-up/catch-up.ts';
 import { checkQuorum } from './election/check-quorum.ts';
@@ -90,6 +90,7 @@ export function multiPaxos(options: Partial<MultiPaxosOptions> = {}): CoreKind<M
     votersProblem: (voters) => quorumProblem(resolved, voters),
     quorumSizes: { q1: resolved.q1Size, q2: resolved.q2Size },
     forSingleVoter: () => multiPaxos({ ...resolved, q1Size: 0, q2Size: 0 }),
+    baseAt: (_index, config, epoch = baseBallot(config)) => ({ epoch, core: noBytes, hardState: encodePromised(epoch) }),
     create: (setup) => createMultiPaxos(setup, resolved),
     describe: describeMessage,
   };

@@ -86,6 +86,11 @@ export function raft(options: Partial<RaftOptions> = {}): CoreKind<RaftMessage> 
       changesAtOnce: false,
     },
     electionTimeoutMs: resolved.electionTimeoutMs,
+    baseAt: (_index, _config, epoch = { round: 1, owner: 0 }) => ({
+      epoch,
+      core: noBytes,
+      hardState: encodeHardState({ currentTerm: epoch.round, votedFor: 0 }),
+    }),
     create: (setup) => createRaft(setup, resolved),
     describe: describeMessage,
   };

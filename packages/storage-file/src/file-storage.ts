@@ -21,7 +21,7 @@ import { FileJournal } from './journal/file-journal.ts';
 import type { JournalContext } from './journal/segment.ts';
 import { createFileSnapshots } from './snapshots/file-snapshots.ts';
 import type { FileSnapshotStore } from './snapshots/file-snapshots.ts';
-import { checkIdentity, encodeIdentity, newIdentity } from './identity/identity-file.ts';
+import { checkIdentity, encodeIdentity, isUnbound, newIdentity, unboundFormat } from './identity/identity-file.ts';
 import { decodeIncarnations, encodeIncarnations } from './identity/incarnations-file.ts';
 import { inOrder } from './io/loop.ts';
 import { encodeGenesis, readMember, writeGenesis, writeMark } from './identity/member-record.ts';
@@ -204,6 +204,11 @@ export class FileStorage implements Storage {
     this.#amend(isAgreed ? { history: id } : { historyCandidate: id }, remembered);
   }
 
+  unbindProtocol(done: Done): void {
+    this.#formatVersion = unboundFormat;
+    this.#amend({}, done);
+  }
+
   rememberCluster(clusterId: string, remembered: Done): void {
     this.#amend({ clusterId }, remembered);
   }
@@ -322,6 +327,7 @@ export class FileStorage implements Storage {
         return readFile(disk, path, (bytes) => {
           if (isFailure(bytes)) return done(bytes);
           const found = checkIdentity({ path, bytes, isShared: this.isShared }, expected, disk.crc32);
+          if (isUnbound(bytes, disk.crc32)) this.#formatVersion = unboundFormat;
           if (isFailure(found)) done(found);
           else store({ ...found, incarnation: found.incarnation + 1 });
         });

@@ -109,8 +109,10 @@ export class MemoryStorage implements Storage {
     done();
   }
 
-  open(expected: ExpectedIdentity, done: (identity: Identity | Failure) => void): void {
+  open(given: ExpectedIdentity, done: (identity: Identity | Failure) => void): void {
     const { content } = this.#options.medium;
+    const first = content.formatVersion === unboundFormat ? content.identity : undefined;
+    const expected = first === undefined ? given : { ...given, protocol: first.protocol, formatVersion: unboundFormat };
     if (content.locked)
       return done(
         failure(
@@ -170,6 +172,11 @@ export class MemoryStorage implements Storage {
     this.#amend(isAgreed ? { history: id } : { historyCandidate: id }, done);
   }
 
+  unbindProtocol(done: (failed?: Failure) => void): void {
+    this.#options.medium.content.formatVersion = unboundFormat;
+    this.#amend({}, done);
+  }
+
   rememberCluster(clusterId: string, done: (failed?: Failure) => void): void {
     this.#amend({ clusterId }, done);
   }
@@ -210,6 +217,9 @@ function otherKind(content: MemoryContent, isShared: boolean): Failure | undefin
   const text = `the in-memory disk (the option "medium") holds the data of ${kind}. Open it with ${opener}, or create a new one with memoryMedium().`;
   return failure('E_DATA_KIND', text, 78);
 }
+
+/** The format version after `unbindProtocol`. */
+const unboundFormat = Number.MAX_SAFE_INTEGER;
 
 function disagreement(known: Identity | undefined, formatVersion: number, expected: ExpectedIdentity): Failure | undefined {
   if (known === undefined) return undefined;

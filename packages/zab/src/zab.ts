@@ -72,6 +72,11 @@ export function zab(options: Partial<ZabOptions> = {}): CoreKind<ZabMessage> {
     abilities: { outOfOrderChoice: false, quorumReads: false, reconfigure: true, electsThroughPartialLinks: false },
     electionTimeoutMs: resolved.electionTimeoutMs,
     timesLeaderOut: true,
+    baseAt: (first, _config, epoch = { round: 1, owner: 0 }) => ({
+      epoch,
+      core: encodeEpochStarts([{ epoch: epoch.round, first }]),
+      hardState: encodeHardState({ acceptedEpoch: epoch.round, currentEpoch: epoch.round }),
+    }),
     create: (setup) => createZab(setup, resolved),
     describe: describeMessage,
   };

@@ -22,6 +22,12 @@ export function fixedLeader() {
       electsThroughPartialLinks: false,
       failover: false,
     },
+    // A running cluster can change to this protocol, which has no hard state.
+    baseAt: (_index, _config, epoch = { round: 0, owner: 0 }) => ({
+      epoch,
+      core: new Uint8Array(0),
+      hardState: new Uint8Array(0),
+    }),
     create: (setup) => new FixedLeader(setup),
     describe: describeMessage,
   };

@@ -6,6 +6,9 @@ import { Database } from './database.mjs';
 import { SqliteJournal } from './journal.mjs';
 import { SqliteSnapshots } from './snapshots.mjs';
 
+/** The stored format after `unbindProtocol`. It is above every real one, so that older code refuses the data. */
+const unbound = Number.MAX_SAFE_INTEGER;
+
 /** @type {typeof import('quorate-storage-sqlite').sqliteStorage} */
 export const sqliteStorage = ({ directory }) => new SqliteStorage(resolve(directory));
 
@@ -98,6 +101,11 @@ class SqliteStorage {
     done(this.#update('identity', (old) => ({ ...old, [isAgreed ? 'history' : 'historyCandidate']: id })));
   }
 
+  /** @type {Required<Storage>['unbindProtocol']} */
+  unbindProtocol(done) {
+    done(this.#update('format', () => unbound));
+  }
+
   /** @type {Required<Storage>['rememberCluster']} */
   rememberCluster(clusterId, done) {
     done(this.#update('identity', (old) => ({ ...old, clusterId })));
@@ -130,13 +138,14 @@ class SqliteStorage {
     const refuse = (code, owner) =>
       failure(code, `${this.#database.path} holds the data of ${owner}. Use the earlier options, or another directory.`, 78);
     if (machine && old.machine && !isSameMachine(old.machine, machine)) return refuse('E_SERVICE', describeMachine(old.machine));
-    if (old.protocol !== protocol) return refuse('E_PROTOCOL', `the protocol ${old.protocol}`);
-    if (this.#database.get('format') > formatVersion) return refuse('E_VERSION', `a newer version of ${protocol}`);
+    const format = this.#database.get('format');
+    if (format !== unbound && old.protocol !== protocol) return refuse('E_PROTOCOL', `the protocol ${old.protocol}`);
+    if (format !== unbound && format > formatVersion) return refuse('E_VERSION', `a newer version of ${protocol}`);
     if (old.clusterId !== clusterId) return refuse('E_CLUSTER_ID', `the cluster ${old.clusterId}`);
     if (old.member !== member) return refuse('E_MEMBER_ID', `the member ${old.name}`);
     const identity = { ...old, name, incarnation: old.incarnation + 1 };
     this.#database.set('identity', identity);
-    this.#database.set('format', formatVersion);
+    if (format !== unbound) this.#database.set('format', formatVersion);
     return identity;
   }
 

@@ -21,6 +21,7 @@ export const identityCases: readonly StorageCase[] = [
   { name: 'a new storage records the state machine that first opens it', needs: ['machineName'], check: recordsFirstMachine },
   { name: 'an identity remembers the quorum sizes that it was given last', needs: ['quorumSizes'], check: remembersQuorumSizes },
   { name: 'an identity remembers the id of the history, apart from its candidate', needs: ['history'], check: remembersHistory },
+  { name: 'an unbound storage opens with any protocol, and reports the first', needs: ['protocolChange'], check: unbinds },
   { name: 'a member may change its name, and keeps its data', needs: [], check: renames },
   { name: 'a place that a newer format wrote is refused; an older one is taken over', needs: [], check: formats },
   { name: 'a place has one owner at a time, and is free after a close and after a crash', needs: [], check: locks },
@@ -118,6 +119,15 @@ async function remembersHistory(fixture: StorageFixture): Promise<void> {
   await fixture.callOnce<Failure | undefined>('rememberHistory', (done) => second.storage.rememberHistory?.('bb', true, done));
   await fixture.restart();
   expectEqual((await fixture.restart()).identity.history, 'bb', 'the agreed id survives crashes');
+}
+
+async function unbinds(fixture: StorageFixture): Promise<void> {
+  const { storage, identity } = await fixture.start({ formatVersion: 2 });
+  await fixture.callOnce<Failure | undefined>('unbindProtocol', (done) => storage.unbindProtocol?.(done));
+  for (const protocol of ['second', 'third']) {
+    const opened = await fixture.restart({ protocol, formatVersion: 1 });
+    expectEqual(opened.identity.protocol, identity.protocol, 'the identity names the first protocol');
+  }
 }
 
 async function knowsMachine(fixture: StorageFixture): Promise<void> {

@@ -75,6 +75,7 @@ function capabilitiesOf({ storage, journal }: OpenStorage): ReadonlySet<string> 
     clusterChange: has('rememberCluster'),
     quorumSizes: has('rememberQuorumSizes'),
     history: has('rememberHistory'),
+    protocolChange: has('unbindProtocol'),
   };
   for (const [name, found] of Object.entries(parts))
     expectThat(new Set(found).size === 1, `a storage has either all or none of the methods of the capability ${name}`);

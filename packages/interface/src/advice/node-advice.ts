@@ -36,3 +36,7 @@ export const placementCauses = {
   fullNodes: 'Full nodes take no new replicas',
   regions: 'regions allows only',
 } as const;
+
+/** The refusal of a change of protocol on nodes. */
+export const nodesKeepProtocol =
+  'nodes cannot change their protocol. Restore a backup into a new cluster that runs the other one.';

@@ -4,7 +4,7 @@ import type { EntryBatch, Payloads } from './entries.ts';
 import type { QuorumSizes } from './quorum-sizes.ts';
 import type { Recovered } from '../storage/journal.ts';
 import type { SnapshotMeta } from '../storage/snapshot.ts';
-import type { Index, LinkId, MemberId, WriteNumber } from '../identifiers.ts';
+import type { Epoch, Index, LinkId, MemberId, WriteNumber } from '../identifiers.ts';
 
 /**
  * A consensus protocol: its name, what it needs from a transport, what it supports, and a factory for its {@link Core}. `raft()`,
@@ -50,6 +50,14 @@ export interface CoreKind<M> {
    * `votersProblem` refuses one voter.
    */
   readonly forSingleVoter?: (() => CoreKind<M>) | undefined;
+  /**
+   * Lets a running cluster change to this protocol. It returns the `epoch` and `core` of a snapshot at `index` with the configuration `config`,
+   * and the hard state of a member that has only this snapshot and has never voted. All members must get the same result. If `epoch` is given,
+   * the hard state is for a snapshot of that epoch, which another member has taken. If absent, a cluster can only leave this protocol.
+   */
+  readonly baseAt?:
+    | ((index: Index, config: Config, epoch?: Epoch) => Pick<SnapshotMeta, 'epoch' | 'core'> & { readonly hardState: Uint8Array })
+    | undefined;
   /** Creates the protocol instance of one member. */
   create(setup: CoreSetup): Core<M>;
   /** Formats a message in the protocol's own terms, for traces. It is never called on the hot path. */

@@ -12,7 +12,7 @@ export type FrameType = (typeof frameTypes)[keyof typeof frameTypes];
 /** A parsed frame. `head` and `rest` are views of the frame's bytes. */
 export interface Frame {
   readonly type: FrameType;
-  /** The consensus group that the frame belongs to. It is always 0, because a member runs one group. */
+  /** In a frame that depends on the protocol, how often the sender's cluster has changed its protocol. Otherwise it is 0. */
   readonly group: number;
   readonly head: Uint8Array;
   /** The raw bytes after the head: entries, commands or a part of a snapshot. */

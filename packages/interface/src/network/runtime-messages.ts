@@ -29,6 +29,8 @@ export type RuntimeMessage =
   | IncarnationsAgreed
   | StateHash
   | HistoryReport
+  /** A step of a change of protocol, which follows as JSON. */
+  | { readonly kind: 'era' }
   | MembershipMessage;
 
 /**
@@ -83,6 +85,8 @@ export interface Hello {
   readonly quorumSizes?: QuorumSizes;
   /** The id of the history that the sender's data belongs to (see `Identity.history`). Absent while the sender knows none. */
   readonly history?: string;
+  /** True if the sender has followed a change of protocol, so that its peers may run another protocol for a while. */
+  readonly hasChangedProtocol?: boolean;
 }
 
 /** Tells a peer the id of the cluster's history, or the candidate for it that the sender has stored. It needs `Presence.takesHistory`. */

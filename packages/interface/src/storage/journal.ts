@@ -30,7 +30,7 @@ export interface JournalBatch {
   readonly compactBelow?: Index;
   /**
    * All entries up to this index are committed and stored here, so recovery may apply them at once. It never decreases, and may
-   * lag behind the real commit index.
+   * lag behind the real commit index. A change of protocol makes it skip about 2³² indexes, which never get entries.
    */
   readonly commit: Index;
   /**

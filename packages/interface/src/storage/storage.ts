@@ -161,6 +161,12 @@ export interface Storage {
    * such id, and only the disk ids of peers tell two clusters with the same settings apart.
    */
   rememberHistory?(id: string, isAgreed: boolean, done: (failure?: Failure) => void): void;
+  /**
+   * Called before the cluster changes its protocol, which the journal records from then on. Afterwards `open` durably accepts any `protocol`
+   * and `formatVersion`, and still reports the first protocol; older releases should refuse the storage with `E_VERSION`. Without this
+   * optional method, the member must always be started with its first protocol as `core`.
+   */
+  unbindProtocol?(done: (failure?: Failure) => void): void;
   /** Durably changes the cluster id of this storage. Without this optional method, a new cluster cannot be forced. */
   rememberCluster?(clusterId: string, done: (failure?: Failure) => void): void;
   /**

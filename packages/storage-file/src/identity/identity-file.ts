@@ -7,6 +7,8 @@ import { encodeChecked, parseChecked } from '../format/checked-json.ts';
 export const directoryFormat = 1;
 /** The version of a node's data directory. It is higher, so that programs which know only plain members refuse the directory. */
 const sharedFormat = 2;
+/** The protocol format of a directory whose journal names the protocol. It is above every real one, so older releases refuse the directory. */
+export const unboundFormat = 1_000_000_000;
 
 /** An identity file, and whether its reader expects the shared storage of a node. */
 interface IdentityFile {
@@ -51,13 +53,14 @@ export function checkIdentity(file: IdentityFile, expected: ExpectedIdentity, cr
       machineMismatchText(path.replace(/\/identity$/u, ''), describeMachine(machine), expected.machine),
       78,
     );
-  if (protocol !== expected.protocol)
+  const isBound = protocolFormat !== unboundFormat;
+  if (isBound && protocol !== expected.protocol)
     return refused(
       'E_PROTOCOL',
       { field: 'protocol', got: protocol, allowed: expected.protocol },
       `${advice.useFirstProtocol.operator}, or another data directory.`,
     );
-  if (protocolFormat > expected.formatVersion)
+  if (isBound && protocolFormat > expected.formatVersion)
     return newer({ field: 'protocol format', got: protocolFormat, allowed: expected.formatVersion }, path);
   if (clusterId !== expected.clusterId)
     return refused(
@@ -74,6 +77,11 @@ export function checkIdentity(file: IdentityFile, expected: ExpectedIdentity, cr
     return refused('E_MEMBER_ID', mine, `${advice.useFirstName.operator}, or another data directory.`);
   }
   return identityOf(fields) ?? damaged(path);
+}
+
+/** True if the identity file was written after `Storage.unbindProtocol`. */
+export function isUnbound(bytes: Uint8Array, crc32: Crc32): boolean {
+  return (parseChecked(bytes, crc32) as Partial<Record<string, unknown>> | undefined)?.['protocolFormat'] === unboundFormat;
 }
 
 /** Reads the identity without comparing it with anything. */
