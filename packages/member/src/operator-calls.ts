@@ -1,8 +1,10 @@
+import { argumentError, describeValue } from '@quorate/interface';
 import type { Failure, Host } from '@quorate/interface';
+import { scaledWaitMs } from '@quorate/interface/internal';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions, MemberContact, PeerStatus, Replica, ReplicaHooks, SnapshotInfo } from '@quorate/replica';
 import { orThrow } from './errors/failures.ts';
-import { warnOfUnknown } from './options/ignored-options.ts';
+import { callOptionNames, warnOfUnknown } from './options/ignored-options.ts';
 import { whenReady } from './when-ready.ts';
 
 /** The calls with which a program monitors and maintains its member. */
@@ -29,9 +31,24 @@ export interface OperatorCalls {
    * `timeoutMs` (default 60 000), and with `E_STOPPED` or `E_ABORTED`.
    */
   snapshot(options?: CallOptions): Promise<SnapshotInfo>;
+  /**
+   * Changes the protocol of the running cluster to one of the option `protocols`, and resolves once that protocol serves. Call it on any
+   * member. Callers see at most a change of leader. `without` names members that may be down; they catch up from a snapshot when they return.
+   *
+   * Rejects with `E_UNAVAILABLE` if another member is down, `E_NOT_CAUGHT_UP` if one lags, `E_VERSION` if one runs an older release,
+   * `E_PROTOCOL` if one cannot run the protocol, `E_CHANGE_IN_PROGRESS` during a membership change, and `E_NO_LEADER` or `E_TIMEOUT` after
+   * `timeoutMs` (default 30 000). If the error's `outcome` is `unknown`, repeat the call: it does nothing if the protocol runs already.
+   *
+   * @example
+   * ```ts
+   * await member.changeProtocol('zab');
+   * ```
+   */
+  changeProtocol(protocol: string, options?: CallOptions & { readonly without?: readonly string[] }): Promise<void>;
 }
 
 const snapshotMs = 60_000;
+const protocolChangeMs = 30_000;
 
 /** Wraps the hooks of a replica from `createReplica` in promises. */
 export function operatorCalls(
@@ -49,6 +66,20 @@ export function operatorCalls(
         orThrow(failureOf());
         throw error;
       }),
+    async changeProtocol(to, options) {
+      const { without = [], timeoutMs = scaledWaitMs(protocolChangeMs, electionTimeoutMs) } =
+        warnOfUnknown('changeProtocol', options, [...callOptionNames, 'without']) ?? {};
+      if (typeof to !== 'string')
+        throw argumentError(`the protocol must be given by its name, such as 'zab', got ${describeValue(to)}.`);
+      if (!Array.isArray(without))
+        throw argumentError(`the option "without" must be a list of names, got ${describeValue(without)}.`);
+      const change = { to, without, isCanceled: () => options?.signal?.aborted === true };
+      await toPromise<string>(
+        (done) => hooks.changeProtocol(change, host.monotonicMs() + timeoutMs, (error) => done(error, error ? undefined : to)),
+        true,
+        options,
+      );
+    },
     leader: () => hooks.leader(),
     peers: (options) => toPromise((done) => hooks.peers(deadlineMs('peers', options, electionTimeoutMs), done), false, options),
     snapshot: (options) => toPromise((done) => hooks.snapshot(deadlineMs('snapshot', options, snapshotMs), done), true, options),

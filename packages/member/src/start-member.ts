@@ -2,7 +2,7 @@ import { protobufCodec } from '@quorate/codec-protobuf';
 import { invariant, isFailure } from '@quorate/interface';
 import type { Failure, MessageCodec, StateMachine, Transport } from '@quorate/interface';
 import { scaledWaitMs } from '@quorate/interface/internal';
-import type { Replica, ReplicaEvent } from '@quorate/replica';
+import type { Replica, ReplicaEvent, ReplicaOptions } from '@quorate/replica';
 import { limitMemory } from '@quorate/replica/internal';
 import type { MemorySource, RepairCheck } from '@quorate/replica/internal';
 import type { MachineChecks } from './bootstrap/machine-checks.ts';
@@ -40,6 +40,8 @@ export interface Platform {
   readonly urlRules?: UrlRules;
   /** Creates a transport that only dials, with which a member that has `join` or `existing: true` asks the running members. */
   readonly joinTransport?: IdentityRequest['joinTransport'];
+  /** The protocols that the member can load besides those of its options. */
+  readonly protocols?: ReplicaOptions<never>['protocols'];
   /** A node's check before it lets a damaged node be replaced. */
   readonly checkRepair?: RepairCheck | undefined;
 }
@@ -84,6 +86,7 @@ async function startMachine<M>(
     request,
     settings: options,
     core,
+    protocols: protocolsOf(options.protocols, platform.protocols),
     service: '',
     repair: repairPlanOf(options, request, platform),
     listen: [transport, clientTransport].flatMap((one) => one?.exposure?.listen ?? []),
@@ -141,6 +144,28 @@ export function codecOf<M>({ core, codec }: Pick<ResolvedOptions<M>, 'core' | 'c
   if (found === undefined)
     throw usage(`there is no built-in codec for the protocol ${core.protocol}. Pass one as the option "codec"`);
   return found;
+}
+
+/** Returns the replica's option `protocols`. A given core takes the place of one in `others` with the same name. */
+export function protocolsOf(
+  given: ResolvedOptions<never>['protocols'] = [],
+  others?: Platform['protocols'],
+): NonNullable<Platform['protocols']> {
+  const own = new Map<string, Pick<ReplicaOptions<never>, 'core' | 'codec'>>();
+  for (const one of given) {
+    const { core, codec = protobufCodec(core.protocol) } = ('core' in one ? one : { core: one }) as ResolvedOptions<never>;
+    if (codec === undefined)
+      throw usage(`there is no built-in codec for ${core.protocol}. List it in "protocols" as { core, codec }`);
+    if (own.has(core.protocol)) throw usage(`"protocols" has ${core.protocol} twice. Remove one`);
+    own.set(core.protocol, { core, codec });
+  }
+  return {
+    names: [...own.keys(), ...(others?.names ?? [])],
+    load(name, done) {
+      const found = own.get(name);
+      return found === undefined ? others?.load(name, done) : done(found);
+    },
+  };
 }
 
 /** Returns the function that passes the replica's events to `onEvent` and `onFailure`, with advice that names options. */

@@ -1,6 +1,8 @@
 import { DrainingLink } from './commands/draining-link.ts';
 import { CatchUp } from './reads/catch-up.ts';
 import type { TurnParts } from './turn.ts';
+import type { CoreSwap } from './eras/conversion.ts';
+import { Eras } from './eras/eras.ts';
 
 /** A point in the turn at which some components of the control plane run. */
 export type Phase = (now: number) => void;
@@ -13,6 +15,8 @@ export type Phase = (now: number) => void;
  * `Member.request` does, or have a deadline here. The simulator checks that in every turn (`checkWakeUps`).
  */
 export class ControlPlane<M> {
+  /** Undefined for a replica of a node's group, which keeps its protocol. */
+  readonly eras: Eras<M> | undefined;
   readonly draining: DrainingLink<M>;
   /** The earliest deadline of the components, as of their last visit. */
   deadlineMs: number = Number.POSITIVE_INFINITY;
@@ -22,7 +26,8 @@ export class ControlPlane<M> {
   private readonly catchUp: CatchUp<M>;
   private isVisiting = false;
 
-  constructor(parts: TurnParts<M>) {
+  constructor(parts: TurnParts<M>, swap: CoreSwap<M>) {
+    parts.member.eras = this.eras = parts.member.share === undefined ? new Eras(parts, swap) : undefined;
     this.parts = parts;
     this.draining = new DrainingLink(parts);
     this.catchUp = new CatchUp(parts);
@@ -55,6 +60,8 @@ export class ControlPlane<M> {
   };
 
   readonly afterCommands: Phase = (now) => {
+    this.parts.membership.adoptApplied();
+    this.eras?.proceed(now);
     this.draining.proceed(now);
     this.catchUp.proceed();
   };
@@ -64,7 +71,12 @@ export class ControlPlane<M> {
   /** Components that wait for the progress of commands are visited in every turn until they are done. */
   readonly end: Phase = () => {
     const { member, pull, throttle, versions, shutdown, membership } = this.parts;
-    const waitingMs = Math.min(pull.nextDeadlineMs(), throttle.nextDeadlineMs(), this.draining.deadlineMs);
+    const waitingMs = Math.min(
+      pull.nextDeadlineMs(),
+      throttle.nextDeadlineMs(),
+      this.draining.deadlineMs,
+      this.eras?.deadlineMs ?? Number.POSITIVE_INFINITY,
+    );
     this.deadlineMs = Math.min(
       waitingMs,
       versions.deadlineMs,

@@ -27,3 +27,5 @@ export { commandIdDiskMark } from './versions/command-id-support.ts';
 export { SnapshotDecoder } from './snapshots/snapshot-format.ts';
 export { predecessorOf, successorOf } from './membership/same-address.ts';
 export { EngineScrub } from './checkpoints/engine-scrub.ts';
+export { eraGap } from './eras/era.ts';
+export { sealIn } from './eras/find-seal.ts';

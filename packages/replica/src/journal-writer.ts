@@ -1,7 +1,9 @@
-import { invariant, payloadBytes } from '@quorate/interface';
-import type { Index, JournalBatch, WriteNumber } from '@quorate/interface';
+import { at, invariant, payloadBytes } from '@quorate/interface';
+import type { Index, JournalBatch, Recovered, SnapshotMeta, WriteNumber } from '@quorate/interface';
 import type { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
 import type { Member } from './member.ts';
+import type { Era } from './eras/era.ts';
+import { wrapHardState } from './eras/stored-era.ts';
 
 /**
  * How long the commit index waits for a batch of the core that stores it at no cost. The deadline is rounded up to a multiple of
@@ -19,14 +21,19 @@ export class JournalWriter<M> {
   durable: WriteNumber = 0;
   /** The time at which the commit index is written, or Infinity. */
   deadlineMs: number = Number.POSITIVE_INFINITY;
+  /** The era of the latest batch. It is ahead of the member's while the first batch of an era is written. */
+  era: Era | undefined;
   private readonly member: Member<M>;
   private readonly tracker: IncarnationTracker<M>;
   private coreWrites = 0;
   /** The size of the entries in each of the core's writes in flight, oldest first. */
   private readonly sizes: number[] = [];
-  private commitWrites = 0;
-  /** The journal's number of the commit-only batch in flight, or 0. */
-  private commitInFlight: WriteNumber = 0;
+  /** The number of batches that are not the current core's. */
+  private otherWrites = 0;
+  /** The replica's own batches that are not durable yet, with the journal's numbers. */
+  private readonly inFlight: { readonly write: WriteNumber; readonly done: (() => void) | undefined }[] = [];
+  /** The index of the latest snapshot mark. */
+  private marked: Index = 0;
   /** The highest commit index that the journal has been given. */
   private stored: Index = 0;
   private configIndex: Index = 0;
@@ -36,8 +43,10 @@ export class JournalWriter<M> {
     this.tracker = tracker;
   }
 
-  /** Adopts the commit index that the journal has recovered. */
-  begin(commit: Index): void {
+  /** Adopts what the journal has recovered. */
+  begin({ commit, snapshot }: Recovered, era: Era | undefined): void {
+    this.era = era;
+    this.marked = snapshot?.index ?? 0;
     this.stored = commit;
   }
 
@@ -52,11 +61,39 @@ export class JournalWriter<M> {
     return this.coreWrites;
   }
 
+  /** Writes a batch of which the core learns nothing. `done` is called inside a turn, once the batch is durable. */
+  appendOwn(batch: JournalBatch, done?: () => void): void {
+    invariant(batch.commit >= this.stored, 'the stored commit index must not decrease');
+    this.otherWrites += 1;
+    this.inFlight.push({ write: this.coreWrites + this.otherWrites, done });
+    this.write(batch);
+    this.member.options.storage.journal.flush();
+  }
+
+  /** Marks a snapshot that has no entry of the current era, which the core would ignore. Returns false for any other snapshot. */
+  markForCore(meta: SnapshotMeta, done: () => void): boolean {
+    if (this.era === undefined || meta.index > this.era.base) return false;
+    if (meta.index > this.marked)
+      this.appendOwn({ snapshotMark: meta, entries: [], commit: this.stored, compactBelow: meta.index + 1 }, done);
+    return true;
+  }
+
+  /** Starts the numbering of writes again, for a new core. */
+  restart(): void {
+    invariant(this.durable === this.coreWrites, 'all writes of the old core must be durable');
+    this.otherWrites += this.coreWrites;
+    this.coreWrites = this.durable = 0;
+  }
+
   /** Takes the journal's report of a durable write. */
   noteDurable(write: WriteNumber): void {
     this.member.diskStall.reset();
-    if (write >= this.commitInFlight) this.commitInFlight = 0;
-    this.durable = write - this.commitWrites + Number(this.commitInFlight !== 0);
+    const { inFlight } = this;
+    while (inFlight.length > 0 && at(inFlight, 0).write <= write) {
+      const done = inFlight.shift()?.done;
+      if (done !== undefined) this.member.post(done);
+    }
+    this.durable = write - this.otherWrites + inFlight.length;
     while (this.sizes.length > Math.max(this.coreWrites - this.durable, 0)) this.member.unwrittenBytes -= this.sizes.shift() ?? 0;
   }
 
@@ -68,21 +105,18 @@ export class JournalWriter<M> {
   /** Stores `applied` as the commit index if that is due. Watches the writes in flight. Called once per turn. */
   proceed(now: number, applied: Index): void {
     this.storeCommit(now, applied);
-    this.member.diskStall.proceed(now, this.durable < this.coreWrites || this.commitInFlight !== 0);
+    this.member.diskStall.proceed(now, this.durable < this.coreWrites || this.inFlight.length > 0);
   }
 
   private storeCommit(now: number, applied: Index): void {
-    if (applied <= this.stored || this.commitInFlight !== 0) return;
+    if (applied <= this.stored || this.inFlight.length > 0) return;
     if (this.configIndex <= this.stored || this.configIndex > applied) {
       // A member that waits for a slow sync is not idle.
       if (this.durable < this.coreWrites) return;
       this.deadlineMs = Math.min(this.deadlineMs, (Math.ceil(now / commitDelayMs) + 1) * commitDelayMs);
       if (now < this.deadlineMs) return;
     }
-    this.commitWrites += 1;
-    this.commitInFlight = this.coreWrites + this.commitWrites;
-    this.write({ entries: [], commit: applied });
-    this.member.options.storage.journal.flush();
+    this.appendOwn({ entries: [], commit: applied });
   }
 
   /** Appends what is still unwritten at a graceful shutdown. Closing the journal flushes it. */
@@ -92,10 +126,28 @@ export class JournalWriter<M> {
     this.member.options.storage.journal.append({ entries: [], ...progress, commit: Math.max(applied, this.stored) });
   }
 
-  private write(batch: JournalBatch): void {
+  /**
+   * Adds the era to a hard state. The core takes the base for a snapshot, and knows nothing of the entries below, so those are compacted
+   * exactly when a real snapshot covers them.
+   */
+  private inEra(era: Era, batch: JournalBatch): JournalBatch {
+    if ((batch.hardState ?? batch.snapshotMark ?? batch.compactBelow) === undefined) return batch;
+    const compactBelow = Math.min(Math.max(batch.compactBelow ?? 0, era.base + 1), this.marked + 1);
+    // The core may be of a later format than the seal has asked for.
+    const formatVersion = era === this.member.era ? this.member.options.core.formatVersion : era.formatVersion;
+    return {
+      ...batch,
+      compactBelow,
+      ...(batch.hardState && { hardState: wrapHardState({ ...era, formatVersion }, batch.hardState) }),
+    };
+  }
+
+  private write(given: JournalBatch): void {
+    if (given.snapshotMark !== undefined) this.marked = given.snapshotMark.index;
+    const batch = this.era === undefined ? given : this.inEra(this.era, given);
     this.stored = Math.max(batch.commit, batch.snapshotMark?.index ?? 0);
     this.deadlineMs = Number.POSITIVE_INFINITY;
     const number = this.member.options.storage.journal.append(this.tracker.attachProgress(batch));
-    invariant(number === this.coreWrites + this.commitWrites, 'journal batches must be numbered consecutively');
+    invariant(number === this.coreWrites + this.otherWrites, 'journal batches must be numbered consecutively');
   }
 }

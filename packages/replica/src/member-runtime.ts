@@ -43,6 +43,7 @@ import { TenureManager } from './commands/tenure-manager.ts';
 import { Turn } from './turn.ts';
 import { commandIdObstacle, olderPeer } from './versions/command-id-support.ts';
 import { VersionNegotiator } from './versions/version-negotiator.ts';
+import { FirstCampaign } from './leadership/first-campaign.ts';
 
 /** The implementation of {@link Replica}. It creates the components of one member and wires them together. */
 export class MemberRuntime<M> implements Replica {
@@ -66,7 +67,7 @@ export class MemberRuntime<M> implements Replica {
   private readonly comparison: StateComparison<M>;
   private readonly shutdown: Shutdown<M>;
   private readonly membership: Membership<M>;
-  private wantsCampaign = false;
+  private readonly campaign: FirstCampaign<M>;
   private forwarded: ForwardedBatches<M> | undefined;
 
   constructor(options: ResolvedOptions<M>) {
@@ -110,7 +111,9 @@ export class MemberRuntime<M> implements Replica {
       this.captures.replacements += 1;
       tenures.restored();
       proposals.lost((done) => reads.confirm(done));
+      this.control.eras?.conversion.onRestored?.();
     };
+    snapshots.markForCore = (meta, done) => shared.writer.markForCore(meta, done);
     this.member = member;
     this.memory = member.memory;
     this.control = turn.control;
@@ -130,6 +133,7 @@ export class MemberRuntime<M> implements Replica {
     this.comparison = comparison;
     this.shutdown = shutdown;
     this.membership = membership;
+    this.campaign = new FirstCampaign(member, links);
     this.hooks = this.hooksOf(tenures, tracker);
     if (snapshots.checkpoints !== undefined) snapshots.checkpoints.replaceRank = () => replaceRank(member, links);
     member.diskStall.rank = () => withdrawRank(member, links);
@@ -149,15 +153,13 @@ export class MemberRuntime<M> implements Replica {
       commandIdObstacle: (peer) => (peer === undefined ? commandIdObstacle(member) : olderPeer(member, peer)),
       linkCauses: this.links.causes,
       confirm: (done) => this.reads.confirm(done),
-      campaign: () => {
-        this.wantsCampaign = true;
-        member.post(() => this.campaignIfLinked());
-      },
+      campaign: () => this.campaign.request(),
       marksOf: (peer) => tracker.marksOf(peer),
       takePeerProgress: () => tracker.progressToWrite(),
       leader: () => (member.alive && member.leader !== undefined ? this.membership.survey.contactOf(member.leader) : undefined),
       peers: (deadlineMs, done) => this.membership.survey.begin(deadlineMs, done),
       snapshot: (deadlineMs, done) => this.snapshots.calls.begin(apply.applied, deadlineMs, done),
+      ...(this.control.eras && { changeProtocol: this.control.eras.begin.bind(this.control.eras) }),
       disk: this.snapshots.guard,
       diskStall: member.diskStall,
       replaceRank: () => replaceRank(member, this.links),
@@ -169,15 +171,6 @@ export class MemberRuntime<M> implements Replica {
     };
   }
 
-  private campaignIfLinked(): void {
-    const { member, links } = this;
-    if (!this.wantsCampaign || member.core === undefined) return;
-    const { voters } = member.roster.config;
-    if (2 * voters.filter((id) => id === member.options.self || links.linkOf(id) !== undefined).length <= voters.length) return;
-    this.wantsCampaign = false;
-    if (member.core.status().role.leader === undefined) member.step({ type: 'campaign' });
-  }
-
   private listen(): void {
     const { member, pull, forwarding, proposals, versions } = this;
     this.links.listener = {
@@ -185,9 +178,10 @@ export class MemberRuntime<M> implements Replica {
       membersAsked: (link) => answerAddedMember({ member, links: this.links, membership: this.membership }, link),
       up: (peer) => {
         versions.linkUp(peer);
+        this.control.eras?.announce(peer);
         this.membership.announceMembers(peer);
         pull.linkUp();
-        this.campaignIfLinked();
+        this.campaign.beginIfLinked();
       },
       down: (peer, link) => {
         pull.linkDown(link);
@@ -230,6 +224,8 @@ export class MemberRuntime<M> implements Replica {
       case 'transfer-asked':
       case 'transfer-refused':
         return this.membership.take(from, message, raw);
+      case 'era':
+        return this.control.eras?.take(peer, raw) === true;
       case 'snapshot-chunk':
         return this.pull.chunk(link, peer, message, raw);
       default:
@@ -360,6 +356,7 @@ export class MemberRuntime<M> implements Replica {
       state: member.state,
       identity,
       ...(identity?.history !== undefined && { history: identity.history }),
+      protocol: member.options.core.protocol,
       core,
       config: member.roster.config,
       role,

@@ -14,6 +14,9 @@ import { ReplicaShare } from './sharing/replica-share.ts';
 import { ResourcePool } from './sharing/shared-resources.ts';
 import type { Deliver } from './commands/waiters.ts';
 import { MemoryGate } from './memory/memory-gate.ts';
+import type { Era } from './eras/era.ts';
+import { Protocols } from './eras/protocols.ts';
+import type { Protocol } from './eras/protocols.ts';
 
 /** The state and functions that all components of one member share. `Turn` installs `schedule` and `post`. */
 export class Member<M> {
@@ -24,6 +27,16 @@ export class Member<M> {
   /** The agreed id of the cluster's history. It is set before `identity` shows that it is durable. */
   history: string | undefined;
   core: Core<M> | undefined;
+  /** Undefined until the cluster has changed its protocol. `options.core` and `options.codec` are always those of the current era. */
+  era: Era | undefined;
+  eraNumber = 0;
+  /** Holds the call that changes the protocol. Undefined for a replica of a node's group. */
+  eras: { giveUpAll(): void } | undefined;
+  readonly protocols: Protocols<M>;
+  /** True while this leader holds back new work, in order to end its era. */
+  isSealing = false;
+  /** True while `core` is that of an era which this member has left. It gets no input then. */
+  isBetweenCores = false;
   /** The active state machine version, which is part of the replicated state. */
   versionInForce = 1;
   role: RoleChange | undefined;
@@ -67,10 +80,19 @@ export class Member<M> {
 
   constructor(options: ResolvedOptions<M>) {
     this.options = options;
+    this.protocols = new Protocols(this);
     this.machine = new GuardedMachine(this);
     this.roster = new Roster(this);
     this.diskStall = new DiskStall(this);
     this.share = options.shared instanceof ResourcePool ? new ReplicaShare(this, options.shared) : undefined;
+  }
+
+  /** Makes a protocol the one that all components see. */
+  enter(era: Era | undefined, { core, codec }: Protocol<M>): void {
+    this.era = era;
+    this.eraNumber = era?.number ?? 0;
+    Object.assign(this.options, { core, codec });
+    if (this.identity !== undefined && era !== undefined) this.identity = { ...this.identity, protocol: core.protocol };
   }
 
   /** Schedules a turn that visits all components. */
@@ -84,7 +106,7 @@ export class Member<M> {
   }
 
   step(input: CoreInput<M>): void {
-    if (this.core === undefined || !this.alive) return;
+    if (this.core === undefined || !this.alive || this.isBetweenCores) return;
     this.needsDrain = true;
     this.core.step(input, this.now());
   }

@@ -50,6 +50,8 @@ export interface ReplicaHooks {
   peers?(deadlineMs: number, done: PeersDone): void;
   /** Takes a snapshot that covers all applied entries, unless there is one, and compacts the log without keeping a tail. */
   snapshot?(deadlineMs: number, done: SnapshotDone): void;
+  /** The callback form of a member's `changeProtocol`. */
+  changeProtocol?(change: ProtocolChange, deadlineMs: number, done: (error: ConsensusError | undefined) => void): void;
   /** What keeps the journal from filling the disk. */
   readonly disk?: {
     /** True while the disk has no room for the next snapshot, so that the state must not grow. */
@@ -76,6 +78,15 @@ export interface ReplicaHooks {
   logError(text: string): void;
   /** Returns the parts of the status that are cheap enough to read for each request. */
   progress(): { readonly index: Index; readonly hasLeader: boolean };
+}
+
+/** A request to change the cluster's protocol. */
+export interface ProtocolChange {
+  readonly to: string;
+  /** The names of members that may be down. Default: none. */
+  readonly without?: readonly string[] | undefined;
+  /** Once this returns true, the call fails with `E_ABORTED`. Default: never. */
+  readonly isCanceled?: () => boolean;
 }
 
 /**

@@ -3,6 +3,7 @@ import type {
   Config,
   CoreKind,
   DetectorStrategy,
+  Failure,
   Host,
   IncarnationProgress,
   MemberId,
@@ -35,6 +36,16 @@ export interface ReplicaOptions<M> {
   readonly core: CoreKind<M>;
   /** The codec for the core's messages. Its `protocol` must match the core's. */
   readonly codec: MessageCodec<M>;
+  /**
+   * The further protocols to which the cluster may change, or has changed. `load` is called with one of `names` when that protocol is first
+   * needed. Default: none.
+   */
+  readonly protocols?:
+    | {
+        readonly names: readonly string[];
+        load(name: string, done: (result: Pick<ReplicaOptions<never>, 'core' | 'codec'> | Failure) => void): void;
+      }
+    | undefined;
   /** The codec for the replica's own messages. */
   readonly runtimeCodec: MessageCodec<RuntimeMessage>;
   /** The transport between members. */
@@ -259,6 +270,7 @@ const text = { type: 'string' } as const;
 const table: OptionTable<ResolvedOptions<never>> = {
   of: 'createReplica',
   defaults: {
+    protocols: undefined,
     clientTransport: undefined,
     clientGuard: undefined,
     service: '',
@@ -288,6 +300,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     host: { having: ['monotonicMs', 'wallMs', 'random', 'endOfTurn', 'at'] },
     core: { having: ['create'] },
     codec: { having: ['encode', 'decode'] },
+    protocols: { having: ['load'] },
     runtimeCodec: { having: ['encode', 'decode'] },
     transport: { having: ['start', 'close'] },
     clientTransport: { having: ['start', 'close'] },
@@ -332,17 +345,28 @@ const table: OptionTable<ResolvedOptions<never>> = {
     tracing: { oneOf: [true, false] },
     onEvent: { type: 'function' },
   },
-  contradictions({ self, genesis, core, codec, transport, stateMachine, compareStatesEvery, readFrom, ...others }) {
+  contradictions({ self, genesis, core, codec, transport, stateMachine, compareStatesEvery, ...others }) {
     const problems: string[] = [...machineProblems(stateMachine), ...preferenceProblems(others, core)];
     if (compareStatesEvery > 0 && stateMachine.stateHash === undefined)
       problems.push('compareStatesEvery needs stateMachine.stateHash, which is missing');
     if (!genesis.members.some(({ id }) => id === self))
       problems.push(`the option "self" is ${self}, which is not a member of the "genesis" configuration`);
-    if (core.protocol !== codec.protocol) problems.push(`codec is for ${codec.protocol}, but the core is ${core.protocol}`);
-    if (readFrom === 'quorum' && !core.abilities.quorumReads)
-      problems.push(`readFrom is "quorum", but ${core.protocol} reads only through its leader`);
-    if (core.needs.fifoLinks && transport.delivery !== 'fifo')
-      problems.push(`the transport delivers datagrams, but ${core.protocol} needs ordered (FIFO) links`);
-    return problems;
+    return [...problems, ...coreProblems({ ...others, core, codec, transport })];
   },
 };
+
+/** Returns why a core does not fit a member's other options. */
+export function coreProblems<M>({
+  core,
+  codec,
+  transport,
+  readFrom,
+}: Pick<ReplicaOptions<M>, 'core' | 'codec' | 'transport' | 'readFrom'>): string[] {
+  const problems: string[] = [];
+  if (core.protocol !== codec.protocol) problems.push(`codec is for ${codec.protocol}, but the core is ${core.protocol}`);
+  if (readFrom === 'quorum' && !core.abilities.quorumReads)
+    problems.push(`readFrom is "quorum", but ${core.protocol} reads only through its leader`);
+  if (core.needs.fifoLinks && transport.delivery !== 'fifo')
+    problems.push(`the transport delivers datagrams, but ${core.protocol} needs ordered (FIFO) links`);
+  return problems;
+}

@@ -21,6 +21,8 @@ export interface ReplicaStatus {
   readonly identity: Identity | undefined;
   /** The random id of the cluster's history. Absent until the members have agreed on it, which needs the support of all. */
   readonly history?: string;
+  /** The protocol that this member runs now. Every replica from `createReplica` reports it. */
+  readonly protocol?: string;
   /** The core's status. Undefined until the recovered entries have been applied. */
   readonly core: CoreStatus | undefined;
   /** The newest configuration that this member knows to be committed. */

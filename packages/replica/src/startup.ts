@@ -28,6 +28,8 @@ import type { Member } from './member.ts';
 import type { DamageRepair } from './snapshots/damage-repair.ts';
 import { SnapshotRestore } from './snapshots/snapshot-restore.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
+import { reportedEpoch } from './eras/era.ts';
+import { recoveredIn, storedEra } from './eras/stored-era.ts';
 
 /** The components of the member that `Startup` uses. */
 export interface StartupParts<M> {
@@ -100,19 +102,30 @@ export class Startup<M> {
   }
 
   private opened(identity: Identity | Failure): void {
-    const { member, admission, listenToJournal } = this.parts;
+    const { member, listenToJournal } = this.parts;
     if (isFailure(identity)) throw new MemberStop(identity);
     member.identity = identity;
-    admission.begin(identity);
     listenToJournal();
-    member.options.storage.journal.open((result) => member.post(() => this.journalOpened(result)));
+    member.options.storage.journal.open((result) => member.post(() => this.journalOpened(identity, result)));
   }
 
-  private journalOpened(result: Recovered | Failure): void {
-    const { member, owner, tracker } = this.parts;
+  /** The data decides which protocol runs, whichever of them the option `core` names. */
+  private journalOpened(identity: Identity, result: Recovered | Failure): void {
+    const { member, admission } = this.parts;
     if (isFailure(result)) throw new MemberStop(result);
+    const era = storedEra(result);
+    if (isFailure(era)) throw new MemberStop(era);
+    member.protocols.require(era ?? identity.protocol, (protocol) => {
+      member.enter(era, protocol);
+      admission.begin(identity);
+      this.examine(result);
+    });
+  }
+
+  private examine(result: Recovered): void {
+    const { member, owner, tracker } = this.parts;
     this.recovered = result;
-    this.parts.writer.begin(result.commit);
+    this.parts.writer.begin(result, member.era);
     this.storedTo = Math.max(result.commit, result.runs.at(-1)?.to ?? 0);
     const list = (): void => member.options.storage.snapshots.list((metas) => member.post(() => this.listed(result, metas)));
     owner.examine(result, () => tracker.begin(result.commit, list));
@@ -190,21 +203,21 @@ export class Startup<M> {
     if (apply.unapplied === 0) {
       this.replaying = false;
       owner.claim();
-      this.createCore();
+      this.startCore();
       this.openTransports();
     } else if (apply.due) member.request();
   }
 
-  private createCore(): void {
-    const { member, apply } = this.parts;
-    const { options, identity } = member;
-    const recovered = this.recovered as Recovered;
+  /** Creates the core of the member's era. */
+  createCore(recovered: Recovered): Core<M> {
+    const { member } = this.parts;
+    const { options, identity, era } = member;
     member.core = createCore(options.core, {
       self: options.self,
       incarnation: identity?.incarnation ?? 0,
       // A joining member's `genesis` is later than the first configurations in its log. With id 0, each of those replaces it.
-      genesis: { ...options.genesis, id: 0 },
-      recovered,
+      genesis: era?.config ?? { ...options.genesis, id: 0 },
+      recovered: era === undefined ? recovered : recoveredIn(era, options.core, recovered),
       random: () => options.host.random(),
       limits: this.parts.snapshots.coreLimits,
       now: member.now(),
@@ -212,10 +225,15 @@ export class Startup<M> {
       redials: true,
       fifoLinks: options.transport.delivery === 'fifo',
     });
+    return member.core;
+  }
+
+  private startCore(): void {
+    const { member, apply } = this.parts;
+    const { role, config, commit } = this.createCore(this.recovered as Recovered).status();
     this.recovered = undefined;
-    const { role, config, commit } = member.core.status();
-    member.role = { ...role };
-    const { roster } = member;
+    member.role = { ...role, epoch: reportedEpoch(member.era, role.epoch) };
+    const { roster, options } = member;
     // A core that rejects its recovered log reports a commit index of 0, so take the minimum. It reports the reason in its first
     // drain.
     if (options.core.abilities.reconfigure) roster.adoptApplied(Math.min(apply.applied, commit));
@@ -228,12 +246,13 @@ export class Startup<M> {
   private openTransports(): void {
     const { member, admission, tracker, links, joins, receive } = this.parts;
     const handlers = joins.handlers(links.handlers(receive));
-    let { history } = member;
+    let { history, era } = member;
     let { hello } = handlers;
-    // The members may agree on their history after the transport has started.
+    // The members may agree on their history, or change their protocol, after the transport has started.
     Object.defineProperty(handlers, 'hello', {
       get() {
-        if (history !== member.history) [history, hello] = [member.history, admission.hello(tracker.isEnabled)];
+        if (history !== member.history || era !== member.era)
+          [history, era, hello] = [member.history, member.era, admission.hello(tracker.isEnabled)];
         return hello;
       },
       set(other: Uint8Array) {

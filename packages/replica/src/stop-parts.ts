@@ -13,6 +13,7 @@ export function stopParts<M>(parts: Omit<ShutdownParts<M>, 'forwarding'>, how: '
   proposals.refusals.giveUpAll(`this member ${how}`);
   reads.giveUpAll(`This member ${how}`);
   membership.giveUpAll();
+  member.eras?.giveUpAll();
   snapshots.calls.giveUpAll();
   snapshots.checkpoints?.exports.giveUpAll();
 }

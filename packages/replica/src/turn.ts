@@ -1,6 +1,5 @@
 import { failure, isFailure, payloadBytes } from '@quorate/interface';
-import type { Effects, Failure, LinkId, RoleChange, WriteNumber } from '@quorate/interface';
-import { splitCode } from '@quorate/interface/internal';
+import type { Core, Effects, Failure, LinkId, RoleChange, WriteNumber } from '@quorate/interface';
 import type { Apply } from './apply/apply.ts';
 import { ControlPlane } from './control-plane.ts';
 import type { NativeClientServer } from './clients/native-client-server.ts';
@@ -11,7 +10,7 @@ import { DiskLag } from './disk-lag.ts';
 import { stalledReason } from './disk-stall.ts';
 import type { JournalWriter } from './journal-writer.ts';
 import type { Links } from './peers/links.ts';
-import { MemberStop } from './member-stop.ts';
+import { diverged, MemberStop } from './member-stop.ts';
 import type { Member } from './member.ts';
 import type { Membership } from './membership/membership.ts';
 import type { Proposals } from './commands/proposals.ts';
@@ -25,6 +24,7 @@ import { stopParts } from './stop-parts.ts';
 import type { TenureManager } from './commands/tenure-manager.ts';
 import type { VersionNegotiator } from './versions/version-negotiator.ts';
 import { TurnTimer } from './turn-timer.ts';
+import { reportedEpoch } from './eras/era.ts';
 
 /** The components of the member that `Turn` drives. */
 export interface TurnParts<M> {
@@ -100,7 +100,7 @@ export class Turn<M> {
 
   constructor(parts: TurnParts<M>) {
     this.parts = parts;
-    this.control = new ControlPlane(parts);
+    this.control = new ControlPlane(parts, this);
     this.timer = new TurnTimer(parts.member);
     this.diskLag = new DiskLag(parts);
     const { member } = parts;
@@ -168,8 +168,10 @@ export class Turn<M> {
     if (now >= this.coreDeadlineMs) member.step({ type: 'wake' });
     control.visit(control.beforeCommands, now);
     const isHeld = versions.holdsCommands();
-    if (!isHeld) proposals.flush(now);
-    reads.flush(now);
+    if (!member.isSealing) {
+      if (!isHeld) proposals.flush(now);
+      reads.flush(now);
+    }
     this.drainAll();
     if (member.share?.beginTrim(now, links.watch.isQuiescent) === true) this.drainAll();
     if (!member.alive) return;
@@ -331,14 +333,17 @@ export class Turn<M> {
   }
 
   private admitFetch(fetch: Effects<M>['fetches'][number]): void {
-    this.parts.throttle.admit(fetch.peer, fetch.maxBytes, (maxBytes, spent) => this.fetch({ ...fetch, maxBytes }, spent));
+    const { core } = this.parts.member;
+    this.parts.throttle.admit(fetch.peer, fetch.maxBytes, (maxBytes, spent) => this.fetch(core, { ...fetch, maxBytes }, spent));
   }
 
-  private fetch(wanted: Effects<M>['fetches'][number], spent: (bytes: number) => void): void {
+  private fetch(core: Member<M>['core'], wanted: Effects<M>['fetches'][number], spent: (bytes: number) => void): void {
     const { member } = this.parts;
     const { fetch } = wanted;
     member.options.storage.journal.read(wanted.range, wanted.maxBytes, (entries) =>
       member.post(() => {
+        // The core of a later era may use the same number for another request.
+        if (member.core !== core) return;
         if (entries === 'compacted') member.step({ type: 'fetched', fetch, entries: [], lost: 'compacted' });
         else if (isFailure(entries)) {
           member.log('error', `${entries.code}: ${entries.text}`);
@@ -359,12 +364,39 @@ export class Turn<M> {
     else if (pull.meta?.id === order.meta.id) pull.cancel();
   }
 
+  /** See `CoreSwap`. */
+  retireCore(): void {
+    const { member } = this.parts;
+    const { role } = (member.core as Core<M>).status();
+    member.isBetweenCores = true;
+    this.coreDeadlineMs = Number.POSITIVE_INFINITY;
+    this.roleChanged({
+      ...role,
+      role: role.role === 'learner' ? 'learner' : 'follower',
+      leader: undefined,
+      ready: false,
+      settled: false,
+    });
+  }
+
+  /** See `CoreSwap`. */
+  replaceCore(create: () => Core<M>): void {
+    const { member, writer, links } = this.parts;
+    this.reportDurable();
+    writer.restart();
+    links.outbox.restart();
+    this.reportedDurable = 0;
+    const { role } = create().status();
+    member.isBetweenCores = false;
+    this.roleChanged(role);
+  }
+
   private roleChanged(change: RoleChange): void {
     const { member, links, clock, apply, proposals, tenures, reads } = this.parts;
     const before = member.role;
     const toLeader = before?.leader === undefined ? undefined : links.linkOf(before.leader);
     if (toLeader !== undefined) proposals.inDoubt.awaitRefusals(toLeader, links.watch.answersUntilMs);
-    const role = { ...change };
+    const role = { ...change, epoch: reportedEpoch(member.era, change.epoch) };
     member.role = role;
     const wasSettled = before?.role === 'leader' && before.settled;
     const isSettled = role.role === 'leader' && role.settled;
@@ -422,17 +454,4 @@ export class Turn<M> {
     if (starting && member.identity !== undefined) startup.closeStorage(notifyCallers);
     else notifyCallers();
   }
-}
-
-// Turns a core's `diverged` report into a failure. A report with its own code, such as `E_LOG_LOST`, blames one member; any other
-// means that the members disagree.
-function diverged(evidence: string): Failure {
-  const { code = 'E_DIVERGED', text } = splitCode(evidence);
-  if (code !== 'E_DIVERGED') return failure(code, text, 70);
-  const advice = 'Keep the data directories and stop the cluster.';
-  return failure(
-    code,
-    `this member and the cluster disagree on what was committed: ${text.replace(/[.]?$/u, '.')} ${advice}`,
-    70,
-  );
 }

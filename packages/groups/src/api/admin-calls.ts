@@ -1,6 +1,6 @@
 import { checkCallOptions, argumentError, ConsensusError, describeValue, resolveOptions } from '@quorate/interface';
 import type { OptionTest } from '@quorate/interface';
-import { scaledWaitMs } from '@quorate/interface/internal';
+import { nodesKeepProtocol, scaledWaitMs } from '@quorate/interface/internal';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
 import type { ReplicaMove } from '../admin/group-admin.ts';
@@ -50,6 +50,8 @@ export interface AdminCalls<Kinds extends Machines = Machines> {
   drain(node: string, options?: CallOptions): Promise<void>;
   /** Ends a drain, complete or not, so that the node gets its share of replicas again. */
   undrain(node: string, options?: CallOptions): Promise<void>;
+  /** Rejects with `E_USAGE`: unlike members, nodes keep the protocol with which they were first started. */
+  changeProtocol(protocol: string): Promise<never>;
   /** Adds a node, which must then be opened with the option `existing`. A node that uses the option `join` needs no such call. */
   addNode(node: { readonly name: string; readonly peerUrls: readonly string[] }, options?: CallOptions): Promise<void>;
   /**
@@ -126,6 +128,7 @@ export function adminCalls(
       call(warnOfUnknown('drain', options), (until, done) => nodes.drain(nodeName(node), until, done), Number.POSITIVE_INFINITY),
     undrain: (node, options) =>
       call(warnOfUnknown('undrain', options), (until, done) => nodes.undrain(nodeName(node), until, done)),
+    changeProtocol: () => Promise.reject(new ConsensusError('E_USAGE', nodesKeepProtocol, 'not-applied')),
     addNode: (node, options) =>
       call(warnOfUnknown('addNode', options), (until, done) => {
         const table = { of: 'addNode', rules: { name: text, peerUrls: urls }, defaults: {} };

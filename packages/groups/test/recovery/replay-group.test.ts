@@ -56,6 +56,7 @@ const payloads = [
   entry('beginTenure'),
   entry('tenureCommand', 'set deposed 1', { number: 1 }),
   entry('idCommand', 'set deposed 2', { id: 'b', number: 1 }),
+  entry('seal', 'without effect', { number: 1 }),
   entry('idCommand', 'set id 2', { id: 'b' }),
 ];
 for (const [i, bytes] of payloads.entries())

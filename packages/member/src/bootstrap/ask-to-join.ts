@@ -13,7 +13,7 @@ import type {
 import { advice, scaledWaitMs, splitCode } from '@quorate/interface/internal';
 import { isJoinRefusal, isMembersOnlyRefusal } from '@quorate/replica/internal';
 import type { KnownCluster } from '../repair/known-cluster.ts';
-import { anonymousHello, withHistory } from './join-cluster.ts';
+import { anonymousHello, canFollow, withHistory } from './join-cluster.ts';
 import type { AssignedIdentity } from './join-cluster.ts';
 import type { IdentityRequest } from './member-identity.ts';
 
@@ -132,7 +132,7 @@ export function pause(host: Host, delayMs: number): Promise<void> {
 }
 
 function handlersOf(
-  { name, peerUrls, token }: IdentityRequest,
+  { name, peerUrls, token, otherProtocols }: IdentityRequest,
   { protocol, stateMachine, asLearner = false, repair, known }: Petition,
   receive: (answer: Answer) => void,
 ): TransportHandlers {
@@ -165,6 +165,8 @@ function handlersOf(
       if (hello.takesJoins !== true) return refused(oldRelease);
       // A member acts on the request only once the link is up, so after this refusal it adds nobody.
       if (asLearner && hello.presence?.takesLearners !== true) return refused(noLearners);
+      if (hello.hasChangedProtocol === true && !canFollow(hello, protocol, otherProtocols))
+        return refused(`E_PROTOCOL: the cluster has changed to ${hello.protocol}. Add that core to "protocols".`);
       if ((known?.peerDisks?.get(hello.member) ?? hello.diskId) !== hello.diskId)
         return refused(otherDisk(hello.presence?.name, name));
       admitted = hello;

@@ -67,6 +67,11 @@ export function withHistory(assigned: AssignedIdentity, hello: Hello | undefined
   return isHistoryId(hello?.history) ? { ...assigned, history: hello.history } : assigned;
 }
 
+/** True if a new member can run the protocol of a cluster. In a cluster that has never changed, that must be the protocol it starts with. */
+export function canFollow(hello: Hello, protocol: string, others: readonly string[] = []): boolean {
+  return hello.protocol === protocol || (hello.hasChangedProtocol === true && others.includes(hello.protocol));
+}
+
 /** The hello of a process that is not a member yet. */
 export const anonymousHello: Hello = {
   kind: 'hello',
@@ -83,7 +88,7 @@ export const anonymousHello: Hello = {
 const ignore = (): void => undefined;
 
 function clientHandlers(
-  { name, peerUrls, protocol, onMachineName }: IdentityRequest,
+  { name, peerUrls, protocol, otherProtocols, onMachineName }: IdentityRequest,
   fail: (why: Failure) => void,
   onHello: (hello: Hello) => void,
 ): Omit<TransportHandlers, 'frame' | 'linkUp' | 'trouble'> {
@@ -93,7 +98,7 @@ function clientHandlers(
     admit(bytes) {
       const hello = runtimeCodec.decode(bytes);
       if (hello?.kind !== 'hello') return { refuse: 'E_PROTOCOL: no member answers at this address.' };
-      if (protocol !== undefined && hello.protocol !== '' && hello.protocol !== protocol) {
+      if (protocol !== undefined && hello.protocol !== '' && !canFollow(hello, protocol, otherProtocols)) {
         const text = `the cluster runs ${hello.protocol}, but this member was started with ${protocol}. ${advice.correctProtocol.operator}.`;
         fail(failure('E_PROTOCOL', text, 78));
         return { refuse: `E_PROTOCOL: a new member was started with ${protocol}. It has stopped.` };

@@ -34,6 +34,8 @@ export interface IdentityRequest extends ClusterMember {
   readonly electionTimeoutMs?: number;
   /** This member's protocol. If it is given, the member does not join a cluster of another one. */
   readonly protocol?: string;
+  /** The further protocols that this member can run. They count if the cluster has changed its protocol. */
+  readonly otherProtocols?: readonly string[];
   /** Called with the name of the state machine of a running cluster that this member was added to. */
   readonly onMachineName?: ((name: string) => unknown) | undefined;
 }

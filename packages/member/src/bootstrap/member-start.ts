@@ -17,6 +17,7 @@ export interface StartPlan<M> {
   /** `electionTimeoutMs` counts only for a core that declares none. */
   readonly settings: Partial<MemberSettings>;
   readonly core: CoreKind<M>;
+  readonly protocols?: MemberParts<M>['protocols'];
   readonly service: string;
   /** Absent without self-repair. `examines` is for a program that cannot start again after a failure, and must find damage first. */
   readonly repair: (Pick<RepairSetup, 'options' | 'dial' | 'check' | 'isCanceled'> & { readonly examines: boolean }) | undefined;
@@ -46,7 +47,7 @@ export class MemberStart<M> {
   constructor(plan: StartPlan<M>) {
     const { core, service, settings, repair } = plan;
     const electionTimeoutMs = core.electionTimeoutMs ?? settings.electionTimeoutMs ?? defaultElectionTimeoutMs;
-    const request = { ...plan.request, electionTimeoutMs };
+    const request = { ...plan.request, electionTimeoutMs, otherProtocols: plan.protocols?.names ?? [] };
     this.plan = plan;
     this.request = request;
     this.electionTimeoutMs = electionTimeoutMs;
@@ -99,7 +100,7 @@ export class MemberStart<M> {
   private assemble(identity: MemberIdentity): AssembledMember {
     const { plan, request, selfRepair, electionTimeoutMs } = this;
     const { core, service, settings } = plan;
-    const parts = { ...plan.partsFor(identity), core, service, selfRepair };
+    const parts = { ...plan.partsFor(identity), core, protocols: plan.protocols, service, selfRepair };
     if ((core.electionTimeoutMs ?? settings.electionTimeoutMs) === undefined) {
       const text = `${core.protocol} declares no electionTimeoutMs, so the waits of this member assume ${electionTimeoutMs} ms`;
       parts.onEvent({ type: 'log', level: 'info', text, peer: undefined });

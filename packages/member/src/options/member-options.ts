@@ -7,6 +7,7 @@ import type {
   OptionRule,
   OptionRules,
   OptionTable,
+  OptionTest,
   StateMachine,
   Storage,
   Transport,
@@ -26,8 +27,13 @@ export interface MemberOptions<M> {
   /** The peer URL of every member by name, the same on each member: `{ n1: 'tcp://127.0.0.1:7001', … }`. */
   readonly members: Readonly<Record<string, string>>;
   readonly stateMachine: StateMachine;
-  /** The consensus protocol, such as `raft()`. It must be the same on all members, and cannot change for an existing storage. */
+  /** The consensus protocol, such as `raft()`. It must be the same on all members. After `changeProtocol`, the data decides. */
   readonly core: CoreKind<M>;
+  /** The further protocols to which the cluster may change, such as `[zab()]`. Your own core comes with its codec. Default: none. */
+  readonly protocols?: readonly (
+    | CoreKind<unknown>
+    | { readonly core: CoreKind<unknown>; readonly codec: MessageCodec<unknown> }
+  )[];
   /** The transport between members, which listens for this member. It may define its own URL schemes. */
   readonly transport: Transport;
   /** Where the member keeps its data. */
@@ -188,6 +194,7 @@ const optional = {
   healAfterMs: undefined,
   scrubIntervalMs: undefined,
   codec: undefined,
+  protocols: undefined,
   clientTransport: undefined,
   clientGuard: undefined,
   readFrom: undefined,
@@ -196,10 +203,19 @@ const optional = {
   onFailure: undefined,
 };
 
+/** The rule for the option `protocols`. */
+export const protocolsRule: OptionTest = {
+  words: 'a list of cores, such as [zab()], or of objects with core and codec',
+  accepts: (value) =>
+    Array.isArray(value) &&
+    value.every((one?: { core?: { create?: unknown }; create?: unknown }) => typeof (one?.core ?? one)?.create === 'function'),
+};
+
 const rules = {
   name: { type: 'string' },
   members: { words: "an object of names and URLs, such as { n1: 'tcp://127.0.0.1:7001' }", accepts: isObject },
   core: readyMadePart('create'),
+  protocols: protocolsRule,
   codec: readyMadePart('encode', 'decode'),
   transport: readyMadePart('start', 'close'),
   storage: readyMadePart('open', 'close'),

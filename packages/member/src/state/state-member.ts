@@ -102,6 +102,7 @@ export function stateMemberOf(
     leader: () => member.leader(),
     peers: (options) => member.peers(options),
     snapshot: (options) => member.snapshot(options),
+    changeProtocol: (protocol, options) => member.changeProtocol(protocol, options),
     transfer: (to) => member.transfer(to),
     transferLeadership: (name, options) => member.transferLeadership(name, options),
     close: () => member.close(),

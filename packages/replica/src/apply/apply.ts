@@ -15,6 +15,8 @@ import type { EventListener } from '../replica.ts';
 import { ReplyCollector } from './reply-collector.ts';
 import type { SessionCheck, SessionTable } from './session-table.ts';
 import type { Waiters } from '../commands/waiters.ts';
+import { eraGap, sealedEra } from '../eras/era.ts';
+import type { Era } from '../eras/era.ts';
 
 /**
  * The clock is checked once per this many applied commands, which is a power of two. On a node it is checked after each, because
@@ -43,6 +45,11 @@ export class Apply<M> {
   paused = false;
   /** True while the state machine's engine has too many changes to take more. */
   isHeld = false;
+  /**
+   * The next era, while the next entry is its seal. `applied` stays below the seal, so no snapshot or checkpoint of the old era covers the
+   * seal, and no read of the old era that has begun after its commit is served.
+   */
+  seal: Era | undefined;
   /** The callers that wait for replies. `MemberRuntime` sets this before the first entry is applied. */
   waiters: Waiters | undefined;
   /** Called with the ordinal of each command that the state machine has applied. */
@@ -143,7 +150,7 @@ export class Apply<M> {
   }
 
   commit(index: Index, gate: WriteNumber, durable: WriteNumber): void {
-    if (index <= this.committed) return;
+    if (index <= this.committed || this.seal !== undefined) return;
     this.committed = index;
     if (gate <= durable) this.open = index;
     else this.gated.push({ index, gate });
@@ -172,7 +179,8 @@ export class Apply<M> {
       }
       hasTimeLeft = this.applyBatch(batch, until);
     }
-    this.member.counters.applied += this.applied - before;
+    const passed = this.applied - before;
+    this.member.counters.applied += passed > eraGap ? passed - eraGap : passed;
     if (this.malformedCount > 0) this.logMalformed();
     return this.applied > before;
   }
@@ -232,30 +240,60 @@ export class Apply<M> {
     let i = (this.applied + 1 - batch.first) | 0;
     for (cursor.open(batch, i, this.isChecked); i < count; i++) {
       if (!cursor.next()) throw new MemberStop(this.damaged());
-      this.applyCommand();
-      if (this.midCommand) return false;
+      if (!this.applyCommand() || this.midCommand) return false;
       this.applied += 1;
       if ((i & this.clockMask) === 0 && this.member.now() >= until) return false;
     }
     return this.member.now() < until;
   }
 
-  private applyCommand(): void {
+  /** Returns false if the entry ends its era. */
+  private applyCommand(): boolean {
     const { interpreter, cursor, member } = this;
     const verdict = interpreter.begin(cursor.chunk, cursor.start, cursor.end, this.applied + 1);
     if (verdict === 'malformed') {
       this.malformedCount += 1;
-      return;
+      return true;
     }
+    if (verdict === 'seal') return !this.meetSeal();
     const { reader } = interpreter;
     const own = reader.origin === member.options.self && reader.incarnation === member.identity?.incarnation;
     const sequence = own && this.waiters?.has(reader.sequence) === true ? reader.sequence : 0;
     if (verdict === 'run') this.run(sequence);
     else this.follow(verdict, sequence);
+    return true;
+  }
+
+  /** Returns false if the seal has no effect. The entries after a valid seal are void, even if they are committed. */
+  private meetSeal(): boolean {
+    const { member } = this;
+    const era = sealedEra(this.interpreter.reader.command(), this.applied + 1);
+    if (era === undefined) return false;
+    member.request();
+    // A start replays the seals that this member has passed since its last snapshot.
+    if (era.number <= member.eraNumber) this.passSeal(era);
+    else [this.seal, this.committed, this.open, this.gated] = [era, this.applied, this.applied, []];
+    return true;
+  }
+
+  /** Continues at the base of the era whose seal is the next entry. */
+  passSeal({ base }: Era): void {
+    invariant(this.applied + 1 + eraGap === base, 'an era begins with the state before its seal');
+    this.moveTo(base);
+  }
+
+  private moveTo(index: Index): void {
+    this.applied = index;
+    this.committed = Math.max(this.committed, index);
+    this.open = Math.max(this.open, index);
+    this.seal = undefined;
+    this.fetched = [];
+    this.fetcher.forget();
+    this.generation += 1;
   }
 
   /** Acts on an entry that the state machine does not apply. */
-  private follow(verdict: Exclude<Verdict, 'run' | 'malformed'>, sequence: number): void {
+  private follow(verdict: Exclude<Verdict, 'run' | 'malformed' | 'seal'>, sequence: number): void {
     const { member } = this;
     switch (verdict) {
       case 'newer-release': {
@@ -392,13 +430,8 @@ export class Apply<M> {
   /** Adopts the replica's state from a restored snapshot at `index`. */
   restored(index: Index, state: RestoredState): void {
     invariant(index >= this.applied, 'a snapshot must not be older than the applied state');
-    this.applied = index;
-    this.committed = Math.max(this.committed, index);
-    this.open = Math.max(this.open, index);
+    this.moveTo(index);
     this.interpreter.restore(state);
-    this.fetched = [];
-    this.fetcher.forget();
-    this.generation += 1;
     // If a long-running command is in progress, the snapshot already contains its whole effect, so its remaining steps are
     // dropped.
     this.collector.end();

@@ -12,11 +12,12 @@ import { commandIdLimits } from './command-id-table.ts';
  * tenureCommand only:   40  tenure f64
  * useVersion only:      40  version to activate f64
  * idCommand only:       40  tenure f64, or 0 if it is no command of a leader task
+ * seal only:            40  number of the next era f64
  * then the principal, then the command
  * ```
  *
  * The principal of an `idCommand` is the CRC-32 of the caller's command (u32) and the id in UTF-8. In all other kinds it is empty.
- * Only a leader creates a `beginTenure`, a `useVersion` or a command with a tenure, and they are never forwarded.
+ * Only a leader creates a `beginTenure`, a `useVersion`, a `seal` or a command with a tenure, and they are never forwarded.
  *
  * The first 40 bytes have the same meaning in every version and kind: the principal fits into the entry, and incarnation, origin
  * and sequence are at least 1. So an entry of a newer release, which stops the member, can be told from a malformed one. Every
@@ -30,6 +31,7 @@ export const envelopeKinds = {
   tenureCommand: 5,
   useVersion: 6,
   idCommand: 7,
+  seal: 8,
 } as const;
 
 /** One of {@link envelopeKinds}. */
@@ -64,7 +66,7 @@ export function envelopeBytes(kind: EnvelopeKind): number {
 
 /** True for the kinds that only a leader creates. They must never be forwarded. */
 export function isLeaderOnly(kind: number | undefined): boolean {
-  return kind !== undefined && kind >= envelopeKinds.beginTenure && kind <= envelopeKinds.useVersion;
+  return kind !== undefined && kind >= envelopeKinds.beginTenure && kind !== envelopeKinds.idCommand;
 }
 
 function hasNumber(kind: number): boolean {
@@ -195,7 +197,7 @@ export class EnvelopeReader {
     if (version === 0 || kind === 0 || plainBytes + principalBytes > length || this.incarnation === 0) return 'malformed';
     if (!isNumber(this.origin) || !isNumber(this.sequence) || !isTime(this.clusterMs) || !isTime(this.wallMs)) return 'malformed';
     // An unknown kind comes from a newer release, so it must stop the member just like an unknown version.
-    if (version !== envelopeVersion || kind > envelopeKinds.idCommand) return 'version';
+    if (version !== envelopeVersion || kind > envelopeKinds.seal) return 'version';
     this.kind = kind as EnvelopeKind;
     this.commandAt = envelopeBytes(this.kind) + principalBytes;
     if (this.commandAt > length) return 'malformed';

@@ -9,10 +9,11 @@ import { SessionTable } from './session-table.ts';
 import type { SessionCheck } from './session-table.ts';
 
 /**
- * What an entry means. Only four verdicts ask something of whoever holds the state machine:
+ * What an entry means. Only five verdicts ask something of whoever holds the state machine:
  *
  * - `run`: apply the command, and then call `finish`.
  * - `version-activated`: tell the state machine the version in force.
+ * - `seal`: if it is valid, apply no later entry of this era. The logs of a node's groups have none.
  * - `newer-release`, `newer-machine`: stop, because this program cannot follow the log.
  *
  * The others say why the state machine does not see the entry, which matters only to a caller who waits for it.
@@ -20,6 +21,7 @@ import type { SessionCheck } from './session-table.ts';
 export type Verdict =
   | 'run'
   | 'version-activated'
+  | 'seal'
   | 'newer-release'
   | 'newer-machine'
   | 'malformed'
@@ -64,6 +66,8 @@ export class Interpreter {
     const { reader } = this;
     const check = reader.read(bytes, start, end);
     if (check !== 'ok') return check === 'version' ? 'newer-release' : check;
+    // A seal changes no state, so the state before it is also the state at the base of the next era.
+    if (reader.kind === envelopeKinds.seal) return 'seal';
     this.ordinal += 1;
     if (reader.clusterMs > this.clusterMs) this.clusterMs = reader.clusterMs;
     this.wallMs = reader.wallMs;

@@ -11,10 +11,13 @@ import {
   payloadOf,
   placeEntries,
 } from '@quorate/interface';
-import type { Config, EntryBatch, Failure, JournalBatch, MemberId, Recovered, Storage } from '@quorate/interface';
+import type { Config, EntryBatch, Failure, Index, JournalBatch, MemberId, Recovered, Storage } from '@quorate/interface';
 import { advice } from '@quorate/interface/internal';
 import { appendDurably, recoveryEntries, tokenJumpEntry } from './recovery-entries.ts';
 import type { StampedRecovery } from './recovery-entries.ts';
+import type { Era } from '../eras/era.ts';
+import { findSeal } from '../eras/find-seal.ts';
+import { coreHardState, storedEra, wrapHardState } from '../eras/stored-era.ts';
 
 /** Describes the surviving member for {@link forceStorage}. */
 export interface ForceOptions {
@@ -41,14 +44,7 @@ export function forceStorage(storage: Storage, options: ForceOptions, done: (fai
   // The only voter has every committed entry, so the quorum sizes of the lost cluster do not bind the new one.
   const appended = (failed?: Failure): void =>
     failed !== undefined || storage.rememberQuorumSizes === undefined ? done(failed) : storage.rememberQuorumSizes([], done);
-  journal.open((recovered) => {
-    if (isFailure(recovered)) return done(recovered);
-    if (recovered.damaged.length > 0) {
-      const text =
-        'the journal has corrupt entries. Force the new cluster from another member’s data directory, or restore a backup.';
-      return done(failure('E_DATA_DAMAGED', text, 65));
-    }
-    const batch = singleMemberBatch(recovered, options);
+  const write = (batch: JournalBatch | undefined): void => {
     if (batch === undefined) {
       const text = `${advice.forceNeedsData.operator}, but this directory has no log entries. ${advice.correctDirectory.operator}.`;
       return done(failure('E_CLUSTER_STATE', text, 78));
@@ -57,33 +53,60 @@ export function forceStorage(storage: Storage, options: ForceOptions, done: (fai
     // Change the cluster id first. After a crash with the old id, the former members would accept the new configuration as their
     // own.
     storage.rememberCluster(options.clusterId, (failed) => (failed ? done(failed) : appendDurably(journal, batch, appended)));
+  };
+  journal.open((recovered) => {
+    if (isFailure(recovered)) return done(recovered);
+    if (recovered.damaged.length > 0) {
+      const text =
+        'the journal has corrupt entries. Force the new cluster from another member’s data directory, or restore a backup.';
+      return done(failure('E_DATA_DAMAGED', text, 65));
+    }
+    const era = storedEra(recovered);
+    if (isFailure(era)) return done(era);
+    const range = { from: Math.max(recovered.snapshot?.index ?? 0, era?.base ?? 0) + 1, to: recovered.runs.at(-1)?.to ?? 0 };
+    findSeal(journal, range, (seal) => (isFailure(seal) ? done(seal) : write(singleMemberBatch(recovered, era, seal, options))));
   });
 }
 
 /**
  * Builds the batch that commits the whole log and appends a single-member configuration. Everything is committed because the
- * survivor may not have learned of the last commits. Holes and uncommitted configurations become no-ops. Returns undefined if the
- * log is empty.
+ * survivor may not have learned of the last commits. Holes and uncommitted configurations become no-ops. So do a seal that this
+ * member has not passed, and the void entries after that seal. Returns undefined if the log is empty.
  */
 function singleMemberBatch(
-  { commit, snapshot, runs, tail, configs }: Recovered,
+  { commit, snapshot, runs, tail, configs, hardState }: Recovered,
+  era: Era | undefined,
+  seal: Index | undefined,
   { self, name, peerUrls, genesis, recovery, wallMs }: ForceOptions,
 ): JournalBatch | undefined {
-  const epoch = runs.at(-1)?.epoch ?? snapshot?.epoch;
+  const base = era?.base ?? 0;
+  const baseEpoch = snapshot !== undefined && snapshot.index >= base ? snapshot.epoch : era?.epoch;
+  const epoch = runs.findLast(({ to }) => to > base)?.epoch ?? baseEpoch;
   if (epoch === undefined) return undefined;
   const entries: EntryBatch[] = [];
+  const sealAt = seal ?? Number.POSITIVE_INFINITY;
   let next = commit + 1;
-  for (const batch of tail) {
+  for (const batch of tail.filter(({ first }) => first <= sealAt)) {
     const end = batch.kind === 'config' ? lastOf(batch) + 1 : batch.first;
     if (end > next) entries.push(noops(next, end - next, batch.epoch));
     next = Math.max(next, lastOf(batch) + 1);
+  }
+  next = Math.min(next, sealAt);
+  for (const run of runs.filter(({ to }) => to >= sealAt)) {
+    entries.push(noops(next, run.to + 1 - next, run.epoch));
+    next = run.to + 1;
   }
   for (const batch of recoveryEntries(recovery, next, epoch)) {
     entries.push(batch);
     next += batch.count;
   }
   if (wallMs !== undefined) entries.push(tokenJumpEntry(wallMs, next++, epoch));
-  const known = [genesis, ...(snapshot?.configs ?? []), ...configs.map((batch) => decodeConfig(payloadOf(batch, lastOf(batch))))];
+  const known = [
+    genesis,
+    era?.config,
+    ...(snapshot?.configs ?? []),
+    ...configs.map((batch) => decodeConfig(payloadOf(batch, lastOf(batch)))),
+  ];
   const id = 1 + Math.max(1, ...known.map((config) => config?.id ?? 0));
   const lone = encodeConfig({ id, voters: [self], learners: [], members: [{ id: self, name, peerUrls, diskId: '' }] });
   entries.push(
@@ -94,5 +117,6 @@ function singleMemberBatch(
       'config',
     ),
   );
-  return { entries, commit: next };
+  if (era === undefined || hardState === undefined) return { entries, commit: next };
+  return { entries, commit: next, hardState: wrapHardState({ ...era, quorumSizes: undefined }, coreHardState(hardState)) };
 }

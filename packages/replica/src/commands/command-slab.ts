@@ -1,3 +1,7 @@
+import { at } from '@quorate/interface';
+import { waiterFlags } from './waiters.ts';
+import type { Waiters } from './waiters.ts';
+
 const slabBytes = 256 * 1024;
 
 /**
@@ -28,4 +32,16 @@ export class CommandSlab {
     this.start = this.used;
     this.used += bytes;
   }
+}
+
+/** Copies a retried command before it is stamped again, because the core or a link may still hold its bytes. */
+export function ensureOwnBytes(waiters: Waiters, slab: CommandSlab, slot: number): void {
+  if (((waiters.flags[slot] as number) & waiterFlags.shared) === 0) return;
+  const start = at(waiters.starts, slot);
+  const length = at(waiters.lengths, slot);
+  const chunk = waiters.chunks[slot] as Uint8Array;
+  slab.reserve(length);
+  slab.chunk.set(chunk.subarray(start, start + length), slab.start);
+  waiters.chunks[slot] = slab.chunk;
+  waiters.starts[slot] = slab.start;
 }

@@ -56,7 +56,7 @@ export class ForwardedBatches<M> {
   private forwardRefusal(bytes: number): 'E_NOT_LEADER' | 'E_NOT_READY' | 'E_TRANSFERRING' | 'E_OVERLOADED' | undefined {
     const { member, apply } = this.proposals.parts;
     if (member.role?.role !== 'leader') return 'E_NOT_LEADER';
-    if (!member.leading || this.versions.holdsCommands()) return 'E_NOT_READY';
+    if (!member.leading || member.isSealing || this.versions.holdsCommands()) return 'E_NOT_READY';
     if (member.state !== 'running') return 'E_TRANSFERRING';
     if (member.isJournalBehind || member.memory.beginBatch(false) === 0) return 'E_OVERLOADED';
     const isFull = apply.unapplied > member.options.limits.unappliedEntries || member.share?.commands.take(bytes) === false;

@@ -68,7 +68,18 @@ export class Forwarding<M> {
   send(link: LinkId, sequences: BatchSequences, batch: { lengths: readonly number[]; body: readonly Uint8Array[] }): void {
     const token = this.nextToken++;
     this.dispatched.push({ token, link, sequences });
-    this.links.sendRuntime(link, 'log', { kind: 'forward', token, lengths: batch.lengths, hearsUnprepared: true }, batch.body);
+    this.links.sendRuntime(
+      link,
+      'log',
+      { kind: 'forward', token, lengths: batch.lengths, hearsUnprepared: true },
+      batch.body,
+      this.member.eraNumber,
+    );
+  }
+
+  /** Forgets all batches, so that a late refusal does not make their commands be sent a second time. */
+  forget(): void {
+    this.dispatched = [];
   }
 
   /** Lets go of the last batch that was received. */

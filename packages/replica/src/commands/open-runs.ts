@@ -15,7 +15,7 @@ export interface OpenRun {
   readonly own: BatchSequences | undefined;
   readonly link: LinkId;
   readonly token: number;
-  /** Set only for a version activation, which has no caller. */
+  /** Set only for a version activation or a seal, which have no caller. */
   readonly onRejected?: () => void;
 }
 

@@ -3,7 +3,7 @@ import type { ConsensusErrorCode, Forward, Index, LinkId, RejectReason, PrepareF
 import { splitCode, textOf } from '@quorate/interface/internal';
 import type { Apply } from '../apply/apply.ts';
 import type { ClusterClock } from './cluster-clock.ts';
-import { CommandSlab } from './command-slab.ts';
+import { CommandSlab, ensureOwnBytes } from './command-slab.ts';
 import { InDoubtCommands } from './in-doubt-commands.ts';
 import { envelopeBytes, envelopeKinds, EnvelopeStamper, isLeaderOnly, principalOf, writeEnvelope } from '../apply/envelope.ts';
 import type { EnvelopeKind } from '../apply/envelope.ts';
@@ -193,7 +193,7 @@ export class Proposals<M> {
     for (let i = 0; i < length; i++) {
       const sequence = batch.at(i);
       const slot = sequence & waiters.mask;
-      this.ensureOwnBytes(slot);
+      ensureOwnBytes(waiters, this.slab, slot);
       const chunk = waiters.chunks[slot] as Uint8Array;
       const error = this.addStamped(
         chunk,
@@ -216,19 +216,6 @@ export class Proposals<M> {
     const { waiters } = this;
     waiters.states[slot] = waiterStates.dispatched;
     waiters.flags[slot] = ((waiters.flags[slot] as number) | waiterFlags.shared) & ~waiterFlags.inDoubt;
-  }
-
-  /** Copies a retried command before it is stamped again, because the core or a link may still hold its bytes. */
-  private ensureOwnBytes(slot: number): void {
-    const { waiters, slab } = this;
-    if (((waiters.flags[slot] as number) & waiterFlags.shared) === 0) return;
-    const start = at(waiters.starts, slot);
-    const length = at(waiters.lengths, slot);
-    const chunk = waiters.chunks[slot] as Uint8Array;
-    slab.reserve(length);
-    slab.chunk.set(chunk.subarray(start, start + length), slab.start);
-    waiters.chunks[slot] = slab.chunk;
-    waiters.starts[slot] = slab.start;
   }
 
   /**
@@ -293,11 +280,11 @@ export class Proposals<M> {
     if (unprepared.length > 0 && hearsUnprepared === true) forwarding.reportPrepareFailures(link, token, unprepared);
   }
 
-  /** Proposes the activation of a version at once, ahead of the queued commands and regardless of load. */
-  proposeVersion(number: number, onRejected: () => void): void {
+  /** Proposes an entry of the replica itself at once, ahead of the queued commands and regardless of load. */
+  proposeOwn(kind: EnvelopeKind, number: number, onRejected: () => void, command: Uint8Array = new Uint8Array(0)): void {
     const { member, clock, apply } = this.parts;
-    const kind = envelopeKinds.useVersion;
-    const bytes = new Uint8Array(envelopeBytes(kind));
+    const bytes = new Uint8Array(envelopeBytes(kind) + command.length);
+    bytes.set(command, envelopeBytes(kind));
     // Use a sequence number that no caller's command will ever reach, so that no caller gets this entry's reply.
     const sequence = Number.MAX_SAFE_INTEGER - this.nextId;
     const origin = { origin: member.options.self, incarnation: member.identity?.incarnation ?? 0, sequence };
@@ -413,6 +400,18 @@ export class Proposals<M> {
     waiters.requeue(sequence);
     const { member } = this.parts;
     this.holdUntilMs = member.now() + member.options.limits.retryMs;
+  }
+
+  /**
+   * Called when this member leaves an era. If it has applied all of that era, the commands in flight are void, so they can be retried without
+   * an id. A command that is in doubt already may be part of a snapshot.
+   */
+  endEra(hasAppliedAll: boolean): void {
+    const { waiters } = this;
+    this.runs.list = [];
+    this.parts.forwarding.forget();
+    for (const sequence of hasAppliedAll ? waiters.all() : [])
+      if ((at(waiters.flags, sequence & waiters.mask) & waiterFlags.inDoubt) === 0) this.neverAppended(sequence, 'E_NOT_LEADER');
   }
 
   /** Cancels the retry delay. Called when the role or the leader changes. */

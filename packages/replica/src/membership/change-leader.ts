@@ -27,7 +27,7 @@ export class ChangeLeader<M> {
 
   get isSettledLeader(): boolean {
     const { member } = this.parts;
-    return member.leading && member.role?.settled === true && member.state === 'running';
+    return member.leading && member.role?.settled === true && member.state === 'running' && !member.isSealing;
   }
 
   noteProposed({ id }: Config): void {

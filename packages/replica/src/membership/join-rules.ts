@@ -17,6 +17,7 @@ export function joinProblem<M>(
   { role, member, protocol, presence, join }: Hello,
   listener: LinkKind,
   { name, core, allowJoin, repairs }: ReplicaOptions<M>,
+  hasChangedProtocol: boolean,
 ): string | undefined {
   if (listener === 'client')
     return 'E_PROTOCOL: this address is for native clients. Set the option "join" to the peer URL of a member.';
@@ -27,7 +28,8 @@ export function joinProblem<M>(
     return `E_PERMISSION: ${name} does not let members join by themselves. Open it with { allowJoin: true }${advice.orAddMember.member}.`;
   if (join?.token !== rules.token)
     return `E_CLUSTER_ID: ${name} has another cluster token. Check the address, and give both members the same option "token".`;
-  if (protocol !== core.protocol)
+  // After a change, the asker itself checks that the protocol is among its own.
+  if (protocol !== core.protocol && !hasChangedProtocol)
     return `E_PROTOCOL: this cluster runs ${core.protocol} (got=${protocol}). Set the option "core" to that protocol.`;
   const { name: newName = '', peerUrls = [] } = presence ?? {};
   if (role !== 'client' || member !== 0 || newName === '' || !isNewMember({ name: newName, peerUrls }))

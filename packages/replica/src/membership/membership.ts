@@ -16,6 +16,8 @@ import { SelfHealing } from './self-healing.ts';
 import { nextStep } from './steps.ts';
 import { oldReleaseRefusal, removedFailure } from './error-texts.ts';
 
+type Reached = NonNullable<Effects<never>['config']>;
+
 const maxCalls = 1024;
 
 /** How long a removed member keeps running, so that it can reply to the call that removed it. */
@@ -36,6 +38,8 @@ export class Membership<M> {
   private readonly joining: Joining<M>;
   private healing: SelfHealing<M> | undefined;
   private calls: ChangeCall[] = [];
+  /** The core's reports that wait until the entries before them are applied. */
+  private unapplied: Reached[] = [];
   private isConfirming = false;
   private lastToken = 0;
   private hasUpdates = false;
@@ -93,9 +97,33 @@ export class Membership<M> {
   }
 
   /** Handles the core's report that a configuration has reached a new stage. */
-  reached({ stage, config, index }: NonNullable<Effects<M>['config']>): void {
+  reached(report: Reached): void {
+    if (report.stage === 'proposed') this.leader.noteProposed(report.config);
+    this.unapplied.push(report);
+    this.adoptApplied();
+  }
+
+  /** A core that chooses out of order may commit a former leader's configuration after a seal, where it is void. Only apply can tell. */
+  adoptApplied(): void {
+    const { member, roster, apply } = this.parts;
+    for (let next = this.unapplied[0]; next !== undefined; next = this.unapplied[0]) {
+      const mayBeVoid = next.stage === 'committed' && next.index > apply.applied + 1 && next.config.id > roster.config.id;
+      if (mayBeVoid && member.options.core.abilities.outOfOrderChoice && member.share === undefined) {
+        member.isControlDue = true;
+        return;
+      }
+      this.unapplied.shift();
+      this.adopt(next);
+    }
+  }
+
+  /** Called when an era has ended. */
+  dropUnapplied(): void {
+    this.unapplied = [];
+  }
+
+  private adopt({ stage, config, index }: Reached): void {
     const { member, roster } = this.parts;
-    if (stage === 'proposed') this.leader.noteProposed(config);
     // A core without the `reconfigure` ability may still change its configuration by its own rules, so every stage is adopted.
     if (stage === 'committed' || !member.options.core.abilities.reconfigure) roster.adopt(config);
     member.emit({ type: 'config', stage, config, index, atMs: member.now() });
@@ -140,7 +168,8 @@ export class Membership<M> {
     if (!this.hasUpdates && now < this.deadlineMs && member.role === this.role) return;
     if (member.role !== this.role) this.healing = undefined;
     this.role = member.role;
-    this.hasUpdates = false;
+    // A leader takes no step while it seals, and must look again if the seal fails.
+    this.hasUpdates = member.isSealing;
     const hadCalls = this.calls.length > 0;
     this.advanceCalls(now);
     // Restart the grace period when the last call is answered. On a busy host, that turn may itself come after the period has

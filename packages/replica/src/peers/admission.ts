@@ -21,6 +21,7 @@ import { joinProblem } from '../membership/join-rules.ts';
 import { QuorumGuard } from './quorum-guard.ts';
 import {
   commandIdRefusal,
+  eraRefusal,
   foundedRefusal,
   isWipedRefusalOf,
   otherHistoryRefusal,
@@ -30,6 +31,7 @@ import {
   wipedRefusal,
   wrongListenerRefusal,
 } from './parsed-refusals.ts';
+import { readsEras } from '../versions/command-id-support.ts';
 
 /** The version of the wire protocol between replicas. */
 export const wireVersion = 1;
@@ -126,7 +128,8 @@ export class PeerAdmission<M> {
       ...(options.clientGuard !== undefined && { takesLogins: true }),
       takesJoins: true,
       ...(memory.announcedLimit && { memoryLimit: memory.announcedLimit }),
-      ...(options.core.quorumSizes && { quorumSizes: options.core.quorumSizes }),
+      ...(this.quorums.own && { quorumSizes: this.quorums.own }),
+      ...(this.member.era && { hasChangedProtocol: true }),
       ...(this.member.history !== undefined && { history: this.member.history }),
       presence: this.member.roster.own,
       machine: { ...this.own, version: options.stateMachine.version, versionInForce: this.member.versionInForce },
@@ -181,7 +184,11 @@ export class PeerAdmission<M> {
       return `E_SERVICE: this cluster runs ${describeMachine(this.own)} (got=${describeMachine(hello.machine)}). Run each service as a separate cluster, ${advice.separateClusters.operator}.`;
     }
     if (hello.join !== undefined)
-      return joinProblem(hello, listener, options) ?? this.repairProblem(hello) ?? this.versionProblem(hello);
+      return (
+        joinProblem(hello, listener, options, this.member.era !== undefined) ??
+        this.repairProblem(hello) ??
+        this.versionProblem(hello)
+      );
     // A joining process with an empty data directory connects as a client to ask for the member list.
     if (hello.role === 'client' && hello.presence !== undefined) return undefined;
     if (hello.role !== listener) return wrongListenerRefusal(listener, hello.role);
@@ -194,7 +201,8 @@ export class PeerAdmission<M> {
     if (this.isExcluded)
       return 'E_MEMBER_WIPED: the member at this address has lost its data directory, and cannot rejoin the cluster.';
     const name = memberName(this.config, hello.member);
-    if (hello.protocol !== options.core.protocol) {
+    // Members of different eras link, so that the one that is behind can catch up.
+    if (hello.protocol !== options.core.protocol && hello.hasChangedProtocol !== true && this.member.era === undefined) {
       return `E_PROTOCOL: this cluster runs ${options.core.protocol} (got=${hello.protocol}). Start the member with that protocol and another data directory. Change only the members that differ from the majority.`;
     }
     if (hello.member === options.self) {
@@ -245,6 +253,7 @@ export class PeerAdmission<M> {
     const known = machine?.version ?? 0;
     // The configuration has no name yet for an added member that has never run, so use the one from its hello.
     const name = presence?.name ?? memberName(this.config, id);
+    if (this.member.era !== undefined && !readsEras(presence)) return eraRefusal(id, name);
     if (this.usesCommandIds() && presence?.takesCommandIds !== true) return commandIdRefusal(id, name);
     if (versionInForce <= Math.max(known, 1)) return undefined;
     return versionRefusal({ id, name, known }, { name: this.own.name, versionInForce });

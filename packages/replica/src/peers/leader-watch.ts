@@ -21,7 +21,6 @@ const answerShare = 0.4;
  */
 export class LeaderWatch<M> {
   private readonly member: Member<M>;
-  private readonly silenceMs: number;
   private readonly incarnations = new Map<MemberId, number>();
   /** The current leader. Undefined if there is none, or this member leads. */
   private leader: MemberId | undefined;
@@ -37,8 +36,11 @@ export class LeaderWatch<M> {
 
   constructor(member: Member<M>) {
     this.member = member;
-    const { electionTimeoutMs = Number.POSITIVE_INFINITY, timesLeaderOut } = member.options.core;
-    this.silenceMs = timesLeaderOut === true ? Number.POSITIVE_INFINITY : silenceInTimeouts * electionTimeoutMs;
+  }
+
+  private get silenceMs(): number {
+    const { electionTimeoutMs = Number.POSITIVE_INFINITY, timesLeaderOut } = this.member.options.core;
+    return timesLeaderOut === true ? Number.POSITIVE_INFINITY : silenceInTimeouts * electionTimeoutMs;
   }
 
   /**

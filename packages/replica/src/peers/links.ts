@@ -14,31 +14,8 @@ import type { Member } from '../member.ts';
 import { Outbox } from './outbox.ts';
 import type { LinkStatus, LinkProblem } from '../replica-status.ts';
 import { isAnsweredBySuccessor } from '../membership/same-address.ts';
-
-/** One link to another member. */
-interface MemberLink {
-  readonly link: LinkId;
-  readonly peer: MemberId;
-  /** True once the incarnation handshake is complete. */
-  handshakeDone: boolean;
-  /** True once the core and the rest of the member know of the link. */
-  up: boolean;
-  /** The journal sequence in the last durability mark sent to the peer. Undefined if the peer does not track incarnations. */
-  sentSequence: number | undefined;
-  /** The frames that arrived before the link was up, buffered until it is. */
-  held: Uint8Array[];
-  heldBytes: number;
-}
-
-/** Receives the runtime messages and link events that are not for the core. */
-export interface LinkListener {
-  /** Handles a message. Returns false if it is malformed, which closes the link. */
-  message(link: LinkId, peer: MemberId, message: RuntimeMessage, raw: Uint8Array): boolean;
-  up(peer: MemberId): void;
-  down(peer: MemberId, link: LinkId): void;
-  /** Called for the link of a process that has been added, and asks for its id. */
-  membersAsked(link: LinkId): void;
-}
+import { advanceEra, attach, newMemberLink } from './member-link.ts';
+import type { LinkListener, MemberLink } from './member-link.ts';
 
 /**
  * Manages the links to the other members. A new link passes admission and the incarnation handshake, and its frames are buffered
@@ -198,7 +175,7 @@ export class Links<M> {
     if (old !== undefined) this.end(old.link, 'superseded by a newer link');
     this.lastProblems.delete(peer);
     const sentSequence = this.tracker.isEnabled && this.admission.keepsLives(peer) ? 0 : undefined;
-    const state: MemberLink = { link, peer, handshakeDone: false, up: false, sentSequence, held: [], heldBytes: 0 };
+    const state = newMemberLink(link, peer, sentSequence);
     this.byLink.set(link, state);
     this.byPeer.set(peer, state);
     this.admission.linked(peer, true);
@@ -223,9 +200,18 @@ export class Links<M> {
     const { held } = state;
     state.held = [];
     this.member.emit({ type: 'link', stage: 'up', peer: state.peer, link: state.link, reason: undefined });
-    this.member.step({ type: 'linkUp', peer: state.peer, link: state.link });
+    attach(this.member, state);
     this.listener?.up(state.peer);
     for (const frame of held) this.frame(state.link, frame);
+  }
+
+  /** Tells a new core of the links to the peers in its era. */
+  attachAll(): void {
+    for (const state of this.byLink.values()) attach(this.member, state);
+  }
+
+  eraOf(peer: MemberId): number | undefined {
+    return this.byPeer.get(peer)?.era;
   }
 
   private linkDown(link: LinkId, reason: string): void {
@@ -248,7 +234,7 @@ export class Links<M> {
     if (!state.up) return;
     state.up = false;
     this.member.emit({ type: 'link', stage: 'down', peer: state.peer, link, reason });
-    this.member.step({ type: 'linkDown', peer: state.peer, link });
+    if (state.isAttached) this.member.step({ type: 'linkDown', peer: state.peer, link });
     this.listener?.down(state.peer, link);
   }
 
@@ -301,12 +287,17 @@ export class Links<M> {
     this.end(link, 'E_DECODE: a malformed frame. Upgrade the older member. The link is closed and will reconnect.');
   }
 
-  private take({ link, peer }: MemberLink, bytes: Uint8Array): boolean {
+  private take(state: MemberLink, bytes: Uint8Array): boolean {
+    const { link, peer } = state;
     const held = readDurabilityMark(bytes);
     if (held !== undefined) this.tracker.onDurabilityMark(peer, held);
     const frame = parseFrame(held === undefined ? bytes : bytes.subarray(durabilityMarkBytes));
-    if (frame === undefined || frame.group !== 0) return false;
+    if (frame === undefined) return false;
+    if (frame.group > state.era) advanceEra(this.member, state, frame.group);
+    const isOfThisEra = frame.group === this.member.eraNumber && state.isAttached;
     if (frame.type === frameTypes.core) {
+      // A peer's core gets a link only after this member has reached its era.
+      if (!isOfThisEra) return frame.group <= this.member.eraNumber;
       const message = this.member.options.codec.decode(frame.head);
       const entries = decodeEntries(frame.rest);
       if (message === undefined || entries === undefined) return false;
@@ -315,6 +306,8 @@ export class Links<M> {
     }
     const message = this.member.options.runtimeCodec.decode(frame.head);
     if (message?.kind !== 'forward') this.member.isControlDue = true;
+    // The sender takes the commands of an era that has ended for void, and sends them again.
+    else if (!isOfThisEra) return true;
     if (message?.kind === 'history') return this.history.receive(peer, link, message);
     if (message?.kind === 'lives') return this.gossip.receive(peer, message);
     // The peer resent its handshake message because the reply was slow.
@@ -324,7 +317,7 @@ export class Links<M> {
 
   /** Sends a message of the core. The message is encoded once for all links, and entry payloads are not copied. */
   sendCore(send: Send<M>): void {
-    const head = frameHead(frameTypes.core, 0, this.member.options.codec.encode(send.message));
+    const head = frameHead(frameTypes.core, this.member.eraNumber, this.member.options.codec.encode(send.message));
     const chunks: Uint8Array[] = [head];
     encodeEntries(send.entries, chunks);
     let receivers = 0;
@@ -353,8 +346,8 @@ export class Links<M> {
     return chunks.length === 1 ? [this.mark, chunks[0] as Uint8Array] : [this.mark, ...chunks];
   }
 
-  sendRuntime(link: LinkId, lane: Lane, message: RuntimeMessage, raw: readonly Uint8Array[]): void {
-    const head = frameHead(frameTypes.runtime, 0, this.member.options.runtimeCodec.encode(message));
+  sendRuntime(link: LinkId, lane: Lane, message: RuntimeMessage, raw: readonly Uint8Array[], era = 0): void {
+    const head = frameHead(frameTypes.runtime, era, this.member.options.runtimeCodec.encode(message));
     this.transmit(link, lane, [head, ...raw]);
   }
 

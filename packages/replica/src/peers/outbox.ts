@@ -73,6 +73,12 @@ export class Outbox {
     this.waiting = still;
   }
 
+  /** Starts the numbering of writes again, for a new core. */
+  restart(): void {
+    invariant(this.waiting.length === 0, 'no frame may wait for a write of the old core');
+    this.durable = 0;
+  }
+
   private releaseQueue(queue: Queue): void {
     while (queue.head < queue.items.length) {
       const item = queue.items[queue.head] as Gated;

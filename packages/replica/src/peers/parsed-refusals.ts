@@ -88,3 +88,8 @@ export function isMembersOnlyRefusal(text: string): boolean {
 export function isJoinRefusal(text: string): boolean {
   return text.startsWith('E_PERMISSION:') && text.includes('does not let members join');
 }
+
+/** Refuses a release that cannot follow a change of protocol. It begins like {@link versionRefusal}, so that the member stops. */
+export function eraRefusal(id: MemberId, name: string): string {
+  return `E_VERSION: member ${id.toString(16)} (${name}) runs a release that cannot follow the cluster's change of protocol. Upgrade it.`;
+}

@@ -21,10 +21,15 @@ export class QuorumGuard<M> {
     this.member = member;
   }
 
+  /** The sizes to guard. An era whose record has sizes needs no guard, because its members must have exactly those. */
+  get own(): QuorumSizes | undefined {
+    return this.member.era?.quorumSizes === undefined ? this.member.options.core.quorumSizes : undefined;
+  }
+
   /** Loads the recorded sizes, and stops the member if its options conflict with them. */
   begin(used: readonly QuorumSizes[] = []): void {
     this.used = used;
-    const own = this.member.options.core.quorumSizes;
+    const { own } = this;
     const conflict = own && findConflict(own, used, 'with which this member has run');
     if (conflict === undefined) return;
     const text = `${conflict}. Start with the earlier sizes. To change them, restore a backup into a new cluster.`;
@@ -33,7 +38,7 @@ export class QuorumGuard<M> {
 
   /** Returns the refusal of a peer with these sizes, or undefined if they are safe. */
   refusal(peer: MemberId, sizes: QuorumSizes | undefined): string | undefined {
-    const own = this.member.options.core.quorumSizes;
+    const { own } = this;
     if (own === undefined || sizes === undefined) return undefined;
     // Two peers that refuse each other could still both count this member in their quorums.
     const others = [...this.ofPeers].flatMap(([id, other]) => (id === peer ? [] : [other]));
@@ -47,8 +52,8 @@ export class QuorumGuard<M> {
    */
   remember(peer: MemberId, durable: () => void): boolean {
     const { member } = this;
-    const { core, storage } = member.options;
-    const own = core.quorumSizes;
+    const { storage } = member.options;
+    const { own } = this;
     if (own === undefined || storage.rememberQuorumSizes === undefined) return true;
     if (this.used.some(({ q1, q2 }) => q1 === own.q1 && q2 === own.q2)) return true;
     if (this.waiting !== undefined) {

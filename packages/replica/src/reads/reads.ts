@@ -304,6 +304,11 @@ export class Reads<M> {
     }
   }
 
+  /** Asks again for all read indexes, because those of an era that has ended say nothing about the next one. */
+  repeatAll(): void {
+    for (const round of this.rounds.toReversed()) this.retryRound(round);
+  }
+
   private retryRound(round: Round): void {
     this.rounds = this.rounds.filter((other) => other !== round);
     this.gather(round.queries);

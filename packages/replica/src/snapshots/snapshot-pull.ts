@@ -9,6 +9,8 @@ import type { Snapshots } from './snapshots.ts';
 /** The state of a snapshot download. */
 interface Pull {
   readonly meta: SnapshotMeta;
+  /** Takes the snapshot in place of the core, which has not ordered it. */
+  readonly onReceived: ((meta: SnapshotMeta) => void) | undefined;
   writer: SnapshotWriter | undefined;
   /** The number of bytes written to the store. `received` also counts those that are not written yet. */
   offset: number;
@@ -57,7 +59,7 @@ export class SnapshotPull<M> {
     return this.pull?.offset ?? 0;
   }
 
-  receive(peer: MemberId, meta: SnapshotMeta): void {
+  receive(peer: MemberId, meta: SnapshotMeta, onReceived?: Pull['onReceived']): void {
     if (this.pull?.meta.id === meta.id) {
       this.pull.peer = peer;
       this.pull.without.delete(peer);
@@ -67,6 +69,7 @@ export class SnapshotPull<M> {
     this.cancel(Number.isFinite(this.slotKeptUntilMs));
     const pull: Pull = {
       meta,
+      onReceived,
       writer: undefined,
       offset: 0,
       received: 0,
@@ -210,7 +213,8 @@ export class SnapshotPull<M> {
         member.counters.snapshotsReceived += 1;
         member.emit({ type: 'snapshot', stage: 'received', meta: result });
         // The core now decides how the snapshot changes its log, and writes the mark. The state is replaced only after that.
-        member.step({ type: 'snapshotReceived', meta: result });
+        if (pull.onReceived === undefined) member.step({ type: 'snapshotReceived', meta: result });
+        else pull.onReceived(result);
       }),
     );
   }
@@ -224,7 +228,7 @@ export class SnapshotPull<M> {
       `${why}. The download of snapshot ${pull.meta.id} is abandoned; the leader will offer another one.`,
     );
     this.member.emit({ type: 'snapshot', stage: 'failed', meta: pull.meta });
-    this.member.step({ type: 'snapshotFailed', meta: pull.meta });
+    if (pull.onReceived === undefined) this.member.step({ type: 'snapshotFailed', meta: pull.meta });
   }
 
   linkUp(): void {

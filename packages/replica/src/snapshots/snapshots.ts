@@ -49,6 +49,8 @@ export class Snapshots<M> {
   arriving: string | undefined;
   /** Called after the state was replaced. */
   onRestored: () => void = () => {};
+  /** See `JournalWriter.markForCore`. */
+  markForCore: (meta: SnapshotMeta, done: () => void) => boolean = () => false;
   /** The limits that the core is given. It reads them at each use, so the entries kept before a snapshot can follow the free space. */
   readonly coreLimits: CoreLimits & { tailBytes: number };
   readonly guard: DiskGuard<M>;
@@ -290,7 +292,7 @@ export class Snapshots<M> {
     this.known.set(meta.id, meta);
     member.counters.snapshotsTaken += 1;
     member.emit({ type: 'snapshot', stage: 'taken', meta });
-    member.step({ type: 'snapshotTaken', meta });
+    if (!this.markForCore(meta, () => this.adopt(meta))) member.step({ type: 'snapshotTaken', meta });
   }
 
   /** On a node: frees the slot, and accounts for the entries that stay in the journal besides a new snapshot at `index`. */
@@ -337,13 +339,24 @@ export class Snapshots<M> {
   release(durable: WriteNumber): void {
     while (this.marks.length > 0 && (this.marks[0] as { gate: WriteNumber }).gate <= durable) {
       const { meta } = this.marks.shift() as { meta: SnapshotMeta };
-      this.current = meta;
-      this.lastIndex = Math.max(this.lastIndex, meta.index);
-      this.triedBytes = 0;
-      this.known.set(meta.id, meta);
-      if (meta.index > this.apply.applied) this.install(meta);
-      this.removeOld();
+      this.adopt(meta);
     }
+  }
+
+  /** Keeps the indexes that a change of protocol has skipped from counting as entries. */
+  skip(indexes: number): void {
+    this.lastIndex += indexes;
+  }
+
+  /** Called once the mark of a snapshot is durable. The core's marks and the replica's own may be reported out of order. */
+  adopt(meta: SnapshotMeta): void {
+    if (meta.index < (this.current?.index ?? 0)) return;
+    this.current = meta;
+    this.lastIndex = Math.max(this.lastIndex, meta.index);
+    this.triedBytes = 0;
+    this.known.set(meta.id, meta);
+    if (meta.index > this.apply.applied) this.install(meta);
+    this.removeOld();
   }
 
   private install(meta: SnapshotMeta): void {

@@ -1,4 +1,4 @@
-import type { MemberId } from '@quorate/interface';
+import type { MemberId, Presence } from '@quorate/interface';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 
@@ -31,6 +31,11 @@ export function commandIdObstacle<M>(member: Member<M>): string | undefined {
 export function olderPeer<M>({ roster }: Member<M>, peer: MemberId): string | undefined {
   if (roster.presences.get(peer)?.takesCommandIds === true) return undefined;
   return `${needs}, and ${memberName(roster.config, peer)} runs an older release. Upgrade it.`;
+}
+
+/** True if the member's release can change its protocol. That came in the same release as command ids, so the hello needs no further field. */
+export function readsEras(presence: Presence | undefined): boolean {
+  return presence?.takesCommandIds === true;
 }
 
 const needs = 'the option "id" needs the support of every member';

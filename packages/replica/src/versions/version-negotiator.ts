@@ -10,6 +10,7 @@ import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 import type { Proposals } from '../commands/proposals.ts';
 import type { ReplicaStatus } from '../replica-status.ts';
+import { envelopeKinds } from '../apply/envelope.ts';
 
 /** The components of the member that `VersionNegotiator` uses. */
 export interface VersionParts<M> {
@@ -76,7 +77,11 @@ export class VersionNegotiator<M> {
     if (typeof version !== 'number' || member.role?.settled !== true) return;
     if (this.proposed?.role === member.role && this.proposed.version > member.versionInForce) return;
     this.proposed = { version, role: member.role };
-    proposals.proposeVersion(version, () => (this.deadlineMs = member.now() + member.options.limits.retryMs));
+    proposals.proposeOwn(
+      envelopeKinds.useVersion,
+      version,
+      () => (this.deadlineMs = member.now() + member.options.limits.retryMs),
+    );
   }
 
   /** True while the leader of a new cluster must hold back commands, because the initial version has to be activated first. */

@@ -68,3 +68,16 @@ test('the transport, the storage and the protocol of the guide make a cluster', 
     expect(text.split('\n')).toEqual(expected);
   }
 });
+
+test('that cluster leaves the protocol of the guide, and changes back to it', async () => {
+  const at = (name: string): Member => open.get(name) ?? expect.unreachable();
+  for (const protocol of ['multi-paxos', 'fixed-leader']) {
+    await at('n2').changeProtocol(protocol);
+    await at('n3').execute(new TextEncoder().encode(protocol), { timeoutMs: 20_000 });
+    await at('n3').close();
+    await start('n3');
+    const text = new TextDecoder().decode(await at('n3').read(new Uint8Array(0), { timeoutMs: 20_000 }));
+    expect([text.split('\n').at(-1), at('n3').status().protocol]).toEqual([protocol, protocol]);
+    await at('n1').ready();
+  }
+});

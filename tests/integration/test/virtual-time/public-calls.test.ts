@@ -43,6 +43,7 @@ function sharedSteps(cluster: Pick<TestCluster<AnyMember, unknown>, 'members' | 
   const added = async (): Promise<number> => (await member.listMembers()).learners[0] ?? 0;
   return {
     ready: () => expect(member.ready()).resolves.toBeUndefined(),
+    changeProtocol: () => expect(member.changeProtocol('raft')).resolves.toBeUndefined(),
     transferLeadership: async () => expect(await member.transferLeadership('n2')).toBe('n2'),
     async transfer() {
       (await cluster.leader()).transfer(idOf('n1'));
@@ -228,6 +229,7 @@ test('every call of a node and of its groups, spaces and snapshots works in virt
     listNodes: async () => expect(await names()).toEqual(['n1', 'n2', 'n3', 'n4']),
     drain: async () => expect(await node.drain('n4').then(isDraining)).toBe(true),
     undrain: async () => expect(await node.undrain('n4').then(isDraining)).toBe(false),
+    changeProtocol: () => expect(node.changeProtocol('zab')).rejects.toThrow('nodes cannot change their protocol'),
     addNode: async () => expect(await node.addNode({ name: 'n5', peerUrls: ['sim://n5'] }).then(names)).toContain('n5'),
     removeNode: async () => expect(await node.removeNode('n5').then(names)).not.toContain('n5'),
     metrics: () => expect(node.metrics()).toContain('quorate_'),

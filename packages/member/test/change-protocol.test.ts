@@ -1,0 +1,183 @@
+import type { Core, CoreKind } from '@quorate/interface';
+import { multiPaxos } from '@quorate/multi-paxos';
+import { raft } from '@quorate/raft';
+import { envelopeKinds } from '@quorate/replica/internal';
+import { memoryMedium, memoryStorage } from '@quorate/storage-memory';
+import { zab } from '@quorate/zab';
+import { describe, expect, test } from 'vitest';
+import { Cluster, collect, protocols, totals } from './fixtures/cluster.ts';
+
+const all = () => protocols.map(([, core]) => core());
+
+async function started(options = {}, optionsOf?: (name: string) => object) {
+  const cluster = await new Cluster({ protocols: all(), ...options }).start(optionsOf);
+  const [leader, follower, other] = await cluster.roles();
+  await cluster.execute(leader, { add: 1 });
+  const change = (to: string, more?: object, at = leader) => cluster.world.run(cluster.get(at).changeProtocol(to, more));
+  const totalAt = (name: string) => cluster.world.run(cluster.get(name).read(({ total }) => total, { timeoutMs: 20_000 }));
+  return { cluster, leader, follower, other, change, totalAt };
+}
+
+/** Lets a test act around the first seal that a core is given. `repeat` proposes the previous command once more. */
+function aroundSeal<M>(
+  kind: CoreKind<M>,
+  act: (tools: { core: Core<M>; now: number; repeat: () => void; seal: () => void }) => void,
+) {
+  let isDone = false;
+  const create: CoreKind<M>['create'] = (setup) => {
+    const core = kind.create(setup);
+    let repeatAt: (now: number) => void;
+    const step: Core<M>['step'] = (input, now) => {
+      const isSeal = input.type === 'propose' && input.run.body[0]?.[1] === envelopeKinds.seal;
+      if (input.type === 'propose' && !isSeal)
+        repeatAt = (later) => core.step({ ...input, run: { ...input.run, firstId: 1e6 } }, later);
+      if (!isSeal || isDone) return core.step(input, now);
+      isDone = true;
+      const repeat = () => repeatAt(now);
+      return act({ core, now, repeat, seal: () => core.step(input, now) });
+    };
+    return { ...core, step };
+  };
+  return { ...kind, create };
+}
+
+describe.each(protocols)('from %s', (from, core) => {
+  const to = from === 'zab' ? 'multi-paxos' : 'zab';
+
+  test('events, client sessions, command ids and rising tokens are kept, there and back', async () => {
+    const { cluster, follower, change } = await started({ core: core() });
+    const tokens: number[] = [];
+    for (const member of cluster.members.values()) void member.whileLeader(({ token }) => tokens.push(token));
+    const events = collect(cluster.get(follower).events());
+    const client = cluster.connect([follower]);
+    for (const target of [to, from]) {
+      await cluster.world.run(cluster.get(follower).execute({ add: 10 }, { id: 'once' }));
+      await cluster.execute(client, { add: 1 });
+      const seen = tokens.length;
+      await change(target, {}, follower);
+      await cluster.world.until(() => tokens.length > seen);
+    }
+    await cluster.execute(client, { add: 1 });
+    expect([totals(events).filter((total) => total > 1), events.end, cluster.errors]).toEqual([[11, 12, 13, 14], undefined, []]);
+    expect(tokens).toEqual([...new Set(tokens)].toSorted((a, b) => a - b));
+    expect(cluster.get(follower).status()).toMatchObject({ protocol: from, sessions: 1 });
+  });
+
+  test('a command that is committed after the seal is void, also after a restart', async () => {
+    const { cluster, follower, change, totalAt } = await started({
+      core: aroundSeal(core(), ({ seal, repeat }) => [seal(), repeat()]),
+    });
+    await change(to);
+    expect(await totalAt(follower)).toBe(1);
+    cluster.crash(follower);
+    await cluster.open(follower);
+    expect([await totalAt(follower), cluster.get(follower).status().counters.applied < 20]).toEqual([1, true]);
+  });
+
+  test('a seal at another index than the leader has checked is skipped, and proposed again', async () => {
+    const { cluster, follower, change, totalAt } = await started({
+      core: aroundSeal(core(), ({ seal, repeat }) => [repeat(), seal()]),
+    });
+    await change(to);
+    expect([await totalAt(follower), cluster.get(follower).status().protocol, cluster.errors]).toEqual([2, to, []]);
+  });
+
+  test('a member that the seal does not reach serves no stale read', async () => {
+    const { cluster, leader, follower, change, totalAt } = await started({
+      core: aroundSeal(core(), ({ seal }) => [cluster.isolate(follower), seal()]),
+    });
+    await change(to);
+    await cluster.execute(leader, { add: 1 });
+    cluster.isolate(follower, 'heal');
+    expect(await totalAt(follower)).toBe(2);
+  });
+});
+
+test('a configuration that is chosen after the seal is void', async () => {
+  const core = aroundSeal(multiPaxos(), ({ seal, core: inner, now }) => {
+    seal();
+    const { config } = inner.status();
+    const members = [...config.members, { id: 9, name: 'd', peerUrls: ['memory://d'], diskId: '' }];
+    inner.step({ type: 'reconfigure', change: { ...config, learners: [9], members }, expectedId: config.id }, now);
+  });
+  const { cluster, change } = await started({ core });
+  await change('raft');
+  for (const member of cluster.members.values()) expect(member.status().config).toMatchObject({ id: 1, learners: [] });
+});
+
+test('a membership change that is requested during the seal takes effect in the new protocol', async () => {
+  let adding!: Promise<unknown>;
+  const add = () => (adding = cluster.get(leader).addMember({ name: 'd', peerUrls: ['memory://d'], learner: true }));
+  const { cluster, leader, change } = await started({ core: aroundSeal(raft(), ({ seal }) => [seal(), add()]) });
+  await change('zab');
+  await cluster.world.run(adding);
+  expect(cluster.get(leader).status().core?.config.learners).toHaveLength(1);
+});
+
+test.each([
+  ['lacks the core', 'zab', { protocols: [] }, /E_PROTOCOL: c cannot run zab: it has only raft/u],
+  [
+    'has a core without baseAt',
+    'zab',
+    { protocols: [{ ...zab(), baseAt: undefined }] },
+    /E_PROTOCOL: .* of c .* Implement baseAt/u,
+  ],
+  ['has an older core', 'zab', { protocols: [{ ...zab(), formatVersion: 0 }] }, /E_VERSION: the zab core of c/u],
+  ['has other quorums', 'multi-paxos', { protocols: [multiPaxos({ q1Size: 3, q2Size: 1 })] }, /of c has q1Size=3,q2Size=1/u],
+])('a change is refused, and nothing is stored, if a member %s', async (_, to, options, message) => {
+  const { cluster, change } = await started({}, (name) => (name === 'c' ? options : {}));
+  await expect(change(to, {}, 'a')).rejects.toMatchObject({ message: expect.stringMatching(message), outcome: 'not-applied' });
+  cluster.crash('b');
+  await expect(cluster.open('b', { core: zab() })).rejects.toThrow('E_PROTOCOL');
+});
+
+test('a change is refused if the options of a member need the old protocol', async () => {
+  const { change } = await started({ core: multiPaxos(), readFrom: 'quorum' });
+  await expect(change('raft')).rejects.toThrow('raft reads only through its leader');
+});
+
+test('a missing member is named, and one that was excused but lacks the core says what it needs', async () => {
+  const { cluster, follower, change, totalAt } = await started();
+  cluster.crash(follower);
+  await expect(change('zab')).rejects.toThrow(new RegExp(`E_UNAVAILABLE.* not connected to ${follower}`, 'u'));
+  await expect(change('zab', { without: ['x'] })).rejects.toThrow('there is no member "x"');
+  await change('zab', { without: [follower] });
+  await cluster.open(follower, { protocols: [] });
+  await cluster.world.until(() => cluster.errors.length > 0);
+  expect(cluster.errors).toEqual([expect.stringContaining('with the core in "protocols"')]);
+  cluster.crash(follower);
+  await cluster.open(follower);
+  expect(await totalAt(follower)).toBe(1);
+});
+
+test('a change is refused if the target would have no quorum without an excused member', async () => {
+  const { cluster, follower, change } = await started({ protocols: [multiPaxos({ q1Size: 3, q2Size: 1 })] });
+  cluster.crash(follower);
+  await expect(change('multi-paxos', { without: [follower] })).rejects.toThrow('E_NO_QUORUM');
+});
+
+test('a change is refused during a membership change', async () => {
+  const { cluster, leader, change } = await started();
+  await cluster.world.run(cluster.get(leader).addMember({ name: 'd', peerUrls: ['memory://d'] }));
+  await expect(change('zab', { without: ['d'] })).rejects.toThrow('E_CHANGE_IN_PROGRESS');
+});
+
+test('a member does not restart with other quorum sizes than those of the change', async () => {
+  const { cluster, follower, change, totalAt } = await started();
+  await change('multi-paxos');
+  await totalAt(follower);
+  cluster.crash(follower);
+  await expect(cluster.open(follower, { core: multiPaxos({ q1Size: 3, q2Size: 1 }) })).rejects.toThrow('with majority quorums');
+});
+
+test('a storage without unbindProtocol restarts with its first protocol as the core', async () => {
+  const medium = memoryMedium();
+  const cluster = new Cluster({ protocols: [zab()] }, ['a']);
+  const open = () =>
+    cluster.open('a', {
+      storage: Object.assign(memoryStorage({ host: cluster.world.host(), medium }), { unbindProtocol: undefined }),
+    });
+  const member = await open();
+  await cluster.world.run(member.changeProtocol('zab').then(() => member.close()));
+  expect((await open()).status().protocol).toBe('zab');
+});

@@ -1,0 +1,28 @@
+import type { Member } from '../member.ts';
+import type { Links } from '../peers/links.ts';
+
+/** Implements `ReplicaHooks.campaign`. */
+export class FirstCampaign<M> {
+  private readonly member: Member<M>;
+  private readonly links: Links<M>;
+  private wantsCampaign = false;
+
+  constructor(member: Member<M>, links: Links<M>) {
+    this.member = member;
+    this.links = links;
+  }
+
+  request(): void {
+    this.wantsCampaign = true;
+    this.member.post(() => this.beginIfLinked());
+  }
+
+  beginIfLinked(): void {
+    const { member, links } = this;
+    if (!this.wantsCampaign || member.core === undefined) return;
+    const { voters } = member.roster.config;
+    if (2 * voters.filter((id) => id === member.options.self || links.linkOf(id) !== undefined).length <= voters.length) return;
+    this.wantsCampaign = false;
+    if (member.core.status().role.leader === undefined) member.step({ type: 'campaign' });
+  }
+}

@@ -1,0 +1,47 @@
+import type { LinkId, MemberId, RuntimeMessage } from '@quorate/interface';
+import type { Member } from '../member.ts';
+
+/** One link to another member. */
+export interface MemberLink {
+  readonly link: LinkId;
+  readonly peer: MemberId;
+  /** True once the incarnation handshake is complete. */
+  handshakeDone: boolean;
+  /** True once the core and the rest of the member know of the link. */
+  up: boolean;
+  /** The highest era in the peer's frames. The core is told of a link only once that is the core's own era. */
+  era: number;
+  isAttached: boolean;
+  /** The journal sequence in the last durability mark sent to the peer. Undefined if the peer does not track incarnations. */
+  sentSequence: number | undefined;
+  /** The frames that arrived before the link was up, buffered until it is. */
+  held: Uint8Array[];
+  heldBytes: number;
+}
+
+/** Receives the runtime messages and link events that are not for the core. */
+export interface LinkListener {
+  /** Handles a message. Returns false if it is malformed, which closes the link. */
+  message(link: LinkId, peer: MemberId, message: RuntimeMessage, raw: Uint8Array): boolean;
+  up(peer: MemberId): void;
+  down(peer: MemberId, link: LinkId): void;
+  /** Called for the link of a process that has been added, and asks for its id. */
+  membersAsked(link: LinkId): void;
+}
+
+export function newMemberLink(link: LinkId, peer: MemberId, sentSequence: number | undefined): MemberLink {
+  return { link, peer, handshakeDone: false, up: false, era: 0, isAttached: false, sentSequence, held: [], heldBytes: 0 };
+}
+
+/** Tells the core of a link, if the peer is in the core's era. */
+export function attach<M>(member: Member<M>, state: MemberLink): void {
+  state.isAttached = state.up && state.era === member.eraNumber;
+  if (state.isAttached) member.step({ type: 'linkUp', peer: state.peer, link: state.link });
+}
+
+/** Notes that the peer is in a later era. Any frame may be the first to show that, because lanes overtake each other. */
+export function advanceEra<M>(member: Member<M>, state: MemberLink, era: number): void {
+  state.era = era;
+  member.isControlDue = true;
+  if (!state.isAttached) attach(member, state);
+}
