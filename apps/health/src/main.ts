@@ -1,7 +1,10 @@
-import { runService } from '@quorate/server/service';
+import { runProgram } from '@quorate/server/service';
+import { httpProtocolCommand } from '@quorate/server/internal';
 import { healthService } from './health-service.ts';
+import { healthAccess } from './health-backup.ts';
 
 /** The entry point of `quorate-health`: runs a member or a subcommand, and exits the process with its exit code. */
 export function main(): void {
-  void runService(healthService()).then((code) => process.exit(code));
+  const commands = { 'change-protocol': httpProtocolCommand(healthAccess) };
+  void runProgram(healthService(), commands, process.argv.slice(2)).then((code) => process.exit(code));
 }

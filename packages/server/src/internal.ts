@@ -30,3 +30,5 @@ export type { SavedSpace, SpaceImage } from '@quorate/shards/internal';
 export { inEngineFlagTerms } from './service/in-engine-flag-terms.ts';
 export { openSalvage } from './salvage/open-salvage.ts';
 export { requestTimeoutOf } from './service/request-timeout.ts';
+export { protocolRequestForm, protocolRequestOf } from './api/protocol-request.ts';
+export { httpProtocolCommand, protocolCommand, type AskForProtocol } from './cli/protocol-command.ts';

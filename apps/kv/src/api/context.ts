@@ -14,7 +14,7 @@ import type { EtcdSettings } from './etcd-settings.ts';
  * `moveLeader` or `transfer`, MoveLeader to another member times out.
  */
 export type KvReplica = Pick<Replica, 'submit' | 'takesMore' | 'query' | 'status'> &
-  Partial<Pick<Replica, 'transfer' | 'moveLeader' | 'changeMembers'>>;
+  Partial<Pick<Replica, 'transfer' | 'moveLeader' | 'changeMembers' | 'hooks'>>;
 
 /** The options that say which member the etcd API serves, and with which limits. */
 export interface EtcdServiceOptions {

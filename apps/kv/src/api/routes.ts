@@ -15,6 +15,7 @@ import { snapshotRoute } from './maintenance/snapshot-route.ts';
 import type { Route, StreamRoute } from './route.ts';
 import { watch } from './watch/watch-route.ts';
 import type { WatchContext } from './watch/watch-route.ts';
+import { changeProtocol } from './cluster/change-protocol.ts';
 
 /** Everything that the routes need together. `EtcdService` implements it. */
 export type ApiContext = KvContext & KeepAliveContext & WatchContext & MaintenanceContext & ConcurrencyContext;
@@ -27,6 +28,7 @@ export const routes: ReadonlyMap<string, Route<ApiContext>> = new Map([
   ...pathsOf('etcdserverpb.Maintenance', maintenanceRoutes),
   ...pathsOf('etcdserverpb.Auth', authRoutes),
   ...pathsOf('v3electionpb.Election', electionRoutes),
+  ['/quorate.Cluster/ChangeProtocol', changeProtocol],
   ['/v3lockpb.Lock/Unlock', unlock],
   ['/grpc.health.v1.Health/Check', checkServing],
 ]);

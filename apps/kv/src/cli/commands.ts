@@ -1,7 +1,8 @@
 import { runProgram } from '@quorate/server/service';
 import type { OfflineCommand } from '@quorate/server/service';
+import { protocolCommand } from '@quorate/server/internal';
 import { kvService } from '../kv-service.ts';
-import { migrateFlags } from './command-flags.ts';
+import { downloadFlags, migrateFlags } from './command-flags.ts';
 
 const commands: Readonly<Record<string, OfflineCommand>> = {
   migrate: {
@@ -14,6 +15,9 @@ const commands: Readonly<Record<string, OfflineCommand>> = {
     ],
     load: async () => (await import('./migrate.ts')).migrate,
   },
+  'change-protocol': protocolCommand(downloadFlags, async function* (flags, request) {
+    yield* (await import('./ask-for-protocol.ts')).askForProtocol(flags, request);
+  }),
 };
 
 /** Runs the subcommand that the first argument names, or a member if it names none. Resolves with the exit code. */

@@ -1,5 +1,6 @@
 import { httpBackupDownload } from '@quorate/server/service';
 import type { BackupDefinition, BackupFacts, FlagDefinition } from '@quorate/server/service';
+import type { HttpBackupOptions } from '@quorate/server/service';
 import { decodeLockReply, lockQueries } from '../machine/lock-commands.ts';
 import type { LockStateMachine } from '../machine/lock-state-machine.ts';
 import { restoreMargins } from '../machine/timeline.ts';
@@ -14,6 +15,15 @@ export const restoreMarginFlag: FlagDefinition = {
   min: restoreMargins.min,
   max: restoreMargins.max,
   help: 'extra amount by which fencing tokens and zxids jump after a restore or --force-new-cluster, on top of 1000 per millisecond of wall-clock time',
+};
+
+/** How subcommands reach a member's HTTP API as the administrator. */
+export const lockAccess: HttpBackupOptions = {
+  defaultEndpoint: 'http://127.0.0.1:2281',
+  flags: loginFlags('the user of --super-digest'),
+  deniedAdvice:
+    'Give --user and --password-file for the user in its --super-digest. If the member has no --super-digest, restart it with one.',
+  otherPort: 'the ZooKeeper port',
 };
 
 /**
@@ -32,13 +42,7 @@ export const lockBackup: BackupDefinition<LockStateMachine> = {
       'Start the members only after all of them are restored with this cluster id and the old cluster is stopped.',
     ],
   }),
-  download: httpBackupDownload({
-    defaultEndpoint: 'http://127.0.0.1:2281',
-    flags: loginFlags('the user of --super-digest'),
-    deniedAdvice:
-      'Give --user and --password-file for the user in its --super-digest. If the member has no --super-digest, restart it with one.',
-    otherPort: 'the ZooKeeper port',
-  }),
+  download: httpBackupDownload(lockAccess),
 };
 
 function describe(machine: LockStateMachine): BackupFacts {

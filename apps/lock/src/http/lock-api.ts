@@ -19,7 +19,7 @@ import { LongPolls } from './waiting/long-polls.ts';
 
 /** The part of a replica that the API uses, so that tests can replace it. */
 export type LockReplica = Pick<Replica, 'submit' | 'takesMore' | 'query' | 'subscribe' | 'status'> &
-  Partial<Pick<Replica, 'changeMembers' | 'capture'>>;
+  Partial<Pick<Replica, 'changeMembers' | 'capture' | 'hooks'>>;
 
 /** The parts and limits that the API's routes use. */
 export interface LockApiOptions {

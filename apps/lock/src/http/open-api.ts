@@ -1,6 +1,6 @@
 import type { Access } from '../access/policy.ts';
 import { backupRoute } from './routes/backup-route.ts';
-import { clusterRoutes } from './routes/cluster-routes.ts';
+import { clusterRoutes, memberSchema } from './routes/cluster-routes.ts';
 import { errorSchema } from './api-error.ts';
 import { electionRoutes } from './routes/election-routes.ts';
 import type { JsonSchema } from './json-schema.ts';
@@ -40,6 +40,7 @@ const named: ReadonlyMap<unknown, string> = new Map<unknown, string>([
   [statSchema, 'Stat'],
   [sessionSchema, 'Session'],
   [leaderSchema, 'Leader'],
+  [memberSchema, 'Member'],
 ]);
 
 const securitySchemes = {

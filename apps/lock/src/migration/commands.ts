@@ -1,7 +1,9 @@
 import { runProgram } from '@quorate/server/service';
 import type { OfflineCommand } from '@quorate/server/service';
+import { httpProtocolCommand } from '@quorate/server/internal';
 import { lockService } from '../lock-service.ts';
 import { migrateFlags } from './migrate-flags.ts';
+import { lockAccess } from '../backup/backup-definition.ts';
 
 const commands: Readonly<Record<string, OfflineCommand>> = {
   migrate: {
@@ -14,6 +16,7 @@ const commands: Readonly<Record<string, OfflineCommand>> = {
     ],
     load: async () => (await import('./migrate.ts')).migrate,
   },
+  'change-protocol': httpProtocolCommand(lockAccess),
 };
 
 /** Runs the subcommand that the first argument names, or else a member. Resolves with the exit code. */

@@ -93,6 +93,7 @@ async function members(): Promise<void> {
   await ask(url, 'POST', '/v1/members', { peerUrls: ['tcp://n2:2888'] });
   await ask(url, 'POST', '/v1/members/a/promote');
   await ask(url, 'DELETE', '/v1/members/a');
+  await ask(url, 'POST', '/v1/protocol', { protocol: 'zab' });
 }
 
 async function elections(session: number): Promise<void> {

@@ -153,6 +153,7 @@ test('what the state machine answers', async () => {
     'addMember',
     'removeMember',
     'promoteMember',
+    'changeProtocol',
   ])
     await call(id, {});
   await call('acquireLock', { name: 'taken' }, { session: a, request: 21 });

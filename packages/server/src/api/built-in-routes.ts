@@ -75,6 +75,7 @@ export function builtInRoutes(
     ['POST', '/v1/members', 'privileged', (response, query) => addMember(member, response.req, response, query)],
     ['DELETE', '/v1/members/{id}', 'privileged', (response, _query, id) => member.removeMember(response, id)],
     ['POST', '/v1/members/{id}/promote', 'privileged', (response, _query, id) => member.promoteMember(response, id)],
+    ['POST', '/v1/protocol', 'privileged', (response) => changeProtocol(member, response)],
     ['GET', '/v1/backup', 'privileged', (response, query) => backup(member, response, query)],
   ];
   const open = ([path, serve]: readonly [string, BuiltInRoute['serve']]): Row => ['GET', path, 'open', serve];
@@ -93,6 +94,12 @@ function backup(member: MemberRoutes, response: ServerResponse, query: URLSearch
   const isValid = [...query].every(([name, value]) => name === 'consistency' && /^(?:linearizable|serializable)$/u.test(value));
   if (isValid) member.backup(response, query.get('consistency') === 'serializable');
   else sendError(response, badConsistency);
+}
+
+function changeProtocol(member: MemberRoutes, response: ServerResponse): void {
+  readJsonBody(response.req, response, maxMemberBytes, (body, error) =>
+    error === undefined ? member.changeProtocol(response, body) : sendError(response, error),
+  );
 }
 
 function addMember(member: MemberRoutes, request: IncomingMessage, response: ServerResponse, query: URLSearchParams): void {

@@ -8,10 +8,11 @@ import { sendError, sendJson } from '../http/bodies.ts';
 import { httpError, httpErrorOf, type HttpError } from '../http/http-error.ts';
 import type { Logger } from '../observability/logger.ts';
 import type { Health } from '../service/service-definition.ts';
+import { protocolRequestForm, protocolRequestOf } from './protocol-request.ts';
 
 /** The parts of a member that {@link MemberRoutes} uses. */
 export interface MemberRoutesOptions {
-  readonly replica: Pick<Replica, 'query' | 'status'> & Partial<Pick<Replica, 'changeMembers' | 'capture'>>;
+  readonly replica: Pick<Replica, 'query' | 'status'> & Partial<Pick<Replica, 'changeMembers' | 'capture' | 'hooks'>>;
   readonly host: Pick<Host, 'monotonicMs'>;
   readonly logger: Pick<Logger, 'warn'>;
   readonly health: () => Health;
@@ -41,10 +42,12 @@ const notAnId = httpError(
   'the path must name a member by its hexadecimal id. GET /v1/members lists the ids.',
 );
 const badUrls = httpError(400, 'E_URL', 'peerUrls must be 1 to 16 URLs such as tcp://10.0.0.4:2888.');
+const badProtocol = httpError(400, 'E_REQUEST_FORM', `the body does not name a protocol. ${protocolRequestForm}`);
+const fixedProtocol = httpError(503, 'E_UNAVAILABLE', 'this replica cannot change its protocol.');
 const noChanges = httpError(503, 'E_UNAVAILABLE', 'this replica does not support membership changes.');
 
 /**
- * The answers to the probes, `/v1/members` and `/v1/backup`, for a service that has its own route table. The caller parses the
+ * The answers to the probes, `/v1/members`, `/v1/protocol` and `/v1/backup`, for a service that has its own route table. The caller parses the
  * request and checks access; each method sends the whole response, including errors. `openServiceApi` does all of that.
  */
 export class MemberRoutes {
@@ -98,6 +101,20 @@ export class MemberRoutes {
   /** Answers `POST /v1/members/ID/promote`. The id is hexadecimal. */
   promoteMember(response: ServerResponse, id: string): void {
     this.#changeOne(response, 'promote', id);
+  }
+
+  /** Answers `POST /v1/protocol`, given its parsed body. */
+  changeProtocol(response: ServerResponse, body: unknown): void {
+    const { hooks } = this.#options.replica;
+    const request = protocolRequestOf(body);
+    if (request === undefined) return sendError(response, badProtocol);
+    if (hooks?.changeProtocol === undefined) return sendError(response, fixedProtocol);
+    const { protocol, without } = request;
+    return hooks.changeProtocol({ to: protocol, without, isCanceled: () => response.destroyed }, this.#deadlineMs(), (error) => {
+      if (error === undefined) return sendJson(response, 200, { protocol });
+      const isLasting = error.code === 'E_PROTOCOL' || error.code === 'E_USAGE';
+      return sendError(response, { ...httpErrorOf(error), ...(isLasting && { status: 409 }) });
+    });
   }
 
   /**

@@ -3,7 +3,7 @@ import { nodeHost } from '@quorate/host/node';
 import { failure } from '@quorate/interface';
 import type { CoreKind, Failure, Host, MessageCodec, SharedStorage, Storage, Transport } from '@quorate/interface';
 import { advice, textOf } from '@quorate/interface/internal';
-import type { LinkBounds } from '@quorate/replica';
+import type { LinkBounds, ReplicaOptions } from '@quorate/replica';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { CurveOptions, MemberFlags } from '../flags/member-flags.ts';
 
@@ -86,6 +86,17 @@ export async function loadProtocol(
     if (protocolOptions === undefined || !(error instanceof RangeError)) throw error;
     return failure('E_FLAG_VALUE', `--protocol-options has ${textOf(error)} Correct them, or ${otherAdvice}.`, 64);
   }
+}
+
+/** Returns the built-in protocols as targets of a change. They get the member's timers, and no other option of its first protocol. */
+export function builtInTargets({ heartbeatMs, electionTimeoutMs, lease }: Timing): ReplicaOptions<never>['protocols'] {
+  return {
+    names: protocolNames,
+    load: (name, take) =>
+      void loadProtocol(name, { heartbeatMs, electionTimeoutMs, ...(lease && { lease }) }).then(take, (error: unknown) =>
+        take(failure('E_PROTOCOL', `its package cannot be loaded (${String(error)}).`, 78)),
+      ),
+  };
 }
 
 /**

@@ -22,7 +22,7 @@ export type WithParts<Options> = Omit<Options, keyof Parts> & {
 /** The options of {@link openMember}. Only `name`, `members` and `stateMachine` are required. */
 export interface MemberOptions<M> extends Omit<portable.MemberOptions<M>, 'core' | 'transport' | 'storage' | 'host'> {
   /**
-   * The consensus protocol. It must be the same on all members, and cannot change for an existing directory. Default `raft()`.
+   * The consensus protocol. It must be the same on all members. After `changeProtocol`, the data decides. Default `raft()`.
    */
   readonly core?: CoreKind<M>;
   /** The directory for all durable data. Default `./NAME.quorate`. */

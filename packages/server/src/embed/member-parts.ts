@@ -14,6 +14,7 @@ import { servicePartsOf } from '../parts/service-parts.ts';
 import type { PartsMember } from '../parts/service-parts.ts';
 import { processMemorySource } from '../service/state-memory.ts';
 import type { ResolvedOptions } from './member-options.ts';
+import { listedProtocol } from '../parts/listed-protocol.ts';
 
 /** The options from which members and nodes alike make their parts. Only a node has `electionTimeoutMs`. */
 export type PartOptions = Omit<ResolvedOptions, 'state' | 'stateMachine' | 'compareStatesEvery'> & {
@@ -28,7 +29,7 @@ interface PeerParts {
 
 /** Returns the core, the codec and the transport between members, and what the start needs on Node. Throws `E_USAGE` for conflicting options. */
 export async function peerPartsOf(options: PartOptions, host: Host): Promise<{ parts: PeerParts; platform: Platform }> {
-  const { codec: givenCodec, transport: given, listenUrl } = options;
+  const { codec: givenCodec = listedProtocol(options.protocols, options.core)?.codec, transport: given, listenUrl } = options;
   const member = partsMemberOf(options);
   const core = await coreOf(options, member);
   // A generated codec may be a class with static methods.
@@ -129,7 +130,9 @@ export async function clientTransportOf(options: ResolvedOptions): Promise<Trans
 
 /** Returns the consensus core, Raft by default. */
 export async function coreOf(options: PartOptions, member: PartsMember): Promise<CoreKind<never>> {
-  const core = await created(createCore(options.core, protocolContextOf(member)));
+  const core = await created(
+    createCore(listedProtocol(options.protocols, options.core)?.core ?? options.core, protocolContextOf(member)),
+  );
   const [problem] = preferenceProblems(options, core);
   if (problem !== undefined) throw usage(problem);
   return core;

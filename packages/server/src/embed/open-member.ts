@@ -1,6 +1,6 @@
 import type { Writable } from 'node:stream';
 import { nodeHost } from '@quorate/host/node';
-import { scaledWaitMs } from '@quorate/interface/internal';
+import { defaultElectionTimeoutMs, scaledWaitMs } from '@quorate/interface/internal';
 import type * as portable from '@quorate/member';
 import { startMember } from '@quorate/member/assembly';
 import { holdingParts } from '@quorate/member/internal';
@@ -8,7 +8,7 @@ import { defaultReplicaLimits } from '@quorate/replica';
 import type { BackupInfo } from '../backup/backup-format.ts';
 import type { BackupOptions } from '../backup/backup-stream.ts';
 import { saveBackup } from '../backup/embedded-backups.ts';
-import { loadStorage } from '../bootstrap/load-parts.ts';
+import { builtInTargets, loadStorage } from '../bootstrap/load-parts.ts';
 import { checkJoinAuthority } from './join-authority.ts';
 import { resolveServerOptions } from './member-options.ts';
 import type { MemberOptions, StateMemberOptions, WithParts } from './member-options.ts';
@@ -65,9 +65,11 @@ export async function openMember(given: object): Promise<object> {
   checkJoinAuthority(options);
   const storage = await storageOf(options, host, loadStorage);
   const all = { ...others, ...parts, host, storage, ...(clientTransport && { clientTransport }) };
+  const { electionTimeoutMs = defaultElectionTimeoutMs } = all.core;
+  const protocols = builtInTargets({ electionTimeoutMs, heartbeatMs: electionTimeoutMs / 10 });
   const { member, replica } = await holdingParts(
     all,
-    () => startMember(all, platform),
+    () => startMember(all, { ...platform, protocols }),
     (started) => started.replica,
   );
   await markOrClose(options, member);

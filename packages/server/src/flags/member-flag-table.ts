@@ -26,7 +26,7 @@ export function memberFlagTable(
     choice(
       'protocol',
       names.protocols,
-      'consensus protocol, the same on all members; cannot be changed once the data directory exists',
+      'consensus protocol, the same on all members; after a change of protocol, the data directory decides',
     ),
     choice('transport', names.transports, 'transport between members, the same on all of them'),
     choice('storage', storageNames, 'where data is kept; with memory, all data is lost at exit, so use it only for experiments'),

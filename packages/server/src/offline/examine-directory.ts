@@ -2,16 +2,17 @@ import { runtimeCodec } from '@quorate/codec-protobuf';
 import { at, failure, isFailure } from '@quorate/interface';
 import type { Config, ExpectedIdentity, Failure, Host, Identity, StateMachine, Storage, Transport } from '@quorate/interface';
 import { createReplica, forceStorage } from '@quorate/replica';
-import type { ReplicaStatus } from '@quorate/replica';
+import type { ReplicaOptions, ReplicaStatus } from '@quorate/replica';
 import { singleVoterKind } from '@quorate/replica/internal';
 import { forgottenParts } from '../parts/own-parts.ts';
 import type { OwnParts } from '../parts/own-parts.ts';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
-import { loadProtocol } from '../bootstrap/load-parts.ts';
+import { builtInTargets } from '../bootstrap/load-parts.ts';
 import type { ProtocolParts } from '../bootstrap/load-parts.ts';
 import type { ServiceParts } from '../service/service-definition.ts';
 import { newDiskId, newIncarnationId, readStored, unsupported, withOpenStorage } from '@quorate/member/assembly';
 import { nodeHost } from '@quorate/host/node';
+import { protocolsOf } from '@quorate/member/internal';
 import { examinedMachine } from './examined-machine.ts';
 
 /** What a member would find if it started from a data directory. */
@@ -68,7 +69,8 @@ export async function recoverDirectory<T>(
   // The replica starts its transport when recovery is complete, and before a single voter elects itself and appends entries. That
   // is the moment to inspect the state.
   const start: Transport['start'] = (_handlers, done) => {
-    results.push(look({ clusterId, member: self, name, protocol, status: replica.status(), repairs }));
+    const status = replica.status();
+    results.push(look({ clusterId, member: self, name, protocol: status.protocol ?? protocol, status, repairs }));
     done();
   };
   const replica = createReplica({
@@ -94,7 +96,7 @@ export async function recoverDirectory<T>(
 
 interface WorkingCopy {
   readonly storage: Storage;
-  readonly parts: ProtocolParts;
+  readonly parts: ProtocolParts & Pick<ReplicaOptions<never>, 'protocols'>;
   readonly expected: ExpectedIdentity;
   readonly genesis: Config | undefined;
 }
@@ -120,17 +122,31 @@ async function workingCopy(
   const members = genesis?.members.map(({ name }) => name) ?? [owner.name];
   const given = (await (own as OwnParts).protocol?.({ ...owner, members })) as ProtocolParts | undefined;
   const timing = { heartbeatMs: 100, electionTimeoutMs: 1000 };
-  const parts = given?.core.protocol === owner.protocol ? given : await loadProtocol(owner.protocol, timing);
+  const others = protocolsOf(given && [given], protocolsOf((own as OwnParts).protocols, builtInTargets(timing)));
+  const protocols: typeof others = {
+    names: others.names,
+    load: (name, done) => others.load(name, (found) => done(isFailure(found) ? found : runningAlone(found))),
+  };
+  const load = (name: string): Promise<ProtocolParts | Failure> => new Promise((resolve) => protocols.load(name, resolve));
+  const first = await load(owner.protocol);
+  // The cluster may have left a first protocol that this program lacks. Only then does the storage open with another.
+  const parts = isFailure(first) ? await load(at(protocols.names, 0)) : first;
   if (isFailure(parts)) return parts;
-  const machine = { service, name: stateMachine.name };
-  const expected = { ...owner, formatVersion: parts.core.formatVersion, newDiskId: '', machine };
+  const { protocol, formatVersion } = parts.core;
+  const expected = { ...owner, protocol, formatVersion, newDiskId: '', machine: { service, name: stateMachine.name } };
+  if (isFailure(first) && isFailure(await withOpenStorage(source, expected, () => Promise.resolve(undefined)))) return first;
   const storage =
     own.storage === undefined ? source : await (await import('./copy-to-memory.ts')).copyToMemory(source, expected, host);
-  // The copy meets no peer and commits nothing, so its quorum sizes need not be those of the member.
-  const alone = singleVoterKind(parts.core);
-  const core =
-    alone.quorumSizes === undefined ? alone : (Object.create(alone, { quorumSizes: { value: undefined } }) as typeof alone);
-  return isFailure(storage) ? storage : { storage, parts: { core, codec: parts.codec }, expected, genesis };
+  return isFailure(storage) ? storage : { storage, parts: { ...parts, protocols }, expected, genesis };
+}
+
+/** The copy meets no peer and commits nothing, so its quorum sizes need not be those of the member. */
+function runningAlone({ core, codec }: ProtocolParts): ProtocolParts {
+  const alone = singleVoterKind(core);
+  return {
+    core: alone.quorumSizes === undefined ? alone : (Object.create(alone, { quorumSizes: { value: undefined } }) as typeof alone),
+    codec,
+  };
 }
 
 const noNetwork: Omit<Transport, 'start'> = {

@@ -28,7 +28,7 @@ interface Output {
 /** Returns the usage line of each subcommand, for `--help`. */
 export function usagesOf(commands: Readonly<Record<string, OfflineCommand>>): string[] {
   return Object.entries(commands).map(
-    ([word, { argument, description }]) => `${`${word} ${argument} [flags]`.padEnd(22)}${description}`,
+    ([word, { argument, description }]) => `${`${word} ${argument} [flags]`.padEnd(20)}  ${description}`,
   );
 }
 

@@ -1,3 +1,4 @@
+import { protocolsRule } from '@quorate/member/internal';
 import { protocolNames, storageNames, transportNames } from '../bootstrap/load-parts.ts';
 import { fieldProblems, hasMethods, isFunction, isObject, isOneOf, shown } from './field-rules.ts';
 import type { FieldRule } from './field-rules.ts';
@@ -34,6 +35,7 @@ export const partRules: Readonly<Record<keyof Parts, FieldRule>> = {
   storage: namedOrCreated(storageNames, '({ directory, disk, host }) => fileStorage({ directory, disk, host })'),
   durable: aSwitch,
   pure: aSwitch,
+  protocols: [protocolsRule.words, (value) => protocolsRule.accepts(value)],
 };
 
 /** Returns every mistake in a description of parts. `path` names it in the sentences, and `prefix` stands before its fields. */

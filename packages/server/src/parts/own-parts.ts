@@ -7,11 +7,14 @@ import type { ProtocolParts } from '../bootstrap/load-parts.ts';
 import { ownerOf } from '../bootstrap/owner-of.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
 import type { ServiceParts } from '../service/service-definition.ts';
+import type { Parts } from './parts.ts';
+import { listedProtocol } from './listed-protocol.ts';
 
 /** The parts that replace those of the flags: a program's own, those of `--parts`, or both. */
 export interface OwnParts extends ServiceParts {
   /** A subcommand that reads a data directory has no flags for the member, and passes what the directory records. */
   protocol?(stored?: StoredNames): ReturnType<Required<ServiceParts>['protocol']>;
+  readonly protocols?: Parts['protocols'] | undefined;
   /** The value of `--parts`. */
   readonly file?: string | undefined;
   /** The scheme of the transport's URLs. */
@@ -28,7 +31,8 @@ interface StoredNames {
 
 /** Creates the core and the codec with which a member will run. */
 export async function protocolOf(parts: OwnParts, flags: MemberFlags): Promise<ProtocolParts | Failure> {
-  return ((await parts.protocol?.()) as ProtocolParts | undefined) ?? loadProtocol(flags.protocol, flags);
+  const listed = flags.protocolOptions === undefined ? listedProtocol(parts.protocols, flags.protocol) : undefined;
+  return ((await parts.protocol?.()) as ProtocolParts | undefined) ?? listed ?? loadProtocol(flags.protocol, flags);
 }
 
 /** Names the module in a data directory whose storage it provides. */

@@ -2,6 +2,8 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { failure } from '@quorate/interface';
+import { textOf } from '@quorate/interface/internal';
+import { protocolsOf } from '@quorate/member/internal';
 import { loadProtocol } from '../bootstrap/load-parts.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
 import { must } from '../service/start-failures.ts';
@@ -25,7 +27,13 @@ export async function importParts(file: string): Promise<Parts | string[]> {
   // A module that was compiled to CommonJS has its default export one level deeper.
   if (typeof parts === 'object' && parts !== null && '__esModule' in parts && 'default' in parts) parts = parts.default;
   const problems = partsProblems(parts, 'the default export', '');
-  return problems.length > 0 ? [...problems] : (parts as Parts);
+  if (problems.length > 0) return [...problems];
+  try {
+    protocolsOf((parts as Parts).protocols);
+  } catch (error) {
+    return [textOf(error as Error)];
+  }
+  return parts as Parts;
 }
 
 /** Returns the parts of a module for the member that `flags` describes. One that cannot be created ends the start with `E_PARTS`. */
@@ -52,6 +60,7 @@ export function ownPartsOf(parts: Parts, file: string, flags: MemberFlags): OwnP
   return {
     file,
     scheme: parts.scheme,
+    protocols: parts.protocols,
     coreFollows: isBuiltIn ? 'flags' : typeof parts.core === 'function' ? 'timers' : undefined,
     ...(protocol && {
       async protocol(stored) {

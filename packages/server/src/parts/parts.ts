@@ -16,6 +16,8 @@ export interface Parts {
   readonly core?: ProtocolName | AnyCore | Factory<ProtocolContext, AnyCore>;
   /** Encodes the protocol's messages. Default: the protobuf codec for the protocol of `core`. */
   readonly codec?: AnyCodec | Factory<ProtocolContext, AnyCodec>;
+  /** Further protocols to which the cluster may change. They take the place of built-in ones of the same name. Not for nodes. Default: none. */
+  readonly protocols?: readonly (AnyCore | { readonly core: AnyCore; readonly codec: AnyCodec })[];
   /** The transport between members; clients always use TCP. Default: `tcp`. */
   readonly transport?: TransportName | Factory<TransportContext, Transport>;
   /** The scheme of the URLs that a transport of your own listens on and dials, such as `ws`. Default: `tcp`. */

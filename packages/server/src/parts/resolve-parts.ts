@@ -41,6 +41,8 @@ export async function resolveWithParts(
       conflicts.push(problem(`this program has its own ${flag}. Remove ${flag === 'protocol' ? 'core and codec' : field}.`));
   if (unbound.transport !== undefined && resolved.flags.listenPeerUrls.length > 1)
     conflicts.push(problem('its transport listens at one URL. Leave one in --listen-peer-urls.'));
+  if (described.protocols !== undefined && schema.isNode === true)
+    conflicts.push(problem('nodes cannot change their protocol. Remove protocols.'));
   const mayLoseData = described.durable === false && described.storage !== 'memory';
   return {
     flags: resolved.flags,

@@ -16,6 +16,7 @@ export function checkedParts(parts: OwnParts, flags: MemberFlags, logger: Logger
   return {
     file: parts.file,
     scheme: parts.scheme,
+    protocols: parts.protocols,
     ...(protocol && { protocol }),
     ...(transport && {
       async transport(listen, host) {

@@ -8,10 +8,10 @@ import { limitMemory, memoryGateOf } from '@quorate/replica/internal';
 import type { RepairCheck } from '@quorate/replica/internal';
 import { createMetrics } from '@quorate/member/assembly';
 import type { IdentityRequest, MemberIdentity } from '@quorate/member/assembly';
-import { MemberStart, withRepairAdvice } from '@quorate/member/internal';
+import { MemberStart, protocolsOf, withRepairAdvice } from '@quorate/member/internal';
 import type { SelfRepair } from '@quorate/member/internal';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
-import { loadStorage, loadTransport } from '../bootstrap/load-parts.ts';
+import { builtInTargets, loadStorage, loadTransport } from '../bootstrap/load-parts.ts';
 import type { ProtocolParts, TransportOptions } from '../bootstrap/load-parts.ts';
 import { forgottenParts, markOwnStorage, protocolOf } from '../parts/own-parts.ts';
 import type { OwnParts } from '../parts/own-parts.ts';
@@ -207,7 +207,8 @@ class MemberProcess {
     if (this.#isDamaged) return;
     if (this.#stopping) void this.#stopGracefully();
     else {
-      this.#output.stdout(readyLine(context, definition, this.#listeners, this.#parts.scheme));
+      const flags = { ...context.flags, protocol: replica.status().protocol ?? context.flags.protocol };
+      this.#output.stdout(readyLine({ ...context, flags }, definition, this.#listeners, this.#parts.scheme));
       waitForHealth(service, this.#flags.electionTimeoutMs, () => {
         if (!this.#stopping) notifySystemd('READY=1', this.#output.logger);
       });
@@ -259,6 +260,7 @@ class MemberProcess {
       request,
       settings: flags,
       core: parts.core,
+      protocols: 'nodeOptions' in this.#definition ? undefined : protocolsOf(this.#parts.protocols, builtInTargets(flags)),
       service: this.#definition.name,
       // Unlike an embedded member, a service does not examine its data first, because it can start again after the failure.
       repair: flags.selfRepair && {

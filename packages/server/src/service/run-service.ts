@@ -24,6 +24,7 @@ import type { Machines } from '@quorate/groups';
 import type { RecordKinds } from '@quorate/shards';
 import { nodeFlagTable, refuseMemberFlags } from '../flags/node-flag-table.ts';
 import type { NodeServiceDefinition, ServiceDefinition, ServiceParts } from './service-definition.ts';
+import { refusedProtocolCommand } from '../cli/protocol-command.ts';
 
 /** The arguments, environment and output streams of a service. Each defaults to that of the process. */
 export interface ServiceProcess {
@@ -73,7 +74,12 @@ async function run(
   const { argv = process.argv.slice(2), env = process.env } = io;
   checkPartNames(io);
   const isNode = 'nodeOptions' in definition;
-  const subcommand = runSubcommand(definition, commands, argv, io);
+  const subcommand = runSubcommand(
+    definition,
+    { ...(isNode && { 'change-protocol': refusedProtocolCommand }), ...commands },
+    argv,
+    io,
+  );
   if (subcommand !== undefined) return subcommand;
   const stdout = io.stdout ?? ((text): void => void process.stdout.write(text));
   const stderr = io.stderr ?? ((text): void => void process.stderr.write(text));

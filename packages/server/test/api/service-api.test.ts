@@ -71,7 +71,14 @@ test('each built-in route asks for its level, and a denied one has no effect', a
   expect(await statuses('GET /livez', 'GET /metrics', 'GET /status/view.mjs')).toEqual([200, 200, 200]);
   const levels = {
     client: ['GET /status.json', 'GET /v1/members'],
-    privileged: ['POST /v1/members', 'DELETE /v1/members/ab', 'POST /v1/members/ab/promote', 'GET /v1/backup', 'GET /v1/backup/'],
+    privileged: [
+      'POST /v1/members',
+      'DELETE /v1/members/ab',
+      'POST /v1/members/ab/promote',
+      'POST /v1/protocol',
+      'GET /v1/backup',
+      'GET /v1/backup/',
+    ],
   };
   for (const [level, lines] of Object.entries(levels))
     for (const line of lines)

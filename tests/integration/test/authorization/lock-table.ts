@@ -29,7 +29,7 @@ export const httpRows: Readonly<Record<string, Allowed>> = {
     'keepSessionAlive getSession closeSession acquireLock cancelAcquire releaseLock campaign cancelCampaign proclaim resign',
   ),
   ...all(owner, 'acquireNodeLock cancelNodeLock releaseNodeLock getNodeLock checkNodeToken getNode'),
-  ...all(administrator, 'getBackup forceRelease addMember removeMember promoteMember'),
+  ...all(administrator, 'getBackup forceRelease addMember removeMember promoteMember changeProtocol'),
 };
 
 /** The four-letter words. They carry no credentials, so every caller is anonymous. */

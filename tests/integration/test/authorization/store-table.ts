@@ -35,6 +35,7 @@ export const storeRows: Readonly<Record<string, StoreRow>> = {
   'Cluster/MemberRemove': [administrator, () => ({ ID: 1 })],
   'Cluster/MemberUpdate': [administrator, () => ({ ID: 1, peerURLs: ['no URL'] })],
   'Cluster/MemberPromote': [administrator, () => ({ ID: 1 })],
+  'Cluster/ChangeProtocol': [administrator, empty],
   'Maintenance/Status': [users, empty, 'sizeQuery'],
   'Maintenance/Alarm': [administrator, () => ({ action: 'DEACTIVATE', alarm: 'NOSPACE' }), 'alarm'],
   'Maintenance/Defragment': [administrator, empty],

@@ -59,6 +59,11 @@ const changesNothing = (name: string) => async (scene: Scene) => {
 
 /** The check of each subcommand. Those that stop the member come last. */
 const checks: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
+  // The member carries out the change, so the command has nothing to finish. The later checks get data that has two protocols.
+  async 'change-protocol'({ subject, member, protocol }) {
+    const words = ['change-protocol', protocol === 'zab' ? 'raft' : 'zab', `--endpoints=${member.url}`];
+    expect(await runNode(subject.launch.program, ...words).output()).toContain('The cluster runs');
+  },
   async migrate(scene) {
     const { member, file } = scene;
     const source = member.plan.zooKeeperPort === undefined ? member.url : `127.0.0.1:${portOf(member, 'zk')}`;

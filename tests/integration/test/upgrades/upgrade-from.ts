@@ -16,6 +16,7 @@ import { buildRelease, lacksRelease } from '../fixtures/build-release.ts';
 import { protocols } from '../fixtures/operated-cluster.ts';
 import { upgradeToCommandIds } from './embedded-members.ts';
 import { repairUnderOlderLeader } from './repair-under-older-leader.ts';
+import { changeProtocolWithRelease } from './protocol-change-with-release.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const cells = [kv, lock, health, table, embeddedNode].flatMap((subject) => protocols.map((protocol) => ({ subject, protocol })));
@@ -54,6 +55,10 @@ export function testUpgradeFrom(release: string): void {
     test.runIf(release === firstWithRepairs).each(['raft', 'multi-paxos', 'zab'] as const)(
       'a repair under its leader does not wait for a member that never started, with %s',
       (protocol) => repairUnderOlderLeader(built.root, protocol),
+    );
+
+    test.runIf(release === firstWithRepairs)('it blocks a change of protocol, and is refused after one', () =>
+      changeProtocolWithRelease(built.root),
     );
 
     // ../engine/move-to-rocksdb.nightly.ts has the other protocols.

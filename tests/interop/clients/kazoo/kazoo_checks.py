@@ -241,6 +241,20 @@ def killed_leader(*clients):
     equal(results([waiting]), [True])
 
 
+def changed_protocol(holder, successor, _):
+    session = holder.client_id
+    held = holder.Lock("/lock", "holder")
+    equal(held.acquire(timeout=timeout_s), True)
+    waiting = beside(successor.Lock("/lock", "successor").acquire)
+    until(held.contenders, ["holder", "successor"])
+    for name in ["zab", "multi-paxos", "raft"]:
+        equal(ask("protocol", name), f"The cluster runs {name}.")
+        holder.retry(holder.set, "/", b"a write under the next protocol")
+        equal((holder.client_id, held.contenders(), waiting.done()), (session, ["holder", "successor"], False))
+    held.release()
+    equal(results([waiting]), [True])
+
+
 def killed_holder(a, *_):
     script = os.path.join(os.path.dirname(__file__), "lock_holder.py")
     command = [sys.executable, "-B", script, addresses[1] + a.chroot]

@@ -4,10 +4,10 @@ import { at } from '@quorate/interface';
 import { CommandError } from '@quorate/server/service';
 import type { CutOver } from '@quorate/server/service';
 import { Passwords } from '../../api/auth/passwords.ts';
-import { Code, RpcError } from '../../grpc/rpc-status.ts';
+import { RpcError } from '../../grpc/rpc-status.ts';
 import type { Content } from '../content.ts';
 import { KeyMirror } from './key-mirror.ts';
-import { SourceConnection } from './source-connection.ts';
+import { isDenied, SourceConnection } from './source-connection.ts';
 import type { SourceOptions } from './source-options.ts';
 import { readLeases, readTables } from './source-tables.ts';
 
@@ -48,7 +48,7 @@ export async function copySource(migration: Migration): Promise<Outcome> {
     } catch (error) {
       if (!(error instanceof RpcError)) throw error;
       const what = `${url} cannot be copied (${error.message})`;
-      if (error.status.code === Code.permissionDenied || /authentication failed|user name is empty/u.test(error.message))
+      if (isDenied(error))
         throw new CommandError('E_SOURCE_DENIED', `${what}. Give --user and --password-file of a user with the role root.`, 78);
       wasReached ||= connection.hasAnswered;
       if (attempt === (wasReached ? attemptsPerEndpoint : 1) * endpoints.length)

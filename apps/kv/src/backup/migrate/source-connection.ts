@@ -20,6 +20,12 @@ export function retryableError(text: string): RpcError {
   return new RpcError(rpcStatus(Code.unavailable, text));
 }
 
+/** True if the server has refused the login or its permissions. etcd gives two of these refusals the code of any invalid argument. */
+export function isDenied(error: unknown): boolean {
+  const { code, text } = statusOf(error);
+  return code === Code.permissionDenied || /authentication failed|user name is empty/u.test(text);
+}
+
 /** A gRPC connection to one etcd member. Every failure is reported as an `RpcError`. */
 export class SourceConnection {
   hasAnswered = false;
@@ -96,7 +102,7 @@ export class SourceConnection {
     const { token, session } = this;
     const stream = session.request({
       ':method': 'POST',
-      ':path': `/etcdserverpb.${method}`,
+      ':path': method.startsWith('/') ? method : `/etcdserverpb.${method}`,
       'content-type': 'application/grpc',
       te: 'trailers',
       ...(token !== undefined && method !== authenticate && { token }),

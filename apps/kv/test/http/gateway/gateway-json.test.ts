@@ -10,7 +10,7 @@ const read = (message: string, body: string) => [...jsonValues(body)].map((value
 
 test('every method of etcd’s gateway has a path and message types', () => {
   const methods = [...gatewayMethods.values()];
-  const served = [...routes.keys(), ...streamRoutes.keys()].filter((path) => !/Health|RangeStream/u.test(path));
+  const served = [...routes.keys(), ...streamRoutes.keys()].filter((path) => !/Health|RangeStream|ChangeProtocol/u.test(path));
   expect(new Set(methods.map(({ path }) => path))).toEqual(new Set(served));
   expect(methods.flatMap(({ request, response }) => [request, response]).filter((name) => !(name in etcd.etcdSchema))).toEqual(
     [],

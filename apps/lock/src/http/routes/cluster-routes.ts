@@ -9,7 +9,8 @@ const urls: JsonSchema = {
   description: 'the addresses that other members connect to, as tcp://HOST:PORT',
 };
 
-const memberSchema = record({
+/** A member in the responses of these routes. */
+export const memberSchema: JsonSchema = record({
   id: { type: 'string', description: 'the member id in hexadecimal, as log messages show it' },
   name: { type: 'string', description: 'the member name; may be empty until the member has started' },
   peerUrls: urls,
@@ -72,5 +73,19 @@ export const clusterRoutes: readonly Route[] = [
     summary: 'Promotes a learner that has caught up to a voter.',
     responses: memberResponses,
     serve: (api, call) => api.member.promoteMember(call.response, call.text('member')),
+  },
+  {
+    method: 'POST',
+    path: '/v1/protocol',
+    id: 'changeProtocol',
+    access: 'reconfig',
+    summary: 'Changes the consensus protocol of the running cluster.',
+    body: requestSchema(['protocol'], {
+      protocol: { type: 'string', maxLength: 512, description: 'raft, multi-paxos, zab, or a protocol of --parts' },
+      without: { type: 'array', items: { type: 'string' }, description: 'the names of members that may be down' },
+    }),
+    responses: { ...responses, 200: { description: 'the protocol serves', schema: record({ protocol: { type: 'string' } }) } },
+    serve: (api, call) =>
+      api.member.changeProtocol(call.response, { protocol: call.text('protocol'), without: call.values['without'] }),
   },
 ];

@@ -73,7 +73,7 @@ export async function openZooKeeperListener(
   };
 }
 
-function factsOf({ flags }: ServiceContext): NonNullable<ZooKeeperServerOptions['facts']> {
+function factsOf({ flags, replica }: ServiceContext): NonNullable<ZooKeeperServerOptions['facts']> {
   const portOf = (scheme: string): string =>
     flags.listenClientUrls
       .find((url) => url.startsWith(scheme))
@@ -91,7 +91,9 @@ function factsOf({ flags }: ServiceContext): NonNullable<ZooKeeperServerOptions[
       'os.name': process.platform,
       'os.arch': process.arch,
       'node.version': process.versions.node,
-      'quorate.protocol': flags.protocol,
+      get 'quorate.protocol'() {
+        return replica.status().protocol ?? flags.protocol;
+      },
     },
     mntr: () => {
       const counts = descriptorCounts();

@@ -64,5 +64,5 @@ export const health: Subject = {
     },
   },
   postPaths: ['/v1/members', '/v1/members/1/promote'],
-  subcommands: ['backup', 'restore', 'inspect', 'verify'],
+  subcommands: ['backup', 'restore', 'inspect', 'verify', 'change-protocol'],
 };

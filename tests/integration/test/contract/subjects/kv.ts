@@ -59,5 +59,5 @@ export const kv: Subject = {
     },
   },
   postPaths: ['/v3/kv/put', '/v3/lease/grant', '/v3/cluster/member/promote'],
-  subcommands: ['backup', 'restore', 'inspect', 'verify', 'migrate'],
+  subcommands: ['backup', 'restore', 'inspect', 'verify', 'migrate', 'change-protocol'],
 };

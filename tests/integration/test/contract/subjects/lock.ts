@@ -62,5 +62,5 @@ export const lock: Subject = {
     },
   },
   postPaths: ['/v1/sessions', '/v1/sessions/1/keepalive', '/v1/members/1/promote'],
-  subcommands: ['backup', 'restore', 'inspect', 'verify', 'migrate'],
+  subcommands: ['backup', 'restore', 'inspect', 'verify', 'migrate', 'change-protocol'],
 };

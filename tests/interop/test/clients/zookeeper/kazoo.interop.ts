@@ -23,5 +23,6 @@ describe.each(protocols)('%s', (protocol) => {
     tree_cache: 'follows a tree with TreeCache',
     killed_holder: 'frees the lock of a holder that is killed',
     killed_leader: 'keeps a lock and its queue when the leader is killed',
+    changed_protocol: 'keeps a lock and its queue while the cluster changes its protocol',
   });
 });

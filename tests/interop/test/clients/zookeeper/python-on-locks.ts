@@ -2,11 +2,12 @@ import { readdirSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { serviceProgram } from '@quorate/processes';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { httpContender } from './http-contender.ts';
 import type { LockMembers } from './lock-members.ts';
 import { noteVersion, paths } from '../matrix.ts';
-import { type Running, start } from '../running.ts';
+import { outputOf, type Running, start } from '../running.ts';
 
 const sources = fileURLToPath(new URL('../../../clients/', import.meta.url));
 
@@ -19,7 +20,7 @@ export function startPython(script: string, args: readonly string[], folders: re
 
 /**
  * Defines a test for each check of a program. The program reads the name of a check as a line, and answers "ok" or "failed
- * REASON". Before that it may write "leader", "kill POSITION" or "restart POSITION", and then gets a line with the leader's
+ * REASON". Before that it may write "leader", "protocol NAME", "kill POSITION" or "restart POSITION", and then gets a line with the leader's
  * position or a confirmation. A request that starts with "http" goes to a session of the HTTP API.
  */
 export function testChecks(members: () => LockMembers, launch: () => Running, titles: Readonly<Record<string, string>>): void {
@@ -43,14 +44,18 @@ export function testChecks(members: () => LockMembers, launch: () => Running, ti
     test(title, { timeout: 120_000 }, async ({ task }) => {
       noteVersion({ task }, readdirSync(paths.kazoo).find((file) => file.startsWith('kazoo-')) ?? '');
       let answer = await sendLine(name);
-      while (/^(?:leader|kill|restart|http)\b/.test(answer)) answer = await sendLine(await callback(answer));
+      while (/^(?:leader|kill|restart|protocol|http)\b/.test(answer)) answer = await sendLine(await callback(answer));
       expect(answer, running.stderr().slice(-2000)).toBe('ok');
     });
 }
 
 async function serve(members: LockMembers, request: string): Promise<string> {
-  const [verb, position] = request.split(' ');
+  const [verb, position = ''] = request.split(' ');
   if (verb === 'leader') return String(await members.leaderPlace());
+  if (verb === 'protocol') {
+    const words = ['change-protocol', position, `--endpoints=${members.cluster.endpoints.join(',')}`];
+    return outputOf(start(process.execPath, [serviceProgram('lock').program, ...words]));
+  }
   await (verb === 'kill' ? members.kill(Number(position)) : members.restart(Number(position)));
   return 'done';
 }
