@@ -604,7 +604,7 @@ importers:
         specifier: workspace:^
         version: link:../playground
       '@quorate/replica':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/replica
       '@quorate/server':
         specifier: workspace:*

@@ -6,6 +6,8 @@ export class Clients {
   private readonly cluster: Cluster;
   /** For each list, the acknowledged numbers by position. The others are holes. */
   private readonly acknowledged = new Map<string, number[]>();
+  /** The numbers whose writes have failed with the outcome `not-applied`. */
+  private readonly refused = new Set<number>();
   private lastItem = 0;
 
   constructor(cluster: Cluster) {
@@ -29,6 +31,19 @@ export class Clients {
     }
   }
 
+  /** Keeps calls in flight at every member, until a task has ended or for a few rounds. Resolves with the reasons of those that failed. */
+  async callDuring(task: Promise<unknown>, maxRounds = 12): Promise<string[]> {
+    const { running, lists } = this.cluster;
+    const problems: (string | undefined)[] = [];
+    const state = { isOver: false };
+    const keepCalling = async (machine: Machine): Promise<void> => {
+      for (let round = 0; round < maxRounds && !state.isOver; round++)
+        problems.push(...(await Promise.all([this.append(machine, lists[0] ?? ''), this.read(machine)])));
+    };
+    await Promise.all([task.finally(() => (state.isOver = true)), ...running.map(keepCalling)]);
+    return problems.filter((problem) => problem !== undefined);
+  }
+
   /** Resolves with the reason if the write is not acknowledged. */
   async append(machine: Machine, list: string): Promise<string | undefined> {
     const { scene, copies } = this.cluster;
@@ -37,6 +52,7 @@ export class Clients {
     const known = this.acknowledged.get(list) ?? [];
     const [item, lengthBefore] = [++this.lastItem, known.length];
     const length = await scene.attempt(program.append(list, item));
+    if (length instanceof Error && 'outcome' in length && length.outcome === 'not-applied') this.refused.add(item);
     if (length instanceof Error) return `${name} cannot write to the ${list}: ${length.message}`;
     if (!copies.isGenuine(machine)) return this.secondCluster(machine);
     this.operations += 1;
@@ -78,6 +94,8 @@ export class Clients {
     if (items instanceof Error) return `a ${what} of the ${list} at ${name} fails with ${items.message}`;
     if (!copies.isGenuine(machine)) return this.secondCluster(machine);
     this.operations += 1;
+    if (new Set(items).size < items.length || items.some((item) => this.refused.has(item)))
+      scene.violate('copies-kept', `a ${what} of the ${list} at ${name} has a write twice, or one that was refused`);
     const lost = expected.findIndex((item: number | undefined, i) => item !== undefined && items[i] !== item);
     if (lost >= 0) scene.violate('copies-kept', `a ${what} of the ${list} at ${name} lacks the write at position ${lost + 1}`);
     return undefined;

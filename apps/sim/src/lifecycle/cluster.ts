@@ -3,6 +3,7 @@ import type { ReplicaEvent } from '@quorate/replica';
 import type { Scheduled } from '@quorate/simulator';
 import type { BootWithVolume } from '@quorate/simulator/internal';
 import { fileSharedStorage, fileStorage } from '@quorate/storage-file';
+import { builtInProtocols } from '@quorate/testing/seeds';
 import type { ProtocolUnderTest } from '../protocols.ts';
 import { Copies } from './copies.ts';
 import { memberLists, nodeLists, openListMember, openListNode, urlOf } from './programs.ts';
@@ -170,7 +171,7 @@ export class Cluster {
       selfRepair: { wiped: settings.repairsWiped, ...(!settings.limitsRepairs && { minIntervalMs: 0 }) },
       snapshotCount: plan.snapshotCount,
       scrubIntervalMs: plan.scrubIntervalMs ?? 0,
-      ...(setup.onNodes && { healAfterMs }),
+      ...(setup.onNodes ? { healAfterMs } : { protocols: builtInProtocols.map(({ core }) => core(plan)) }),
       ...(standby && { healAfterMs, standbys: [standby.name] }),
       onFailure: ({ code, text }: Failure) => this.failed(machine, boot, `${code}: ${text}`),
       onEvent: (event: ReplicaEvent & { readonly group?: string }) => machine.boot === boot && this.heard(machine, event),

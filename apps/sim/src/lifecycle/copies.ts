@@ -1,6 +1,7 @@
 import { isFailure } from '@quorate/interface';
-import type { Config, Identity, MemberId, Storage } from '@quorate/interface';
+import type { Config, Identity, Journal, MemberId, Storage } from '@quorate/interface';
 import type { ReplicaEvent } from '@quorate/replica';
+import { eraGap, sealIn } from '@quorate/replica/internal';
 import type { Machine } from './cluster.ts';
 import type { Step } from './lifecycle-plan.ts';
 import type { Scene } from './scene.ts';
@@ -102,6 +103,7 @@ export class Copies {
     storage.open = (expected, done) =>
       open(expected, (identity) => {
         if (!isFailure(identity) && isAlive()) this.opened(machine, identity);
+        if (!isFailure(identity) && !('createReplica' in storage)) this.watchJournal(machine, storage.journal);
         done(identity);
       });
     storage.writeRepair = (record, done) => {
@@ -111,6 +113,26 @@ export class Copies {
     storage.setAside = (...given) => {
       if (isAlive()) this.settingAside(machine);
       setAside?.(...given);
+    };
+  }
+
+  /** Observes the batches that mark the steps of a change of protocol. */
+  private watchJournal(machine: Machine, journal: Journal): void {
+    const [open, append] = [journal.open.bind(journal), journal.append.bind(journal)];
+    let commit = 0;
+    journal.open = (done) =>
+      open((recovered) => {
+        if (!isFailure(recovered)) ({ commit } = recovered);
+        done(recovered);
+      });
+    journal.append = (batch) => {
+      if (sealIn(batch.entries) !== undefined) this.onStep('seal', machine);
+      if (batch.commit - commit > eraGap / 2) {
+        this.onStep('new-era', machine);
+        if (batch.snapshotMark !== undefined) this.scene.count('new era entered with a snapshot');
+      }
+      ({ commit } = batch);
+      return append(batch);
     };
   }
 

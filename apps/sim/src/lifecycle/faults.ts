@@ -1,6 +1,7 @@
 import { invariant } from '@quorate/interface';
 import { createRandomSource, drawKinds } from '@quorate/simulator';
 import type { NodeAction } from '@quorate/simulator';
+import type { ReplicaStatus } from '@quorate/replica';
 import { pick } from '../workloads/pick.ts';
 import type { Clients } from './clients.ts';
 import type { Cluster, Machine } from './cluster.ts';
@@ -10,6 +11,7 @@ import type { LifecycleKind, Step } from './lifecycle-plan.ts';
 import type { Operator } from './operator.ts';
 import { copyVolume, endTrouble } from './volume.ts';
 import type { Volume, Volumes } from './volume.ts';
+import { protocolNames } from '../protocols.ts';
 
 /** One fault. `next` depends only on its action, so that it stays the same when a plan is shrunk. */
 interface Strike {
@@ -160,7 +162,25 @@ export class Faults {
     replace: ({ machine }) =>
       hasHealthyQuorum(this.cluster, [machine]) ? this.operate((limitMs) => this.operator.replace(machine, limitMs)) : undefined,
     'back-up': ({ machine }) => this.clients.backUp(machine),
+    'change-protocol': (strike) => this.changeProtocol(strike),
   };
+
+  /** Changes may meet each other and the operator's work. Clients write and read at every member meanwhile. */
+  private async changeProtocol({ machine: { program, name }, next }: Strike): Promise<void> {
+    const { scene, copies } = this.cluster;
+    if (program?.changeProtocol === undefined) return;
+    const { protocol } = program.handle.status() as ReplicaStatus;
+    const to = pick(
+      protocolNames.filter((other) => other !== protocol),
+      next(),
+    );
+    const without = next() < 0.6 ? copies.config.members.map((info) => info.name) : [];
+    const isOneLost = this.cluster.machines.some((one) => one.state === 'lost' && this.cluster.isListed(one));
+    const call = scene.attempt(program.changeProtocol(to, without));
+    const [result] = await Promise.all([call, this.clients.callDuring(call)]);
+    scene.trace(name, 'call', `changing to ${to} ${result instanceof Error ? `fails with ${result.message}` : 'succeeds'}`);
+    if (!(result instanceof Error)) scene.count(isOneLost ? 'protocol changed without a member' : 'protocol changed');
+  }
 
   private mayHarm(machine: Machine): boolean {
     return !this.cluster.scene.settings.sparesQuorum || hasHealthyQuorum(this.cluster, [machine]);

@@ -1,4 +1,4 @@
-import { lifecycleKinds, steps } from './lifecycle-plan.ts';
+import { lifecycleKinds, protocolSteps, steps } from './lifecycle-plan.ts';
 import type { LifecycleKind, Step } from './lifecycle-plan.ts';
 
 const situations = [
@@ -15,13 +15,21 @@ const situations = [
   'operator replaced a machine',
   'backup checked',
   'ran with engines',
+  'protocol changed',
+  'protocol changed without a member',
+  'new era entered with a snapshot',
 ] as const;
 
 /** A coverage point of the lifecycle workloads. The names are keys of JSON reports, so they must not change. */
 export type LifecycleMark = (typeof situations)[number] | `fault: ${LifecycleKind}` | `second fault at ${Step}`;
 
-/** Nodes have no standbys, their directory gives up a pending vote by itself, and a second cluster of them has no lists. */
+/** Nodes have no standbys, their directory gives up a pending vote by itself, and a second cluster of them has no lists. They keep their protocol. */
 export const memberOnlyMarks: readonly LifecycleMark[] = [
+  'fault: change-protocol',
+  ...protocolSteps.map((step) => `second fault at ${step}` as const),
+  'protocol changed',
+  'protocol changed without a member',
+  'new era entered with a snapshot',
   'standby took a vote',
   'pending change shown',
   'empty volumes founded a second cluster',

@@ -14,12 +14,24 @@ export const passingKinds = ['crash', 'restart', 'pause', 'isolate', 'one-way', 
 export const lastingKinds = ['flip', 'wipe', 'unmount', 'stale', 'swap', 'lose', 'hang', 'fill'] as const;
 const operatorKinds = ['add', 'add-absent', 'remove', 'replace', 'back-up'] as const;
 
-export const lifecycleKinds: readonly LifecycleKind[] = [...passingKinds, ...lastingKinds, 'bad-boot', ...operatorKinds];
-export type LifecycleKind = (typeof passingKinds | typeof lastingKinds | typeof operatorKinds)[number] | 'bad-boot';
+export const lifecycleKinds: readonly LifecycleKind[] = [
+  ...passingKinds,
+  ...lastingKinds,
+  'bad-boot',
+  ...operatorKinds,
+  'change-protocol',
+];
+export type LifecycleKind =
+  | (typeof passingKinds | typeof lastingKinds | typeof operatorKinds)[number]
+  | 'bad-boot'
+  | 'change-protocol';
 
 /** The steps of a repair, join or replacement. An action of the kind `lose at set-aside` waits for the next such step. */
-export const steps = ['damage-recorded', 'added', 'set-aside', 'new-id', 'votes-changed'] as const;
-export type Step = (typeof steps)[number];
+const memberSteps = ['damage-recorded', 'added', 'set-aside', 'new-id', 'votes-changed'] as const;
+/** The steps of a change of protocol: a member writes the seal, or the first batch of the new era. */
+export const protocolSteps = ['seal', 'new-era'] as const;
+export const steps: readonly Step[] = [...memberSteps, ...protocolSteps];
+export type Step = (typeof memberSteps | typeof protocolSteps)[number];
 
 /** Splits the kind of an action, or returns undefined if it is not a known one. */
 export function parseKind(text: string): { readonly kind: LifecycleKind; readonly step: Step | undefined } | undefined {
@@ -61,10 +73,14 @@ export function lifecyclePlan(seed: number, seconds: number, onNodes: boolean): 
     ...(next() < 0.4 && { engines }),
     lifecycle,
   };
-  return { ...plan, nodeActions: drawActions(plan, next) };
+  return { ...plan, nodeActions: drawActions(plan, next, !onNodes) };
 }
 
-function drawActions({ chaosMs, electionTimeoutMs, lifecycle }: Plan, next: () => number): readonly NodeAction[] {
+function drawActions(
+  { chaosMs, electionTimeoutMs, lifecycle }: Plan,
+  next: () => number,
+  changesProtocol: boolean,
+): readonly NodeAction[] {
   const actions: NodeAction[] = [];
   const add = (kind: string, atMs: number): void => {
     const forMs = Math.floor((0.2 + 12 * next() * next()) * electionTimeoutMs);
@@ -73,9 +89,15 @@ function drawActions({ chaosMs, electionTimeoutMs, lifecycle }: Plan, next: () =
   for (let left = pick([0, 2, 5], next()); left > 0; left--) add(pick(passingKinds, next()), next() * next() * chaosMs);
   for (let left = pick([2, 3, 4, 6], next()); left > 0; left--) {
     const atMs = (0.2 + 0.8 * next()) * chaosMs;
-    if (next() < 0.6) add(`${pick(secondFaults, next())} at ${pick(steps, next())}`, atMs);
+    if (next() < 0.6) add(`${pick(secondFaults, next())} at ${pick(memberSteps, next())}`, atMs);
     add(pick(firstFaults, next()), atMs);
   }
   if (lifecycle?.sparesQuorum === false && next() < 0.6) add('bad-boot', (0.2 + 0.6 * next()) * chaosMs);
+  for (let left = changesProtocol ? pick([0, 1, 3, 5], next()) : 0; left > 0; left--) {
+    const atMs = next() * next() * chaosMs;
+    if (next() < 0.7)
+      add(`${pick([...secondFaults, ...passingKinds, 'back-up', 'add'], next())} at ${pick(protocolSteps, next())}`, atMs);
+    add(next() < 0.8 ? 'change-protocol' : `change-protocol at ${pick(steps, next())}`, atMs);
+  }
   return actions.toSorted((a, b) => a.atMs - b.atMs);
 }

@@ -24,6 +24,7 @@ export interface Program {
   add(name: string, learner: boolean): Promise<unknown>;
   /** Removes all ids with this name. */
   remove(name: string, isRunning: boolean): Promise<void>;
+  changeProtocol?(to: string, without: readonly string[]): Promise<void>;
   /** Ends the drain that a removal has begun. */
   undrain?(name: string): Promise<void>;
   /** Resolves with the reason why a group lacks redundancy, if one does. */
@@ -81,6 +82,7 @@ export async function openListMember({ options, engine, isPlain, call }: Launch)
       const { members } = await member.listMembers(call);
       for (const { id } of members.filter((info) => info.name === name)) await member.removeMember(id, call);
     },
+    changeProtocol: (to, without) => member.changeProtocol(to, { ...call, without }),
     groupProblem: () => Promise.resolve(undefined),
   };
 }

@@ -14,7 +14,12 @@ test.each([
   ['a repair does not wait for a member that never starts', 'multi-paxos', [8, 36], 'pending change shown'],
   ['a standby replaces a member that dies in its repair', 'zab', [117], 'standby took a vote'],
 ])('%s', { timeout: 120_000 }, async (_, protocol, seeds, mark) => {
-  expect(await runLifecycleSeeds(protocol, 'lifecycle', seeds)).toContain(mark);
+  expect(await runLifecycleSeeds(protocol, 'lifecycle', seeds, false)).toContain(mark);
+});
+
+test('members change their protocol under faults', { timeout: 120_000 }, async () => {
+  const marks = ['protocol changed', 'second fault at seal', 'new era entered with a snapshot'];
+  expect(await runLifecycleSeeds('raft', 'lifecycle', [4, 5, 6, 7, 9, 10])).toEqual(expect.arrayContaining(marks));
 });
 
 test('nodes repair themselves', { timeout: 120_000 }, async () => {
