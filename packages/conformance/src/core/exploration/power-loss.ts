@@ -21,6 +21,7 @@ export class PowerLossProbe<M> {
   /** If the check fails, the power loss is added to the cluster's list of faults. */
   check(cluster: Cluster<M>): void {
     const { applied } = cluster.history;
+    checkCopies(cluster);
     for (const survivors of quorumsOf(cluster)) {
       try {
         let key = '';
@@ -56,6 +57,15 @@ export class PowerLossProbe<M> {
       passTime(cluster, 'the restarted members agree on a leader and its entries');
     }
   }
+}
+
+/** A fixed leader takes part in every restart, so no restart shows that an applied entry is on the leader's disk alone. */
+function checkCopies<M>({ transitions: { kind }, members, history }: Cluster<M>): void {
+  const index = history.applied.length;
+  if (kind.abilities.failover !== false || kind.votersNeeded !== undefined) return;
+  const disks = members.map(({ view }) => view.disk.journal);
+  const copies = disks.filter(({ entries, snapshot }) => entries.has(index) || (snapshot?.index ?? 0) >= index).length;
+  expectThat(copies >= 2, () => `an applied entry is durable on a majority (entry ${index} is on ${copies} of 3 disks)`);
 }
 
 /** Returns the pairs that are a quorum in every configuration so far, or else all three members. */

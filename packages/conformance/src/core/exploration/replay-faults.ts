@@ -9,6 +9,7 @@ import { noFaults, Runner } from './runner.ts';
  * Throws the run's `ConformanceFailure`, if any, and a `RangeError` if the list is malformed or does not fit.
  */
 export function replayFaults<M>(kind: CoreKind<M>, faults: string, log?: (line: string) => void): void {
+  if (typeof faults !== 'string') throw new RangeError('the faults must be one string, such as "+9 isolate 1, +13 crash 2"');
   const list = faults === noFaults ? [] : faults.split(',').map((text) => parseFault(text.trim()));
   // The probe repeats the power loss by itself.
   if (list.at(-1)?.name === 'power loss') list.pop();

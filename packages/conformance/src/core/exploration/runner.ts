@@ -15,6 +15,7 @@ export class Runner<M> {
   readonly probe: PowerLossProbe<M> = new PowerLossProbe();
 
   start(kind: CoreKind<M>, log?: (line: string) => void): Cluster<M> {
+    if (typeof kind.create !== 'function') throw new RangeError('an exploration needs a CoreKind, such as the result of raft()');
     const problem = kind.votersProblem?.(memberIds.length);
     if (problem !== undefined) throw new RangeError(`an exploration needs a core that works with three voters: ${problem}`);
     const cluster = emptyCluster(new Transitions(kind), log);

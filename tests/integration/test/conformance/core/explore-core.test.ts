@@ -132,11 +132,18 @@ test('restarts all three members if two are no quorum', () => {
   expect(exploreCore(multiPaxos({ ...timers, q1Size: 3, q2Size: 1 }), { depth: 0 }).probes).toBeGreaterThan(0);
 });
 
+test('finds a core without failover that applies an entry before a majority has synced it', () => {
+  const kind = { ...raftWith(sendsBeforeSync), abilities: { ...sound.abilities, failover: false } };
+  expect(failureOf(() => exploreCore(kind, { faults: ['stall'] }))).toContain('durable on a majority');
+});
+
 test('refuses invalid options, cores and lists of faults', () => {
   expect(() => exploreCore(sound, { faults: ['flood' as FaultKind] })).toThrow('isolate, cut');
   expect(() => exploreCore(sound, { faults: [] })).toThrow(RangeError);
   expect(() => exploreCore(sound, { depth: -1 })).toThrow('depth');
   expect(() => exploreCore(multiPaxos({ q1Size: 4, q2Size: 2 }))).toThrow('three voters');
+  expect(() => exploreCore(multiPaxos as never)).toThrow('needs a CoreKind');
+  expect(() => replayFaults(sound, [] as never)).toThrow('one string');
   expect(() => replayFaults(sound, 'isolate 1')).toThrow('must look like');
   expect(() => replayFaults(sound, '+0 isolate 4')).toThrow('use one of isolate 1');
   expect(() => replayFaults(sound, '+999 isolate 1')).toThrow('the run ends');
