@@ -143,18 +143,25 @@ export class ProtocolCall<M> {
     if (missing !== '')
       return {
         code: 'E_UNAVAILABLE',
-        text: `a change of protocol needs every member, but ${options.name} is not connected to ${missing}. Start or remove what is missing.`,
+        text: `a change of protocol needs every member, but ${options.name} is not connected to ${missing}. Start what is missing, or name it in the option "without".`,
       };
     // A leader records the initial configuration by itself, which must not happen after the seal.
-    if (isChanging(config) || (config.id === 0 && options.core.abilities.reconfigure))
-      return { code: 'E_CHANGE_IN_PROGRESS', text: 'a membership change is in progress. Try again when it has ended.' };
+    if (isChanging(config) || (config.id === 0 && options.core.abilities.reconfigure)) return this.changeInProgress();
     const absent = config.voters.filter((id) => !needed.includes(id));
     const quorum = target.abilities.failover === false ? config.voters.length : target.votersNeeded?.(config.voters.length);
     if (config.voters.length - absent.length >= (quorum ?? Math.floor(config.voters.length / 2) + 1)) return undefined;
     return {
       code: 'E_NO_QUORUM',
-      text: `${target.protocol} would have no quorum without ${this.namesOf(absent)}. Start more members.`,
+      text: `${target.protocol} cannot start without ${this.namesOf(absent)}. Start more members.`,
     };
+  }
+
+  private changeInProgress(): Refusal {
+    const { members } = this.setting.parts.member.roster.config;
+    const changing = this.namesOf(members.filter(({ becomes }) => becomes !== undefined).map(({ id }) => id));
+    const next =
+      changing === '' ? 'Try again when it has ended' : `Let ${changing} finish, or remove a member that will not start`;
+    return { code: 'E_CHANGE_IN_PROGRESS', text: `a membership change is in progress. ${next}.` };
   }
 
   private refused(refusal: Refusal, now: number): void {

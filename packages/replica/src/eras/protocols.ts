@@ -39,7 +39,9 @@ export class Protocols<M> {
     if (known !== undefined) return done(known);
     if (options.protocols?.names.includes(wanted) !== true) {
       const names = new Set([...loaded.map(({ core }) => core.protocol), ...(options.protocols?.names ?? [])]);
-      return refuse(`it has only ${[...names].join(', ')}. Check the name, or restart that member with the core in "protocols".`);
+      return refuse(
+        `it has only ${[...names].join(', ')}. Check the name, or start it with the core in "protocols" (for a service or its commands, in the module of --parts).`,
+      );
     }
     return options.protocols.load(wanted, (result) =>
       member.post(() => {

@@ -42,11 +42,12 @@ export function protocolCommand(connection: readonly FlagDefinition[], ask: AskF
     for await (const [endpoint, problem] of ask(values, { protocol, without: values.get('without') as readonly string[] })) {
       if (problem === undefined) return print(`The cluster runs ${protocol}.`);
       const { code = '', text } = splitCode(problem);
-      if (refusals.has(code)) throw new CommandError(code, text, 78);
+      if (refusals.has(code))
+        throw new CommandError(code, text.replace('the option "without"', '--without'), code === 'E_USAGE' ? 64 : 78);
       problems.push(`${endpoint}: ${problem}`);
     }
     const advice =
-      'Check --endpoints, the certificates and the login, and that the members run this release. Repeating the command is safe.';
+      'Check --endpoints, the certificates and the login, and that the members have a leader and run this release. Repeating the command is safe.';
     throw new CommandError('E_SOURCE', `no member has confirmed the change (${problems.join('; ')}). ${advice}`, 74);
   };
   return {
