@@ -159,7 +159,9 @@ test('a change is refused if the target would have no quorum without an excused 
 test('a change is refused during a membership change', async () => {
   const { cluster, leader, change } = await started();
   await cluster.world.run(cluster.get(leader).addMember({ name: 'd', peerUrls: ['memory://d'] }));
-  await expect(change('zab', { without: ['d'] })).rejects.toThrow('E_CHANGE_IN_PROGRESS');
+  await expect(change('zab', { without: ['d'] })).rejects.toThrow(/E_CHANGE_IN_PROGRESS.* Let d finish, or remove/u);
+  await cluster.world.run(cluster.get(leader).removeMember('d'));
+  await change('zab');
 });
 
 test('a member does not restart with other quorum sizes than those of the change', async () => {
@@ -181,3 +183,17 @@ test('a storage without unbindProtocol restarts with its first protocol as the c
   await cluster.world.run(member.changeProtocol('zab').then(() => member.close()));
   expect((await open()).status().protocol).toBe('zab');
 });
+
+test.each(['first', 'later'])(
+  'no cluster is forced, and the member still serves, if its %s protocol has fixed members',
+  async (which) => {
+    const fixed = { ...zab(), abilities: { ...zab().abilities, reconfigure: false } };
+    const { cluster, follower, change, totalAt } = await started(which === 'first' ? { core: fixed } : { protocols: [fixed] });
+    await change('zab');
+    await totalAt(follower);
+    cluster.crash(follower);
+    await expect(cluster.open(follower, { forceNewCluster: true })).rejects.toThrow('zab cannot change its members');
+    await cluster.open(follower);
+    expect(await totalAt(follower)).toBe(1);
+  },
+);

@@ -29,3 +29,5 @@ export { predecessorOf, successorOf } from './membership/same-address.ts';
 export { EngineScrub } from './checkpoints/engine-scrub.ts';
 export { eraGap } from './eras/era.ts';
 export { sealIn } from './eras/find-seal.ts';
+export { forceAfterCheck } from './backup/force-storage.ts';
+export type { ForceCheck } from './backup/force-storage.ts';

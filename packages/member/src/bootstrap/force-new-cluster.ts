@@ -1,7 +1,9 @@
 import { failure, isFailure } from '@quorate/interface';
-import type { CoreKind, Failure, StateMachine } from '@quorate/interface';
+import type { Config, CoreKind, Failure, StateMachine } from '@quorate/interface';
 import { advice } from '@quorate/interface/internal';
-import { forceStorage } from '@quorate/replica';
+import type { ReplicaOptions } from '@quorate/replica';
+import { forceAfterCheck } from '@quorate/replica/internal';
+import type { ForceCheck } from '@quorate/replica/internal';
 import { newDiskId, randomHex } from './member-ids.ts';
 import type { MemberIdentity, IdentityRequest } from './member-identity.ts';
 import { readStored, setMark, unsupported, withOpenStorage } from './stored-member.ts';
@@ -12,7 +14,9 @@ const warning =
 
 /** The parts of the member that will start after the new cluster is forced. */
 export interface ForcedProgram {
-  readonly core: Pick<CoreKind<never>, 'protocol' | 'formatVersion'>;
+  readonly core: Pick<CoreKind<never>, 'protocol' | 'formatVersion'> & Partial<Pick<CoreKind<never>, 'abilities'>>;
+  /** The other protocols that the member can load. Default: none. */
+  readonly protocols?: ReplicaOptions<never>['protocols'];
   readonly service: string;
   readonly stateMachine: StateMachine;
   /** All URLs at which the member will listen. */
@@ -57,13 +61,28 @@ export async function forceNewCluster(
     machine: { service, name: stateMachine.name },
   };
   const options = { ...identity, clusterId, wallMs, recovery: command && { ...command, wallMs } };
+  const check = protocolCheck(program, { protocol: stored.owner.protocol, config: identity.genesis });
   const result = await withOpenStorage(storage, expected, async () => {
-    const problem = await new Promise<Failure | undefined>((resolve) => forceStorage(storage, options, resolve));
+    const problem = await new Promise<Failure | undefined>((resolve) => forceAfterCheck(storage, options, check, resolve));
     return problem ?? setMark(storage, 'forced', true);
   });
   if (isFailure(result)) return result;
   report(warning);
   return { ...identity, clusterId };
+}
+
+/** A core that cannot change its members would ignore the forced configuration, and wait for the lost voters forever. */
+function protocolCheck({ core, protocols }: ForcedProgram, first: { protocol: string; config: Config }): ForceCheck {
+  return (era, done) => {
+    const { protocol, config } = era ?? first;
+    const text = `${protocol} cannot change its members, so no new cluster can be forced. The data was not changed. Back up this directory, and restore the backup.`;
+    const check = ({ abilities }: ForcedProgram['core']): void =>
+      done(abilities?.reconfigure === false && config.voters.length > 1 ? failure('E_CLUSTER_STATE', text, 78) : undefined);
+    if (protocol === core.protocol) return check(core);
+    if (protocols?.names.includes(protocol) !== true)
+      return done(failure('E_PROTOCOL', `this data needs the protocol ${protocol}. List its core in "protocols".`, 78));
+    return protocols.load(protocol, (found) => (isFailure(found) ? done(found) : check(found.core)));
+  };
 }
 
 const noDataToForce = failure(

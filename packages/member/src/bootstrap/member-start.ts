@@ -67,7 +67,7 @@ export class MemberStart<M> {
   /** Resolves with the running replica. Throws `E_USAGE` for invalid parts. */
   async run(): Promise<Replica | Failure> {
     const { plan, request, selfRepair } = this;
-    const { core, service, listen } = plan;
+    const { core, protocols, service, listen } = plan;
     const isForced = plan.settings.forceNewCluster === true;
     const unrepaired = await selfRepair?.prepare({ examines: plan.repair?.examines === true, isForced });
     if (unrepaired !== undefined) return unrepaired;
@@ -79,7 +79,7 @@ export class MemberStart<M> {
     if (isForced) {
       const forced =
         (await plan.checkForce?.()) ??
-        (await forceNewCluster(identity, request, { core, service, stateMachine: plan.machineFor(identity), listen }));
+        (await forceNewCluster(identity, request, { core, protocols, service, stateMachine: plan.machineFor(identity), listen }));
       if (isFailure(forced)) return forced;
       assembled = this.assemble(forced);
     }

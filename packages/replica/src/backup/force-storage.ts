@@ -40,6 +40,19 @@ export interface ForceOptions {
  * Fails with `E_DATA_DAMAGED` if the journal has corrupt entries, and with `E_CLUSTER_STATE` if it is empty.
  */
 export function forceStorage(storage: Storage, options: ForceOptions, done: (failure?: Failure) => void): void {
+  forceAfterCheck(storage, options, (_era, checked) => checked(), done);
+}
+
+/** Refuses to force a cluster, given the era in which its journal ends. */
+export type ForceCheck = (era: Era | undefined, done: (refusal?: Failure) => void) => void;
+
+/** Implements {@link forceStorage}. Nothing is written unless `check` passes. */
+export function forceAfterCheck(
+  storage: Storage,
+  options: ForceOptions,
+  check: ForceCheck,
+  done: (failure?: Failure) => void,
+): void {
   const { journal } = storage;
   // The only voter has every committed entry, so the quorum sizes of the lost cluster do not bind the new one.
   const appended = (failed?: Failure): void =>
@@ -64,7 +77,12 @@ export function forceStorage(storage: Storage, options: ForceOptions, done: (fai
     const era = storedEra(recovered);
     if (isFailure(era)) return done(era);
     const range = { from: Math.max(recovered.snapshot?.index ?? 0, era?.base ?? 0) + 1, to: recovered.runs.at(-1)?.to ?? 0 };
-    findSeal(journal, range, (seal) => (isFailure(seal) ? done(seal) : write(singleMemberBatch(recovered, era, seal, options))));
+    check(era, (refusal) => {
+      if (refusal !== undefined) return done(refusal);
+      findSeal(journal, range, (seal) =>
+        isFailure(seal) ? done(seal) : write(singleMemberBatch(recovered, era, seal, options)),
+      );
+    });
   });
 }
 
