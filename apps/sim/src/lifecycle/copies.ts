@@ -107,7 +107,11 @@ export class Copies {
         done(identity);
       });
     storage.writeRepair = (record, done) => {
-      if (record.pending !== undefined && isAlive()) this.onStep('damage-recorded', machine);
+      if (record.pending !== undefined && isAlive()) {
+        // The record stays valid if the damaged engine is lost afterwards.
+        if (machine.mounted.engine.wasDamaged === true) machine.mounted.data.wasDamaged = true;
+        this.onStep('damage-recorded', machine);
+      }
       writeRepair?.(record, done);
     };
     storage.setAside = (...given) => {

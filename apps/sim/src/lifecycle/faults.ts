@@ -225,6 +225,9 @@ export class Faults {
       scene.trace(machine.name, 'flipped', `${flipped.path} at ${flipped.offset}`);
     }
     machine.isDamaged = volume.wasDamaged = true;
+    // A swapped volume takes its damage back to its owner.
+    for (const owner of this.cluster.machines)
+      if (owner.own?.data === volume || owner.own?.engine === volume) owner.isDamaged = true;
   }
 
   /** Copies the volumes, lets the machine run until all others know that it has, and puts the copy back. */

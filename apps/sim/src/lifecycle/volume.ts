@@ -11,7 +11,7 @@ export interface Volume {
   readonly medium: SimMedium;
   /** The database of a node's partitions. */
   records?: { readonly owner: string; readonly disk: ModelDisk; isCorrupt?: boolean } | undefined;
-  /** True once a bit has been flipped. */
+  /** True once a bit has been flipped, or the volume has recorded such damage to its engine. */
   wasDamaged?: boolean;
   /** The id with which a member of the original cluster has last linked to another on this volume. */
   lastId?: number;

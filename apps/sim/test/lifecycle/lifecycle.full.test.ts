@@ -26,6 +26,13 @@ test('nodes repair themselves', { timeout: 120_000 }, async () => {
   expect(await runLifecycleSeeds('multi-paxos', 'lifecycle-nodes', [155])).toContain('old data set aside');
 });
 
+test.each([
+  ['is wiped after its damage was recorded', 'zab', 30_053, 'old data set aside'],
+  ['is damaged on another machine', 'multi-paxos', 30_075, 'fault: swap'],
+])('the checks follow a volume that %s', { timeout: 120_000 }, async (_, protocol, seed, mark) => {
+  expect(await runLifecycleSeeds(protocol, 'lifecycle-nodes', [seed])).toContain(mark);
+});
+
 describe('the command', { timeout: 120_000 }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-sim-test-'));
   afterAll(() => rmSync(folder, { recursive: true }));
