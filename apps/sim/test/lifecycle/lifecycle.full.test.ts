@@ -10,11 +10,15 @@ import { runLifecycleSeeds } from '../fixtures/lifecycle-seeds.ts';
 
 // The mutants `sim-lifecycle-*` undo the rule that each of these seeds needs.
 test.each([
-  ['the last copy is kept from a cluster on empty volumes', 'raft', [108, 127], 'fault: bad-boot'],
+  ['the last copy is kept from a cluster on empty volumes', 'raft', [314], 'fault: bad-boot'],
   ['a repair does not wait for a member that never starts', 'multi-paxos', [8, 36], 'pending change shown'],
   ['a standby replaces a member that dies in its repair', 'zab', [117], 'standby took a vote'],
 ])('%s', { timeout: 120_000 }, async (_, protocol, seeds, mark) => {
   expect(await runLifecycleSeeds(protocol, 'lifecycle', seeds, false)).toContain(mark);
+});
+
+test('a joining member says that nobody answers', { timeout: 120_000 }, async () => {
+  expect(await runLifecycleSeeds('raft', 'lifecycle', [320], false)).toContain('waited without a quorum, and said so');
 });
 
 test('members change their protocol under faults', { timeout: 120_000 }, async () => {

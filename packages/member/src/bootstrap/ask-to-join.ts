@@ -43,6 +43,8 @@ interface Petition extends Omit<JoinSettings, 'timeoutMs'> {
 /** A member answers within 5 s, even if it has no quorum. */
 const answerMs = 7000;
 const retryMs = 200;
+/** Members that start together miss each other at first, so silence is reported only after this time. */
+export const quietMs = 5000;
 
 /** The refusals that a member would repeat. Anything else may pass, for example while the cluster starts or elects a leader. */
 const finalRefusal = /^E_(?:PERMISSION|CLUSTER_ID|PROTOCOL|SERVICE|VERSION|TLS_IDENTITY|MEMBER_EXISTS|TOO_LARGE|USAGE): /u;
@@ -103,6 +105,7 @@ async function askInTurn(
   ask: Ask,
 ): Promise<AssignedIdentity | Failure> {
   const deadlineMs = host.monotonicMs() + timeoutMs;
+  const quietUntilMs = host.monotonicMs() + quietMs;
   const waiting = [...urls];
   const reasons = new Map<string, string>();
   for (let url = waiting.shift(); url !== undefined; url = waiting.shift()) {
@@ -112,8 +115,11 @@ async function askInTurn(
       const { code = '', text } = splitCode(answer);
       if (waiting.length === 0) return failure(code, `cannot join through ${url}: ${text}`, 78);
     } else waiting.push(url);
-    if (answer !== undefined && answer !== reasons.get(url)) report(`cannot join through ${url} yet: ${answer}`);
-    if (answer !== undefined) reasons.set(url, answer);
+    const reason = answer ?? reasons.get(url) ?? (host.monotonicMs() >= quietUntilMs ? 'no answer' : undefined);
+    if (reason !== undefined && reason !== reasons.get(url)) {
+      report(`cannot join through ${url} yet: ${reason}`);
+      reasons.set(url, reason);
+    }
     // The pause also lets the events of the last connection pass, so that they are not taken for the next answer.
     await pause(host, retryMs);
     if (host.monotonicMs() >= deadlineMs) break;

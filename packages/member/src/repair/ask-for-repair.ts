@@ -1,5 +1,5 @@
 import type { Host } from '@quorate/interface';
-import { pause } from '../bootstrap/ask-to-join.ts';
+import { pause, quietMs } from '../bootstrap/ask-to-join.ts';
 import type { Ask } from '../bootstrap/ask-to-join.ts';
 import type { AssignedIdentity } from '../bootstrap/join-cluster.ts';
 
@@ -31,6 +31,7 @@ export async function askForRepair(petition: RepairPetition, ask: Ask): Promise<
   const { host, urls, deadlineMs, isTentative, isCanceled, report } = petition;
   const reasons = new Map<string, string>();
   const logged = new Map<string, string>();
+  const quietUntilMs = host.monotonicMs() + quietMs;
   for (;;) {
     const answers: string[] = [];
     for (const url of urls) {
@@ -41,7 +42,9 @@ export async function askForRepair(petition: RepairPetition, ask: Ask): Promise<
       if (ofCluster.test(answer) && !(isTentative && answer.startsWith('E_NOT_MEMBER'))) return `${url} refuses with ${answer}`;
       // A transport limits the rate of its warnings, so a repeated refusal often comes without its text.
       const isNew = answer !== logged.get(url) && (given !== undefined || !logged.has(url));
-      if (isNew && (!isTentative || notYet.test(answer))) report(`self-repair: waiting, because of ${url}: ${answer}`);
+      const isSilent = given === undefined && host.monotonicMs() >= quietUntilMs;
+      if (isNew && (!isTentative || isSilent || notYet.test(answer)))
+        report(`self-repair: waiting, because of ${url}: ${answer}`);
       if (isNew) logged.set(url, answer);
       reasons.set(url, answer);
       answers.push(answer);
