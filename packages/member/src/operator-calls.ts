@@ -1,9 +1,10 @@
-import { argumentError, describeValue } from '@quorate/interface';
+import { argumentError, ConsensusError, describeValue } from '@quorate/interface';
 import type { Failure, Host } from '@quorate/interface';
-import { scaledWaitMs } from '@quorate/interface/internal';
+import { scaledWaitMs, splitCode } from '@quorate/interface/internal';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions, MemberContact, PeerStatus, Replica, ReplicaHooks, SnapshotInfo } from '@quorate/replica';
 import { orThrow } from './errors/failures.ts';
+import { inOptionTerms } from './errors/option-terms.ts';
 import { callOptionNames, warnOfUnknown } from './options/ignored-options.ts';
 import { whenReady } from './when-ready.ts';
 
@@ -75,7 +76,10 @@ export function operatorCalls(
         throw argumentError(`the option "without" must be a list of names, got ${describeValue(without)}.`);
       const change = { to, without, isCanceled: () => options?.signal?.aborted === true };
       await toPromise<string>(
-        (done) => hooks.changeProtocol(change, host.monotonicMs() + timeoutMs, (error) => done(error, error ? undefined : to)),
+        (done) =>
+          hooks.changeProtocol(change, host.monotonicMs() + timeoutMs, (error) =>
+            done(error && translated(error), error ? undefined : to),
+          ),
         true,
         options,
       );
@@ -84,4 +88,8 @@ export function operatorCalls(
     peers: (options) => toPromise((done) => hooks.peers(deadlineMs('peers', options, electionTimeoutMs), done), false, options),
     snapshot: (options) => toPromise((done) => hooks.snapshot(deadlineMs('snapshot', options, snapshotMs), done), true, options),
   };
+}
+
+function translated({ code, message, outcome, leaderHint }: ConsensusError): ConsensusError {
+  return new ConsensusError(code, inOptionTerms(splitCode(message).text), outcome, leaderHint);
 }

@@ -41,6 +41,15 @@ function aroundSeal<M>(
   return { ...kind, create };
 }
 
+/** Replaces some methods of a core. */
+function altered<M>(kind: CoreKind<M>, methods: (core: Core<M>) => Partial<Core<M>>): CoreKind<M> {
+  const create: CoreKind<M>['create'] = (setup) => {
+    const core = kind.create(setup);
+    return { ...core, ...methods(core) };
+  };
+  return { ...kind, create };
+}
+
 describe.each(protocols)('from %s', (from, core) => {
   const to = from === 'zab' ? 'multi-paxos' : 'zab';
 
@@ -93,6 +102,45 @@ describe.each(protocols)('from %s', (from, core) => {
   });
 });
 
+test('a command that the old core still holds is applied by the new core', async () => {
+  let holdsNext = false;
+  const core = altered(raft(), (inner) => ({
+    step: (input, now) => (holdsNext && input.type === 'propose' ? void (holdsNext = false) : inner.step(input, now)),
+  }));
+  const { cluster, follower, change, totalAt } = await started({ core });
+  holdsNext = true;
+  const held = cluster.get(follower).execute({ add: 1 });
+  await cluster.world.until(() => !holdsNext);
+  await change('zab');
+  expect([await cluster.world.run(held), await totalAt(follower)]).toEqual([2, 2]);
+});
+
+test('a read whose index lies beyond the seal is confirmed again by the new core', async () => {
+  const seen = { isArmed: false, newReads: 0 };
+  const core = altered(raft(), (inner) => ({
+    drain(now) {
+      const effects = inner.drain(now);
+      if (!seen.isArmed || effects.reads.length === 0) return effects;
+      seen.isArmed = false;
+      return { ...effects, reads: effects.reads.map((read) => ({ ...read, index: 1000 })) };
+    },
+  }));
+  const next = altered(zab(), (inner) => ({
+    step(input, now) {
+      if (input.type === 'read') seen.newReads += 1;
+      inner.step(input, now);
+    },
+  }));
+  const { cluster, change, totalAt } = await started({}, (name) => (name === 'c' ? { core, protocols: [next] } : {}));
+  // This read lets the barrier of the first election pass.
+  await totalAt('c');
+  seen.isArmed = true;
+  const read = cluster.get('c').read(() => seen.newReads);
+  await cluster.world.until(() => !seen.isArmed);
+  await change('zab', {}, 'a');
+  expect(await cluster.world.run(read)).toBeGreaterThan(0);
+});
+
 test('a configuration that is chosen after the seal is void', async () => {
   const core = aroundSeal(multiPaxos(), ({ seal, core: inner, now }) => {
     seal();
@@ -115,7 +163,7 @@ test('a membership change that is requested during the seal takes effect in the 
 });
 
 test.each([
-  ['lacks the core', 'zab', { protocols: [] }, /E_PROTOCOL: c cannot run zab: it has only raft/u],
+  ['lacks the core', 'zab', { protocols: [] }, /E_PROTOCOL: c cannot run zab: it has only raft.* open that member/u],
   [
     'has a core without baseAt',
     'zab',

@@ -123,6 +123,12 @@ export const advice = {
       'in the options do not match its cluster. To move the member, list the other members in the option "members". To run a copy on its own, pass the option "forceNewCluster".',
   },
 
+  // Changing the protocol
+  listProtocol: {
+    operator: 'pass --parts with a module that has the core in "protocols"',
+    member: 'open that member with the core in "protocols"',
+  },
+
   // Forcing a new cluster
   forceNeedsData: {
     operator: '--force-new-cluster needs the data directory of a surviving member',

@@ -80,7 +80,7 @@ function protocolCheck({ core, protocols }: ForcedProgram, first: { protocol: st
       done(abilities?.reconfigure === false && config.voters.length > 1 ? failure('E_CLUSTER_STATE', text, 78) : undefined);
     if (protocol === core.protocol) return check(core);
     if (protocols?.names.includes(protocol) !== true)
-      return done(failure('E_PROTOCOL', `this data needs the protocol ${protocol}. List its core in "protocols".`, 78));
+      return done(failure('E_PROTOCOL', `this data needs the protocol ${protocol}: ${advice.listProtocol.operator}.`, 78));
     return protocols.load(protocol, (found) => (isFailure(found) ? done(found) : check(found.core)));
   };
 }

@@ -1,5 +1,6 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { CoreKind, Failure, MessageCodec, QuorumSizes } from '@quorate/interface';
+import { advice } from '@quorate/interface/internal';
 import { MemberStop } from '../member-stop.ts';
 import { preferenceProblems } from '../membership/announced-options.ts';
 import type { Refusal } from '../membership/plan-change.ts';
@@ -39,9 +40,7 @@ export class Protocols<M> {
     if (known !== undefined) return done(known);
     if (options.protocols?.names.includes(wanted) !== true) {
       const names = new Set([...loaded.map(({ core }) => core.protocol), ...(options.protocols?.names ?? [])]);
-      return refuse(
-        `it has only ${[...names].join(', ')}. Check the name, or start it with the core in "protocols" (for a service or its commands, in the module of --parts).`,
-      );
+      return refuse(`it has only ${[...names].join(', ')}. Check the name, or ${advice.listProtocol.operator}.`);
     }
     return options.protocols.load(wanted, (result) =>
       member.post(() => {
