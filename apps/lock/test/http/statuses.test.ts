@@ -100,7 +100,7 @@ describe('what the replica below answers', () => {
   test.each(replicated.map((route) => [route.id, route] as const))('%s', async (_id, route) => {
     const [listener] = listeners.listeners;
     if (listener === undefined) throw new Error('no listener');
-    const changes = route.id.endsWith('Member') ? [[409, 'E_CHANGE_IN_PROGRESS'] as const] : [];
+    const changes = /(?:Member|Protocol)$/u.test(route.id) ? [[409, 'E_CHANGE_IN_PROGRESS'] as const] : [];
     for (const [status, code] of [...failures, ...changes]) {
       listener.member.failure = new ConsensusError(code, 'a test', 'not-applied');
       const answer = await ask(url, route.method, pathOf(route) + queryOf(route), bodyOf(route));
