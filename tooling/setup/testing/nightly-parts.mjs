@@ -28,7 +28,14 @@ const mutants = (name, areas) => ({ name, script: 'mutation/mutate.mjs', args: [
  */
 export const nightlyParts = [
   { name: 'protocols', script: 'setup/test.mjs', args: ['--mode=all', ...storyTests], env: { QUORATE_TEST_PROTOCOLS: 'others' } },
-  files('library', 'packages/', 'apps/examples/', 'tests/integration/test/conformance/', 'tooling/mutation/'),
+  files(
+    'library',
+    'packages/',
+    'apps/examples/',
+    'tests/integration/test/conformance/',
+    'tests/integration/test/partitions/',
+    'tooling/mutation/',
+  ),
   files('simulator', 'apps/sim/test/seeds', 'apps/sim/test/injected-bugs/', 'apps/sim/test/scenarios/'),
   files('nodes', 'apps/sim/test/workloads/'),
   files('lifecycle', 'apps/sim/test/lifecycle/'),
