@@ -37,6 +37,7 @@ export const scripts: Readonly<Record<string, TinyRun>> = {
   'tests/browser/bench/playground.bench.mjs': { args: '--rounds 1' },
   [`${services}/etcd.bench.mjs`]: { args: '--etcd etcd --rounds 1 --keys 1000' },
   [`${services}/failover.bench.mjs`]: { args: '--trials 1 --protocols raft' },
+  [`${services}/protocol-change.bench.mjs`]: { args: '--mebibytes 1 --trials 1' },
   [`${services}/ranges.bench.mjs`]: { args: '--keys 1000 --seconds 0.2' },
   [`${services}/recovery.bench.mjs`]: { args: '--mebibytes 64' },
   [`${services}/replacement.bench.mjs`]: { args: '--mebibytes 1 --protocols raft --seconds 0.2' },
