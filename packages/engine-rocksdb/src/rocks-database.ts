@@ -146,7 +146,7 @@ export class RocksDatabase implements EngineDatabase {
   }
 
   private lastBatch(): number {
-    const keys = Array.from(this.native.getRange({ start: origin, limit: 3 }), ({ key }) => key);
+    const keys = Array.from(closing(this.native.getRange({ start: origin, limit: 3 })), ({ key }) => key);
     const [first, last = ''] = keys;
     if (first === origin && keys.length === 2) return Number.parseInt(last.slice(1), 16);
     if (keys.length > 0 || this.request.mode !== 'create') throw new Error('it is corrupt: some of its batches are missing');
@@ -189,6 +189,13 @@ export class RocksDatabase implements EngineDatabase {
 function* entriesOf(view: NativeView, from: string, to: string, reverse: boolean): Iterable<readonly [string, Uint8Array]> {
   const [start, end] = reverse ? [`d${to}`, `d${from}`] : [`d${from}`, `d${to}`];
   // The two flags refer to the lower and the upper bound, in either direction.
-  for (const { key, value } of view.getRange({ start, end, reverse, exclusiveStart: false, inclusiveEnd: false }))
+  for (const { key, value } of closing(view.getRange({ start, end, reverse, exclusiveStart: false, inclusiveEnd: false })))
     yield [key.slice(1), value];
+}
+
+/** The binding leaves an exhausted iterator open until a garbage collection, and an open iterator keeps compacted files on the disk. */
+function* closing<T>(range: Iterable<T>): Iterable<T> {
+  const iterator = range[Symbol.iterator]();
+  yield* { [Symbol.iterator]: () => iterator };
+  iterator.return?.();
 }

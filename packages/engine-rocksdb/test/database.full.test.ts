@@ -5,7 +5,8 @@ import { isFailure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import type { DatabaseView, EngineDatabase, EngineRequest } from '@quorate/shards/internal';
 import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import type { NativeView } from '../src/binding.ts';
 import { rocksdb } from '../src/index.ts';
 import { filesIn, flip, scratch } from './scratch.ts';
 
@@ -159,4 +160,20 @@ test('reports at once that a compaction has met damage, and fails the next commi
   await expect.poll(() => failures, { timeout: 30_000 }).toMatchObject([{ code: 'E_DATA_DAMAGED' }]);
   expect(await stage(database, [])()).toMatchObject({ code: 'E_DATA_DAMAGED' });
   database.close(() => undefined);
+});
+
+test('a range that was read to its end keeps no deleted file', async () => {
+  const directory = scratch();
+  const written = open(directory);
+  await stage(written, [['key', randomBytes(5000)]])();
+  close(written);
+  const database = open(directory, 'write');
+  // The spy holds the iterator, which a garbage collection would otherwise close.
+  const ranges = vi.spyOn((database as unknown as { native: NativeView }).native, 'getRange');
+  expect([[...database.range('k', 'l', false)].length, filesIn(directory, /blob$/u).length]).toEqual([1, 1]);
+  await stage(database, [['key', null]])();
+  database.reclaim(0);
+  await expect.poll(() => filesIn(directory, /blob$/u), { timeout: 30_000 }).toEqual([]);
+  expect(ranges).toHaveBeenCalledOnce();
+  close(database);
 });
