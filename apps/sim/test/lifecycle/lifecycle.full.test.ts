@@ -30,6 +30,10 @@ test('nodes repair themselves', { timeout: 120_000 }, async () => {
   expect(await runLifecycleSeeds('multi-paxos', 'lifecycle-nodes', [155])).toContain('old data set aside');
 });
 
+test('a group moves to a repaired node while it has a replica on the predecessor', { timeout: 120_000 }, async () => {
+  expect(await runLifecycleSeeds('zab', 'lifecycle-nodes', [40_062])).toContain('second fault at new-id');
+});
+
 test.each([
   ['is wiped after its damage was recorded', 'zab', 30_053, 'old data set aside'],
   ['is damaged on another machine', 'multi-paxos', 30_075, 'fault: swap'],

@@ -90,7 +90,7 @@ export class Mover {
   }
 
   private step(record: GroupRecord, self: number, replica: Replica, config: Config): void {
-    const { directory, directoryReplica } = this.context;
+    const { directoryReplica } = this.context;
     const { id: group, revision } = record;
     const key = `${config.id}/${revision}`;
     if (this.inFlight.get(group) === key) return;
@@ -116,7 +116,7 @@ export class Mover {
     if (members.includes(self) && sameMembers(future, members) && (isChanging(config) || config.learners.length === 0))
       return isChanging(config) ? undefined : report({ do: 'moved', group, revision, configId: config.id, voters: members });
     const voters = goal.map((one) =>
-      has(one) ? one.member : { name: directory.nodes.get(one.node)?.name ?? '', peerUrls: [replicaUrl(one.node, one.member)] },
+      has(one) ? one.member : { name: this.nameOf(one, config, members), peerUrls: [replicaUrl(one.node, one.member)] },
     );
     const done = begin();
     const giveUp = (): void => this.giveUp(record, self, replica, config, done);
@@ -128,6 +128,13 @@ export class Mover {
       });
     const added = goal.filter((one) => !has(one));
     return this.withRoom(record, key, added, (hasRoom) => (hasRoom ? change() : giveUp()));
+  }
+
+  /** A repaired node has the name of its predecessor, whose replica may stay until a later move. A group refuses a name that is taken. */
+  private nameOf({ node, member }: PlacedReplica, config: Config, staying: readonly number[]): string {
+    const name = this.context.directory.nodes.get(node)?.name ?? '';
+    const isTaken = name !== '' && config.members.some((info) => info.name === name && staying.includes(info.id));
+    return isTaken ? `${name}-${member}` : name;
   }
 
   /** Continues the step `key` once its new replicas have room, or have waited too long for it. Otherwise it is planned again later. */
