@@ -1,5 +1,6 @@
 import type { Config } from '@quorate/interface';
 import type { Cluster, Machine } from './cluster.ts';
+import { urlOf } from './programs.ts';
 import { isTroubled } from './volume.ts';
 
 export function hasOwnVolumes({ mounted, own }: Machine): boolean {
@@ -48,11 +49,18 @@ export function healsItself(cluster: Cluster, machine: Machine): boolean {
   // The engine of another id may be somebody's only copy, so the member leaves it to the operator.
   const isForeignEngine = cluster.scene.plan.engines !== undefined && (engine.lastId ?? data.lastId) !== data.lastId;
   if (data.lastId !== undefined && isForeignEngine) return false;
-  const isOwnOrEmpty = data.lastId === undefined ? !cluster.mayFoundAgain : data.lastId === machine.ownId;
+  const isOwnOrEmpty =
+    data.lastId === undefined ? !cluster.mayFoundAgain && knowsMember(cluster, machine) : data.lastId === machine.ownId;
   return hasOwnVolumes(machine) || (repairsWiped && isOwnOrEmpty);
 }
 
 /** A standby may have replaced a machine while its volumes were missing. Only an operator lets a removed member back in. */
 function hasRemovedId({ copies }: Cluster, { ownId, identity }: Machine): boolean {
   return ownId !== undefined && identity?.member === ownId && copies.config.members.every(({ id }) => id !== ownId);
+}
+
+/** A machine without data can ask only the members in its options, which may all have gone for good. */
+function knowsMember({ used }: Cluster, machine: Machine): boolean {
+  const { members = {}, join = [] } = machine.options as { members?: object; join?: readonly string[] };
+  return used.some((other) => other !== machine && (other.name in members || join.includes(urlOf(other.name))));
 }

@@ -21,6 +21,10 @@ test('a joining member says that nobody answers', { timeout: 120_000 }, async ()
   expect(await runLifecycleSeeds('raft', 'lifecycle', [320], false)).toContain('waited without a quorum, and said so');
 });
 
+test('an empty member whose listed peers are gone returns through its advice', { timeout: 120_000 }, async () => {
+  expect(await runLifecycleSeeds('zab', 'lifecycle', [40_190])).toContain('operator mounted the right volume');
+});
+
 test('members change their protocol under faults', { timeout: 120_000 }, async () => {
   const marks = ['protocol changed', 'second fault at seal', 'new era entered with a snapshot'];
   expect(await runLifecycleSeeds('raft', 'lifecycle', [4, 5, 6, 7, 9, 10])).toEqual(expect.arrayContaining(marks));
