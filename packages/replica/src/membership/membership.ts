@@ -56,7 +56,7 @@ export class Membership<M> {
     const { roster, links, member } = parts;
     member.joiningAdvice = () => {
       const own = this.pending.list().find(({ id }) => id === member.options.self);
-      return own === undefined ? '' : ` It waits for ${own.waitsFor}`;
+      return own === undefined ? ` ${member.noLeaderAdvice()}` : ` It waits for ${own.waitsFor}`;
     };
     roster.onChange = () => {
       this.pending.note();
