@@ -20,9 +20,11 @@ export class DiskLag<M> {
   private committed: Index = 0;
   private proposed: Index = 0;
   private checks = 0;
+  private attempts = 0;
 
   constructor(parts: TurnParts<M>) {
     this.parts = parts;
+    parts.member.diskStall.handOver = (cause) => parts.member.post(() => this.handOverUnsettled(cause));
   }
 
   /** Called once per turn. */
@@ -60,6 +62,16 @@ export class DiskLag<M> {
     // A transfer that fails holds up commands, so the next attempt waits for new checks.
     this.checks = 0;
     member.log('warn', 'transferring leadership, because the disk has fallen behind those of the followers. Check the disk.');
+  }
+
+  /** A leader that applies nothing may never settle, so it cannot poll for the best successor. It tries its connected voters in turn. */
+  private handOverUnsettled(cause: string): void {
+    const { member, links } = this.parts;
+    const voters = links.peers().filter((peer) => member.roster.config.voters.includes(peer));
+    const to = voters[this.attempts++ % voters.length];
+    if (to === undefined || member.state !== 'running' || !member.leading || hasFixedLeader(member.options.core)) return;
+    member.step({ type: 'transfer', to });
+    member.log('warn', `transferring leadership, because ${cause}. Check the engine's disk.`);
   }
 
   /** Flow control bounds what each follower has in memory, but not the sum over the groups of a node. */

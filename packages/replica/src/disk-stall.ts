@@ -26,6 +26,8 @@ export class DiskStall<M> {
   slowUntilMs: number = Number.NEGATIVE_INFINITY;
   /** The further checks that this member waits for a slow engine, or Infinity while the others need it for a quorum. */
   rank: () => number = () => Number.POSITIVE_INFINITY;
+  /** Has a leader transfer its leadership, if another voter can take over. */
+  handOver: (cause: string) => void = () => {};
   private readonly member: Member<M>;
   /** What has stalled in this member, and the text that says so. */
   private readonly causes = new Map<object, string>();

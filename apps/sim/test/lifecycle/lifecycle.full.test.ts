@@ -25,6 +25,13 @@ test('an empty member whose listed peers are gone returns through its advice', {
   expect(await runLifecycleSeeds('zab', 'lifecycle', [40_190])).toContain('operator mounted the right volume');
 });
 
+test.each([
+  ['a leader whose engine hangs hands over if the quorum needs it', 'raft', 40_123, 'fault: hang'],
+  ['a member that has just got its vote says why it waits', 'multi-paxos', 40_238, 'waited without a quorum, and said so'],
+])('%s', { timeout: 120_000 }, async (_, protocol, seed, mark) => {
+  expect(await runLifecycleSeeds(protocol, 'lifecycle', [seed])).toContain(mark);
+});
+
 test('members change their protocol under faults', { timeout: 120_000 }, async () => {
   const marks = ['protocol changed', 'second fault at seal', 'new era entered with a snapshot'];
   expect(await runLifecycleSeeds('raft', 'lifecycle', [4, 5, 6, 7, 9, 10])).toEqual(expect.arrayContaining(marks));

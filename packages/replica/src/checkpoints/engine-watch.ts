@@ -106,6 +106,8 @@ export class EngineWatch<M> {
     if (!member.alive || (isCall && (this.disk.isFull || wait.subject === 'export'))) return undefined;
     const holdLimit = wait.subject === 'pressure' ? this.holdChecks : checksUntilStall;
     const lateChecks = wait.checks - (isCall ? checksUntilHang : holdLimit);
+    // A leader that is needed for the quorum cannot withdraw. It can still vote as a follower, while a working member serves the reads.
+    if (!isCall && member.leading && wait.checks % checksUntilHang === 0) member.diskStall.handOver(cause);
     return lateChecks >= 0 && lateChecks >= member.diskStall.engineRank() ? member.diskStall.note(wait, cause) : undefined;
   }
 
