@@ -6,8 +6,8 @@ import { crashTimes } from '../../report/studies/literature-result.ts';
 import type { Crash, CrashSetting } from '../../report/studies/literature-result.ts';
 import { rounded } from '../simulated/trial.ts';
 import type { Times } from '../simulated/variants.ts';
-import { runExperiment } from '../timeouts/experiment.ts';
-import type { Experiment } from '../timeouts/experiment.ts';
+import { runExperiment } from '../virtual/experiment.ts';
+import type { Experiment } from '../virtual/experiment.ts';
 import type { SimulatedParts } from '../virtual/simulated-parts.ts';
 import { ignoring } from './plain-protocols.ts';
 

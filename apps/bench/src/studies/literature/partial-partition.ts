@@ -4,8 +4,8 @@ import { Fault } from '../../measure/faults.ts';
 import { partitionLength, partitionTimers } from '../../report/studies/literature-result.ts';
 import type { PartitionName, PartitionRun } from '../../report/studies/literature-result.ts';
 import { rounded } from '../simulated/trial.ts';
-import { runExperiment } from '../timeouts/experiment.ts';
-import type { Experiment } from '../timeouts/experiment.ts';
+import { runExperiment } from '../virtual/experiment.ts';
+import type { Experiment } from '../virtual/experiment.ts';
 import type { SimulatedParts } from '../virtual/simulated-parts.ts';
 
 /** Returns the size of the cluster in a scenario. */

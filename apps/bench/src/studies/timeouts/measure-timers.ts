@@ -5,8 +5,8 @@ import type { IdleFigures, TimeoutConditions, TimeoutPoint } from '../../report/
 import { rounded } from '../simulated/trial.ts';
 import type { Times } from '../simulated/variants.ts';
 import type { TrialPlan } from '../virtual/trials.ts';
-import { runExperiment } from './experiment.ts';
-import type { Experiment } from './experiment.ts';
+import { runExperiment } from '../virtual/experiment.ts';
+import type { Experiment } from '../virtual/experiment.ts';
 import { partsForFailover } from './timed-parts.ts';
 import type { Skipped } from './timed-parts.ts';
 

@@ -7,10 +7,13 @@ import type { Observer, SimMember, SimulationContext } from '@quorate/simulator'
 import { Fault } from '../../measure/faults.ts';
 import { planOf, scripted, submitPuts } from '../simulated/trial.ts';
 import type { Trial } from '../simulated/trial.ts';
-import type { SimulatedParts } from '../virtual/simulated-parts.ts';
+import type { SimulatedParts } from './simulated-parts.ts';
 
 /** The cluster and the network of an experiment. */
-export interface ExperimentSetup extends Pick<Trial, 'voters' | 'seed' | 'electionTimeoutMs' | 'heartbeatMs' | 'delayMs'> {
+export interface ExperimentSetup extends Pick<
+  Trial,
+  'voters' | 'seed' | 'electionTimeoutMs' | 'heartbeatMs' | 'delayMs' | 'distancesMs'
+> {
   readonly parts: SimulatedParts['of'];
   readonly jitterMs: number;
 }
