@@ -22,7 +22,7 @@ export interface System extends Parts {}
 export type Workload<Command = unknown> = BuiltInWorkload | StateWorkload<Command> | StateMachineWorkload;
 
 /** The workloads of the key-value store and of the lock service. */
-export type BuiltInWorkload = 'put' | 'mixed' | 'read' | 'lock' | 'lock-handover';
+export type BuiltInWorkload = 'put' | 'mixed' | 'read' | `ycsb-${'a' | 'b' | 'c' | 'f'}` | 'lock' | 'lock-handover';
 
 /** A workload on a plain-data state. If `command` or the state's `apply` throws, the workload is reported as faulty. */
 export interface StateWorkload<Command = unknown> {

@@ -8,6 +8,7 @@ import { filesExit, interruptedExit, unavailableExit } from '../cli/exit-codes.t
 import { unwritableFiles } from '../cli/run-command.ts';
 import { seededRandom } from '../measure/statistics/random.ts';
 import type { Random } from '../measure/statistics/random.ts';
+import { mixes } from '../measure/workload/mixes.ts';
 import { httpLockCalls, nativeLockCalls } from './clients/lock-client.ts';
 import { GrpcStoreClient, nativeStoreClient } from './clients/store-client.ts';
 import { driveLoad } from './drive-load.ts';
@@ -117,10 +118,10 @@ async function loadOf(values: Values, access: ClusterAccess, context: LoadContex
     const calls = isNative(access) ? nativeLockCalls(access) : httpLockCalls(access);
     return lockLoad(calls, { prefix: context.prefix, inFlight: access.inFlight, ttlMs });
   }
-  if (!['put', 'mixed', 'read'].includes(workload))
+  if (!mixes.has(workload))
     throw new CommandError(
       'E_FLAG_VALUE',
-      `--workload is ${JSON.stringify(workload)}. Use put, mixed, read or lock, or add --config.`,
+      `--workload is ${JSON.stringify(workload)}. Use ${[...mixes.keys()].join(', ')} or lock, or add --config.`,
       64,
     );
   return new StoreLoad(isNative(access) ? nativeStoreClient(access) : new GrpcStoreClient(access), {

@@ -33,7 +33,7 @@ const endpointRules = {
   conflict: 'certificates are given, but --endpoints has an http URL. Use https.',
 };
 const loadFlags = [
-  text('workload', 'NAME', 'put, mixed or read for the store; lock for the lock service; or a workload of --config', 'put'),
+  text('workload', 'NAME', 'put, mixed, read or ycsb-a, -b, -c, -f for the store; lock; or a workload of --config', 'put'),
   text('config', 'FILE', 'a config of compare, whose commands are sent to embedded members; they are not undone'),
   integer('seconds', [30, 1, 3000], 'seconds to measure, after the warm-up'),
   integer('warm-up', [5, 0, 300], 'seconds of load before the measurement'),

@@ -207,7 +207,7 @@ export class LoadDriver {
   #send(intendedMs: number, after: () => void): void {
     const sentMs = performance.now();
     const operation = this.#workload.operation(this.#random);
-    const bytes = operation.body.length + overheadBytes;
+    const bytes = operation.body.length + (operation.next?.body.length ?? 0) + overheadBytes;
     this.#inFlightBytes += bytes;
     this.#target.send(operation, (outcome, handOver, site) => {
       this.#inFlightBytes -= bytes;

@@ -19,7 +19,7 @@ import { handOverTarget } from './lock-handover-target.ts';
 import { lockTarget } from './lock-target.ts';
 import { nativeTarget } from './native-target.ts';
 import type { RoundTripTo } from './native-target.ts';
-import { inTurn } from './target.ts';
+import { inTurn, withFollowUps } from './target.ts';
 import type { Target } from './target.ts';
 
 let driver: LoadDriver | undefined;
@@ -78,7 +78,7 @@ async function ownWorkload(name: string, own: OwnWorkload): Promise<Workload> {
 
 async function targetOf(plan: LoadPlan, workload: Workload): Promise<Target> {
   const { workload: name, own, connection, timeoutMs, loop } = plan;
-  if (connection.kind === 'grpc') return grpcTarget(connection);
+  if (connection.kind === 'grpc') return withFollowUps(grpcTarget(connection));
   const { endpoints } = connection;
   sites = connection.sites;
   if (connection.kind === 'http') {
@@ -91,7 +91,7 @@ async function targetOf(plan: LoadPlan, workload: Workload): Promise<Target> {
   const connect = async (prefix: string, roundTripMs?: RoundTripTo): Promise<Target> =>
     own === undefined && serviceOf(name) === 'lock'
       ? lockTarget({ endpoints, roundTripMs, timeoutMs, inFlight, names, nameLength, prefix })
-      : nativeTarget({ endpoints, roundTripMs }, { timeoutMs, workload, inFlight });
+      : withFollowUps(nativeTarget({ endpoints, roundTripMs }, { timeoutMs, workload, inFlight }));
   if (sites === undefined) return connect('');
   return inTurn(await Promise.all(sites.map((_, i) => connect(`${i}-`, (endpoint) => sites?.[i]?.[endpoint] ?? 0))));
 }

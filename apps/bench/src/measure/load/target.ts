@@ -21,6 +21,15 @@ export interface Target {
   close(): Promise<void>;
 }
 
+/** Makes a target of single requests send the `next` of an operation too. */
+export function withFollowUps(target: Target): Target {
+  const send: Target['send'] = (operation, done) => {
+    const { next } = operation;
+    target.send(operation, next === undefined ? done : (outcome) => (outcome === 'succeeded' ? send(next, done) : done(outcome)));
+  };
+  return { send, close: () => target.close() };
+}
+
 /** Joins the targets of several sites, which take turns. */
 export function inTurn(targets: readonly Target[]): Target {
   let turn = 0;

@@ -2,10 +2,8 @@ import { PutRequest, RequestOp, TxnRequest } from '@quorate/codec-protobuf/etcd'
 import { Method, replyStatus, Status } from '@quorate/kv/state-machine';
 import type { Random } from '../statistics/random.ts';
 import { KeyTemplate } from './key-template.ts';
+import { drawAccess, mixes } from './mixes.ts';
 import type { Operation, Workload, WorkloadSizes } from './workload.ts';
-
-/** The share of linearizable reads; the rest are puts. */
-const readShares: Readonly<Record<string, number>> = { put: 0, mixed: 0.5, read: 1 };
 
 /** The number of puts per transaction: the store's limit. */
 const putsAtOnce = 128;
@@ -27,36 +25,27 @@ function txnWorkload(sizes: WorkloadSizes): Workload {
   };
 }
 
-/** Creates a workload of the key-value store: puts and linearizable reads of uniformly random keys, or transactions for `txn`. */
+/** Creates a workload of the key-value store: one of the mixes, or transactions for `txn`. */
 export function storeWorkload(name: string, sizes: WorkloadSizes): Workload {
   if (name === 'txn') return txnWorkload(sizes);
-  const readShare = readShares[name];
-  if (readShare === undefined) throw new RangeError(`there is no store workload ${name}`);
+  const mix = mixes.get(name);
+  if (mix === undefined) throw new RangeError(`there is no store workload ${name}`);
+  const { readShare } = mix;
+  const keys = `${sizes.keys} ${mix.isZipfian ? 'Zipfian ' : ''}keys of ${sizes.keyBytes} bytes`;
   const put = new KeyTemplate('put', sizes);
   const range = new KeyTemplate('get', sizes);
   return {
-    settings: { name, text: textOf(readShare, sizes), ...sizes, readShare },
+    settings: { name, text: `${mix.text}; ${keys}, values of ${sizes.valueBytes} bytes`, ...sizes, readShare },
     *prepare() {
       // Keys have to exist only for reads.
       if (readShare === 0) return;
       for (let key = 0; key < sizes.keys; key++) yield { body: put.copy(key), isRead: false };
     },
     operation(random: Random): Operation {
-      const key = Math.floor(random() * sizes.keys);
-      // Pure workloads skip the random draw, so that one seed gives the same keys for `put` and `read`.
-      const isRead = readShare === 1 || (readShare > 0 && random() < readShare);
-      return { body: isRead ? range.copy(key) : put.copy(key), isRead };
+      const { key, reads, writes } = drawAccess(mix, sizes.keys, random);
+      if (reads && writes) return { body: range.copy(key), isRead: true, next: { body: put.copy(key), isRead: false } };
+      return { body: reads ? range.copy(key) : put.copy(key), isRead: reads };
     },
     decode: (reply) => replyStatus(reply) === Status.ok,
   };
-}
-
-function textOf(readShare: number, { keyBytes, valueBytes, keys }: WorkloadSizes): string {
-  const what =
-    readShare === 0
-      ? 'puts'
-      : readShare === 1
-        ? 'linearizable reads'
-        : `${(1 - readShare) * 100} % puts, rest linearizable reads`;
-  return `${what}; ${keys} keys of ${keyBytes} bytes, values of ${valueBytes} bytes`;
 }

@@ -1,11 +1,14 @@
 import type { ConsensusError } from '@quorate/interface';
 import type { WorkloadSettings } from '../../report/result/cell.ts';
 import type { Random } from '../statistics/random.ts';
+import { mixes } from './mixes.ts';
 
 /** One operation on the store. `body` is a `Method` byte followed by the etcd request; the gRPC client omits that byte. */
 export interface Operation {
   readonly body: Uint8Array;
   readonly isRead: boolean;
+  /** A request that the same client sends once this one has succeeded. Both count as one operation. */
+  readonly next?: Operation;
 }
 
 /** Source of the operations that clients send. One object serves one load process. */
@@ -29,7 +32,7 @@ export interface WorkloadSizes {
 }
 
 /** The workloads that `--workloads` takes. */
-export const workloadNames: readonly string[] = ['put', 'mixed', 'read', 'lock', 'lock-handover'];
+export const workloadNames: readonly string[] = [...mixes.keys(), 'lock', 'lock-handover'];
 
 /** The service that a workload is for. */
 export function serviceOf(name: string): 'kv' | 'lock' {

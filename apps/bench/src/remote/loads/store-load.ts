@@ -1,6 +1,8 @@
 import { DeleteRangeRequest, PutRequest, RangeRequest } from '@quorate/codec-protobuf/etcd';
 import { CommandError } from '@quorate/server/service';
 import type { Random } from '../../measure/statistics/random.ts';
+import { drawAccess, mixes } from '../../measure/workload/mixes.ts';
+import type { Mix } from '../../measure/workload/mixes.ts';
 import { storeWorkload } from '../../measure/workload/store-workload.ts';
 import type { WorkloadSizes } from '../../measure/workload/workload.ts';
 import { byteSize, counted } from '../../report/format.ts';
@@ -34,7 +36,7 @@ export class StoreLoad implements RemoteLoad {
   readonly text: string;
   readonly #client: StoreClient;
   readonly #options: StoreLoadOptions;
-  readonly #readShare: number;
+  readonly #mix: Mix;
   readonly #value: Uint8Array;
   readonly #putBytes: number;
   #budgetBytes = 0;
@@ -42,11 +44,10 @@ export class StoreLoad implements RemoteLoad {
 
   constructor(client: StoreClient, options: StoreLoadOptions) {
     const { workload, sizes, prefix } = options;
-    const { text, readShare } = storeWorkload(workload, sizes).settings;
-    this.text = text;
+    this.text = storeWorkload(workload, sizes).settings.text;
     this.#client = client;
     this.#options = options;
-    this.#readShare = readShare;
+    this.#mix = mixes.get(workload) as Mix;
     this.#value = new Uint8Array(sizes.valueBytes).fill(0x76);
     this.#putBytes = Buffer.byteLength(prefix) + sizes.keyBytes + sizes.valueBytes + putOverheadBytes;
   }
@@ -56,7 +57,7 @@ export class StoreLoad implements RemoteLoad {
     // A read comes first, because a command for the store could stop the members of another service.
     await this.#client.call('Range', this.#range(0));
     this.#budgetBytes = this.#options.maxWriteBytes ?? (await this.#share());
-    const keys = this.#readShare > 0 ? sizes.keys : 1;
+    const keys = this.#mix.readShare > 0 ? sizes.keys : 1;
     if (keys * this.#putBytes > this.#budgetBytes) {
       const what = `the initial keys take ${byteSize(keys * this.#putBytes)}, but the load may write only ${byteSize(this.#budgetBytes)}`;
       throw new CommandError('E_FLAG_RANGE', `${what}. Lower --keys or --value-bytes, or set a higher --max-write-mib.`, 64);
@@ -66,14 +67,16 @@ export class StoreLoad implements RemoteLoad {
     );
   }
 
-  operation(): Promise<void> {
-    const { random, sizes } = this.#options;
-    const key = Math.floor(random() * sizes.keys);
-    return random() < this.#readShare ? this.#client.send('Range', this.#range(key)) : this.#client.send('Put', this.#put(key));
+  async operation(): Promise<void> {
+    const { key, reads, writes } = drawAccess(this.#mix, this.#options.sizes.keys, this.#options.random);
+    // The put is charged to the budget before the read, so that the operations in flight cannot exceed the budget.
+    const put = writes ? this.#put(key) : undefined;
+    if (reads) await this.#client.send('Range', this.#range(key));
+    if (put !== undefined) await this.#client.send('Put', put);
   }
 
   isSpent(): boolean {
-    return this.#readShare < 1 && this.#writtenBytes + this.#putBytes > this.#budgetBytes;
+    return this.#mix.readShare < 1 && this.#writtenBytes + this.#putBytes > this.#budgetBytes;
   }
 
   notes(): readonly string[] {

@@ -38,7 +38,7 @@ function isFast({ loop, handOver }: Cell): boolean {
 }
 
 function operationNames({ name, own }: Cell['workload']): Pick<Contest, 'operation' | 'operations'> {
-  const operation = own === true ? `${name} operation` : name === 'mixed' ? 'operation' : name;
+  const operation = own === true || name.startsWith('ycsb') ? `${name} operation` : name === 'mixed' ? 'operation' : name;
   return { operation, operations: `${operation}s` };
 }
 

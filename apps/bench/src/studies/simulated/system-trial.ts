@@ -3,6 +3,7 @@ import { crc32 } from '@quorate/interface';
 import type { ConsensusError } from '@quorate/interface';
 import { createRandomSource, simulate } from '@quorate/simulator';
 import type { AssemblyContext, MemberParts, Observer, SimMember, SimulationContext } from '@quorate/simulator';
+import type { Operation } from '../../measure/workload/workload.ts';
 import type { LeaderLoss } from './failover-delay.ts';
 import { planOf, rounded, scripted } from './trial.ts';
 import type { Times } from './variants.ts';
@@ -13,7 +14,7 @@ export interface SystemTrial {
   readonly voters: number;
   readonly seed: number;
   readonly times: Times;
-  readonly operation: () => { readonly body: Uint8Array; readonly isRead: boolean };
+  readonly operation: () => Operation;
   /** Receives each reply. */
   readonly replied: (reply: Uint8Array) => void;
   /** Receives each error. */
@@ -158,16 +159,17 @@ class SystemMeter {
     this.stage = 'done';
   }
 
-  private send({ process, replica }: SimMember, succeeded: () => void): void {
+  private send(member: SimMember, succeeded: () => void, { body, isRead, next } = this.trial.operation()): void {
     const done = (error: ConsensusError | undefined, reply: Uint8Array | undefined): void => {
       if (error !== undefined) {
         this.error = ` (${error.message})`;
         return this.trial.rejected(error);
       }
       if (reply !== undefined) this.trial.replied(reply);
-      succeeded();
+      if (next === undefined) succeeded();
+      else this.send(member, succeeded, next);
     };
-    const { body, isRead } = this.trial.operation();
+    const { process, replica } = member;
     process?.input(() => {
       const deadlineMs = process.host.monotonicMs() + 10 * this.trial.times.electionTimeoutMs;
       if (isRead) replica?.query(body, 'linearizable', deadlineMs, done);
