@@ -1,3 +1,15 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
+export { checksumService, commandOf } from './scenario/checksum-service.ts';
+export { attemptMs, scheduleProbes } from './scenario/direct-workload.ts';
+export { IdealClient } from './scenario/ideal-client.ts';
+export { Operator } from './scenario/operator.ts';
+export { scheduleRequests } from './scenario/requests.ts';
+export {
+  burst,
+  defaultScenario,
+  faultTable,
+  machines,
+  scenarioProblem,
+  settings as scenarioSettings,
+} from './scenario/scenario.ts';
 export { simulateScenario } from './scenario/simulate-scenario.ts';
-export { settings as scenarioSettings } from './scenario/scenario.ts';

@@ -1,60 +1,53 @@
-import type { SimMember, SimulationContext, Workload } from '@quorate/simulator';
+import type { SimulationContext, Workload } from '@quorate/simulator';
 import type { Request } from '../recording/recording.ts';
 import { commandOf } from './checksum-service.ts';
+import { IdealClient } from './ideal-client.ts';
 import { scheduleRequests } from './requests.ts';
-import type { Scenario } from './scenario.ts';
+import type { Fault, Scenario } from './scenario.ts';
 
-/**
- * An ideal client: it sends each request to the member that last became ready to lead, and repeats the unanswered ones at once when another
- * does. A real client's own timeouts would hide how long a protocol takes to recover.
- */
-export function directWorkload({ world, cluster }: SimulationContext, scenario: Scenario, requests: Request[]): Workload {
-  const { time } = world;
-  const waiting = new Set<Request>();
-  let leader: SimMember | undefined;
-  let isReady = false;
-  // Counts the leaders, so that a request is repeated by either an error or a new leader, and never by both.
-  let generation = 0;
+/** The time for which a member may work on an attempt of the ideal client. No run of the playground is longer. */
+export const attemptMs = 60_000;
+
+/** The load of `quorate-bench faults`: writes of the ideal client. */
+export function directWorkload(scene: SimulationContext, scenario: Scenario, requests: Request[]): Workload {
+  const client = new IdealClient(scene);
   let commands = 0;
-  const submit = (request: Request): void => {
-    const { process, replica } = leader ?? {};
-    if (!waiting.has(request) || process === undefined || replica === undefined) return;
-    const sentIn = generation;
-    process.input(() =>
-      replica.submit(commandOf(++commands), process.host.monotonicMs() + scenario.seconds * 1000, (error) => {
-        if (error !== undefined)
-          time.at(time.nowMs + scenario.heartbeat, () => sentIn === generation && isReady && submit(request));
-        else if (waiting.delete(request)) request.endedMs = time.nowMs;
-      }),
-    );
-  };
   const send = (): void => {
-    const request: Request = { sentMs: time.nowMs, endedMs: null, error: null };
+    const request = client.send(({ process, replica }, done) => {
+      const command = commandOf(++commands);
+      process?.input(() => replica?.submit(command, process.host.monotonicMs() + attemptMs, done));
+    });
     requests.push(request);
-    waiting.add(request);
-    if (isReady) submit(request);
   };
   return {
     clients: [],
-    observer: {
-      drained({ id }, { role }) {
-        if (role === undefined) return;
-        const leads = role.role === 'leader' && role.ready;
-        if (id === leader?.id && leads === isReady) return;
-        if (id === leader?.id || leads) isReady = leads;
-        if (!leads) return;
-        leader = cluster.member(id);
-        generation++;
-        const unanswered = [...waiting];
-        time.at(time.nowMs, () => unanswered.forEach(submit));
-      },
-      ended: ({ id }) => void (isReady &&= id !== leader?.id),
+    observer: client.observer,
+    begin() {
+      if (scenario.requests === 0) return;
+      scheduleRequests(scene.world, scenario, send);
+      scheduleProbes(scene, client, scenario.faults, send);
     },
-    begin: () => void (scenario.requests > 0 && scheduleRequests(world, scenario, send)),
     // The rest serves the check of recovery, which a run of the playground does not have.
     rest: () => undefined,
     pending: 0,
     succeededSince: () => 0,
     check: () => undefined,
   };
+}
+
+/**
+ * Calls `probe` wherever a pause may begin: after each fault, and from the first fault on whenever the leader is lost. A write at these
+ * times shows a pause that is far shorter than the time between two requests.
+ */
+export function scheduleProbes(
+  { world }: SimulationContext,
+  client: IdealClient,
+  faults: readonly Fault[],
+  probe: () => void,
+): void {
+  for (const atMs of new Set(faults.map((fault) => fault.atMs)))
+    world.time.at(atMs, () => {
+      client.onLeaderLost = probe;
+      probe();
+    });
 }

@@ -4,9 +4,8 @@ import { createRandomSource } from '@quorate/simulator';
 import type { SimMember } from '@quorate/simulator';
 import { crashTimes } from '../../report/studies/literature-result.ts';
 import type { Crash, CrashSetting } from '../../report/studies/literature-result.ts';
-import { rounded } from '../simulated/trial.ts';
 import type { Times } from '../simulated/variants.ts';
-import { runExperiment } from '../virtual/experiment.ts';
+import { putOf, rounded, runExperiment } from '../virtual/experiment.ts';
 import type { Experiment } from '../virtual/experiment.ts';
 import type { SimulatedParts } from '../virtual/simulated-parts.ts';
 import { ignoring } from './plain-protocols.ts';
@@ -50,7 +49,7 @@ export function crashLeader({ of }: SimulatedParts, setting: CrashSetting, seed:
     experiment.advance(3 * broadcastMs);
     for (const { id } of followers) {
       lagging.add(id);
-      experiment.put(leader);
+      experiment.send(leader, [putOf()]);
       experiment.advance(1.5 * broadcastMs);
     }
     stopAfterHeartbeat(experiment, leader, timers);

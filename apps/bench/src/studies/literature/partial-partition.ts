@@ -3,8 +3,7 @@ import type { SimMember } from '@quorate/simulator';
 import { Fault } from '../../measure/faults.ts';
 import { partitionLength, partitionTimers } from '../../report/studies/literature-result.ts';
 import type { PartitionName, PartitionRun } from '../../report/studies/literature-result.ts';
-import { rounded } from '../simulated/trial.ts';
-import { runExperiment } from '../virtual/experiment.ts';
+import { putOf, rounded, runExperiment } from '../virtual/experiment.ts';
 import type { Experiment } from '../virtual/experiment.ts';
 import type { SimulatedParts } from '../virtual/simulated-parts.ts';
 
@@ -40,7 +39,7 @@ export function partitionCluster({ of, core }: SimulatedParts, partition: Partit
       // The hub misses an entry, and its link to the leader stays cut.
       const ends = new Set([leader.id, hub.id]);
       world.network.block('lag', (from, to) => from !== to && ends.has(from) && ends.has(to));
-      experiment.put(leader);
+      experiment.send(leader, [putOf()]);
       experiment.advance(heartbeatMs / 10);
     }
     world.network.block('partition', (from, to) => from !== to && from !== hub.id && to !== hub.id);
@@ -59,7 +58,8 @@ function observeWrites(experiment: Experiment, lengthMs: number, writeEveryMs: n
   const writeForHalf = (): number => {
     const before = leaders.length;
     for (let ms = 0; ms < lengthMs / 2; ms += writeEveryMs) {
-      for (const member of context.cluster.members) if (member.record.role?.role === 'leader') experiment.put(member, succeeded);
+      for (const member of context.cluster.members)
+        if (member.record.role?.role === 'leader') experiment.send(member, [putOf()], (error) => error ?? succeeded());
       experiment.advance(writeEveryMs);
     }
     return leaders.length - before;

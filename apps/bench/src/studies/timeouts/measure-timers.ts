@@ -1,8 +1,6 @@
 import { createRandomSource, logarithm } from '@quorate/simulator';
-import type { SimMember } from '@quorate/simulator';
 import { limitInTimeouts } from '../../report/studies/timeouts-result.ts';
 import type { IdleFigures, TimeoutConditions, TimeoutPoint } from '../../report/studies/timeouts-result.ts';
-import { rounded } from '../simulated/trial.ts';
 import type { Times } from '../simulated/variants.ts';
 import type { TrialPlan } from '../virtual/trials.ts';
 import { runExperiment } from '../virtual/experiment.ts';
@@ -63,14 +61,7 @@ function recoveryMs(experiment: Experiment, { timers, conditions }: TimersPlan):
   experiment.advance(timers.electionTimeoutMs + phase * timers.heartbeatMs);
   const leader = experiment.leader(limitMs);
   if (leader === undefined) return null;
-  const { nowMs: failedMs, leaders } = experiment;
-  experiment.fail(leader, true);
-  let succeeded = false;
-  for (let known = leaders.length; ; known = leaders.length) {
-    if (!experiment.until(failedMs + limitMs - experiment.nowMs, () => succeeded || leaders.length > known)) return null;
-    if (succeeded) return rounded(experiment.nowMs - failedMs);
-    experiment.put(leaders.at(-1) as SimMember, () => (succeeded = true));
-  }
+  return experiment.pauseAfter(() => experiment.fail(leader, true), limitMs) ?? null;
 }
 
 /** Pauses each process at random. The pauses depend only on the seed, so all systems and timers meet the same ones. */

@@ -1,54 +1,107 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
-import { crc32 } from '@quorate/interface';
-import type { Effects } from '@quorate/interface';
-import { kvStateMachine } from '@quorate/kv/state-machine';
-import { simulate } from '@quorate/simulator';
-import type { Observer, SimMember, SimulationContext } from '@quorate/simulator';
+import { PutRequest } from '@quorate/codec-protobuf/etcd';
+import { crc32 as portableCrc32, encodeText } from '@quorate/interface';
+import type { ConsensusError, Crc32, Effects } from '@quorate/interface';
+import { kvStateMachine, Method } from '@quorate/kv/state-machine';
+import { attemptMs, IdealClient } from '@quorate/playground/internal';
+import { referencePlan, simulate } from '@quorate/simulator';
+import type { AssemblyContext, MemberParts, Observer, Plan, SimMember, SimulationContext } from '@quorate/simulator';
 import { Fault } from '../../measure/faults.ts';
-import { planOf, scripted, submitPuts } from '../simulated/trial.ts';
-import type { Trial } from '../simulated/trial.ts';
-import type { SimulatedParts } from './simulated-parts.ts';
+import type { Operation } from '../../measure/workload/workload.ts';
+import type { Times } from '../simulated/variants.ts';
 
-/** The cluster and the network of an experiment. */
-export interface ExperimentSetup extends Pick<
-  Trial,
-  'voters' | 'seed' | 'electionTimeoutMs' | 'heartbeatMs' | 'delayMs' | 'distancesMs'
-> {
-  readonly parts: SimulatedParts['of'];
-  readonly jitterMs: number;
+/** The system and the network of an experiment. The script adds the load and the fault. */
+export interface ExperimentSetup extends Times {
+  /** Returns the parts of one incarnation of a member. The default state machine is the key-value store. */
+  readonly parts: (context: AssemblyContext) => Pick<MemberParts, 'core' | 'codec' | 'storage'> & Partial<MemberParts>;
+  readonly voters: number;
+  /** The machines that the script may add as members. */
+  readonly spares?: number;
+  readonly seed: number;
+  /** The base delay of every message. */
+  readonly delayMs: number;
+  /** The mean of an additional, exponentially distributed delay. */
+  readonly jitterMs?: number;
+  /** An additional one-way delay for each pair of machines. */
+  readonly distancesMs?: readonly (readonly number[])[] | undefined;
+  /** The share of messages that are dropped. Above 0, the links carry datagrams. */
+  readonly loss?: number;
+  /** The bytes per millisecond that one member can send to another. Default: unlimited. */
+  readonly bandwidth?: number;
+  /** The least time of a sync. By default neither disks nor turns take time, so that only message delays are measured. */
+  readonly syncMs?: number;
+  readonly crc32?: Crc32;
+  /** Receives the hash of all events, once the script has ended. */
+  readonly ended?: (traceHash: string) => void;
 }
 
+/** The size of each put's value. */
+export const valueBytes = 100;
 /** The default idle timeout of real links. After it, members learn that a silent peer is gone. */
 const idleMs = 5000;
 const neverMs = 1e12;
 
 /** Runs a script on a new cluster, and returns its result. Throws a `Fault` if an invariant is violated. */
 export function runExperiment<Result>(setup: ExperimentSetup, script: (experiment: Experiment) => Result): Result {
+  let experiment: Experiment | undefined;
   let result: Result | undefined;
-  simulate({
-    // There is no fault phase: the script takes the place of the recovery check, and advances the time itself.
-    plan: { ...planOf({ ...setup, lengthMs: 0 }), idleMs },
-    crc32,
+  const nothing = (): void => undefined;
+  // There is no fault phase: the script takes the place of the recovery check, and advances the time itself.
+  const recover = (): 'live' => {
+    result = script(experiment as Experiment);
+    return 'live';
+  };
+  const { traceHash } = simulate({
+    plan: planOf(setup),
+    crc32: setup.crc32 ?? portableCrc32,
     assembly: (context) => {
-      const stateMachine = kvStateMachine();
+      const { stateMachine = kvStateMachine(), ...parts } = setup.parts(context);
       const rest = { runtimeCodec, limits: {}, snapshotCount: 1_000_000, graceMs: setup.electionTimeoutMs };
-      return { ...setup.parts(context), stateMachine, stateHash: () => stateMachine.stateHash(), ...rest };
+      return { ...rest, stateMachine, stateHash: () => stateMachine.stateHash?.() ?? 0, ...parts };
     },
     isUnique: () => false,
     electsThroughPartialLinks: false,
-    needsFifo: true,
+    changesAtOnce: true,
     workload: (context) => {
-      const experiment = new Experiment(context);
-      const recover = (): 'live' => {
-        result = script(experiment);
-        return 'live';
-      };
-      return { ...scripted(context, () => undefined), observer: experiment.observer, recover };
+      experiment = new Experiment(context);
+      return { clients: [], pending: 0, begin: nothing, rest: nothing, check: nothing, succeededSince: () => 0, recover };
     },
     observers: () => [],
   });
+  // After a violation at the very start, the script has not run.
+  experiment?.until(0, () => true);
+  setup.ended?.(traceHash);
   return result as Result;
 }
+
+function planOf(setup: ExperimentSetup): Plan {
+  const base = referencePlan(setup.seed, 0);
+  const { voters, spares = 0, electionTimeoutMs, heartbeatMs, distancesMs, syncMs = 0 } = setup;
+  const { delayMs, jitterMs = 0, loss = 0, bandwidth = base.network.bandwidth } = setup;
+  const cluster = { voters, spares, electionTimeoutMs, heartbeatMs, realCodec: true, idleMs };
+  return {
+    ...base,
+    ...cluster,
+    delivery: loss > 0 ? 'datagram' : 'fifo',
+    network: { ...base.network, delayMs, jitterMs, loss, bandwidth },
+    ...(distancesMs && { distancesMs }),
+    loop: { ...base.loop, ...(syncMs === 0 && { turnMs: 0 }) },
+    disk: { ...base.disk, syncMs },
+  };
+}
+
+/** Returns a put for the key-value store. */
+export function putOf(key = 0, bytes: number = valueBytes): Operation {
+  const request = PutRequest.create({ key: encodeText(`key ${key}`), value: encodeText('x'.repeat(bytes)) });
+  return { body: new Uint8Array([Method.put, ...PutRequest.encode(request)]), isRead: false };
+}
+
+/** Rounds to six decimal places, which removes the floating-point error from sums of virtual times. */
+export function rounded(value: number): number {
+  return Math.round(value * 1e6) / 1e6;
+}
+
+type Done = (error: ConsensusError | undefined, reply?: Uint8Array) => void;
 
 /** A running cluster whose virtual time a script advances step by step. */
 export class Experiment {
@@ -57,13 +110,17 @@ export class Experiment {
   readonly leaders: SimMember[] = [];
   /** Called after each turn of a core. */
   onTurn: ((member: number, effects: Effects<unknown>) => void) | undefined;
+  readonly client: IdealClient;
   private readonly epochs = new Set<string>();
 
   constructor(context: SimulationContext) {
     this.context = context;
+    this.client = new IdealClient(context);
+    this.watch(this.observer);
+    this.watch(this.client.observer);
   }
 
-  readonly observer: Observer = {
+  private readonly observer: Observer = {
     drained: ({ id }, effects) => {
       this.onTurn?.(id, effects);
       const { role } = effects;
@@ -99,13 +156,80 @@ export class Experiment {
     return this.until(limitMs, () => cluster.leader?.record.role?.settled === true) ? cluster.leader : undefined;
   }
 
-  /** Submits a put, and calls `succeeded` if it does. */
-  put(member: SimMember, succeeded: () => void = () => undefined): void {
-    if (member.isUp) submitPuts(member, [0], { answered: succeeded, mayFail: true });
+  /** Like {@link until} for a step that has to succeed. Throws a `Fault` that begins with `failure` if the step does not. */
+  expect(failure: string, condition: () => boolean): void {
+    if (!this.until(this.patienceMs, condition)) throw new Fault('hung', `${failure} in ${Math.round(this.patienceMs / 1000)} s`);
+  }
+
+  /** Waits for a settled leader that is still there after `restMs`. Throws a `Fault` if there is none. */
+  settle(restMs: number): SimMember {
+    const { cluster } = this.context;
+    for (const ms of [0, restMs]) {
+      this.advance(ms);
+      this.expect('no leader was elected', () => cluster.leader?.record.role?.settled === true);
+    }
+    return cluster.leader as SimMember;
+  }
+
+  /** Moves leadership to a member, as `--preferred-leaders` does, and lets the followers catch up. Returns false if that fails. */
+  lead(member: SimMember): boolean {
+    const { cluster, plan } = this.context;
+    const waitMs = 3 * plan.electionTimeoutMs;
+    for (let tries = 0; tries < 10 && this.leader(this.patienceMs) !== undefined; tries++) {
+      const { process, replica } = member;
+      // The check below shows whether the transfer worked.
+      if (cluster.leader !== member)
+        process?.input(() => replica?.moveLeader?.({ to: member.id }, process.host.monotonicMs() + waitMs, () => undefined));
+      this.advance(waitMs);
+      if (this.leader(0) === member) return true;
+    }
+    return false;
+  }
+
+  /** Adds an observer for the rest of the run. */
+  watch(observer: Observer): void {
+    this.context.world.ledger.add(observer);
+  }
+
+  /** Sends operations to a member in one turn, and calls `done` for each. */
+  send(member: SimMember, operations: readonly Operation[], done: Done = () => undefined): void {
+    const { process, replica } = member;
+    process?.input(() => {
+      const deadlineMs = process.host.monotonicMs() + attemptMs;
+      for (const { body, isRead, next } of operations) {
+        const answered: Done = (error, reply) => (next && !error ? this.send(member, [next], done) : done(error, reply));
+        if (isRead) replica?.query(body, 'linearizable', deadlineMs, answered);
+        else replica?.submit(body, deadlineMs, answered);
+      }
+    });
+  }
+
+  /** Sends an operation to a member and waits for the reply. Returns the latency, or undefined if the operation failed. */
+  call(member: SimMember, operation: Operation = putOf(), done?: Done): number | undefined {
+    const sentMs = this.nowMs;
+    let succeeded: boolean | undefined;
+    this.send(member, [operation], (error, reply) => {
+      succeeded = error === undefined;
+      done?.(error, reply);
+    });
+    this.until(this.patienceMs, () => succeeded !== undefined);
+    return succeeded === true ? rounded(this.nowMs - sentMs) : undefined;
+  }
+
+  /** Injects a fault, and returns how long a put that the ideal client sends then takes, or undefined if more than `limitMs`. */
+  pauseAfter(strike: () => void, limitMs: number = this.patienceMs): number | undefined {
+    strike();
+    const request = this.client.send((member, done) => this.send(member, [putOf()], done));
+    return this.until(limitMs, () => request.endedMs !== null) ? rounded(this.nowMs - request.sentMs) : undefined;
   }
 
   /** Ends a member for good. If it fails `silently`, its connections stay open. */
   fail(member: SimMember, silently: boolean): void {
     this.context.nemesis.supervisor.end(member, silently, neverMs);
+  }
+
+  /** Long enough for several elections with several split votes each. */
+  private get patienceMs(): number {
+    return 40 * this.context.plan.electionTimeoutMs;
   }
 }
