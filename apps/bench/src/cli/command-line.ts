@@ -58,8 +58,8 @@ const commands: Readonly<Record<CommandName, Command>> = {
       },
       short: {
         workloads: 'put,lock,lock-handover',
-        repeats: '2',
-        seconds: '1',
+        repeats: '1',
+        slices: '16',
         'warm-up': '2',
         'failover-trials': '1',
         'load-steps': '0',
@@ -197,6 +197,8 @@ function contradictions(values: ReadonlyMap<string, FlagValue>): string[] {
     problems.push(
       'E_FLAG_RANGE: --heartbeat-interval must be less than half of --election-timeout. Lower it, or raise the election timeout.',
     );
+  if (Number(values.get('repeats')) * Number(values.get('slices')) > 2000)
+    problems.push('E_FLAG_RANGE: --repeats times --slices must be at most 2000. Lower one of them.');
   if (listOf(values, 'loops').includes('closed') || values.get('rate') !== 0) return problems;
   return [
     ...problems,

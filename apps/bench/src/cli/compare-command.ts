@@ -75,7 +75,7 @@ export async function compareCommand(
     else await simulateSystems(run, simulation).then(underFaults);
     await runCompare(run, { plan: planSweep(choices, points), sizes, inFlight: choices.inFlight, hangMs });
   };
-  const calibrateMs = values.get('short') === true ? 250 : settings.quick ? 500 : 2000;
+  const calibrateMs = values.get('short') === true ? 100 : settings.quick ? 500 : 2000;
   return runCommand({ command: 'compare', argv, values, settings, calibrateMs, measure }, io);
 }
 

@@ -46,7 +46,7 @@ const short: FlagDefinition = {
   name: 'short',
   kind: 'switch',
   default: 'false',
-  help: 'both services in under 3 minutes: 2 rounds, 1 failover; too short to rank the protocols',
+  help: 'both services in about 2 minutes: 1 round in 16 slices, 1 failover; shows only large differences',
 };
 const summary: FlagDefinition = {
   name: 'summary',
@@ -112,6 +112,11 @@ export const compareFlags: readonly FlagDefinition[] = [
   protocolOptionsFlag,
   { ...repeats, default: '45' },
   { ...seconds, default: '2' },
+  integer(
+    'slices',
+    { default: 1, min: 1, max: 100 },
+    "above 1, a round's clusters run side by side and split --seconds into this many turns each; --short has 16",
+  ),
   { ...warmUp, default: '3' },
   inFlight,
   integer(

@@ -19,6 +19,7 @@ export function runSettings(values: ReadonlyMap<string, FlagValue>): RunSettings
     members: numbersOf(values, 'members')[0] ?? 3,
     repeats: number('repeats', 0),
     measureSeconds: number('seconds', 0),
+    ...(number('slices', 1) > 1 && { slices: number('slices', 1) }),
     warmUp: { windowSeconds: short ? 0.25 : 0.5, windows: 5, slopeLimit: 0.02, mostSeconds: number('warm-up', 0) },
     ...(values.has('load-steps') && { loadSteps: number('load-steps', 0) }),
     failoverTrials: number('failover-trials', 0),

@@ -1,25 +1,12 @@
 import type { RunSettings } from '../report/result/bench-result.ts';
-import type {
-  Cell,
-  CommitCost,
-  LoopSettings,
-  ProcessCpu,
-  Repeat,
-  SystemUnderTest,
-  WorkloadSettings,
-} from '../report/result/cell.ts';
+import type { Cell, CommitCost, LoopSettings, ProcessCpu, SystemUnderTest, WorkloadSettings } from '../report/result/cell.ts';
 import type { HandOver } from '../report/result/lock-handover.ts';
-import type { Measured } from './measure-once.ts';
+import type { Measured } from './measure-start.ts';
 import { mergeLatencies } from './merge-latencies.ts';
 import { medianInterval } from './statistics/median-interval.ts';
 import { median } from './statistics/median.ts';
 import { typicalRatio } from './statistics/paired-ratio.ts';
 import { verdictOf } from './statistics/verdict.ts';
-
-/** A measurement and the round that it belongs to. */
-export interface Round extends Measured {
-  readonly round: number;
-}
 
 /** The settings and measurements from which a cell is built. */
 export interface CellParts {
@@ -27,13 +14,13 @@ export interface CellParts {
   readonly system: SystemUnderTest;
   readonly workload: WorkloadSettings;
   readonly loop: LoopSettings;
-  readonly rounds: readonly Round[];
+  readonly rounds: readonly Measured[];
   readonly settings: RunSettings;
 }
 
 /** Aggregates the repeats of one system under one load into a cell, and decides whether the cell can be ranked. */
 export function buildCell({ id, system, workload, loop, rounds, settings }: CellParts): Cell {
-  const repeats = rounds.map(({ round, repeat }): Repeat => ({ round, ...repeat }));
+  const repeats = rounds.map(({ repeat }) => repeat);
   const operationsPerSecond = medianInterval(repeats.map((repeat) => repeat.operationsPerSecond));
   const fromSend = rounds.flatMap(({ latencyFromSend }) => latencyFromSend ?? []);
   return {
@@ -64,13 +51,13 @@ function clientsOf({ distance }: SystemUnderTest, rounds: readonly Measured[]): 
 
 /** Aggregates the lock handovers of all repeats. Returns an empty object for other workloads. */
 function handOverOf(rounds: readonly Measured[]): { readonly handOver?: HandOver } {
-  const found = rounds.flatMap(({ repeat, commitLatency }) =>
-    repeat.handOver === undefined || commitLatency === undefined ? [] : [{ repeat, commitLatency, ...repeat.handOver }],
+  const found = rounds.flatMap(({ repeat, handOver }) =>
+    repeat.handOver && handOver ? [{ repeat, ...handOver, ...repeat.handOver }] : [],
   );
   if (found.length === 0) return {};
   const commit = mergeLatencies(found.map(({ commitLatency }) => commitLatency));
   const releases = found.reduce((sum, { repeat }) => sum + repeat.counts.succeeded, 0);
-  const wakeUps = found.reduce((sum, { repeat, wakeUpsPerRelease }) => sum + wakeUpsPerRelease * repeat.counts.succeeded, 0);
+  const wakeUps = found.reduce((sum, one) => sum + one.wakeUps, 0);
   const ratios = found.map(({ repeat, commitP50Ms }) => repeat.p50Ms / commitP50Ms);
   return {
     handOver: {

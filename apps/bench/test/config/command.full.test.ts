@@ -23,7 +23,7 @@ const read = (file: string): string => readFileSync(join(directory, file), 'utf8
 
 it("measures the guide's config with real processes and in virtual time", async () => {
   const brief =
-    '--short --repeats 1 --warm-up 1 --failover-trials 0 --detector-seconds 0 --load-steps 0 --fault-seeds 1 --election-timeout 300'.split(
+    '--short --slices 8 --seconds 1 --warm-up 1 --failover-trials 0 --detector-seconds 0 --load-steps 0 --fault-seeds 1 --election-timeout 300'.split(
       ' ',
     );
   const { code, stdout, stderr } = await bench(
@@ -39,8 +39,13 @@ it("measures the guide's config with real processes and in virtual time", async 
   expect(code, stderr).toBe(0);
   const { cells, groups, simulatedSystems, provenance } = JSON.parse(read('real.json')) as BenchResult;
   expect(provenance?.config).toBe(readFileSync(configPath('variants'), 'utf8'));
-  expect(read('real.csv').match(/^[^,\n]+/gmu)).toEqual(['system', 'raft', 'no pre-vote', 'small segments']);
-  expect(stdout).not.toContain('95 % interval');
+  const rows = ['raft', 'no pre-vote', 'small segments'].flatMap((name) => Array.from({ length: 8 }, () => name));
+  expect(read('real.csv').match(/^[^,\n]+/gmu)).toEqual(['system', ...rows]);
+  expect(read('real.csv')).toContain(',round,start,');
+  // Every cluster has its turn before any has its next.
+  const turns = cells.flatMap(({ repeats }) => repeats).toSorted((a, b) => a.startedAt.localeCompare(b.startedAt));
+  expect(turns.map(({ round }) => round)).toEqual(rows.map((_, i) => Math.floor(i / 3)));
+  expect(stdout).toMatch(/widened\s+by\s+a\s+factor\s+of\s+1\.25/u);
   expect(cells.map(({ system }) => system.label)).toEqual(['raft', 'no pre-vote', 'small segments']);
   expect(groups[0]?.byPart?.map(({ part }) => part)).toEqual(['protocol', 'storage']);
   expect(simulatedSystems?.rows.map(({ system }) => system)).toEqual(['raft', 'no pre-vote']);

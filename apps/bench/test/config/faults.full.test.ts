@@ -27,8 +27,8 @@ function isRunning(pid: string): boolean {
   }
 }
 
-async function measured(config: string, { hangMs = 60_000, members = 3 } = {}): Promise<BenchRun> {
-  const run = quietRun(join(folder, 'data'), shortSettings({ repeats: 1, loadSteps: 2, members }));
+async function measured(config: string, { hangMs = 60_000, members = 3, slices = 1 } = {}): Promise<BenchRun> {
+  const run = quietRun(join(folder, 'data'), shortSettings({ repeats: 1, loadSteps: 2, members, slices }));
   await runConfig(run, config, hangMs);
   expect(run.incomplete).toBe(true);
   expect(readdirSync(join(folder, 'data'))).toEqual([]);
@@ -47,7 +47,7 @@ function faultsOf({ notMeasured }: BenchRun): Record<string, string> {
 const like = (pattern: RegExp): string => expect.stringMatching(pattern) as string;
 
 it('reports parts that throw or lose writes, and measures the others', async () => {
-  const run = await measured('faults');
+  const run = await measured('faults', { slices: 2 });
   expect(faultsOf(run)).toEqual({
     'at import': like(/^system threw: at the start, creating the storage failed: .*Cannot find module .*absent\.mjs/u),
     'at start': like(/^system threw: at the start, creating the transport failed: Error: injected \(faulty-parts\.mjs:\d+\)/u),
@@ -56,7 +56,7 @@ it('reports parts that throw or lose writes, and measures the others', async () 
     'writes late': like(/^system lost-writes: .* \d+ of \d+ acknowledged writes were missing/u),
     forgetful: like(/^system lost-writes: .* (\d+) of \1 acknowledged writes were missing.*durable: false/u),
   });
-  expect(run.cells.map(({ system, repeats }) => [system.name, system.durability, repeats[0]?.survivedKill])).toEqual([
+  expect(run.cells.map(({ system, repeats }) => [system.name, system.durability, repeats.at(-1)?.survivedKill])).toEqual([
     ['pigeons', 'synced', true],
     ['honest', 'memory', undefined],
   ]);

@@ -4,8 +4,8 @@ import type { LoadPlan } from '../../src/measure/load/load-plan.ts';
 import type { Target } from '../../src/measure/load/target.ts';
 import type { Workload } from '../../src/measure/workload/workload.ts';
 
-/** Runs an open loop of 20 000 operations a second, and returns a measurement of it. */
-async function measure(bodyBytes: number, send: Target['send'], until: () => boolean) {
+/** Creates a driver, by default with an open loop of 20 000 operations a second. */
+function driverOf(bodyBytes: number, send: Target['send'], changes: Partial<LoadPlan> = {}): LoadDriver {
   const plan = {
     sizes: { keyBytes: 1, valueBytes: 1, keys: 1 },
     loop: { kind: 'open', ratePerSecond: 20_000, arrivals: 'uniform' },
@@ -13,10 +13,15 @@ async function measure(bodyBytes: number, send: Target['send'], until: () => boo
     warmUp: { windowSeconds: 0.01, windows: 2, slopeLimit: 0.1, mostSeconds: 0 },
     timeoutMs: 0,
     seed: 1,
+    ...changes,
   } as unknown as LoadPlan;
   const operation = { body: new Uint8Array(bodyBytes), isRead: false };
   const workload = { prepare: () => [], operation: () => operation } as unknown as Workload;
-  const driver = new LoadDriver(plan, workload, { send, close: () => Promise.resolve() });
+  return new LoadDriver(plan, workload, { send, close: () => Promise.resolve() });
+}
+
+async function measure(bodyBytes: number, send: Target['send'], until: () => boolean) {
+  const driver = driverOf(bodyBytes, send);
   try {
     await driver.warmUp();
     await expect.poll(until).toBe(true);
@@ -25,6 +30,25 @@ async function measure(bodyBytes: number, send: Target['send'], until: () => boo
     await driver.stop();
   }
 }
+
+it.each([
+  { kind: 'closed', inFlight: 4 },
+  { kind: 'open', ratePerSecond: 50, arrivals: 'uniform', chosen: '' },
+] as const)('prolongs a turn of the $kind loop until an operation succeeds, and leaves nothing in flight', async (loop) => {
+  let inFlight = 0;
+  const send: Target['send'] = (_, done) => {
+    inFlight++;
+    setTimeout(() => {
+      inFlight--;
+      done('succeeded');
+    }, 20);
+  };
+  const driver = driverOf(1, send, { loop, timeoutMs: 60_000 });
+  for (let turn = 0; turn < 2; turn++) {
+    expect((await driver.turn(0.001)).succeeded).toBeGreaterThan(0);
+    expect(inFlight).toBe(0);
+  }
+});
 
 it('drops arrivals as failed once 256 MiB wait for a cluster that does not answer', async () => {
   let sent = 0;

@@ -30,6 +30,20 @@ describe('with resampled rounds of a shared machine', () => {
     expect(share).toBeLessThanOrEqual(0.05);
   });
 
+  const sliced = { rounds: 16, workloads, startFactor: 1.18 };
+  const placesOf = (result: BenchResult) =>
+    withJointVerdicts(result).groups.map(({ ranking }) => ranking.map(({ place }) => place).join());
+
+  test('identical systems whose single starts differ share the first rank in 19 of 20 short reports', () => {
+    const options = { ...sliced, speeds: { a: 1, b: 1, c: 1 }, random: seededRandom(1) };
+    expect(shareOf(300, () => placesOf(resampledResult(options)).some((places) => places !== '1,1,1'))).toBeLessThanOrEqual(0.05);
+  });
+
+  test('a short report ranks a system of half the speed last', () => {
+    const options = { ...sliced, speeds: { a: 1, b: 1, c: 0.5 }, random: seededRandom(1) };
+    expect(shareOf(40, () => placesOf(resampledResult(options))[0] === '1,1,3')).toBeGreaterThan(0.9);
+  });
+
   test('the summary of a default run names a system that is 10 % slower', () => {
     const options = { speeds: { a: 1, b: 1, c: 0.9 }, rounds: 45, workloads, random: seededRandom(1) };
     const isNamed = (): boolean => /c completes \S+\s% fewer/u.test(sentenceOf(withJointVerdicts(resampledResult(options))));

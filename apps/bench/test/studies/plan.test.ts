@@ -83,7 +83,7 @@ describe('compare --short', () => {
   const seconds = ({ plan, settings }: ReturnType<typeof chosen>): number =>
     expectedSteps(plan, settings).reduce((sum, { steps, secondsEach }) => sum + steps * secondsEach, 0);
 
-  it('covers three protocols and both services, with files, two rounds and one failover', () => {
+  it('covers three protocols and both services, with files, one round in slices and one failover', () => {
     const { plan, settings } = chosen(['--short']);
     expect(plan.contests.map(({ workload, systems }) => `${workload} ${systems.length}`)).toEqual([
       'put 3',
@@ -94,13 +94,13 @@ describe('compare --short', () => {
     expect(names).toEqual(
       ['kv', 'lock'].flatMap((service) => ['raft', 'multi-paxos', 'zab'].map((protocol) => `${protocol} ${service} file`)),
     );
-    expect(settings).toMatchObject({ repeats: 2, failoverTrials: 1, members: 3, quick: true });
+    expect(settings).toMatchObject({ repeats: 1, slices: 16, failoverTrials: 1, members: 3, quick: true });
     // The warm-up must have time for all its windows, or no measurement could count as steady.
     expect(settings.warmUp.mostSeconds).toBeGreaterThanOrEqual(settings.warmUp.windowSeconds * settings.warmUp.windows);
   });
 
-  it('fits into three minutes, and the long one into an hour; both with 15 seconds for the calibration and virtual time', () => {
-    expect(seconds(chosen(['--short']))).toBeLessThan(165);
+  it('fits into two minutes, and the long one into an hour; both with 15 seconds for the calibration and virtual time', () => {
+    expect(seconds(chosen(['--short']))).toBeLessThan(105);
     expect(seconds(chosen([]))).toBeLessThan(3585);
   });
 

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { encodeIntoCompressedBase64 } from 'hdr-histogram-js';
 import type { Histogram } from 'hdr-histogram-js';
 import { seededRandom } from '../statistics/random.ts';
@@ -20,7 +21,7 @@ const maxInFlightBytes = 256 * 1_048_576;
 /** What an operation in flight counts besides its body, so that the limit also bounds their number. */
 const overheadBytes = 4096;
 const windowsOfMeasurement = 20;
-const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+const pollMs = 2;
 
 interface Success {
   readonly intendedMs: number;
@@ -49,6 +50,7 @@ export class LoadDriver {
   #arrivals: Arrivals = () => 0;
   #beganMs = 0;
   #nextMs = 0;
+  #timer: NodeJS.Timeout | undefined;
   #history: { sentAtMs: number[]; endedAtMs: number[]; outcomes: number[] } | undefined;
 
   constructor(plan: LoadPlan, workload: Workload, target: Target) {
@@ -89,7 +91,51 @@ export class LoadDriver {
   }
 
   /** Measures the running load for the given time. */
-  async measure(seconds: number): Promise<LoadMeasurement> {
+  measure(seconds: number): Promise<LoadMeasurement> {
+    return this.#measure(async () => {
+      const perSecond: number[] = [];
+      while (perSecond.length < windowsOfMeasurement) perSecond.push(await this.#window(seconds / windowsOfMeasurement));
+      return perSecond;
+    });
+  }
+
+  /** Resumes the load, measures it and pauses it. A stall prolongs the turn until an operation succeeds, so that it has a rate. */
+  async turn(seconds: number): Promise<LoadMeasurement> {
+    await this.resume();
+    const measured = await this.#measure(async () => {
+      await Promise.all([sleep(seconds * 1000), this.#untilSuccess()]);
+      this.#running = false;
+      return [];
+    });
+    await this.pause();
+    return measured;
+  }
+
+  /** Stops sending, and waits up to one operation timeout for the operations in flight. */
+  pause(): Promise<void> {
+    this.#running = this.#isOpen = false;
+    clearTimeout(this.#timer);
+    return this.#until(() => this.#inFlightBytes === 0);
+  }
+
+  /** Continues a paused load, and waits until the first operation has succeeded. */
+  async resume(): Promise<void> {
+    if (this.#running) return;
+    this.#begin();
+    await this.#untilSuccess();
+  }
+
+  #untilSuccess(): Promise<void> {
+    const { succeeded } = this.#counts;
+    return this.#until(() => this.#counts.succeeded > succeeded);
+  }
+
+  async #until(isDone: () => boolean): Promise<void> {
+    const deadline = performance.now() + this.#plan.timeoutMs;
+    while (!isDone() && performance.now() < deadline) await sleep(pollMs);
+  }
+
+  async #measure(windows: () => Promise<readonly number[]>): Promise<LoadMeasurement> {
     const before = { ...this.#counts };
     this.#latency = newHistogram();
     this.#fromSend = newHistogram();
@@ -98,13 +144,13 @@ export class LoadDriver {
     this.#bySite = this.#sites.map(() => newHistogram());
     this.#measuring = true;
     const began = performance.now();
-    const windowsPerSecond: number[] = [];
-    for (let i = 0; i < windowsOfMeasurement; i++) windowsPerSecond.push(await this.#window(seconds / windowsOfMeasurement));
+    const windowsPerSecond = await windows();
+    const seconds = (performance.now() - began) / 1000;
     this.#measuring = false;
     const { intended, succeeded, failed, unknown, dropped } = this.#counts;
-    const commitLatency = encodeIntoCompressedBase64(this.#commits);
+    const commitLatency = this.#commits.totalCount > 0 && encodeIntoCompressedBase64(this.#commits);
     return {
-      seconds: (performance.now() - began) / 1000,
+      seconds,
       intended: intended - before.intended,
       succeeded: succeeded - before.succeeded,
       failed: failed - before.failed,
@@ -114,7 +160,7 @@ export class LoadDriver {
       latency: encodeIntoCompressedBase64(this.#latency),
       latencyFromSend: this.#isOpen ? encodeIntoCompressedBase64(this.#fromSend) : undefined,
       ...(this.#bySite.length > 0 && { latencyBySite: this.#bySite.map((one) => encodeIntoCompressedBase64(one)) }),
-      handOver: this.#commits.totalCount === 0 ? undefined : { commitLatency, wakeUps: this.#wakeUps },
+      handOver: commitLatency === false ? undefined : { commitLatency, wakeUps: this.#wakeUps },
     };
   }
 
@@ -130,11 +176,8 @@ export class LoadDriver {
     return history;
   }
 
-  /** Stops sending, and waits up to one operation timeout for the operations in flight. */
   async stop(): Promise<void> {
-    this.#running = false;
-    const deadline = performance.now() + this.#plan.timeoutMs;
-    while (this.#inFlightBytes > 0 && performance.now() < deadline) await sleep(5);
+    await this.pause();
     await this.#target.close();
   }
 
@@ -186,7 +229,7 @@ export class LoadDriver {
   #tick(): void {
     if (!this.#running) return;
     this.#sendDue();
-    setTimeout(() => this.#tick(), Math.max(0, this.#nextMs - performance.now()));
+    this.#timer = setTimeout(() => this.#tick(), Math.max(0, this.#nextMs - performance.now()));
   }
 
   #sendDue(): void {

@@ -42,6 +42,10 @@ export interface LoadRequests {
   offer: { readonly plan: { readonly ratePerSecond: number; readonly settleSeconds: number }; readonly answer: null };
   /** Measures the running load for the given time. */
   measure: { readonly plan: { readonly seconds: number }; readonly answer: LoadMeasurement };
+  /** Measures a paused load for the given time, and pauses it again. */
+  turn: LoadRequests['measure'];
+  pause: { readonly plan: undefined; readonly answer: null };
+  resume: { readonly plan: undefined; readonly answer: null };
   /** Starts recording every operation. */
   watch: { readonly plan: undefined; readonly answer: null };
   /** Stops recording, and returns the recorded operations. */

@@ -13,6 +13,20 @@ export const minRounds = 6;
 export interface Pair {
   readonly of: number;
   readonly to: number;
+  /** Present if other pairs come from the same two clusters: the number of their start. */
+  readonly start?: number | undefined;
+}
+
+/**
+ * The factor by which two identical clusters may differ in all slices of one start, because their compiled code and their heaps
+ * differ. No number of slices reveals that, so this is an allowance from measurements of identical systems.
+ */
+const startFactor = 1.25;
+
+/** Returns the factor that a ratio must exceed to count. It is 1 if every round had fresh clusters, and falls with more starts. */
+export function startMargin(rounds: readonly Pick<Pair, 'start'>[]): number {
+  const { size } = new Set(rounds.flatMap(({ start }) => start ?? []));
+  return size === 0 ? 1 : startFactor ** (1 / Math.sqrt(size));
 }
 
 /** Extracts each metric from a repeat. A metric is undefined if the product does not export it. */
@@ -28,18 +42,20 @@ export function pairsOf(metric: RatioMetric, of: readonly Repeat[], to: readonly
   return of.flatMap((repeat) => {
     const beside = to.find(({ round }) => round === repeat.round);
     const [figure, other] = [figures[metric](repeat), beside && figures[metric](beside)];
-    return figure === undefined || other === undefined ? [] : [{ of: figure, to: other }];
+    return figure === undefined || other === undefined ? [] : [{ of: figure, to: other, start: repeat.start }];
   });
 }
 
 /** The distribution for the last number of rounds. Nearly all ratios of a run have the same, and it takes cubic time. */
 let last: { readonly rounds: number; readonly distribution: Distribution } | undefined;
 
-/** Tests whether two systems differ, by Wilcoxon's exact signed-rank test. */
+/** Tests whether two systems differ by more than the margin for starts, by Wilcoxon's exact signed-rank test. */
 export function pairedTest(pairs: readonly Pair[]): RankTest {
   if (last?.rounds !== pairs.length)
     last = { rounds: pairs.length, distribution: coinTossDistribution(pairs.map((_, i) => i + 1)) };
-  return rankTest(meansOf(pairs.map(({ of, to }) => of / to)), last.distribution);
+  const margin = startMargin(pairs);
+  const beyondMargin = (mean: number): number => (mean > margin || mean < 1 / margin ? mean : 1);
+  return rankTest(meansOf(pairs.map(({ of, to }) => of / to)).map(beyondMargin), last.distribution);
 }
 
 /** Returns the geometric means of all pairs of ratios. The number above 1 is the signed-rank statistic. */
@@ -52,7 +68,9 @@ function meansOf(ratios: readonly number[]): number[] {
  * rankable.
  */
 export function pairedRatio(head: Pick<Ratio, 'metric' | 'of' | 'to'>, pairs: readonly Pair[], isFair: boolean): Ratio {
-  const ratio = typicalRatio(pairs.map(({ of, to }) => of / to));
+  const { median, low, high } = typicalRatio(pairs.map(({ of, to }) => of / to));
+  const margin = startMargin(pairs);
+  const ratio = { median, low: low / margin, high: high * margin };
   const verdict = isFair && pairs.length >= minRounds ? verdictOf(ratio) : 'not-ranked';
   return { ...head, ...ratio, pairs: pairs.length, verdict };
 }

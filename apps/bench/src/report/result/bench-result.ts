@@ -85,6 +85,8 @@ export interface RunSettings {
   readonly repeats: number;
   /** The duration of one measurement, excluding its warm-up. */
   readonly measureSeconds: number;
+  /** The number of turns into which clusters that run side by side split a measurement. 1 or absent: one cluster runs at a time. */
+  readonly slices?: number;
   readonly warmUp: WarmUpSettings;
   /** The number of offered loads in a latency curve. 0 or absent: no curves. */
   readonly loadSteps?: number;

@@ -134,6 +134,8 @@ export type LoopSettings =
 export interface Repeat {
   /** The round, from 0. Repeats of the same round ran back to back, and ratios compare them as pairs. */
   readonly round: number;
+  /** Present if this is one of several slices of the same cluster: the number of its start, from 0. */
+  readonly start?: number;
   readonly startedAt: string;
   readonly measuredSeconds: number;
   readonly warmUpSeconds: number;
@@ -143,7 +145,7 @@ export interface Repeat {
   readonly counts: OperationCounts;
   readonly p50Ms: number;
   readonly p99Ms: number;
-  /** The throughput in each of several equal windows of the measurement. */
+  /** The throughput in each of several equal windows of the measurement. Empty for a slice. */
   readonly windowsPerSecond: readonly number[];
   readonly cost: CommitCost | undefined;
   /** Present only for the `lock-handover` workload. */

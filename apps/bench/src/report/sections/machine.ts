@@ -12,7 +12,7 @@ import { sweptValues } from './distance-sweeps.ts';
 /** Builds the section that lists the machine and the settings. */
 export function machineSection(result: BenchResult): Section {
   const { machine, settings } = result;
-  const { warmUp, limits } = settings;
+  const { warmUp, limits, slices = 1 } = settings;
   const orUnreported = (value: string | undefined): string => value ?? 'not reported';
   const items = [
     { name: 'CPU', value: `${machine.cpuModel}, ${whole(machine.cores)} cores for this run` },
@@ -28,7 +28,7 @@ export function machineSection(result: BenchResult): Section {
     { name: 'members', value: `${[...new Set([settings.members, ...sweptValues(result).members])].join(', ')} per cluster` },
     {
       name: 'repeats',
-      value: `${counted(settings.repeats, 'round')} of ${plain(settings.measureSeconds)} s, systems in random order`,
+      value: `${counted(settings.repeats, 'round')} of ${plain(settings.measureSeconds)} s${slices > 1 ? ` in ${slices} slices` : ''}, systems in random order`,
     },
     {
       name: 'warm-up',

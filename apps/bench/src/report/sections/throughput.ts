@@ -8,7 +8,7 @@ import { capital, duration, plain, rate, ratioText, whole } from '../format.ts';
 import { cellNamed, flaggedName, isFlawed, systemNames, systemSlots } from '../systems.ts';
 import { medianInterval } from '../../measure/statistics/median-interval.ts';
 import type { BoundedEstimate } from '../../measure/statistics/median-interval.ts';
-import { minRounds } from '../../measure/statistics/paired-ratio.ts';
+import { minRounds, startMargin } from '../../measure/statistics/paired-ratio.ts';
 import { boundsColumn, boundsText } from './bounds.ts';
 import type { BoundsColumn } from './bounds.ts';
 
@@ -16,12 +16,23 @@ import type { BoundsColumn } from './bounds.ts';
 export function throughputSection(result: BenchResult): Section {
   const blocks = result.groups.flatMap((group) => groupBlocks(result, group));
   const isJudged = result.groups.some(({ ratios }) => ratios.some(({ verdict }) => verdict !== 'not-ranked'));
-  return { id: 'throughput', heading: 'Throughput and latency', brief: true, blocks: isJudged ? [...blocks, method] : blocks };
+  return {
+    id: 'throughput',
+    heading: 'Throughput and latency',
+    brief: true,
+    blocks: [...blocks, ...(isJudged ? [method] : []), ...sliceNote(result)],
+  };
 }
 
 const method = prose(
   'Each interval holds for its figure alone. Ranks and verdicts also allow for the number of comparisons, so a ratio whose interval just excludes 1 may not be significant.',
 );
+
+function sliceNote({ cells }: BenchResult): readonly Block[] {
+  const margin = startMargin(cells.flatMap(({ repeats }) => repeats));
+  const text = `The clusters ran side by side and took turns, so the interval of a system’s own figure covers only the noise between its slices. Two starts of the same system also differ. The intervals of ratios are therefore widened by a factor of ${ratioText(margin)}, and smaller differences get no verdict. To find those, run: npx quorate-bench compare`;
+  return margin === 1 ? [] : [prose(text)];
+}
 
 /** Computes the bounds from the rounds, because older results store intervals that are too narrow. */
 function throughputOf({ operationsPerSecond: { median }, repeats }: MeasuredCell): BoundedEstimate {
@@ -100,7 +111,7 @@ function steadinessChart(result: BenchResult, { text }: Group, cells: readonly M
   const series = cells.map((cell) => ({
     label: flaggedName(systemNames(result)(cell.system), cell.verdict.reasons),
     slot: systemSlots(result)(cell.system),
-    points: averageWindows(cell),
+    points: averageWindows(cell, result.settings.measureSeconds),
     shape: 'line' as const,
     unranked: isFlawed(cell.verdict.reasons),
   }));
@@ -119,13 +130,15 @@ function steadinessChart(result: BenchResult, { text }: Group, cells: readonly M
   };
 }
 
-function averageWindows({ repeats }: MeasuredCell): readonly Point[] {
-  const count = Math.min(...repeats.map(({ windowsPerSecond }) => windowsPerSecond.length));
-  const seconds = repeats[0]?.measuredSeconds ?? 0;
-  return Array.from({ length: Number.isFinite(count) ? count : 0 }, (_, i) => {
-    const sum = repeats.reduce((total, { windowsPerSecond }) => total + (windowsPerSecond[i] ?? 0), 0);
-    return { x: ((i + 1) * seconds) / count, y: sum / repeats.length };
-  });
+function averageWindows({ repeats }: MeasuredCell, seconds: number): readonly Point[] {
+  const starts = new Map<number, readonly number[]>();
+  for (const { round, start, windowsPerSecond, operationsPerSecond } of repeats)
+    starts.set(start ?? round, start === undefined ? windowsPerSecond : [...(starts.get(start) ?? []), operationsPerSecond]);
+  const all = [...starts.values()];
+  return (all[0] ?? []).map((_, i, { length }) => ({
+    x: ((i + 1) * seconds) / length,
+    y: all.reduce((sum, windows) => sum + (windows[i] ?? 0), 0) / all.length,
+  }));
 }
 
 const metricNames: Readonly<Record<RatioMetric, string>> = {

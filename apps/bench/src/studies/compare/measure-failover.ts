@@ -1,11 +1,11 @@
 import type { Leadership, RunningCluster } from '../../systems/cluster/running-cluster.ts';
 import type { WorkloadDescription } from '../../config/describe-config.ts';
-import { underLoad } from '../../measure/under-load.ts';
+import { underLoad, warmUp } from '../../measure/under-load.ts';
 import type { LoadGenerator } from '../../measure/load/load-generator.ts';
 import type { BenchRun } from '../../measure/bench-run.ts';
 import { Interrupted } from '../../measure/child-processes.ts';
 import { isDisqualified, recordFailure } from '../../measure/record-failure.ts';
-import type { Contestant, ExpectedSteps } from '../../measure/contest.ts';
+import type { ExpectedSteps } from '../../measure/contest.ts';
 import { cpuShares, readCpu } from '../../measure/cpu-shares.ts';
 import type { CpuReading } from '../../measure/cpu-shares.ts';
 import type { RunSettings } from '../../report/result/bench-result.ts';
@@ -15,6 +15,7 @@ import { medianInterval } from '../../measure/statistics/median-interval.ts';
 import { minRounds } from '../../measure/statistics/paired-ratio.ts';
 import type { WorkloadSizes } from '../../measure/workload/workload.ts';
 import { failoverTimes } from './failover-times.ts';
+import type { Contestant, Stage } from '../../measure/under-load.ts';
 
 /** The system whose leader is killed repeatedly, and the load that it runs meanwhile. */
 export interface FailoverOptions extends WorkloadDescription {
@@ -61,20 +62,26 @@ export async function measureFailover(run: BenchRun, options: FailoverOptions): 
     return leaveOut('a member that is not durable loses its data when killed, and cannot rejoin');
   try {
     progress.begin(`failover: ${system.label}, warming up`);
-    await underLoad(children, contestant, async (cluster, generator) => {
+    await underLoad(children, contestant, async (stage) => {
       // Only the members' processes run a config's code, so only they know what its core declares.
-      const why = await cluster.whyNoFailover?.();
+      const why = await stage.cluster.whyNoFailover?.();
       if (why !== undefined) return leaveOut(why);
-      await warmUp(run, options, { cluster, generator });
+      const sizes = { ...options.sizes, keys: Math.min(options.sizes.keys, 1000) };
+      const loop = {
+        kind: 'open',
+        ratePerSecond,
+        arrivals: 'uniform',
+        chosen: 'a third of the throughput, at most 2000',
+      } as const;
+      await warmUp(settings, stage, { ...options, sizes, loop });
       done();
       while (trials.length < settings.failoverTrials) {
         progress.begin(`failover: ${system.label}, trial ${trials.length + 1} of ${settings.failoverTrials}`);
         const dead = trials.at(-1)?.killed;
-        if (dead !== undefined) await restartMember({ cluster, generator }, dead);
-        trials.push(await oneTrial(run, { cluster, generator }, system.distance));
+        if (dead !== undefined) await restartMember(stage, dead);
+        trials.push(await oneTrial(run, stage, system.distance));
         done();
       }
-      await generator.ask('stop', undefined);
     });
   } catch (error) {
     progress.skip(left);
@@ -88,29 +95,6 @@ export async function measureFailover(run: BenchRun, options: FailoverOptions): 
         run.warnings.push({ code: kind === 'too-few-repeats' ? 'no-confidence' : kind, cell: cell.id, text });
     }
   }
-}
-
-interface Stage {
-  readonly cluster: RunningCluster;
-  readonly generator: LoadGenerator;
-}
-
-async function warmUp(
-  run: BenchRun,
-  { contestant, workload, own, sizes, ratePerSecond }: FailoverOptions,
-  stage: Stage,
-): Promise<void> {
-  const { settings } = run;
-  await stage.generator.ask('warmUp', {
-    workload,
-    ...(own && { own }),
-    sizes: { ...sizes, keys: Math.min(sizes.keys, 1000) },
-    loop: { kind: 'open', ratePerSecond, arrivals: 'uniform', chosen: 'a third of the throughput, at most 2000' },
-    connection: await contestant.connection(stage.cluster),
-    warmUp: settings.warmUp,
-    timeoutMs: 10_000,
-    seed: settings.seed,
-  });
 }
 
 async function oneTrial({ settings }: BenchRun, { cluster, generator }: Stage, distance?: Distance): Promise<FailoverTrial> {

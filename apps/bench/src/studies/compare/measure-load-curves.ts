@@ -1,16 +1,17 @@
 import type { BenchRun } from '../../measure/bench-run.ts';
-import { loadPlanOf, secondsOfMeasurement } from '../../measure/contest.ts';
-import type { Contestant, ContestOptions, ExpectedSteps } from '../../measure/contest.ts';
+import { secondsOfMeasurement } from '../../measure/contest.ts';
+import type { ContestOptions, ExpectedSteps } from '../../measure/contest.ts';
 import type { LoadMeasurement } from '../../measure/load/load-plan.ts';
 import { mergeLatencies } from '../../measure/merge-latencies.ts';
 import { isDisqualified, recordFailure } from '../../measure/record-failure.ts';
 import { runRounds } from '../../measure/run-rounds.ts';
 import type { Side } from '../../measure/run-rounds.ts';
 import { seededRandom } from '../../measure/statistics/random.ts';
-import { underLoad } from '../../measure/under-load.ts';
+import { underLoad, warmUp } from '../../measure/under-load.ts';
 import type { RunSettings } from '../../report/result/bench-result.ts';
 import type { Cell } from '../../report/result/cell.ts';
 import type { LoadPoint } from '../../report/result/load-curve.ts';
+import type { Contestant } from '../../measure/under-load.ts';
 
 /** A curve shows a shape and ranks nothing, so it gets far fewer rounds than a contest. */
 const roundsOf = ({ repeats }: RunSettings): number => Math.ceil(repeats / 15);
@@ -67,9 +68,10 @@ function sweep(
   { contest, contestant, round }: { readonly contest: ContestOptions; readonly contestant: Contestant; readonly round: number },
   rates: readonly number[],
 ): Promise<LoadMeasurement[]> {
-  return underLoad(run.children, contestant, async (cluster, generator) => {
+  return underLoad(run.children, contestant, async (stage) => {
+    const { cluster, generator } = stage;
     // The warm-up is the closed loop, because a light load would leave the code unoptimised.
-    await generator.ask('warmUp', await loadPlanOf(run, { options: contest, contestant, round }, cluster));
+    await warmUp(run.settings, stage, contest, round);
     const measured: LoadMeasurement[] = [];
     for (const ratePerSecond of rates) {
       await generator.ask('offer', { ratePerSecond, settleSeconds });

@@ -3,8 +3,8 @@ import { startSystem } from '../../systems/member/system-cluster.ts';
 import { detectorSteps, measureDetectors } from '../detectors/measure-detectors.ts';
 import { predictCells } from '../distance/predict-cells.ts';
 import type { BenchRun } from '../../measure/bench-run.ts';
-import { durabilitySeconds, isKilled, runContest, secondsOfMeasurement } from '../../measure/contest.ts';
-import type { Contestant, ExpectedSteps } from '../../measure/contest.ts';
+import { contestSteps, runContest } from '../../measure/contest.ts';
+import type { ExpectedSteps } from '../../measure/contest.ts';
 import { isDisqualified, withdrawFaulty } from '../../measure/record-failure.ts';
 import type { RunSettings } from '../../report/result/bench-result.ts';
 import type { Cell } from '../../report/result/cell.ts';
@@ -14,6 +14,7 @@ import { rateFrom } from './compare-plan.ts';
 import type { ComparePlan, PlannedContest, PlannedSystem } from './compare-plan.ts';
 import { failoverSteps, measureFailover } from './measure-failover.ts';
 import { loadCurveSteps, measureLoadCurves } from './measure-load-curves.ts';
+import type { Contestant } from '../../measure/under-load.ts';
 
 /** A comparison to run: its plan, and the settings of the load. */
 export interface CompareOptions {
@@ -42,7 +43,7 @@ async function runContests(run: BenchRun, options: CompareOptions): Promise<void
     const { systems, loop, laterPoint, ...contest } = planned;
     // The rate of an open loop comes from the closed loop before it, whose failure has been reported.
     if (loop === undefined && before.length === 0) {
-      run.progress.skip(systems.length * run.settings.repeats);
+      run.progress.skip(contestSteps(run.settings, systems).steps);
       continue;
     }
     const chosen = loop ?? rateFrom(before);
@@ -87,11 +88,7 @@ export function expectedSteps({ contests, systems }: ComparePlan, settings: RunS
   const count = (some: readonly PlannedContest[]): number => some.reduce((sum, contest) => sum + contest.systems.length, 0);
   const failovers = systems.filter(({ system }) => system.service === systems[0]?.system.service);
   return [
-    ...contests.map(({ systems: some }) => ({
-      steps: some.length * settings.repeats,
-      secondsEach:
-        secondsOfMeasurement(settings) + (some.some(({ system }) => isKilled(system)) ? durabilitySeconds(settings) : 0),
-    })),
+    ...contests.map((contest) => contestSteps(settings, contest.systems)),
     loadCurveSteps(settings, count(contests.filter(hasCurves))),
     ...failovers.flatMap(() => failoverSteps(settings)),
     ...detectorSteps(settings),

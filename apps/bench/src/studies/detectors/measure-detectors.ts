@@ -1,15 +1,16 @@
 import type { WorkloadDescription } from '../../config/describe-config.ts';
 import { transportNames } from '../../config/part-names.ts';
-import { underLoad } from '../../measure/under-load.ts';
+import { underLoad, warmUp } from '../../measure/under-load.ts';
 import type { BenchRun } from '../../measure/bench-run.ts';
 import { Interrupted } from '../../measure/child-processes.ts';
 import { recordFailure } from '../../measure/record-failure.ts';
-import type { Contestant, ExpectedSteps } from '../../measure/contest.ts';
+import type { ExpectedSteps } from '../../measure/contest.ts';
 import type { RunSettings } from '../../report/result/bench-result.ts';
 import { seededRandom } from '../../measure/statistics/random.ts';
 import type { WorkloadSizes } from '../../measure/workload/workload.ts';
 import { detectorRows } from './detector-study.ts';
 import { recordHeartbeats } from './record-heartbeats.ts';
+import type { Contestant } from '../../measure/under-load.ts';
 
 /** The load that runs while heartbeats are recorded. */
 export interface DetectorOptions extends WorkloadDescription {
@@ -34,7 +35,7 @@ export function detectorSteps({ warmUp, electionTimeoutMs, detectorSeconds }: Ru
  */
 export async function measureDetectors(run: BenchRun, options: DetectorOptions): Promise<void> {
   const { settings, progress, children } = run;
-  const { contestant, inFlight, workload, own } = options;
+  const { contestant, inFlight, workload } = options;
   const { system } = contestant;
   const { label } = system;
   const transport = transportNames.includes(system.transport) ? system.transport : 'tcp';
@@ -45,22 +46,11 @@ export async function measureDetectors(run: BenchRun, options: DetectorOptions):
   }
   progress.begin(`heartbeats under load: ${load}`);
   try {
-    const traces = await underLoad(children, contestant, async (cluster, generator) => {
-      await generator.ask('warmUp', {
-        workload,
-        ...(own && { own }),
-        sizes: options.sizes,
-        loop: { kind: 'closed', inFlight },
-        connection: await contestant.connection(cluster),
-        warmUp: settings.warmUp,
-        timeoutMs: 10_000,
-        seed: settings.seed,
+    const traces = await underLoad(children, contestant, async (stage) => {
+      await warmUp(settings, stage, { ...options, loop: { kind: 'closed', inFlight } });
+      return recordHeartbeats({ transport, senders }, children, async () => {
+        await stage.generator.ask('measure', { seconds: settings.detectorSeconds });
       });
-      const recorded = await recordHeartbeats({ transport, senders }, children, async () => {
-        await generator.ask('measure', { seconds: settings.detectorSeconds });
-      });
-      await generator.ask('stop', undefined);
-      return recorded;
     });
     const random = seededRandom(settings.seed);
     const rows = traces.flatMap((trace) => detectorRows({ scenario: 'this machine under load', trace }, random));

@@ -1,13 +1,10 @@
 import { etcdVersion, startEtcdCluster } from '../../systems/cluster/etcd-cluster.ts';
 import { startQuorate } from '../../systems/cluster/quorate-cluster.ts';
-import type { RunningCluster } from '../../systems/cluster/running-cluster.ts';
-import type { ConnectionPlan } from '../../measure/load/load-plan.ts';
 import type { BenchRun } from '../../measure/bench-run.ts';
 import { runContest, secondsOfMeasurement } from '../../measure/contest.ts';
-import type { Contestant } from '../../measure/contest.ts';
 import type { SystemUnderTest } from '../../report/result/cell.ts';
-import { chooseClient, clientTrials } from './choose-client.ts';
-import type { GrpcClient } from './choose-client.ts';
+import { underLoad, warmUp } from '../../measure/under-load.ts';
+import type { Contestant, Load } from '../../measure/under-load.ts';
 
 /** The Quorate system that is measured against etcd, and the load on both. */
 export interface VersusOptions {
@@ -28,54 +25,56 @@ export const versusSizes = { keyBytes: 256, valueBytes: 1024, keys: 100_000 } as
 export async function runVersus(run: BenchRun, options: VersusOptions): Promise<void> {
   const { progress, settings } = run;
   const systems = versusSystems(options, settings.members);
-  const loop = { kind: 'closed', inFlight: options.inFlight } as const;
-  progress.expect(2 * grpcClients(settings.quick).length * clientTrials(settings.quick), 8);
+  const load = { workload: 'put', sizes: versusSizes, loop: { kind: 'closed', inFlight: options.inFlight } } as const;
+  progress.expect(2 * clientTrials(settings.quick).length, 8);
   progress.expect(3 * settings.repeats, secondsOfMeasurement(settings));
-  const choose = (system: SystemUnderTest, start: () => Promise<RunningCluster>): Promise<GrpcClient> =>
-    chooseClient(run, { system, start, sizes: versusSizes, loop, clients: grpcClients(settings.quick) });
   const startOurs = (system: SystemUnderTest) => () =>
     startQuorate({ system, program: options.program, directory: run.directory, timing: settings });
   const startEtcd = () => startEtcdCluster({ size: settings.members, parent: run.directory });
-  const etcdClient = await choose(systems.etcd, startEtcd);
-  const quorateClient = await choose(systems.grpc, startOurs(systems.grpc));
   const contestants: readonly Contestant[] = [
-    { key: 'etcd', system: named(systems.etcd, etcdClient), start: startEtcd, connection: connectionOf(etcdClient) },
+    await withFastestClient(run, { key: 'etcd', system: systems.etcd, start: startEtcd }, load),
     {
       key: 'quorate-native',
       system: systems.native,
       start: startOurs(systems.native),
       connection: async (cluster) => ({ kind: 'native', endpoints: await cluster.leaderFirst() }),
     },
-    {
-      key: 'quorate-grpc',
-      system: named(systems.grpc, quorateClient),
-      start: startOurs(systems.grpc),
-      connection: connectionOf(quorateClient),
-    },
+    await withFastestClient(run, { key: 'quorate-grpc', system: systems.grpc, start: startOurs(systems.grpc) }, load),
   ];
   const text = `puts of 1 KiB under keys of 256 bytes, ${options.inFlight} in flight, synced`;
-  await runContest(run, { id: 'versus', text, workload: 'put', sizes: versusSizes, loop, contestants });
+  await runContest(run, { id: 'versus', text, ...load, contestants });
 }
 
-/** Returns the connection setups to try. The fastest one differs between servers. */
-function grpcClients(quick: boolean): readonly GrpcClient[] {
-  const clients: readonly GrpcClient[] = [
-    { text: '1 connection to the leader', connections: 1, leaderOnly: true },
-    { text: '8 connections to the leader', connections: 8, leaderOnly: true },
-    { text: '1 connection to each member', connections: 3, leaderOnly: false },
-  ];
-  return quick ? clients.slice(0, 2) : clients;
-}
+/** How gRPC calls can be spread over connections. The fastest setup differs between servers. */
+const grpcClients = [
+  { text: '1 connection to the leader', connections: 1, members: 1 },
+  { text: '8 connections to the leader', connections: 8, members: 1 },
+  { text: '1 connection to each member', connections: 3, members: Infinity },
+];
 
-function connectionOf({ connections, leaderOnly }: GrpcClient): (cluster: RunningCluster) => Promise<ConnectionPlan> {
-  return async (cluster) => {
-    const endpoints = await cluster.leaderFirst();
-    return { kind: 'grpc', endpoints: leaderOnly ? endpoints.slice(0, 1) : endpoints, connections };
-  };
-}
+const clientTrials = (quick: boolean): typeof grpcClients => (quick ? grpcClients.slice(0, 2) : [...grpcClients, ...grpcClients]);
 
-function named(system: SystemUnderTest, { text }: GrpcClient): SystemUnderTest {
-  return { ...system, client: `lean HTTP/2 client of quorate-bench, ${text}` };
+/** Tries each client setup briefly on a fresh cluster and takes the best, so that a poor setup does not penalize a server. */
+async function withFastestClient(run: BenchRun, server: Omit<Contestant, 'connection'>, load: Load): Promise<Contestant> {
+  const { settings, progress, children } = run;
+  const brief = { ...settings, warmUp: { ...settings.warmUp, mostSeconds: Math.min(4, settings.warmUp.mostSeconds) } };
+  const trials = [];
+  for (const { text, connections, members } of clientTrials(settings.quick)) {
+    progress.begin(`looking for the fastest client of ${server.system.label}: ${text}`);
+    const contestant: Contestant = {
+      ...server,
+      system: { ...server.system, client: `lean HTTP/2 client of quorate-bench, ${text}` },
+      connection: async (cluster) => ({ kind: 'grpc', endpoints: (await cluster.leaderFirst()).slice(0, members), connections }),
+    };
+    const { succeeded, seconds } = await underLoad(children, contestant, async (stage) => {
+      await warmUp(brief, stage, load);
+      return stage.generator.ask('measure', { seconds: 2 });
+    });
+    progress.done();
+    progress.note(`${server.system.label}, ${text}: ${(succeeded / seconds).toFixed(0)} puts per second`);
+    trials.push({ contestant, rate: succeeded / seconds });
+  }
+  return trials.reduce((best, trial) => (trial.rate > best.rate ? trial : best)).contestant;
 }
 
 /** Describes the three systems: Quorate with the native client, Quorate with gRPC, and etcd. */
