@@ -1485,6 +1485,9 @@ importers:
       '@grafana/schema':
         specifier: 'catalog:'
         version: 13.2.3
+      '@quorate/bench':
+        specifier: workspace:^
+        version: link:../../apps/bench
       '@quorate/codec-protobuf':
         specifier: workspace:^
         version: link:../../packages/codec-protobuf

@@ -1,4 +1,5 @@
 import { mergeCommand, remoteCommand } from '../remote/remote-commands.ts';
+import { Refusal } from '../studies/virtual/study.ts';
 import { virtualStudies } from '../studies/virtual/studies.ts';
 import { calibrateCommand } from './calibrate-command.ts';
 import { parseCommandLine } from './command-line.ts';
@@ -55,6 +56,10 @@ export async function benchProgram(argv: readonly string[], io: CommandIo): Prom
           : await versusCommand(argv, line.values, io);
     }
   } catch (error) {
+    if (error instanceof Refusal) {
+      io.stderr(`${error.message}\n`);
+      return error.exit;
+    }
     io.stderr(`E_INTERNAL: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
     return internalExit;
   }

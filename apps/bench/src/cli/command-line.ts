@@ -42,7 +42,7 @@ const commands: Readonly<Record<CommandName, Command>> = {
       'With --config, a file lists the systems and workloads, which may be your own. A faulty one is reported, and has no figures.',
       'With --simulated the protocols run in virtual time, and the result depends only on the seed.',
       'Progress goes to stderr, the result to stdout. Ctrl-C stops all processes and reports what was measured so far.',
-      exits.replace('69 a program is missing', '65 invalid config'),
+      exits.replace('69 a program is missing', '65 invalid input, 69 unfit host'),
       '',
       'Example: quorate-bench compare --protocols raft,zab --storages file --workloads put --json result.json',
       'Example: quorate-bench compare --config bench.mjs --html report.html',
@@ -165,10 +165,10 @@ export function parseCommandLine(argv: readonly string[], version: string): Comm
   const { flags, presets } = commands[name];
   const switches = flagValues(flags, given).values;
   const chosen = Object.keys(presets).filter((preset) => switches.get(preset) === true);
-  // Failure detectors have nothing to do with the systems of a config.
+  // Failure detectors have nothing to do with the systems of a config, or with other hosts.
   const preset: Command['presets'][string] = {
     ...presets[chosen[0] ?? ''],
-    ...(given.values.has('config') && { 'detector-seconds': '0' }),
+    ...((given.values.has('config') || given.values.has('hosts')) && { 'detector-seconds': '0' }),
   };
   const table = flags.map((flag) => ({ ...flag, default: preset[flag.name] ?? flag.default }));
   const { values, problems } = flagValues(table, given);

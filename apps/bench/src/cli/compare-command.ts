@@ -1,8 +1,11 @@
+import { resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { at } from '@quorate/interface';
 import type { FlagValue } from '@quorate/server/service';
 import { combinedSystems, describeSystems } from '../config/describe-config.ts';
 import type { ConfigDescription } from '../config/describe-config.ts';
+import { chooseHosts } from '../hosts/read-hosts.ts';
+import { withHosts } from '../hosts/with-hosts.ts';
 import type { BenchRun } from '../measure/bench-run.ts';
 import { ChildProcesses, Interrupted } from '../measure/child-processes.ts';
 import { planSweep } from '../studies/compare/compare-plan.ts';
@@ -16,7 +19,6 @@ import { readPoints } from '../studies/distance/read-points.ts';
 import { settingsAt, warningsAt } from '../studies/distance/settings-at.ts';
 import { addShortFaults } from '../studies/faults/short-form.ts';
 import { compareBriefly } from '../studies/simulated/compare-briefly.ts';
-import { Refusal } from '../studies/virtual/study.ts';
 import { listOf } from './command-line.ts';
 import { filesExit, interruptedExit, usageExit } from './exit-codes.ts';
 import { ProgressBar } from './progress-bar.ts';
@@ -31,7 +33,7 @@ import { provenanceOf } from './provenance.ts';
 
 type Values = ReadonlyMap<string, FlagValue>;
 
-/** Runs `quorate-bench compare`. `given` are the flags on the command line. Returns the exit code. */
+/** Runs `quorate-bench compare`. `given` are the flags on the command line. Returns the exit code, or rejects with a `Refusal`. */
 export async function compareCommand(
   argv: readonly string[],
   { values, given }: { readonly values: Values; readonly given: ReadonlySet<string> },
@@ -46,15 +48,7 @@ export async function compareCommand(
     for (const problem of config.problems) io.stderr(`${problem}\n`);
     return config.exit;
   }
-  let setup;
-  try {
-    setup = await readSetup(values, given, compareChoices(values, io.version, config));
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
-    io.stderr(`${error.message}\n`);
-    return error.exit;
-  }
-  const { choices, points } = setup;
+  const { choices, points } = await readSetup(values, given, compareChoices(values, io.version, config));
   const settings = settingsAt(points, runSettings(values), given);
   for (const warning of warningsAt(points, choices, settings)) io.stderr(`warning: ${warning}\n`);
   const sizes = {
@@ -70,13 +64,17 @@ export async function compareCommand(
       addShortFaults(run, { ...short, systems: config?.systems ?? protocolSystems(values) });
     // Virtual time occupies the cores, so no cluster may be measured at the same time.
     // The fixed comparisons have distances of their own, which would contradict those of the run.
-    if (at(points, 0).distance !== undefined) await underFaults();
+    if (at(points, 0).distance !== undefined || given.has('hosts')) await underFaults();
     else if (config === undefined) await Promise.all([simulateAnswers(run, io.version), underFaults()]);
     else await simulateSystems(run, simulation).then(underFaults);
     await runCompare(run, { plan: planSweep(choices, points), sizes, inFlight: choices.inFlight, hangMs });
   };
   const calibrateMs = values.get('short') === true ? 100 : settings.quick ? 500 : 2000;
-  return runCommand({ command: 'compare', argv, values, settings, calibrateMs, measure }, io);
+  const command = { command: 'compare', argv, values, settings } as const;
+  if (!given.has('hosts')) return runCommand({ ...command, calibrateMs, measure }, io);
+  const entries = chooseHosts(String(values.get('hosts')), Math.max(...numbersOf(values, 'members')), given);
+  const hosts = { entries, config: config && resolve(file), hangMs };
+  return runCommand({ ...command, measure: (run) => withHosts(run, hosts, () => measure(run)) }, io);
 }
 
 /** Adds the distances and the sweeps of the flags to the choices. Rejects with a `Refusal`. */

@@ -108,6 +108,7 @@ export const compareFlags: readonly FlagDefinition[] = [
     'closed',
   ),
   swept(members),
+  { name: 'hosts', kind: 'text', default: '', placeholder: 'FILE', help: 'run each member on its own host, through ssh' },
   ...distanceFlags,
   protocolOptionsFlag,
   { ...repeats, default: '45' },

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { FlagValue } from '@quorate/server/service';
 import { outputFlags } from './provenance.ts';
 
-const inputFlags = ['config', 'round-trips', 'measured', 'simulated', 'baseline', 'detectors'];
+const inputFlags = ['config', 'hosts', 'round-trips', 'measured', 'simulated', 'baseline', 'detectors'];
 
 /** Returns an error for each output file that would replace an input or another output. */
 export function overwrittenFiles(values: ReadonlyMap<string, FlagValue>, operands: readonly string[]): readonly string[] {

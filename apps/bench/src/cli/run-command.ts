@@ -23,7 +23,8 @@ export interface MeasuringCommand {
   readonly argv: readonly string[];
   readonly values: Values;
   readonly settings: RunSettings;
-  readonly calibrateMs: number;
+  /** Absent if the members run on other hosts, about which this machine's speed and disk say nothing. */
+  readonly calibrateMs?: number;
   /** Runs the measurements and adds their results to `run`. */
   readonly measure: (run: BenchRun) => Promise<void>;
 }
@@ -44,10 +45,9 @@ export async function runCommand(options: MeasuringCommand, io: CommandIo): Prom
   const children = new ChildProcesses();
   const removeHandlers = io.onInterrupt(() => children.interrupt());
   try {
-    const { result, incomplete } = await resultOf(options, { io, directory, children });
+    const { result, exit } = await resultOf(options, { io, directory, children });
     if (!writeReport({ measured: result }, result, options.values, io)) return filesExit;
-    if (result.interrupted) return interruptedExit;
-    return incomplete ? 1 : 0;
+    return exit;
   } finally {
     removeHandlers();
     rmSync(directory, { recursive: true, force: true });
@@ -77,7 +77,7 @@ interface Frame {
 async function resultOf(
   { command, argv, values, settings, calibrateMs, measure }: MeasuringCommand,
   { io, directory, children }: Frame,
-): Promise<{ readonly result: BenchResult; readonly incomplete: boolean }> {
+): Promise<{ readonly result: BenchResult; readonly exit: number }> {
   const startedMs = io.wallMs();
   const provenance = provenanceOf(argv, values);
   const machine = machineInfo(directory);
@@ -85,13 +85,13 @@ async function resultOf(
   const found = { cells: [], groups: [], failovers: [], checkPerf: [], warnings: [], notMeasured: [] };
   const none = { detectors: undefined, simulated: undefined };
   const run: BenchRun = { settings, directory, children, progress, wallMs: io.wallMs, ...found, ...none, incomplete: false };
-  if (isVolatile(machine.fileSystem))
+  if (calibrateMs !== undefined && isVolatile(machine.fileSystem))
     run.warnings.push({
       code: 'durability',
       cell: undefined,
       text: `${directory} is in memory (${machine.fileSystem}), so syncs cost nothing. Name a folder on a disk with --directory.`,
     });
-  if (machine.virtual === true)
+  if (calibrateMs !== undefined && machine.virtual === true)
     run.warnings.push({
       code: 'machine',
       cell: undefined,
@@ -101,12 +101,14 @@ async function resultOf(
   try {
     // The measurements announce their steps only after the calibration.
     progress.showsEstimate = command === 'calibrate';
-    calibration = await runCalibration(run, { durationMs: calibrateMs, transports: transportNames });
+    if (calibrateMs !== undefined)
+      calibration = await runCalibration(run, { durationMs: calibrateMs, transports: transportNames });
     progress.showsEstimate = true;
     await measure(run);
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error;
-    run.notMeasured.push({ what: 'the remaining measurements', why: 'the command was interrupted' });
+    if (run.hosts?.isLost !== true)
+      run.notMeasured.push({ what: 'the remaining measurements', why: 'the command was interrupted' });
   } finally {
     progress.end();
   }
@@ -125,7 +127,8 @@ async function resultOf(
     calibration,
     cells,
     groups,
-    failovers,
+    failovers: failovers.filter(({ isPaused }) => !isPaused),
+    ...(run.hosts && { hosts: run.hosts.measured, pauses: failovers.filter(({ isPaused }) => isPaused) }),
     ...(run.loadCurves && { loadCurves: run.loadCurves }),
     ...(run.simulatedSystems && { simulatedSystems: run.simulatedSystems }),
     ...(run.faults && { faults: run.faults }),
@@ -140,7 +143,7 @@ async function resultOf(
     warnings,
     notMeasured,
   };
-  return { result, incomplete: run.incomplete };
+  return { result, exit: children.interrupted && run.hosts?.isLost !== true ? interruptedExit : Number(run.incomplete) };
 }
 
 function textOf(error: unknown): string {

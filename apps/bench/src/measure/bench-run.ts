@@ -1,3 +1,5 @@
+import type { RemoteHost } from '../hosts/remote-host.ts';
+import type { MeasuredHost } from '../report/result/machine.ts';
 import type { RunSettings } from '../report/result/bench-result.ts';
 import type { Cell } from '../report/result/cell.ts';
 import type { DetectorStudy } from '../report/result/detectors.ts';
@@ -14,6 +16,7 @@ import type { NotMeasured, Warning } from '../report/result/warning.ts';
 import type { Scorecard } from '../report/result/scorecard.ts';
 import type { SimulatedAnswers } from '../studies/simulated/simulated-result.ts';
 import type { ChildProcesses } from './child-processes.ts';
+import type { CpuReading } from './cpu-shares.ts';
 import type { Progress } from './progress.ts';
 
 /** The state of one command run: its settings, its child processes and the results so far. */
@@ -27,6 +30,14 @@ export interface BenchRun {
   readonly cells: Cell[];
   readonly groups: Group[];
   readonly failovers: FailoverCell[];
+  /** Present if the members run on other hosts. */
+  hosts?: {
+    readonly remotes: readonly RemoteHost[];
+    readonly measured: MeasuredHost[];
+    readCpu(): Promise<readonly CpuReading[]>;
+    warn(text: string): void;
+    isLost: boolean;
+  };
   loadCurves?: LoadCurve[];
   simulatedSystems?: SimulatedSystems;
   faults?: FaultStudy;

@@ -1,3 +1,4 @@
+import { at } from '@quorate/interface';
 import { cpuSecondsOf, machineCpu } from '../systems/cluster/process-cpu.ts';
 import type { MachineCpu } from '../systems/cluster/process-cpu.ts';
 import type { Disturbance } from '../report/result/cell.ts';
@@ -6,6 +7,8 @@ import type { Disturbance } from '../report/result/cell.ts';
 export interface CpuReading {
   readonly machine: MachineCpu | undefined;
   readonly oursSeconds: number | undefined;
+  /** The readings of other hosts on which members run. */
+  readonly hosts?: readonly CpuReading[] | undefined;
 }
 
 /** The shares of the machine's CPU time that other processes and the hypervisor took. */
@@ -23,9 +26,15 @@ export function readCpu(pids: readonly number[], reportedSeconds = 0): CpuReadin
 
 /**
  * Computes the shares of CPU time that other processes and the hypervisor took between two readings. A share is undefined if
- * unknown.
+ * unknown. With several hosts, the highest share counts.
  */
 export function cpuShares(before: CpuReading, after: CpuReading): CpuShares {
+  const all = [sharesOf(before, after), ...(before.hosts ?? []).map((host, i) => sharesOf(host, at(after.hosts ?? [], i)))];
+  const highest = (field: keyof CpuShares) => all.flatMap((one) => one[field] ?? []).toSorted((a, b) => b - a)[0];
+  return { foreignCpuShare: highest('foreignCpuShare'), stealShare: highest('stealShare') };
+}
+
+function sharesOf(before: CpuReading, after: CpuReading): CpuShares {
   if (before.machine === undefined || after.machine === undefined) return { foreignCpuShare: undefined, stealShare: undefined };
   const all = after.machine.allSeconds - before.machine.allSeconds;
   const busy = after.machine.busySeconds - before.machine.busySeconds;

@@ -66,8 +66,10 @@ export async function measureStart(run: BenchRun, options: StartOptions): Promis
   const atOnce = (work: (entrant: Entrant) => Promise<unknown>) => Promise.all([...entrants].map((one) => attempt(one, work)));
   const checksDurability = ({ contestant, cluster }: Stage): boolean =>
     cluster.supervisor !== undefined && isKilled(contestant.system) && start % startsPerKill === 0;
-  const readAll = (): CpuReading =>
-    readCpu([...entrants].flatMap(({ cluster, generator }) => [...cluster.pids(), generator.pid]));
+  const readAll = async (): Promise<CpuReading> => ({
+    ...readCpu([...entrants].flatMap(({ cluster, generator }) => [...cluster.pids(), generator.pid])),
+    hosts: await run.hosts?.readCpu(),
+  });
   const probeBeforeMs = probeMs(directory);
   const shares = await children.scope(async (own) => {
     for (const contestant of options.contestants)
@@ -83,11 +85,11 @@ export async function measureStart(run: BenchRun, options: StartOptions): Promis
         if (slices > 1) await generator.ask('pause', undefined);
       });
     const random = seededRandom(settings.seed + start);
-    const before = readAll();
+    const before = await readAll();
     for (let round = 0; round < slices; round++)
       for (const entrant of shuffled([...entrants], random))
         await attempt(entrant, async () => entrant.slices.push(await measureSlice(run, entrant, measureSeconds / slices)));
-    const after = readAll();
+    const after = await readAll();
     await atOnce(async (entrant) => {
       const { cluster, generator } = entrant;
       // The load runs at the kill, because the latest writes are the ones that a faulty storage loses.

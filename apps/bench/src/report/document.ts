@@ -51,8 +51,13 @@ export interface BarGroup {
   readonly bars: readonly Bar[];
 }
 
-/** Where a figure comes from: `exact` is virtual time, which is the same on every machine; `this machine` is real processes. */
-export type FigureSource = 'exact' | 'this machine';
+/** Where a figure comes from: `exact` is virtual time, which is the same on every machine; the others are real processes. */
+export type FigureSource = 'exact' | 'this machine' | 'the hosts';
+
+/** Says where the members of a result ran. */
+export function placeOf(result: { readonly hosts?: unknown } | undefined): FigureSource {
+  return result?.hosts === undefined ? 'this machine' : 'the hosts';
+}
 
 /** Returns the label that tells readers where a figure comes from. */
 export function sourceLabel(source: FigureSource): string {

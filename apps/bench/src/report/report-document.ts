@@ -17,6 +17,7 @@ import { atFirstPoint, sweepSection } from './sections/distance-sweeps.ts';
 import { checksOf, caveatsSection } from './sections/caveats.ts';
 import { faultFiguresSection } from './sections/fault-figures.ts';
 import { faultsId, faultsSection } from './sections/faults.ts';
+import { hostsSection } from './sections/hosts.ts';
 import { loadCurveSection } from './sections/load-curves.ts';
 import { partsSection } from './sections/parts.ts';
 import { simulatedSystemsSection } from './sections/simulated-systems.ts';
@@ -124,6 +125,7 @@ function measuredSections(result: BenchResult): readonly (Section | undefined)[]
   const hasCells = result.cells.length > 0;
   return [
     result.faults && faultFiguresSection(result.faults),
+    hostsSection(result),
     distanceSection(result),
     sweepSection(result),
     partsSection(result),
@@ -131,7 +133,8 @@ function measuredSections(result: BenchResult): readonly (Section | undefined)[]
     loadCurveSection(result),
     hasCells ? latencySection(result) : undefined,
     lockHandoverSection(result),
-    failoverSection(result),
+    failoverSection(result, result.failovers),
+    failoverSection(result, result.pauses ?? []),
     costSection(result),
     result.detectors === undefined ? undefined : measuredDetectors(result.detectors),
     checkPerfSection(result.checkPerf, result.checkPerfRatios),
@@ -177,7 +180,7 @@ function headline({ measured, simulated, simulatedSystems }: ReportSource): Pick
   const compared = (measured.simulated ?? simulated) === undefined || systems[0]?.name !== undefined ? own : protocolsByName;
   const title =
     own.length === 0
-      ? measured.notMeasured.some(({ fault }) => fault)
+      ? measured.hosts !== undefined || measured.notMeasured.some(({ fault }) => fault)
         ? 'No system could be measured'
         : 'Calibration of this machine'
       : `${listed(compared)}${compared.length > 1 ? ', compared' : ''}`;

@@ -48,7 +48,8 @@ function bytesOf(path: string): Buffer {
   return bytes;
 }
 
-function decode(bytes: Buffer): string {
+/** Decodes a text file in any encoding that editors and spreadsheets write. */
+export function decode(bytes: Buffer): string {
   const start = bytes.toString('hex', 0, 4);
   if (start === '504b0304' || start === 'd0cf11e0') throw new MatrixError('it is a workbook. Save the sheet as CSV.');
   if (/^(?:fffe|..00)/u.test(start)) return new TextDecoder('utf-16le').decode(bytes);

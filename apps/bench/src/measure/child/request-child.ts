@@ -7,8 +7,8 @@ import type { Reply, RequestTable } from './serve-requests.ts';
 
 /** A child process to start. */
 export interface ChildOptions {
-  /** The module, relative to `src/` and without its extension. It calls `serveRequests`. */
-  readonly module: string;
+  /** The module, relative to `src/` and without its extension. It calls `serveRequests`. A function starts the process itself. */
+  readonly module: string | (() => ChildProcess);
   /** What errors call the process, such as `member n1`. */
   readonly name: string;
   /** Set if the process runs a user's code. Its exit, and an event loop that stays blocked for `hangMs`, are then faults. */
@@ -35,14 +35,13 @@ export class RequestChild<Table extends RequestTable<Table>> implements Closable
   #reason: Error | undefined;
   #lastId = 0;
   #log = '';
+  #isPaused = false;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(options: ChildOptions) {
     this.#options = options;
     this.ended = new Promise((resolve) => (this.#resolveEnded = resolve));
-    // Always run the compiled file, without this process's Node options, even if a test loaded this module from source.
-    const program = fileURLToPath(new URL(`../../../dist/${options.module}.js`, import.meta.url));
-    const child = fork(program, { execArgv: [], stdio: ['ignore', 'ignore', 'pipe', 'ipc'], detached: true });
+    const child = typeof options.module === 'string' ? forkModule(options.module) : options.module();
     this.#child = child;
     child.stderr?.on('data', (chunk: Buffer) => (this.#log = (this.#log + chunk.toString('utf8')).slice(-keptLogBytes)));
     child.on('message', (message) => this.#take(message as Reply));
@@ -91,6 +90,14 @@ export class RequestChild<Table extends RequestTable<Table>> implements Closable
     return this.ask(what, args).finally(() => clearTimeout(timer));
   }
 
+  /** Kills or pauses the process, and returns when, in milliseconds since the Unix epoch. A paused process does not count as hung. */
+  signal(signal: 'SIGKILL' | 'SIGSTOP'): Promise<number> {
+    const atMs = performance.timeOrigin + performance.now();
+    this.#isPaused = signal === 'SIGSTOP';
+    this.#child.kill(signal);
+    return Promise.resolve(atMs);
+  }
+
   /** Kills the process and its group, and waits for its exit. Never rejects. */
   close(): Promise<void> {
     this.#end(new Error(`${this.#options.name} was stopped`));
@@ -116,8 +123,8 @@ export class RequestChild<Table extends RequestTable<Table>> implements Closable
   }
 
   async #ping(withinMs: number): Promise<void> {
-    const blocked = `did not respond for ${withinMs / 1000} s: its event loop is blocked`;
-    this.#timer = setTimeout(() => this.#end(this.#failure('hung', blocked)), withinMs);
+    const blocked = `did not respond for ${withinMs / 1000} s${typeof this.#options.module === 'string' ? ': its event loop is blocked' : ''}`;
+    this.#timer = setTimeout(() => this.#isPaused || this.#end(this.#failure('hung', blocked)), withinMs);
     await this.#send('ping', undefined);
     clearTimeout(this.#timer);
     const { guard } = this.#options;
@@ -158,6 +165,12 @@ export class RequestChild<Table extends RequestTable<Table>> implements Closable
       this.#child.kill('SIGKILL');
     }
   }
+}
+
+function forkModule(module: string): ChildProcess {
+  // Always run the compiled file, without this process's Node options, even if a test loaded this module from source.
+  const program = fileURLToPath(new URL(`../../../dist/${module}.js`, import.meta.url));
+  return fork(program, { execArgv: [], stdio: ['ignore', 'ignore', 'pipe', 'ipc'], detached: true });
 }
 
 function errorOf({ text, fault }: NonNullable<Reply['error']>): Error {

@@ -36,18 +36,25 @@ export class FinalReply<Answer> {
 
 /** Answers the parent's requests. The process ends with its parent, and reports an uncaught error to it. */
 export function serveRequests<Table extends RequestTable<Table>>(handlers: Handlers<Table>): void {
-  const table = { ...handlers, ping: () => undefined } as Record<string, (args: unknown) => unknown>;
-  process.on('message', ({ id, what, args }: Request) => {
-    void new Promise((resolve) => resolve(table[what]?.(args))).then(
-      (result) => {
-        if (!(result instanceof FinalReply)) return process.send?.({ id, result: result ?? null } satisfies Reply);
-        return process.send?.({ id, result: result.answer } satisfies Reply, () => process.kill(process.pid, 'SIGKILL'));
-      },
-      (error: unknown) => process.send?.({ id, error: errorOf(error) } satisfies Reply),
-    );
+  process.on('message', (request: Request) => {
+    void replyTo(handlers, request).then((reply) => {
+      if (!(reply.result instanceof FinalReply)) return process.send?.(reply);
+      return process.send?.({ ...reply, result: reply.result.answer } satisfies Reply, () =>
+        process.kill(process.pid, 'SIGKILL'),
+      );
+    });
   });
   process.on('uncaughtException', reportFatal);
   endWithParent();
+}
+
+/** Runs the handler of a request. Never rejects. */
+export async function replyTo(handlers: object, { id, what, args }: Request): Promise<Reply> {
+  try {
+    return { id, result: (await (handlers as Record<string, (args: unknown) => unknown>)[what]?.(args)) ?? null };
+  } catch (error) {
+    return { id, error: errorOf(error) };
+  }
 }
 
 /** Tells the parent why this process cannot go on, and exits. */

@@ -59,6 +59,8 @@ function sourcesText({ measured, exact, systems, faults }: AnswerSource): string
   const counted =
     'Virtual time: production code in a simulator where computing takes no time; the figures are the same on every machine.';
   const isDurable = measured?.cells.length === 0 || measured?.cells.some(({ system }) => system.durability === 'synced');
-  const here = `This machine: real processes ${isDurable === true ? 'with their data on its disk' : 'whose data is not durable'}.`;
+  const hosts = measured?.hosts?.map(({ name }) => name);
+  const [place, disks] = hosts ? [`The hosts ${listed(hosts)}`, 'their disks'] : ['This machine', 'its disk'];
+  const here = `${place}: real processes ${isDurable === true ? `with their data on ${disks}` : 'whose data is not durable'}.`;
   return [...((exact ?? systems ?? faults) === undefined ? [] : [counted]), ...(measured === undefined ? [] : [here])].join(' ');
 }

@@ -1,3 +1,5 @@
+import { placeOf } from '../document.ts';
+import type { FigureSource } from '../document.ts';
 import type { BenchResult } from '../result/bench-result.ts';
 import type { Cell } from '../result/cell.ts';
 import type { Group } from '../result/group.ts';
@@ -6,6 +8,7 @@ import { protocolName, protocolSlot, systemNames, systemSlots } from '../systems
 /** The closed-loop cells of one group, which the summary shows as one set of bars. */
 export interface Contest {
   readonly group: Group;
+  readonly source: FigureSource;
   readonly cells: readonly Cell[];
   /** The name of the operation in singular and plural, such as `put` and `puts`. */
   readonly operation: string;
@@ -29,7 +32,7 @@ export function contestsOf(result: BenchResult): readonly Contest[] {
     const cells = fast.filter((cell) => group.cells.includes(cell.id) && isShown(cell));
     const [one] = cells;
     if (one === undefined || group.durability !== durability) return [];
-    return [{ group, cells, ...operationNames(one.workload), ...styles(result, cells) }];
+    return [{ group, cells, source: placeOf(result), ...operationNames(one.workload), ...styles(result, cells) }];
   });
 }
 

@@ -66,12 +66,12 @@ interface CostFigure extends Pick<BarGroup, 'label' | 'unit'> {
 }
 
 /** Builds the bars for one cost figure. Returns an empty list if no system exports it. */
-function costBars({ cells, nameOf, slotOf }: Contest, { label, unit, of, textOf }: CostFigure): readonly BarGroup[] {
+function costBars({ cells, nameOf, slotOf, source }: Contest, { label, unit, of, textOf }: CostFigure): readonly BarGroup[] {
   const bars = cells.flatMap((cell) => {
     const value = cell.cost === undefined ? undefined : of(cell.cost);
     return value === undefined ? [] : [{ label: nameOf(cell), slot: slotOf(cell), value, text: textOf(value) }];
   });
-  return bars.length === 0 ? [] : [{ label, source: 'this machine', unit, bars: collapseEqual(bars) }];
+  return bars.length === 0 ? [] : [{ label, source, unit, bars: collapseEqual(bars) }];
 }
 
 /** Summarizes the cost of a write in one sentence. */

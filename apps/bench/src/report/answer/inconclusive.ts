@@ -1,5 +1,6 @@
 import type { BenchResult } from '../result/bench-result.ts';
 import type { Ratio } from '../result/group.ts';
+import { placeOf } from '../document.ts';
 import { roundsNeeded } from '../../measure/statistics/multiple-tests.ts';
 import { minRounds } from '../../measure/statistics/paired-ratio.ts';
 import { counted, listed, percentage } from '../format.ts';
@@ -14,7 +15,7 @@ export function inconclusiveText(result: BenchResult): string | undefined {
   const open = contests.flatMap(lackingRounds);
   if (open.length === 0) {
     const parts = contests.flatMap(equalsIn);
-    return parts.length === 0 ? undefined : `No significant difference was found on this machine between ${listed(parts)}.`;
+    return parts.length === 0 ? undefined : `No significant difference was found on ${placeOf(result)} between ${listed(parts)}.`;
   }
   const rounds = counted(Math.min(...open.map(({ pairs }) => pairs)), 'round');
   if (result.cells.every(({ system }) => system.name === undefined) && result.settings.repeats < minRounds)
@@ -44,7 +45,9 @@ export function disturbedSentence({ measured }: Pick<AnswerSource, 'measured'>):
   const rounds = measured?.cells.flatMap(({ repeats }) => repeats.map(({ disturbance }) => disturbance.reasons.length > 0));
   const failovers = measured?.failovers.flatMap(({ trials }) => trials.map(({ disturbed }) => disturbed));
   const parts = [...share(rounds, 'measured round'), ...share(failovers, 'failover')];
-  return parts.length === 0 ? undefined : `Other load on this machine disturbed ${listed(parts)}; the figures include them.`;
+  return parts.length === 0
+    ? undefined
+    : `Other load on ${placeOf(measured)} disturbed ${listed(parts)}; the figures include them.`;
 }
 
 /** Describes the pairs without a significant difference, each with the largest difference that its interval allows. */

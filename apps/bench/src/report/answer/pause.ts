@@ -1,4 +1,5 @@
 import type { FailoverRow, SimulatedAnswers } from '../../studies/simulated/simulated-result.ts';
+import { placeOf } from '../document.ts';
 import { median } from '../../measure/statistics/median.ts';
 import type { BarGroup, Question } from '../document.ts';
 import { counted, duration, exactMs, listed, plain } from '../format.ts';
@@ -46,7 +47,7 @@ function machinePause(measured: AnswerSource['measured']): readonly BarGroup[] {
     return system.service === service && system.transport === transport ? [protocolBar(system.protocol, figure)] : [];
   });
   const label = `${losses.killed}, ${counted(first.trials.length, 'trial')}`;
-  return bars.length === 0 ? [] : [{ label, source: 'this machine', unit: 'ms', bars }];
+  return bars.length === 0 ? [] : [{ label, source: placeOf(measured), unit: 'ms', bars }];
 }
 
 /** Summarizes in one sentence how long writes paused on this machine after the leader was killed. */
@@ -55,7 +56,7 @@ export function measuredPauseSentence({ measured }: AnswerSource): string | unde
   if (pausesMs.length === 0) return undefined;
   const [shortest, longest] = [duration(Math.min(...pausesMs)), duration(Math.max(...pausesMs))];
   const range = shortest === longest ? longest : `${shortest} to ${longest}`;
-  return `On this machine writes paused for ${range} when the leader’s process was killed.`;
+  return `On ${placeOf(measured)} writes paused for ${range} when the leader’s process was killed.`;
 }
 
 /** Summarizes in one sentence how long writes pause in virtual time after a leader fails. */

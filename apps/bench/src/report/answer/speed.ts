@@ -1,5 +1,6 @@
 import type { RatioMetric } from '../result/group.ts';
 import type { BarGroup, Question } from '../document.ts';
+import { placeOf } from '../document.ts';
 import { capital, duration, figure, listed, percentage, plain, rate } from '../format.ts';
 import { interquartileRange, protocolBar, defaultRows, collapseEqual } from './answer-source.ts';
 import type { AnswerSource } from './answer-source.ts';
@@ -16,7 +17,7 @@ export function speedQuestion({ measured, exact }: AnswerSource): Question | und
   return { kind: 'question', question: 'How fast is it while the leader is alive?', groups, ...(note !== undefined && { note }) };
 }
 
-function rateBars({ cells, operations, nameOf, slotOf }: Contest): BarGroup {
+function rateBars({ cells, operations, nameOf, slotOf, source }: Contest): BarGroup {
   const bars = cells.map((cell) => ({
     label: nameOf(cell),
     slot: slotOf(cell),
@@ -25,7 +26,7 @@ function rateBars({ cells, operations, nameOf, slotOf }: Contest): BarGroup {
     ...interquartileRange(cell.repeats.map(({ operationsPerSecond }) => operationsPerSecond)),
   }));
   const label = operations === 'locks' ? 'Locks acquired and released' : capital(operations);
-  return { label, source: 'this machine', unit: 'per second', bars };
+  return { label, source, unit: 'per second', bars };
 }
 
 function delayBars({ commits, settings }: NonNullable<AnswerSource['exact']>): BarGroup {
@@ -47,7 +48,7 @@ export function speedSentence({ measured }: AnswerSource): string | undefined {
   if (measured === undefined) return undefined;
   const contests = contestsOf(measured);
   const differences = contests.flatMap(differencesIn);
-  if (differences.length > 0) return `On this machine ${listed(differences)}.`;
+  if (differences.length > 0) return `On ${placeOf(measured)} ${listed(differences)}.`;
   const parts = contests.map(({ cells, operations }) => {
     const rates = cells.map(({ operationsPerSecond }) => operationsPerSecond.median);
     const [least, most] = [figure(Math.min(...rates)), figure(Math.max(...rates))];
@@ -56,12 +57,12 @@ export function speedSentence({ measured }: AnswerSource): string | undefined {
   if (parts.length === 0) return undefined;
   const completed = `the clusters completed ${listed(parts)} per second`;
   const ratios = contests.flatMap(speedRatios);
-  if (ratios.length === 0) return `On this machine ${completed}.`;
+  if (ratios.length === 0) return `On ${placeOf(measured)} ${completed}.`;
   if (contests.flatMap(lackingRounds).length > 0)
-    return `On this machine ${completed}: too few rounds to tell whether they differ.`;
+    return `On ${placeOf(measured)} ${completed}: too few rounds to tell whether they differ.`;
   return ratios.every(({ verdict }) => verdict === 'no-difference')
-    ? `On this machine the rounds show no difference in speed: ${completed}.`
-    : `On this machine ${completed}, but those with failed operations cannot be compared.`;
+    ? `On ${placeOf(measured)} the rounds show no difference in speed: ${completed}.`
+    : `On ${placeOf(measured)} ${completed}, but those with failed operations cannot be compared.`;
 }
 
 /**

@@ -135,6 +135,7 @@ function setupOf(result: SavedResult, hasCode: boolean): Fields {
   const real = isMeasured(result) && {
     // The load average is never the same twice.
     machine: { ...result.machine, loadAverage: undefined },
+    hosts: result.hosts?.map(({ name, machine }) => ({ name, ...machine, loadAverage: undefined })),
     plan: (result.manyGroups ?? result.shards)?.plan,
     programs: result.scorecard?.versions,
   };

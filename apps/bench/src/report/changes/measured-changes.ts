@@ -39,8 +39,8 @@ export function matchCells(baseline: BenchResult, result: BenchResult): { matche
 }
 
 function cellsOf(result: BenchResult): readonly Series[] {
-  const failovers = result.failovers.map(({ id, system, trials }) => {
-    const name = `${systemNames(result)(system)}, failover`;
+  const failovers = [...result.failovers, ...(result.pauses ?? [])].map(({ id, system, trials, isPaused }) => {
+    const name = `${systemNames(result)(system)}, ${isPaused ? 'pause' : 'failover'}`;
     const rounds = trials.map(({ gapMs, disturbed }) => ({ gapMs, disturbed }));
     return { id, name, setup: { system: system.label, members: system.members, ...distanceColumns(system) }, rounds };
   });

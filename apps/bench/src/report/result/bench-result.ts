@@ -7,7 +7,7 @@ import type { FaultStudy } from './fault-study.ts';
 import type { Group, Ratio } from './group.ts';
 import type { LoadCurve } from './load-curve.ts';
 import type { SimulatedSystems } from './simulated-systems.ts';
-import type { Machine } from './machine.ts';
+import type { Machine, MeasuredHost } from './machine.ts';
 import type { ManyGroups } from './many-groups.ts';
 import type { ShardStudy } from './shard-study.ts';
 import type { CheckPerf } from './check-perf.ts';
@@ -39,6 +39,10 @@ export interface BenchResult {
   /** True if the user interrupted the run. The result is then partial, and `notMeasured` says so. */
   readonly interrupted: boolean;
   readonly machine: Machine;
+  /** The hosts of `compare --hosts`. `machine` then ran only the load, and there is no calibration. */
+  readonly hosts?: readonly MeasuredHost[];
+  /** Failovers after SIGSTOP. Only `compare --hosts` measures them. */
+  readonly pauses?: readonly FailoverCell[];
   readonly settings: RunSettings;
   /** The calibration that preceded the measurements. Undefined if it did not complete. */
   readonly calibration: Calibration | undefined;

@@ -4,6 +4,8 @@ import type { Estimate, SystemUnderTest, VerdictReason } from './cell.ts';
 export interface FailoverCell {
   readonly id: string;
   readonly system: SystemUnderTest;
+  /** Present if the leader was paused with SIGSTOP instead. */
+  readonly isPaused?: true;
   readonly electionTimeoutMs: number;
   readonly heartbeatMs: number;
   /** The rate of the open-loop load. */

@@ -16,3 +16,12 @@ export interface Machine {
   /** The one-minute load average before the run started. */
   readonly loadAverage: number;
 }
+
+/** A host on which members ran. */
+export interface MeasuredHost {
+  readonly name: string;
+  readonly address: string;
+  readonly machine: Machine;
+  /** The time of a TCP handshake with it: from the load generator, and then from each host. */
+  readonly roundTripsMs: readonly number[];
+}

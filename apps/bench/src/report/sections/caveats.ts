@@ -106,7 +106,7 @@ function subject(result: BenchResult, id: string | undefined): string {
   const name = systemNames(result);
   const cell = result.cells.find((one) => one.id === id);
   if (cell !== undefined) return `${name(cell.system)}, ${cell.workload.name}, ${cell.loop.kind} loop: `;
-  const failover = result.failovers.find((one) => one.id === id);
+  const failover = [...result.failovers, ...(result.pauses ?? [])].find((one) => one.id === id);
   return failover === undefined ? '' : `Failover of ${name(failover.system)}: `;
 }
 
@@ -170,10 +170,21 @@ function lostOperations(result: BenchResult): Coded {
 }
 
 function environmentChecks(result: BenchResult): readonly Coded[] {
-  const { machine, settings, warnings } = result;
-  const processes = settings.members + 1;
-  const reported = warnings.filter(({ code }) => code === 'machine').map(({ text }) => sentence(text));
-  const check = (name: string, state: Check['state'], text: string): Coded => ({ check: { state, name, text }, codes: [] });
+  const { machine, hosts, settings, warnings } = result;
+  const reported = new Set(warnings.filter(({ code }) => code === 'machine').map(({ text }) => sentence(text)));
+  const check = { state: 'doubt', name: 'Machine', text: [...reported].join(' ') } as const;
+  return [
+    ...(hosts?.flatMap((host) => machineChecks(host.machine, 1, ` (${host.name})`)) ??
+      machineChecks(machine, settings.members + 1, '')),
+    ...(reported.size > 0 ? [{ check, codes: ['machine' as const] }] : []),
+  ];
+}
+
+function machineChecks(machine: BenchResult['machine'], processes: number, suffix: string): readonly Coded[] {
+  const check = (name: string, state: Check['state'], text: string): Coded => ({
+    check: { state, name: name + suffix, text },
+    codes: [],
+  });
   const isShared = machine.cores < processes;
   return [
     check(
@@ -181,7 +192,7 @@ function environmentChecks(result: BenchResult): readonly Coded[] {
       isShared ? 'doubt' : 'fine',
       isShared
         ? `At least ${processes} processes shared ${counted(machine.cores, 'core')}, so members and load generator competed for CPU. Members on separate machines would not.`
-        : `${counted(machine.cores, 'core')} for ${processes} processes.`,
+        : `${counted(machine.cores, 'core')} for ${counted(processes, 'process', 'processes')}.`,
     ),
     check(
       'Virtual machine',
@@ -204,9 +215,6 @@ function environmentChecks(result: BenchResult): readonly Coded[] {
       machine.loadAverage > machine.cores / 4 ? 'doubt' : 'fine',
       `The one-minute load average was ${plain(machine.loadAverage)} on ${counted(machine.cores, 'core')}.`,
     ),
-    ...(reported.length > 0
-      ? [{ check: { state: 'doubt' as const, name: 'Machine', text: reported.join(' ') }, codes: ['machine' as const] }]
-      : []),
   ];
 }
 

@@ -8,20 +8,21 @@ import { systemNames, systemSlots } from '../systems.ts';
 import { medianInterval } from '../../measure/statistics/median-interval.ts';
 import { boundsColumn } from './bounds.ts';
 
-/** Section on the pause that clients see when a leader is killed. */
-export function failoverSection(result: BenchResult): Section | undefined {
-  const cells = result.failovers;
+/** Section on the pause that clients see when a leader is killed or paused. */
+export function failoverSection(result: BenchResult, cells: readonly FailoverCell[]): Section | undefined {
   const [first] = cells;
   if (first === undefined) return undefined;
+  const [id, verb, signal] = first.isPaused ? ['pause', 'paused', 'SIGSTOP'] : ['failover', 'killed', 'SIGKILL'];
   const blocks: Block[] = [
     prose(
-      `The leader was killed repeatedly with SIGKILL, under an open-loop load of ${ratesOf(cells)}. Election timeout ${duration(first.electionTimeoutMs)}, heartbeat ${duration(first.heartbeatMs)}. The gap is the longest time without a successful operation, minus the normal time between two.`,
+      `The leader was ${verb} repeatedly with ${signal}, under an open-loop load of ${ratesOf(cells)}. Election timeout ${duration(first.electionTimeoutMs)}, heartbeat ${duration(first.heartbeatMs)}. The gap is the longest time without a successful operation, minus the normal time between two.`,
     ),
+    ...(first.isPaused ? [prose('The first commit includes the client’s own timeout for a silent member.')] : []),
     gapTable(result, cells),
   ];
   const charts = [gapCurve(result, cells), stageBars(result, cells)].flatMap((chart) => chart ?? []);
   if (charts.length > 0) blocks.push({ kind: 'figures', charts });
-  return { id: 'failover', heading: 'When the leader is killed', brief: true, blocks };
+  return { id, heading: `When the leader is ${verb}`, brief: true, blocks };
 }
 
 function ratesOf(cells: readonly FailoverCell[]): string {

@@ -44,7 +44,8 @@ export function machineSection(result: BenchResult): Section {
       value: `${percentage(limits.foreignCpuShare)} of foreign CPU, ${percentage(limits.stealShare)} of steal time, probes ${plain(limits.probeRatio)} times apart`,
     },
   ];
-  return { id: 'machine', heading: 'Machine and settings', brief: false, blocks: [{ kind: 'facts', items }] };
+  const heading = result.hosts === undefined ? 'Machine and settings' : 'Load generator and settings';
+  return { id: 'machine', heading, brief: false, blocks: [{ kind: 'facts', items }] };
 }
 
 /** The id of the section that lists what was not measured. */

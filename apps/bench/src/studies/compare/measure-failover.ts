@@ -7,9 +7,8 @@ import { Interrupted } from '../../measure/child-processes.ts';
 import { isDisqualified, recordFailure } from '../../measure/record-failure.ts';
 import type { ExpectedSteps } from '../../measure/contest.ts';
 import { cpuShares, readCpu } from '../../measure/cpu-shares.ts';
-import type { CpuReading } from '../../measure/cpu-shares.ts';
 import type { RunSettings } from '../../report/result/bench-result.ts';
-import type { Distance, Estimate, VerdictReason } from '../../report/result/cell.ts';
+import type { Estimate, VerdictReason } from '../../report/result/cell.ts';
 import type { FailoverCell, FailoverTrial } from '../../report/result/failover.ts';
 import { medianInterval } from '../../measure/statistics/median-interval.ts';
 import { minRounds } from '../../measure/statistics/paired-ratio.ts';
@@ -22,6 +21,8 @@ export interface FailoverOptions extends WorkloadDescription {
   readonly contestant: Contestant;
   readonly sizes: WorkloadSizes;
   readonly ratePerSecond: number;
+  /** Present to pause the leader with SIGSTOP instead. */
+  readonly isPaused?: true;
 }
 
 /** Estimates the progress steps for one system's failovers: one for start and warm-up, then one per trial. */
@@ -43,7 +44,8 @@ const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
 /** Kills a cluster's leader repeatedly under an open-loop load, and adds the results to the run. */
 export async function measureFailover(run: BenchRun, options: FailoverOptions): Promise<void> {
   const { settings, progress, children } = run;
-  const { contestant, ratePerSecond } = options;
+  const { contestant, ratePerSecond, isPaused } = options;
+  const study = isPaused ? 'pause' : 'failover';
   const { system, key } = contestant;
   const trials: FailoverTrial[] = [];
   let left = settings.failoverTrials + 1;
@@ -55,13 +57,13 @@ export async function measureFailover(run: BenchRun, options: FailoverOptions): 
   if (isDisqualified(run, subject)) return progress.skip(left);
   const leaveOut = (why: string): void => {
     progress.skip(left);
-    run.notMeasured.push({ what: `failover of ${system.label}`, why });
+    run.notMeasured.push({ what: `${study} of ${system.label}`, why });
   };
   if (system.members < 3) return leaveOut('fewer than three members have no majority without their leader');
   if (system.durability === 'memory')
     return leaveOut('a member that is not durable loses its data when killed, and cannot rejoin');
   try {
-    progress.begin(`failover: ${system.label}, warming up`);
+    progress.begin(`${study}: ${system.label}, warming up`);
     await underLoad(children, contestant, async (stage) => {
       // Only the members' processes run a config's code, so only they know what its core declares.
       const why = await stage.cluster.whyNoFailover?.();
@@ -76,39 +78,47 @@ export async function measureFailover(run: BenchRun, options: FailoverOptions): 
       await warmUp(settings, stage, { ...options, sizes, loop });
       done();
       while (trials.length < settings.failoverTrials) {
-        progress.begin(`failover: ${system.label}, trial ${trials.length + 1} of ${settings.failoverTrials}`);
+        progress.begin(`${study}: ${system.label}, trial ${trials.length + 1} of ${settings.failoverTrials}`);
         const dead = trials.at(-1)?.killed;
         if (dead !== undefined) await restartMember(stage, dead);
-        trials.push(await oneTrial(run, stage, system.distance));
+        trials.push(await oneTrial(run, stage, options));
         done();
       }
     });
   } catch (error) {
     progress.skip(left);
     if (error instanceof Interrupted) throw error;
-    recordFailure(run, `failover of ${system.label} after ${trials.length} trials`, error, subject);
+    recordFailure(run, `${study} of ${system.label} after ${trials.length} trials`, error, subject);
   } finally {
     if (trials.length > 0) {
-      const cell = cellOf(run, { id: `${key}-failover`, system, ratePerSecond, trials });
-      run.failovers.push(cell);
+      const cell = cellOf(run, { id: `${key}-${study}`, system, ratePerSecond, trials });
+      run.failovers.push({ ...cell, ...(isPaused && { isPaused }) });
       for (const { kind, text } of cell.remarks)
         run.warnings.push({ code: kind === 'too-few-repeats' ? 'no-confidence' : kind, cell: cell.id, text });
     }
   }
 }
 
-async function oneTrial({ settings }: BenchRun, { cluster, generator }: Stage, distance?: Distance): Promise<FailoverTrial> {
+async function oneTrial(
+  { settings, hosts }: BenchRun,
+  { cluster, generator }: Stage,
+  options: FailoverOptions,
+): Promise<FailoverTrial> {
+  const { distance } = options.contestant.system;
   // A distant client needs several round trips to find the new leader and commit there.
   const recoveryMs = quietMs + 8 * Math.max(0, ...(distance?.roundTripsMs.flat() ?? []));
   const { leader: killed } = await waitForLeader(cluster, undefined);
   await generator.ask('watch', undefined);
   await sleep(quietMs);
-  const killedAtMs = performance.timeOrigin + performance.now();
-  await cluster.kill(killed);
-  const before = await cpuReading(cluster, generator);
+  const signalledAtMs = await cluster.signal?.(killed, options.isPaused ? 'SIGSTOP' : 'SIGKILL');
+  const killedAtMs = signalledAtMs ?? performance.timeOrigin + performance.now();
+  if (!options.isPaused) await cluster.kill(killed);
+  const cpuReading = async () => ({ ...readCpu([...cluster.pids(), generator.pid]), hosts: await hosts?.readCpu() });
+  const before = await cpuReading();
   const leadership = await waitForLeader(cluster, killed);
+  if (options.isPaused) await untilServed(generator);
   await sleep(recoveryMs);
-  const after = await cpuReading(cluster, generator);
+  const after = await cpuReading();
   const times = failoverTimes(await generator.ask('history', undefined), killedAtMs, leadership);
   if (times === undefined)
     throw new Error(`no operation succeeded within ${recoveryMs} ms after the new leader ${leadership.leader} was ready`);
@@ -117,17 +127,19 @@ async function oneTrial({ settings }: BenchRun, { cluster, generator }: Stage, d
   return { killed, leader: leadership.leader, ...times, disturbed };
 }
 
+/** A paused leader keeps its connections open, so the client leaves it only after a timeout of its own. */
+async function untilServed(generator: LoadGenerator): Promise<void> {
+  const deadline = performance.now() + leaderWithinMs;
+  const { succeeded } = await generator.ask('reading', undefined);
+  while (performance.now() < deadline && (await generator.ask('reading', undefined)).succeeded === succeeded) await sleep(pollMs);
+}
+
 async function restartMember({ cluster, generator }: Stage, member: string): Promise<void> {
   await cluster.restart(member);
   // Every trial kills a leader in the same site.
   const sites = await cluster.placeLeader?.();
   if (sites !== undefined) await generator.ask('place', sites);
   await sleep(quietMs);
-}
-
-async function cpuReading(cluster: RunningCluster, generator: LoadGenerator): Promise<CpuReading> {
-  const { cpuSeconds } = await generator.ask('reading', undefined);
-  return readCpu(cluster.pids(), cpuSeconds);
 }
 
 /** Waits until a member other than the given one is leader and accepts proposals. */

@@ -72,7 +72,11 @@ async function runStudies(run: BenchRun, options: CompareOptions): Promise<void>
   else
     for (const planned of systems) {
       const contestant = contestantOf(run, options, planned, load);
-      await measureFailover(run, { ...load, contestant, sizes, ratePerSecond: failoverRate(run.cells, planned) });
+      const failover = { ...load, contestant, sizes, ratePerSecond: failoverRate(run.cells, planned) };
+      await measureFailover(run, failover);
+      if (run.hosts === undefined) continue;
+      for (const { steps, secondsEach } of failoverSteps(run.settings)) run.progress.expect(steps, secondsEach);
+      await measureFailover(run, { ...failover, isPaused: true });
     }
   const sound = systems.find((system) => isSound(system, load));
   if (sound !== undefined)
@@ -96,7 +100,7 @@ export function expectedSteps({ contests, systems }: ComparePlan, settings: RunS
 }
 
 function contestantOf(
-  { directory, settings: timing }: BenchRun,
+  { directory, settings: timing, hosts }: BenchRun,
   { hangMs }: CompareOptions,
   { key, system, description }: PlannedSystem,
   { workload, own }: WorkloadDescription,
@@ -104,7 +108,8 @@ function contestantOf(
   return {
     key,
     system,
-    start: () => startSystem({ description, system, workload: { workload, ...(own && { own }) }, directory, timing, hangMs }),
+    start: () =>
+      startSystem({ description, system, workload: { workload, ...(own && { own }) }, directory, timing, hangMs, hosts }),
     loadGuard: own && { of: 'workload', hangMs },
     connection: async (cluster) => ({
       kind: system.door === 'http' ? 'http' : 'native',

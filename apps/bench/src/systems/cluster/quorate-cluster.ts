@@ -77,11 +77,12 @@ export function countersOf({ name, pid, lines }: MemberPage): MemberCounters {
 }
 
 /** Finds the leader and the times of its election in the members' metrics. Returns undefined if there is no leader. */
-export function leadershipOf(pages: readonly MemberPage[]): Leadership | undefined {
+export function leadershipOf(pages: readonly MemberPage[], clockOffsetMs = 0): Leadership | undefined {
   const leading = pages.find(({ lines }) => sumOf(lines, 'quorate_is_leader') === 1);
   if (leading === undefined) return undefined;
   const stages = byLabel(leading.lines, 'quorate_leadership_timestamp_seconds', 'stage') ?? {};
-  const ms = (stage: string): number | undefined => (stages[stage] === undefined ? undefined : stages[stage] * 1000);
+  const ms = (stage: string): number | undefined =>
+    stages[stage] === undefined ? undefined : stages[stage] * 1000 - clockOffsetMs;
   return { leader: leading.name, suspectedAtMs: ms('suspected'), electedAtMs: ms('elected'), readyAtMs: ms('ready') };
 }
 

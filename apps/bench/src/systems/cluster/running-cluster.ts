@@ -41,7 +41,7 @@ export interface RunningCluster {
   /** Puts the current leader in its site, and returns where that leaves the clients. Absent or undefined without a distance. */
   placeLeader?(): Promise<ClientRoundTrips | undefined>;
   counters(): Promise<readonly MemberCounters[]>;
-  /** Returns the process ids of the running members. */
+  /** Returns the process ids of the members that run on this machine. */
   pids(): readonly number[];
   /** Returns undefined if there is no leader, or if the product does not export these times. */
   leadership(): Promise<Leadership | undefined>;
@@ -49,7 +49,9 @@ export interface RunningCluster {
   whyNoFailover?(): Promise<string | undefined>;
   /** Sends SIGKILL to a member, and resolves once it has exited. */
   kill(member: string): Promise<void>;
-  /** Restarts a killed member, and waits until it is healthy. */
+  /** Kills or pauses a member, and returns when the signal was sent, by this machine's clock. */
+  signal?(member: string, signal: 'SIGKILL' | 'SIGSTOP'): Promise<number>;
+  /** Restarts a killed or paused member, and waits until it is healthy. */
   restart(member: string): Promise<void>;
   /** Stops all members and removes their data. */
   close(): Promise<void>;

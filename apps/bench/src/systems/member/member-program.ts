@@ -23,6 +23,7 @@ let step = 'importing the config';
 serveRequests<MemberRequests>({
   start: (start) => void runMember(start).then((code) => process.exit(code), reportFatal),
   place: (placed) => void (roundTripsMs = placed),
+  transfer: async (name) => void (await running?.replica.transferLeadership?.(name)),
   report,
   whyNoFailover: () => noFailover ?? '',
   metrics: () => running?.metrics.render() ?? '',

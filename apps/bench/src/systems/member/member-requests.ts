@@ -1,5 +1,6 @@
 import type { ProtocolContext } from '../../config/bench-config.ts';
 import type { SystemDescription, WorkloadDescription } from '../../config/describe-config.ts';
+import type { RequestChild } from '../../measure/child/request-child.ts';
 import type { ProtocolOptions } from '../../report/result/cell.ts';
 
 /** The round trip from a member to each peer URL. */
@@ -41,6 +42,8 @@ export interface MemberRequests {
   start: { readonly plan: MemberStart; readonly answer: null };
   /** Replaces the round trips of the start. */
   place: { readonly plan: PeerRoundTrips; readonly answer: null };
+  /** Transfers leadership to the named member, if the core can. */
+  transfer: { readonly plan: string; readonly answer: null };
   report: { readonly plan: undefined; readonly answer: MemberReport };
   /** Returns why the core of a running member cannot replace its leader, or an empty string if it can. */
   whyNoFailover: { readonly plan: undefined; readonly answer: string };
@@ -49,3 +52,6 @@ export interface MemberRequests {
   /** Returns a last report, and kills the process with SIGKILL. */
   crash: { readonly plan: undefined; readonly answer: MemberReport };
 }
+
+/** A member's process. On another host, its `pid` is 0. */
+export type Member = Pick<RequestChild<MemberRequests>, 'pid' | 'ended' | 'ask' | 'signal' | 'logSuffix' | 'close'>;

@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { at } from '@quorate/interface';
 import type { SystemDescription, WorkloadDescription } from '../../config/describe-config.ts';
+import type { RemoteHost } from '../../hosts/remote-host.ts';
+import type { BenchRun } from '../../measure/bench-run.ts';
 import { RequestChild } from '../../measure/child/request-child.ts';
 import { Fault } from '../../measure/faults.ts';
 import type { ClientRoundTrips } from '../../measure/load/load-plan.ts';
@@ -18,7 +20,7 @@ import { planCluster } from '../processes/launcher.ts';
 import { launchOf } from '../processes/member-cluster.ts';
 import { memberFlags } from '../processes/member-process.ts';
 import type { ClusterPlan, MemberPlan } from '../processes/member-process.ts';
-import type { MemberReport, MemberRequests } from './member-requests.ts';
+import type { Member, MemberReport, MemberRequests } from './member-requests.ts';
 
 /** A cluster of one system, with the state of one workload. */
 export interface SystemClusterOptions {
@@ -30,6 +32,8 @@ export interface SystemClusterOptions {
   readonly timing: MemberTiming;
   /** How long a member may make no progress before it counts as hung. */
   readonly hangMs: number;
+  /** Default: all members run on this machine. */
+  readonly hosts?: BenchRun['hosts'];
 }
 
 /** Starts the members' processes. It does not wait for the members: `supervisor.during` does. */
@@ -40,15 +44,16 @@ export async function startSystem(options: SystemClusterOptions): Promise<Runnin
   const extraFlags = [...timingFlags(timing), ...(entries.length === 0 ? [] : [`--protocol-options=${entries.join(',')}`])];
   const kind = { ...description.builtIn, service: system.service ?? 'kv', native: true } as const;
   const plan = await planCluster(directory, ...launchOf({ program: '', size: system.members, ...kind, extraFlags }));
-  return new SystemCluster(options, plan, directory);
+  const members = plan.members.map(async (member, i) => {
+    const there = await options.hosts?.remotes[i]?.agent.ask('plan', undefined);
+    return there === undefined ? member : { ...member, ...there, zooKeeperPort: member.zooKeeperPort && there.zooKeeperPort };
+  });
+  return new SystemCluster(options, { ...plan, members: await Promise.all(members) }, directory);
 }
 
-type Member = RequestChild<MemberRequests>;
 type NamedReport = MemberReport & { readonly name: string };
 
 const pollMs = 25;
-
-const peerUrlOf = ({ peerPort }: MemberPlan): string => `tcp://127.0.0.1:${peerPort}`;
 
 class SystemCluster implements RunningCluster {
   readonly supervisor: Supervisor;
@@ -57,7 +62,8 @@ class SystemCluster implements RunningCluster {
   readonly #directory: string;
   /** The members that should be running. */
   readonly #members = new Map<string, Member>();
-  readonly #started: Member[] = [];
+  /** The latest process of each member. */
+  readonly #started = new Map<string, Member>();
   readonly #failed: Promise<Error>;
   #fail: (reason: Error) => void = () => undefined;
   /** The current site of each member. Empty without a distance. */
@@ -80,8 +86,10 @@ class SystemCluster implements RunningCluster {
   }
 
   get endpoints(): readonly string[] {
-    return this.#plan.members.map(({ nativePort, clientPort }) =>
-      this.#options.system.door === 'native' ? `tcp://127.0.0.1:${nativePort}` : `http://127.0.0.1:${clientPort}`,
+    return this.#plan.members.map(({ name, nativePort, clientPort }) =>
+      this.#options.system.door === 'native'
+        ? `tcp://${this.#addressOf(name)}:${nativePort}`
+        : `http://${this.#addressOf(name)}:${clientPort}`,
     );
   }
 
@@ -93,6 +101,7 @@ class SystemCluster implements RunningCluster {
 
   async placeLeader(): Promise<ClientRoundTrips | undefined> {
     const { distance } = this.#options.system;
+    if (this.#options.hosts !== undefined) await this.#leadFromFirstHost();
     if (distance === undefined) return undefined;
     const { name } = await this.#settledLeader();
     const { members } = this.#plan;
@@ -110,11 +119,12 @@ class SystemCluster implements RunningCluster {
   }
 
   pids(): readonly number[] {
-    return [...this.#members.values()].map(({ pid }) => pid);
+    return [...this.#members.values()].map(({ pid }) => pid).filter((pid) => pid > 0);
   }
 
   async leadership(): Promise<Leadership | undefined> {
-    return leadershipOf(await this.#pages());
+    const pages = await this.#pages();
+    return leadershipOf(pages, await this.#hostOf(leadershipOf(pages)?.leader)?.clockOffsetMs());
   }
 
   async whyNoFailover(): Promise<string | undefined> {
@@ -124,20 +134,53 @@ class SystemCluster implements RunningCluster {
   }
 
   async kill(name: string): Promise<void> {
-    const member = this.#members.get(name);
     this.#members.delete(name);
-    await member?.close();
+    await this.#started.get(name)?.close();
+  }
+
+  signal(name: string, signal: 'SIGKILL' | 'SIGSTOP'): Promise<number> {
+    this.#members.delete(name);
+    return (this.#started.get(name) as Member).signal(signal);
   }
 
   async restart(name: string): Promise<void> {
+    await this.kill(name);
     for (const member of this.#plan.members) if (member.name === name) this.#start(member, false);
     await this.#untilHealthy();
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    await Promise.all(this.#started.map((member) => member.close()));
+    await Promise.all([...this.#started.values()].map((member) => member.close()));
     await rm(this.#directory, { recursive: true, force: true });
+    // A lost host removes its files by itself.
+    await Promise.allSettled(
+      this.#plan.members.flatMap(({ name, directory }) => this.#hostOf(name)?.agent.ask('remove', directory) ?? []),
+    );
+  }
+
+  #hostOf(name: string | undefined): RemoteHost | undefined {
+    return this.#options.hosts?.remotes[this.#plan.members.findIndex((member) => member.name === name)];
+  }
+
+  readonly #addressOf = (name: string): string => this.#hostOf(name)?.entry.address.replace(/.*:.*/u, '[$&]') ?? '127.0.0.1';
+  readonly #peerUrlOf = ({ name, peerPort }: MemberPlan): string => `tcp://${this.#addressOf(name)}:${peerPort}`;
+
+  /** Hosts differ in speed and distance, so the luck of an election would otherwise decide the ranking. */
+  async #leadFromFirstHost(): Promise<void> {
+    const first = at(this.#plan.members, 0).name;
+    // A transfer is refused if its target lags behind, and a target under load can fall behind again.
+    for (let attempt = 0; attempt < 4; attempt++) {
+      await this.#checkProgress();
+      const { name } = await this.#settledLeader();
+      if (name === first) return;
+      if (attempt < 3)
+        await this.#members
+          .get(name)
+          ?.ask('transfer', first)
+          .catch(() => undefined);
+    }
+    this.#options.hosts?.warn(`The leader of ${this.#options.system.label} could not be moved to the first host`);
   }
 
   /** Returns the round trip from a site to each member, by the member's URL. */
@@ -147,7 +190,7 @@ class SystemCluster implements RunningCluster {
 
   #peerRoundTrips(distance: Distance, plan: MemberPlan): Record<string, number> {
     const { members } = this.#plan;
-    return this.#roundTrips(distance, at(this.#placement, members.indexOf(plan)), members.map(peerUrlOf));
+    return this.#roundTrips(distance, at(this.#placement, members.indexOf(plan)), members.map(this.#peerUrlOf));
   }
 
   #start(plan: MemberPlan, isQuiet: boolean): void {
@@ -155,15 +198,17 @@ class SystemCluster implements RunningCluster {
     const { description: system, workload, timing, hangMs } = this.#options;
     const { name, directory } = plan;
     const guard = { of: 'system', hangMs } as const;
-    const member: Member = new RequestChild({ module: 'systems/member/member-program', name: `member ${name}`, guard });
+    const child = { module: 'systems/member/member-program', name: `member ${name}`, guard };
+    const host = this.#hostOf(name);
+    const member = host?.start(child) ?? new RequestChild<MemberRequests>(child);
     this.#members.set(name, member);
-    this.#started.push(member);
+    this.#started.set(name, member);
     void member.ended.then((reason) => this.#members.get(name) === member && this.#fail(reason));
     const timers = { electionTimeoutMs: timing.electionTimeoutMs, heartbeatMs: timing.heartbeatMs };
     const members = this.#plan.members.map((one) => one.name);
-    const argv = [...memberFlags(this.#plan, plan), '--log-level=warn'];
+    const argv = [...memberFlags(this.#plan, plan, this.#addressOf), '--log-level=warn', ...(host ? ['--insecure'] : [])];
     const { distance, protocolOptions } = this.#options.system;
-    const setup = { url: peerUrlOf(plan), roundTripsMs: distance && this.#peerRoundTrips(distance, plan), protocolOptions };
+    const setup = { url: this.#peerUrlOf(plan), roundTripsMs: distance && this.#peerRoundTrips(distance, plan), protocolOptions };
     member.ask('start', { ...workload, ...setup, system, name, members, timers, argv, directory, isQuiet }).catch(this.#fail);
   }
 

@@ -81,13 +81,18 @@ export function spawnMember([command = '', ...words]: readonly string[], plan: M
 }
 
 /** Returns the command line of one member. */
-export function memberFlags(cluster: ClusterPlan, plan: MemberPlan): string[] {
-  const initial = cluster.members.map(({ name, peerPort }) => `${name}=tcp://127.0.0.1:${peerPort}`).join(',');
-  const client = [`http://127.0.0.1:${plan.clientPort}`, ...(plan.otherClientUrls ?? [])].join(',');
+export function memberFlags(
+  cluster: ClusterPlan,
+  plan: MemberPlan,
+  addressOf = (_name: string): string => '127.0.0.1',
+): string[] {
+  const address = addressOf(plan.name);
+  const initial = cluster.members.map(({ name, peerPort }) => `${name}=tcp://${addressOf(name)}:${peerPort}`).join(',');
+  const client = [`http://${address}:${plan.clientPort}`, ...(plan.otherClientUrls ?? [])].join(',');
   const listeners =
     plan.zooKeeperPort === undefined
       ? { 'listen-client-urls': client, 'advertise-client-urls': client }
-      : { 'listen-client-urls': `zk://127.0.0.1:${plan.zooKeeperPort}`, 'listen-api-urls': client };
+      : { 'listen-client-urls': `zk://${address}:${plan.zooKeeperPort}`, 'listen-api-urls': client };
   const flags = {
     name: plan.name,
     'data-dir': plan.directory,
@@ -95,9 +100,9 @@ export function memberFlags(cluster: ClusterPlan, plan: MemberPlan): string[] {
     transport: cluster.transport,
     storage: cluster.storage,
     ...listeners,
-    'listen-peer-urls': `tcp://127.0.0.1:${plan.peerPort}`,
+    'listen-peer-urls': `tcp://${address}:${plan.peerPort}`,
     'initial-cluster': initial,
-    ...(plan.nativePort === undefined ? {} : { 'listen-native-urls': `tcp://127.0.0.1:${plan.nativePort}` }),
+    ...(plan.nativePort === undefined ? {} : { 'listen-native-urls': `tcp://${address}:${plan.nativePort}` }),
   };
   return [...Object.entries(flags).flatMap(([name, value]) => [`--${name}`, value]), ...cluster.extraFlags];
 }
