@@ -13,7 +13,7 @@ describe.skipIf(lacksNamespaces || lacksSshd /* needs unshare, ip and OpenSSH */
     expect(await compare(addresses.join('\n'), { protocols: undefined, slices: 10 }).ended).toEqual(ending(0, /10\.0\.0\.3/u));
     expect(leftovers()).toEqual([]);
     const { hosts, calibration, cells, groups } = result();
-    expect([hosts?.map(({ name }) => name), calibration, groups[0]?.cells.length]).toEqual([addresses, undefined, 3]);
+    expect([hosts?.map(({ name }) => name), calibration, groups[0]?.ranking.length]).toEqual([addresses, undefined, 3]);
     for (const { cost } of cells.flatMap(({ repeats }) => repeats)) {
       expect(cost?.cpuSeconds.filter(({ seconds }) => seconds > 0)).toHaveLength(4);
       expect(cost?.cpuSeconds.find(({ role }) => role === 'leader')?.name).toBe('n1');
