@@ -1,9 +1,8 @@
-import { spawn } from 'node:child_process';
-import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { connectEtcd } from './etcd-connection.ts';
-import { freePorts } from './free-ports.ts';
+import { createCluster } from './launcher.ts';
+import type { LaunchedMember } from './launcher.ts';
+import type { ClusterPlan, MemberPlan } from './member-process.ts';
 
 /** A running etcd cluster on loopback. */
 export interface EtcdServer {
@@ -31,94 +30,43 @@ export interface EtcdOptions {
 const startWithinMs = 30_000;
 const pollMs = 50;
 
-interface MemberAddress {
-  readonly name: string;
-  readonly client: string;
-  readonly peer: string;
-}
-
-/** One process of etcd. */
-interface EtcdProcess {
-  readonly address: MemberAddress;
-  readonly pid: number;
-  readonly ended: Promise<void>;
-  /** Returns the exit code or signal, or undefined while the process runs. */
-  readonly over: () => string | undefined;
-  readonly logTail: () => string;
-  readonly kill: () => void;
-}
-
 /**
  * Starts etcd with a temporary data directory, and resolves once it responds. Rejects with the end of its log if it exits or does
  * not respond within 30 s.
  */
 export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer> {
   const { size = 1, parent = tmpdir(), program = 'etcd', extraFlags = [] } = options;
-  const directory = await mkdtemp(join(parent, 'quorate-etcd-'));
-  const ports = await freePorts(size * 2);
-  const addresses = Array.from({ length: size }, (_, i) => ({
-    name: `n${i + 1}`,
-    client: `http://127.0.0.1:${ports[i * 2]}`,
-    peer: `http://127.0.0.1:${ports[i * 2 + 1]}`,
-  }));
-  const members = addresses.map((address) => startOne(address, addresses, directory, { program, extraFlags }));
-  const close = async (): Promise<void> => {
-    for (const member of members) member.kill();
-    await Promise.all(members.map(({ ended }) => ended));
-    await rm(directory, { recursive: true, force: true });
-  };
+  const cluster = await createCluster({ program, command: etcdCommand }, { size, parent, flags: extraFlags });
+  const { members } = cluster;
+  const pids = members.map((member) => member.start().pid);
+  const close = (): Promise<void> => cluster.close();
   try {
     await Promise.all(members.map(untilResponding));
   } catch (error) {
     await close();
     throw error;
   }
-  const endpoints = addresses.map(({ client }) => client);
-  return { endpoint: endpoints[0] ?? '', endpoints, pids: members.map(({ pid }) => pid), close };
+  const endpoints = members.map(({ url }) => url);
+  return { endpoint: endpoints[0] ?? '', endpoints, pids, close };
 }
 
-function startOne(
-  address: MemberAddress,
-  all: readonly MemberAddress[],
-  directory: string,
-  { program, extraFlags }: Required<Pick<EtcdOptions, 'program' | 'extraFlags'>>,
-): EtcdProcess {
+const urlOf = (port: number): string => `http://127.0.0.1:${port}`;
+
+function etcdCommand({ program, members, extraFlags }: ClusterPlan, member: MemberPlan): readonly string[] {
   const flags = {
-    name: address.name,
-    'data-dir': join(directory, address.name),
-    'listen-client-urls': address.client,
-    'advertise-client-urls': address.client,
-    'listen-peer-urls': address.peer,
-    'initial-advertise-peer-urls': address.peer,
-    'initial-cluster': all.map(({ name, peer }) => `${name}=${peer}`).join(','),
+    name: member.name,
+    'data-dir': member.directory,
+    'listen-client-urls': urlOf(member.clientPort),
+    'advertise-client-urls': urlOf(member.clientPort),
+    'listen-peer-urls': urlOf(member.peerPort),
+    'initial-advertise-peer-urls': urlOf(member.peerPort),
+    'initial-cluster': members.map(({ name, peerPort }) => `${name}=${urlOf(peerPort)}`).join(','),
   };
-  const words = Object.entries(flags).flatMap(([name, value]) => [`--${name}`, value]);
-  const child = spawn(program, [...words, ...extraFlags], { stdio: ['ignore', 'ignore', 'pipe'] });
-  let logTail = '';
-  child.stderr.on('data', (chunk: Buffer) => (logTail = (logTail + chunk.toString('utf8')).slice(-4096)));
-  let over: string | undefined;
-  const ended = new Promise<void>((resolve) => {
-    child.once('error', (error) => {
-      over = error.message;
-      resolve();
-    });
-    child.once('close', (code, signal) => {
-      over ??= signal ?? `exit code ${code}`;
-      resolve();
-    });
-  });
-  return {
-    address,
-    pid: child.pid ?? 0,
-    ended,
-    over: () => over,
-    logTail: () => logTail,
-    kill: () => void child.kill('SIGKILL'),
-  };
+  return [program, ...Object.entries(flags).flatMap(([name, value]) => [`--${name}`, value]), ...extraFlags];
 }
 
-async function untilResponding({ address, over, logTail }: EtcdProcess): Promise<void> {
-  const connection = connectEtcd(address.client);
+async function untilResponding({ url, process: etcd }: LaunchedMember): Promise<void> {
+  const connection = connectEtcd(url);
   const deadline = performance.now() + startWithinMs;
   try {
     for (;;) {
@@ -126,8 +74,9 @@ async function untilResponding({ address, over, logTail }: EtcdProcess): Promise
         await connection.get('started', { serializable: false, timeoutMs: 1_000 });
         return;
       } catch (error) {
-        if (over() !== undefined || performance.now() >= deadline)
-          throw new Error(`etcd does not respond (${over() ?? 'still running'}): ${logTail()}`, { cause: error });
+        const over = etcd.hasEnded() ? await etcd.ended : undefined;
+        if (over !== undefined || performance.now() >= deadline)
+          throw new Error(`etcd does not respond (${over ?? 'still running'}): ${etcd.lastWords()}`, { cause: error });
         await new Promise((resolve) => setTimeout(resolve, pollMs));
       }
     }
