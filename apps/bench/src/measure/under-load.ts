@@ -7,20 +7,20 @@ import { LoadGenerator } from './load/load-generator.ts';
 import type { ConnectionPlan, LoadPlan, WarmUpReport } from './load/load-plan.ts';
 
 /** A system, how to start it, and how its clients connect. */
-export interface Contestant {
+export interface Contestant<Cluster extends RunningCluster = RunningCluster> {
   readonly system: SystemUnderTest;
   /** The prefix of its cells' ids. */
   readonly key: string;
-  readonly start: () => Promise<RunningCluster>;
+  readonly start: () => Promise<Cluster>;
   /** Set if the load process runs a user's workload. */
   readonly loadGuard?: ChildOptions['guard'];
   readonly connection: (cluster: RunningCluster) => Promise<ConnectionPlan>;
 }
 
 /** A running cluster and its load process. */
-export interface Stage {
+export interface Stage<Cluster extends RunningCluster = RunningCluster> {
   readonly contestant: Contestant;
-  readonly cluster: RunningCluster;
+  readonly cluster: Cluster;
   readonly generator: LoadGenerator;
 }
 
@@ -31,12 +31,16 @@ export type Load = Pick<LoadPlan, 'workload' | 'own' | 'sizes' | 'loop'>;
 const timeoutMs = 10_000;
 
 /** Starts a cluster and a load process, runs `work` under the cluster's supervisor, and always stops both. */
-export function underLoad<T>(children: ChildProcesses, contestant: Contestant, work: (stage: Stage) => Promise<T>): Promise<T> {
+export function underLoad<T, C extends RunningCluster>(
+  children: ChildProcesses,
+  contestant: Contestant<C>,
+  work: (stage: Stage<C>) => Promise<T>,
+): Promise<T> {
   return children.scope(async (own) => supervised(await openStage(contestant, own), work));
 }
 
 /** Starts a cluster and a load process. The cluster is ready only within {@link supervised}. */
-export async function openStage(contestant: Contestant, own: Own): Promise<Stage> {
+export async function openStage<C extends RunningCluster>(contestant: Contestant<C>, own: Own): Promise<Stage<C>> {
   return {
     contestant,
     cluster: await own(contestant.start),
@@ -45,7 +49,7 @@ export async function openStage(contestant: Contestant, own: Own): Promise<Stage
 }
 
 /** Runs `work` under the cluster's supervisor, if it has one. */
-export function supervised<T>(stage: Stage, work: (stage: Stage) => Promise<T>): Promise<T> {
+export function supervised<T, S extends Stage>(stage: S, work: (stage: S) => Promise<T>): Promise<T> {
   return stage.cluster.supervisor?.during(() => work(stage)) ?? work(stage);
 }
 

@@ -1,4 +1,4 @@
-import type { Leadership, RunningCluster } from '../../systems/cluster/running-cluster.ts';
+import type { Leadership, FailoverCluster } from '../../systems/cluster/running-cluster.ts';
 import type { WorkloadDescription } from '../../config/describe-config.ts';
 import { underLoad, warmUp } from '../../measure/under-load.ts';
 import type { LoadGenerator } from '../../measure/load/load-generator.ts';
@@ -18,7 +18,7 @@ import type { Contestant, Stage } from '../../measure/under-load.ts';
 
 /** The system whose leader is killed repeatedly, and the load that it runs meanwhile. */
 export interface FailoverOptions extends WorkloadDescription {
-  readonly contestant: Contestant;
+  readonly contestant: Contestant<FailoverCluster>;
   readonly sizes: WorkloadSizes;
   readonly ratePerSecond: number;
   /** Present to pause the leader with SIGSTOP instead. */
@@ -66,7 +66,7 @@ export async function measureFailover(run: BenchRun, options: FailoverOptions): 
     progress.begin(`${study}: ${system.label}, warming up`);
     await underLoad(children, contestant, async (stage) => {
       // Only the members' processes run a config's code, so only they know what its core declares.
-      const why = await stage.cluster.whyNoFailover?.();
+      const why = await stage.cluster.whyNoFailover();
       if (why !== undefined) return leaveOut(why);
       const sizes = { ...options.sizes, keys: Math.min(options.sizes.keys, 1000) };
       const loop = {
@@ -101,7 +101,7 @@ export async function measureFailover(run: BenchRun, options: FailoverOptions): 
 
 async function oneTrial(
   { settings, hosts }: BenchRun,
-  { cluster, generator }: Stage,
+  { cluster, generator }: Stage<FailoverCluster>,
   options: FailoverOptions,
 ): Promise<FailoverTrial> {
   const { distance } = options.contestant.system;
@@ -110,9 +110,7 @@ async function oneTrial(
   const { leader: killed } = await waitForLeader(cluster, undefined);
   await generator.ask('watch', undefined);
   await sleep(quietMs);
-  const signalledAtMs = await cluster.signal?.(killed, options.isPaused ? 'SIGSTOP' : 'SIGKILL');
-  const killedAtMs = signalledAtMs ?? performance.timeOrigin + performance.now();
-  if (!options.isPaused) await cluster.kill(killed);
+  const killedAtMs = await cluster.signal(killed, options.isPaused ? 'SIGSTOP' : 'SIGKILL');
   const cpuReading = async () => ({ ...readCpu([...cluster.pids(), generator.pid]), hosts: await hosts?.readCpu() });
   const before = await cpuReading();
   const leadership = await waitForLeader(cluster, killed);
@@ -134,7 +132,7 @@ async function untilServed(generator: LoadGenerator): Promise<void> {
   while (performance.now() < deadline && (await generator.ask('reading', undefined)).succeeded === succeeded) await sleep(pollMs);
 }
 
-async function restartMember({ cluster, generator }: Stage, member: string): Promise<void> {
+async function restartMember({ cluster, generator }: Stage<FailoverCluster>, member: string): Promise<void> {
   await cluster.restart(member);
   // Every trial kills a leader in the same site.
   const sites = await cluster.placeLeader?.();
@@ -143,7 +141,7 @@ async function restartMember({ cluster, generator }: Stage, member: string): Pro
 }
 
 /** Waits until a member other than the given one is leader and accepts proposals. */
-async function waitForLeader(cluster: RunningCluster, notThis: string | undefined): Promise<Leadership> {
+async function waitForLeader(cluster: FailoverCluster, notThis: string | undefined): Promise<Leadership> {
   const deadline = performance.now() + leaderWithinMs;
   while (performance.now() < deadline) {
     const found = await cluster.leadership();

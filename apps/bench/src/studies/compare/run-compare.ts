@@ -1,4 +1,5 @@
 import type { WorkloadDescription } from '../../config/describe-config.ts';
+import type { FailoverCluster } from '../../systems/cluster/running-cluster.ts';
 import { startSystem } from '../../systems/member/system-cluster.ts';
 import { detectorSteps, measureDetectors } from '../detectors/measure-detectors.ts';
 import { predictCells } from '../distance/predict-cells.ts';
@@ -104,7 +105,7 @@ function contestantOf(
   { hangMs }: CompareOptions,
   { key, system, description }: PlannedSystem,
   { workload, own }: WorkloadDescription,
-): Contestant {
+): Contestant<FailoverCluster> {
   return {
     key,
     system,

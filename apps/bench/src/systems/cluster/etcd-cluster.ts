@@ -16,7 +16,7 @@ export function etcdVersion(): string | undefined {
   return /etcd Version: (\S+)/u.exec(stdout)?.[1] ?? 'unknown';
 }
 
-/** Starts an etcd cluster and waits until it responds. The cluster does not support `kill` and `restart`. */
+/** Starts an etcd cluster and waits until it responds. */
 export async function startEtcdCluster(options: EtcdOptions): Promise<RunningCluster> {
   const server = await startEtcd(options);
   const { endpoints, pids } = server;
@@ -39,15 +39,11 @@ export async function startEtcdCluster(options: EtcdOptions): Promise<RunningClu
       syncs: sumOf(lines, 'etcd_disk_wal_fsync_duration_seconds_count'),
     };
   };
-  const never = (): Promise<never> => Promise.reject(new Error('the bench cannot kill or restart etcd members'));
   return {
     endpoints,
     leaderFirst: async () => startingAt(endpoints, await findLeader()),
     counters: () => Promise.all(endpoints.map(countersOf)),
     pids: () => pids,
-    leadership: () => Promise.resolve(undefined),
-    kill: never,
-    restart: never,
     close: () => server.close(),
   };
 }

@@ -1,8 +1,6 @@
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { at } from '@quorate/interface';
 import { createCluster } from '../processes/launcher.ts';
-import type { LaunchedCluster, LaunchedMember } from '../processes/launcher.ts';
 import { launchOf } from '../processes/member-cluster.ts';
 import type { SystemUnderTest } from '../../report/result/cell.ts';
 import { fetchMetrics } from './fetch-metrics.ts';
@@ -54,7 +52,20 @@ export async function startQuorate({ system, program, directory, timing, flags =
   const kind = { protocol, transport, storage, service, native: true } as const;
   const cluster = await createCluster(...launchOf({ program, size, ...kind, parent: directory, extraFlags }));
   await cluster.serve();
-  return new QuorateCluster(cluster, system.door);
+  const { members } = cluster;
+  const nativeEndpoints = members.map(({ plan }) => `tcp://127.0.0.1:${plan.nativePort}`);
+  const endpoints = system.door === 'native' ? nativeEndpoints : members.map(({ url }) => url);
+  return {
+    endpoints,
+    nativeEndpoints,
+    leaderFirst: async () => startingAt(endpoints, await cluster.leader()),
+    counters: () =>
+      Promise.all(
+        members.map(async ({ name, url, process: { pid } }) => countersOf({ name, pid, lines: await fetchMetrics(url) })),
+      ),
+    pids: () => members.map((member) => member.process.pid),
+    close: () => cluster.close(),
+  };
 }
 
 /** The metrics of one member. */
@@ -84,71 +95,4 @@ export function leadershipOf(pages: readonly MemberPage[], clockOffsetMs = 0): L
   const ms = (stage: string): number | undefined =>
     stages[stage] === undefined ? undefined : stages[stage] * 1000 - clockOffsetMs;
   return { leader: leading.name, suspectedAtMs: ms('suspected'), electedAtMs: ms('elected'), readyAtMs: ms('ready') };
-}
-
-const leaderWithinMs = 10_000;
-const pollMs = 50;
-
-class QuorateCluster implements RunningCluster {
-  readonly endpoints: readonly string[];
-  readonly nativeEndpoints: readonly string[];
-  readonly #cluster: LaunchedCluster;
-  readonly #down = new Set<string>();
-
-  constructor(cluster: LaunchedCluster, door: SystemUnderTest['door']) {
-    this.#cluster = cluster;
-    this.nativeEndpoints = cluster.members.map(({ plan }) => `tcp://127.0.0.1:${plan.nativePort}`);
-    this.endpoints = door === 'native' ? this.nativeEndpoints : cluster.members.map(({ url }) => url);
-  }
-
-  async leaderFirst(): Promise<readonly string[]> {
-    const deadline = performance.now() + leaderWithinMs;
-    let found = await this.leadership();
-    while (found === undefined && performance.now() < deadline) {
-      await new Promise((resolve) => setTimeout(resolve, pollMs));
-      found = await this.leadership();
-    }
-    if (found === undefined) throw new Error(`no leader was elected within ${leaderWithinMs} ms`);
-    return startingAt(this.endpoints, this.#position(found.leader));
-  }
-
-  async counters(): Promise<readonly MemberCounters[]> {
-    return (await this.#pages()).map(countersOf);
-  }
-
-  pids(): readonly number[] {
-    return this.#up().map((member) => member.process.pid);
-  }
-
-  async leadership(): Promise<Leadership | undefined> {
-    return leadershipOf(await this.#pages());
-  }
-
-  async kill(member: string): Promise<void> {
-    this.#down.add(member);
-    await at(this.#cluster.members, this.#position(member)).end('SIGKILL');
-  }
-
-  async restart(member: string): Promise<void> {
-    await at(this.#cluster.members, this.#position(member)).serve();
-    this.#down.delete(member);
-  }
-
-  close(): Promise<void> {
-    return this.#cluster.close();
-  }
-
-  #pages(): Promise<readonly MemberPage[]> {
-    return Promise.all(
-      this.#up().map(async ({ name, url, process: { pid } }) => ({ name, pid, lines: await fetchMetrics(url) })),
-    );
-  }
-
-  #up(): readonly LaunchedMember[] {
-    return this.#cluster.members.filter(({ name }) => !this.#down.has(name));
-  }
-
-  #position(member: string): number {
-    return this.#cluster.plan.members.findIndex(({ name }) => name === member);
-  }
 }

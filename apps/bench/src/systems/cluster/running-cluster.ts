@@ -43,18 +43,20 @@ export interface RunningCluster {
   counters(): Promise<readonly MemberCounters[]>;
   /** Returns the process ids of the members that run on this machine. */
   pids(): readonly number[];
-  /** Returns undefined if there is no leader, or if the product does not export these times. */
-  leadership(): Promise<Leadership | undefined>;
-  /** Returns why the protocol cannot replace its leader, or undefined if it can. Absent if it always can. */
-  whyNoFailover?(): Promise<string | undefined>;
-  /** Sends SIGKILL to a member, and resolves once it has exited. */
-  kill(member: string): Promise<void>;
-  /** Kills or pauses a member, and returns when the signal was sent, by this machine's clock. */
-  signal?(member: string, signal: 'SIGKILL' | 'SIGSTOP'): Promise<number>;
-  /** Restarts a killed or paused member, and waits until it is healthy. */
-  restart(member: string): Promise<void>;
   /** Stops all members and removes their data. */
   close(): Promise<void>;
+}
+
+/** A cluster of `compare`, whose leader can be made to fail. */
+export interface FailoverCluster extends RunningCluster {
+  /** Returns undefined if there is no leader. */
+  leadership(): Promise<Leadership | undefined>;
+  /** Returns why the protocol cannot replace its leader, or undefined if it can. */
+  whyNoFailover(): Promise<string | undefined>;
+  /** Kills or pauses a member, and returns when the signal was sent, by this machine's clock. */
+  signal(member: string, signal: 'SIGKILL' | 'SIGSTOP'): Promise<number>;
+  /** Restarts a killed or paused member, and waits until it is healthy. */
+  restart(member: string): Promise<void>;
 }
 
 /** Rotates the endpoints, so that the one at `position` comes first. */

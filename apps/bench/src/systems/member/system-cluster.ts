@@ -13,7 +13,7 @@ import { parseMetrics } from '../cluster/metrics-page.ts';
 import { countersOf, leadershipOf, timingFlags } from '../cluster/quorate-cluster.ts';
 import type { MemberPage, MemberTiming } from '../cluster/quorate-cluster.ts';
 import { startingAt } from '../cluster/running-cluster.ts';
-import type { Leadership, MemberCounters, RunningCluster, Supervisor } from '../cluster/running-cluster.ts';
+import type { Leadership, MemberCounters, FailoverCluster, Supervisor } from '../cluster/running-cluster.ts';
 import { movedTo, roundTripMs } from '../distance/placement.ts';
 import { optionEntries } from '../option-entries.ts';
 import { planCluster } from '../processes/launcher.ts';
@@ -37,7 +37,7 @@ export interface SystemClusterOptions {
 }
 
 /** Starts the members' processes. It does not wait for the members: `supervisor.during` does. */
-export async function startSystem(options: SystemClusterOptions): Promise<RunningCluster> {
+export async function startSystem(options: SystemClusterOptions): Promise<FailoverCluster> {
   const { description, system, timing } = options;
   const directory = await mkdtemp(join(options.directory, 'quorate-cluster-'));
   const entries = optionEntries(system.protocolOptions);
@@ -55,7 +55,7 @@ type NamedReport = MemberReport & { readonly name: string };
 
 const pollMs = 25;
 
-class SystemCluster implements RunningCluster {
+class SystemCluster implements FailoverCluster {
   readonly supervisor: Supervisor;
   readonly #options: SystemClusterOptions;
   readonly #plan: ClusterPlan;
@@ -133,18 +133,13 @@ class SystemCluster implements RunningCluster {
     return why === '' ? undefined : why;
   }
 
-  async kill(name: string): Promise<void> {
-    this.#members.delete(name);
-    await this.#started.get(name)?.close();
-  }
-
   signal(name: string, signal: 'SIGKILL' | 'SIGSTOP'): Promise<number> {
     this.#members.delete(name);
     return (this.#started.get(name) as Member).signal(signal);
   }
 
   async restart(name: string): Promise<void> {
-    await this.kill(name);
+    await this.#started.get(name)?.close();
     for (const member of this.#plan.members) if (member.name === name) this.#start(member, false);
     await this.#untilHealthy();
   }
