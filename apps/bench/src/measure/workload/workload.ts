@@ -7,6 +7,8 @@ import { mixes } from './mixes.ts';
 export interface Operation {
   readonly body: Uint8Array;
   readonly isRead: boolean;
+  /** In virtual time: the read is served from the member's local state. */
+  readonly isLocal?: boolean;
   /** A request that the same client sends once this one has succeeded. Both count as one operation. */
   readonly next?: Operation;
 }
@@ -29,6 +31,8 @@ export interface WorkloadSizes {
   readonly keyBytes: number;
   readonly valueBytes: number;
   readonly keys: number;
+  /** Replaces the share of reads in `mixed`. */
+  readonly readShare?: number;
 }
 
 /** The workloads that `--workloads` takes. */

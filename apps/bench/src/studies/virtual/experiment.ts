@@ -28,6 +28,7 @@ export interface ExperimentSetup extends Times {
   readonly loss?: number;
   /** The bytes per millisecond that one member can send to another. Default: unlimited. */
   readonly bandwidth?: number;
+  readonly queueBytes?: number;
   /** The least time of a sync. By default neither disks nor turns take time, so that only message delays are measured. */
   readonly syncMs?: number;
   readonly crc32?: Crc32;
@@ -82,6 +83,7 @@ function planOf(setup: ExperimentSetup): Plan {
   return {
     ...base,
     ...cluster,
+    queueBytes: setup.queueBytes ?? base.queueBytes,
     delivery: loss > 0 ? 'datagram' : 'fifo',
     network: { ...base.network, delayMs, jitterMs, loss, bandwidth },
     ...(distancesMs && { distancesMs }),
@@ -196,9 +198,9 @@ export class Experiment {
     const { process, replica } = member;
     process?.input(() => {
       const deadlineMs = process.host.monotonicMs() + attemptMs;
-      for (const { body, isRead, next } of operations) {
+      for (const { body, isRead, isLocal = false, next } of operations) {
         const answered: Done = (error, reply) => (next && !error ? this.send(member, [next], done) : done(error, reply));
-        if (isRead) replica?.query(body, 'linearizable', deadlineMs, answered);
+        if (isRead) replica?.query(body, isLocal ? 'local' : 'linearizable', deadlineMs, answered);
         else replica?.submit(body, deadlineMs, answered);
       }
     });
