@@ -55,6 +55,7 @@ export async function compareCommand(
     keyBytes: Number(values.get('key-bytes')),
     valueBytes: at(points, 0).valueBytes,
     keys: Number(values.get('keys')),
+    ...(given.has('read-share') && { readShare: Number(values.get('read-share')) / 100 }),
   };
   const simulation = { ...choices, sizes, hangMs };
   if (isSimulated) return simulatedConfigCommand(argv, simulation, values, io);
@@ -84,7 +85,8 @@ async function readSetup(
   choices: CompareChoices,
 ): Promise<{ readonly choices: CompareChoices; readonly points: readonly SweepPoint[] }> {
   const points = readPoints(values, given);
-  return { choices: await withProtocolOptions(choices, listOf(values, 'protocol-options'), points, runSettings(values)), points };
+  const times = { ...runSettings(values), leaseMs: Number(values.get('read-lease')) };
+  return { choices: await withProtocolOptions(choices, listOf(values, 'protocol-options'), points, times), points };
 }
 
 /** Reads the choices for a comparison from the config, and from the flags of `compare` where the config is silent. */

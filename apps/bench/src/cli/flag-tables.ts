@@ -111,6 +111,9 @@ export const compareFlags: readonly FlagDefinition[] = [
   { name: 'hosts', kind: 'text', default: '', placeholder: 'FILE', help: 'run each member on its own host, through ssh' },
   ...distanceFlags,
   protocolOptionsFlag,
+  integer('read-share', { default: 50, min: 0, max: 100 }, 'percent of reads in the workload mixed'),
+  integer('read-lease', { default: 0, min: 0, max: 600_000 }, "milliseconds of the leader's lease for reads; 0: none"),
+  { name: 'local-reads', kind: 'switch', default: 'false', help: "with --round-trips: read the nearest member's local state" },
   { ...repeats, default: '45' },
   { ...seconds, default: '2' },
   integer(

@@ -10,6 +10,7 @@ const lacks = (list: string, word: string): readonly [Condition, string] => [
   `--${list} does not include ${word}`,
 ];
 const hasConfig: Condition = (values) => values.get('config') !== '';
+const lacksMixed: Condition = (values) => !hasConfig(values) && !listOf(values, 'workloads').includes('mixed');
 const onlyLocks: Condition = (values) => listOf(values, 'workloads').every((workload) => workload.startsWith('lock'));
 
 /** The flags that have no effect beside certain values of others. */
@@ -18,6 +19,7 @@ const rules: readonly (readonly [CommandName, flags: string, isIgnored: Conditio
   ['compare', 'rate', ...lacks('loops', 'open')],
   ['compare', 'load-steps', ...lacks('loops', 'closed')],
   ['compare', 'value-bytes', onlyLocks, 'no workload uses the store'],
+  ['compare', 'read-share', lacksMixed, '--workloads does not include mixed'],
   ['versus', 'seconds warm-up in-flight', (values) => values.get('check-perf') !== 'none', 'etcdctl chooses the load'],
   ['versus', 'check-perf-rounds', ...lacks('parts', 'check-perf')],
   ['groups', 'groups busy-groups rounds slice-ms in-flight', ...lacks('parts', 'processes')],

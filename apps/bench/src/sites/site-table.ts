@@ -17,11 +17,31 @@ interface Line {
   readonly line: number;
 }
 
-/** Finds the matrix in CSV. Titles above it, notes below it, and empty rows and columns are skipped. Throws a `MatrixError`. */
-export function csvTable(text: string): SiteTable {
-  const declared = /^"?sep=(.)/iu.exec(text)?.[1];
-  const delimiter = declared ?? likelyDelimiter(text);
-  const all = linesOf(text, delimiter).slice(declared === undefined ? 0 : 1);
+/** Finds the matrices in JSON, CSV or a page of Markdown. There is at least one. Throws a `MatrixError`. */
+export function tablesIn(text: string): readonly SiteTable[] {
+  const blocks = markdownTables(text);
+  if (blocks.length === 0 && /^\s*[[{]/u.test(text)) return [jsonTable(text)];
+  const tables = (blocks.length > 0 ? blocks : [csvLines(text)]).flatMap((lines) => matrixIn(lines) ?? []);
+  if (tables.length > 0) return tables;
+  const advice = 'The first row and the first column must list the same sites, as in ",paris,tokyo".';
+  throw new MatrixError(`no row names the sites. ${advice}`);
+}
+
+/** A table begins above a row of dashes, and ends before the first line without a bar. Emphasis and links are removed. */
+function markdownTables(text: string): readonly (readonly Line[])[] {
+  const plain = (cell: string): string => cell.replaceAll(/\[([^[\]]*)\]\([^()]*\)|[*`]|\b_+|(?<!_)_+\b/gu, '$1').trim();
+  const cellsOf = (row: string): string[] => row.replaceAll(/<br ?\/?>|&nbsp;/gu, ' ').split('|');
+  const lines = text.split(/\r\n|[\r\n]/u).map((row, i) => ({ cells: cellsOf(row).map(plain), line: i + 1 }));
+  return lines.flatMap(({ cells }, i) => {
+    if (i === 0 || cells.length < 3 || !/^:?-[-:]*$/u.test(cells.join(''))) return [];
+    let end = i;
+    while ((lines[end]?.cells.length ?? 0) > 1) end++;
+    return [lines.slice(i - 1, end).toSpliced(1, 1)];
+  });
+}
+
+/** Titles above the matrix, notes below it, and empty rows and columns are skipped. */
+function matrixIn(all: readonly Line[]): SiteTable | undefined {
   const filled = all.filter(({ cells }) => cells.some((cell) => cell !== ''));
   const margin = filled.reduce((least, { cells }) => Math.min(least, cells.findIndex(Boolean)), Infinity);
   const lines = filled.map(({ cells, line }) => ({ cells: cells.slice(margin), line }));
@@ -31,10 +51,7 @@ export function csvTable(text: string): SiteTable {
     .slice(0, 20)
     .findIndex(({ cells: [corner = '', ...cells] }, i) => !/^[\d.]+$/u.test(corner) && cells.some((cell) => namesRow(cell, i)));
   const header = lines[top]?.cells;
-  if (header === undefined)
-    throw new MatrixError(
-      'no row names the sites. The first row and the first column must list the same sites, as in ",paris,tokyo".',
-    );
+  if (header === undefined) return undefined;
   const below = lines.slice(top + 1);
   // R writes no corner cell, so its header is shorter than its rows.
   const hasCorner = !(namesRow(header[0] ?? '', top) && below.some(({ cells }) => cells.length > header.length));
@@ -43,14 +60,17 @@ export function csvTable(text: string): SiteTable {
   return { columns, rows: rows.filter(({ name, cells }) => cells.some(Boolean) || sitePosition(columns, name) >= 0) };
 }
 
-/** Reads `{ "a": { "b": 12 } }` or `{ "sites": ["a", "b"], "roundTripsMs": [[0, 12], [12, 0]] }`. Throws a `MatrixError`. */
-export function jsonTable(text: string): SiteTable {
+/** Reads `{ "a": { "b": 12 } }` or `{ "sites": ["a", "b"], "roundTripsMs": [[0, 12], [12, 0]] }`. */
+function jsonTable(text: string): SiteTable {
   let json: Record<string, unknown>;
   try {
     json = JSON.parse(text) as Record<string, unknown>;
   } catch (error) {
     throw new MatrixError(`it is not valid JSON: ${(error as Error).message}.`);
   }
+  // cloudping wraps the rows in `data`. A site of that name would hold figures instead.
+  const { data } = json;
+  if (isRecord(data) && Object.values(data).some(isRecord)) json = data;
   const { names, sites = names, roundTripsMs: matrix } = json;
   if (Array.isArray(sites) && Array.isArray(matrix) && matrix.every((row) => Array.isArray(row))) {
     if (matrix.length !== sites.length)
@@ -58,26 +78,22 @@ export function jsonTable(text: string): SiteTable {
     const columns = sites.map((site) => siteName(cellOf(site)));
     return { columns, rows: columns.map((name, i) => ({ name, cells: (matrix[i] as unknown[]).map(cellOf) })) };
   }
-  if (Array.isArray(json) || !Object.values(json).every((row) => typeof row === 'object' && row !== null && !Array.isArray(row)))
+  if (Array.isArray(json) || !Object.values(json).every(isRecord))
     throw new MatrixError('write JSON as {"a": {"b": 12}} or as {"sites": ["a", "b"], "roundTripsMs": [[0, 12], [12, 0]]}.');
-  const rows = Object.entries(json).map(([name, row]) => ({ name, trips: new Map(Object.entries(row as object)) }));
-  const keys = [...new Set([...Object.keys(json), ...rows.flatMap(({ trips }) => [...trips.keys()])])];
+  const rows = new Map(Object.entries(json).map(([name, row]) => [name, new Map(Object.entries(row as object))]));
+  const keys = [...new Set([...rows.keys(), ...[...rows.values()].flatMap((row) => [...row.keys()])])];
   refuseOversized(keys.length);
-  return {
-    columns: keys.map(siteName),
-    rows: rows.map(({ name, trips }) => ({ name: siteName(name), cells: keys.map((key) => cellOf(trips.get(key))) })),
-  };
+  const cellsOf = (from: string): string[] => keys.map((to) => cellOf(rows.get(from)?.get(to)));
+  return { columns: keys.map(siteName), rows: keys.map((key) => ({ name: siteName(key), cells: cellsOf(key) })) };
 }
 
-/** The number of placements, which `advise` searches completely, grows with a high power of the number of sites. */
-const maxSites = 16;
+function isRecord(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
 
-/** Throws a `MatrixError` if a matrix has too many sites. */
+/** Throws a `MatrixError` if a file has so many sites that their pairs would take too much time and memory. */
 export function refuseOversized(sites: number): void {
-  if (sites > maxSites)
-    throw new MatrixError(
-      `it has ${sites} sites, and the limit is ${maxSites}. Keep only those where members or clients could run.`,
-    );
+  if (sites > 2000) throw new MatrixError(`it has ${sites} sites, and the limit is 2000. Remove those that you do not need.`);
 }
 
 /** Decimal commas occur in all lines but the header, so a rarer delimiter wins if it splits more than one line. */
@@ -87,11 +103,12 @@ function likelyDelimiter(text: string): string {
   return ['\t', ';', '|'].find((delimiter) => splitBy(delimiter) > 1 && splitBy(delimiter) >= splitBy(',') - 1) ?? ',';
 }
 
-function linesOf(text: string, delimiter: string): readonly Line[] {
+function csvLines(text: string): readonly Line[] {
+  const declared = /^"?sep=(.)/iu.exec(text)?.[1];
   const lines: Line[] = [];
   try {
     parse(text, {
-      delimiter,
+      delimiter: declared ?? likelyDelimiter(text),
       record_delimiter: ['\r\n', '\n', '\r'],
       relax_column_count: true,
       relax_quotes: true,
@@ -101,7 +118,7 @@ function linesOf(text: string, delimiter: string): readonly Line[] {
   } catch (error) {
     throw new MatrixError(`it is not valid CSV: ${(error as Error).message}.`);
   }
-  return lines;
+  return lines.slice(declared === undefined ? 0 : 1);
 }
 
 function cellOf(value: unknown): string {

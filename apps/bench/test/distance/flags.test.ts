@@ -21,7 +21,7 @@ describe('the flags for a distance', () => {
 
   it.each([
     ['--round-trip 20 --round-trips FILE', /^E_FLAG_CONFLICT: --round-trip and --round-trips/u],
-    ['--round-trip 20 --leader Tokyo', /^E_FLAG_MISSING: --leader names sites/u],
+    ['--round-trip 20 --leader Tokyo', /^E_FLAG_MISSING: --leader needs sites/u],
     ['--round-trip sites.csv', /^E_FLAG_VALUE: .*give --round-trips FILE/u],
     ['--round-trips FILE --placement Tokio', /^E_FLAG_VALUE: .*Did you mean Tokyo\?/u],
     ['--round-trips FILE --placement Tokyo,Oregon --members 3', /^E_FLAG_CONFLICT: --placement has 2 members/u],

@@ -1,6 +1,6 @@
 import { PutRequest, RangeRequest } from '@quorate/codec-protobuf/etcd';
 import { expect, test } from 'vitest';
-import { withFollowUps } from '../../src/measure/load/target.ts';
+import { weightedTurns, withFollowUps } from '../../src/measure/load/target.ts';
 import type { OperationOutcome } from '../../src/measure/load/target.ts';
 import { seededRandom } from '../../src/measure/statistics/random.ts';
 import { storeWorkload } from '../../src/measure/workload/store-workload.ts';
@@ -56,6 +56,16 @@ test.each<[OperationOutcome[], OperationOutcome]>([
     waiting.pop()?.(outcome);
   }
   expect([waiting, ended]).toEqual([[], [expected]]);
+});
+
+test('a share of reads applies only to mixed', () => {
+  const shares = ['mixed', 'put', 'ycsb-a'].map((name) => storeWorkload(name, { ...sizes, readShare: 0.9 }).settings.readShare);
+  expect(shares).toEqual([0.9, 0, 0.5]);
+});
+
+test('sites take turns by their weights', () => {
+  expect(Array.from({ length: 10 }, weightedTurns([4, 1])).join('')).toBe('0010000100');
+  expect(Array.from({ length: 6 }, weightedTurns([1, 1, 1])).join('')).toBe('012012');
 });
 
 test('a load on a running store puts a key only after its read has returned', async () => {

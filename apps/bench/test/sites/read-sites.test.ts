@@ -1,17 +1,20 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { flagValues, parseFlags } from '@quorate/server/service';
 import { afterAll, describe, expect, test } from 'vitest';
 import { readSites } from '../../src/sites/read-sites.ts';
 import type { Sites } from '../../src/sites/sites.ts';
+import { needFlags, readNeeds } from '../../src/studies/advise/read-needs.ts';
+import { pointsOf } from '../fixtures/compare-points.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-sites-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function read(content: string | Buffer): Sites {
+function read(content: string | Buffer, chosen?: readonly string[]): Sites {
   const path = join(folder, 'sites.csv');
   writeFileSync(path, content);
-  return readSites(path);
+  return readSites(path, (_, usual) => chosen ?? usual);
 }
 
 const plain = ',a,b,zürich\na,0,12.5,80\nb,12.5,0,70\nzürich,80,70,0\n';
@@ -43,6 +46,12 @@ describe('a matrix of round trips', () => {
     ['the lower triangle without its empty row and column', ',a,b\nb,12.5\nzürich,80,70'],
     ['rows in another order and case', ',a,b,zürich\nZürich,80,70,0\nA,0,12.5,80\nb,12.5,0,70'],
     ['slightly different directions', ',a,b,zürich\na,0,12,78\nb,13,0,70\nzürich,82,70,0'],
+    ['a zero in one direction', plain.replace('80', '0')],
+    ['Markdown without outer bars', 'ms | a | b | zürich\n--|--:|:-:|--\n`a` | | 12.5 | 80\n[b](b.md) | | | _70_'],
+    [
+      "JSON in cloudping's shape",
+      '{"metadata":{"percentile":"p_50","unit":"milliseconds"},"data":{"a":{"b":12,"zürich":80},"b":{"a":13,"zürich":70}}}',
+    ],
     ['JSON by name', '{"a":{"b":12.5,"zürich":80},"b":{"zürich":"70 ms"}}'],
     ['JSON with rows', JSON.stringify({ sites: expected.names, roundTripsMs: expected.roundTripsMs })],
   ])('is read from %s', (_, content) => {
@@ -64,6 +73,9 @@ describe('a matrix of round trips', () => {
       ['', 'it is empty'],
       ['0,1\n1,0', 'no row names the sites'],
       [plain.replaceAll('70', ''), 'no round trip between b and zürich.'],
+      [',a,b,c\na,,9,0\nb,9,,0\nc,,,', 'no round trip between a and c; b and c.'],
+      [',a,b,c\na,0,9,0\nb,9,0,0\nc,0,0,0', 'no round trip between a and c; b and c.'],
+      [plain.replaceAll('70', '0'), 'no round trip between b and zürich.'],
       [plain.replace('80', '-80'), 'a to zürich (line 2) is "-80", which is negative'],
       [plain.replace('70', 'slow'), 'b to zürich (line 3) is "slow", which is not a number'],
       [plain.replace('80', '80000'), 'above the limit of 2000 ms'],
@@ -77,8 +89,8 @@ describe('a matrix of round trips', () => {
       [`${plain},1,2,3`, 'a row (line 5) has round trips, but no name'],
       [`${plain}"c`, 'not valid CSV'],
       [',a\na,0', 'fewer than two sites'],
-      [`,${Array.from({ length: 17 }, (_, i) => `s${i}`).join(',')}\ns0,0`, 'it has 17 sites, and the limit is 16'],
-      [' '.repeat(1_000_001), 'larger than 1 MB'],
+      [`,${Array.from({ length: 65 }, (_, i) => `s${i}`).join(',')}\ns0,0`, '65 sites would be used, and the limit is 64'],
+      [' '.repeat(16_000_001), 'larger than 16 MB'],
       ['PK\u0003\u0004', 'Save the sheet as CSV'],
       ['{"a":', 'not valid JSON'],
       ['[[0,1],[1,0]]', 'write JSON as'],
@@ -91,5 +103,62 @@ describe('a matrix of round trips', () => {
 
   test('is refused as a file error if it is missing', () => {
     expect(() => readSites(join(folder, 'none.csv'))).toThrow(expect.objectContaining({ exit: 74 }));
+  });
+});
+
+describe('a published table', () => {
+  // As in Azure's CSV: a column of zeros without a row, a row without a column, a sparse row, and unequal directions.
+  const regions = `Source,Lake East,Lake East 2,Dune Central,Reef West
+Lake East,,11,0,
+Lake East 2,18,,0,
+Isle North,90,94,0,40
+Reef West,,,,`;
+  // As on IBM Cloud's page: attributes beside the tables, bold names, tables of zones, and older tables further down.
+  const page = `{: #top}
+## This month
+| Mean (ms) | Port Ash | Elm |
+| --- | :---: | :---: |
+| **Port Ash** |   | 30 |
+| **Elm** |  32 |  |
+{: caption="June, 30 days"}
+
+| Mean (ms) | elm_1 | elm_2 |
+| --- | :---: | :---: |
+| **elm_1** |  0.1 | 1.5 |
+| **elm_2** |  1.5 | 0.1 |
+
+## Last month
+| Mean (ms) | Port Ash | Elm |
+| --- | :---: | :---: |
+| **Port Ash** |   | 50 |
+| **Elm** |  50 |  |
+`;
+
+  test('may have gaps outside the chosen sites, but not between them', () => {
+    expect(read(regions, ['Lake East', 'Lake East 2', 'Isle North']).roundTripsMs[0]).toEqual([0, 14.5, 90]);
+    for (const site of ['Dune Central', 'Reef West'])
+      expect(() => read(regions, ['Lake East', site])).toThrow(`no round trip between Lake East and ${site}.`);
+  });
+
+  test('gives each pair from the first table of a page that has it', () => {
+    expect(read(page).names).toEqual(['Port Ash', 'Elm']);
+    expect(read(page).roundTripsMs[0]).toEqual([0, 31]);
+    expect(read(page, ['elm_1', 'elm_2']).roundTripsMs[0]).toEqual([0.1, 1.5]);
+    expect(() => read(page.replace('32', 'slow'))).toThrow('Elm to Port Ash (line 6) is "slow"');
+  });
+
+  test('may have two sites in one place, and a site named data', () => {
+    expect(read('{"data":{"b":0,"c":40},"b":{"c":41}}').roundTripsMs[0]).toEqual([0, 0, 40]);
+  });
+
+  test('may have hundreds of sites, of which the flags choose', () => {
+    const all = [...Array(300).keys()];
+    const path = join(folder, 'large.csv');
+    const rows = all.map((i) => `r${i},${all.map((j) => Math.abs(i - j)).join()}`);
+    writeFileSync(path, [`Source,r${all.join(',r')}`, ...rows].join('\n'));
+    const { values } = flagValues(needFlags, parseFlags(needFlags, { argv: ['--member-sites=r299,r7,R20'], env: {} }));
+    const { names, roundTripsMs, clients } = readNeeds({ values, operands: [path] });
+    expect([names, roundTripsMs[0], clients.length]).toEqual([['r7', 'r20', 'r299'], [0, 13, 292], 3]);
+    expect(pointsOf(`--round-trips ${path} --members 2 --client-sites r250`)[0]?.distance?.sites).toEqual(['r0', 'r1', 'r250']);
   });
 });

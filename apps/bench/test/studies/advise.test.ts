@@ -5,14 +5,17 @@ import { describeSystems } from '../../src/config/describe-config.ts';
 import type { SystemDescription } from '../../src/config/describe-config.ts';
 import { adviceReport } from '../../src/report/studies/advice-report.ts';
 import { adviceFormat, meanOf, memberNames } from '../../src/report/studies/advice-result.ts';
-import type { Needs, Setup, Simulated } from '../../src/report/studies/advice-result.ts';
+import type { Needs, ReadMethod, Setup, Simulated } from '../../src/report/studies/advice-result.ts';
 import { terminalReport } from '../../src/report/terminal.ts';
 import { runAdviceTrial } from '../../src/studies/advise/advice-trial.ts';
 import { commandsOf } from '../../src/studies/advise/commands.ts';
 import { offerOf, optionsOf } from '../../src/studies/advise/offers.ts';
-import { predict } from '../../src/studies/advise/predict.ts';
+import { memberTimes, predict } from '../../src/studies/advise/predict.ts';
 import { needFlags, readNeeds } from '../../src/studies/advise/read-needs.ts';
 import { search } from '../../src/studies/advise/search.ts';
+import { simulateLatency } from '../../src/studies/distance/simulate-latency.ts';
+import { coreTimers } from '../../src/studies/distance/protocol-options.ts';
+import { pointsOf } from '../fixtures/compare-points.ts';
 
 const file = fileURLToPath(new URL('../fixtures/five-sites.csv', import.meta.url));
 const [raft, paxos] = describeSystems({ raft: {}, paxos: { core: 'multi-paxos' } }) as [SystemDescription, SystemDescription];
@@ -24,15 +27,13 @@ function needsOf(...flags: string[]): Needs {
 
 async function shortlist(...flags: string[]): Promise<readonly string[]> {
   const needs = needsOf(...flags);
-  const offers = await Promise.all(
-    [raft, paxos].map((system) => offerOf({ system, text: '', memberCounts: needs.memberCounts })),
-  );
+  const offers = await Promise.all([raft, paxos].map((system) => offerOf({ system, text: '', ...needs })));
   return search(
     needs,
     offers.map(({ quorums }) => quorums),
   ).setups.map(({ goal, setup }) => {
     const sites = setup.placement.map((site) => needs.names[site]?.[0]).join('');
-    return `${goal}: ${sites} ${setup.commit}/${setup.needed} ${meanOf(needs, setup.clientMs).toFixed(1)}`;
+    return `${goal}: ${sites} ${setup.commit}/${setup.needed} ${meanOf(needs, setup.clientMs).toFixed(1)} ${setup.reads ?? ''}`.trim();
   });
 }
 
@@ -75,9 +76,10 @@ describe('the search', () => {
   });
 
   test.each([
-    [['--client-sites=Paris'], 'unknown or repeated site "Paris"'],
-    [['--member-sites=Tokyo,tokyo'], 'unknown or repeated site "tokyo"'],
+    [['--client-sites=Paris'], 'unknown site "Paris"'],
+    [['--member-sites=Tokyo,tokyo'], 'lists Tokyo twice'],
     [['--client-sites=Tokyo=0'], 'a weight above 0'],
+    [['--reads=local'], 'Give --read-share'],
     [['--survive-sites=0'], 'must add up to between 1 and 4'],
     [['--survive-sites=3'], 'members must run in 7, but there are only 5. Add sites, or give --survive-sites 2.'],
     [['--survive-sites=2', '--survive-members=1'], 'not even 9 members'],
@@ -95,10 +97,9 @@ describe('a setup with flexible quorums', () => {
   const trial = { system: paxos, text: '', seed: 1, times, options: optionsOf(paxos, setup), distancesMs, stallMs: 500 };
 
   test('has the predicted latencies in the simulator, also after the loss', async () => {
-    const byMember = (clientMs: readonly number[]): unknown[] => setup.placement.map((site) => clientMs[site]);
-    expect(await runAdviceTrial({ ...trial, loss: setup.worstLoss })).toEqual({
-      memberMs: byMember(setup.clientMs),
-      afterLossMs: byMember(setup.worstLoss.clientMs).with(0, 0),
+    expect(await runAdviceTrial({ ...trial, hasReads: true, loss: setup.worstLoss })).toEqual({
+      before: memberTimes(needs, setup.placement, setup),
+      after: memberTimes(needs, setup.placement.slice(1), setup),
       pauseMs: expect.toSatisfy((ms: number) => ms > 1200 && ms < 4000),
     });
   });
@@ -114,6 +115,72 @@ describe('a setup with flexible quorums', () => {
     expect(start.join('\n')).toContain(`--preferred-leaders virginia,oregon,tokyo,ireland,são-paulo \\\n    --protocol ${flags}`);
     expect(measure.join('\n')).toContain("--round-trips 'my sites.csv' --placement 'Virginia,Oregon,Tokyo,Ireland,São Paulo'");
     expect(measure.at(-1)).toBe(`  --protocols ${flags}`);
+  });
+});
+
+describe('a share of reads', () => {
+  const flags = ['--members=3', '--member-sites=Virginia,Oregon,Ireland', '--client-sites=Virginia=3,Ireland'];
+  const needs = needsOf(...flags, '--read-share=90');
+  const setupOf = (reads: ReadMethod): Setup => predict(needs, [0, 1, 2], { members: 3, commit: 2, needed: 2, reads });
+  const timesOf = (reads: ReadMethod) => ({
+    electionTimeoutMs: 900,
+    heartbeatMs: 90,
+    ...(reads === 'lease' && { leaseMs: 353 }),
+  });
+
+  test('gets a weaker way to read only if that is allowed and clearly faster, and keeps the stronger ones', async () => {
+    // A commit takes 81 ms, and a quarter of the clients are another 81 ms away.
+    expect(await shortlist(...flags, '--read-share=2')).toEqual(['mean: VIO 2/2 101.3 read-index']);
+    expect(await shortlist(...flags, '--read-share=80')).toEqual([
+      'mean: VIO 2/2 36.5 lease',
+      'read-index: VIO 2/2 101.3 read-index',
+    ]);
+    expect(await shortlist(...flags, '--read-share=90', '--reads=local')).toEqual(['mean: VIO 2/2 10.1 local']);
+  });
+
+  test.each(describeSystems({ raft: {}, paxos: { core: 'multi-paxos' }, zab: { core: 'zab' } }))(
+    'takes the predicted times in the simulator with $name, at the leader and at followers',
+    async (system) => {
+      for (const reads of ['read-index', 'lease'] as const) {
+        const setup = setupOf(reads);
+        const distancesMs = setup.placement.map((a) => setup.placement.map((b) => (needs.roundTripsMs[a]?.[b] ?? 0) / 2));
+        const trial = { system, text: '', seed: 1, times: timesOf(reads), options: undefined, distancesMs, stallMs: 500 };
+        expect(await runAdviceTrial({ ...trial, hasReads: true, loss: setup.leaderLoss })).toMatchObject({
+          before: memberTimes(needs, setup.placement, setup),
+          after: memberTimes(needs, setup.placement.slice(1), setup),
+        });
+      }
+    },
+  );
+
+  test.each([
+    ['read-index', [81, 162]],
+    ['lease', [0, 81]],
+    ['local', [0, 0]],
+  ] as const)('is in the printed commands, with the weights of the clients and %s reads', async (reads, expected) => {
+    const { start, measure } = commandsOf(needs, setupOf(reads), { file: 'FILE', system: raft, times: timesOf(reads) });
+    const line = measure
+      .join('')
+      .replaceAll(/[\\ ]+/gu, ' ')
+      .replace('npx quorate-bench compare ', '');
+    const distance = pointsOf(line)[0]?.distance ?? expect.unreachable();
+    expect(distance.shares).toEqual([0.75, 0.25]);
+    expect(line).toContain('mixed --read-share 90');
+    expect(start.join().includes('--read-lease 353')).toBe(reads === 'lease');
+    const times = coreTimers({ ...timesOf(reads), leaseMs: Number(/--read-lease (\d+)/u.exec(line)?.[1] ?? 0) });
+    const load = {
+      workload: 'read',
+      loop: { kind: 'closed', inFlight: 1 },
+      sizes: { keys: 1, keyBytes: 8, valueBytes: 1 },
+    } as const;
+    expect(await simulateLatency({ ...load, system: raft, distance, times, text: '', syncMs: 0, seed: 1 })).toEqual(expected);
+  });
+
+  test('is measured with only the advised system of a config, which gets no lease if it has its own parts', async () => {
+    const system = { ...raft, parts: { ...raft.parts, storage: 'mine' } };
+    const { measure } = commandsOf(needs, setupOf('read-index'), { file, system, times: timesOf('read-index') });
+    expect(measure.join()).toMatch(/systems: \{ "raft": config.systems\["raft"\] \}.*> (\S+\.mjs),.*--config \1/u);
+    expect((await offerOf({ system, text: '', ...needs })).quorums.map(({ reads }) => reads)).toEqual(['read-index']);
   });
 });
 

@@ -15,8 +15,8 @@ export interface LoadPlan extends WorkloadDescription {
   readonly seed: number;
 }
 
-/** For each site that has clients, the round trip to each endpoint. */
-export type ClientRoundTrips = readonly Readonly<Record<string, number>>[];
+/** For each site that has clients: the round trip to each endpoint, its weight in the load, and whether it reads locally. */
+export type ClientRoundTrips = readonly { roundTripsMs: Readonly<Record<string, number>>; weight: number; localReads: boolean }[];
 
 /** Where and how to connect. Without `sites`, nothing is delayed. */
 export type ConnectionPlan =

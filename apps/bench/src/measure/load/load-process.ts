@@ -19,7 +19,7 @@ import { handOverTarget } from './lock-handover-target.ts';
 import { lockTarget } from './lock-target.ts';
 import { nativeTarget } from './native-target.ts';
 import type { RoundTripTo } from './native-target.ts';
-import { inTurn, withFollowUps } from './target.ts';
+import { inTurn, weightedTurns, withFollowUps } from './target.ts';
 import type { Target } from './target.ts';
 
 let driver: LoadDriver | undefined;
@@ -84,9 +84,10 @@ async function targetOf(plan: LoadPlan, workload: Workload): Promise<Target> {
   if (connection.kind === 'grpc') return withFollowUps(grpcTarget(connection));
   const { endpoints } = connection;
   sites = connection.sites;
+  const nextSite = weightedTurns(sites?.map(({ weight }) => weight) ?? [1]);
   if (connection.kind === 'http') {
     const [endpoint = ''] = endpoints;
-    const roundTripsMs = sites?.map((site) => site[endpoint] ?? 0);
+    const roundTripsMs = Array.from({ length: handOverWaiters + 1 }, () => sites?.[nextSite()]?.roundTripsMs[endpoint] ?? 0);
     return handOverTarget({ endpoint, waiters: handOverWaiters, timeoutMs, roundTripsMs });
   }
   const inFlight = loop.kind === 'closed' ? loop.inFlight : 1024;
@@ -94,9 +95,12 @@ async function targetOf(plan: LoadPlan, workload: Workload): Promise<Target> {
   const connect = async (prefix: string, roundTripMs?: RoundTripTo): Promise<Target> =>
     own === undefined && serviceOf(name) === 'lock'
       ? lockTarget({ endpoints, roundTripMs, timeoutMs, inFlight, names, nameLength, prefix })
-      : withFollowUps(nativeTarget({ endpoints, roundTripMs }, { timeoutMs, workload, inFlight }));
+      : withFollowUps(
+          nativeTarget({ endpoints, roundTripMs }, { timeoutMs, workload, inFlight, localReads: sites?.[0]?.localReads }),
+        );
   if (sites === undefined) return connect('');
-  return inTurn(await Promise.all(sites.map((_, i) => connect(`${i}-`, (endpoint) => sites?.[i]?.[endpoint] ?? 0))));
+  const targets = sites.map((_, i) => connect(`${i}-`, (endpoint) => sites?.[i]?.roundTripsMs[endpoint] ?? 0));
+  return inTurn(await Promise.all(targets), nextSite);
 }
 
 /** Connects and prepares a load. Its connections stay open until the process exits. */

@@ -41,9 +41,13 @@ export function outcomeOfError({ outcome }: ConsensusError): OperationOutcome {
 /** Creates a target that reaches the key-value store through the native client. */
 export function nativeTarget(
   { endpoints, roundTripMs }: { readonly endpoints: readonly string[]; readonly roundTripMs?: RoundTripTo | undefined },
-  { timeoutMs, workload, inFlight }: { readonly timeoutMs: number; readonly workload: Workload; readonly inFlight: number },
+  options: Readonly<{ timeoutMs: number; workload: Workload; inFlight: number; localReads?: boolean | undefined }>,
 ): Target {
+  const { timeoutMs, workload, inFlight, localReads = false } = options;
   const client = nativeClient(endpoints, inFlight, roundTripMs);
+  const nearestFirst = endpoints.toSorted((a, b) => (roundTripMs?.(a) ?? 0) - (roundTripMs?.(b) ?? 0));
+  const reader = localReads ? nativeClient(nearestFirst.slice(0, 1), inFlight, roundTripMs) : client;
+  const consistency = localReads ? 'local' : 'linearizable';
   const outcomeOf = (error: ConsensusError | undefined, reply: Uint8Array | undefined): OperationOutcome => {
     if (error === undefined) return reply !== undefined && workload.decode(reply) ? 'succeeded' : 'failed';
     workload.rejected?.(error);
@@ -52,10 +56,9 @@ export function nativeTarget(
   return {
     send({ body, isRead }, done) {
       const deadlineMs = deadlineAfter(timeoutMs);
-      if (isRead)
-        client.query(body, { consistency: 'linearizable', deadlineMs }, (error, reply) => done(outcomeOf(error, reply)));
+      if (isRead) reader.query(body, { consistency, deadlineMs }, (error, reply) => done(outcomeOf(error, reply)));
       else client.submit(body, deadlineMs, (error, reply) => done(outcomeOf(error, reply)));
     },
-    close: () => client.close(),
+    close: async () => void (await Promise.all([client.close(), reader.close()])),
   };
 }

@@ -30,12 +30,21 @@ export function withFollowUps(target: Target): Target {
   return { send, close: () => target.close() };
 }
 
+/** Returns a function that says whose turn it is. Each position gets its weight's share of the turns, evenly spaced. */
+export function weightedTurns(weights: readonly number[]): () => number {
+  const due = weights.map((weight) => 0.5 / weight);
+  return () => {
+    const next = due.indexOf(Math.min(...due));
+    due[next] = at(due, next) + 1 / at(weights, next);
+    return next;
+  };
+}
+
 /** Joins the targets of several sites, which take turns. */
-export function inTurn(targets: readonly Target[]): Target {
-  let turn = 0;
+export function inTurn(targets: readonly Target[], nextSite: () => number): Target {
   return {
     send(operation, done) {
-      const site = turn++ % targets.length;
+      const site = nextSite();
       at(targets, site).send(operation, (outcome) => done(outcome, undefined, site));
     },
     close: async () => void (await Promise.all(targets.map((target) => target.close()))),

@@ -10,10 +10,15 @@ export interface Mix {
   readonly readsFirst?: true;
 }
 
+/** The workload `mixed`. */
+export function mixed(readShare = 0.5): Mix {
+  return { text: `${Math.round(100 - 100 * readShare)} % puts, rest linearizable reads`, readShare };
+}
+
 /** The store's workloads, by name. */
 export const mixes: ReadonlyMap<string, Mix> = new Map<string, Mix>([
   ['put', { text: 'puts', readShare: 0 }],
-  ['mixed', { text: '50 % puts, rest linearizable reads', readShare: 0.5 }],
+  ['mixed', mixed()],
   ['read', { text: 'linearizable reads', readShare: 1 }],
   ['ycsb-a', { text: 'YCSB A: 50 % puts, rest linearizable reads', readShare: 0.5, isZipfian: true }],
   ['ycsb-b', { text: 'YCSB B: 5 % puts, rest linearizable reads', readShare: 0.95, isZipfian: true }],

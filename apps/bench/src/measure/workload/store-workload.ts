@@ -2,7 +2,7 @@ import { PutRequest, RequestOp, TxnRequest } from '@quorate/codec-protobuf/etcd'
 import { Method, replyStatus, Status } from '@quorate/kv/state-machine';
 import type { Random } from '../statistics/random.ts';
 import { KeyTemplate } from './key-template.ts';
-import { drawAccess, mixes } from './mixes.ts';
+import { drawAccess, mixed, mixes } from './mixes.ts';
 import type { Operation, Workload, WorkloadSizes } from './workload.ts';
 
 /** The number of puts per transaction: the store's limit. */
@@ -28,7 +28,7 @@ function txnWorkload(sizes: WorkloadSizes): Workload {
 /** Creates a workload of the key-value store: one of the mixes, or transactions for `txn`. */
 export function storeWorkload(name: string, sizes: WorkloadSizes): Workload {
   if (name === 'txn') return txnWorkload(sizes);
-  const mix = mixes.get(name);
+  const mix = name === 'mixed' ? mixed(sizes.readShare) : mixes.get(name);
   if (mix === undefined) throw new RangeError(`there is no store workload ${name}`);
   const { readShare } = mix;
   const keys = `${sizes.keys} ${mix.isZipfian ? 'Zipfian ' : ''}keys of ${sizes.keyBytes} bytes`;

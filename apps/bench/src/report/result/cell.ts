@@ -64,6 +64,8 @@ export interface SystemUnderTest {
   readonly distance?: Distance;
   /** The values of `--protocol-options`, if it was given. */
   readonly protocolOptions?: ProtocolOptions;
+  /** The value of `--read-lease`, unless it is 0. */
+  readonly leaseMs?: number;
 }
 
 /** Options of a built-in protocol, by name. */
@@ -79,8 +81,11 @@ export interface Distance {
   /** The site of each member. */
   readonly placement: readonly string[];
   readonly leader: string;
-  /** The sites that send the load, in equal shares. */
+  /** The sites that send the load, and their shares unless those are equal. */
   readonly clients: readonly string[];
+  readonly shares?: readonly number[];
+  /** True if clients read the local state of their nearest member. */
+  readonly localReads?: boolean;
 }
 
 /** The latency of the clients in one site, over all repeats. It is 0 if none of their operations succeeded. */

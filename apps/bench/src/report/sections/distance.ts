@@ -3,7 +3,7 @@ import { distanceWarnings, longestRoundTripMs, roundTripMs } from '../../systems
 import { optionEntries } from '../../systems/option-entries.ts';
 import type { Block, Row, Section } from '../document.ts';
 import { columns, prose } from '../document.ts';
-import { byteSize, counted, duration, exactMs, listed, ratioText, whole } from '../format.ts';
+import { byteSize, counted, duration, exactMs, listed, percentage, ratioText, whole } from '../format.ts';
 import type { BenchResult } from '../result/bench-result.ts';
 import type { Cell, Distance, SystemUnderTest } from '../result/cell.ts';
 import { flaggedName, isFlawed, systemNames } from '../systems.ts';
@@ -43,16 +43,22 @@ export function predictionTable(result: BenchResult | undefined): Block | undefi
 }
 
 /** Returns the columns of a CSV file for a system's distance and protocol options, if it has any. */
-export function distanceColumns({ distance, protocolOptions }: SystemUnderTest): Readonly<Record<string, string | number>> {
+export function distanceColumns({
+  distance,
+  protocolOptions,
+  leaseMs,
+}: SystemUnderTest): Readonly<Record<string, string | number>> {
   const options = optionEntries(protocolOptions);
   return {
     ...(options.length > 0 && { protocolOptions: options.join(',') }),
+    ...(leaseMs !== undefined && { leaseMs }),
+    ...(distance?.localReads === true && { reads: 'local' }),
     ...(distance && { longestRoundTripMs: longestRoundTripMs(distance) }),
     ...(distance !== undefined &&
       distance.roundTripMs === undefined && {
         placement: distance.placement.join(','),
         leaderSite: distance.leader,
-        clientSites: distance.clients.join(','),
+        clientSites: distance.clients.map((site, i) => (distance.shares ? `${site}=${distance.shares[i]}` : site)).join(','),
       }),
   };
 }
@@ -64,14 +70,16 @@ function distancesOf({ cells, failovers }: BenchResult): readonly Distance[] {
   return [...cells, ...failovers].flatMap(({ system }) => system.distance ?? []);
 }
 
-function placementText({ roundTripMs: uniformMs, placement, leader, clients }: Distance): string {
+function placementText({ roundTripMs: uniformMs, placement, leader, clients, shares, localReads }: Distance): string {
   if (uniformMs !== undefined)
     return `A round trip between members took ${exactMs(uniformMs)}, and the clients were beside the leader.`;
   const sites = [...new Set(placement)].map((site) => {
     const count = placement.filter((one) => one === site).length;
     return count === 1 ? site : `${site} (${count})`;
   });
-  return `The ${counted(placement.length, 'member')} ran in ${listed(sites)}, with the leader in ${leader} and clients in ${listed(clients)}.`;
+  const senders = clients.map((site, i) => (shares === undefined ? site : `${site} (${percentage(at(shares, i))})`));
+  const reads = localReads === true ? ' Reads were not linearizable, but local reads at the nearest member.' : '';
+  return `The ${counted(placement.length, 'member')} ran in ${listed(sites)}, with the leader in ${leader} and clients in ${listed(senders)}.${reads}`;
 }
 
 function matrixTable(distance: Distance, all: readonly Distance[]): Block {

@@ -1,5 +1,5 @@
-import { medianInterval } from '../../measure/statistics/median-interval.ts';
 import { median } from '../../measure/statistics/median.ts';
+import { judge, shorter } from '../answer/judge.ts';
 import { isClearlyBelow, meanOf } from './advice-result.ts';
 import type { Needs, Simulated } from './advice-result.ts';
 
@@ -31,7 +31,7 @@ export function rankSystems(needs: Needs, all: readonly Simulated[]): SystemRank
 }
 
 function withShortestPause(all: readonly Simulated[]): readonly Simulated[] {
-  const pauses = all.map((one) => medianInterval(one.pausesMs));
-  const isBeaten = pauses.map((one) => pauses.some((other) => other.high < one.low && isClearlyBelow(other.median, one.median)));
-  return all.filter((_, i) => isBeaten[i] === false);
+  const contenders = all.map(({ system, pausesMs }, slot) => ({ name: system, slot, values: pausesMs }));
+  const best = judge(shorter('The pause is', 1), contenders)?.best ?? contenders;
+  return all.filter((_, i) => best.some(({ slot }) => slot === i));
 }

@@ -4,7 +4,7 @@ import type { Block, Cell, Section, Table } from '../document.ts';
 import { capital, counted, exactMs, interval, listed, percentage, plain, whole } from '../format.ts';
 import { rankSystems } from './advice-ranking.ts';
 import { isClearlyBelow, meanOf, memberNames } from './advice-result.ts';
-import type { Advice, AdviceFindings, Goal, Loss, Needs, Setup, Simulated } from './advice-result.ts';
+import type { Advice, AdviceFindings, Goal, Loss, Needs, ReadMethod, Setup, Simulated } from './advice-result.ts';
 import type { StudyReport } from './study-report.ts';
 
 const goals: Readonly<Record<Goal, string>> = {
@@ -13,6 +13,9 @@ const goals: Readonly<Record<Goal, string>> = {
   'after loss': 'lowest latency after a loss',
   tolerance: 'survives the most',
   system: 'best for the other systems',
+  'read-index': 'best without relying on clocks',
+  lease: 'best with a lease',
+  local: 'best with local reads',
 };
 
 /** The report of `advise`. */
@@ -29,6 +32,7 @@ export const adviceReport: StudyReport<AdviceFindings> = {
           setup: letter(i),
           placement: setup.placement.map((site) => needs.names[site]).join(','),
           commitQuorum: setup.commit,
+          ...(setup.reads && { reads: setup.reads }),
           system: one.system,
           electionTimeoutMs: one.electionTimeoutMs,
           seed: pauseMs === undefined ? undefined : firstSeed + trial,
@@ -52,7 +56,7 @@ function overview({ needs, advice, searched }: AdviceFindings): Section {
     const [best] = rankSystems(needs, simulated).best;
     const figures = best && [meanOf(needs, best.clientMs), Math.max(...best.clientMs), meanOf(needs, best.afterLossMs)];
     const pause = best === undefined ? '' : exactMs(medianInterval(best.pausesMs).median, 0);
-    const name = `${letter(i)}: ${goals[goal]}`;
+    const name = `${letter(i)}: ${goals[goal]}${setup.reads === undefined ? '' : ` (${setup.reads})`}`;
     return { cells: [name, best?.system ?? 'not confirmed', whole(setup.members), ...(figures?.map(ms) ?? ['', '', '']), pause] };
   });
   const clients = needs.clients.map(({ site, share }) => `${needs.names[site]} (${percentage(share)})`);
@@ -60,7 +64,7 @@ function overview({ needs, advice, searched }: AdviceFindings): Section {
   const found = `Of ${counted(searched, 'setup')} that can survive the loss of ${lossText(needs.survive)}, ${advice.length} went to the simulator.`;
   const table: Table = {
     kind: 'table',
-    caption: 'Simulated latency of a write, and the pause after losing the leader',
+    caption: `Simulated latency ${loadText(needs)}, and the pause after losing the leader`,
     columns: columns('setup', 'system', '>members', '>mean', '>slowest client', '>mean after loss', '>pause'),
     rows,
   };
@@ -77,10 +81,11 @@ function adviceSection({ needs, advice: all }: AdviceFindings, { goal, setup, si
   const sentences = [
     ...systemTexts(needs, simulated),
     placementText(needs, setup),
+    ...(setup.reads && best ? [readText(setup.reads, best)] : []),
     ...(i === 0 ? [] : [tradeOff(needs, setup, (all[0] as Advice).setup)]),
   ];
   const blocks: Block[] = [{ kind: 'lesson', sentences }];
-  if (best !== undefined) blocks.push(latencyTable(needs, setup, best));
+  if (best !== undefined) blocks.push(latencyTable(needs, setup, best), ...operationTables(needs, best));
   blocks.push(timeoutTable(needs, setup, simulated, best));
   const shell = (lines: readonly string[]) => ({ kind: 'commands', lines, brief: true }) as const;
   if (commands !== undefined)
@@ -145,19 +150,47 @@ function systemTexts(needs: Needs, simulated: readonly Simulated[]): readonly st
   ];
 }
 
-function latencyTable(needs: Needs, setup: Setup, best: Simulated): Table {
-  const pair = (predicted: number, simulated: number): readonly Cell[] => [
-    ms(predicted),
-    isClearlyBelow(predicted, simulated) || isClearlyBelow(simulated, predicted)
-      ? { text: ms(simulated), flag: 'deviates' }
-      : ms(simulated),
+function loadText({ reads }: Needs): string {
+  return reads === undefined ? 'of a write' : `with ${percentage(reads.share)} reads`;
+}
+
+function readText(method: ReadMethod, { leaseMs = 0 }: Simulated): string {
+  return {
+    'read-index': 'The leader confirms each read with a quorum, so reads are linearizable whatever the clocks do.',
+    lease: `The leader reads under a lease of ${exactMs(leaseMs)}. Reads can be stale if a clock drifts by over 5 %, and a killed leader is replaced only when its lease has ended.`,
+    local: 'Clients read at their nearest member, as with "etcdctl get --consistency s". Such reads can be stale.',
+  }[method];
+}
+
+function pair(predicted: number, simulated: number): readonly Cell[] {
+  const deviates = isClearlyBelow(predicted, simulated) || isClearlyBelow(simulated, predicted);
+  return [ms(predicted), deviates ? { text: ms(simulated), flag: 'deviates' } : ms(simulated)];
+}
+
+function operationTables(needs: Needs, { operations }: Simulated): readonly Table[] {
+  if (operations === undefined) return [];
+  const names = [
+    ['write', 'write'],
+    ['atLeader', 'linearizable read at the leader'],
+    ['atNearest', 'linearizable read at the nearest member'],
+    ['local', 'local read at the nearest member, which can be stale'],
+  ] as const;
+  const { predicted, simulated } = operations;
+  const rows = names.map(([of, name]) => ({
+    cells: [name, ...pair(meanOf(needs, predicted[of]), meanOf(needs, simulated[of]))],
+  }));
+  return [
+    { kind: 'table', caption: 'Mean latency of each operation', columns: columns('operation', '>predicted', '>simulated'), rows },
   ];
+}
+
+function latencyTable(needs: Needs, setup: Setup, best: Simulated): Table {
   const row = (name: string, of: (clientMs: readonly number[]) => number) => ({
     cells: [name, ...pair(of(setup.clientMs), of(best.clientMs)), ...pair(of(setup.worstLoss.clientMs), of(best.afterLossMs))],
   });
   return {
     kind: 'table',
-    caption: `Latency of a write, and after the worst loss (${lostText(needs, setup, setup.worstLoss)})`,
+    caption: `Latency ${loadText(needs)}, and after the worst loss (${lostText(needs, setup, setup.worstLoss)})`,
     columns: columns('client in', '>predicted', '>simulated', '>predicted after loss', '>simulated after loss'),
     rows: [
       ...needs.clients.map(({ site }, i) => row(needs.names[site] ?? '', (clientMs) => clientMs[i] ?? Number.NaN)),
@@ -184,10 +217,10 @@ function timeoutTable(needs: Needs, setup: Setup, simulated: readonly Simulated[
 
 function method({ needs }: AdviceFindings): Section {
   const text = [
-    "A prediction is the client's round trip to the leader, plus the leader's to the farthest member of its nearest quorum.",
+    "A prediction is the client's round trip to the leader, plus the leader's to the farthest member of its nearest quorum, which a lease saves a read.",
     'The simulator runs the real cores on a network without jitter; disks and CPU take no time.',
     `Each trial stalls the leader for ${exactMs(needs.stallMs)}, which must cause no election. Lost members fall silent, and their clients stay.`,
-    'Times count as different from 5 % and 1 ms, and pauses only if their intervals do not overlap either.',
+    'Latencies count as different from 5 % and 1 ms, and pauses from 10 % if chance does not explain the difference.',
   ];
   return { id: 'method', heading: 'Method', brief: false, blocks: [prose(text.join(' '))] };
 }

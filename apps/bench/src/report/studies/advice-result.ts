@@ -1,12 +1,21 @@
 /** The format identifier of the results of `advise`. */
 export const adviceFormat = 'quorate-bench-advice/1';
 
+/** How reads are served, from the strongest guarantee to the weakest. A `local` read goes to the nearest member. */
+export const readMethods = ['read-index', 'lease', 'local'] as const;
+export type ReadMethod = (typeof readMethods)[number];
+
+/** For each client, the latency of a write, of a linearizable read at the leader and at the nearest member, and of a local read. */
+export type OperationTimes = Readonly<Record<'write' | 'atLeader' | 'atNearest' | 'local', readonly number[]>>;
+
 /** What the user asks for. Sites are positions in `names`. */
 export interface Needs {
   readonly names: readonly string[];
   readonly roundTripsMs: readonly (readonly number[])[];
   /** The shares add up to 1. */
   readonly clients: readonly { readonly site: number; readonly share: number }[];
+  /** Absent if the clients only write. */
+  readonly reads?: { readonly share: number; readonly methods: readonly ReadMethod[] };
   readonly memberSites: readonly number[];
   readonly memberCounts: readonly number[];
   /** What may be lost at the same time: whole sites, and members besides. */
@@ -15,12 +24,13 @@ export interface Needs {
   readonly stallMs: number;
 }
 
-/** A cluster size with its quorums. */
+/** A cluster size with its quorums, and how it serves reads if there are any. */
 export interface Quorums {
   readonly members: number;
   readonly commit: number;
   /** The members that it takes both to elect a leader and to commit. */
   readonly needed: number;
+  readonly reads?: ReadMethod;
 }
 
 /** The failure of some members. Members are positions in the placement. */
@@ -28,7 +38,7 @@ export interface Loss {
   readonly members: readonly number[];
   /** The preferred leader among the survivors. */
   readonly leader: number;
-  /** The predicted latency of a write for each client, once that member leads. */
+  /** The predicted mean latency of each client, once that member leads. */
   readonly clientMs: readonly number[];
 }
 
@@ -49,16 +59,19 @@ export interface Simulated {
   readonly system: string;
   readonly electionTimeoutMs: number;
   readonly heartbeatMs: number;
+  readonly leaseMs?: number;
   /** Why it cannot be advised. The figures are then incomplete. */
   readonly failure?: string;
   readonly clientMs: readonly number[];
+  /** Present if there are reads. */
+  readonly operations?: { readonly predicted: OperationTimes; readonly simulated: OperationTimes };
   readonly afterLossMs: readonly number[];
   /** For each seed, the time from the loss of the leader until a write succeeds. */
   readonly pausesMs: readonly number[];
 }
 
-/** What a setup is best at. With `system`, it is the best for a system that can run none of the others. */
-export type Goal = 'mean' | 'slowest' | 'after loss' | 'tolerance' | 'system';
+/** What a setup is best at. With `system`, it is the best for a system that can run none of the others, and likewise for a way to read. */
+export type Goal = 'mean' | 'slowest' | 'after loss' | 'tolerance' | 'system' | ReadMethod;
 
 /** One setup that is worth considering. */
 export interface Advice {

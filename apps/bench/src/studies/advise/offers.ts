@@ -1,11 +1,12 @@
 import type { SystemDescription } from '../../config/describe-config.ts';
-import type { Quorums } from '../../report/studies/advice-result.ts';
+import type { Needs, Quorums } from '../../report/studies/advice-result.ts';
 import { simulatedParts } from '../virtual/simulated-parts.ts';
 import type { TrialPlan } from '../virtual/trials.ts';
 
 /** Asks for the declarations of a system's core. */
 export interface OfferRequest extends TrialPlan {
   readonly memberCounts: readonly number[];
+  readonly reads?: Needs['reads'];
 }
 
 /** What can be chosen about a system. */
@@ -20,7 +21,7 @@ export interface Offer {
 const probe = { electionTimeoutMs: 10_007, heartbeatMs: 1009 };
 
 /** Reads what a system offers. It runs in a child process, because it creates the core. Rejects with a `Fault`. */
-export async function offerOf({ system, memberCounts }: OfferRequest): Promise<Offer> {
+export async function offerOf({ system, memberCounts, reads }: OfferRequest): Promise<Offer> {
   const quorums: Quorums[] = [];
   let ownTimeoutMs;
   for (const members of memberCounts) {
@@ -34,7 +35,13 @@ export async function offerOf({ system, memberCounts }: OfferRequest): Promise<O
     if (system.config === undefined && core.quorumSizes !== undefined)
       for (let commit = 2; commit < majority; commit++) quorums.push({ members, commit, needed: members + 1 - commit });
   }
-  return { quorums, ownTimeoutMs };
+  const methods = reads?.methods.filter((method) => method !== 'lease' || !hasOwnParts(system));
+  return { quorums: quorums.flatMap((sizes) => methods?.map((method) => ({ ...sizes, reads: method })) ?? sizes), ownTimeoutMs };
+}
+
+/** True if flags cannot describe a system, and therefore cannot give it a lease either. */
+export function hasOwnParts({ parts, builtIn }: SystemDescription): boolean {
+  return parts.protocol !== builtIn.protocol || parts.storage !== builtIn.storage;
 }
 
 /** The options that give a system these quorums, or undefined if it has them anyway. */

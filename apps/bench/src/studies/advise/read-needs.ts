@@ -1,14 +1,16 @@
 import type { FlagDefinition } from '@quorate/server/service';
-import { usageExit } from '../../cli/exit-codes.ts';
 import { integer, list } from '../../cli/flag-tables.ts';
 import { counted } from '../../report/format.ts';
+import { readMethods } from '../../report/studies/advice-result.ts';
 import type { Needs } from '../../report/studies/advice-result.ts';
 import { readSites } from '../../sites/read-sites.ts';
-import { sitePosition } from '../../sites/sites.ts';
-import { Refusal } from '../virtual/study.ts';
+import { clientsIn, refuse, sitesIn } from '../../sites/site-flags.ts';
 import type { StudyRun } from '../virtual/study.ts';
 
 const sizes = [3, 4, 5, 6, 7, 8, 9];
+const usualReads = 'read-index,lease';
+/** A larger table is a provider's catalogue, and says nothing about where the user's clients are. */
+const maxOwnSites = 16;
 
 /** The flags that say what the user needs. */
 export const needFlags: readonly FlagDefinition[] = [
@@ -17,7 +19,7 @@ export const needFlags: readonly FlagDefinition[] = [
     kind: 'list',
     default: '',
     placeholder: 'SITE[=WEIGHT],…',
-    help: 'where the clients are, and their shares of the writes; everywhere alike if not set',
+    help: 'where the clients are, and their shares; if not set everywhere alike, or with over 16 sites in --member-sites',
   },
   {
     name: 'member-sites',
@@ -26,6 +28,8 @@ export const needFlags: readonly FlagDefinition[] = [
     placeholder: 'SITE,SITE',
     help: 'where members may run; everywhere if not set',
   },
+  integer('read-share', { default: 0, min: 0, max: 100 }, 'percent of the operations that are reads'),
+  list('reads', readMethods, 'acceptable ways to read; lease relies on clocks, and local may be stale', usualReads),
   integer('survive-sites', { default: 1, min: 0, max: 4 }, 'whole sites that may be lost at the same time'),
   integer('survive-members', { default: 0, min: 0, max: 4 }, 'members that may be lost in addition'),
   {
@@ -49,42 +53,31 @@ export function readNeeds({ values, operands }: Pick<StudyRun, 'values' | 'opera
   const [file] = operands;
   if (file === undefined || operands.length > 1)
     refuse('E_ARGUMENT: advise takes one file of round trips, as in: quorate-bench advise sites.csv');
-  const { names, roundTripsMs } = readSites(file);
-  const listOf = (flag: string): readonly string[] => values.get(flag) as readonly string[];
-  const sitesOf = (flag: string, texts: readonly string[]): readonly number[] => {
-    const sites = texts.map((text) => sitePosition(names, text));
-    const wrong = texts.find((_, i) => sites[i] === -1 || sites.indexOf(sites[i] ?? -1) < i);
-    if (wrong === undefined) return texts.length === 0 ? [...names.keys()] : sites;
-    return refuse(
-      `E_FLAG_VALUE: --${flag} has the unknown or repeated site "${wrong}". The sites of ${file} are ${names.join(', ')}.`,
-    );
+  const listOf = (flag: string, otherwise: readonly string[] = []): readonly string[] => {
+    const words = values.get(flag) as readonly string[];
+    return words.length > 0 ? words : otherwise;
   };
-  const entries = listOf('client-sites').map((text) => weighted(text, names));
-  const clientSites = sitesOf(
-    'client-sites',
-    entries.map(({ name }) => name),
-  );
-  const weights = clientSites.map((_, i) => entries[i]?.weight ?? 1);
-  const total = weights.reduce((sum, weight) => sum + weight, 0);
-  const memberSites = sitesOf('member-sites', listOf('member-sites'));
+  let members: readonly string[] = [];
+  let clients = clientsIn([], []);
+  const { names, roundTripsMs } = readSites(file, (all, usual) => {
+    members = sitesIn(all, 'member-sites', listOf('member-sites', usual));
+    clients = clientsIn(all, listOf('client-sites', all.length > maxOwnSites ? members : usual));
+    return [...members, ...clients.sites];
+  });
+  const memberSites = members.map((name) => names.indexOf(name));
   const survive = { sites: Number(values.get('survive-sites')), members: Number(values.get('survive-members')) };
+  const share = Number(values.get('read-share')) / 100;
+  if (share === 0 && listOf('reads').join() !== usualReads) refuse('E_FLAG_MISSING: --reads needs reads. Give --read-share.');
   return {
+    ...(share > 0 && { reads: { share, methods: readMethods.filter((method) => listOf('reads').includes(method)) } }),
     names,
     roundTripsMs,
-    clients: clientSites.map((site, i) => ({ site, share: (weights[i] ?? 0) / total })),
+    clients: clients.sites.map((name, i) => ({ site: names.indexOf(name), share: clients.shares[i] ?? 0 })),
     memberSites,
     memberCounts: memberCountsOf(listOf('members').map(Number), survive, memberSites.length),
     survive,
     stallMs: Number(values.get('stall')),
   };
-}
-
-function weighted(text: string, names: readonly string[]): { readonly name: string; readonly weight: number } {
-  const [, name = text, digits = '1'] = (sitePosition(names, text) < 0 && /^(.*)=(.*?)%?$/u.exec(text)) || [];
-  const weight = Number(digits);
-  if (!(weight > 0 && weight < 1e15))
-    refuse(`E_FLAG_VALUE: --client-sites has "${text}". Give a weight above 0, as in ${name}=3.`);
-  return { name, weight };
 }
 
 function memberCountsOf(given: readonly number[], survive: Needs['survive'], sites: number): readonly number[] {
@@ -109,8 +102,4 @@ function memberCountsOf(given: readonly number[], survive: Needs['survive'], sit
     refuse(`E_FLAG_CONFLICT: ${wrong} members cannot survive that in these sites. Give --members some of ${possible.join(',')}.`);
   const odd = possible.filter((count) => count % 2 === 1).slice(0, 2);
   return given.length > 0 ? given : odd;
-}
-
-function refuse(text: string): never {
-  throw new Refusal(text, usageExit);
 }

@@ -1,15 +1,14 @@
-import { usageExit } from '../../cli/exit-codes.ts';
 import { whole } from '../../report/format.ts';
 import { isClearlyBelow, meanOf } from '../../report/studies/advice-result.ts';
 import type { Goal, Needs, Quorums, Setup } from '../../report/studies/advice-result.ts';
-import { Refusal } from '../virtual/study.ts';
+import { refuse } from '../../sites/site-flags.ts';
 import { clientLatencies, ledFrom, predict, sitesTolerated } from './predict.ts';
 
 /** Keeps the search below half a minute. */
 const maxPlacements = 200_000;
 
 /** A setup with the figures by which it is ranked. Lower is better in all. */
-interface Scored extends Readonly<Record<Exclude<Goal, 'system'>, number>> {
+interface Scored extends Readonly<Record<(typeof goals)[number], number>> {
   readonly setup: Setup;
   /** The longest round trip between members, which sets the timeouts. */
   readonly widestMs: number;
@@ -25,14 +24,19 @@ export interface Shortlist {
 
 /**
  * Ranks every placement with every size of quorums that a system offers. The best setup for a goal is listed only if it clearly beats
- * those before it in that goal. Throws a {@link Refusal} if there are too many placements.
+ * those before it in that goal. Throws a `Refusal` if there are too many placements.
  */
 export function search(needs: Needs, offers: readonly (readonly Quorums[])[]): Shortlist {
   refuseTooMany(needs);
   const all = offers.flat();
   const distinct = all.filter((quorums, i) => all.findIndex((one) => isSame(one, quorums)) === i);
   const results = distinct.map((quorums) => searchPlacements(needs, quorums));
-  const finalists = results.flatMap(({ best }) => best);
+  const finalists: Scored[] = [];
+  for (const method of needs.reads?.methods ?? [undefined]) {
+    // A weaker way to read has to earn its risk with a clearly lower latency.
+    const own = results.flatMap(({ best }) => best.filter(({ setup }) => setup.reads === method));
+    if (own.some((one) => finalists.every((other) => isClearlyBelow(one.mean, other.mean)))) finalists.push(...own);
+  }
   const chosen: { goal: Goal; scored: Scored }[] = [];
   for (const goal of goals) {
     const scored = bestOf(finalists, goal);
@@ -40,18 +44,19 @@ export function search(needs: Needs, offers: readonly (readonly Quorums[])[]): S
       goal === 'tolerance' ? one[goal] < other[goal] : isClearlyBelow(one[goal], other[goal]);
     if (scored !== undefined && chosen.every((other) => beats(scored, other.scored))) chosen.push({ goal, scored });
   }
-  for (const offer of offers) {
-    const canRun = ({ setup }: Scored): boolean => offer.some((quorums) => isSame(quorums, setup));
-    const scored = bestOf(finalists.filter(canRun), 'mean');
-    if (scored !== undefined && !chosen.some((other) => canRun(other.scored))) chosen.push({ goal: 'system', scored });
-  }
+  const include = (goal: Goal, fits: (scored: Scored) => boolean): void => {
+    const scored = bestOf(finalists.filter(fits), 'mean');
+    if (scored !== undefined && !chosen.some((other) => fits(other.scored))) chosen.push({ goal, scored });
+  };
+  for (const method of needs.reads?.methods ?? []) include(method, ({ setup }) => setup.reads === method);
+  for (const offer of offers) include('system', ({ setup }) => offer.some((quorums) => isSame(quorums, setup)));
   const searched = results.reduce((sum, { count }) => sum + count, 0);
   return { searched, setups: chosen.map(({ goal, scored }) => ({ goal, setup: scored.setup })) };
 }
 
 /** True if two sizes of quorums are equal. */
 export function isSame(one: Quorums, other: Quorums): boolean {
-  return one.members === other.members && one.commit === other.commit && one.needed === other.needed;
+  return one.members === other.members && one.commit === other.commit && one.needed === other.needed && one.reads === other.reads;
 }
 
 /** The longest round trip between two members. */
@@ -69,7 +74,7 @@ function searchPlacements(needs: Needs, quorums: Quorums): { readonly count: num
     count += 1;
     for (const site of new Set(placement)) {
       const led = ledFrom(site, placement);
-      const clientMs = clientLatencies(needs, led, quorums.commit);
+      const clientMs = clientLatencies(needs, led, quorums);
       const [mean, slowest] = [rounded(meanOf(needs, clientMs)), Math.max(...clientMs)];
       const tolerance = -(10 * sitesTolerated(placement, quorums, 0) + quorums.members - quorums.needed);
       // Losses are costly to predict, so skip what cannot win. A loss never counts as an improvement, so the mean is its bound.
@@ -113,10 +118,7 @@ function refuseTooMany({ memberSites, memberCounts }: Needs): void {
   const total = memberCounts.reduce((sum, members) => sum + countOf(members), 0);
   if (total <= maxPlacements) return;
   const advice = 'Name fewer sites in --member-sites, or fewer sizes in --members.';
-  throw new Refusal(
-    `E_FLAG_RANGE: there are ${whole(total)} placements, and the limit is ${whole(maxPlacements)}. ${advice}`,
-    usageExit,
-  );
+  refuse(`E_FLAG_RANGE: there are ${whole(total)} placements, and the limit is ${whole(maxPlacements)}. ${advice}`);
 }
 
 /** Equal sums must tie, whatever the order of their terms. */

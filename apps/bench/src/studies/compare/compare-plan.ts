@@ -15,6 +15,7 @@ export interface CompareChoices {
   readonly members: number;
   readonly distance?: Distance | undefined;
   readonly protocolOptions?: ProtocolOptions | undefined;
+  readonly leaseMs?: number;
   readonly inFlight: number;
   /** Operations per second of the open loop. 0 means half of the slowest system's throughput in the closed loop. */
   readonly rate: number;
@@ -54,7 +55,7 @@ export interface ComparePlan {
 /** Plans the comparison at each point. Workloads without values run only at the first value size. */
 export function planSweep(choices: CompareChoices, points: readonly SweepPoint[]): ComparePlan {
   const varies = (field: 'members' | 'valueBytes'): boolean => points.some((point) => point[field] !== points[0]?.[field]);
-  const options = optionEntries(choices.protocolOptions);
+  const options = optionEntries({ ...choices.protocolOptions, ...(choices.leaseMs ? { leaseMs: choices.leaseMs } : {}) });
   const plans = points.map((point, position): ComparePlan => {
     const { members, valueBytes, distance } = point;
     const { contests, systems } = planCompare({ ...choices, members, distance });
@@ -147,7 +148,7 @@ function loopOf(kind: string, { inFlight, rate }: CompareChoices): LoopSettings 
 }
 
 function systemsOf(choices: CompareChoices, service: 'kv' | 'lock'): readonly PlannedSystem[] {
-  const { systems, isNamed, members, version, distance, protocolOptions } = choices;
+  const { systems, isNamed, members, version, distance, protocolOptions, leaseMs = 0 } = choices;
   const marks = service === 'kv' ? [] : [service];
   return systems.map((description) => {
     const { name, parts, durable, electionTimeoutMs } = description;
@@ -170,6 +171,7 @@ function systemsOf(choices: CompareChoices, service: 'kv' | 'lock'): readonly Pl
       members,
       ...(distance && { distance }),
       ...(protocolOptions && { protocolOptions }),
+      ...(leaseMs > 0 && { leaseMs }),
     };
     return { key: [name, ...marks].join('-'), system, description };
   });

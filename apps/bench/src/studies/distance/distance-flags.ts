@@ -46,7 +46,7 @@ export const distanceFlags: readonly FlagDefinition[] = [
     kind: 'text',
     default: '',
     placeholder: 'FILE',
-    help: 'delay messages by this matrix of round trips between sites, as CSV or JSON',
+    help: 'delay messages by this matrix of round trips between sites, as CSV, JSON or Markdown',
   },
   {
     name: 'placement',
@@ -66,7 +66,7 @@ export const distanceFlags: readonly FlagDefinition[] = [
     name: 'client-sites',
     kind: 'list',
     default: '',
-    placeholder: 'SITE,SITE',
-    help: "with --round-trips: the sites that send the load, in equal shares; by default the leader's",
+    placeholder: 'SITE[=WEIGHT],…',
+    help: "with --round-trips: the sites that send the load, and their shares; by default the leader's",
   },
 ];

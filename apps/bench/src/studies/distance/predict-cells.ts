@@ -6,6 +6,7 @@ import type { Progress } from '../../measure/progress.ts';
 import type { Cell } from '../../report/result/cell.ts';
 import type { PlannedSystem } from '../compare/compare-plan.ts';
 import { Trials } from '../virtual/trials.ts';
+import { coreTimers } from './protocol-options.ts';
 import type { LatencyPlan } from './simulate-latency.ts';
 
 /** A contest that has been measured. */
@@ -29,11 +30,11 @@ export async function predictCells(run: BenchRun, { contest, systems, cells, han
   const shared = { workload, ...(own && { own }), loop, sizes, distance, syncMs, seed, text: contest.text };
   const plans = systems
     .filter(({ system }) => distant.some((cell) => cell.system === system))
-    .map(({ description, system: { protocolOptions } }): LatencyPlan => ({
+    .map(({ description, system: { protocolOptions, leaseMs = 0 } }): LatencyPlan => ({
       ...shared,
       system: description,
       protocolOptions,
-      times: { electionTimeoutMs, heartbeatMs },
+      times: coreTimers({ electionTimeoutMs, heartbeatMs, leaseMs }),
     }));
   const trials = new Trials({ children: run.children, progress: withoutNotes(run.progress) }, hangMs);
   for (const { plan, answer } of await trials.map<LatencyPlan, readonly number[]>('studies/distance/trial-process', plans, 2)) {

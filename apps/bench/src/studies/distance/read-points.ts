@@ -1,14 +1,11 @@
 import { at } from '@quorate/interface';
-import { nearest } from '@quorate/server/service';
 import type { FlagValue } from '@quorate/server/service';
-import { usageExit } from '../../cli/exit-codes.ts';
 import type { Distance } from '../../report/result/cell.ts';
 import { readSites } from '../../sites/read-sites.ts';
-import { sitePosition } from '../../sites/sites.ts';
+import { clientsIn, refuse, sitesIn } from '../../sites/site-flags.ts';
 import type { Sites } from '../../sites/sites.ts';
 import { longestRoundTripMs } from '../../systems/distance/placement.ts';
 import type { SweepPoint } from '../compare/compare-plan.ts';
-import { Refusal } from '../virtual/study.ts';
 import { numbersOf } from './distance-flags.ts';
 
 type Values = ReadonlyMap<string, FlagValue>;
@@ -41,15 +38,19 @@ function readClusters(values: Values, given: ReadonlySet<string>): readonly Omit
   if (given.has('round-trips')) {
     if (given.has('round-trip'))
       refuse('E_FLAG_CONFLICT: --round-trip and --round-trips contradict each other. Give one of them.');
-    const sites = readSites(String(values.get('round-trips')));
+    const sites = readSites(String(values.get('round-trips')), (names, usual) => [
+      ...(given.has('placement') ? [] : usual.slice(0, given.has('members') ? Math.max(...counts) : undefined)),
+      ...['placement', 'leader'].flatMap((flag) => (given.has(flag) ? sitesIn(names, flag, wordsOf(values, flag)) : [])),
+      ...(given.has('client-sites') ? clientsIn(names, wordsOf(values, 'client-sites')).sites : []),
+    ]);
     return placementsOf(sites, values, given).map((placement) => ({
       members: placement.length,
       distance: distanceOf(sites, placement, values, given),
     }));
   }
-  const needsSites = ['placement', 'leader', 'client-sites'].find((flag) => given.has(flag));
+  const needsSites = ['placement', 'leader', 'client-sites', 'local-reads'].find((flag) => given.has(flag));
   if (needsSites !== undefined)
-    refuse(`E_FLAG_MISSING: --${needsSites} names sites, which only --round-trips FILE has. Give that, or leave it out.`);
+    refuse(`E_FLAG_MISSING: --${needsSites} needs sites, which only --round-trips FILE has. Give that, or leave it out.`);
   if (!given.has('round-trip')) return counts.map((members) => ({ members }));
   const text = String(values.get('round-trip'));
   const ms = /^\d+(?:\.\d+)?$/u.test(text) ? Number(text) : Number.NaN;
@@ -65,12 +66,11 @@ function readClusters(values: Values, given: ReadonlySet<string>): readonly Omit
   });
 }
 
-function placementsOf(sites: Sites, values: Values, given: ReadonlySet<string>): readonly (readonly string[])[] {
-  const { names } = sites;
+function placementsOf({ names }: Sites, values: Values, given: ReadonlySet<string>): readonly (readonly string[])[] {
   const counts = numbersOf(values, 'members');
   if (!given.has('placement') && given.has('members'))
     return counts.map((length) => Array.from({ length }, (_, i) => at(names, i % names.length)));
-  const placement = given.has('placement') ? sitesIn(sites, values, 'placement') : names;
+  const placement = given.has('placement') ? sitesIn(names, 'placement', wordsOf(values, 'placement')) : names;
   if (placement.length > maxMembers)
     refuse(
       `E_FLAG_RANGE: ${placement.length} members are more than ${maxMembers}. List at most ${maxMembers} sites in --placement.`,
@@ -83,29 +83,23 @@ function placementsOf(sites: Sites, values: Values, given: ReadonlySet<string>):
 }
 
 function distanceOf(sites: Sites, placement: readonly string[], values: Values, given: ReadonlySet<string>): Distance {
-  const leader = at(given.has('leader') ? sitesIn(sites, values, 'leader') : placement, 0);
+  const leader = at(given.has('leader') ? sitesIn(sites.names, 'leader', wordsOf(values, 'leader')) : placement, 0);
   if (!placement.includes(leader))
     refuse(`E_FLAG_CONFLICT: --leader is ${leader}, where no member is. Choose one of ${[...new Set(placement)].join(', ')}.`);
-  const clients = given.has('client-sites') ? sitesIn(sites, values, 'client-sites') : [leader];
-  const twice = clients.find((site, i) => clients.indexOf(site) < i);
-  if (twice !== undefined) refuse(`E_FLAG_VALUE: --client-sites lists ${twice} twice. Remove the duplicate.`);
-  return { sites: sites.names, roundTripsMs: sites.roundTripsMs, placement, leader, clients };
+  const { sites: clients, shares } = clientsIn(
+    sites.names,
+    given.has('client-sites') ? wordsOf(values, 'client-sites') : [leader],
+  );
+  const load = {
+    clients,
+    ...(new Set(shares).size > 1 && { shares }),
+    ...(values.get('local-reads') === true && { localReads: true }),
+  };
+  return { sites: sites.names, roundTripsMs: sites.roundTripsMs, placement, leader, ...load };
 }
 
-/** Returns the sites of a flag as the matrix spells them. There is at least one. */
-function sitesIn({ names }: Sites, values: Values, flag: string): readonly string[] {
+/** An empty flag gives one empty word, which is then refused as an unknown site. */
+function wordsOf(values: Values, flag: string): readonly string[] {
   const words = [values.get(flag) ?? []].flat().map(String);
-  return (words.length === 0 ? [''] : words).map((word) => {
-    const name = names[sitePosition(names, word)];
-    if (name !== undefined) return name;
-    const close = nearest(word, names);
-    const advice = close === undefined ? 'Choose one of these.' : `Did you mean ${close}?`;
-    return refuse(
-      `E_FLAG_VALUE: --${flag} has the unknown site ${JSON.stringify(word)}. The sites are ${names.join(', ')}. ${advice}`,
-    );
-  });
-}
-
-function refuse(text: string): never {
-  throw new Refusal(text, usageExit);
+  return words.length === 0 ? [''] : words;
 }

@@ -42,6 +42,7 @@ export async function startSystem(options: SystemClusterOptions): Promise<Failov
   const directory = await mkdtemp(join(options.directory, 'quorate-cluster-'));
   const entries = optionEntries(system.protocolOptions);
   const extraFlags = [...timingFlags(timing), ...(entries.length === 0 ? [] : [`--protocol-options=${entries.join(',')}`])];
+  if (system.leaseMs !== undefined) extraFlags.push(`--read-lease=${system.leaseMs}`);
   const kind = { ...description.builtIn, service: system.service ?? 'kv', native: true } as const;
   const plan = await planCluster(directory, ...launchOf({ program: '', size: system.members, ...kind, extraFlags }));
   const members = plan.members.map(async (member, i) => {
@@ -111,7 +112,11 @@ class SystemCluster implements FailoverCluster {
       distance.leader,
     );
     for (const plan of members) await this.#members.get(plan.name)?.ask('place', this.#peerRoundTrips(distance, plan));
-    return distance.clients.map((site) => this.#roundTrips(distance, site, this.endpoints));
+    return distance.clients.map((site, i) => ({
+      roundTripsMs: this.#roundTrips(distance, site, this.endpoints),
+      weight: distance.shares?.[i] ?? 1,
+      localReads: distance.localReads === true,
+    }));
   }
 
   async counters(): Promise<readonly MemberCounters[]> {
