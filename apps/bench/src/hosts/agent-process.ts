@@ -14,7 +14,7 @@ import { readCpu } from '../measure/cpu-shares.ts';
 import { freePorts } from '../systems/processes/free-ports.ts';
 import type { Agent } from './agent-requests.ts';
 import { buildDigest } from './build-digest.ts';
-import { connectMs } from './connect-time.ts';
+import { connectMs } from './connect-ms.ts';
 
 // The process that runs on each host during a comparison. The members of all clusters on that host are its children.
 

@@ -34,7 +34,7 @@ function readHosts(path: string): readonly HostEntry[] {
     return list.map(entryOf);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    if (code === undefined) throw new Refusal(`E_HOST: ${path}: ${message.replaceAll(/\s+/gu, ' ')}`, dataExit);
+    if (code === undefined) throw new Refusal(`E_BENCH_HOST: ${path}: ${message.replaceAll(/\s+/gu, ' ')}`, dataExit);
     throw new Refusal(`E_FILE: --hosts ${path} cannot be read (${code}). Give a file with one host per line.`, filesExit);
   }
 }

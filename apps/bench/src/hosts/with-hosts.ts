@@ -6,7 +6,7 @@ import { isVolatile } from '../measure/calibrate/machine-info.ts';
 import { recordFailure } from '../measure/record-failure.ts';
 import { Refusal } from '../studies/virtual/study.ts';
 import { buildDigest } from './build-digest.ts';
-import { connectMs } from './connect-time.ts';
+import { connectMs } from './connect-ms.ts';
 import type { HostEntry } from './read-hosts.ts';
 import { RemoteHost } from './remote-host.ts';
 
@@ -27,7 +27,7 @@ export function withHosts(run: BenchRun, options: HostsOptions, measure: () => P
       // A host may resolve its own name to a loopback address.
       const { address } = await lookup(entry.address).catch(unfit(entry, 'Give its IP address as "address"'));
       if (remotes.some((other) => other.entry.address === address))
-        throw new Refusal(`E_HOST: ${entry.name}: ${address} is listed twice. Each member needs its own host.`, dataExit);
+        throw new Refusal(`E_BENCH_HOST: ${entry.name}: ${address} is listed twice. Each member needs its own host.`, dataExit);
       remotes.push(await own(() => new RemoteHost({ ...(config && { config }), ...entry, address }, hangMs)));
     }
     const opened = await Promise.all(remotes.map((host) => open(host, build, options)));
@@ -48,7 +48,7 @@ export function withHosts(run: BenchRun, options: HostsOptions, measure: () => P
     const lose = ({ name }: HostEntry, { message }: Error): void => {
       if (isOver || run.children.interrupted) return;
       hosts.isLost = true;
-      recordFailure(run, 'the remaining measurements', `E_HOST: ${name} was lost: ${message}`);
+      recordFailure(run, 'the remaining measurements', `E_BENCH_HOST: ${name} was lost: ${message}`);
       run.children.interrupt();
     };
     for (const { agent, entry } of remotes) void agent.ended.then((reason) => lose(entry, reason));
@@ -71,6 +71,6 @@ async function open({ agent, entry }: RemoteHost, build: string, { config, hangM
 
 function unfit({ name }: HostEntry, advice: string): (error: { readonly message: string }) => never {
   return ({ message }) => {
-    throw new Refusal(`E_HOST: ${name}: ${message.trim().replace(/\.$/u, '')}. ${advice}.`, unavailableExit);
+    throw new Refusal(`E_BENCH_HOST: ${name}: ${message.trim().replace(/\.$/u, '')}. ${advice}.`, unavailableExit);
   };
 }

@@ -53,8 +53,8 @@ describe.skipIf(lacksNamespaces || lacksSshd /* needs unshare, ip and OpenSSH */
 
   test.each([
     ['Ctrl-C', 130, /interrupted/u],
-    ['a killed agent', 1, /E_HOST: 10\.0\.0\.\d was lost/u],
-    ['a host that is cut off', 1, /E_HOST: 10\.0\.0\.1 was lost: the connection did not respond/u],
+    ['a killed agent', 1, /E_BENCH_HOST: 10\.0\.0\.\d was lost/u],
+    ['a host that is cut off', 1, /E_BENCH_HOST: 10\.0\.0\.1 was lost: the connection did not respond/u],
   ])('leaves nothing behind after %s, although a member is paused', async (event, code, pattern) => {
     const { addresses, compare, result, network, processes, leftovers, file } = await sshHosts('namespaces');
     const bench = compare(addresses.join('\n'), { seconds: 600, 'hang-timeout': 5 });
@@ -88,7 +88,7 @@ describe.skipIf(lacksNamespaces || lacksSshd /* needs unshare, ip and OpenSSH */
       [{ bench: file('other') }, /its build is \w+, but this one is/u],
       [{ config: file('old-node') }, /its config differs/u],
       [{ directory: 'absent' }, /ENOENT.*"directory"/u],
-      [{ name: '-V', address: '127.0.0.1' }, /E_HOST: -V: .*hostname/u],
+      [{ name: '-V', address: '127.0.0.1' }, /E_BENCH_HOST: -V: .*hostname/u],
     ] as const) {
       const flags = 'config' in entry ? { config: 'bench.mjs', protocols: undefined } : {};
       expect(await compare([{ name: '127.0.0.1', ...entry }], { members: 1, ...flags }).ended).toEqual(ending(69, pattern));
