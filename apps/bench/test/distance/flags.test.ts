@@ -73,6 +73,14 @@ describe('--protocol-options', () => {
     expect(systems.map(({ system }) => system.protocolOptions)).toEqual([{ q1Size: 4, q2Size: 2 }]);
   });
 
+  it('is joined by a lease, which must fit the timers and the cores', async () => {
+    const leased = (leaseMs: number, choices = paxos) =>
+      withProtocolOptions(choices, [], [], { electionTimeoutMs: 1000, heartbeatMs: 100, leaseMs });
+    expect(planCompare(await leased(200)).systems.map(({ system }) => system.leaseMs)).toEqual([200]);
+    for (const ms of [199, 1001]) await expect(leased(ms)).rejects.toThrow(/^E_FLAG_RANGE: --read-lease/u);
+    await expect(leased(200, own)).rejects.toThrow(/^E_FLAG_CONFLICT: --read-lease/u);
+  });
+
   it('is refused if it does not fit a protocol, a size of the sweep or a core of a config', async () => {
     await expect(read(builtInChoices(), 'q2Size=2')).rejects.toThrow(/^E_FLAG_VALUE: for raft, .*q2Size.*--protocols\.$/u);
     await expect(read(paxos, 'q1Size=4,q2Size=2', '5,7')).rejects.toThrow(/^E_QUORUM_SIZES/u);

@@ -198,6 +198,8 @@ describe('the report', () => {
 
   test.each([
     [[system('a'), system('b', 82, 1450)], /Run a .*\n\* a and b show no difference/u],
+    [[system('a'), { ...system('a', 81, 1600), electionTimeoutMs: 950 }], /Run a with an election timeout of 950/u],
+    [[system('a'), { ...system('a', 81, 1800), electionTimeoutMs: 950 }], /Run a with an election timeout of 900/u],
     [[system('a', 120), system('b')], /Run b .*\n\* a is slower: 120 ms against 81 ms/u],
     [[system('a'), system('b', 120)], /Run a .*\n\* b is slower/u],
     [[system('a', 81, 2000), system('b')], /Run b .*\n\* a is as fast, but pauses longer/u],

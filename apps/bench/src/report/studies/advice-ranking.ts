@@ -16,18 +16,18 @@ export function rankSystems(needs: Needs, all: readonly Simulated[]): SystemRank
   const usable = all.filter(({ failure }) => failure === undefined);
   const latency = ({ clientMs }: Simulated): number => meanOf(needs, clientMs);
   const fastest = usable.filter((one) => !usable.some((other) => isClearlyBelow(latency(other), latency(one))));
-  const unbeaten = withShortestPause(fastest);
-  const ranking: Record<keyof SystemRanking, Simulated[]> = { best: [], slower: [], pausingLonger: [] };
-  for (const name of new Set(usable.map(({ system }) => system))) {
-    const isOwn = ({ system }: Simulated): boolean => system === name;
-    // Of timeouts with the same pause, the longest has the most margin.
-    const best = unbeaten.findLast(isOwn);
-    const [briefest] = fastest.filter(isOwn).sort((a, b) => median(a.pausesMs) - median(b.pausesMs));
-    if (best !== undefined) ranking.best.push(best);
-    else if (briefest === undefined) ranking.slower.push(usable.find(isOwn) as Simulated);
-    else ranking.pausingLonger.push(briefest);
-  }
-  return ranking;
+  const pause = ({ pausesMs }: Simulated): number => median(pausesMs);
+  const names = [...new Set(usable.map(({ system }) => system))];
+  const of = (name: string, some = fastest): Simulated[] => some.filter(({ system }) => system === name);
+  // Only systems are judged. Tests between all timeouts too would need far more seeds to find any difference.
+  const briefest = names.flatMap((name) => of(name).sort((a, b) => pause(a) - pause(b))[0] ?? []);
+  const unbeaten = withShortestPause(briefest);
+  return {
+    // Of timeouts with about the same pause, the longest has the most margin.
+    best: unbeaten.map((one) => of(one.system).findLast((other) => pause(other) <= 1.1 * pause(one)) ?? one),
+    slower: names.flatMap((name) => (of(name).length === 0 ? of(name, usable).slice(0, 1) : [])),
+    pausingLonger: briefest.filter((one) => !unbeaten.includes(one)),
+  };
 }
 
 function withShortestPause(all: readonly Simulated[]): readonly Simulated[] {

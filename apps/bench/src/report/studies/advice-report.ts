@@ -88,6 +88,8 @@ function adviceSection({ needs, advice: all }: AdviceFindings, { goal, setup, si
   if (best !== undefined) blocks.push(latencyTable(needs, setup, best), ...operationTables(needs, best));
   blocks.push(timeoutTable(needs, setup, simulated, best));
   const shell = (lines: readonly string[]) => ({ kind: 'commands', lines, brief: true }) as const;
+  if (commands?.start.join().includes(`--election-timeout ${best?.electionTimeoutMs} `) === false)
+    blocks.push(prose('These commands were saved by a version that chose another timeout. Run advise again to update them.'));
   if (commands !== undefined)
     blocks.push(
       prose('Start the store. On separate machines, put their addresses in place of 127.0.0.1, and add the flags for TLS:'),
