@@ -20,7 +20,7 @@ interface Line {
 /** Finds the matrices in JSON, CSV or a page of Markdown. There is at least one. Throws a `MatrixError`. */
 export function tablesIn(text: string): readonly SiteTable[] {
   const blocks = markdownTables(text);
-  if (blocks.length === 0 && /^\s*[[{]/u.test(text)) return [jsonTable(text)];
+  if (blocks.length === 0 && /^\s*[[{]|\n\{\s*"/u.test(text)) return [jsonTable(text)];
   const tables = (blocks.length > 0 ? blocks : [csvLines(text)]).flatMap((lines) => matrixIn(lines) ?? []);
   if (tables.length > 0) return tables;
   const advice = 'The first row and the first column must list the same sites, as in ",paris,tokyo".';

@@ -92,6 +92,7 @@ describe('a matrix of round trips', () => {
       [`,${Array.from({ length: 65 }, (_, i) => `s${i}`).join(',')}\ns0,0`, '65 sites would be used, and the limit is 64'],
       [' '.repeat(16_000_001), 'larger than 16 MB'],
       ['PK\u0003\u0004', 'Save the sheet as CSV'],
+      ['// June\n{"a":{"b":1}}', 'not valid JSON'],
       ['{"a":', 'not valid JSON'],
       ['[[0,1],[1,0]]', 'write JSON as'],
       ['{"sites":["a","b"],"roundTripsMs":[[0,1]]}', '2 sites, but 1 rows'],
