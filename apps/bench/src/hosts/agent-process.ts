@@ -14,7 +14,7 @@ import { readCpu } from '../measure/cpu-shares.ts';
 import { freePorts } from '../systems/processes/free-ports.ts';
 import type { Agent } from './agent-requests.ts';
 import { buildDigest } from './build-digest.ts';
-import { connectMs } from './connect-ms.ts';
+import { connectTimeMs } from './connect-time.ts';
 
 // The process that runs on each host during a comparison. The members of all clusters on that host are its children.
 
@@ -42,7 +42,7 @@ const handlers: Agent = {
     return { machine: machineInfo(root), port };
   },
   read: (path) => readFile(path, 'utf8'),
-  connectMs,
+  connectTimeMs,
   async plan() {
     const [clientPort = 0, peerPort = 0, nativePort = 0, zooKeeperPort = 0] = await freePorts(4);
     return { clientPort, peerPort, nativePort, zooKeeperPort, directory: await mkdtemp(resolve(root, 'member-')) };

@@ -7,10 +7,10 @@ import type { MemberPlan } from '../systems/processes/member-process.ts';
 /** What the agent on a host does. The bench chooses the `id` of each member's process. */
 export interface Agent {
   build(): string;
-  /** Creates the run's folder, and listens on a port for `connectMs`. The agent exits after `silenceMs` without a request. */
+  /** Creates the run's folder, and listens on a port for `connectTimeMs`. The agent exits after `silenceMs` without a request. */
   open(plan: { directory: string | undefined; address: string; silenceMs: number }): Promise<{ machine: Machine; port: number }>;
   read(path: string): Promise<string>;
-  connectMs(to: { address: string; port: number }): Promise<number>;
+  connectTimeMs(to: { address: string; port: number }): Promise<number>;
   plan(): Promise<Omit<MemberPlan, 'name'>>;
   /** Starts a member, and rejects with the reason once it has ended. */
   run(member: { id: number; options: ChildOptions }): Promise<never>;

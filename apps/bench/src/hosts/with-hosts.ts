@@ -6,7 +6,7 @@ import { isVolatile } from '../measure/calibrate/machine-info.ts';
 import { recordFailure } from '../measure/record-failure.ts';
 import { Refusal } from '../studies/virtual/study.ts';
 import { buildDigest } from './build-digest.ts';
-import { connectMs } from './connect-ms.ts';
+import { connectTimeMs } from './connect-time.ts';
 import type { HostEntry } from './read-hosts.ts';
 import { RemoteHost } from './remote-host.ts';
 
@@ -38,8 +38,8 @@ export function withHosts(run: BenchRun, options: HostsOptions, measure: () => P
     for (const { entry, port, machine } of opened) {
       const { name, address } = entry;
       const roundTripsMs = await Promise.all([
-        connectMs({ address, port }),
-        ...remotes.map(({ agent }) => agent.ask('connectMs', { address, port })),
+        connectTimeMs({ address, port }),
+        ...remotes.map(({ agent }) => agent.ask('connectTimeMs', { address, port })),
       ]).catch(unfit(entry, 'This machine and all hosts must reach its TCP ports 10000 to 24999'));
       hosts.measured.push({ name, address, machine, roundTripsMs });
       if (isVolatile(machine.fileSystem)) warn(`The data of ${name} is in memory, so syncs cost nothing. Set its "directory"`);
