@@ -2,6 +2,9 @@ import { existsSync, mkdirSync, readFileSync, readdirSync, realpathSync, rmSync,
 import { isBuiltin } from 'node:module';
 import { isAbsolute, join, relative } from 'node:path';
 
+/** The child processes of the bench, of which a short comparison starts dozens. */
+const childPrograms = ['./dist/systems/member/member-program.js', './dist/measure/load/load-process.js'];
+
 /**
  * Bundles the compiled command of a package, with the workspace packages that it imports, into `dist/bundle`. Loading their hundreds
  * of modules one by one is half the cost of starting a member. Does nothing for a package without a command.
@@ -20,7 +23,7 @@ export async function bundleCommand(folder, { isAssembled = false } = {}) {
   const dir = join(cwd, 'dist', 'bundle');
   const { output } = await build({
     cwd,
-    input: './dist/main.js',
+    input: ['./dist/main.js', ...childPrograms.filter((path) => !isAssembled && existsSync(join(cwd, path)))],
     platform: 'node',
     tsconfig: false,
     checks: { bundlerTimings: false, ineffectiveDynamicImport: false },

@@ -21,6 +21,7 @@ import { launchOf } from '../processes/member-cluster.ts';
 import { memberFlags } from '../processes/member-process.ts';
 import type { ClusterPlan, MemberPlan } from '../processes/member-process.ts';
 import type { Member, MemberReport, MemberRequests } from './member-requests.ts';
+import { bundled } from '../../measure/child/bundled.ts';
 
 /** A cluster of one system, with the state of one workload. */
 export interface SystemClusterOptions {
@@ -54,6 +55,7 @@ export async function startSystem(options: SystemClusterOptions): Promise<Failov
 
 type NamedReport = MemberReport & { readonly name: string };
 
+const program = 'systems/member/member-program';
 const pollMs = 25;
 
 class SystemCluster implements FailoverCluster {
@@ -197,10 +199,11 @@ class SystemCluster implements FailoverCluster {
     if (this.#isClosed) throw new Error('the cluster was stopped');
     const { description: system, workload, timing, hangMs } = this.#options;
     const { name, directory } = plan;
+    const module = system.config === undefined && workload.own === undefined ? bundled(program) : program;
     const guard = { of: 'system', hangMs } as const;
-    const child = { module: 'systems/member/member-program', name: `member ${name}`, guard };
+    const child = { module: program, name: `member ${name}`, guard };
     const host = this.#hostOf(name);
-    const member = host?.start(child) ?? new RequestChild<MemberRequests>(child);
+    const member = host?.start(child) ?? new RequestChild<MemberRequests>({ ...child, module });
     this.#members.set(name, member);
     this.#started.set(name, member);
     void member.ended.then((reason) => this.#members.get(name) === member && this.#fail(reason));
