@@ -3,11 +3,32 @@ import type { FaultReport } from '../report/result/warning.ts';
 import type { BenchRun } from './bench-run.ts';
 import { buildGroup } from './build-group.ts';
 import { Fault } from './faults.ts';
+import { Interrupted } from './child-processes.ts';
 
 /** The system and the workload of a measurement, either of which a fault may disqualify. */
 export interface Subject {
   readonly system: Pick<SystemUnderTest, 'name' | 'protocol' | 'transport' | 'storage'>;
   readonly workload?: string;
+}
+
+/** Runs a measurement, and records its failure. Resolves with true if it succeeded, and rejects only with `Interrupted`. */
+export async function attempt(run: BenchRun, what: string, work: () => Promise<unknown>, subject?: Subject): Promise<boolean> {
+  try {
+    await work();
+    return true;
+  } catch (error) {
+    if (error instanceof Interrupted) throw error;
+    recordFailure(run, what, error, subject);
+    return false;
+  }
+}
+
+/** Like {@link attempt}, as one step of the progress display. It skips a subject that is disqualified. */
+export async function attemptStep(run: BenchRun, what: string, work: () => Promise<unknown>, subject?: Subject): Promise<void> {
+  if (subject !== undefined && isDisqualified(run, subject)) return run.progress.skip(1);
+  run.progress.begin(what);
+  if (await attempt(run, what, work, subject)) run.progress.done();
+  else run.progress.skip(1);
 }
 
 /** Records a failed measurement, and marks the run as incomplete. A `Fault` also disqualifies its subject. */

@@ -17,23 +17,16 @@ export interface Position {
 export interface OpenSide<Sample> {
   /** Runs once after `open`, before the next side is opened. */
   warmUp?(): Promise<unknown>;
-  /** Resolves with anything but undefined. */
   measure(position: Position): Promise<Sample>;
   /** The processes whose CPU time is not foreign load. */
   pids?(): readonly number[];
 }
 
-/** One of the things that a study compares. What `open` starts through `own` is closed at the end of the side's lifetime. */
-export type Side<Sample> = {
-  /** The key of its samples. */
-  readonly name: string;
-  /** What the progress display calls it. Default: its name. */
-  readonly title?: string;
-  /** True to leave it out of the current round. */
-  isSkipped?(): boolean;
-  /** Takes the error of a failed measurement, after which the rounds go on. Without it, the error ends them. */
-  onFailure?(error: unknown, position: Position): void;
-} & (OpenSide<Sample> | { open(own: Own, start: number): Promise<OpenSide<Sample>> });
+/** One of the things that a study compares. What `open` starts through `own` is closed at the end of each start. */
+export type Side<Sample> = { readonly name: string } & (
+  | OpenSide<Sample>
+  | { open(own: Own, start: number): Promise<OpenSide<Sample>> }
+);
 
 /** How {@link runRounds} measures. */
 export interface RoundsPlan<Sample> {
@@ -42,11 +35,6 @@ export interface RoundsPlan<Sample> {
   readonly random: Random;
   /** The number of rounds, over all starts. */
   readonly rounds: number;
-  /**
-   * With `measurement`, a side is opened for each measurement, which is one step of the progress display. With `start`, all sides stay
-   * open for the rounds of a start, and the steps are its warm-up and its rounds.
-   */
-  readonly lifetime: 'measurement' | 'start';
   /** The number of starts over which the rounds are spread. Default: 1. */
   readonly starts?: number;
   /** Runs only this start, so that the starts of several studies can alternate. Default: all. */
@@ -57,17 +45,15 @@ export interface RoundsPlan<Sample> {
   readonly passes?: number;
   /** True to measure all sides at the same time. Default: false. */
   readonly isSimultaneous?: boolean;
-  /** The caller announces the steps. Default: no display. */
+  /** The steps are each start's warm-up and its rounds, and the caller announces them. Default: no display. */
   readonly progress?: Progress;
   /** What the progress display puts before a start. Default: nothing. */
   readonly title?: string;
   /** Takes the samples of each complete pass by name, in the order in which they were measured. */
   onRound?(samples: ReadonlyMap<string, Sample>, position: Position): void;
-  /** With the lifetime `start`, takes the foreign CPU load during a start's rounds, while the sides are still open. */
+  /** Takes the foreign CPU load during a start's rounds, while the sides are still open. */
   onStartEnd?(shares: CpuShares): void | Promise<void>;
 }
-
-type Measure<Sample> = (side: Side<Sample>, position: Position) => Promise<Sample | undefined>;
 
 /**
  * Measures every side once per round, in a new random order each round, so that changes in machine load affect all sides alike;
@@ -78,113 +64,57 @@ export async function runRounds<Sample>(
   sides: readonly Side<Sample>[],
   plan: RoundsPlan<Sample>,
 ): Promise<Map<string, Sample[]>> {
-  const runner = new Runner(sides, plan);
-  for (let start = 0; start < (plan.starts ?? 1); start++) if ((plan.onlyStart ?? start) === start) await runner.runStart(start);
-  return runner.samples;
+  const samples = new Map(sides.map(({ name }) => [name, [] as Sample[]]));
+  const onRound = (found: ReadonlyMap<string, Sample>, position: Position): void => {
+    for (const [name, sample] of found) samples.get(name)?.push(sample);
+    plan.onRound?.(found, position);
+  };
+  for (let start = 0; start < (plan.starts ?? 1); start++)
+    if ((plan.onlyStart ?? start) === start)
+      await plan.children.scope((own) => runStart(sides, { ...plan, onRound, own, start }));
+  return samples;
 }
 
-class Runner<Sample> {
-  readonly samples: Map<string, Sample[]>;
-  readonly #sides: readonly Side<Sample>[];
-  readonly #plan: RoundsPlan<Sample>;
+type StartPlan<Sample> = RoundsPlan<Sample> & { readonly own: Own; readonly start: number };
 
-  constructor(sides: readonly Side<Sample>[], plan: RoundsPlan<Sample>) {
-    this.#sides = sides;
-    this.#plan = plan;
-    this.samples = new Map(sides.map(({ name }) => [name, []]));
-  }
-
-  async runStart(start: number): Promise<void> {
-    const { rounds, starts = 1, lifetime } = this.#plan;
-    const [first, end] = [Math.ceil((rounds * start) / starts), Math.ceil((rounds * (start + 1)) / starts)];
-    if (lifetime === 'start') return this.#runOpen(start, first, end);
-    const measure: Measure<Sample> = (side, position) => this.#measureFresh(side, position);
-    await this.#warmUp(start, measure);
-    for (let round = first; round < end; round++) await this.#round(start, round, measure);
-  }
-
-  async #runOpen(start: number, first: number, end: number): Promise<void> {
-    const plan = this.#plan;
-    const { progress, rounds, starts = 1 } = plan;
-    const title = `${plan.title === undefined ? '' : `${plan.title}, `}start ${start + 1} of ${starts}`;
-    const opened = new Map<Side<Sample>, OpenSide<Sample>>();
-    const measure: Measure<Sample> = (side, position) => this.#attempt(side, position, () => opened.get(side)?.measure(position));
-    const read = () => readCpu([...new Set([...opened.values()].flatMap((side) => side.pids?.() ?? []))]);
-    let stepsLeft = starts - start + rounds - first;
-    const step = async (text: string, work: () => Promise<void>): Promise<void> => {
-      progress?.begin(`${title}: ${text}`);
-      await work();
-      progress?.done();
-      stepsLeft--;
-    };
-    try {
-      await plan.children.scope(async (own) => {
-        await step('starting and warming up', async () => {
-          // One after the other, so that no election competes with another start for the CPU.
-          for (const side of this.#sides) opened.set(side, await open(side, own, start));
-          await this.#warmUp(start, measure);
-        });
-        const before = read();
-        for (let round = first; round < end; round++)
-          await step(`round ${round + 1} of ${rounds}`, () => this.#round(start, round, measure));
-        await plan.onStartEnd?.(cpuShares(before, read()));
-      });
-    } catch (error) {
-      progress?.skip(stepsLeft);
-      throw error;
-    }
-  }
-
-  async #measureFresh(side: Side<Sample>, position: Position): Promise<Sample | undefined> {
-    const { children, progress, rounds } = this.#plan;
-    const sample = await this.#attempt(side, position, () => {
-      progress?.begin(`${side.title ?? side.name}, round ${position.round + 1} of ${rounds}`);
-      return children.scope(async (own) => (await open(side, own, position.start)).measure(position));
+async function runStart<Sample>(sides: readonly Side<Sample>[], plan: StartPlan<Sample>): Promise<void> {
+  const { progress, rounds, starts = 1, start } = plan;
+  const [first, end] = [Math.ceil((rounds * start) / starts), Math.ceil((rounds * (start + 1)) / starts)];
+  const opened = new Map<string, OpenSide<Sample>>();
+  const read = () => readCpu([...new Set([...opened.values()].flatMap((side) => side.pids?.() ?? []))]);
+  let stepsLeft = starts - start + rounds - first;
+  const step = async (text: string, work: () => Promise<void>): Promise<void> => {
+    progress?.begin(`${plan.title === undefined ? '' : `${plan.title}, `}start ${start + 1} of ${starts}: ${text}`);
+    await work();
+    progress?.done();
+    stepsLeft--;
+  };
+  try {
+    await step('starting and warming up', async () => {
+      // One after the other, so that no election competes with another start for the CPU.
+      for (const side of sides) {
+        opened.set(side.name, 'open' in side ? await side.open(plan.own, start) : side);
+        await opened.get(side.name)?.warmUp?.();
+      }
+      for (let round = -(plan.warmUpRounds ?? 0); round < 0; round++) await runRound(opened, plan, round);
     });
-    if (sample === undefined) progress?.skip(1);
-    else progress?.done();
-    return sample;
-  }
-
-  /** Returns undefined if the side is skipped, or has failed and taken the error. */
-  async #attempt(
-    side: Side<Sample>,
-    position: Position,
-    measure: () => Promise<Sample> | undefined,
-  ): Promise<Sample | undefined> {
-    if (side.isSkipped?.() === true) return undefined;
-    try {
-      return await measure();
-    } catch (error) {
-      if (this.#plan.children.interrupted || side.onFailure === undefined) throw error;
-      side.onFailure(error, position);
-      return undefined;
-    }
-  }
-
-  async #warmUp(start: number, measure: Measure<Sample>): Promise<void> {
-    for (let round = -(this.#plan.warmUpRounds ?? 0); round < 0; round++) await this.#round(start, round, measure);
-  }
-
-  async #round(start: number, round: number, measure: Measure<Sample>): Promise<void> {
-    const plan = this.#plan;
-    for (let pass = 0; pass < (plan.passes ?? 1); pass++) {
-      const found = new Map<string, Sample>();
-      const take = async (side: Side<Sample>): Promise<void> => {
-        const sample = await measure(side, { start, round, pass });
-        if (sample !== undefined) found.set(side.name, sample);
-      };
-      if (plan.isSimultaneous === true) await Promise.all(this.#sides.map(take));
-      else for (const side of shuffled(this.#sides, plan.random)) await take(side);
-      if (round < 0) continue;
-      for (const [name, sample] of found) this.samples.get(name)?.push(sample);
-      plan.onRound?.(found, { start, round, pass });
-    }
+    const before = read();
+    for (let round = first; round < end; round++)
+      await step(`round ${round + 1} of ${rounds}`, () => runRound(opened, plan, round));
+    await plan.onStartEnd?.(cpuShares(before, read()));
+  } catch (error) {
+    progress?.skip(stepsLeft);
+    throw error;
   }
 }
 
-async function open<Sample>(side: Side<Sample>, own: Own, start: number): Promise<OpenSide<Sample>> {
-  const opened = 'open' in side ? await side.open(own, start) : side;
-  await opened.warmUp?.();
-  return opened;
+async function runRound<Sample>(sides: Map<string, OpenSide<Sample>>, plan: StartPlan<Sample>, round: number): Promise<void> {
+  for (let pass = 0; pass < (plan.passes ?? 1); pass++) {
+    const position = { start: plan.start, round, pass };
+    const found = new Map<string, Sample>();
+    const take = async ([name, side]: [string, OpenSide<Sample>]) => found.set(name, await side.measure(position));
+    if (plan.isSimultaneous === true) await Promise.all([...sides].map(take));
+    else for (const side of shuffled([...sides], plan.random)) await take(side);
+    if (round >= 0) plan.onRound?.(found, position);
+  }
 }

@@ -2,6 +2,8 @@ import { expect, it } from 'vitest';
 import { ChildProcesses, Interrupted } from '../../src/measure/child-processes.ts';
 import { runRounds } from '../../src/measure/run-rounds.ts';
 import type { RoundsPlan, Side } from '../../src/measure/run-rounds.ts';
+import { attempt } from '../../src/measure/record-failure.ts';
+import { quietRun } from '../fixtures/bench-run.ts';
 import { shuffled } from '../../src/measure/shuffle.ts';
 import { seededRandom } from '../../src/measure/statistics/random.ts';
 
@@ -17,7 +19,6 @@ function study(changes: Partial<RoundsPlan<number>> = {}) {
     // Keeps the given order.
     random: () => 0,
     rounds: 2,
-    lifetime: 'start',
     progress: { expect: nothing, begin: nothing, note: nothing, done, skip },
     ...changes,
   };
@@ -69,16 +70,7 @@ it('draws a new order from the seed for each pass of each round', async () => {
   expect(orders).toEqual(Array.from({ length: 6 }, () => shuffled(['a', 'b', 'c'], random).join('')));
 });
 
-it('opens a side for each measurement, and goes on after a failure that the side takes', async () => {
-  const { log, steps, plan, side } = study({ lifetime: 'measurement' });
-  const failing = { ...side('a', failIn(0)), onFailure: () => void log.push('failed') };
-  const samples = await runRounds([failing, { ...side('b'), isSkipped: () => true }], plan);
-  expect(log).toEqual(['warm a', 'a0', 'close a', 'failed', 'warm a', 'a1', 'close a']);
-  expect(Object.fromEntries(samples)).toEqual({ a: [1], b: [] });
-  expect(steps).toEqual({ done: 1, skipped: 3 });
-});
-
-it('ends at any other failure, with only complete rounds reported and the remaining steps cancelled', async () => {
+it('ends at a failure, with only complete rounds reported and the remaining steps cancelled', async () => {
   const rounds: number[] = [];
   const { log, steps, plan, side } = study({ rounds: 4, starts: 2, onRound: (_, { round }) => void rounds.push(round) });
   await expect(runRounds([side('a'), side('b', failIn(1))], plan)).rejects.toThrow('broken');
@@ -87,16 +79,14 @@ it('ends at any other failure, with only complete rounds reported and the remain
   expect(steps).toEqual({ done: 2, skipped: 4 });
 });
 
-it.each(['measurement', 'start'] as const)(
-  'does not count an interruption as a failure, with the lifetime %s',
-  async (lifetime) => {
-    const { log, plan, side } = study({ lifetime });
-    const interrupted = side('a', () => {
-      plan.children.interrupt();
-      throw new Error('the member has exited');
-    });
-    await expect(runRounds([{ ...interrupted, onFailure: () => void log.push('failed') }], plan)).rejects.toThrow(Interrupted);
-    expect(log).not.toContain('failed');
-    expect(log).not.toContain('a1');
-  },
-);
+it('does not count an interruption as a failure', async () => {
+  const run = quietRun('');
+  const { log, plan, side } = study({ children: run.children });
+  const interrupted = side('a', () => {
+    plan.children.interrupt();
+    throw new Error('the member has exited');
+  });
+  await expect(attempt(run, 'a', () => runRounds([interrupted], plan))).rejects.toThrow(Interrupted);
+  expect(run.notMeasured).toEqual([]);
+  expect(log).not.toContain('a1');
+});

@@ -59,7 +59,7 @@ export async function measureRounds(systems, measure, { rounds = 1, warmUpRounds
     if (foreignCpuShare === undefined || pidsBefore === '' || allPids() !== pidsBefore) return;
     console.log(`Processes other than the servers and this script used ${(100 * foreignCpuShare).toFixed(0)} % of the CPU.`);
   };
-  return Object.fromEntries(await runRounds(sides, { children, random, rounds, warmUpRounds, lifetime: 'start', onStartEnd }));
+  return Object.fromEntries(await runRounds(sides, { children, random, rounds, warmUpRounds, onStartEnd }));
 }
 
 /** Prints the median and range of each figure by system. For two systems it adds their ratio, from pairs of rounds. */

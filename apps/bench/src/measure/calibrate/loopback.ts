@@ -25,14 +25,14 @@ export function loopback(kind: string, durationMs: number, children: ChildProces
         arrived = run;
       };
       try {
-        const times = await roundTrips(pipe, onFrame, durationMs);
-        const bytesPerSecond = await bandwidth(pipe, onFrame, durationMs);
+        const times = await exchange(pipe, onFrame, { bytes: smallBytes, count: 1, durationMs });
+        const gaps = await exchange(pipe, onFrame, { bytes: largeBytes, count: outstanding, durationMs });
         return {
           transport: kind === bareSocket ? 'tcp, bare socket' : kind,
           roundTripBytes: smallBytes,
           roundTripP50Ms: quantile(times, 0.5),
           roundTripP99Ms: quantile(times, 0.99),
-          bytesPerSecond,
+          bytesPerSecond: (1000 * largeBytes * gaps.length) / gaps.reduce((sum, ms) => sum + ms, 0),
         };
       } finally {
         await pipe.close();
@@ -43,39 +43,23 @@ export function loopback(kind: string, durationMs: number, children: ChildProces
 
 type OnFrame = (run: () => void) => void;
 
-function roundTrips(pipe: Pipe, onFrame: OnFrame, durationMs: number): Promise<readonly number[]> {
+/** Keeps `count` frames in flight for the given time, and returns the time before each reply since the previous one. */
+function exchange(pipe: Pipe, onFrame: OnFrame, plan: Record<'bytes' | 'count' | 'durationMs', number>): Promise<number[]> {
   const times: number[] = [];
-  const end = performance.now() + durationMs;
+  let lastMs = performance.now();
+  const endMs = lastMs + plan.durationMs;
+  const send = (count: number): void => {
+    for (let i = 0; i < count; i++) pipe.send(new Uint8Array(plan.bytes));
+    pipe.flush();
+  };
   return new Promise((resolve) => {
-    let began = 0;
-    const send = (): void => {
-      began = performance.now();
-      pipe.send(new Uint8Array(smallBytes).fill(7));
-      pipe.flush();
-    };
     onFrame(() => {
-      const now = performance.now();
-      times.push(now - began);
-      if (now < end) send();
+      const nowMs = performance.now();
+      times.push(nowMs - lastMs);
+      lastMs = nowMs;
+      if (nowMs < endMs) send(1);
       else resolve(times);
     });
-    send();
-  });
-}
-
-function bandwidth(pipe: Pipe, onFrame: OnFrame, durationMs: number): Promise<number> {
-  const began = performance.now();
-  return new Promise((resolve) => {
-    let acknowledged = 0;
-    const send = (): void => pipe.send(new Uint8Array(largeBytes));
-    onFrame(() => {
-      acknowledged++;
-      const elapsedMs = performance.now() - began;
-      if (elapsedMs >= durationMs) return resolve((acknowledged * largeBytes * 1000) / elapsedMs);
-      send();
-      pipe.flush();
-    });
-    for (let i = 0; i < outstanding; i++) send();
-    pipe.flush();
+    send(plan.count);
   });
 }

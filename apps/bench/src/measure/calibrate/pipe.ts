@@ -1,5 +1,6 @@
+import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
-import type { AddressInfo, Server, Socket } from 'node:net';
+import type { Server, Socket } from 'node:net';
 import { isFailure } from '@quorate/interface';
 import type { LinkId, Transport, TransportHandlers } from '@quorate/interface';
 import { loadTransport } from '@quorate/server/service';
@@ -12,11 +13,6 @@ export interface Pipe {
   close(): Promise<void>;
 }
 
-/** The listening end of a pipe. */
-export interface ListeningPipe extends Pipe {
-  readonly port: number;
-}
-
 /** The size of the frames that measure bandwidth. The echo process acknowledges them instead of echoing them. */
 export const largeBytes = 65_536;
 
@@ -25,20 +21,16 @@ export const bareSocket = 'socket';
 
 type OnFrame = (frame: Uint8Array) => void;
 
-/** Listens on `port` for one peer. Port 0 picks a free port, but only for the plain socket. */
-export async function listen(kind: string, port: number, onFrame: OnFrame): Promise<ListeningPipe> {
-  if (kind !== bareSocket) return { port, ...(await overTransport(kind, { self: 1, port, dials: false }, onFrame)).pipe };
+/** Listens on `port` for one peer. */
+export async function listen(kind: string, port: number, onFrame: OnFrame): Promise<Pipe> {
+  if (kind !== bareSocket) return (await overTransport(kind, { self: 1, port, dials: false }, onFrame)).pipe;
   let socket: Socket | undefined;
   const server = createServer((opened) => {
     socket = opened;
     readFrames(opened, onFrame);
   });
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(port, '127.0.0.1', resolve);
-  });
+  await once(server.listen(port, '127.0.0.1'), 'listening');
   return {
-    port: (server.address() as AddressInfo).port,
     send: (frame) => void socket?.write(framed(frame)),
     flush: () => undefined,
     close: () => closeServer(server, socket),
@@ -59,10 +51,7 @@ export async function dial(kind: string, port: number, onFrame: OnFrame): Promis
   }
   const socket = connect({ host: '127.0.0.1', port, noDelay: true });
   readFrames(socket, onFrame);
-  await new Promise<void>((resolve, reject) => {
-    socket.once('error', reject);
-    socket.once('connect', resolve);
-  });
+  await once(socket, 'connect');
   return {
     send: (frame) => void socket.write(framed(frame)),
     flush: () => undefined,

@@ -1,4 +1,5 @@
-import { Agent, request } from 'node:http';
+import http from 'node:http';
+import https from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** A member's HTTP response. */
@@ -9,7 +10,7 @@ export interface HttpAnswer {
 
 /** A client for a member's HTTP API, with one keep-alive connection and one request at a time. */
 export class HttpCaller {
-  readonly #agent = new Agent({ keepAlive: true, maxSockets: 1 });
+  readonly #agent = new http.Agent({ keepAlive: true, maxSockets: 1 });
   readonly endpoint: string;
   readonly #roundTripMs: number;
 
@@ -23,30 +24,10 @@ export class HttpCaller {
   async call(method: 'GET' | 'POST', path: string, body?: object): Promise<HttpAnswer> {
     const oneWayMs = Math.round(this.#roundTripMs / 2);
     if (oneWayMs > 0) await sleep(oneWayMs);
-    const answer = await this.#exchange(method, path, body);
+    const { status, fields } = await exchangeJson(new URL(path, this.endpoint), { method, agent: this.#agent }, body);
+    if (fields === undefined) throw new Error(`the member responded with status ${status} and a body that is not JSON`);
     if (oneWayMs > 0) await sleep(oneWayMs);
-    return answer;
-  }
-
-  #exchange(method: 'GET' | 'POST', path: string, body?: object): Promise<HttpAnswer> {
-    const text = body === undefined ? '' : JSON.stringify(body);
-    const headers = body === undefined ? {} : { 'content-type': 'application/json', 'content-length': Buffer.byteLength(text) };
-    return new Promise((resolve, reject) => {
-      const sent = request(new URL(path, this.endpoint), { method, agent: this.#agent, headers }, (response) => {
-        let answer = '';
-        response.setEncoding('utf8');
-        response.on('data', (chunk: string) => (answer += chunk));
-        response.once('error', reject);
-        response.once('end', () => {
-          const body = objectIn(answer);
-          if (body === undefined)
-            reject(new Error(`the member responded with status ${response.statusCode} and a body that is not JSON`));
-          else resolve({ status: response.statusCode ?? 0, body });
-        });
-      });
-      sent.once('error', reject);
-      sent.end(text);
-    });
+    return { status, body: fields };
   }
 
   /** Closes the connection, which aborts a request in flight. */
@@ -55,9 +36,27 @@ export class HttpCaller {
   }
 }
 
+/** Sends JSON, and rejects if there is no complete response. `fields` is undefined if the response is not JSON. */
+export function exchangeJson(
+  url: URL,
+  options: http.RequestOptions,
+  body?: object,
+): Promise<{ readonly status: number; readonly fields: HttpAnswer['body'] | undefined }> {
+  const headers = body && { 'content-type': 'application/json' };
+  return new Promise((resolve, reject) => {
+    const request = (url.protocol === 'https:' ? https : http).request(url, { ...options, headers }, (response) => {
+      let text = '';
+      response.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));
+      response.on('error', reject).on('end', () => resolve({ status: response.statusCode ?? 0, fields: objectIn(text) }));
+    });
+    if (options.timeout !== undefined) request.on('timeout', () => request.destroy(new Error('no response within the timeout')));
+    request.on('error', reject).end(body && JSON.stringify(body));
+  });
+}
+
 function objectIn(text: string): HttpAnswer['body'] | undefined {
   try {
-    return JSON.parse(text) as HttpAnswer['body'];
+    return (JSON.parse(text || '{}') as HttpAnswer['body'] | null) ?? undefined;
   } catch {
     return undefined; // The body may be a proxy's error page or truncated; the caller reports that.
   }

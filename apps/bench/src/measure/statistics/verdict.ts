@@ -2,6 +2,11 @@ import type { Disturbance, Estimate, LoopSettings, Repeat, Verdict, VerdictReaso
 import type { RankingLimits } from '../../report/result/bench-result.ts';
 import { minRounds } from './paired-ratio.ts';
 
+/** True if other processes or the hypervisor took too much of the CPU. */
+export function isDisturbed({ foreignCpuShare = 0, stealShare = 0 }: Partial<Disturbance>, limits: RankingLimits): boolean {
+  return foreignCpuShare > limits.foreignCpuShare || stealShare > limits.stealShare;
+}
+
 /** Returns the reasons why a repeat counts as disturbed, or an empty list. */
 export function disturbanceReasons(found: Omit<Disturbance, 'reasons'>, limits: RankingLimits): readonly string[] {
   const { foreignCpuShare, stealShare, probeBeforeMs, probeAfterMs } = found;

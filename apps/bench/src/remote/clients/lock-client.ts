@@ -5,6 +5,7 @@ import { reasonOf } from '../remote-load.ts';
 import type { ClusterAccess } from '../remote-load.ts';
 import { Balancer, Unreachable } from './balancer.ts';
 import { nativeConnection } from './native-connection.ts';
+import { exchangeJson } from '../../measure/load/http-caller.ts';
 
 /** A client of the lock service that, unlike the client library, leaves sessions to its caller. Calls reject with the reason. */
 export interface LockCalls {
@@ -79,28 +80,11 @@ async function call(
   { url, agent }: Member,
   { method, path, body }: { readonly method: string; readonly path: string; readonly body: Fields | undefined },
 ): Promise<Fields> {
-  const { status, text } = await new Promise<{ status: number; text: string }>((resolve, reject) => {
-    const fail = (error: Error): void => reject(new Unreachable(reasonOf(error)));
-    const auth = login && `${login.name}:${login.password}`;
-    const options = { method, agent, auth, timeout: timeoutMs, headers: body && { 'content-type': 'application/json' } };
-    const request = (url.startsWith('https:') ? https : http).request(`${url}${path}`, options, (response) => {
-      let received = '';
-      response.setEncoding('utf8').on('data', (chunk: string) => (received += chunk));
-      response.on('error', fail).on('end', () => resolve({ status: response.statusCode ?? 0, text: received }));
-    });
-    request.on('timeout', () => request.destroy(new Error('no response within the timeout')));
-    request.on('error', fail).end(body && JSON.stringify(body));
+  const options = { method, agent, auth: login && `${login.name}:${login.password}`, timeout: timeoutMs };
+  const { status, fields } = await exchangeJson(new URL(`${url}${path}`), options, body).catch((error: unknown) => {
+    throw new Unreachable(reasonOf(error));
   });
-  const fields = fieldsOf(text);
   if (status < 300 && fields !== undefined) return fields;
   const reason = `status ${status}, ${typeof fields?.['code'] === 'string' ? fields['code'] : 'which is not from the lock service'}`;
   throw status >= 502 ? new Unreachable(reason) : new Error(reason);
-}
-
-function fieldsOf(text: string): Fields | undefined {
-  try {
-    return (JSON.parse(text || '{}') as Fields | null) ?? undefined;
-  } catch {
-    return undefined; // A proxy's error page, for example.
-  }
 }

@@ -1,13 +1,13 @@
 import { prose } from '../document.ts';
 import type { ReportDocument, Section } from '../document.ts';
-import { byteSize, capital, counted, exactMs, listed, plain, whole } from '../format.ts';
+import { counted, exactMs, listed, plain, whole } from '../format.ts';
 import type { BenchResult } from '../result/bench-result.ts';
 import type { ManyGroups } from '../result/many-groups.ts';
-import { calibrationSection } from '../sections/calibration.ts';
 import { missingSection } from '../sections/machine.ts';
 import { protocolName } from '../systems.ts';
 import { processSection } from './process-section.ts';
 import { regionSection } from './region-section.ts';
+import { closingSections } from '../sections/closing.ts';
 
 /** Builds the report of `quorate-bench groups`. */
 export function groupsDocument(result: BenchResult, study: ManyGroups): ReportDocument {
@@ -37,20 +37,13 @@ export function studyDocument(
   { subject, subtitle, processes, regions, method }: StudyParts,
 ): ReportDocument {
   const names = [...new Set([...study.processes, ...study.regions].map(({ protocol }) => protocolName(protocol)))];
-  const sentences = processes === undefined ? [] : result.warnings.map(({ text }) => text);
-  const caveats: Section = {
-    id: 'doubts',
-    heading: 'Caveats',
-    brief: true,
-    blocks: sentences.map((text) => prose(`${capital(text)}${text.endsWith('.') ? '' : '.'}`)),
-  };
+  const note = prose('In virtual time, code and disks take no time, and the result depends only on the seed.');
+  const how: Section = { id: 'method', heading: 'Method', brief: false, blocks: [{ kind: 'facts', items: method }, note] };
   const sections = [
     missingSection(result.notMeasured),
     processes && { ...processes, blocks: [...busyText(result).map(prose), ...processes.blocks] },
     regions,
-    sentences.length === 0 ? undefined : caveats,
-    methodSection(result, method),
-    calibrationSection(result),
+    ...closingSections(processes === undefined ? { ...result, warnings: [] } : result, [], [how]),
   ];
   const title = `${names.length === 0 ? 'Nodes' : listed(names)} with ${subject}`;
   return { title, subtitle, sections: sections.flatMap((section) => section ?? []) };
@@ -82,17 +75,4 @@ function methodOf({ plan }: ManyGroups): Facts {
         'One trial. The groups are quiescent, and the node that leads the directory gets SIGKILL. The two others then write to every group, and repeat a write that fails.',
     },
   ];
-}
-
-function methodSection({ machine, commandLine, version, startedAt }: BenchResult, method: Facts): Section {
-  const items = [
-    ...method,
-    {
-      name: 'machine',
-      value: `${machine.cpuModel}, ${counted(machine.cores, 'core')}, ${byteSize(machine.memoryBytes)}, ${machine.system}, file system ${machine.fileSystem ?? 'unknown'}`,
-    },
-    { name: 'command', value: `${['quorate-bench', ...commandLine].join(' ')} (version ${version}, started ${startedAt})` },
-  ];
-  const note = prose('In virtual time, code and disks take no time, and the result depends only on the seed.');
-  return { id: 'method', heading: 'Method and configuration', brief: false, blocks: [{ kind: 'facts', items }, note] };
 }

@@ -5,7 +5,7 @@ import type { Block, Row, Section } from '../document.ts';
 import { counted, duration, figure, percentage, rate, whole } from '../format.ts';
 import type { Footprint, GroupsOnProcesses, ManyGroups, Usage } from '../result/many-groups.ts';
 import { protocolName } from '../systems.ts';
-import { protocolBars } from './bars.ts';
+import { outageTable, protocolBars } from './by-protocol.ts';
 import { boundsColumn } from '../sections/bounds.ts';
 
 /** A quantity that is compared between nodes and plain members. */
@@ -61,11 +61,11 @@ export function processSection({ plan, processes }: ManyGroups): Section {
     footprints({ plan, processes }),
     comparison(`${busy} against ${members}`, processes, 'busy', underLoad),
     comparison('One group on a node against a plain member', processes, 'single', underLoad),
-    kills(processes),
   ];
   const blocks: Block[] = [
     ...(groups.length === 0 ? [] : [{ kind: 'question', question: 'What do many groups cost?', groups, note } as const]),
     ...tables.filter(({ rows }) => rows.length > 0),
+    ...outageTable('SIGKILL of a node', processes),
     prose(
       `Figures are medians of the rounds, and a ratio is the typical one of a round. CPU and syncs per write are those of all three processes. With fewer than ${minRounds} rounds, parentheses show the range from the lowest to the highest ratio.`,
     ),
@@ -114,18 +114,4 @@ function footprints({ plan, processes }: Pick<ManyGroups, 'plan' | 'processes'>)
   ];
   const names = columns('a process with', 'protocol', '>heap and buffers of each', '>open files with one', '>with all');
   return { kind: 'table', caption: 'Idle: memory and open files', columns: names, rows, keys: 2 };
-}
-
-function kills(processes: readonly GroupsOnProcesses[]): Table {
-  const rows = processes.flatMap(({ protocol, kill }) =>
-    kill === undefined
-      ? []
-      : [{ cells: [protocolName(protocol), whole(kill.led), duration(kill.medianMs), duration(kill.lastMs)] }],
-  );
-  return {
-    kind: 'table',
-    caption: 'SIGKILL of a node',
-    columns: columns('protocol', '>leaders lost', '>half write again', '>all write again'),
-    rows,
-  };
 }

@@ -5,13 +5,14 @@ import type { Block, Section } from '../document.ts';
 import { counted, duration, exactMs, listed, percentage, whole } from '../format.ts';
 import type { GroupsInRegions, ManyGroups } from '../result/many-groups.ts';
 import { protocolName } from '../systems.ts';
-import { protocolBars } from './bars.ts';
+import { outageTable, protocolBars, protocolTable } from './by-protocol.ts';
 
 /** Builds the section on regions and on a new node, from a study with at least one protocol in virtual time. */
 export function regionSection({ plan, regions }: ManyGroups): Section {
   const { region, roundTripMs } = at(regions, 0).silence;
   const all = counted(plan.virtualGroups, 'group');
   const head = { label: `${region} falls silent until ${all} write again`, source: 'exact', unit: 'ms' } as const;
+  const silences = regions.map(({ protocol, silence }) => ({ protocol, kill: silence }));
   const blocks: Block[] = [
     {
       kind: 'question',
@@ -26,29 +27,15 @@ export function regionSection({ plan, regions }: ManyGroups): Section {
     prose(
       'The least time is the round trip to the leader plus that to its nearest follower. In parentheses is the first write into a quiescent group.',
     ),
-    {
-      kind: 'table',
-      caption: `${region} falls silent, and each group gets a call every 100 ms`,
-      columns: columns('protocol', '>leaders lost', '>half write again', '>all write again'),
-      rows: regions.map(({ protocol, silence: { led, medianMs, lastMs } }) => ({
-        cells: [protocolName(protocol), whole(led), duration(medianMs), duration(lastMs)],
-      })),
-    },
-    {
-      kind: 'table',
-      caption: `A fourth node joins three nearby ones with ${all}: an even share is 25 %`,
-      columns: columns('protocol', '>its replicas', '>its leaders', '>last change after', '>calls', '>failed'),
-      rows: regions.map(({ protocol, growth: { replicaShare, leaderShare, ms, calls, failed } }) => ({
-        cells: [
-          protocolName(protocol),
-          percentage(replicaShare),
-          percentage(leaderShare),
-          duration(ms),
-          whole(calls),
-          whole(failed),
-        ],
-      })),
-    },
+    ...outageTable(`${region} falls silent, and each group gets a call every 100 ms`, silences),
+    ...protocolTable(
+      `A fourth node joins three nearby ones with ${all}: an even share is 25 %`,
+      ['>its replicas', '>its leaders', '>last change after', '>calls', '>failed'],
+      regions,
+      ({ growth: { replicaShare, leaderShare, ms, calls, failed } }) => [
+        [percentage(replicaShare), percentage(leaderShare), duration(ms), whole(calls), whole(failed)],
+      ],
+    ),
   ];
   return { id: 'regions', heading: 'Across regions, in virtual time', brief: true, blocks };
 }

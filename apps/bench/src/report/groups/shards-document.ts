@@ -2,15 +2,15 @@ import { at } from '@quorate/interface';
 import { median } from '../../measure/statistics/median.ts';
 import { minRounds, typicalRatio } from '../../measure/statistics/paired-ratio.ts';
 import { threeRegions } from '../../studies/simulated/regions.ts';
-import { columns, prose } from '../document.ts';
-import type { Block, ReportDocument, Section } from '../document.ts';
+import { prose } from '../document.ts';
+import type { ReportDocument, Section } from '../document.ts';
 import { byteSize, counted, duration, exactMs, figure, listed, rate, whole } from '../format.ts';
 import type { BenchResult } from '../result/bench-result.ts';
 import type { Calls, ShardStudy } from '../result/shard-study.ts';
-import { protocolName } from '../systems.ts';
 import { studyDocument } from './groups-document.ts';
 import { cpuPerWrite } from './process-section.ts';
 import { boundsColumn } from '../sections/bounds.ts';
+import { protocolTable } from './by-protocol.ts';
 
 /** Builds the report of `quorate-bench shards`. */
 export function shardsDocument(result: BenchResult, study: ShardStudy): ReportDocument {
@@ -46,7 +46,7 @@ function processSection({ plan, processes }: ShardStudy): Section {
   ] as const;
   const bounds = boundsColumn(processes.map(({ rounds }) => rounds.length >= minRounds));
   const blocks = [
-    ...table(
+    ...protocolTable(
       'CPU of all three processes',
       ['call', '>partitions', '>CPU per call', '>ratio', `>${bounds.name}`, '>calls', '>failed'],
       processes,
@@ -66,10 +66,10 @@ function processSection({ plan, processes }: ShardStudy): Section {
         }),
     ),
     prose('Figures are medians of the rounds, and ratios are to a write into one partition.'),
-    ...table('SIGKILL of a node during transfers, one trial', callColumns, processes, ({ kill }) =>
+    ...protocolTable('SIGKILL of a node during transfers, one trial', callColumns, processes, ({ kill }) =>
       kill ? [callCells(kill)] : [],
     ),
-    ...table(
+    ...protocolTable(
       `Heap and buffers of a node, with ${byteSize(plan.dataBytes)} in notes of 4 KiB`,
       ['>nodes', '>empty', '>with the records', '>ratio to 3 nodes', '>of the difference'],
       processes,
@@ -93,14 +93,14 @@ function regionSection({ plan, regions }: ShardStudy): Section {
     prose(
       `There is a node in each of ${listed(threeRegions.names)} (${threeRegions.source}), and each leads one of three spaces. The election timeout is 1 s.`,
     ),
-    ...table(
+    ...protocolTable(
       'Latency over three partitions, without conflicts',
       ['caller', '>slowest write', '>transact', '>ratio', '>slowest read', '>readTogether', '>ratio'],
       regions,
       ({ latencies }) =>
         latencies.map((ms) => [ms.caller, ...compared(ms.transact, ms.write), ...compared(ms.readTogether, ms.read)]),
     ),
-    ...table(
+    ...protocolTable(
       `Transfers between random accounts, with ${callers} that wait up to two minutes`,
       ['>accounts', '>transfers', '>commands for each', ...callColumns],
       regions,
@@ -112,10 +112,10 @@ function regionSection({ plan, regions }: ShardStudy): Section {
           ...callCells(one),
         ]),
     ),
-    ...table('Splits under writes, reads and transfers', ['>splits', ...callColumns], regions, ({ growth }) => [
+    ...protocolTable('Splits under writes, reads and transfers', ['>splits', ...callColumns], regions, ({ growth }) => [
       [whole(growth.splits), ...callCells(growth)],
     ]),
-    ...table("A transaction's router falls silent", ['>its locks are gone after'], regions, ({ orphanedMs }) => [
+    ...protocolTable("A transaction's router falls silent", ['>its locks are gone after'], regions, ({ orphanedMs }) => [
       [duration(orphanedMs)],
     ]),
   ];
@@ -126,15 +126,4 @@ const callColumns = ['>succeeded', '>failed', '>longest pause of a caller'];
 
 function callCells({ succeeded, failed, longestMs }: Calls): string[] {
   return [whole(succeeded), whole(failed), duration(longestMs)];
-}
-
-/** Builds a table whose rows begin with their protocol, or none if it would be empty. */
-function table<T extends { readonly protocol: string }>(
-  caption: string,
-  names: readonly string[],
-  results: readonly T[],
-  rowsOf: (result: T) => readonly (readonly string[])[],
-): Block[] {
-  const rows = results.flatMap((result) => rowsOf(result).map((cells) => ({ cells: [protocolName(result.protocol), ...cells] })));
-  return rows.length === 0 ? [] : [{ kind: 'table', caption, columns: columns('protocol', ...names), rows }];
 }

@@ -2,7 +2,7 @@ import type { Scorecard } from '../result/scorecard.ts';
 import { stagesOf } from '../../studies/versus/scorecard/select-stages.ts';
 import { columns } from '../document.ts';
 import type { Section } from '../document.ts';
-import { counted, whole } from '../format.ts';
+import { counted, percentage, whole } from '../format.ts';
 
 const loads: Readonly<Record<string, string>> = {
   store:
@@ -22,7 +22,7 @@ const checkPerf =
   'Stock etcdctl on a fresh cluster: 1 000 clients put new keys. A run lasts 60 s, so there are few rounds. The tool sends at most 15 000 puts a second, and is a heavy client on the same cores: both cap the ratio. CPU time is read before it deletes its keys.';
 
 /** Builds the section that explains how `versus --all` measures. */
-export function methodSection({ parts, rounds, starts = 1, sliceMs }: Scorecard): Section {
+export function methodSection({ parts, rounds, starts = 1, sliceMs, stages }: Scorecard): Section {
   const sentences = [
     `A side is one cluster under one load, and a stage is a set of sides that take turns. The clusters of a stage are started and warmed up ${counted(starts, 'time')}, spread over the run. In each of ${counted(rounds, 'round')}, every side gets one slice of load, in random order, while the other clusters idle.`,
     'Every product warms up with the same number of operations: 10 000 single puts, 150 000 other puts or gets, 3 million watch events, or a million ZooKeeper requests. Quorate’s store is filled one to three times, so that each start begins at a different point between two snapshots.',
@@ -39,6 +39,10 @@ export function methodSection({ parts, rounds, starts = 1, sliceMs }: Scorecard)
     }),
     ...(parts.includes('check-perf') ? [{ cells: ['check-perf', '60 s', checkPerf] }] : []),
   ];
+  const shares = stages.map(({ name, seconds, foreignCpuShare = Number.NaN, stealShare = Number.NaN }) => ({
+    cells: [name, whole(seconds), percentage(foreignCpuShare), percentage(stealShare)],
+  }));
+  const names = columns('stage', '>seconds', '>CPU of others', '>stolen');
   return {
     id: 'method',
     heading: 'Method',
@@ -46,6 +50,7 @@ export function methodSection({ parts, rounds, starts = 1, sliceMs }: Scorecard)
     blocks: [
       { kind: 'lesson', sentences },
       { kind: 'table', caption: 'Loads', columns: columns('stage', '>slice', 'load'), rows },
+      { kind: 'table', caption: 'Stages, with the foreign CPU use in their worst start', columns: names, rows: shares },
     ],
   };
 }

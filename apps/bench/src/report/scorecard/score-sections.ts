@@ -7,9 +7,10 @@ import { median } from '../../measure/statistics/median.ts';
 import { minRounds } from '../../measure/statistics/paired-ratio.ts';
 import { minStarts } from '../../studies/versus/scorecard/ratio-over-starts.ts';
 import { columns, prose } from '../document.ts';
-import type { Block, Section } from '../document.ts';
+import type { Block, Cell, Section } from '../document.ts';
 import { duration, figure, interval, listed, percentage, rate, ratioText, whole } from '../format.ts';
 import { boundsColumn } from '../sections/bounds.ts';
+import type { BoundsColumn } from '../sections/bounds.ts';
 
 const sideNames: readonly string[] = [
   ...stages.flatMap(({ sides }) => sides.map(({ name }) => name)),
@@ -38,29 +39,27 @@ export function scoreSections(scores: readonly Score[], context: ScoreContext): 
 
 function figureBlocks(scores: readonly Score[]): readonly Block[] {
   const bounds = boundsColumn(scores.map(({ halfWidth }) => halfWidth !== undefined));
-  const rows = scores.map((score) => {
-    const { row, estimate, ours, theirs } = score;
-    const absolute = row.figure === 'rate' ? rate : duration;
-    const isRatio = theirs !== undefined;
-    const relative = isRatio ? ratioText : figure;
-    const ends = bounds.text(relative(estimate.low), relative(estimate.high), score.halfWidth !== undefined);
-    return {
-      cells: [
-        row.text,
-        absolute(ours),
-        isRatio ? absolute(theirs) : '',
-        isRatio ? ratioText(estimate.median) : '',
-        score.halfWidth === undefined ? { text: ends, flag: 'unranked' as const } : ends,
-        score.hasLosses ? 'requests failed' : '',
-      ],
-    };
-  });
+  const rows = scores.map((score) => ({ cells: [score.row.text, ...scoreCells(score, bounds, 'requests')] }));
   const names = columns('what', '>Quorate', '>other', '>ratio', `>${bounds.name}`, 'warning');
   return [
     { kind: 'table', caption: 'Medians of the rounds, and the typical ratio of a round', columns: names, rows },
     prose(
       `Times are median latencies unless the row says CPU. An interval needs ${minStarts} starts or ${minRounds} rounds; with fewer, the parentheses show the range from the lowest to the highest round.`,
     ),
+  ];
+}
+
+/** Formats both sides of a score, their ratio, its bounds, and a warning if `operations` failed. */
+export function scoreCells(score: Score<Pick<Score['row'], 'figure'>>, bounds: BoundsColumn, operations: string): Cell[] {
+  const { row, estimate, ours, theirs, halfWidth } = score;
+  const absolute = row.figure === 'rate' ? rate : duration;
+  const relative = theirs === undefined ? figure : ratioText;
+  const ends = bounds.text(relative(estimate.low), relative(estimate.high), halfWidth !== undefined);
+  return [
+    absolute(ours),
+    ...(theirs === undefined ? ['', ''] : [absolute(theirs), ratioText(estimate.median)]),
+    halfWidth === undefined ? { text: ends, flag: 'unranked' } : ends,
+    score.hasLosses ? `${operations} failed` : '',
   ];
 }
 

@@ -2,13 +2,14 @@ import type { BenchResult } from '../result/bench-result.ts';
 import type { Scorecard } from '../result/scorecard.ts';
 import { scoreRows } from '../../studies/versus/scorecard/rows.ts';
 import { scoreOf } from '../../studies/versus/scorecard/score.ts';
-import { columns, prose } from '../document.ts';
+import { prose } from '../document.ts';
 import type { ReportDocument, Section } from '../document.ts';
-import { byteSize, counted, figure, listed, percentage, whole } from '../format.ts';
-import { calibrationSection } from '../sections/calibration.ts';
+import { counted, listed, percentage } from '../format.ts';
 import { missingSection } from '../sections/machine.ts';
 import { methodSection } from './method-section.ts';
 import { scoreSections } from './score-sections.ts';
+import { closingSections } from '../sections/closing.ts';
+import { isDisturbed } from '../../measure/statistics/verdict.ts';
 
 /** Builds the report of `versus --all`. */
 export function scorecardDocument(result: BenchResult, card: Scorecard): ReportDocument {
@@ -20,44 +21,25 @@ export function scorecardDocument(result: BenchResult, card: Scorecard): ReportD
   const others = ['etcd', 'ZooKeeper'].flatMap((name) =>
     card.versions[name] === undefined ? [] : `${name} ${card.versions[name]}`,
   );
+  const disturbed = card.stages.filter((stage) => isDisturbed(stage, settings.limits));
+  const shares = disturbed.map(
+    ({ name, foreignCpuShare = 0, stealShare = 0 }) => `${name} ${percentage(foreignCpuShare + stealShare)}`,
+  );
+  const caveats = [
+    settings.quick && '--quick uses a tenth of the keys, watchers and leases that the rows name, and almost no warm-up',
+    shares.length > 0 &&
+      `other processes, the kernel and other guests took this share of the CPU in a stage’s worst start: ${shares.join('; ')}`,
+  ].filter((sentence) => sentence !== false);
   const sections = [
-    ...scoreSections(scores, { card, cores: machine.cores, disturbed: disturbedStages(result, card).map(({ name }) => name) }),
+    ...scoreSections(scores, { card, cores: machine.cores, disturbed: disturbed.map(({ name }) => name) }),
     missingSection(result.notMeasured),
-    caveatsSection(result, card),
-    commandsSection(result),
-    methodSection(card),
-    machineSection(result, card),
-    calibrationSection(result),
+    ...closingSections(result, caveats, [commandsSection(result), methodSection(card)]),
   ];
   return {
     title: 'Speed beside etcd and ZooKeeper',
     subtitle: `${listed([`Quorate (${card.protocol})`, ...others])}, three members each with synced files, measured in alternation on ${counted(machine.cores, 'core')} that members and clients share.`,
     sections: sections.flatMap((section) => section ?? []),
   };
-}
-
-function disturbedStages({ settings }: BenchResult, { stages }: Scorecard): Scorecard['stages'] {
-  const { foreignCpuShare: maxForeign, stealShare: maxSteal } = settings.limits;
-  return stages.filter(({ foreignCpuShare = 0, stealShare = 0 }) => foreignCpuShare > maxForeign || stealShare > maxSteal);
-}
-
-function caveatsSection(result: BenchResult, card: Scorecard): Section {
-  const { warnings, settings } = result;
-  const disturbed = disturbedStages(result, card).map(
-    ({ name, foreignCpuShare = 0, stealShare = 0 }) => `${name} ${percentage(foreignCpuShare + stealShare)}`,
-  );
-  const sentences = [
-    ...(settings.quick
-      ? ['--quick uses a tenth of the keys, watchers and leases that the rows name, and almost no warm-up']
-      : []),
-    ...warnings.map(({ text }) => text),
-    ...(disturbed.length === 0
-      ? []
-      : [
-          `other processes, the kernel and other guests took this share of the CPU in a stage’s worst start: ${disturbed.join('; ')}`,
-        ]),
-  ];
-  return { id: 'doubts', heading: 'Caveats', brief: true, blocks: sentences.length === 0 ? [] : [{ kind: 'lesson', sentences }] };
 }
 
 function commandsSection({ commandLine, seconds }: BenchResult): Section {
@@ -81,31 +63,4 @@ function commandsSection({ commandLine, seconds }: BenchResult): Section {
     } as const,
   ];
   return { id: 'commands', heading: 'Commands', brief: false, blocks };
-}
-
-function machineSection({ machine, version, startedAt, settings }: BenchResult, { versions, stages }: Scorecard): Section {
-  const items = [
-    { name: 'CPU', value: `${machine.cpuModel}, ${counted(machine.cores, 'core')}` },
-    { name: 'memory', value: byteSize(machine.memoryBytes) },
-    { name: 'system', value: `${machine.system}, file system ${machine.fileSystem ?? 'unknown'}` },
-    { name: 'Quorate', value: `${version} on Node ${machine.node}` },
-    ...Object.entries(versions).map(([name, value]) => ({ name, value })),
-    {
-      name: 'started',
-      value: `${startedAt}, at a load average of ${figure(machine.loadAverage, 2)}, with seed ${settings.seed}`,
-    },
-  ];
-  const rows = stages.map(({ name, seconds, foreignCpuShare = Number.NaN, stealShare = Number.NaN }) => ({
-    cells: [name, whole(seconds), percentage(foreignCpuShare), percentage(stealShare)],
-  }));
-  const names = columns('stage', '>seconds', '>CPU of others', '>stolen');
-  return {
-    id: 'machine',
-    heading: 'Machine and versions',
-    brief: false,
-    blocks: [
-      { kind: 'facts', items },
-      { kind: 'table', caption: 'Stages, with the foreign CPU use in their worst start', columns: names, rows },
-    ],
-  };
 }

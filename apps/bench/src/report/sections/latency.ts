@@ -7,7 +7,8 @@ import type { Block, Section } from '../document.ts';
 import { columns } from '../document.ts';
 import { decimalLogarithm } from '../decimal-logarithm.ts';
 import { duration, whole } from '../format.ts';
-import { cellNamed, flaggedName, isFlawed, systemNames, systemSlots } from '../systems.ts';
+import { cellNamed, isFlawed, systemNames } from '../systems.ts';
+import { styleOf } from './throughput.ts';
 
 /** Builds the section with latency curves by percentile, one chart per group. */
 export function latencySection(result: BenchResult): Section {
@@ -37,9 +38,7 @@ function latencyChart(result: BenchResult, group: Group): LineChart | undefined 
 }
 
 function cellSeries(result: BenchResult, cell: Cell, most: number): readonly LineSeries[] {
-  const label = flaggedName(systemNames(result)(cell.system), cell.verdict.reasons);
-  const slot = systemSlots(result)(cell.system);
-  const unranked = isFlawed(cell.verdict.reasons);
+  const { label, slot, unranked } = styleOf(result, cell);
   const main: LineSeries = { label, slot, points: curve(cell.latency, most), shape: 'line', unranked };
   if (cell.latencyFromSend === undefined) return [main];
   const fromSend = curve(cell.latencyFromSend, most);

@@ -4,8 +4,8 @@ import { capital, duration, listed, rate } from '../format.ts';
 import type { BenchResult } from '../result/bench-result.ts';
 import type { Cell, PartNames, SystemUnderTest } from '../result/cell.ts';
 import type { Group, PartRanking } from '../result/group.ts';
-import { cellNamed, isFlawed, partsOf, systemNames } from '../systems.ts';
-import { ratioCell } from './throughput.ts';
+import { cellNamed, partsOf, systemNames } from '../systems.ts';
+import { rankedRows } from './throughput.ts';
 import { protocolNames, storageNames, transportNames } from '../../config/part-names.ts';
 
 /**
@@ -81,24 +81,12 @@ function notes(result: BenchResult, cells: readonly Cell[]): readonly Block[] {
 
 function rankingTable(result: BenchResult, group: Group, { part, cells: ids, ranking }: PartRanking): Block {
   const cells = ids.flatMap((id) => cellNamed(result, id) ?? []);
-  const placeOf = ({ id }: Cell): number | undefined => ranking.find(({ cell }) => cell === id)?.place;
-  const rows = cells
-    .toSorted((a, b) => (placeOf(a) ?? cells.length) - (placeOf(b) ?? cells.length))
-    .map((cell): Row => {
-      const place = placeOf(cell);
-      const isShared = ranking.filter((one) => one.place === place).length > 1;
-      const ratio = group.ratios.find(({ metric, of, to }) => metric === group.rankedBy && of === cell.id && to === ids[0]);
-      const figures = [
-        rate(cell.operationsPerSecond.median),
-        duration(cell.latency.p50Ms),
-        ratio === undefined ? '' : ratioCell(ratio),
-      ];
-      const names = [partLabels(result, cell.system)[part], systemNames(result)(cell.system)];
-      return {
-        cells: [place === undefined ? '–' : `${place}${isShared ? ' =' : ''}`, ...names, ...figures],
-        unranked: isFlawed(cell.verdict.reasons),
-      };
-    });
+  const rows = rankedRows({ ...group, ranking }, cells, ({ system, operationsPerSecond, latency }) => [
+    partLabels(result, system)[part],
+    systemNames(result)(system),
+    rate(operationsPerSecond.median),
+    duration(latency.p50Ms),
+  ]);
   const base = cells[0] && partLabels(result, cells[0].system);
   const same = Object.entries(base ?? {}).flatMap(([field, name]) => (field === part ? [] : [name]));
   const caption = `${capital(part)}s with ${listed(same)}: ${group.text}`;

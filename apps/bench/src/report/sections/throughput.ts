@@ -1,7 +1,7 @@
 import type { BenchResult } from '../result/bench-result.ts';
 import type { Cell as MeasuredCell } from '../result/cell.ts';
 import type { Group, Ratio, RatioMetric } from '../result/group.ts';
-import type { Chart, Point } from '../chart/chart.ts';
+import type { Chart, LineSeries, Point } from '../chart/chart.ts';
 import type { Block, Cell, Row, Section } from '../document.ts';
 import { columns, prose } from '../document.ts';
 import { capital, duration, plain, rate, ratioText, whole } from '../format.ts';
@@ -10,7 +10,6 @@ import { medianInterval } from '../../measure/statistics/median-interval.ts';
 import type { BoundedEstimate } from '../../measure/statistics/median-interval.ts';
 import { minRounds, startMargin } from '../../measure/statistics/paired-ratio.ts';
 import { boundsColumn, boundsText } from './bounds.ts';
-import type { BoundsColumn } from './bounds.ts';
 
 /** Builds the section with the throughput and latency of all cells, by group. */
 export function throughputSection(result: BenchResult): Section {
@@ -44,7 +43,12 @@ function groupBlocks(result: BenchResult, group: Group): readonly Block[] {
   if (cells.length === 0) return [];
   const [first] = cells;
   const bounds = boundsColumn(cells.map((cell) => throughputOf(cell).kind === 'interval'));
-  const rows = byRank(group, cells).map((cell) => cellRow(result, group, cell, bounds));
+  const rows = rankedRows(group, cells, (cell) => {
+    const { median, low, high, kind } = throughputOf(cell);
+    const { p50Ms, p99Ms, p999Ms } = cell.latency;
+    const throughput = [rate(median), bounds.text(rate(low), rate(high), kind === 'interval')];
+    return [styleOf(result, cell).label, ...throughput, ...[p50Ms, p99Ms, p999Ms].map((ms) => duration(ms))];
+  });
   const base = first === undefined ? '' : systemNames(result)(first.system);
   const names = columns('rank', 'system', '>operations', `>${bounds.name}`, '>p50', '>p99', '>p99.9', `>÷ ${base}`);
   const blocks: Block[] = [{ kind: 'table', caption: capital(group.text), columns: names, rows }];
@@ -54,41 +58,36 @@ function groupBlocks(result: BenchResult, group: Group): readonly Block[] {
   return blocks;
 }
 
-function byRank({ ranking }: Group, cells: readonly MeasuredCell[]): readonly MeasuredCell[] {
-  const rankOf = ({ id }: MeasuredCell): number => ranking.find(({ cell }) => cell === id)?.place ?? Number.POSITIVE_INFINITY;
-  return cells.toSorted((a, b) => (rankOf(a) === rankOf(b) ? 0 : rankOf(a) - rankOf(b)));
+/** Returns a row for each cell, best first: its rank, what `describe` says, and its ratio to the first cell. */
+export function rankedRows(group: Group, cells: readonly MeasuredCell[], describe: (cell: MeasuredCell) => string[]): Row[] {
+  const { ranking, ratios, rankedBy } = group;
+  const placeOf = ({ id }: MeasuredCell): number | undefined => ranking.find(({ cell }) => cell === id)?.place;
+  const ordered = cells.toSorted((a, b) => (placeOf(a) ?? cells.length + 1) - (placeOf(b) ?? cells.length + 1));
+  return ordered.map((cell) => {
+    const isShared = ranking.filter(({ place }) => place === placeOf(cell)).length > 1;
+    const ratio = ratios.find(({ metric, of, to }) => metric === rankedBy && of === cell.id && to === cells[0]?.id);
+    return {
+      cells: [`${placeOf(cell) ?? '–'}${isShared ? ' =' : ''}`, ...describe(cell), ratio === undefined ? '' : ratioCell(ratio)],
+      unranked: isFlawed(cell.verdict.reasons),
+    };
+  });
 }
 
-function cellRow(result: BenchResult, group: Group, cell: MeasuredCell, bounds: BoundsColumn): Row {
-  const ranked = group.ranking.find((one) => one.cell === cell.id);
-  const shared = group.ranking.filter(({ place }) => place === ranked?.place).length > 1;
-  const { median, low, high, kind } = throughputOf(cell);
-  const ratio = group.ratios.find(({ metric, of, to }) => metric === group.rankedBy && of === cell.id && to === group.cells[0]);
-  return {
-    cells: [
-      ranked === undefined ? '–' : `${ranked.place}${shared ? ' =' : ''}`,
-      flaggedName(systemNames(result)(cell.system), cell.verdict.reasons),
-      rate(median),
-      bounds.text(rate(low), rate(high), kind === 'interval'),
-      duration(cell.latency.p50Ms),
-      duration(cell.latency.p99Ms),
-      duration(cell.latency.p999Ms),
-      ratio === undefined ? '' : ratioCell(ratio),
-    ],
-    unranked: isFlawed(cell.verdict.reasons),
-  };
+/** Returns how charts name and draw a cell. */
+export function styleOf(result: BenchResult, { system, verdict }: MeasuredCell): Pick<LineSeries, 'label' | 'slot' | 'unranked'> {
+  const label = flaggedName(systemNames(result)(system), verdict.reasons);
+  return { label, slot: systemSlots(result)(system), unranked: isFlawed(verdict.reasons) };
 }
 
 /**
  * Formats a ratio, and flags it if it is not significant. Unrankable cells need no flag here, because their whole row has one.
  */
-export function ratioCell({ median, low, high, pairs, verdict }: Ratio): Cell {
+function ratioCell({ median, low, high, pairs, verdict }: Ratio): Cell {
   const text = `${ratioText(median)}, ${boundsText(ratioText(low), ratioText(high), pairs >= minRounds)}`;
   return verdict === 'no-difference' ? { text, flag: 'unranked' } : text;
 }
 
 function throughputChart(result: BenchResult, group: Group, cells: readonly MeasuredCell[]): Chart {
-  const slot = systemSlots(result);
   const kinds = new Set(cells.map((cell) => (throughputOf(cell).kind === 'interval' ? '95 % intervals' : 'ranges')));
   const bounds = [...kinds].join(' or ');
   return {
@@ -96,24 +95,16 @@ function throughputChart(result: BenchResult, group: Group, cells: readonly Meas
     title: `Operations per second, with ${bounds}: ${group.text}`,
     summary: `Medians and ${bounds} of operations per second, ${group.text}. The table above has the figures.`,
     axis: { label: 'operations per second', scale: 'linear' },
-    rows: cells.map((cell) => ({
-      label: flaggedName(systemNames(result)(cell.system), cell.verdict.reasons),
-      slot: slot(cell.system),
-      ...throughputOf(cell),
-      text: rate(cell.operationsPerSecond.median),
-      unranked: isFlawed(cell.verdict.reasons),
-    })),
+    rows: cells.map((cell) => ({ ...styleOf(result, cell), ...throughputOf(cell), text: rate(cell.operationsPerSecond.median) })),
   };
 }
 
 /** Chart of the throughput over the measured time, averaged over the repeats: a flat line means a steady system. */
 function steadinessChart(result: BenchResult, { text }: Group, cells: readonly MeasuredCell[]): Chart {
   const series = cells.map((cell) => ({
-    label: flaggedName(systemNames(result)(cell.system), cell.verdict.reasons),
-    slot: systemSlots(result)(cell.system),
+    ...styleOf(result, cell),
     points: averageWindows(cell, result.settings.measureSeconds),
     shape: 'line' as const,
-    unranked: isFlawed(cell.verdict.reasons),
   }));
   return {
     kind: 'line',

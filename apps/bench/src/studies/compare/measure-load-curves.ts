@@ -3,15 +3,14 @@ import { secondsOfMeasurement } from '../../measure/contest.ts';
 import type { ContestOptions, ExpectedSteps } from '../../measure/contest.ts';
 import type { LoadMeasurement } from '../../measure/load/load-plan.ts';
 import { mergeLatencies } from '../../measure/merge-latencies.ts';
-import { isDisqualified, recordFailure } from '../../measure/record-failure.ts';
-import { runRounds } from '../../measure/run-rounds.ts';
-import type { Side } from '../../measure/run-rounds.ts';
+import { attemptStep } from '../../measure/record-failure.ts';
 import { seededRandom } from '../../measure/statistics/random.ts';
 import { underLoad, warmUp } from '../../measure/under-load.ts';
 import type { RunSettings } from '../../report/result/bench-result.ts';
 import type { Cell } from '../../report/result/cell.ts';
 import type { LoadPoint } from '../../report/result/load-curve.ts';
 import type { Contestant } from '../../measure/under-load.ts';
+import { shuffled } from '../../measure/shuffle.ts';
 
 /** A curve shows a shape and ranks nothing, so it gets far fewer rounds than a contest. */
 const roundsOf = ({ repeats }: RunSettings): number => Math.ceil(repeats / 15);
@@ -28,7 +27,7 @@ export function loadCurveSteps(settings: RunSettings, systems: number): Expected
 
 /** Offers each system of a closed-loop contest rising shares of the throughput in its cell, and adds the curves to the run. */
 export async function measureLoadCurves(run: BenchRun, contest: ContestOptions, cells: readonly Cell[]): Promise<void> {
-  const { settings, progress, children } = run;
+  const { settings, progress } = run;
   const { loadSteps = 0 } = settings;
   if (loadSteps === 0) return;
   const { workload } = contest;
@@ -37,19 +36,15 @@ export async function measureLoadCurves(run: BenchRun, contest: ContestOptions, 
     const rates = Array.from({ length: loadSteps }, (_, step) => Math.max(1, Math.round((capacity * (step + 1)) / loadSteps)));
     return { contestant, capacity, rates, rounds: [] as LoadMeasurement[][] };
   });
-  const sides = sweeps.map(({ contestant, capacity, rates, rounds }): Side<unknown> => {
-    const subject = { system: contestant.system, workload };
-    const name = `latency against load: ${contestant.system.label}, ${workload}`;
-    return {
-      name,
-      isSkipped: () => capacity === 0 || isDisqualified(run, subject),
-      measure: async ({ round }) => rounds.push(await sweep(run, { contest, contestant, round }, rates)),
-      onFailure: (error) => recordFailure(run, name, error, subject),
-    };
-  });
   try {
     const random = seededRandom(settings.seed);
-    await runRounds(sides, { children, progress, random, rounds: roundsOf(settings), lifetime: 'measurement' });
+    for (let round = 0; round < roundsOf(settings); round++)
+      for (const { contestant, capacity, rates, rounds } of shuffled(sweeps, random)) {
+        const { system } = contestant;
+        const measure = async () => rounds.push(await sweep(run, { contest, contestant, round }, rates));
+        if (capacity === 0) progress.skip(1);
+        else await attemptStep(run, `latency against load: ${system.label}, ${workload}`, measure, { system, workload });
+      }
   } finally {
     for (const { contestant, rates, rounds } of sweeps.filter((one) => one.rounds.length > 0)) {
       const points = rates.map((rate, step) =>

@@ -2,8 +2,7 @@ import type { WorkloadDescription } from '../../config/describe-config.ts';
 import { transportNames } from '../../config/part-names.ts';
 import { underLoad, warmUp } from '../../measure/under-load.ts';
 import type { BenchRun } from '../../measure/bench-run.ts';
-import { Interrupted } from '../../measure/child-processes.ts';
-import { recordFailure } from '../../measure/record-failure.ts';
+import { attemptStep } from '../../measure/record-failure.ts';
 import type { ExpectedSteps } from '../../measure/contest.ts';
 import type { RunSettings } from '../../report/result/bench-result.ts';
 import { seededRandom } from '../../measure/statistics/random.ts';
@@ -34,7 +33,7 @@ export function detectorSteps({ warmUp, electionTimeoutMs, detectorSeconds }: Ru
  * the results to the run.
  */
 export async function measureDetectors(run: BenchRun, options: DetectorOptions): Promise<void> {
-  const { settings, progress, children } = run;
+  const { settings, children } = run;
   const { contestant, inFlight, workload } = options;
   const { system } = contestant;
   const { label } = system;
@@ -44,8 +43,7 @@ export async function measureDetectors(run: BenchRun, options: DetectorOptions):
     run.notMeasured.push({ what: 'failure detectors', why: 'disabled by --detector-seconds 0' });
     return;
   }
-  progress.begin(`heartbeats under load: ${load}`);
-  try {
+  const measure = async (): Promise<void> => {
     const traces = await underLoad(children, contestant, async (stage) => {
       await warmUp(settings, stage, { ...options, loop: { kind: 'closed', inFlight } });
       return recordHeartbeats({ transport, senders }, children, async () => {
@@ -55,10 +53,6 @@ export async function measureDetectors(run: BenchRun, options: DetectorOptions):
     const random = seededRandom(settings.seed);
     const rows = traces.flatMap((trace) => detectorRows({ scenario: 'this machine under load', trace }, random));
     run.detectors = { seconds: settings.detectorSeconds, peers: senders, load, rows };
-    progress.done();
-  } catch (error) {
-    if (error instanceof Interrupted) throw error;
-    progress.skip(1);
-    recordFailure(run, 'failure detectors', error, { system, workload });
-  }
+  };
+  await attemptStep(run, 'failure detectors', measure, { system, workload });
 }

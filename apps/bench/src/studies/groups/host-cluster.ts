@@ -9,6 +9,7 @@ import type { Calls } from '../../report/result/shard-study.ts';
 import { freePorts } from '../../systems/processes/free-ports.ts';
 import type { HostPlan, HostRequests } from './host-requests.ts';
 import { outageOf } from './subjects.ts';
+import type { BenchRun } from '../../measure/bench-run.ts';
 
 type ClusterPlan = Pick<HostPlan, 'kind' | 'protocol' | 'groups' | 'commandBytes' | 'space'>;
 
@@ -17,6 +18,12 @@ type SpaceLoad = Pick<HostRequests['load']['plan'], 'isTransfer' | 'inFlight' | 
 /** How long a step may take before it counts as failed. */
 const withinMs = 120_000;
 const pollMs = 100;
+
+/** Opens a cluster, passes it to `use`, and always closes it. */
+export function withCluster(run: BenchRun, plan: ClusterPlan, use: (cluster: HostCluster) => Promise<void>): Promise<void> {
+  const start = (): HostCluster => new HostCluster(plan, run.directory);
+  return run.children.using(start, (cluster) => cluster.open().then(() => use(cluster)));
+}
 
 /** Three processes that run the same groups, either as nodes or as three plain members for each group; or the nodes of a space. */
 export class HostCluster implements Closable {

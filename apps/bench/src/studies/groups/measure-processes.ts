@@ -3,8 +3,9 @@ import type { BenchRun } from '../../measure/bench-run.ts';
 import { runRounds } from '../../measure/run-rounds.ts';
 import { seededRandom } from '../../measure/statistics/random.ts';
 import type { GroupsOnProcesses, ManyGroupsPlan, Usage, UsagePair } from '../../report/result/many-groups.ts';
-import { HostCluster } from './host-cluster.ts';
+import type { HostCluster } from './host-cluster.ts';
 import type { HostPlan } from './host-requests.ts';
+import { withCluster } from './host-cluster.ts';
 
 /** The stages of `measureProcesses`, for the progress display. */
 export const processStages = 5;
@@ -19,13 +20,7 @@ export function measureProcesses(run: BenchRun, plan: ManyGroupsPlan, result: Gr
   const { protocol, footprints } = result;
   const { progress } = run;
   const using = (kind: HostPlan['kind'], groups: number, use: (cluster: HostCluster) => Promise<void>): Promise<void> =>
-    run.children.using(
-      () => new HostCluster({ kind, protocol, groups, commandBytes: plan.commandBytes }, run.directory),
-      async (cluster) => {
-        await cluster.open();
-        await use(cluster);
-      },
-    );
+    withCluster(run, { kind, protocol, groups, commandBytes: plan.commandBytes }, use);
   const stage = (text: string): void => {
     progress.done();
     progress.begin(`${protocol}: ${text}`);
@@ -81,7 +76,6 @@ export async function alternate<Name extends string>(
     children,
     random: seededRandom(settings.seed),
     rounds,
-    lifetime: 'start',
     onRound: (usages) => results.push(Object.fromEntries(usages) as Record<Name, Usage>),
   });
 }

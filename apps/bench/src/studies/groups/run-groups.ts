@@ -1,6 +1,5 @@
 import type { BenchRun } from '../../measure/bench-run.ts';
-import { Interrupted } from '../../measure/child-processes.ts';
-import { recordFailure } from '../../measure/record-failure.ts';
+import { attempt, attemptStep } from '../../measure/record-failure.ts';
 import type { GroupsOnProcesses, ManyGroups, ManyGroupsPlan } from '../../report/result/many-groups.ts';
 import { measureProcesses, processStages } from './measure-processes.ts';
 import { measureRegions } from './measure-regions.ts';
@@ -55,18 +54,7 @@ export async function runParts(
   progress.expect(virtual.length, regions.secondsEach);
   for (const protocol of real) await attempt(run, `${protocol} with real processes`, () => processes.measure(protocol));
   for (const protocol of virtual) {
-    progress.begin(`${protocol}: regions in virtual time`);
     const setup = { core: await coreOf(protocol), seed: settings.seed, isInterrupted: () => children.interrupted };
-    await attempt(run, `${protocol} in virtual time`, () => regions.measure(setup));
-    progress.done();
-  }
-}
-
-async function attempt(run: BenchRun, what: string, measure: () => Promise<void>): Promise<void> {
-  try {
-    await measure();
-  } catch (error) {
-    if (error instanceof Interrupted) throw error;
-    recordFailure(run, what, error);
+    await attemptStep(run, `${protocol} in virtual time`, () => regions.measure(setup));
   }
 }

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { LoadGenerator } from '../../measure/load/load-generator.ts';
 import type { LoadMeasurement } from '../../measure/load/load-plan.ts';
 import type { ChildProcesses } from '../../measure/child-processes.ts';
@@ -5,7 +6,7 @@ import type { MemberCluster } from '../../systems/processes/member-cluster.ts';
 import type { OverloadRound } from '../../report/result/overload.ts';
 import { compactHistory } from './compact-history.ts';
 import { saturatingLoop, runLoad, rateOf } from './run-load.ts';
-import { sampleMemory, memoryRatio, trackMemory } from './memory-track.ts';
+import { memoryRatio, trackMemory } from './memory-track.ts';
 import type { MemoryTrack } from './memory-track.ts';
 import { readMembers } from './overload-reading.ts';
 import { measureRecovery } from './recovery.ts';
@@ -22,29 +23,19 @@ export interface OverloadOptions {
   readonly killLeader: boolean;
 }
 
+type Saturation = Pick<OverloadOptions, 'request' | 'seconds'>;
+
 const restMs = 5000;
 /** The number of warm-up loads after which the control cluster's code is JIT-compiled. */
 const twinLoads = 3;
-const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /**
  * Warms up both clusters. A freshly started cluster is slower and its memory still grows, which would distort the comparisons.
  */
-export async function warmUpPair(
-  { cluster, twin }: Pair,
-  options: Pick<OverloadOptions, 'request' | 'seconds'>,
-  children: ChildProcesses,
-): Promise<void> {
-  const { request, seconds } = options;
-  const load = { request, loop: saturatingLoop(request), children };
-  const baseline = async (one: MemberCluster): Promise<void> => {
-    // Warm up with the same amount of history as in the later memory comparison.
-    await compactHistory(one.connections);
-    await runLoad(one, load, (generator) => generator.ask('measure', { seconds }));
-  };
-  for (let left = twinLoads; left > 0; left--) await baseline(twin);
+export async function warmUpPair({ cluster, twin }: Pair, options: Saturation, children: ChildProcesses): Promise<void> {
+  for (let left = twinLoads; left > 0; left--) await saturate(twin, options, children);
   await settledMemory(async () => {
-    await baseline(cluster);
+    await saturate(cluster, options, children);
     return (await readMembers(cluster.endpoints)).memory;
   });
 }
@@ -53,12 +44,9 @@ export async function warmUpPair(
 export async function measureOverload(pair: Pair, options: OverloadOptions, children: ChildProcesses): Promise<OverloadRound> {
   const { protocol, request, factor, seconds, killLeader } = options;
   const { cluster, twin } = pair;
-  const closed = { request, loop: saturatingLoop(request), children };
   // Load the control cluster too, so that both are equally warm.
-  await compactHistory(twin.connections);
-  await runLoad(twin, closed, (load) => load.ask('measure', { seconds }));
-  const beforeBaseline = await compactAndCount(cluster);
-  const baseline = await runLoad(cluster, closed, (load) => tracked(load, cluster.endpoints, { seconds, since: beforeBaseline }));
+  await saturate(twin, options, children);
+  const baseline = await saturate(cluster, options, children);
   const bearable = rateOf(baseline.measured);
   const ratePerSecond = Math.max(1, bearable * factor);
   const chosen = `${factor} times the capacity`;
@@ -87,8 +75,7 @@ export async function measureOverload(pair: Pair, options: OverloadOptions, chil
 /** Compacts the store, and returns the number of commands applied so far. */
 async function compactAndCount(cluster: MemberCluster): Promise<number> {
   await compactHistory(cluster.connections);
-  const samples = await Promise.all(cluster.endpoints.map(sampleMemory));
-  return Math.max(...samples.map(({ applied }) => applied));
+  return (await readMembers(cluster.endpoints)).applied;
 }
 
 interface Tracked {
@@ -96,14 +83,14 @@ interface Tracked {
   readonly memory: MemoryTrack;
 }
 
-async function tracked(
-  load: LoadGenerator,
-  endpoints: readonly string[],
-  { seconds, since }: { readonly seconds: number; readonly since: number },
-): Promise<Tracked> {
-  const measuring = load.ask('measure', { seconds });
-  const [measured, memory] = await Promise.all([measuring, trackMemory(endpoints, since, measuring)]);
-  return { measured, memory };
+/** Loads a cluster to its capacity, always from the same amount of history. */
+async function saturate(cluster: MemberCluster, { request, seconds }: Saturation, children: ChildProcesses): Promise<Tracked> {
+  const since = await compactAndCount(cluster);
+  return runLoad(cluster, { request, loop: saturatingLoop(request), children }, async (load) => {
+    const measuring = load.ask('measure', { seconds });
+    const [measured, memory] = await Promise.all([measuring, trackMemory(cluster.endpoints, since, measuring)]);
+    return { measured, memory };
+  });
 }
 
 async function killLeaderOf(cluster: MemberCluster): Promise<number> {

@@ -1,5 +1,4 @@
-import { fetchMetrics } from '../../systems/cluster/fetch-metrics.ts';
-import { sumOf } from '../../systems/cluster/metrics-page.ts';
+import { readMembers } from './overload-reading.ts';
 
 /** One reading of a member's memory: the commands that it had applied, and its resident bytes. */
 export interface MemorySample {
@@ -11,8 +10,6 @@ export interface MemorySample {
 export type MemoryTrack = ReadonlyMap<string, readonly MemorySample[]>;
 
 const everyMs = 250;
-/** The timeout for metrics requests. It is long, because an overloaded member responds slowly. */
-const withinMs = 30_000;
 
 /**
  * Samples the members' memory until `during` settles. Applied commands are counted from `since`, their number at the last
@@ -25,22 +22,13 @@ export async function trackMemory(endpoints: readonly string[], since: number, d
   const follow = async (endpoint: string): Promise<readonly [string, readonly MemorySample[]]> => {
     const samples: MemorySample[] = [];
     while (!state.isOver) {
-      const { applied, bytes } = await sampleMemory(endpoint);
-      samples.push({ applied: applied - since, bytes });
+      const { applied, memory } = await readMembers([endpoint]);
+      samples.push({ applied: applied - since, bytes: memory.get(endpoint) ?? Number.NaN });
       await new Promise((resolve) => setTimeout(resolve, everyMs));
     }
     return [endpoint, samples];
   };
   return new Map(await Promise.all(endpoints.map(follow)));
-}
-
-/** Takes one memory sample of a member. */
-export async function sampleMemory(endpoint: string): Promise<MemorySample> {
-  const lines = await fetchMetrics(endpoint, withinMs);
-  return {
-    applied: sumOf(lines, 'quorate_commands_delivered_total') ?? Number.NaN,
-    bytes: sumOf(lines, 'process_resident_memory_bytes') ?? Number.NaN,
-  };
 }
 
 /**

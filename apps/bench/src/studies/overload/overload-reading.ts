@@ -10,6 +10,8 @@ export type MemberMemory = ReadonlyMap<string, number>;
 
 /** The members' error counts since their start, their memory, and the current leader with its election time. */
 export interface OverloadReading {
+  /** The most commands that a member has applied. */
+  readonly applied: number;
   readonly refused: number;
   readonly failed: number;
   readonly memory: MemberMemory;
@@ -22,12 +24,12 @@ const withinMs = 30_000;
 /** Reads the metrics of members. */
 export async function readMembers(endpoints: readonly string[]): Promise<OverloadReading> {
   const memory = new Map<string, number>();
-  let refused = 0;
-  let failed = 0;
+  let [applied, refused, failed] = [0, 0, 0];
   let tenure = '';
   for (const endpoint of endpoints) {
     const lines = await fetchMetrics(endpoint, withinMs);
     memory.set(endpoint, sumOf(lines, 'process_resident_memory_bytes') ?? Number.NaN);
+    applied = Math.max(applied, sumOf(lines, 'quorate_commands_delivered_total') ?? Number.NaN);
     for (const [code, count] of answersOf(lines)) {
       if (code === resourceExhausted) refused += count;
       else if (code !== '0') failed += count;
@@ -36,7 +38,7 @@ export async function readMembers(endpoints: readonly string[]): Promise<Overloa
     const elected = byLabel(lines, 'quorate_leadership_timestamp_seconds', 'stage')?.['elected'];
     tenure = `${endpoint} since ${elected}`;
   }
-  return { refused, failed, memory, tenure };
+  return { applied, refused, failed, memory, tenure };
 }
 
 /** Returns the counts of Put and Txn calls by gRPC status code. */

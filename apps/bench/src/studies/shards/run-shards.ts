@@ -1,11 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { BenchRun } from '../../measure/bench-run.ts';
 import type { ShardPlan, ShardsOnProcesses, ShardStudy } from '../../report/result/shard-study.ts';
-import { HostCluster } from '../groups/host-cluster.ts';
+import type { HostCluster } from '../groups/host-cluster.ts';
 import { alternate } from '../groups/measure-processes.ts';
 import { runParts } from '../groups/run-groups.ts';
 import type { Choice } from '../groups/run-groups.ts';
 import { measureRegions } from './measure-regions.ts';
+import { withCluster } from '../groups/host-cluster.ts';
 
 const accountsPerPartition = 400;
 /** The size of the notes under load, and of those whose memory is measured. */
@@ -38,10 +39,7 @@ async function measureProcesses(run: BenchRun, plan: ShardPlan, result: ShardsOn
     space: { accounts: partitions * accountsPerPartition, nodes: 3 },
   };
   const using = (sizes: typeof loaded, use: (cluster: HostCluster) => Promise<void>): Promise<void> =>
-    run.children.using(
-      () => new HostCluster({ kind: 'nodes', protocol, ...sizes }, run.directory),
-      (cluster) => cluster.open().then(() => use(cluster)),
-    );
+    withCluster(run, { kind: 'nodes', protocol, ...sizes }, use);
   run.progress.begin(`${protocol}: writes and transfers`);
   await using(loaded, async (many) => {
     const transfers = { isTransfer: true, inFlight };

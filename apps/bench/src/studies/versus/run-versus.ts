@@ -2,7 +2,6 @@ import { etcdVersion, startEtcdCluster } from '../../systems/cluster/etcd-cluste
 import { startQuorate } from '../../systems/cluster/quorate-cluster.ts';
 import type { BenchRun } from '../../measure/bench-run.ts';
 import { runContest, secondsOfMeasurement } from '../../measure/contest.ts';
-import type { SystemUnderTest } from '../../report/result/cell.ts';
 import { underLoad, warmUp } from '../../measure/under-load.ts';
 import type { Contestant, Load } from '../../measure/under-load.ts';
 
@@ -15,6 +14,8 @@ export interface VersusOptions {
   readonly version: string;
 }
 
+type Server = Omit<Contestant, 'connection'>;
+
 /** The sizes for comparisons with etcd. Many keys model a busy store better than overwriting a single one. */
 export const versusSizes = { keyBytes: 256, valueBytes: 1024, keys: 100_000 } as const;
 
@@ -24,22 +25,14 @@ export const versusSizes = { keyBytes: 256, valueBytes: 1024, keys: 100_000 } as
  */
 export async function runVersus(run: BenchRun, options: VersusOptions): Promise<void> {
   const { progress, settings } = run;
-  const systems = versusSystems(options, settings.members);
+  const { etcd, native, grpc } = versusServers(run, options);
   const load = { workload: 'put', sizes: versusSizes, loop: { kind: 'closed', inFlight: options.inFlight } } as const;
   progress.expect(2 * clientTrials(settings.quick).length, 8);
   progress.expect(3 * settings.repeats, secondsOfMeasurement(settings));
-  const startOurs = (system: SystemUnderTest) => () =>
-    startQuorate({ system, program: options.program, directory: run.directory, timing: settings });
-  const startEtcd = () => startEtcdCluster({ size: settings.members, parent: run.directory });
   const contestants: readonly Contestant[] = [
-    await withFastestClient(run, { key: 'etcd', system: systems.etcd, start: startEtcd }, load),
-    {
-      key: 'quorate-native',
-      system: systems.native,
-      start: startOurs(systems.native),
-      connection: async (cluster) => ({ kind: 'native', endpoints: await cluster.leaderFirst() }),
-    },
-    await withFastestClient(run, { key: 'quorate-grpc', system: systems.grpc, start: startOurs(systems.grpc) }, load),
+    await withFastestClient(run, etcd, load),
+    { ...native, connection: async (cluster) => ({ kind: 'native', endpoints: await cluster.leaderFirst() }) },
+    await withFastestClient(run, grpc, load),
   ];
   const text = `puts of 1 KiB under keys of 256 bytes, ${options.inFlight} in flight, synced`;
   await runContest(run, { id: 'versus', text, ...load, contestants });
@@ -55,7 +48,7 @@ const grpcClients = [
 const clientTrials = (quick: boolean): typeof grpcClients => (quick ? grpcClients.slice(0, 2) : [...grpcClients, ...grpcClients]);
 
 /** Tries each client setup briefly on a fresh cluster and takes the best, so that a poor setup does not penalize a server. */
-async function withFastestClient(run: BenchRun, server: Omit<Contestant, 'connection'>, load: Load): Promise<Contestant> {
+async function withFastestClient(run: BenchRun, server: Server, load: Load): Promise<Contestant> {
   const { settings, progress, children } = run;
   const brief = { ...settings, warmUp: { ...settings.warmUp, mostSeconds: Math.min(4, settings.warmUp.mostSeconds) } };
   const trials = [];
@@ -78,31 +71,20 @@ async function withFastestClient(run: BenchRun, server: Omit<Contestant, 'connec
 }
 
 /** Describes the three systems: Quorate with the native client, Quorate with gRPC, and etcd. */
-export function versusSystems(
-  { protocol, transport, version }: VersusOptions,
-  members: number,
-): Readonly<Record<'native' | 'grpc' | 'etcd', SystemUnderTest>> {
-  const ours = {
-    product: 'quorate',
-    version,
-    protocol,
-    transport,
-    storage: 'file',
-    durability: 'synced',
-    members,
-  } as const;
+export function versusServers(run: BenchRun, options: VersusOptions): Readonly<Record<'native' | 'grpc' | 'etcd', Server>> {
+  const { settings: timing, directory } = run;
+  const { protocol, transport, version, program } = options;
+  const shared = { storage: 'file', durability: 'synced', members: timing.members, door: 'grpc', client: '' } as const;
+  const ours = (door: 'native' | 'grpc', text: string, client: string): Server => {
+    const label = `quorate ${protocol}, ${text}`;
+    const system = { ...shared, product: 'quorate', label, version, protocol, transport, door, client } as const;
+    return { key: `quorate-${door}`, system, start: () => startQuorate({ system, program, directory, timing }) };
+  };
+  const etcd = { ...shared, product: 'etcd', label: 'etcd', protocol: 'raft', transport: 'http' } as const;
+  const start = () => startEtcdCluster({ size: timing.members, parent: directory });
   return {
-    native: { ...ours, label: `quorate ${protocol}, native`, door: 'native', client: '@quorate/client, one connection' },
-    grpc: { ...ours, label: `quorate ${protocol}, gRPC server`, door: 'grpc', client: '' },
-    etcd: {
-      ...ours,
-      product: 'etcd',
-      label: 'etcd',
-      version: etcdVersion() ?? 'unknown',
-      protocol: 'raft',
-      transport: 'http',
-      door: 'grpc',
-      client: '',
-    },
+    native: ours('native', 'native', '@quorate/client, one connection'),
+    grpc: ours('grpc', 'gRPC server', ''),
+    etcd: { key: 'etcd', system: { ...etcd, version: etcdVersion() ?? 'unknown' }, start },
   };
 }

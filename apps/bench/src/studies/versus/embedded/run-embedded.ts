@@ -1,7 +1,6 @@
 import { at } from '@quorate/interface';
 import type { BenchRun } from '../../../measure/bench-run.ts';
-import { Interrupted } from '../../../measure/child-processes.ts';
-import { recordFailure } from '../../../measure/record-failure.ts';
+import { attempt } from '../../../measure/record-failure.ts';
 import { runRounds } from '../../../measure/run-rounds.ts';
 import type { Side } from '../../../measure/run-rounds.ts';
 import { seededRandom } from '../../../measure/statistics/random.ts';
@@ -38,7 +37,7 @@ export async function runEmbedded(run: BenchRun, { libraries: build, ...asked }:
     disturbances: [],
   };
   run.embedded = result;
-  try {
+  await attempt(run, 'embedded libraries', async () => {
     const libraries = await build();
     const slices = libraries.length * asked.depths.length;
     progress.expect(starts, 3 + (2 * libraries.length * asked.warmUpCommands) / commandsPerSecond);
@@ -49,16 +48,12 @@ export async function runEmbedded(run: BenchRun, { libraries: build, ...asked }:
       progress,
       random: seededRandom(run.settings.seed),
       rounds: asked.rounds,
-      lifetime: 'start',
       starts,
       passes: asked.depths.length,
       onRound: (found, { pass }) => result.samples.push({ inFlight: at(asked.depths, pass), slices: Object.fromEntries(found) }),
       onStartEnd: ({ foreignCpuShare = 0, stealShare }) => void result.disturbances.push({ foreignCpuShare, stealShare }),
     });
-  } catch (error) {
-    if (error instanceof Interrupted) throw error;
-    recordFailure(run, 'embedded libraries', error);
-  }
+  });
 }
 
 function sideOf(library: Library, directory: string, result: Result): Side<Slice> {

@@ -1,7 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { cpuShares, readCpu } from '../../../measure/cpu-shares.ts';
-import { runRounds } from '../../../measure/run-rounds.ts';
-import type { Side } from '../../../measure/run-rounds.ts';
 import type { RunningCluster } from '../../../systems/cluster/running-cluster.ts';
 import { startEtcdctl } from '../../../systems/processes/etcdctl.ts';
 import type { RunningEtcdctl } from '../../../systems/processes/etcdctl.ts';
@@ -12,6 +10,7 @@ import type { StageContext } from './run-stage.ts';
 import { checkPerfSides } from './stages.ts';
 import { startProduct } from './start-product.ts';
 import { StoreMaintenance } from './store-maintenance.ts';
+import { shuffled } from '../../../measure/shuffle.ts';
 
 /** When CPU time is read. etcdctl writes for 60 s and then deletes its keys, which must not count towards the puts. */
 const countedMs = 59_500;
@@ -28,41 +27,26 @@ export async function checkPerfStage(
   { etcdctl, rounds }: { readonly etcdctl: string; readonly rounds: number },
 ): Promise<void> {
   const { run, card } = context;
-  const sides = (['quorate', 'etcd'] as const).map((name): Side<Slice> => ({
-    name: checkPerfSides[name],
-    title: `check-perf: ${name}`,
-    async open(own) {
+  for (let round = 0; round < rounds; round++) {
+    const found = new Map<string, Slice>();
+    for (const name of shuffled(['quorate', 'etcd'] as const, context.random)) {
+      const title = `check-perf, ${name}, round ${round + 1}`;
       const startMs = performance.now();
-      const cluster = await own(() => startProduct(name, context));
-      return {
-        async measure({ round }) {
-          const tool = await own(() =>
-            startEtcdctl(['check', 'perf', '--load=xl'], { endpoints: cluster.endpoints, program: etcdctl }),
-          );
-          const { slice, errors, shares } = await follow(tool, cluster, context);
-          const title = `check-perf, ${name}, round ${round + 1}`;
-          for (const { text, count } of errors)
-            run.warnings.push({
-              code: 'lost-operations',
-              cell: undefined,
-              text: `${title}: ${count} puts failed with "${text}"`,
-            });
-          card.stages.push({ name: title, seconds: (performance.now() - startMs) / 1000, ...shares });
-          return { start: round, ...slice };
-        },
-      };
-    },
-  }));
-  await runRounds(sides, {
-    children: run.children,
-    progress: run.progress,
-    random: context.random,
-    rounds,
-    lifetime: 'measurement',
-    onRound(found) {
-      for (const [side, slice] of found) (card.slices[side] ??= []).push(slice);
-    },
-  });
+      run.progress.begin(title);
+      const { slice, errors, shares } = await run.children.scope(async (own) => {
+        const cluster = await own(() => startProduct(name, context));
+        const target = { endpoints: cluster.endpoints, program: etcdctl };
+        return follow(await own(() => startEtcdctl(['check', 'perf', '--load=xl'], target)), cluster, context);
+      });
+      for (const { text, count } of errors)
+        run.warnings.push({ code: 'lost-operations', cell: undefined, text: `${title}: ${count} puts failed with "${text}"` });
+      card.stages.push({ name: title, seconds: (performance.now() - startMs) / 1000, ...shares });
+      found.set(checkPerfSides[name], { start: round, ...slice });
+      run.progress.done();
+    }
+    // Ratios pair the slices by their position, so only complete rounds count.
+    for (const [side, slice] of found) (card.slices[side] ??= []).push(slice);
+  }
 }
 
 async function follow(tool: RunningEtcdctl, cluster: RunningCluster, { sizes }: StageContext): Promise<Checked> {

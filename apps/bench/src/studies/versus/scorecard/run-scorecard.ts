@@ -1,8 +1,7 @@
 import { bareSocket } from '../../../measure/calibrate/pipe.ts';
 import { loopback } from '../../../measure/calibrate/loopback.ts';
 import type { BenchRun } from '../../../measure/bench-run.ts';
-import { Interrupted } from '../../../measure/child-processes.ts';
-import { recordFailure } from '../../../measure/record-failure.ts';
+import { attempt } from '../../../measure/record-failure.ts';
 import type { Scorecard } from '../../../report/result/scorecard.ts';
 import { seededRandom } from '../../../measure/statistics/random.ts';
 import { versusSizes } from '../run-versus.ts';
@@ -44,14 +43,8 @@ export async function runScorecard(run: BenchRun, { checkPerfRounds, software, .
   const random = seededRandom(settings.seed);
   const context: StageContext = { run, card, sizes, random, roundTripMs, protocol: card.protocol, directory, etcd, zookeeper };
   const failed = new Set<string>();
-  const attempt = (name: string, work: Promise<void>): Promise<void> =>
-    work.catch((error: unknown) => {
-      if (error instanceof Interrupted) throw error;
-      recordFailure(run, name, error);
-      failed.add(name);
-    });
   for (let start = 0; start < starts; start++)
     for (const stage of stages.filter(({ name }) => !failed.has(name)))
-      await attempt(stage.name, runStage(stage, context, start));
-  if (hasCheckPerf) await attempt('check-perf', checkPerfStage(context, { etcdctl, rounds: checkPerfRounds }));
+      if (!(await attempt(run, stage.name, () => runStage(stage, context, start)))) failed.add(stage.name);
+  if (hasCheckPerf) await attempt(run, 'check-perf', () => checkPerfStage(context, { etcdctl, rounds: checkPerfRounds }));
 }

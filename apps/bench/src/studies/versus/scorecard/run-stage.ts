@@ -78,7 +78,6 @@ export async function runStage(stage: Stage, shared: StageContext, start: number
     title: stage.name,
     random,
     rounds: card.rounds,
-    lifetime: 'start',
     starts: card.starts ?? 1,
     onlyStart: start,
     isSimultaneous: stage.isSimultaneous === true,
