@@ -4,8 +4,8 @@ import { join } from 'node:path';
 export const startHelp = `npm start [-- flags]
 
 Sets everything up, builds, and compares Raft, Multi-Paxos and ZAB: first in virtual time, also under faults, with the same figures on every
-machine, then as real processes on this one (a key-value store and a lock service, two rounds each, and a leader that is killed). It
-takes two to three minutes after the build, prints a summary, and writes a report to report/: a page (HTML),
+machine, then as real processes on this one (a key-value store and a lock service, whose clusters take turns in short slices, and a
+leader that is killed). It takes about two minutes after the build, prints a summary, and writes a report to report/: a page (HTML),
 Markdown and JSON.
 
   --protocol P     only this protocol: raft, multi-paxos or zab; several with commas
@@ -17,7 +17,7 @@ Markdown and JSON.
 All other flags go to "quorate-bench compare --short"; "node apps/bench/bin/quorate-bench.mjs compare --help" shows them
 after a build. Exit codes: 0 measured, 1 something could not be measured, 64 usage, 130 interrupted.
 
-The long comparison takes an hour and ranks the protocols on this machine: npx quorate-bench compare --html report/long.html
+The long comparison takes an hour and also finds small differences: npx quorate-bench compare --html report/long.html
 That no acknowledged write is lost when a leader dies: npm run demo
 `;
 

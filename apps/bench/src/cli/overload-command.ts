@@ -3,9 +3,8 @@ import { memberProgram } from '../systems/cluster/quorate-cluster.ts';
 import { ChildProcesses, Interrupted } from '../measure/child-processes.ts';
 import { measureOverload, warmUpPair } from '../studies/overload/measure-overload.ts';
 import { overloadReport } from '../studies/overload/overload-report.ts';
-import type { Pair } from '../studies/overload/recovery.ts';
 import { startCluster } from '../systems/processes/member-cluster.ts';
-import type { MemberCluster, MemberClusterOptions } from '../systems/processes/member-cluster.ts';
+import type { MemberCluster } from '../systems/processes/member-cluster.ts';
 import { terminalReport } from '../report/terminal.ts';
 import { overloadFormat } from '../report/result/overload.ts';
 import type { OverloadRound } from '../report/result/overload.ts';
@@ -83,26 +82,20 @@ async function measureProtocol({ protocol, values, children, io, rounds }: Proto
     const start = { program: memberProgram(), size: 3, protocol, parent: String(values.get('directory')) };
     const loads = listOf(values, 'factors').map((factor) => ({ factor: Number(factor), killLeader: false }));
     if (values.get('kill-leader') === true) loads.push({ factor: killFactor, killLeader: true });
-    const measure = async (pair: Pair): Promise<void> => {
+    await children.scope(async (own) => {
+      const healthy = async (): Promise<MemberCluster> => {
+        const cluster = await own(() => startCluster(start));
+        await cluster.untilHealthy();
+        return cluster;
+      };
+      // One after the other, because six processes starting at once are slow on a small machine.
+      const pair = { cluster: await healthy(), twin: await healthy() };
       io.stderr(`${protocol}, ${request}: warming up\n`);
       await warmUpPair(pair, { request, seconds }, children);
       for (const { factor, killLeader } of loads) {
         io.stderr(`${protocol}, ${request}, ${factor} times the capacity${killLeader ? ', leader killed' : ''}\n`);
         rounds.push(await measureOverload(pair, { protocol, request, seconds, factor, killLeader }, children));
       }
-    };
-    await withPair(start, children, measure);
-  }
-}
-
-/** Starts the two clusters one after the other, because six processes starting at once are slow on a small machine. */
-function withPair(start: MemberClusterOptions, children: ChildProcesses, run: (pair: Pair) => Promise<void>): Promise<void> {
-  const begin = (): Promise<MemberCluster> => startCluster(start);
-  return children.using(begin, async (cluster) => {
-    await cluster.untilHealthy();
-    await children.using(begin, async (twin) => {
-      await twin.untilHealthy();
-      await run({ cluster, twin });
     });
-  });
+  }
 }

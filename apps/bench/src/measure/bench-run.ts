@@ -1,26 +1,21 @@
 import type { RemoteHost } from '../hosts/remote-host.ts';
 import type { MeasuredHost } from '../report/result/machine.ts';
-import type { RunSettings } from '../report/result/bench-result.ts';
+import type { BenchResult, RunSettings } from '../report/result/bench-result.ts';
 import type { Cell } from '../report/result/cell.ts';
-import type { DetectorStudy } from '../report/result/detectors.ts';
-import type { EmbeddedComparison } from '../report/result/embedded.ts';
 import type { FailoverCell } from '../report/result/failover.ts';
-import type { FaultStudy } from '../report/result/fault-study.ts';
 import type { Group } from '../report/result/group.ts';
 import type { LoadCurve } from '../report/result/load-curve.ts';
-import type { ManyGroups } from '../report/result/many-groups.ts';
-import type { ShardStudy } from '../report/result/shard-study.ts';
-import type { SimulatedSystems } from '../report/result/simulated-systems.ts';
 import type { CheckPerf } from '../report/result/check-perf.ts';
 import type { NotMeasured, Warning } from '../report/result/warning.ts';
-import type { Scorecard } from '../report/result/scorecard.ts';
-import type { SimulatedAnswers } from '../studies/simulated/simulated-result.ts';
 import type { ChildProcesses } from './child-processes.ts';
 import type { CpuReading } from './cpu-shares.ts';
 import type { Progress } from './progress.ts';
 
+type Study = 'simulatedSystems' | 'faults' | 'detectors' | 'scorecard' | 'embedded' | 'manyGroups' | 'shards';
+type Studies = { -readonly [Name in keyof Pick<BenchResult, Study>]: BenchResult[Name] };
+
 /** The state of one command run: its settings, its child processes and the results so far. */
-export interface BenchRun {
+export interface BenchRun extends Studies {
   readonly settings: RunSettings;
   /** The parent directory for the members' data. */
   readonly directory: string;
@@ -39,14 +34,7 @@ export interface BenchRun {
     isLost: boolean;
   };
   loadCurves?: LoadCurve[];
-  simulatedSystems?: SimulatedSystems;
-  faults?: FaultStudy;
-  detectors: DetectorStudy | undefined;
-  simulated: SimulatedAnswers | undefined;
-  scorecard?: Scorecard;
-  embedded?: EmbeddedComparison;
-  manyGroups?: ManyGroups;
-  shards?: ShardStudy;
+  simulated: BenchResult['simulated'];
   readonly checkPerf: CheckPerf[];
   readonly warnings: Warning[];
   readonly notMeasured: NotMeasured[];

@@ -3,7 +3,7 @@ import type { EmbeddedComparison } from './result/embedded.ts';
 import { scoreOf } from '../studies/versus/scorecard/score.ts';
 import { columns, prose } from './document.ts';
 import type { Block, ReportDocument, Section } from './document.ts';
-import { counted, exactMs, listed, percentage, rate, whole } from './format.ts';
+import { counted, exactMs, listed, percentage, whole } from './format.ts';
 import { missingSection } from './sections/machine.ts';
 import { boundsColumn } from './sections/bounds.ts';
 import { closingSections } from './sections/closing.ts';

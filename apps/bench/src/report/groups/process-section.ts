@@ -4,9 +4,9 @@ import { columns, prose } from '../document.ts';
 import type { Block, Row, Section } from '../document.ts';
 import { counted, duration, figure, percentage, rate, whole } from '../format.ts';
 import type { Footprint, GroupsOnProcesses, ManyGroups, Usage } from '../result/many-groups.ts';
-import { protocolName } from '../systems.ts';
-import { outageTable, protocolBars } from './by-protocol.ts';
-import { boundsColumn } from '../sections/bounds.ts';
+import { protocolName, protocolSlot } from '../systems.ts';
+import { outageTable } from './by-protocol.ts';
+import { boundsColumn, intervalChart } from '../sections/bounds.ts';
 
 /** A quantity that is compared between nodes and plain members. */
 export interface Quantity {
@@ -37,24 +37,17 @@ const underLoad: readonly Quantity[] = [
 export function processSection({ plan, processes }: ManyGroups): Section {
   const [all, busy] = [counted(plan.groups, 'group'), counted(plan.busyGroups, 'busy group')];
   const members = counted(plan.busyGroups, 'plain member');
-  const source = 'this machine';
-  const cpuBars = (label: string, rounds: Rounds): ReturnType<typeof protocolBars> =>
-    protocolBars(
-      { label, source, unit: label },
-      processes,
-      (one) => median(one[rounds].map(({ nodes }) => cpuPerWrite.of(nodes))),
-      duration,
+  const cpuChart = (title: string, rounds: Rounds) =>
+    intervalChart(
+      { title, unit: 'milliseconds', format: duration },
+      processes.map(({ protocol, [rounds]: pairs }) => ({
+        label: protocolName(protocol),
+        slot: protocolSlot(protocol),
+        unranked: false,
+        values: pairs.map(({ nodes }) => cpuPerWrite.of(nodes)),
+      })),
     );
-  const groups = [
-    ...cpuBars('CPU per write into one group', 'single'),
-    ...cpuBars(`CPU per write into ${busy}`, 'busy'),
-    ...protocolBars(
-      { label: `SIGKILL of a node until ${all} write again`, source, unit: 'ms' },
-      processes,
-      ({ kill }) => kill?.lastMs,
-      duration,
-    ),
-  ];
+  const charts = [...cpuChart('CPU per write into one group', 'single'), ...cpuChart(`CPU per write into ${busy}`, 'busy')];
   const note = 'The protocols run one after the other, so small differences between them mean nothing.';
   const tables = [
     comparison(`Idle: ${all} against one plain member`, processes, 'idle', [coreShare]),
@@ -63,7 +56,7 @@ export function processSection({ plan, processes }: ManyGroups): Section {
     comparison('One group on a node against a plain member', processes, 'single', underLoad),
   ];
   const blocks: Block[] = [
-    ...(groups.length === 0 ? [] : [{ kind: 'question', question: 'What do many groups cost?', groups, note } as const]),
+    ...(charts.length === 0 ? [] : [{ kind: 'figures', charts, note } as const]),
     ...tables.filter(({ rows }) => rows.length > 0),
     ...outageTable('SIGKILL of a node', processes),
     prose(

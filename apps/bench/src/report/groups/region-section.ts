@@ -5,27 +5,23 @@ import type { Block, Section } from '../document.ts';
 import { counted, duration, exactMs, listed, percentage, whole } from '../format.ts';
 import type { GroupsInRegions, ManyGroups } from '../result/many-groups.ts';
 import { protocolName } from '../systems.ts';
-import { outageTable, protocolBars, protocolTable } from './by-protocol.ts';
+import { outageTable, protocolTable } from './by-protocol.ts';
 
 /** Builds the section on regions and on a new node, from a study with at least one protocol in virtual time. */
 export function regionSection({ plan, regions }: ManyGroups): Section {
   const { region, roundTripMs } = at(regions, 0).silence;
   const all = counted(plan.virtualGroups, 'group');
-  const head = { label: `${region} falls silent until ${all} write again`, source: 'exact', unit: 'ms' } as const;
   const silences = regions.map(({ protocol, silence }) => ({ protocol, kill: silence }));
   const blocks: Block[] = [
-    {
-      kind: 'question',
-      question: 'How long does the loss of a region stop writes?',
-      groups: protocolBars(head, regions, ({ silence }) => silence.lastMs, duration),
-      note: `The election timeout is 1 s, and a round trip between the two other regions takes ${exactMs(roundTripMs)}.`,
-    },
     prose(
       `There is a node in each of ${listed(threeRegions.names)} (${threeRegions.source}). Each group has a replica on every node, and a third of the leaders are in each region.`,
     ),
     latencyTable(regions),
     prose(
       'The least time is the round trip to the leader plus that to its nearest follower. In parentheses is the first write into a quiescent group.',
+    ),
+    prose(
+      `The election timeout is 1 s, and a round trip between the regions other than ${region} takes ${exactMs(roundTripMs)}.`,
     ),
     ...outageTable(`${region} falls silent, and each group gets a call every 100 ms`, silences),
     ...protocolTable(

@@ -1,4 +1,6 @@
 import { interval } from '../format.ts';
+import { medianInterval } from '../../measure/statistics/median-interval.ts';
+import type { IntervalChart, IntervalRow } from '../chart/chart.ts';
 
 /** How a table shows the bounds of its estimates. */
 export interface BoundsColumn {
@@ -21,4 +23,23 @@ export function boundsColumn(areIntervals: readonly boolean[]): BoundsColumn {
 /** Joins two formatted bounds, and marks them unless they are an interval. */
 export function boundsText(low: string, high: string, isInterval: boolean): string {
   return `${isInterval ? '' : 'range '}${interval(low, high)}`;
+}
+
+/** The measurements of one system, and how a chart draws them. */
+type Sample = Pick<IntervalRow, 'label' | 'slot' | 'unranked'> & { readonly values: readonly number[] };
+
+/** Charts the median of each sample with its interval or range. Returns no chart if no sample has values. */
+export function intervalChart(
+  { title, unit, format }: { readonly title: string; readonly unit: string; readonly format: (value: number) => string },
+  samples: readonly Sample[],
+): IntervalChart[] {
+  const rows = samples.flatMap(({ values, ...style }) => {
+    const estimate = medianInterval(values);
+    const text = `${format(estimate.median)}${values.length === 1 ? ', measured once' : ''}`;
+    return values.length === 0 ? [] : [{ ...style, ...estimate, text }];
+  });
+  if (rows.length === 0) return [];
+  const bounds = [...new Set(rows.map(({ kind }) => (kind === 'interval' ? '95 % intervals' : 'ranges')))].join(' or ');
+  const summary = `${title}: ${rows.map(({ label, text }) => `${label} ${text}`).join('; ')}.`;
+  return [{ kind: 'interval', title: `${title}, with ${bounds}`, summary, axis: { label: unit, scale: 'linear' }, rows }];
 }

@@ -1,9 +1,10 @@
 import type { BenchResult } from '../result/bench-result.ts';
-import type { Cell, Disturbance, OperationCounts } from '../result/cell.ts';
+import type { Cell, OperationCounts } from '../result/cell.ts';
 import type { Warning } from '../result/warning.ts';
 import type { Check, Section } from '../document.ts';
 import { capital, counted, percentage, plain } from '../format.ts';
 import { systemNames } from '../systems.ts';
+import type { CpuShares } from '../../measure/cpu-shares.ts';
 
 /** Builds the caveats section, which lists every check with the failed ones first. */
 export function caveatsSection(checks: readonly Check[]): Section {
@@ -38,16 +39,10 @@ function measurementChecks(result: BenchResult): readonly Coded[] {
   if (cells.length === 0) return [];
   const repeats = cells.flatMap((cell) => cell.repeats);
   const disturbed = repeats.filter(({ disturbance }) => disturbance.reasons.length > 0).length;
-  const few = cells.filter((cell) => cell.repeats.length < fewRepeats).length;
+  const few = cells.filter((cell) => new Set(cell.repeats.map(({ round, start = round }) => start)).size < fewRepeats).length;
   return [
-    steal(
-      result,
-      repeats.map(({ disturbance }) => disturbance),
-    ),
-    foreign(
-      result,
-      repeats.map(({ disturbance }) => disturbance),
-    ),
+    cpuShare(result, 'stealShare', ['Steal time', 'The hypervisor took', 'steal time']),
+    cpuShare(result, 'foreignCpuShare', ['Other processes', 'Other processes used', 'the CPU use of other processes']),
     coded(
       result,
       ['disturbed'],
@@ -71,7 +66,7 @@ function measurementChecks(result: BenchResult): readonly Coded[] {
       'Few repeats',
       few > 0,
       few > 0
-        ? `${few} of ${counted(cells.length, 'case')} had fewer than ${fewRepeats} repeats, so their figures are uncertain and miss rare events.`
+        ? `${few} of ${counted(cells.length, 'case')} had fewer than ${fewRepeats} starts, so their figures are uncertain and miss rare events.`
         : `Every case was measured ${fewRepeats} times or more.`,
     ),
     lostOperations(result),
@@ -110,33 +105,14 @@ function subject(result: BenchResult, id: string | undefined): string {
   return failover === undefined ? '' : `Failover of ${name(failover.system)}: `;
 }
 
-/** Returns the highest known value, or undefined if none is known. */
-function worst(values: readonly (number | undefined)[]): number | undefined {
-  const known = values.flatMap((value) => value ?? []);
-  return known.length === 0 ? undefined : Math.max(...known);
-}
-
-function steal({ settings }: BenchResult, disturbances: readonly Disturbance[]): Coded {
-  const share = worst(disturbances.map(({ stealShare }) => stealShare));
-  const name = 'Steal time';
-  if (share === undefined)
-    return { check: { state: 'unknown', name, text: 'The operating system does not report steal time.' }, codes: [] };
-  const limit = settings.limits.stealShare;
-  const text = `The hypervisor took up to ${percentage(share)} of the CPU during a repeat (limit ${percentage(limit)}).`;
-  return { check: { state: share > limit ? 'doubt' : 'fine', name, text }, codes: [] };
-}
-
-function foreign({ settings }: BenchResult, disturbances: readonly Disturbance[]): Coded {
-  const share = worst(disturbances.map(({ foreignCpuShare }) => foreignCpuShare));
-  const name = 'Other processes';
-  if (share === undefined)
-    return {
-      check: { state: 'unknown', name, text: 'The operating system does not report the CPU use of other processes.' },
-      codes: [],
-    };
-  const limit = settings.limits.foreignCpuShare;
-  const text = `Other processes used up to ${percentage(share)} of the CPU during a repeat (limit ${percentage(limit)}).`;
-  return { check: { state: share > limit ? 'doubt' : 'fine', name, text }, codes: [] };
+/** Checks the highest share of the CPU that something else took during a repeat. */
+function cpuShare(result: BenchResult, field: keyof CpuShares, [name, took, what]: readonly [string, string, string]): Coded {
+  const known = result.cells.flatMap(({ repeats }) => repeats.flatMap(({ disturbance }) => disturbance[field] ?? []));
+  if (known.length === 0)
+    return { check: { state: 'unknown', name, text: `The operating system does not report ${what}.` }, codes: [] };
+  const [share, limit] = [Math.max(...known), result.settings.limits[field]];
+  const text = `${took} up to ${percentage(share)} of the CPU during a repeat (limit ${percentage(limit)}).`;
+  return coded(result, [], name, share > limit, text);
 }
 
 /** Checks whether the load generator was saturated, in which case it limited the throughput. */

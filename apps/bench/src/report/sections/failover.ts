@@ -1,12 +1,12 @@
 import type { BenchResult } from '../result/bench-result.ts';
 import type { FailoverCell } from '../result/failover.ts';
-import type { LineChart, Point, StackChart } from '../chart/chart.ts';
+import type { LineChart, Point } from '../chart/chart.ts';
 import type { Block, Section } from '../document.ts';
 import { columns, prose } from '../document.ts';
 import { duration, interval, rate, whole } from '../format.ts';
 import { systemNames, systemSlots } from '../systems.ts';
 import { medianInterval } from '../../measure/statistics/median-interval.ts';
-import { boundsColumn } from './bounds.ts';
+import { boundsColumn, intervalChart } from './bounds.ts';
 
 /** Section on the pause that clients see when a leader is killed or paused. */
 export function failoverSection(result: BenchResult, cells: readonly FailoverCell[]): Section | undefined {
@@ -15,13 +15,28 @@ export function failoverSection(result: BenchResult, cells: readonly FailoverCel
   const [id, verb, signal] = first.isPaused ? ['pause', 'paused', 'SIGSTOP'] : ['failover', 'killed', 'SIGKILL'];
   const blocks: Block[] = [
     prose(
-      `The leader was ${verb} repeatedly with ${signal}, under an open-loop load of ${ratesOf(cells)}. Election timeout ${duration(first.electionTimeoutMs)}, heartbeat ${duration(first.heartbeatMs)}. The gap is the longest time without a successful operation, minus the normal time between two.`,
+      `The leader was ${verb} with ${signal}, under an open-loop load of ${ratesOf(cells)}. Election timeout ${duration(first.electionTimeoutMs)}, heartbeat ${duration(first.heartbeatMs)}. The gap is the longest time without a successful operation, minus the normal time between two.`,
     ),
     ...(first.isPaused ? [prose('The first commit includes the client’s own timeout for a silent member.')] : []),
     gapTable(result, cells),
   ];
-  const charts = [gapCurve(result, cells), stageBars(result, cells)].flatMap((chart) => chart ?? []);
-  if (charts.length > 0) blocks.push({ kind: 'figures', charts });
+  const samples = cells.map(({ system, trials }) => ({
+    label: systemNames(result)(system),
+    slot: systemSlots(result)(system),
+    unranked: false,
+    values: trials.map(({ gapMs }) => gapMs),
+  }));
+  const curves: LineChart = {
+    kind: 'line',
+    title: 'Distribution of the gap',
+    summary: 'Cumulative distribution of the gap. The table above has the figures.',
+    x: { label: 'gap, milliseconds', scale: 'linear' },
+    y: { label: 'share of failovers', scale: 'linear', least: 0, most: 1, ticks: shareTicks },
+    series: samples.map(({ values, ...style }) => ({ ...style, points: cumulative(values), shape: 'steps' })),
+  };
+  const medians = intervalChart({ title: 'The gap', unit: 'milliseconds', format: duration }, samples);
+  // A single trial has neither a range nor a distribution.
+  if (cells.some(({ trials }) => trials.length > 1)) blocks.push({ kind: 'figures', charts: [...medians, curves] });
   return { id, heading: `When the leader is ${verb}`, brief: true, blocks };
 }
 
@@ -74,27 +89,6 @@ function trialsText({ trials }: FailoverCell): string {
   return disturbed === 0 ? whole(trials.length) : `${whole(trials.length)}, ${whole(disturbed)} disturbed`;
 }
 
-function gapCurve(result: BenchResult, cells: readonly FailoverCell[]): LineChart | undefined {
-  const name = systemNames(result);
-  const slot = systemSlots(result);
-  const series = cells.map((cell) => ({
-    label: name(cell.system),
-    slot: slot(cell.system),
-    points: cumulative(cell.trials.map(({ gapMs }) => gapMs)),
-    shape: 'steps' as const,
-    unranked: false,
-  }));
-  if (series.every(({ points }) => points.length === 0)) return undefined;
-  return {
-    kind: 'line',
-    title: 'Distribution of the gap',
-    summary: `Cumulative distribution of the gap: ${cells.map((cell) => `${name(cell.system)} median ${duration(cell.gapMs?.median ?? Number.NaN)}`).join('; ')}.`,
-    x: { label: 'gap, milliseconds', scale: 'linear' },
-    y: { label: 'share of failovers', scale: 'linear', least: 0, most: 1, ticks: shareTicks },
-    series,
-  };
-}
-
 /** Returns the points of the values' cumulative distribution, from 0 to 1. */
 export function cumulative(values: readonly number[]): readonly Point[] {
   const sorted = values.toSorted((a, b) => a - b);
@@ -108,26 +102,3 @@ export const shareTicks: readonly { readonly at: number; readonly text: string }
   at,
   text: `${at * 100} %`,
 }));
-
-function stageBars(result: BenchResult, cells: readonly FailoverCell[]): StackChart | undefined {
-  const rows = cells
-    .filter(({ detectionMs, electionMs }) => detectionMs !== undefined && electionMs !== undefined)
-    .map((cell) => {
-      const parts = [
-        { name: 'detection', value: cell.detectionMs?.median ?? 0 },
-        { name: 'election', value: cell.electionMs?.median ?? 0 },
-        { name: 'ready', value: cell.readyMs?.median ?? 0 },
-        { name: 'first commit', value: cell.firstCommitMs?.median ?? 0 },
-      ];
-      const sum = parts.reduce((total, { value }) => total + value, 0);
-      return { label: systemNames(result)(cell.system), text: duration(sum), parts, unranked: false };
-    });
-  if (rows.length === 0) return undefined;
-  return {
-    kind: 'stack',
-    title: 'Phases of a failover',
-    summary: `Medians of detection, election, readiness and first commit: ${rows.map(({ label, text }) => `${label} ${text}`).join('; ')}.`,
-    axis: { label: 'milliseconds, sum of medians', scale: 'linear' },
-    rows,
-  };
-}

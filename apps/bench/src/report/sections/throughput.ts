@@ -9,7 +9,7 @@ import { cellNamed, flaggedName, isFlawed, systemNames, systemSlots } from '../s
 import { medianInterval } from '../../measure/statistics/median-interval.ts';
 import type { BoundedEstimate } from '../../measure/statistics/median-interval.ts';
 import { minRounds, startMargin } from '../../measure/statistics/paired-ratio.ts';
-import { boundsColumn, boundsText } from './bounds.ts';
+import { boundsColumn, boundsText, intervalChart } from './bounds.ts';
 
 /** Builds the section with the throughput and latency of all cells, by group. */
 export function throughputSection(result: BenchResult): Section {
@@ -52,7 +52,11 @@ function groupBlocks(result: BenchResult, group: Group): readonly Block[] {
   const base = first === undefined ? '' : systemNames(result)(first.system);
   const names = columns('rank', 'system', '>operations', `>${bounds.name}`, '>p50', '>p99', '>p99.9', `>÷ ${base}`);
   const blocks: Block[] = [{ kind: 'table', caption: capital(group.text), columns: names, rows }];
-  blocks.push({ kind: 'figures', charts: [throughputChart(result, group, cells), steadinessChart(result, group, cells)] });
+  const chart = intervalChart(
+    { title: `Operations per second: ${group.text}`, unit: 'operations per second', format: rate },
+    cells.map((cell) => ({ ...styleOf(result, cell), values: cell.repeats.map((repeat) => repeat.operationsPerSecond) })),
+  );
+  blocks.push({ kind: 'figures', charts: [...chart, steadinessChart(result, group, cells)] });
   if (group.ratios.length > 0) blocks.push(ratioTable(result, group));
   blocks.push(repeatTable(result, group, cells));
   return blocks;
@@ -85,18 +89,6 @@ export function styleOf(result: BenchResult, { system, verdict }: MeasuredCell):
 function ratioCell({ median, low, high, pairs, verdict }: Ratio): Cell {
   const text = `${ratioText(median)}, ${boundsText(ratioText(low), ratioText(high), pairs >= minRounds)}`;
   return verdict === 'no-difference' ? { text, flag: 'unranked' } : text;
-}
-
-function throughputChart(result: BenchResult, group: Group, cells: readonly MeasuredCell[]): Chart {
-  const kinds = new Set(cells.map((cell) => (throughputOf(cell).kind === 'interval' ? '95 % intervals' : 'ranges')));
-  const bounds = [...kinds].join(' or ');
-  return {
-    kind: 'interval',
-    title: `Operations per second, with ${bounds}: ${group.text}`,
-    summary: `Medians and ${bounds} of operations per second, ${group.text}. The table above has the figures.`,
-    axis: { label: 'operations per second', scale: 'linear' },
-    rows: cells.map((cell) => ({ ...styleOf(result, cell), ...throughputOf(cell), text: rate(cell.operationsPerSecond.median) })),
-  };
 }
 
 /** Chart of the throughput over the measured time, averaged over the repeats: a flat line means a steady system. */

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Leadership, FailoverCluster } from '../../systems/cluster/running-cluster.ts';
 import type { WorkloadDescription } from '../../config/describe-config.ts';
 import { underLoad, warmUp } from '../../measure/under-load.ts';
@@ -15,6 +16,7 @@ import { minRounds } from '../../measure/statistics/paired-ratio.ts';
 import type { WorkloadSizes } from '../../measure/workload/workload.ts';
 import { failoverTimes } from './failover-times.ts';
 import type { Contestant, Stage } from '../../measure/under-load.ts';
+import { isDisturbed } from '../../measure/statistics/verdict.ts';
 
 /** The system whose leader is killed repeatedly, and the load that it runs meanwhile. */
 export interface FailoverOptions extends WorkloadDescription {
@@ -39,7 +41,6 @@ export function failoverSteps({ warmUp, failoverTrials, electionTimeoutMs }: Run
 const quietMs = 1000;
 const pollMs = 50;
 const leaderWithinMs = 30_000;
-const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Kills a cluster's leader repeatedly under an open-loop load, and adds the results to the run. */
 export async function measureFailover(run: BenchRun, options: FailoverOptions): Promise<void> {
@@ -69,13 +70,10 @@ export async function measureFailover(run: BenchRun, options: FailoverOptions): 
       const why = await stage.cluster.whyNoFailover();
       if (why !== undefined) return leaveOut(why);
       const sizes = { ...options.sizes, keys: Math.min(options.sizes.keys, 1000) };
-      const loop = {
-        kind: 'open',
-        ratePerSecond,
-        arrivals: 'uniform',
-        chosen: 'a third of the throughput, at most 2000',
-      } as const;
-      await warmUp(settings, stage, { ...options, sizes, loop });
+      const chosen = 'a third of the throughput, at most 2000';
+      // Each trial begins with a second of load, which counts towards the warm-up.
+      const brief = { ...settings, warmUp: { ...settings.warmUp, mostSeconds: settings.warmUp.mostSeconds - quietMs / 1000 } };
+      await warmUp(brief, stage, { ...options, sizes, loop: { kind: 'open', ratePerSecond, arrivals: 'uniform', chosen } });
       done();
       while (trials.length < settings.failoverTrials) {
         progress.begin(`${study}: ${system.label}, trial ${trials.length + 1} of ${settings.failoverTrials}`);
@@ -120,8 +118,7 @@ async function oneTrial(
   const times = failoverTimes(await generator.ask('history', undefined), killedAtMs, leadership);
   if (times === undefined)
     throw new Error(`no operation succeeded within ${recoveryMs} ms after the new leader ${leadership.leader} was ready`);
-  const { foreignCpuShare = 0, stealShare = 0 } = cpuShares(before, after);
-  const disturbed = foreignCpuShare > settings.limits.foreignCpuShare || stealShare > settings.limits.stealShare;
+  const disturbed = isDisturbed(cpuShares(before, after), settings.limits);
   return { killed, leader: leadership.leader, ...times, disturbed };
 }
 
