@@ -1,6 +1,5 @@
-import { closeSync, fdatasyncSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
-import { join } from 'node:path';
 import { median } from './statistics/median.ts';
+import { syncTimes } from './calibrate/sync-times.ts';
 
 const rounds = 7;
 const syncs = 8;
@@ -11,33 +10,16 @@ const steps = 2_000_000;
  * calls indicates other load on the machine.
  */
 export function probeMs(directory: string): number {
-  const folder = mkdtempSync(join(directory, 'quorate-probe-'));
-  const file = openSync(join(folder, 'probe'), 'w');
-  const block = Buffer.alloc(4096, 1);
-  const times: number[] = [];
-  try {
-    writeSync(file, Buffer.alloc(block.length * syncs), 0);
-    fdatasyncSync(file);
-    for (let round = 0; round < rounds; round++) {
-      const began = performance.now();
-      spin();
-      for (let i = 0; i < syncs; i++) {
-        writeSync(file, block, 0, block.length, i * block.length);
-        fdatasyncSync(file);
-      }
-      times.push(performance.now() - began);
-    }
-  } finally {
-    closeSync(file);
-    rmSync(folder, { recursive: true });
-  }
-  return median(times);
+  const { p50Ms } = syncTimes(directory, { segment: 'recycled', bytes: 4096, durationMs: 30 });
+  return median(Array.from({ length: rounds }, spinMs)) + syncs * p50Ms;
 }
 
-function spin(): void {
+function spinMs(): number {
+  const began = performance.now();
   let state = 1;
   for (let i = 0; i < steps; i++) state = (Math.imul(state, 1_103_515_245) + 12_345) | 0;
   // Using the result keeps the compiler from removing the loop. The lowest bit alternates, so it is 1 after an even number of
   // steps.
   if ((state & 1) !== 1) throw new Error('the CPU probe computed a wrong result');
+  return performance.now() - began;
 }

@@ -17,7 +17,7 @@ function driverOf(bodyBytes: number, send: Target['send'], changes: Partial<Load
   } as unknown as LoadPlan;
   const operation = { body: new Uint8Array(bodyBytes), isRead: false };
   const workload = { prepare: () => [], operation: () => operation } as unknown as Workload;
-  return new LoadDriver(plan, workload, { send, close: () => Promise.resolve() });
+  return new LoadDriver(plan, workload, { send });
 }
 
 async function measure(bodyBytes: number, send: Target['send'], until: () => boolean) {
@@ -27,7 +27,7 @@ async function measure(bodyBytes: number, send: Target['send'], until: () => boo
     await expect.poll(until).toBe(true);
     return await driver.measure(0.02);
   } finally {
-    await driver.stop();
+    await driver.pause();
   }
 }
 

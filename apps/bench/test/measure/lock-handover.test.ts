@@ -38,14 +38,12 @@ async function startLockServer({ wakes, most = Number.POSITIVE_INFINITY }: { wak
     return answer(response, 200, { remaining: 0 });
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  ending.push(() => new Promise((resolve) => server.close(resolve)));
+  ending.push(() => new Promise((resolve) => server.close(resolve).closeAllConnections()));
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-async function open(endpoint: string): Promise<Target> {
-  const target = await handOverTarget({ endpoint, waiters: 5, timeoutMs: 5000 });
-  ending.push(() => target.close());
-  return target;
+function open(endpoint: string): Promise<Target> {
+  return handOverTarget({ endpoint, waiters: 5, timeoutMs: 5000 });
 }
 
 function once(target: Target): Promise<{ readonly outcome: OperationOutcome; readonly sample: HandOverSample | undefined }> {

@@ -49,7 +49,7 @@ test.each<[OperationOutcome[], OperationOutcome]>([
 ])('a read-modify-write whose requests end as %j is one operation: %s', (outcomes, expected) => {
   const waiting: ((outcome: OperationOutcome) => void)[] = [];
   const ended: OperationOutcome[] = [];
-  const target = withFollowUps({ send: (_, done) => void waiting.push(done), close: () => Promise.resolve() });
+  const target = withFollowUps({ send: (_, done) => void waiting.push(done) });
   target.send(draw('ycsb-f', 20).find(({ next }) => next !== undefined) as Operation, (outcome) => ended.push(outcome));
   for (const outcome of outcomes) {
     expect([waiting.length, ended]).toEqual([1, []]);

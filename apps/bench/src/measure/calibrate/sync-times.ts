@@ -27,7 +27,7 @@ export function syncTimes(
     }
     const block = Buffer.alloc(bytes, 7);
     const end = performance.now() + durationMs;
-    for (let i = 0; performance.now() < end; i++) {
+    for (let i = 0; i === 0 || performance.now() < end; i++) {
       const began = performance.now();
       writeSync(file, block, 0, bytes, segment === 'recycled' ? (i * bytes) % recycledBytes : i * bytes);
       fdatasyncSync(file);

@@ -31,9 +31,5 @@ export function grpcTarget({
       if (connection === undefined || connection.isClosed) open[turn] = connection = new GrpcConnection(urlOf(turn));
       connection.call(path, body.subarray(1), done);
     },
-    close() {
-      for (const connection of open) connection.close();
-      return Promise.resolve();
-    },
   };
 }

@@ -29,11 +29,6 @@ export class HttpCaller {
     if (oneWayMs > 0) await sleep(oneWayMs);
     return { status, body: fields };
   }
-
-  /** Closes the connection, which aborts a request in flight. */
-  close(): void {
-    this.#agent.destroy();
-  }
 }
 
 /** Sends JSON, and rejects if there is no complete response. `fields` is undefined if the response is not JSON. */

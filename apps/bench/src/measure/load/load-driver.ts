@@ -176,11 +176,6 @@ export class LoadDriver {
     return history;
   }
 
-  async stop(): Promise<void> {
-    await this.pause();
-    await this.#target.close();
-  }
-
   get #sites(): ClientRoundTrips {
     const { connection } = this.#plan;
     return (connection.kind === 'native' ? connection.sites : undefined) ?? [];

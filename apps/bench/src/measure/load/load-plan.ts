@@ -44,6 +44,7 @@ export interface LoadRequests {
   measure: { readonly plan: { readonly seconds: number }; readonly answer: LoadMeasurement };
   /** Measures a paused load for the given time, and pauses it again. */
   turn: LoadRequests['measure'];
+  /** Stops sending, and waits for the operations in flight. */
   pause: { readonly plan: undefined; readonly answer: null };
   resume: { readonly plan: undefined; readonly answer: null };
   /** Starts recording every operation. */
@@ -54,8 +55,6 @@ export interface LoadRequests {
   open: { readonly plan: SlicePlan; readonly answer: null };
   /** Runs the load from `open` for the given time, and waits for the operations in flight. */
   slice: { readonly plan: { readonly durationMs: number }; readonly answer: SliceCounts & { readonly loadCpuSeconds: number } };
-  /** Stops sending, and waits for the operations in flight. */
-  stop: { readonly plan: undefined; readonly answer: null };
 }
 
 /** The result of a warm-up. */

@@ -55,7 +55,6 @@ serveRequests<LoadRequests>({
     const { user, system } = process.cpuUsage(before);
     return { ...counts, loadCpuSeconds: (user + system) / 1e6 };
   },
-  stop: () => started().stop(),
 });
 
 /** Loads a user's workload. Its faults end the process, because they arise in the client's callbacks, which swallow exceptions. */

@@ -43,32 +43,15 @@ const lock = 'contended';
  */
 export async function handOverTarget({ endpoint, waiters, timeoutMs, roundTripsMs = [0] }: HandOverOptions): Promise<Target> {
   const callers = Array.from({ length: waiters + 1 }, (_, i) => new HttpCaller(endpoint, roundTripsMs[i % roundTripsMs.length]));
-  const close = (): void => {
-    for (const caller of callers) caller.close();
-  };
-  try {
-    const users = await Promise.all(
-      callers.map(async (caller, position): Promise<LockUser> => {
-        const { session } = expectOk(await caller.call('POST', '/v1/sessions', { ttlMs: sessionTtlMs }));
-        return { caller, position, session: Number(session) };
-      }),
-    );
-    const round = new HandOvers(users, timeoutMs);
-    await round.begin();
-    return {
-      send(_operation, done) {
-        void answer(round, done);
-      },
-      close() {
-        round.end();
-        close();
-        return Promise.resolve();
-      },
-    };
-  } catch (error) {
-    close();
-    throw error;
-  }
+  const users = await Promise.all(
+    callers.map(async (caller, position): Promise<LockUser> => {
+      const { session } = expectOk(await caller.call('POST', '/v1/sessions', { ttlMs: sessionTtlMs }));
+      return { caller, position, session: Number(session) };
+    }),
+  );
+  const round = new HandOvers(users, timeoutMs);
+  await round.begin();
+  return { send: (_operation, done) => void answer(round, done) };
 }
 
 async function answer(round: HandOvers, done: Parameters<Target['send']>[1]): Promise<void> {
@@ -89,7 +72,6 @@ class HandOvers {
   #last: LockUser | undefined;
   #requests = 0;
   #wakeUps = 0;
-  #ended = false;
   #failure: Error | undefined;
   #granted: ((holder: Holder) => void) | undefined;
   #failed: ((error: Error) => void) | undefined;
@@ -105,19 +87,14 @@ class HandOvers {
     if (first === undefined) throw new RangeError('a lock handover needs at least one client');
     this.#holder = { user: first, token: Number(expectOk(await this.#acquire(first, lock))['token']) };
     for (const user of others) void this.#queue(user);
-    const inspector = new HttpCaller(first.caller.endpoint);
     const deadline = performance.now() + this.#timeoutMs;
-    try {
-      for (;;) {
-        const { waiting } = expectOk(await inspector.call('GET', `/v1/locks/${lock}?limit=1`));
-        if (waiting === others.length) return;
-        if (this.#failure !== undefined) throw this.#failure;
-        if (performance.now() > deadline)
-          throw new Error(`only ${Number(waiting)} of ${others.length} clients were queued for the lock before the timeout`);
-        await new Promise((resolve) => setTimeout(resolve, pollMs));
-      }
-    } finally {
-      inspector.close();
+    for (;;) {
+      const { waiting } = expectOk(await first.caller.call('GET', `/v1/locks/${lock}?limit=1`));
+      if (waiting === others.length) return;
+      if (this.#failure !== undefined) throw this.#failure;
+      if (performance.now() > deadline)
+        throw new Error(`only ${Number(waiting)} of ${others.length} clients were queued for the lock before the timeout`);
+      await new Promise((resolve) => setTimeout(resolve, pollMs));
     }
   }
 
@@ -132,11 +109,6 @@ class HandOvers {
     } finally {
       clearTimeout(timer);
     }
-  }
-
-  /** Marks the workload as finished, so that closing its connections is not reported as an error. */
-  end(): void {
-    this.#ended = true;
   }
 
   async #step(): Promise<HandOverSample> {
@@ -180,7 +152,6 @@ class HandOvers {
   }
 
   #fail(error: Error): void {
-    if (this.#ended) return;
     this.#failure ??= error;
     this.#failed?.(error);
   }

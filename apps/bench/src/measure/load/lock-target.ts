@@ -68,6 +68,5 @@ export async function lockTarget(options: LockTargetOptions): Promise<Target> {
         });
       });
     },
-    close: () => client.close(),
   };
 }

@@ -59,6 +59,5 @@ export function nativeTarget(
       if (isRead) reader.query(body, { consistency, deadlineMs }, (error, reply) => done(outcomeOf(error, reply)));
       else client.submit(body, deadlineMs, (error, reply) => done(outcomeOf(error, reply)));
     },
-    close: async () => void (await Promise.all([client.close(), reader.close()])),
   };
 }

@@ -14,11 +14,10 @@ export interface HandOverSample {
   readonly wakeUps: number;
 }
 
-/** A client connection to which a load sends its operations. */
+/** A client connection to which a load sends its operations. It stays open until the load process ends. */
 export interface Target {
   /** Sends an operation. `done` is called once, asynchronously; `site` is the position of the client's site, if it has one. */
   send(operation: Operation, done: (outcome: OperationOutcome, handOver?: HandOverSample, site?: number) => void): void;
-  close(): Promise<void>;
 }
 
 /** Makes a target of single requests send the `next` of an operation too. */
@@ -27,7 +26,7 @@ export function withFollowUps(target: Target): Target {
     const { next } = operation;
     target.send(operation, next === undefined ? done : (outcome) => (outcome === 'succeeded' ? send(next, done) : done(outcome)));
   };
-  return { send, close: () => target.close() };
+  return { send };
 }
 
 /** Returns a function that says whose turn it is. Each position gets its weight's share of the turns, evenly spaced. */
@@ -47,6 +46,5 @@ export function inTurn(targets: readonly Target[], nextSite: () => number): Targ
       const site = nextSite();
       at(targets, site).send(operation, (outcome) => done(outcome, undefined, site));
     },
-    close: async () => void (await Promise.all(targets.map((target) => target.close()))),
   };
 }

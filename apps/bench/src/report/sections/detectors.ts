@@ -1,5 +1,5 @@
 import type { DetectorRow, DetectorStudy } from '../result/detectors.ts';
-import type { LineChart } from '../chart/chart.ts';
+import type { Axis, LineChart, Point } from '../chart/chart.ts';
 import type { Block, Section, Table } from '../document.ts';
 import { columns, prose } from '../document.ts';
 import { capital, counted, duration, figure, isReached, plain } from '../format.ts';
@@ -33,7 +33,7 @@ function sectionOf(
   if (rows.length === 0) return undefined;
   const scenarios = [...new Set(rows.map(({ scenario }) => scenario))];
   const items = scenarios.map((scenario) => detectorStatement(rows.filter((row) => row.scenario === scenario)));
-  const charts = scenarios.flatMap((scenario) => [...mistakeChart(rows, scenario), ...messageChart(rows, scenario)]);
+  const charts = scenarios.flatMap((scenario) => chartsOf(rows, scenario));
   const note =
     'Lower left is better: faster detection, with fewer false suspicions or fewer messages. Detectors without mistakes are drawn at the lower edge. Safety never depends on a detector being right.';
   const pictures: readonly Block[] = charts.length > 0 ? [{ kind: 'figures', charts, note }] : [];
@@ -81,61 +81,33 @@ function tableOf(caption: string, rows: readonly DetectorRow[]): Table {
   };
 }
 
-/**
- * Charts mistakes against detection time, with one line per detector and one point per interval. Zero is drawn at the lower edge.
- */
-function mistakeChart(rows: readonly DetectorRow[], scenario: string): readonly LineChart[] {
+/** Charts detection time against mistakes and against messages, with one line per detector and one point per interval. */
+function chartsOf(rows: readonly DetectorRow[], scenario: string): readonly LineChart[] {
   const own = rows.filter((row) => row.scenario === scenario && isReached(row.detectionP99Ms));
-  if (own.length === 0) return [];
+  const strategiesOf = (some: readonly DetectorRow[]): string[] => [...new Set(some.map(({ strategy }) => strategy))];
+  const chart = (what: string, axes: Pick<LineChart, 'x' | 'y'>, point: (row: DetectorRow, ms: number) => Point): LineChart => ({
+    kind: 'line',
+    title: `Detection and ${what}: ${scenario}`,
+    summary: `The p99 of the detection time against ${what}, ${scenario}: ${strategiesOf(own).join(', ')}. The table has the figures.`,
+    ...axes,
+    series: strategiesOf(own).map((label) => {
+      const points = own.filter(({ strategy }) => strategy === label).map((row) => point(row, row.detectionP99Ms ?? 0));
+      const slot = strategiesOf(rows).indexOf(label);
+      return { label, slot, points: points.toSorted((a, b) => a.x - b.x), shape: 'line', unranked: false };
+    }),
+  });
   const rates = own.map(({ mistakesPerHour }) => mistakesPerHour).filter((one) => one > 0);
-  const floor = rates.length === 0 ? 0.01 : Math.min(...rates) / 2;
-  const series = seriesOf(rows, own, (row) => ({ x: row.detectionP99Ms ?? 0, y: Math.max(row.mistakesPerHour, floor) }));
-  return [
-    {
-      kind: 'line',
-      title: `Detection and mistakes: ${scenario}`,
-      summary: `Mistakes per hour over the p99 of the detection time, ${scenario}: ${series.map(({ label }) => label).join(', ')}. The table has the figures.`,
-      x: { label: 'detection p99, milliseconds', scale: 'log' },
-      y: { label: 'mistakes per hour', scale: 'log', least: floor },
-      series,
-    },
-  ];
-}
-
-/** Charts detection time against messages per second. Returns an empty list if there is only one heartbeat interval. */
-function messageChart(rows: readonly DetectorRow[], scenario: string): readonly LineChart[] {
-  const own = rows.filter((row) => row.scenario === scenario && isReached(row.detectionP99Ms));
+  // A logarithmic axis has no zero, which is therefore drawn at the lower edge.
+  const least = rates.length === 0 ? 0.01 : Math.min(...rates) / 2;
   const costs = [...new Set(own.map(({ messagesPerSecond }) => messagesPerSecond))].toSorted((a, b) => a - b);
-  if (costs.length < 2) return [];
-  const series = seriesOf(rows, own, (row) => ({ x: row.messagesPerSecond, y: row.detectionP99Ms ?? 0 }));
+  const time: Axis = { label: 'detection p99, milliseconds', scale: 'log' };
+  const mistakes: Axis = { label: 'mistakes per hour', scale: 'log', least };
+  const messages: Axis = { label: 'messages per second', scale: 'log', ticks: costs.map((at) => ({ at, text: figure(at) })) };
+  // The first chart needs one heartbeat interval, and the second needs two.
   return [
-    {
-      kind: 'line',
-      title: `Detection and messages: ${scenario}`,
-      summary: `The p99 of the detection time over messages per second and watched process, ${scenario}: ${series.map(({ label }) => label).join(', ')}. The table has the figures.`,
-      x: { label: 'messages per second', scale: 'log', ticks: costs.map((cost) => ({ at: cost, text: figure(cost) })) },
-      y: { label: 'detection p99, milliseconds', scale: 'log' },
-      series,
-    },
-  ];
-}
-
-function seriesOf(
-  all: readonly DetectorRow[],
-  own: readonly DetectorRow[],
-  point: (row: DetectorRow) => { readonly x: number; readonly y: number },
-): LineChart['series'] {
-  const names = [...new Set(all.map(({ strategy }) => strategy))];
-  return [...new Set(own.map(({ strategy }) => strategy))].map((strategy) => ({
-    label: strategy,
-    slot: names.indexOf(strategy),
-    points: own
-      .filter((row) => row.strategy === strategy)
-      .map(point)
-      .toSorted((a, b) => a.x - b.x),
-    shape: 'line' as const,
-    unranked: false,
-  }));
+    chart('mistakes', { x: time, y: mistakes }, (row, x) => ({ x, y: Math.max(row.mistakesPerHour, least) })),
+    chart('messages', { x: messages, y: time }, (row, y) => ({ x: row.messagesPerSecond, y })),
+  ].slice(0, costs.length);
 }
 
 function reached(ms: number | null): string {

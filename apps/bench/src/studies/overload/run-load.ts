@@ -45,7 +45,7 @@ export function runLoad<T>(
     async (load) => {
       await load.ask('warmUp', plan);
       const found = await run(load);
-      await load.ask('stop', undefined);
+      await load.ask('pause', undefined);
       return found;
     },
   );
