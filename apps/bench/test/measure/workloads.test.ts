@@ -1,4 +1,5 @@
 import { PutRequest, RangeRequest } from '@quorate/codec-protobuf/etcd';
+import { at } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import { weightedTurns, withFollowUps } from '../../src/measure/load/target.ts';
 import type { OperationOutcome } from '../../src/measure/load/target.ts';
@@ -16,7 +17,9 @@ function draw(name: string, length: number): readonly Operation[] {
 }
 
 function keyOf({ body, isRead }: Operation): number {
-  return Number(Buffer.from((isRead ? RangeRequest : PutRequest).decode(body.subarray(1)).key).toString());
+  return Number(
+    Buffer.from((isRead ? RangeRequest : PutRequest).decode(body.subarray(1))?.key ?? expect.unreachable()).toString(),
+  );
 }
 
 test.each([
@@ -39,7 +42,7 @@ test("the frequencies of YCSB's keys follow Zipf's law, and the popular keys are
   const total = ranked.reduce((sum, _, i) => sum + (i + 1) ** -0.99, 0);
   expect([counts.size, Math.max(...counts.keys())]).toEqual([100, 99]);
   for (const [i, [, count]] of ranked.entries()) expect(count / 40_000).toBeCloseTo((i + 1) ** -0.99 / total, 2);
-  expect(Math.abs(Number(ranked[0]?.[0]) - Number(ranked[1]?.[0]))).toBeGreaterThan(1);
+  expect(Math.abs(at(ranked, 0)[0] - at(ranked, 1)[0])).toBeGreaterThan(1);
 });
 
 test.each<[OperationOutcome[], OperationOutcome]>([
