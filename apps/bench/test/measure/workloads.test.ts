@@ -1,5 +1,5 @@
 import { PutRequest, RangeRequest } from '@quorate/codec-protobuf/etcd';
-import { at } from '@quorate/interface';
+import { at, decodeText } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import { weightedTurns, withFollowUps } from '../../src/measure/load/target.ts';
 import type { OperationOutcome } from '../../src/measure/load/target.ts';
@@ -17,9 +17,7 @@ function draw(name: string, length: number): readonly Operation[] {
 }
 
 function keyOf({ body, isRead }: Operation): number {
-  return Number(
-    Buffer.from((isRead ? RangeRequest : PutRequest).decode(body.subarray(1))?.key ?? expect.unreachable()).toString(),
-  );
+  return Number(decodeText((isRead ? RangeRequest : PutRequest).decode(body.subarray(1))?.key ?? expect.unreachable()));
 }
 
 test.each([

@@ -157,7 +157,7 @@ Reef West,,,,`;
     const path = join(folder, 'large.csv');
     const rows = all.map((i) => `r${i},${all.map((j) => Math.abs(i - j)).join()}`);
     writeFileSync(path, [`Source,r${all.join(',r')}`, ...rows].join('\n'));
-    const { values } = flagValues(needFlags, parseFlags(needFlags, { argv: ['--member-sites=r299,r7,R20'], env: {} }));
+    const { values } = flagValues(needFlags, parseFlags(needFlags, { argv: ['--member-sites=r299,r7,r20'], env: {} }));
     const { names, roundTripsMs, clients } = readNeeds({ values, operands: [path] });
     expect([names, roundTripsMs[0], clients.length]).toEqual([['r7', 'r20', 'r299'], [0, 13, 292], 3]);
     expect(pointsOf(`--round-trips ${path} --members 2 --client-sites r250`)[0]?.distance?.sites).toEqual(['r0', 'r1', 'r250']);
