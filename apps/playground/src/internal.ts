@@ -12,4 +12,3 @@ export {
   scenarioProblem,
   settings as scenarioSettings,
 } from './scenario/scenario.ts';
-export { simulateScenario } from './scenario/simulate-scenario.ts';

@@ -1,5 +1,5 @@
-import { flagValues, nearest, parseSubcommand } from '@quorate/server/service';
-import type { FlagDefinition, FlagValue, Subcommand } from '@quorate/server/service';
+import { flagValues, parseSubcommand } from '@quorate/server/service';
+import type { FlagValue, Subcommand } from '@quorate/server/service';
 import { mergeSubcommand, runSubcommand } from '../remote/remote-flags.ts';
 import { sweepProblems } from '../studies/distance/distance-flags.ts';
 import { virtualStudies } from '../studies/virtual/studies.ts';
@@ -13,6 +13,7 @@ import {
   shardsFlags,
   versusFlags,
 } from './flag-tables.ts';
+import { listProblems } from './list-problems.ts';
 
 /** A subcommand of the bench, with its presets. */
 interface Command extends Subcommand {
@@ -63,7 +64,7 @@ const commands: Readonly<Record<CommandName, Command>> = {
         'warm-up': '2',
         'failover-trials': '1',
         'load-steps': '0',
-        'fault-seeds': '4',
+        'fault-seeds': '10',
         'detector-seconds': '3',
       },
     },
@@ -176,7 +177,7 @@ export function parseCommandLine(argv: readonly string[], version: string): Comm
   if (chosen.length > 1)
     wrong.push(`E_FLAG_CONFLICT: ${chosen.map((one) => `--${one}`).join(' and ')} contradict each other. Give one of them.`);
   wrong.push(...flags.flatMap((flag) => listProblems(flag, values.get(flag.name))));
-  if (name === 'compare') wrong.push(...flags.flatMap((flag) => sweepProblems(flag, values.get(flag.name))));
+  wrong.push(...flags.flatMap((flag) => sweepProblems(flag, values.get(flag.name))));
   if (name === 'compare') wrong.push(...contradictions(values), ...simulatedConflicts(values, [...given.values.keys()]));
   if (name === 'groups' && Number(values.get('busy-groups')) > Number(values.get('groups')))
     wrong.push('E_FLAG_RANGE: --busy-groups must be at most --groups. Lower it, or create more groups.');
@@ -251,19 +252,4 @@ function scorecardConflicts(values: ReadonlyMap<string, FlagValue>, given: reado
   }
   const unused = given.filter((name) => scorecardFlags.some((flag) => flag.name === name));
   return unused.map((name) => `E_FLAG_MISSING: --${name} works only with --all. Add --all.`);
-}
-
-function listProblems({ name, kind, choices }: FlagDefinition, value: FlagValue | undefined): string[] {
-  if (kind !== 'list' || choices === undefined || !Array.isArray(value)) return [];
-  const words = value as readonly string[];
-  const twice = words.find((word, i) => words.indexOf(word) < i);
-  const problems = words.filter((word) => !choices.includes(word)).map((word) => unknownWord(name, word, choices));
-  if (twice !== undefined) problems.push(`E_FLAG_VALUE: --${name} lists ${JSON.stringify(twice)} twice. Remove the duplicate.`);
-  return problems;
-}
-
-function unknownWord(flag: string, word: string, choices: readonly string[]): string {
-  const close = nearest(word, choices);
-  const advice = close === undefined ? 'Choose one of these.' : `Did you mean ${close}?`;
-  return `E_FLAG_VALUE: --${flag} has the unknown value ${JSON.stringify(word)}. Valid values: ${choices.join(', ')}. ${advice}`;
 }

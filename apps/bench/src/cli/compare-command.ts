@@ -28,7 +28,7 @@ import { runSettings } from './run-settings.ts';
 import { simulatedCommand } from './simulated-command.ts';
 import { protocolSystems } from './study-command.ts';
 import type { CommandIo } from './command-io.ts';
-import { writeReport } from './write-report.ts';
+import { printFirstAnswer, writeReport } from './write-report.ts';
 import { provenanceOf } from './provenance.ts';
 
 type Values = ReadonlyMap<string, FlagValue>;
@@ -60,14 +60,14 @@ export async function compareCommand(
   const simulation = { ...choices, sizes, hangMs };
   if (isSimulated) return simulatedConfigCommand(argv, simulation, values, io);
   const measure = async (run: BenchRun): Promise<void> => {
-    const short = { seeds: Number(values.get('fault-seeds')), hangMs, config: config?.systems && file };
-    const underFaults = (): Promise<void> =>
-      addShortFaults(run, { ...short, systems: config?.systems ?? protocolSystems(values) });
-    // Virtual time occupies the cores, so no cluster may be measured at the same time.
+    const short = { seeds: Number(values.get('fault-seeds')), hangMs, config: config?.systems && file, own: config?.faults };
     // The fixed comparisons have distances of their own, which would contradict those of the run.
-    if (at(points, 0).distance !== undefined || given.has('hosts')) await underFaults();
-    else if (config === undefined) await Promise.all([simulateAnswers(run, io.version), underFaults()]);
-    else await simulateSystems(run, simulation).then(underFaults);
+    const isLocal = at(points, 0).distance === undefined && !given.has('hosts');
+    // Virtual time occupies the cores, so no cluster may be measured at the same time.
+    if (isLocal && config !== undefined) await simulateSystems(run, simulation);
+    await addShortFaults(run, { ...short, systems: config?.systems ?? protocolSystems(values) });
+    if (run.faults !== undefined) printFirstAnswer(run.faults, run.progress, io);
+    if (isLocal && config === undefined) await simulateAnswers(run, io.version);
     await runCompare(run, { plan: planSweep(choices, points), sizes, inFlight: choices.inFlight, hangMs });
   };
   const calibrateMs = values.get('short') === true ? 100 : settings.quick ? 500 : 2000;

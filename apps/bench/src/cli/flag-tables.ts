@@ -140,7 +140,7 @@ export const compareFlags: readonly FlagDefinition[] = [
   integer(
     'fault-seeds',
     { default: 0, min: 0, max: 1000 },
-    'seeds for a short form of the command faults, in virtual time; --short has 4; 0: skip this',
+    'seeds for a short form of the command faults, in virtual time; --short has 10; 0: skip this',
   ),
   integer(
     'detector-seconds',

@@ -31,7 +31,9 @@ export async function studyCommand(
     const unwritable = unwritableFiles(values);
     if (unwritable.length > 0) throw new Refusal(unwritable.join('\n'), filesExit);
     const hangMs = Number(values.get('hang-timeout')) * 1000;
-    const all = await systemsOf({ values, given }, hangMs);
+    const config = given.has('config') ? await readConfig(String(values.get('config')), given, hangMs) : undefined;
+    if (config !== undefined && 'problems' in config) throw new Refusal(config.problems.join('\n'), config.exit);
+    const all = config?.systems ?? protocolSystems(values);
     const systems = all.filter(({ impure }) => impure === undefined);
     const impure = all.flatMap(({ name, impure: why }) => (why === undefined ? [] : [{ what: `system ${name}`, why }]));
     if (systems.length === 0) {
@@ -40,7 +42,7 @@ export async function studyCommand(
     }
     const provenance = provenanceOf(argv, values);
     const trials = new Trials(run, hangMs);
-    const findings = await study.run({ values, given, operands, systems, trials });
+    const findings = await study.run({ values, given, operands, systems, config, trials });
     run.progress.end();
     const leftOut: typeof trials.leftOut = [...impure, ...trials.leftOut];
     const result = { format: study.format, version: io.version, commandLine: argv, provenance, ...findings, leftOut };
@@ -59,11 +61,4 @@ export async function studyCommand(
 /** Describes the built-in protocols of `--protocols`, under their display names. */
 export function protocolSystems(values: ReadonlyMap<string, FlagValue>): readonly SystemDescription[] {
   return describeSystems(Object.fromEntries(listOf(values, 'protocols').map((core) => [protocolName(core), { core } as System])));
-}
-
-async function systemsOf({ values, given }: Line, hangMs: number): Promise<readonly SystemDescription[]> {
-  if (!given.has('config')) return protocolSystems(values);
-  const config = await readConfig(String(values.get('config')), given, hangMs);
-  if ('problems' in config) throw new Refusal(config.problems.join('\n'), config.exit);
-  return config.systems ?? protocolSystems(values);
 }

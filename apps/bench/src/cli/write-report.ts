@@ -8,6 +8,11 @@ import { terminalReport } from '../report/terminal.ts';
 import type { CommandIo } from './command-io.ts';
 import { csvRows } from '../report/csv/csv-rows.ts';
 import { csvText } from '../report/csv/csv-text.ts';
+import type { Progress } from '../measure/progress.ts';
+import { headline } from '../report/answer/headline.ts';
+import { faultMaps } from '../report/answer/under-faults.ts';
+import { prose } from '../report/document.ts';
+import type { FaultStudy } from '../report/result/fault-study.ts';
 
 /** The report's width if the output is not a terminal. */
 const defaultColumns = 120;
@@ -32,6 +37,20 @@ export function writeReport(
     csv: () => csvText(csvRows(source)),
   };
   return writeFiles(texts, values, stderr);
+}
+
+/** Prints the headline and the heat maps, so that the user need not wait for the real processes. */
+export function printFirstAnswer(faults: FaultStudy, progress: Progress, { stdout, isTerminal, columns }: CommandIo): void {
+  const source = { faults, measured: undefined, exact: undefined };
+  const blocks = [
+    ...headline(source).map(prose),
+    ...faultMaps(source),
+    prose('Real processes follow, and then the whole report.'),
+  ];
+  const sections = [{ id: 'first-answer', heading: 'First answer, from virtual time', brief: true, blocks }];
+  // A note ends the line of the progress bar.
+  progress.note('');
+  stdout(`${terminalReport({ title: '', subtitle: '', sections }, isTerminal ? columns() : defaultColumns)}\n`);
 }
 
 /** Writes the text for each flag that names a file. Prints an error and returns false if one could not be written. */

@@ -1,6 +1,7 @@
 import type { StateMachine } from '@quorate/interface';
 import type { StateDefinition } from '@quorate/member';
 import type { Parts } from '@quorate/server/service';
+import type { Scenario } from '@quorate/playground';
 
 export type { ProtocolContext, StorageContext, TransportContext } from '@quorate/server/service';
 
@@ -10,7 +11,12 @@ export interface BenchConfig<Commands = Record<string, unknown>> {
   readonly systems?: Readonly<Record<string, System>>;
   /** The workloads by name. Default: those of `--workloads`. */
   readonly workloads?: { readonly [Name in keyof Commands]: Workload<Commands[Name]> };
+  /** Further faults for `quorate-bench faults`, by name. */
+  readonly faults?: Readonly<Record<string, readonly FaultStep[]>>;
 }
+
+/** One step of a fault, such as `[500, 'cut', 'leader', 'follower1']`: its time within the fault, an action of the playground, and members. */
+export type FaultStep = readonly [atMs: number, action: Scenario['faults'][number]['name'], ...members: string[]];
 
 /**
  * The parts that a cluster is made of, as a service takes them with `--parts`. Two systems have a part in common if they have the same name,

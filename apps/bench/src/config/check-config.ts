@@ -1,6 +1,9 @@
 import { fieldProblems, isFunction, isObject, isOneOf, partsProblems, shown } from '@quorate/server/internal';
 import type { FieldRule as Rule } from '@quorate/server/internal';
 import { workloadNames } from '../measure/workload/workload.ts';
+import { defaultScenario, faultTable, scenarioProblem } from '@quorate/playground/internal';
+import { faultCases, faultUnits } from '../studies/faults/fault-cases.ts';
+import type { FaultStep } from './bench-config.ts';
 
 export { shown };
 
@@ -20,7 +23,12 @@ const byName = (example: string): Rule => [
   `an object with at least one entry, such as ${example}`,
   (value) => isObject(value) && Object.keys(value).length > 0,
 ];
-const configRules = { systems: byName("{ raft: {}, zab: { core: 'zab' } }"), workloads: byName("{ put: 'put' }") };
+const exampleSteps = "[[0, 'kill', 'leader'], [2000, 'restart']]";
+const configRules = {
+  systems: byName("{ raft: {}, zab: { core: 'zab' } }"),
+  workloads: byName("{ put: 'put' }"),
+  faults: byName(`{ crash: ${exampleSteps} }`),
+};
 
 /** Returns every mistake in the default export of a config. */
 export function configProblems(config: unknown): readonly string[] {
@@ -32,6 +40,7 @@ export function configProblems(config: unknown): readonly string[] {
     ...fieldProblems('', config, configRules),
     ...entries('systems').flatMap(([name, system]) => partsProblems(system, path('systems', name), `${path('systems', name)}.`)),
     ...entries('workloads').flatMap(([name, workload]) => workloadProblems(path('workloads', name), workload)),
+    ...entries('faults').flatMap(([name, steps]) => faultProblems(name, steps).map((text) => `${path('faults', name)} ${text}`)),
   ];
 }
 
@@ -47,4 +56,23 @@ function workloadProblems(path: string, workload: unknown): readonly string[] {
   if (has('stateMachine') && !has('read') && Number(workload['readShare']) > 0)
     problems.push(`${path} has a readShare, so it needs read, a function that returns the next request.`);
   return problems;
+}
+
+function faultProblems(fault: string, steps: unknown): readonly string[] {
+  if (Object.hasOwn(faultCases, fault)) return ['has the name of a built-in fault. Choose another name.'];
+  if (!Array.isArray(steps) || steps.length === 0 || !steps.every((step) => Array.isArray(step)))
+    return [`is ${shown(steps)}. It must be a list of steps, such as ${exampleSteps}.`];
+  const faults = (steps as unknown as FaultStep[]).map(([atMs, name, ...targets]) => ({
+    atMs,
+    name,
+    targets: targets.map(String),
+  }));
+  for (const { atMs, name } of faults) {
+    if (!Number.isInteger(atMs) || atMs < 0 || atMs > 1000 * faultUnits)
+      return [`has a step at ${shown(atMs)}. A step begins with whole milliseconds from 0 to ${1000 * faultUnits}.`];
+    if (!Object.hasOwn(faultTable, name))
+      return [`has the action ${shown(name)}. The actions are ${Object.keys(faultTable).join(', ')}.`];
+  }
+  const problem = scenarioProblem({ ...defaultScenario, faults });
+  return problem === undefined ? [] : [`cannot run. ${problem}`];
 }

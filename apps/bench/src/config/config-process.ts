@@ -1,21 +1,25 @@
 import { serveRequests } from '../measure/child/serve-requests.ts';
-import { simulateSystem } from '../studies/configured/simulate-system.ts';
+import { simulateFailover, simulateSystem } from '../studies/configured/simulate-system.ts';
 import type { BenchConfig } from './bench-config.ts';
 import { configProblems } from './check-config.ts';
 import { describeSystems, describeWorkloads } from './describe-config.ts';
 import type { ConfigRequests } from './config-requests.ts';
 import { importConfig } from './load-config.ts';
+import { termsOf } from '../studies/faults/equal-terms.ts';
 
 serveRequests<ConfigRequests>({
   describe: async (path) => {
     const config = await importConfig(path);
     const problems = configProblems(config);
     if (problems.length > 0) return { problems };
-    const { systems, workloads } = config as BenchConfig;
+    const { systems, workloads, faults } = config as BenchConfig;
     return {
       ...(systems && { systems: describeSystems(systems, path) }),
       ...(workloads && { workloads: describeWorkloads(workloads, path) }),
+      ...(faults && { faults }),
     };
   },
   simulate: simulateSystem,
+  terms: (plan) => termsOf(...plan),
+  failover: simulateFailover,
 });

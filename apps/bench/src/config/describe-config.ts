@@ -1,5 +1,5 @@
 import type { PartNames } from '../report/result/cell.ts';
-import type { StateMachineWorkload, StateWorkload, System, Workload } from './bench-config.ts';
+import type { BenchConfig, StateMachineWorkload, StateWorkload, System, Workload } from './bench-config.ts';
 import { protocolNames, storageNames, transportNames } from './part-names.ts';
 
 /** A system as plain data, for the bench's main process, which runs no code of a config. */
@@ -34,7 +34,7 @@ export interface OwnWorkload {
 }
 
 /** A config as plain data. A list is absent if the flags choose it. */
-export interface ConfigDescription {
+export interface ConfigDescription extends Pick<BenchConfig, 'faults'> {
   readonly systems?: readonly SystemDescription[];
   readonly workloads?: readonly WorkloadDescription[];
 }

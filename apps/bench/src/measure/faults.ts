@@ -1,4 +1,3 @@
-import { inspect } from 'node:util';
 import type { FaultKind, FaultReport } from '../report/result/warning.ts';
 
 /** A defect of a system or a workload. Unlike after other errors, the measurement is not repeated, and no figure is reported. */
@@ -17,7 +16,8 @@ export class Fault extends Error {
 /** Describes what was thrown in one line, with the innermost place outside Node itself. */
 export function errorText(error: unknown): string {
   if (error instanceof Fault) return error.message;
-  if (!(error instanceof Error)) return inspect(error, { breakLength: Infinity });
+  // An import of the module would keep the experiments, which throw faults, from running in a browser.
+  if (!(error instanceof Error)) return process.getBuiltinModule('node:util').inspect(error, { breakLength: Infinity });
   const frames = (error.stack ?? '').split('\n').filter((line) => /^\s+at /u.test(line) && !/[ (]node:/u.test(line));
   const place = frames.map((line) => /([^\s/\\(]+:\d+):\d+\)?$/u.exec(line)?.[1]).find((one) => one !== undefined);
   return `${error.name}: ${error.message.replaceAll(/\s*\n\s*/gu, ' ')}${place === undefined ? '' : ` (${place})`}`;

@@ -71,8 +71,15 @@ export interface Bar {
   readonly slot: number | undefined;
   readonly value: number;
   readonly text: string;
-  /** The interquartile range of the measurements. */
+  /** The 95 % interval of the median, or the range of fewer than six measurements. */
   readonly middle?: readonly [number, number];
+  /** The same bounds as text, or a word that there was only one measurement. */
+  readonly spread?: string;
+}
+
+/** Returns the figure of a bar with its bounds, for formats that draw no line. */
+export function barFigure({ text, spread }: Bar): string {
+  return spread === undefined ? text : `${text} (${spread})`;
 }
 
 /** A table whose cells are colored by how bad they are. */
@@ -83,7 +90,7 @@ export interface HeatMap {
   /** A cell is undefined if it was not run. */
   readonly rows: readonly { readonly label: string; readonly cells: readonly (HeatCell | undefined)[] }[];
   readonly note: string;
-  /** Explains the links, which only HTML has. */
+  /** Explains the links to the playground, which only HTML has. */
   readonly linkNote: string;
 }
 
@@ -92,13 +99,20 @@ export interface HeatCell {
   readonly text: string;
   readonly detail: string;
   readonly level: number;
+  /** The run in the playground. */
   readonly url: string;
+  /** Present if another system does better: the cause in a few words. */
+  readonly behind?: string | undefined;
+  /** The run, which HTML shows when the reader opens the cell. */
+  readonly run?: Omit<Section, 'brief'> | undefined;
 }
 
 /** Converts a heat map into a table, with shades in place of colors. */
 export function heatTable({ question, columns: names, rows }: HeatMap): Table {
   const textOf = (cell: HeatCell | undefined): string =>
-    cell === undefined ? 'not run' : `${cell.text}, ${cell.detail} ${['·', '░', '▒', '▓', '█'][cell.level]}`;
+    cell === undefined
+      ? 'not run'
+      : `${cell.behind === undefined ? '' : '▼ '}${cell.text}, ${cell.detail} ${['·', '░', '▒', '▓', '█'][cell.level]}`;
   return {
     kind: 'table',
     caption: question,
@@ -118,7 +132,10 @@ export interface Choices {
 export interface Choice {
   readonly need: string;
   readonly names: readonly { readonly name: string; readonly slot: number }[];
+  /** Stands in place of the names if there are none. */
+  readonly verdict?: string;
   readonly reason: string;
+  readonly cause?: string;
 }
 
 /** Conclusions, the most important first. */
@@ -207,8 +224,8 @@ export function axisMaximum(groups: readonly BarGroup[], { unit }: BarGroup): nu
 }
 
 /** Returns the names that a choice recommends. */
-export function choiceText({ names }: Choice): string {
-  return names.length === 0 ? 'no difference' : names.map(({ name }) => name).join(' or ');
+export function choiceText({ names, verdict = 'no difference' }: Choice): string {
+  return names.length === 0 ? verdict : names.map(({ name }) => name).join(' or ');
 }
 
 /** Returns the text of a table cell. */

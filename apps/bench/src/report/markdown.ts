@@ -1,4 +1,4 @@
-import { cellText, choiceText, columns, heatTable, sourceLabel } from './document.ts';
+import { barFigure, cellText, choiceText, columns, heatTable, sourceLabel } from './document.ts';
 import type { Block, Cell, Choices, Question, ReportDocument, Row, Section, Table } from './document.ts';
 
 /** Renders a report as Markdown, without the charts. The text ends with a line feed. */
@@ -21,7 +21,7 @@ function blockParts(block: Block): readonly string[] {
     case 'question':
       return [...tableParts(questionTable(block)), ...(block.note === undefined ? [] : [inline(block.note)])];
     case 'heat-map':
-      return [...tableParts(heatTable(block)), inline(block.note)];
+      return [...tableParts(heatTable(block)), ...(block.note === '' ? [] : [inline(block.note)])];
     case 'choices':
       return tableParts(choicesTable(block));
     case 'statements':
@@ -48,13 +48,13 @@ const marks = { doubt: '⚠', unknown: '?', fine: '✓' } as const;
 /** Converts a bar chart into a table. */
 function questionTable({ question, groups }: Question): Table {
   const rows = groups.flatMap(({ label, source, bars }) =>
-    bars.map((bar, i) => ({ cells: [i === 0 ? `${label}, ${sourceLabel(source)}` : '', bar.label, bar.text] })),
+    bars.map((bar, i) => ({ cells: [i === 0 ? `${label}, ${sourceLabel(source)}` : '', bar.label, barFigure(bar)] })),
   );
   return { kind: 'table', caption: question, columns: columns('what', 'protocol', '>figure'), rows };
 }
 
 function choicesTable({ question, items }: Choices): Table {
-  const rows = items.map((item) => ({ cells: [item.need, choiceText(item), item.reason] }));
+  const rows = items.map((item) => ({ cells: [item.need, choiceText(item), [item.reason, item.cause ?? []].flat().join(' ')] }));
   return { kind: 'table', caption: question, columns: columns('case', 'system', 'reason'), rows };
 }
 

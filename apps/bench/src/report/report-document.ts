@@ -83,7 +83,7 @@ function comparisonDocument(source: ReportSource): ReportDocument {
       measured,
     ),
     ...(measured === undefined ? [] : measuredSections(measured)),
-    systems === undefined ? undefined : simulatedSystemsSection(systems),
+    systems === undefined ? undefined : simulatedSystemsSection(systems, measured?.faults !== undefined),
     ...(simulated === undefined ? [] : simulatedSections(simulated)),
     detectors === undefined ? undefined : detectorSection(detectors),
     ...(measured === undefined ? [] : closingSections(measured)),

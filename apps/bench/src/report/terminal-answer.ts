@@ -1,4 +1,4 @@
-import { axisMaximum, choiceText, sourceLabel } from './document.ts';
+import { axisMaximum, barFigure, choiceText, sourceLabel } from './document.ts';
 import type { Bar, Choices, Question } from './document.ts';
 
 /** Counts code points, which approximates the width in a terminal. */
@@ -13,15 +13,15 @@ const eighths = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉'];
 export function questionText({ groups }: Question, width: number): readonly string[] {
   const titles = groups.map(({ label, source }) => `${label}, ${sourceLabel(source)}`);
   const bars = groups.flatMap((group) => group.bars);
-  const [title, name, figure] = [titles, bars.map(({ label }) => label), bars.map(({ text }) => text)].map((texts) =>
+  const [title, name, figure] = [titles, bars.map(({ label }) => label), bars.map(barFigure)].map((texts) =>
     Math.max(...texts.map(length)),
   ) as [number, number, number];
   const beside = width - title - name - figure - 8 >= shortestBar;
-  const left = beside ? title + 4 : 2;
+  const left = beside ? title + 4 : 4;
   const barWidth = Math.max(1, Math.min(longestBar, width - left - name - figure - 4));
   return groups.flatMap((group, i) => {
     const most = axisMaximum(groups, group);
-    const own = group.bars.map((bar) => `${bar.label.padEnd(name)}  ${barText(bar, most, barWidth)} ${bar.text}`);
+    const own = group.bars.map((bar) => `${bar.label.padEnd(name)}  ${barText(bar, most, barWidth)} ${barFigure(bar)}`);
     const heading = titles[i] ?? '';
     return beside
       ? own.map((line, row) => `  ${(row === 0 ? heading : '').padEnd(left - 2)}${line}`)

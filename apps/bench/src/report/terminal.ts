@@ -29,9 +29,14 @@ function blockParts(block: Block, width: number): readonly string[] {
         ...(block.note === undefined ? [] : [wrapped(block.note, width, '')]),
       ];
     case 'heat-map':
-      return [tableText(heatTable(block), width), wrapped(block.note, width, '')];
+      return [tableText(heatTable(block), width), wrapped(block.note, width, '')].filter(Boolean);
     case 'choices':
-      return [`${wrapped(block.question, width, '')}\n${lines(choicesText(block), width)}`];
+      return [
+        `${wrapped(block.question, width, '')}\n${lines(choicesText(block), width)}`,
+        block.items
+          .flatMap(({ need, cause }) => (cause === undefined ? [] : wrapped(`▼ ${need}. ${cause}`, width, '  ')))
+          .join('\n'),
+      ].filter(Boolean);
     case 'statements':
       return [block.items.map(({ text, confidence }) => wrapped(`* ${text} ${confidence}`, width, '  ')).join('\n')];
     case 'table':

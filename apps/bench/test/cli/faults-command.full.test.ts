@@ -27,7 +27,7 @@ async function bench(...argv: readonly string[]) {
 
 test('runs the sound systems of a config, names the others, and renders the saved result again', async () => {
   const json = join(directory, 'faults.json');
-  const flags = '--faults leader-killed --seeds 4 --members 3 --election-timeout 800'.split(' ');
+  const flags = '--faults leader-killed --seeds 7 --members 3 --election-timeout 800'.split(' ');
   const { code, stdout } = await bench('faults', '--config', configPath('virtual-time'), ...flags, '--json', json);
   expect(code).toBe(1);
   const { systems, leftOut } = JSON.parse(readFileSync(json, 'utf8')) as FaultStudy & StudyResult;
@@ -41,6 +41,10 @@ test('runs the sound systems of a config, names the others, and renders the save
 
 test.each([
   ['--faults stars', 'Did you mean star?'],
+  ['--workload pot', 'Did you mean put?'],
+  ['--keys 5', 'Give --workload put'],
+  ['--faults bridge --members 3', 'needs 4 members'],
+  ['--leader Tokyo', '--round-trips FILE'],
   ['--members 9', 'E_FLAG_RANGE'],
   ['--election-timeout 150', '--heartbeat-interval must be less than half'],
   ['--round-trip 400 --election-timeout 300', '2.5 times --round-trip'],

@@ -57,9 +57,8 @@ describe('the summary', () => {
       'On this machine ZAB completes 14\u00A0% fewer puts per second than Raft.',
       disturbed,
       'On this machine writes paused for 209\u00A0ms to 1420\u00A0ms when the leader’s process was killed.',
-      'In virtual time, writes resume after 0.2 s with ZAB, 1.1 s with Raft and Multi-Paxos if the leader’s process is killed, and after 1.1 to 1.2 s with all three if its machine falls silent.',
       'Across five regions, the leader’s location matters more than the protocol: in virtual time, a write takes 174\u00A0ms with the leader in Virginia and 286\u00A0ms with the leader in Tokyo.',
-      'In virtual time there is no difference between the systems in these cases: no fault; members in five regions.',
+      'In virtual time no difference between the systems is established in 4 cases.',
     ]);
   });
 
@@ -90,6 +89,15 @@ describe('the summary', () => {
     expect(answerOf(compared).filter(({ kind }) => kind === 'choices')).toHaveLength(1);
   });
 
+  test('gives every measured bar its interval, or the range of few rounds', () => {
+    for (const result of [compared, shortResult()]) {
+      const groups = answerOf(result).flatMap((block) => (block.kind === 'question' ? block.groups : []));
+      const bars = groups.filter(({ source }) => source !== 'exact').flatMap((group) => group.bars);
+      expect(bars.length).toBeGreaterThan(3);
+      expect(bars.filter(({ middle, spread }) => middle === undefined && spread !== 'measured once')).toEqual([]);
+    }
+  });
+
   test('shows what is the same for all protocols once', () => {
     const [, cost] = answerOf(compared).flatMap((block) => (block.kind === 'question' ? [block] : []));
     expect(cost?.groups[0]?.bars).toEqual([{ label: 'all three', slot: undefined, value: 12, text: '12' }]);
@@ -108,7 +116,7 @@ describe('the summary', () => {
     for (const text of [htmlReport(document), markdownReport(document), terminalReport(document, 200)])
       expect(text).toMatch(/How fast is it[^]*2 rounds cannot show[^]*What does a write cost/u);
     const [speed] = answerOf(result).flatMap((block) => (block.kind === 'question' ? [block] : []));
-    expect(speed?.groups[0]?.bars.some(({ middle }) => middle !== undefined)).toBe(false);
+    expect(speed?.groups[0]?.bars.every(({ spread }) => spread?.startsWith('range'))).toBe(true);
     expect(sentencesOf(result)[1]).toBe(
       'On this machine the clusters completed 33\u202F100 to 38\u202F400 puts per second: too few rounds to tell whether they differ.',
     );

@@ -56,7 +56,10 @@ describe('bounds', () => {
   test('are marked as a range beside intervals', () => {
     const text = textOf({ measured: { ...run({ a: 1 }, 6), failovers: withTrials(6, 5, 6) } });
     expect(text).toContain('gap, 95 % interval');
-    expect(text.match(/^.*\(range .*$/gmu)).toEqual([expect.stringMatching(/^\| Multi-Paxos \| 5 \|/u)]);
+    expect(text.match(/^.*\(range .*$/gmu)).toEqual([
+      expect.stringContaining('Multi-Paxos'),
+      expect.stringMatching(/^\| Multi-Paxos \| 5 \|/u),
+    ]);
   });
 });
 

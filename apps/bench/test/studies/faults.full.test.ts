@@ -1,41 +1,34 @@
-import { formatLink, parseLink, runScenario } from '@quorate/playground';
+import { fileURLToPath } from 'node:url';
+import { chromiumPath, openChromium } from '@quorate/chromium';
+import { parseLink, runScenario } from '@quorate/playground';
 import type { ProtocolName } from '@quorate/playground';
-import { describe, expect, test } from 'vitest';
-import { readConfig } from '../../src/cli/read-config.ts';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { describeSystems } from '../../src/config/describe-config.ts';
-import { ChildProcesses } from '../../src/measure/child-processes.ts';
-import { choicesOf } from '../../src/report/answer/choices.ts';
-import { faultVerdict } from '../../src/report/answer/under-faults.ts';
+import { faultCases as judged } from '../../src/report/answer/cases.ts';
 import { htmlReport } from '../../src/report/html/html-report.ts';
 import { reportDocument } from '../../src/report/report-document.ts';
-import { faultStudyFormat } from '../../src/report/result/fault-study.ts';
-import type { FaultStudy } from '../../src/report/result/fault-study.ts';
-import { faultCases } from '../../src/studies/faults/fault-cases.ts';
-import { faultScenario } from '../../src/studies/faults/fault-scenario.ts';
+import { faultCases, stepsOf, unitOf } from '../../src/studies/faults/fault-cases.ts';
 import { faultTrial } from '../../src/studies/faults/fault-trial.ts';
-import { localPlayground, runFaults } from '../../src/studies/faults/run-faults.ts';
-import { Trials } from '../../src/studies/virtual/trials.ts';
+import { localPlayground } from '../../src/studies/faults/run-faults.ts';
 import { configPath } from '../fixtures/run-config.ts';
+import { runFaultStudy } from '../fixtures/run-faults.ts';
 
-const cluster = { members: 5, electionTimeoutMs: 1000, heartbeatMs: 100, delayMs: 1 };
-const settings = { ...cluster, seed: 1, seeds: 4, playground: localPlayground };
 const protocols: readonly ProtocolName[] = ['raft', 'multi-paxos', 'zab'];
+const usual = { members: 5, electionTimeoutMs: 1000, heartbeatMs: 100, delayMs: 1, seed: 1 };
 
-async function runOf(core: ProtocolName, fault: string) {
+async function runOf(core: ProtocolName, fault: string, cluster = usual) {
   const [system = expect.unreachable()] = describeSystems({ [core]: { core } });
-  return (await faultTrial({ system, fault, settings, seed: 1, text: '' })).run ?? expect.unreachable();
+  const settings = { ...cluster, seeds: 1, playground: localPlayground };
+  const steps = stepsOf(faultCases[fault] ?? expect.unreachable(), cluster.members, unitOf(cluster));
+  return (await faultTrial({ ...cluster, system, steps, settings, text: '' })).run ?? expect.unreachable();
 }
 
-test('every fault has a valid link at the limits of the flags', () => {
-  const limits = [
-    { members: 3, electionTimeoutMs: 50, heartbeatMs: 20, delayMs: 1 },
-    { members: 7, electionTimeoutMs: 3000, heartbeatMs: 1499, delayMs: 200 },
-  ];
-  for (const limit of limits)
-    for (const fault of Object.values(faultCases)) {
-      const { scenario } = faultScenario(fault, { ...settings, ...limit }, 999_001_000);
-      expect(parseLink(formatLink({ scenario }))).toMatchObject({ scenario });
-    }
+test.each([
+  { members: 3, electionTimeoutMs: 50, heartbeatMs: 20, delayMs: 1, seed: 0 },
+  { members: 7, electionTimeoutMs: 3000, heartbeatMs: 1499, delayMs: 200, seed: 999_001_000 },
+])('a run has a valid link at the limits of the flags, with $members members', async (limit) => {
+  for (const fault of ['stale-star', 'rolling-restart'])
+    expect(parseLink((await runOf('raft', fault, limit)).link)).toMatchObject({ scenario: { members: limit.members } });
 });
 
 describe.each(protocols)('%s', (core) => {
@@ -56,44 +49,59 @@ describe.each(protocols)('%s', (core) => {
   });
 });
 
-test('the verdict follows the figures', { timeout: 240_000 }, async () => {
-  const config = await readConfig(configPath('handicaps'), new Set(), 60_000);
-  const systems = ('systems' in config && config.systems) || expect.unreachable();
-  const ignore = () => undefined;
-  const progress = { expect: ignore, begin: ignore, done: ignore, skip: ignore, note: ignore };
-  const trials = new Trials({ children: new ChildProcesses(), progress }, 120_000);
-  const all = await runFaults(trials, systems, ['leader-silent'], { ...settings, members: 3, config: 'handicaps.mjs' });
-  expect(trials.leftOut).toEqual([]);
-
-  /** The study with some of its systems, named a, b and so on. */
-  const among = (...names: string[]): FaultStudy => ({
-    ...all,
-    systems: names.map((_, i) => ({ name: 'abc'.charAt(i), outOfOrderChoice: false, reconfigure: true })),
-    faults: all.faults.map((row) => ({
-      ...row,
-      cells: names.map((name, i) => ({
-        ...(row.cells.find(({ system }) => system === name) ?? expect.unreachable()),
-        system: 'abc'.charAt(i),
-      })),
-    })),
-  });
-  const sourceOf = (faults: FaultStudy) => ({ measured: undefined, exact: undefined, faults });
-  const names = ['raft', 'paxos', 'zab'];
-  for (const [position, name] of names.entries()) {
-    const handicapped = sourceOf(among(...names.with(position, `slow ${name}`)));
-    const best = choicesOf(handicapped)?.items[0]?.names.map((one) => one.name);
-    expect(best?.length).toBeGreaterThan(0);
-    expect(best).not.toContain('abc'.charAt(position));
-    // Alone without a handicap, the same protocol wins.
-    const favored = sourceOf(among(...names.map((one) => (one === name ? one : `slow ${one}`))));
-    expect(faultVerdict(favored)[0]).toContain(`largest share of time with ${'abc'.charAt(position)}.`);
-    expect(faultVerdict(sourceOf(among(name, name)))[0]).toContain('there is no difference between a and b');
-  }
-
-  const page = (study: FaultStudy) =>
-    htmlReport(reportDocument({ study: { ...study, format: faultStudyFormat, version: '1', commandLine: [], leftOut: [] } }));
-  expect(page(all).match(/<a href="http:\/\/127\.0\.0\.1:7380\/#check=/gu)).toHaveLength(6);
-  expect(page(all)).toContain('Declared by the core, not measured');
-  expect(page(all)).toContain('quorate-sim view --port 7380 --config handicaps.mjs');
-  expect(page({ ...all, settings: { ...all.settings, playground: 'javascript:alert(1)' } })).not.toContain('<a ');
+test('another jitter makes no other protocol, and a fixed timer is named as a setting', { timeout: 240_000 }, async () => {
+  const flags = '--faults leader-silent --members 3 --config';
+  const { study, text } = await runFaultStudy(flags, configPath('handicaps'));
+  expect(judged(study)).toMatchObject([{ judgment: { behind: [{ name: 'fixed and slow' }] }, cause: { kind: 'a setting' } }]);
+  expect(text).toContain('Take raft or less jitter:');
+  const [, raft, jitter] = study.systems.map(({ terms }) => terms?.[0]?.toleranceMs ?? 0);
+  expect(Math.abs((raft ?? 0) - (jitter ?? 0))).toBeLessThan(50);
 });
+
+test('with --same-timers, the lead of ZAB is named as a setting', { timeout: 240_000 }, async () => {
+  const { study } = await runFaultStudy(
+    '--faults leader-silent --members 3 --protocols multi-paxos,zab --same-timers --seeds 16',
+  );
+  expect(judged(study)).toMatchObject([{ judgment: { best: [{ name: 'ZAB' }] }, cause: { kind: 'a setting' } }]);
+});
+
+test('takes the workload and a fault of a config, at a rate', { timeout: 240_000 }, async () => {
+  const flags = '--faults outage --members 3 --protocols raft --seeds 1 --rate 50 --config';
+  const { study, text } = await runFaultStudy(flags, configPath('own-fault'));
+  const [run] = study.faults[0]?.cells[0]?.runs ?? [];
+  expect(study.settings.workload).toBe('counter');
+  expect(run?.pauseMs).toBeGreaterThan(4000);
+  expect(run?.operationsPerSecond).toBeCloseTo(50, 0);
+  expect(text).toContain('Choose it with --workload.');
+  expect(text).toContain('there is no n7');
+});
+
+test('takes a matrix and a mix of YCSB', { timeout: 240_000 }, async () => {
+  const sites = fileURLToPath(new URL('../fixtures/five-sites.csv', import.meta.url));
+  const flags = '--faults none --protocols zab --seeds 1 --workload ycsb-f --placement Virginia,Oregon,Tokyo --leader Oregon';
+  const { study } = await runFaultStudy(`${flags} --round-trips`, sites);
+  // A read and then a write each take the round trip from Oregon to Virginia. The read may wait for an earlier round.
+  const { p99Ms = 0 } = study.faults[0]?.cells[0]?.runs[0] ?? {};
+  expect(p99Ms).toBeGreaterThan(2 * 87);
+  expect(p99Ms).toBeLessThan(3 * 87);
+});
+
+test.skipIf(chromiumPath === undefined && process.env['CI'] !== 'true')(
+  'a cell opens its run without a server',
+  async () => {
+    const { study } = await runFaultStudy('--faults leader-killed --protocols raft --seeds 1');
+    const hostile = { ...study, settings: { ...study.settings, playground: 'javascript:alert(1)' } };
+    expect(htmlReport(reportDocument({ study: hostile }))).not.toContain('href="javascript');
+    const chromium = await openChromium();
+    onTestFinished(() => chromium.close());
+    const tab = await chromium.browser.newPage({ viewport: { width: 390, height: 800 }, offline: true });
+    await tab.setContent(htmlReport(reportDocument({ study })));
+    const open = tab.locator('.run:visible');
+    await tab.locator('.heat td a').first().click();
+    expect(await open.textContent()).toMatch(/Raft, 3 members.*Killed n\d.*is ready to lead/su);
+    await open.getByText('Close', { exact: true }).click();
+    expect(await open.count()).toBe(0);
+    expect(await tab.evaluate('document.documentElement.scrollWidth')).toBe(390);
+  },
+  240_000,
+);

@@ -8,7 +8,7 @@ const writes = (endOf: (sentMs: number) => number | null) =>
 
 test('the time between two writes is no pause', () => {
   const healthy = writes((sentMs) => sentMs + 5);
-  expect(writeFigures(healthy, window)).toEqual({ availability: 1, pauseMs: 5, p99Ms: 5 });
+  expect(writeFigures(healthy, window)).toEqual({ availability: 1, pauseMs: 5, p99Ms: 5, operationsPerSecond: 10 });
 });
 
 test('an outage counts from the first write that waits, and only while the fault lasts', () => {
@@ -21,4 +21,12 @@ test('an outage counts from the first write that waits, and only while the fault
 test('writes that never succeed wait until the run ends', () => {
   const stalled = writes((sentMs) => (sentMs < 1000 ? sentMs + 5 : null));
   expect(writeFigures(stalled, window)).toMatchObject({ availability: 0, pauseMs: 13_000 });
+});
+
+test('reads that go on count for the throughput, but hide no pause of the writes', () => {
+  const mixed = writes((sentMs) => (sentMs % 200 === 0 ? null : sentMs + 5)).map((one) => ({
+    ...one,
+    isRead: one.endedMs !== null,
+  }));
+  expect(writeFigures(mixed, window)).toMatchObject({ availability: 0, operationsPerSecond: 5 });
 });

@@ -1,7 +1,7 @@
 import { argumentError, crc32 as portableCrc32 } from '@quorate/interface';
 import type { CoreKind, Crc32 } from '@quorate/interface';
 import { referencePlan, simulateFaultPhase } from '@quorate/simulator';
-import type { AssemblyContext, MemberParts, Observer, Plan, SimulationContext } from '@quorate/simulator';
+import type { Observer, Plan, SimulationContext } from '@quorate/simulator';
 import { simulationSetup } from '@quorate/testing/seeds';
 import type { SimulatedProtocol } from '@quorate/testing/seeds';
 import type { Request } from '../recording/recording.ts';
@@ -23,15 +23,13 @@ export interface ScenarioSetup {
   /** Receives what each fault did. */
   readonly report: (text: string) => void;
   readonly watch: (scene: SimulationContext, core: CoreKind<never>) => readonly Observer[];
-  /** Replaces parts of a member. */
-  readonly parts?: (context: AssemblyContext) => Partial<MemberParts>;
 }
 
 /** Runs a valid scenario without recording it. Throws `E_USAGE` if the core refuses the number of members. */
 export function simulateScenario(
   scenario: Scenario,
   protocol: SimulatedProtocol,
-  { untilMs = Number.POSITIVE_INFINITY, crc32 = portableCrc32, tracing, report, watch, parts }: ScenarioSetup,
+  { untilMs = Number.POSITIVE_INFINITY, crc32 = portableCrc32, tracing, report, watch }: ScenarioSetup,
 ): { readonly result: ReturnType<typeof simulateFaultPhase>; readonly requests: readonly Request[] } {
   const plan = planOf(scenario, Math.min(untilMs, scenario.seconds * 1000));
   const core = protocol.core(plan);
@@ -41,7 +39,6 @@ export function simulateScenario(
   const setup = simulationSetup(protocol, plan, checksumService);
   const result = simulateFaultPhase({
     ...setup,
-    assembly: (context) => ({ ...setup.assembly(context), ...parts?.(context) }),
     crc32,
     tracing,
     workload: (scene) => (scenario.bench === true ? directWorkload : requestWorkload)(scene, scenario, requests),

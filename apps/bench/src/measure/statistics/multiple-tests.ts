@@ -9,11 +9,12 @@ export interface FamilyTest extends RankTest {
 export type Judgement = 'different' | 'no-difference' | 'too-few-rounds';
 
 /**
- * The error rates add up to 4 %, which leaves a margin because real rounds are not quite independent. The main comparisons get most
- * of it: just enough for six rounds to decide a single one.
+ * The error rates of a report add up to 4.8 %. The main comparisons of real processes get most of that: just enough for six rounds to
+ * decide a single comparison. Virtual time has a share of its own, so that its verdicts do not depend on what is measured afterwards.
  */
 const mainRate = 0.032;
 const otherRate = 0.008;
+const virtualRate = 0.008;
 
 /**
  * Judges all comparisons of a report together, by Holm's method (1979). However many there are, and however they depend on each
@@ -22,6 +23,11 @@ const otherRate = 0.008;
 export function judgeTogether<Test extends FamilyTest>(tests: readonly Test[]): ReadonlyMap<Test, Judgement> {
   const family = (isMain: boolean): Test[] => tests.filter((test) => test.isMain === isMain);
   return new Map([...holm(family(true), mainRate), ...holm(family(false), otherRate)]);
+}
+
+/** Judges all comparisons of a report in virtual time together. */
+export function judgeSeeds<Test extends RankTest>(tests: readonly Test[]): ReadonlyMap<Test, Judgement> {
+  return new Map(holm(tests, virtualRate));
 }
 
 function holm<Test extends RankTest>(tests: readonly Test[], rate: number): (readonly [Test, Judgement])[] {

@@ -6,10 +6,11 @@ import { sweepSentence } from '../sections/distance-sweeps.ts';
 import type { AnswerSource } from './answer-source.ts';
 import { choiceSentence, choicesOf } from './choices.ts';
 import { costQuestion, costSentence } from './cost.ts';
-import { measuredPauseSentence, pauseQuestion, pauseSentence } from './pause.ts';
+import { measuredPauseSentence, pauseQuestion } from './pause.ts';
 import { regionsQuestion, regionsSentence } from './regions.ts';
 import { speedQuestion, speedSentence } from './speed.ts';
-import { faultMap, faultVerdict, stoppedSentence } from './under-faults.ts';
+import { faultMaps } from './under-faults.ts';
+import { headline, termsText } from './headline.ts';
 import { disturbedSentence } from './inconclusive.ts';
 
 /**
@@ -17,13 +18,16 @@ import { disturbedSentence } from './inconclusive.ts';
  * `whole` has all points of a sweep, and `source` only the first.
  */
 export function answerSection(source: AnswerSource, whole: AnswerSource['measured'] = source.measured): Section | undefined {
-  const pictures = [faultMap, speedQuestion, costQuestion, pauseQuestion, regionsQuestion, choicesOf].flatMap(
-    (ask) => ask(source) ?? [],
-  );
-  if (pictures.length === 0) return undefined;
+  const { faults } = source;
+  const choices = [choicesOf(source) ?? []].flat();
+  const first =
+    faults === undefined || faults.systems.length === 0
+      ? []
+      : [...lesson(headline(source)), ...faultMaps(source), prose(termsText(faults)), ...choices];
+  const questions = [speedQuestion, costQuestion, pauseQuestion, regionsQuestion].flatMap((ask) => ask(source) ?? []);
+  const pictures = first.length === 0 ? [...questions, ...choices] : questions;
+  if (first.length + pictures.length === 0) return undefined;
   const sentences = [
-    faultVerdict,
-    stoppedSentence,
     costSentence,
     distanceSentence,
     sweepSentence,
@@ -31,18 +35,22 @@ export function answerSection(source: AnswerSource, whole: AnswerSource['measure
     disturbedSentence,
     durabilitySentence,
     measuredPauseSentence,
-    pauseSentence,
     regionsSentence,
     choiceSentence,
   ].flatMap((say) => say(source) ?? []);
   const blocks: readonly Block[] = [
-    ...(sentences.length === 0 ? [] : [{ kind: 'lesson' as const, sentences }]),
+    ...first,
+    ...lesson(sentences),
     prose(sourcesText(source)),
     ...[predictionTable(whole) ?? []].flat(),
     ...pictures,
     ...(source.measured?.interrupted === true ? [prose('The run was interrupted, so these results are incomplete.')] : []),
   ];
   return { id: answerId, heading: 'Summary', brief: true, blocks };
+}
+
+function lesson(sentences: readonly string[]): readonly Block[] {
+  return sentences.length === 0 ? [] : [{ kind: 'lesson', sentences }];
 }
 
 /** Names the systems of a config that are not durable. The charts omit them if others are. */

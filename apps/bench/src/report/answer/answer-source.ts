@@ -2,7 +2,8 @@ import type { BenchResult } from '../result/bench-result.ts';
 import type { FaultStudy } from '../result/fault-study.ts';
 import type { SimulatedSystems } from '../result/simulated-systems.ts';
 import type { MeasuredVariant, SimulatedAnswers } from '../../studies/simulated/simulated-result.ts';
-import { quantile } from '../../measure/statistics/median.ts';
+import { medianInterval } from '../../measure/statistics/median-interval.ts';
+import { interval } from '../format.ts';
 import type { Bar } from '../document.ts';
 import { protocolName, protocolSlot } from '../systems.ts';
 
@@ -18,7 +19,7 @@ export interface AnswerSource {
 }
 
 /** Builds a bar with a protocol's name and color. */
-export function protocolBar(protocol: string, figure: Pick<Bar, 'value' | 'text' | 'middle'>): Bar {
+export function protocolBar(protocol: string, figure: Omit<Bar, 'label' | 'slot'>): Bar {
   return { label: protocolName(protocol), slot: protocolSlot(protocol), ...figure };
 }
 
@@ -30,9 +31,18 @@ export function collapseEqual(bars: readonly Bar[]): readonly Bar[] {
   return [{ label, slot: undefined, value: first.value, text: first.text }];
 }
 
-/** Returns the interquartile range, or an empty object for fewer than four values. */
-export function interquartileRange(values: readonly number[]): Pick<Bar, 'middle'> {
-  return values.length < 4 ? {} : { middle: [quantile(values, 0.25), quantile(values, 0.75)] };
+/** Returns the median of measurements with its 95 % interval, or with their range if they are too few. */
+export function measuredBar(
+  values: readonly number[],
+  textOf: (value: number) => string,
+  stored?: number,
+): Omit<Bar, 'label' | 'slot'> {
+  const { median, low, high, kind } = medianInterval(values);
+  // A bar has the same figure as the tables.
+  const value = stored ?? median;
+  const spread =
+    values.length === 1 ? 'measured once' : `${kind === 'range' ? kind : '95 %:'} ${interval(textOf(low), textOf(high))}`;
+  return { value, text: textOf(value), spread, ...(values.length > 1 && { middle: [low, high] }) };
 }
 
 /**

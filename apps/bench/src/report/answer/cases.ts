@@ -1,48 +1,59 @@
 import type { FaultFigures, FaultRow, FaultStudy } from '../result/fault-study.ts';
 import type { SimulatedRow, SimulatedSystems } from '../result/simulated-systems.ts';
 import type { SimulatedAnswers } from '../../studies/simulated/simulated-result.ts';
-import { plain } from '../format.ts';
+import { percentage, plain } from '../format.ts';
 import { protocolName, protocolSlot, protocolsByName, variantName } from '../systems.ts';
 import { defaultRows } from './answer-source.ts';
 import type { AnswerSource } from './answer-source.ts';
-import { availability, judge, minSeeds, shorter } from './judge.ts';
-import type { Contender, Judgment, Measure } from './judge.ts';
+import { causeOf } from './causes.ts';
+import type { Cause } from './causes.ts';
+import { judge, shorter } from './judge.ts';
+import type { Contender, Measure, Outcome, Situation } from './judge.ts';
+import { sizesOf } from '../result/fault-study.ts';
 
-/** A situation in which systems were compared. Without a judgment, no difference was found. */
-export interface Case {
-  readonly need: string;
-  readonly judgment: Judgment | undefined;
-}
+/** A situation in which systems were compared. A fault has its row, and a difference its cause if that is known. */
+export type Case = Situation & Outcome & { readonly row?: FaultRow; readonly cause?: Cause | undefined };
 
 const pause = shorter('The longest pause is', 20);
 const latency = { ...shorter('A write takes', 0), isExact: true };
 const messages: Measure = { subject: 'Messages per operation:', text: plain, isBetter: (a, b) => a <= 0.9 * b, isExact: true };
 const [killed, silent] = ['The leader is killed', 'The leader falls silent'];
 
-/** Judges every situation for which virtual time has enough figures of at least two systems. */
+const faultMeasures: readonly (readonly [keyof FaultFigures, Measure])[] = [
+  [
+    'availability',
+    { subject: 'The share of time in which writes succeed is', text: percentage, isBetter: (a, b) => a - b >= 0.05 },
+  ],
+  ['pauseMs', pause],
+  ['operationsPerSecond', { subject: 'Operations per second:', text: plain, isBetter: (a, b) => b < 0.9 * a }],
+  ['p99Ms', shorter('The p99 is', 20)],
+];
+
+/** Judges every situation for which virtual time has figures of at least two systems. */
 export function casesOf({ exact, systems, faults }: AnswerSource): readonly Case[] {
-  const all = [
-    ...(faults === undefined ? [] : faultCases(faults)),
-    ...(exact === undefined ? [] : protocolCases(exact)),
-    ...(systems === undefined ? [] : systemCases(systems)),
-  ];
-  return all.filter(({ need }, i) => all.findIndex((other) => other.need === need) === i);
+  const others = [...(exact === undefined ? [] : protocolCases(exact)), ...(systems === undefined ? [] : systemCases(systems))];
+  if (faults === undefined) return judge(others.filter(({ need }, i) => others.findIndex((one) => one.need === need) === i));
+  // The study has the only figures for faults. The other figures are exact, and so add no chance of an error.
+  return [...faultCases(faults), ...judge(others.filter(({ need }) => need !== killed && need !== silent))];
 }
 
-/** Judges each fault by the first of availability, pause and latency that differs. */
-export function faultCases(study: FaultStudy): readonly Case[] {
-  const rows = study.faults.filter(({ cells }) => cells.length > 1 && study.settings.seeds >= minSeeds);
-  return rows.map((row) => {
-    const by = (measure: Measure, figure: keyof FaultFigures): Judgment | undefined =>
-      judge(measure, faultContenders(study, row, figure));
-    const judgment = by(availability(5), 'availability') ?? by(pause, 'pauseMs') ?? by(shorter('The p99 is', 20), 'p99Ms');
-    return { need: row.label, judgment };
+/** Judges each fault at each size of the cluster. */
+export function faultCases(study: FaultStudy): readonly (Case & { readonly row: FaultRow })[] {
+  const hasSizes = sizesOf(study).length > 1;
+  const situationOf = (row: FaultRow): Situation & { readonly row: FaultRow } => ({
+    row,
+    need: hasSizes ? `${row.label} (${row.members} members)` : row.label,
+    figures: faultMeasures.map(([figure, measure]) => ({
+      measure,
+      contenders: row.cells.map(({ system: name, runs }) => ({
+        name,
+        slot: slotIn(study, name),
+        values: runs.map((run) => run[figure] ?? 0),
+      })),
+    })),
   });
-}
-
-/** Returns one figure of each system under a fault. */
-export function faultContenders(study: FaultStudy, { cells }: FaultRow, figure: keyof FaultFigures): readonly Contender[] {
-  return cells.map(({ system, runs }) => ({ name: system, slot: slotIn(study, system), values: runs.map((run) => run[figure]) }));
+  const cases = judge(study.faults.filter(({ cells }) => cells.length > 1).map(situationOf));
+  return cases.map((one) => ({ ...one, cause: one.judgment && causeOf(study, one.row, one.judgment) }));
 }
 
 /** Returns the style slot of a system: that of its protocol, unless the systems come from a config. */
@@ -50,7 +61,7 @@ export function slotIn({ systems, settings }: FaultStudy, name: string): number 
   return (settings.config === undefined ? protocolsByName : systems.map((system) => system.name)).indexOf(name);
 }
 
-function protocolCases({ commits, failovers, regions, settings }: SimulatedAnswers): readonly Case[] {
+function protocolCases({ commits, failovers, regions, settings }: SimulatedAnswers): readonly Situation[] {
   const contender = (protocol: string, values: readonly number[]): Contender => ({
     name: protocolName(protocol),
     slot: protocolSlot(protocol),
@@ -75,7 +86,7 @@ function protocolCases({ commits, failovers, regions, settings }: SimulatedAnswe
   ];
 }
 
-function systemCases({ rows }: SimulatedSystems): readonly Case[] {
+function systemCases({ rows }: SimulatedSystems): readonly Situation[] {
   const names = [...new Set(rows.map(({ system }) => system))];
   const workloads = [...new Set(rows.map(({ workload }) => workload))];
   const of = (workload: string | undefined, values: (row: SimulatedRow) => readonly number[]): Contender[] =>
@@ -109,7 +120,7 @@ function systemCases({ rows }: SimulatedSystems): readonly Case[] {
   ];
 }
 
-function caseOf(need: string, contenders: readonly Contender[], measure: Measure): readonly Case[] {
-  const judged = contenders.filter(({ values }) => values.length >= (measure.isExact === true ? 1 : minSeeds));
-  return judged.length < 2 ? [] : [{ need, judgment: judge(measure, judged) }];
+function caseOf(need: string, contenders: readonly Contender[], measure: Measure): readonly Situation[] {
+  const judged = contenders.filter(({ values }) => values.length > 0);
+  return judged.length < 2 ? [] : [{ need, figures: [{ measure, contenders: judged }] }];
 }

@@ -7,14 +7,26 @@ import { casesOf, slotIn } from './cases.ts';
 /** Builds the table that names the best systems for each case, and lists the cases without a difference. */
 export function choicesOf(source: AnswerSource): Choices | undefined {
   const cases = casesOf(source);
-  const alike = cases.filter(({ judgment }) => judgment === undefined).map(({ need }) => need);
-  const need = counted(alike.length, alike.length === cases.length ? 'case' : 'other case');
+  const rest = (isOpen: boolean, verdict: string): Choice[] => {
+    const needs = cases.filter((one) => one.judgment === undefined && one.isOpen === isOpen).map(({ need }) => need);
+    const need = counted(needs.length, needs.length === cases.length ? 'case' : 'other case');
+    return needs.length === 0 ? [] : [{ need, names: [], verdict, reason: `${needs.join('. ')}.` }];
+  };
   const items = [
-    ...cases.flatMap(({ need: own, judgment }): Choice[] => {
+    ...cases.flatMap(({ need, judgment, row, cause }): Choice[] => {
       if (judgment === undefined) return [];
-      return [{ need: own, names: judgment.best.map(({ name, slot }) => ({ name, slot })), reason: judgment.reason }];
+      const why = cause === undefined ? 'The cause is not known.' : `The cause is ${cause.kind}. ${cause.text}`;
+      return [
+        {
+          need,
+          names: judgment.best.map(({ name, slot }) => ({ name, slot })),
+          reason: judgment.reason,
+          ...(row && { cause: why }),
+        },
+      ];
     }),
-    ...(alike.length === 0 ? [] : [{ need, names: [], reason: `${alike.join('. ')}.` }]),
+    ...rest(true, 'needs more seeds'),
+    ...rest(false, 'no difference'),
     ...(source.faults === undefined ? [] : declaredChoices(source.faults)),
   ];
   return items.length === 0 ? undefined : { kind: 'choices', question: 'Which system fits which case, in virtual time?', items };
@@ -43,6 +55,6 @@ export function choiceSentence(source: AnswerSource): string | undefined {
   );
   const all = counted(cases.length, 'case');
   return parts.length === 0
-    ? `In virtual time there is no difference between the systems in these cases: ${cases.map(({ need }) => lowered(need)).join('; ')}.`
+    ? `In virtual time no difference between the systems is established in ${all}.`
     : `In virtual time the systems differ in ${parts.length} of ${all}, and the best are ${listed(parts)}.`;
 }

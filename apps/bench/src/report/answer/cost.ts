@@ -1,7 +1,7 @@
 import type { CommitCost } from '../result/cell.ts';
 import type { BarGroup, Question } from '../document.ts';
 import { byteSize, duration, figure, plain } from '../format.ts';
-import { protocolBar, defaultRows, collapseEqual } from './answer-source.ts';
+import { measuredBar, protocolBar, defaultRows, collapseEqual } from './answer-source.ts';
 import type { AnswerSource } from './answer-source.ts';
 import { contestsOf } from './contests.ts';
 import type { Contest } from './contests.ts';
@@ -68,10 +68,12 @@ interface CostFigure extends Pick<BarGroup, 'label' | 'unit'> {
 /** Builds the bars for one cost figure. Returns an empty list if no system exports it. */
 function costBars({ cells, nameOf, slotOf, source }: Contest, { label, unit, of, textOf }: CostFigure): readonly BarGroup[] {
   const bars = cells.flatMap((cell) => {
-    const value = cell.cost === undefined ? undefined : of(cell.cost);
-    return value === undefined ? [] : [{ label: nameOf(cell), slot: slotOf(cell), value, text: textOf(value) }];
+    const values = cell.repeats.flatMap(({ cost }) => (cost && of(cost)) ?? []);
+    return values.length === 0
+      ? []
+      : [{ label: nameOf(cell), slot: slotOf(cell), ...measuredBar(values, textOf, cell.cost && of(cell.cost)) }];
   });
-  return bars.length === 0 ? [] : [{ label, source, unit, bars: collapseEqual(bars) }];
+  return bars.length === 0 ? [] : [{ label, source, unit, bars }];
 }
 
 /** Summarizes the cost of a write in one sentence. */

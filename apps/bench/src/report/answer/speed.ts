@@ -2,7 +2,7 @@ import type { RatioMetric } from '../result/group.ts';
 import type { BarGroup, Question } from '../document.ts';
 import { placeOf } from '../document.ts';
 import { capital, duration, figure, listed, percentage, plain, rate } from '../format.ts';
-import { interquartileRange, protocolBar, defaultRows, collapseEqual } from './answer-source.ts';
+import { measuredBar, protocolBar, defaultRows, collapseEqual } from './answer-source.ts';
 import type { AnswerSource } from './answer-source.ts';
 import { contestsOf } from './contests.ts';
 import type { Contest } from './contests.ts';
@@ -21,9 +21,11 @@ function rateBars({ cells, operations, nameOf, slotOf, source }: Contest): BarGr
   const bars = cells.map((cell) => ({
     label: nameOf(cell),
     slot: slotOf(cell),
-    value: cell.operationsPerSecond.median,
-    text: rate(cell.operationsPerSecond.median),
-    ...interquartileRange(cell.repeats.map(({ operationsPerSecond }) => operationsPerSecond)),
+    ...measuredBar(
+      cell.repeats.map(({ operationsPerSecond }) => operationsPerSecond),
+      rate,
+      cell.operationsPerSecond.median,
+    ),
   }));
   const label = operations === 'locks' ? 'Locks acquired and released' : capital(operations);
   return { label, source, unit: 'per second', bars };

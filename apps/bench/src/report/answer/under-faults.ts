@@ -1,91 +1,77 @@
 import { median } from '../../measure/statistics/median.ts';
-import type { HeatCell, HeatMap } from '../document.ts';
-import { counted, duration, exactMs, listed, lowered, percentage } from '../format.ts';
-import { outageMs } from '../result/fault-study.ts';
-import type { FaultCell, FaultFigures, FaultStudy } from '../result/fault-study.ts';
+import { prose } from '../document.ts';
+import type { Block, HeatCell, HeatMap } from '../document.ts';
+import { counted, duration, exactMs, percentage, rate } from '../format.ts';
+import { defaultRate, outageMs, sizesOf } from '../result/fault-study.ts';
+import type { FaultCell, FaultFigures, FaultRow, Timeline } from '../result/fault-study.ts';
 import type { AnswerSource } from './answer-source.ts';
 import { faultCases, slotIn } from './cases.ts';
-import { availability, judge, minSeeds } from './judge.ts';
 
 /** Below this share of a fault's time, writes have in effect stopped. */
-const stoppedShare = 0.1;
+export const stoppedShare = 0.1;
 
-/** Builds the heat map of systems and faults. */
-export function faultMap({ faults: study }: AnswerSource): HeatMap | undefined {
-  if (study === undefined || study.systems.length === 0) return undefined;
-  const { members, seeds, playground, config } = study.settings;
-  const rows = study.faults.map(({ label, cells }) => ({
-    label,
-    cells: study.systems.map(({ name }) => {
-      const cell = cells.find(({ system }) => system === name);
-      return cell && heatCell(cell, playground);
-    }),
-  }));
+/** Builds a heat map of systems and faults for each size of the cluster. */
+export function faultMaps({ faults: study }: AnswerSource): readonly HeatMap[] {
+  if (study === undefined || study.systems.length === 0) return [];
+  const { settings, systems, faults } = study;
+  const { seeds, playground, config } = settings;
+  const cases = faultCases(study);
+  const cellOf = (row: FaultRow, name: string, column: number): HeatCell | undefined => {
+    const cell = row.cells.find(({ system }) => system === name);
+    if (cell === undefined) return undefined;
+    const { judgment, cause } = cases.find((one) => one.row === row) ?? {};
+    const isBehind = judgment?.behind.some((one) => one.name === name) === true;
+    const text = [row.text, (isBehind && cause?.text) || []].flat().join(' ');
+    const run = cell.timeline && {
+      id: `run-${faults.indexOf(row)}-${column}`,
+      heading: `${row.label}: ${name}, ${row.members} members, seed ${cell.timeline.seed}`,
+      blocks: [prose(text), ...timelineBlocks(cell.timeline, name, slotIn(study, name))],
+    };
+    const behind = isBehind ? (cause?.kind.split(' ')[1] ?? 'cause unknown') : undefined;
+    return { ...heatFigures(cell, settings.rate), url: `${playground}#${cell.link}`, behind, run };
+  };
   const port = /^http:\/\/(?:127\.0\.0\.1|localhost):(\d+)\/?$/u.exec(playground)?.[1];
   const command = `npx quorate-sim view --port ${port}${config === undefined ? '' : ` --config ${config}`}`;
-  return {
+  const note = `Each cell has the share of the fault’s time outside of pauses above ${exactMs(outageMs)}, and the longest pause: medians of ${counted(seeds, 'seed')} in virtual time. ▼ marks a system that another beats. On the page, a cell opens its median run.`;
+  return sizesOf(study).map((size, position) => ({
     kind: 'heat-map',
-    question: 'Do writes go on under faults?',
-    columns: study.systems.map(({ name }) => name),
-    rows,
-    note: `The share of the fault’s time outside of pauses above ${exactMs(outageMs)}, and the longest pause during or after the fault. Medians of ${counted(seeds, 'seed')} with ${members} members, in virtual time.`,
-    linkNote: `A cell opens its median run in the playground${port === undefined ? '.' : `. Start it first: ${command}`}`,
-  };
+    question: `Do writes go on under faults, with ${size} members?`,
+    columns: systems.map(({ name }) => name),
+    rows: faults
+      .filter(({ members = settings.members }) => members === size)
+      .map((row) => ({ label: row.label, cells: systems.map(({ name }, column) => cellOf(row, name, column)) })),
+    note: position === 0 ? note : '',
+    linkNote: `The playground has only small writes, at most 20 per second, and no matrix.${port === undefined ? '' : ` Start it with: ${command}`}`,
+  }));
 }
 
-function heatCell(cell: FaultCell, playground: string): HeatCell {
+function heatFigures(cell: FaultCell, offered = defaultRate): Pick<HeatCell, 'text' | 'detail' | 'level'> {
   const [share, pauseMs] = [medianOf(cell, 'availability'), medianOf(cell, 'pauseMs')];
   const level = [pauseMs > 100, share < 1, share < 0.75, share < stoppedShare].filter(Boolean).length;
   // A share is not rounded up to 100 %.
   const text = percentage(share < 1 ? Math.min(Math.round(share * 100), 99) / 100 : 1);
-  return { text, detail: duration(pauseMs), level, url: `${playground}#${cell.link}` };
+  const served = offered === defaultRate ? '' : `, ${rate(medianOf(cell, 'operationsPerSecond'))}`;
+  return { text, detail: duration(pauseMs) + served, level };
 }
 
-function medianOf({ runs }: FaultCell, figure: keyof FaultFigures): number {
-  return median(runs.map((run) => run[figure]));
+function timelineBlocks({ events, slowestMs, stepMs }: Timeline, label: string, slot: number): readonly Block[] {
+  const points = slowestMs.flatMap((y, step) => (y === 0 ? [] : [{ x: (step * stepMs) / 1000, y }]));
+  const chart = {
+    kind: 'line',
+    title: 'Latency, by the time of sending',
+    summary: `The slowest operation took ${duration(Math.max(...slowestMs))}.`,
+    x: { label: 'seconds since the fault began', scale: 'linear', least: 0 },
+    y: { label: 'milliseconds', scale: 'linear', least: 0 },
+    series: [{ label, slot, points, shape: 'steps', unranked: false }],
+  } as const;
+  const items = events.map(({ atMs, text }) => ({ name: exactMs(atMs), value: text }));
+  return [
+    { kind: 'figures', charts: [chart] },
+    { kind: 'facts', items },
+  ];
 }
 
-/** Gives the verdict over all faults, and then the figures behind it. */
-export function faultVerdict({ faults: all }: AnswerSource): readonly string[] {
-  if (all === undefined || all.systems.length < 2) return [];
-  if (all.settings.seeds < minSeeds)
-    return [
-      `${counted(all.settings.seeds, 'seed')} cannot show which system does best under faults. A verdict needs ${minSeeds}.`,
-    ];
-  const study = { ...all, faults: all.faults.filter(({ name }) => name !== 'none') };
-  const cases = faultCases(study);
-  if (cases.length === 0) return [];
-  const under = `Under ${counted(cases.length, 'fault')} in virtual time`;
-  const judgments = cases.flatMap(({ judgment }) => judgment ?? []);
-  const names = study.systems.map(({ name }) => name);
-  if (judgments.length === 0) return [`${under}, there is no difference between ${listed(names)}.`];
-  const wins = names.flatMap((name) => {
-    const count = judgments.filter(({ best }) => best.some((one) => one.name === name)).length;
-    return count === 0 ? [] : [`${name} in ${count}`];
-  });
-  const tally = `The systems differ in ${judgments.length} of these cases. Best or joint best: ${listed(wins)}.`;
-  const overall = judge({ ...availability(2), subject: 'Averaged over the faults, that share is' }, meanShares(study));
-  if (overall === undefined) return [`${under}, there is on average no difference in how long writes succeed.`, tally];
-  const best = listed(overall.best.map(({ name }) => name));
-  return [`${under}, writes succeed for the largest share of time with ${best}.`, `${overall.reason} ${tally}`];
-}
-
-/** Returns each system's availability for each seed, averaged over the faults that all systems ran. */
-function meanShares(study: FaultStudy): Parameters<typeof judge>[1] {
-  const common = study.faults.filter(({ cells }) => cells.length === study.systems.length);
-  return study.systems.map(({ name }, column) => {
-    const sumOf = (seed: number): number =>
-      common.reduce((sum, { cells }) => sum + (cells[column]?.runs[seed]?.availability ?? 0), 0);
-    const values = Array.from({ length: study.settings.seeds }, (_, seed) => sumOf(seed) / common.length);
-    return { name, slot: slotIn(study, name), values };
-  });
-}
-
-/** Names the faults during which a system does not recover. */
-export function stoppedSentence({ faults: study }: AnswerSource): string | undefined {
-  const parts = (study?.faults ?? []).flatMap(({ label, cells }) => {
-    const names = cells.filter((cell) => medianOf(cell, 'availability') < stoppedShare).map(({ system }) => system);
-    return names.length === 0 ? [] : [`with ${listed(names)} if ${lowered(label)}`];
-  });
-  return parts.length === 0 ? undefined : `Writes stop until the fault ends ${parts.join('; ')}.`;
+/** Returns the median of one figure over the seeds of a cell. */
+export function medianOf({ runs }: FaultCell, figure: keyof FaultFigures): number {
+  return median(runs.flatMap((run) => run[figure] ?? []));
 }

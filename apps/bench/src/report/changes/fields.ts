@@ -4,7 +4,7 @@ import { median } from '../../measure/statistics/median.ts';
 export type Fields = ReadonlyMap<string, string | number | boolean>;
 
 /** The numeric fields that say what a row is about, like its texts. */
-const keyFields = new Set(['voters', 'together', 'accounts', 'intervalMs']);
+const keyFields = new Set(['voters', 'members', 'together', 'accounts', 'intervalMs']);
 
 /** Flattens JSON. A list of numbers becomes their median, and a row is named by its keys, so that its position does not matter. */
 export function fieldsOf(json: unknown): Fields {
@@ -14,7 +14,8 @@ export function fieldsOf(json: unknown): Fields {
     else if (Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === 'number'))
       visit(median(value), [...path, 'median']);
     else if (typeof value === 'object' && value !== null)
-      for (const [name, part] of Array.isArray(value) ? namedRows(value) : Object.entries(value)) visit(part, [...path, name]);
+      for (const [name, part] of Array.isArray(value) ? namedRows(value) : Object.entries(value))
+        if (name !== 'timeline') visit(part, [...path, name]);
   };
   visit(json, []);
   return fields;

@@ -1,19 +1,37 @@
-import type { HeatCell, HeatMap } from '../document.ts';
+import type { Block, HeatCell, HeatMap } from '../document.ts';
 import { escaped } from './escape.ts';
 
-/** Renders a heat map as a table, whose text says everything that its colors do. */
-export function heatMapMarkup({ question, columns, rows, note, linkNote }: HeatMap): string {
+/** Renders a heat map as a table, whose text says everything that its colors do. CSS shows the run that the URL's fragment names. */
+export function heatMapMarkup({ question, columns, rows, note, linkNote }: HeatMap, markup: (block: Block) => string): string {
   const head = columns.map((name) => `<th scope="col">${escaped(name)}</th>`).join('');
   const body = rows.map(({ label, cells }) => `<tr><th scope="row">${escaped(label)}</th>${cells.map(cellMarkup).join('')}</tr>`);
   const table = `<table><thead><tr><td></td>${head}</tr></thead><tbody>\n${body.join('\n')}\n</tbody></table>`;
   const scroll = `<div class="scroll" tabindex="0" role="region" aria-label="${escaped(question)}">${table}</div>`;
-  return `<article class="question heat"><h2>${escaped(question)}</h2>${scroll}<p class="note">${escaped(`${note} ${linkNote}`)}</p></article>`;
+  const runs = rows.flatMap(({ cells }) =>
+    cells.flatMap((cell) => {
+      if (cell?.run === undefined) return [];
+      const { id, heading, blocks } = cell.run;
+      const link = isWeb(cell.url)
+        ? `<p class="note"><a href="${escaped(cell.url)}">Every message, in the playground.</a> ${escaped(linkNote)}</p>`
+        : '';
+      const close = `<a href="#${escaped(id)}-cell">Close</a>`;
+      return `<aside class="run" id="${escaped(id)}" aria-label="${escaped(heading)}"><div>${close}<h3>${escaped(heading)}</h3>${blocks.map(markup).join('')}${link}</div></aside>`;
+    }),
+  );
+  const below = [note, runs.length === 0 ? linkNote : ''].join(' ').trim();
+  return `<article class="question heat${columns.length > 3 ? ' wide' : ''}"><h2>${escaped(question)}</h2>${scroll}${below && `<p class="note">${escaped(below)}</p>`}</article>${runs.join('\n')}`;
 }
 
 function cellMarkup(cell: HeatCell | undefined): string {
   if (cell === undefined) return '<td><span>not run</span></td>';
-  const content = `<b>${escaped(cell.text)}</b> <small>${escaped(cell.detail)}</small>`;
-  // The URL comes from a result file, which may be anybody's.
-  const inner = /^https?:\/\//u.test(cell.url) ? `<a href="${escaped(cell.url)}">${content}</a>` : `<span>${content}</span>`;
-  return `<td class="h${cell.level}">${inner}</td>`;
+  const { text, detail, level, url, behind, run } = cell;
+  const content = `<b>${escaped(text)}</b> <small>${escaped(detail)}</small>${behind === undefined ? '' : `<em>▼ ${escaped(behind)}</em>`}`;
+  // Results of earlier releases have only the link to the playground.
+  const link = run ? `href="#${escaped(run.id)}" id="${escaped(run.id)}-cell"` : isWeb(url) && `href="${escaped(url)}"`;
+  return `<td class="h${level}">${link === false ? `<span>${content}</span>` : `<a ${link}>${content}</a>`}</td>`;
+}
+
+/** The URL comes from a result file, which may be anybody's. */
+function isWeb(url: string): boolean {
+  return /^https?:\/\//u.test(url);
 }

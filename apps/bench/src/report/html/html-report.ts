@@ -76,7 +76,7 @@ function blockMarkup(block: Block): string {
     case 'question':
       return questionMarkup(block);
     case 'heat-map':
-      return heatMapMarkup(block);
+      return heatMapMarkup(block, blockMarkup);
     case 'choices':
       return choicesMarkup(block);
     case 'statements':

@@ -26,12 +26,13 @@ section>p{color:var(--soft)}
 .statements,.checks,.legend{margin:0;padding:0;list-style:none}
 .statements{display:grid;gap:.6rem;max-width:80ch}
 .answer{margin-top:1.5rem}
+.answer>.lesson:not(:first-child){margin-top:2.5rem}
 .answer>p{margin:2rem 0 0;font-size:.93rem;max-width:none}
 .lesson{margin:0;padding:0;list-style:none;display:grid;gap:.8rem 4rem}
-.lesson li:first-child{margin-bottom:.4rem;font-size:clamp(1.4rem,1.15rem + 1vw,1.8rem);line-height:1.25;font-weight:650;letter-spacing:-.018em;text-wrap:pretty}
+.lesson:first-child li:first-child{column-span:all;margin-bottom:.4rem;font-size:clamp(1.4rem,1.15rem + 1vw,1.8rem);line-height:1.25;font-weight:650;letter-spacing:-.018em;text-wrap:pretty}
 @media (min-width:60rem){.lesson{display:block;columns:2}.lesson li{break-inside:avoid;padding-bottom:.8rem}}
 .answer{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,26rem),1fr));column-gap:clamp(2rem,5vw,4rem)}
-.answer>.lesson,.answer>p,.answer>.table,.answer>.choices,.answer>.heat{grid-column:1/-1}
+.answer>.lesson,.answer>p,.answer>.table,.answer>.choices,.answer>.wide{grid-column:1/-1}
 .question{margin-top:2.5rem;min-width:0}
 .question h2{margin:0 0 .2rem;padding-top:.8rem;border-top:2px solid var(--ink);font-size:1.15rem}
 .question h3{margin:1rem 0 .25rem;font-size:.93rem;font-weight:600;line-height:1.4}
@@ -109,6 +110,15 @@ details .scroll{margin-top:.4rem}
 .heat td{padding:0;text-align:center;border:2px solid var(--card);background:var(--h)}
 .heat td>*{display:block;padding:.4rem .3rem;color:inherit;text-decoration:none;white-space:normal}
 .heat b,.heat small{white-space:nowrap}
+.heat em{display:block;font-size:.75rem;font-style:normal}
+.heat a{scroll-margin-block:40vh}
+.run{display:none;position:fixed;inset:0;z-index:2;overflow:auto;padding:clamp(.5rem,4vw,3rem);background:#0009}
+.run:target{display:block}
+.run>div{max-width:38rem;margin:auto;padding:1rem 1.2rem;border-radius:8px;background:var(--page)}
+.run>div>a{float:right;padding:0 0 .6rem 1rem}
+.run h3{margin:0}
+.run dl div{display:flex}.run dt{flex-basis:5rem}
+.bars small{grid-column:2;margin-top:-.7rem;color:var(--soft);font-size:.75rem;line-height:1.3}
 .heat a:hover{text-decoration:underline}
 .h0{--h:#2a968822}.h1{--h:#e0b64a33}.h2{--h:#e0b64a77}.h3{--h:#e0763a99}.h4{--h:#9b1c1c;color:#fff}
 @media (max-width:30rem){.heat small{display:block}.heat thead th{min-width:0;padding-inline:.2rem}}

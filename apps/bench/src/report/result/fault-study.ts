@@ -11,8 +11,15 @@ export interface FaultStudy {
 
 /** The cluster that all systems get. */
 export interface FaultSettings {
+  /** The size of the largest cluster. */
   readonly members: number;
+  /** The silence of a leader that all systems are set to tolerate. With `sameTimers`, the election timeout of all systems. */
   readonly electionTimeoutMs: number;
+  readonly sameTimers?: boolean;
+  /** The operations per second. Default: {@link defaultRate}. */
+  readonly rate?: number;
+  /** Default: small writes. */
+  readonly workload?: string;
   readonly heartbeatMs: number;
   /** The one-way delay of a message. */
   readonly delayMs: number;
@@ -30,6 +37,18 @@ export interface FaultSystem {
   readonly name: string;
   readonly outOfOrderChoice: boolean;
   readonly reconfigure: boolean;
+  /** Results of earlier releases lack this field and the following fields. */
+  readonly protocol?: string;
+  /** True for a built-in core with its default options, on the built-in storage. */
+  readonly isBuiltIn?: boolean;
+  readonly terms?: readonly Terms[];
+}
+
+/** The election timeout of a system in a cluster of one size, and the silence of a leader that the system was found to tolerate. */
+export interface Terms {
+  readonly members: number;
+  readonly electionTimeoutMs: number;
+  readonly toleranceMs: number | undefined;
 }
 
 /** One fault. A system that cannot take part has no cell. */
@@ -37,6 +56,11 @@ export interface FaultRow {
   readonly name: string;
   readonly label: string;
   readonly text: string;
+  /** Default: the members of the settings. */
+  readonly members?: number;
+  /** With a matrix of round trips: the site of each member, and of the first leader. */
+  readonly sites?: readonly string[];
+  readonly leader?: string;
   readonly cells: readonly FaultCell[];
 }
 
@@ -46,11 +70,21 @@ export interface FaultCell {
   readonly runs: readonly FaultFigures[];
   /** The playground link, without its URL, of the run with the median of the longest pauses. */
   readonly link: string;
-  /** The trace hash of that run, which the playground shows too. */
+  /** The trace hash of that run, which the playground shows too if it has the same load and network. */
   readonly traceHash: string;
+  readonly timeline?: Timeline | undefined;
 }
 
-/** The figures of one seed. All but `availability` include the recovery after the fault. */
+/** The course of one run. Times count from the beginning of the fault. */
+export interface Timeline {
+  readonly seed: number;
+  readonly events: readonly { readonly atMs: number; readonly text: string }[];
+  /** The highest latency among the operations that were sent in each `stepMs`, or 0 if none was sent. */
+  readonly slowestMs: readonly number[];
+  readonly stepMs: number;
+}
+
+/** The figures of one seed. All but `availability` and `operationsPerSecond` include the recovery after the fault. */
 export interface FaultFigures {
   readonly seed: number;
   /** The share of the fault's time outside of pauses above {@link outageMs}. */
@@ -58,6 +92,8 @@ export interface FaultFigures {
   /** The longest time in which writes waited and none succeeded. */
   readonly pauseMs: number;
   readonly p99Ms: number;
+  /** Results of earlier releases lack this figure. */
+  readonly operationsPerSecond?: number;
   /** How often a member became the leader. */
   readonly elections: number;
   /** Bytes sent between members. */
@@ -66,3 +102,11 @@ export interface FaultFigures {
 
 /** A longer pause is an outage. A shorter one, such as a retransmission or a slow sync, counts only as latency. */
 export const outageMs = 500;
+
+/** The operations per second without `--rate`. */
+export const defaultRate = 10;
+
+/** Returns the sizes of a study's clusters in ascending order. */
+export function sizesOf({ faults, settings }: FaultStudy): readonly number[] {
+  return [...new Set(faults.map(({ members = settings.members }) => members))].toSorted((a, b) => a - b);
+}

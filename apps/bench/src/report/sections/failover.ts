@@ -13,9 +13,11 @@ export function failoverSection(result: BenchResult, cells: readonly FailoverCel
   const [first] = cells;
   if (first === undefined) return undefined;
   const [id, verb, signal] = first.isPaused ? ['pause', 'paused', 'SIGSTOP'] : ['failover', 'killed', 'SIGKILL'];
+  const timeouts = cells.map((cell) => `${duration(cell.electionTimeoutMs)} for ${systemNames(result)(cell.system)}`);
+  const timeout = first.isPaused ? `${timeouts.join(', ')} (equal terms)` : duration(first.electionTimeoutMs);
   const blocks: Block[] = [
     prose(
-      `The leader was ${verb} with ${signal}, under an open-loop load of ${ratesOf(cells)}. Election timeout ${duration(first.electionTimeoutMs)}, heartbeat ${duration(first.heartbeatMs)}. The gap is the longest time without a successful operation, minus the normal time between two.`,
+      `The leader was ${verb} with ${signal}, under an open-loop load of ${ratesOf(cells)}. Election timeout ${timeout}, heartbeat ${duration(first.heartbeatMs)}. The gap is the longest time without a successful operation, minus the normal time between two.`,
     ),
     ...(first.isPaused ? [prose('The first commit includes the client’s own timeout for a silent member.')] : []),
     gapTable(result, cells),

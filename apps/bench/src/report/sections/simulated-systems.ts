@@ -5,13 +5,13 @@ import { byteSize, counted, exactMs, interval, plain } from '../format.ts';
 import type { SimulatedSystems } from '../result/simulated-systems.ts';
 
 /** Builds the section with a config's systems in virtual time, which also says what was left out there. */
-export function simulatedSystemsSection({ rows, leftOut, members, delayMs }: SimulatedSystems): Section {
+export function simulatedSystemsSection({ rows, leftOut, members, delayMs }: SimulatedSystems, hasHeatMap: boolean): Section {
   const method = prose(
-    `${counted(members, 'member')} in a simulator where a message takes ${exactMs(delayMs)}, and code and disks take no time; the figures are the same on every machine. The leader serves one operation at a time. A pause lasts from its failure until an operation succeeds: the median and the range of the trials.`,
+    `${counted(members, 'member')} in a simulator where a message takes ${exactMs(delayMs)}, and code and disks take no time; the figures are the same on every machine. The leader serves one operation at a time.${hasHeatMap ? '' : ' The pauses are medians and ranges, from the runs of quorate-bench faults.'}`,
   );
   const table: Block = {
     kind: 'table',
-    caption: 'Per operation, and after the leader fails',
+    caption: hasHeatMap ? 'Per operation' : 'Per operation, and after the leader fails',
     columns: columns('system', 'workload', '>latency', '>messages', '>bytes', '>syncs', '>pause if killed', '>pause if silent'),
     keys: 2,
     rows: rows.map((row) => ({
@@ -22,8 +22,7 @@ export function simulatedSystemsSection({ rows, leftOut, members, delayMs }: Sim
         plain(row.messages),
         byteSize(row.bytes),
         plain(row.syncs),
-        pause(row.killedPausesMs),
-        pause(row.silentPausesMs),
+        ...(hasHeatMap ? [] : [row.killedPausesMs, row.silentPausesMs].map(pause)),
       ],
     })),
   };

@@ -104,7 +104,7 @@ export function simulatedFailovers({ failovers, settings }: SimulatedResult): Se
     brief: true,
     blocks: [
       prose(
-        `Medians of ${settings.failoverTrials} failovers each. Detection and gap are in virtual milliseconds. The columns between them count message delays of ${exactMs(settings.delayMs)} since the leader was suspected. Election timeout ${exactMs(settings.electionTimeoutMs)}, heartbeat ${exactMs(settings.heartbeatMs)}; ZAB waits at most ${exactMs(settings.finalizeWaitMs)} for better votes. “Killed”: the process exits and its connections close. “Power lost”: it falls silent.`,
+        `Medians of ${settings.failoverTrials} failovers each. The charts show the pauses as quorate-bench faults measures them, on equal terms. The tables take a failover apart, without jitter or disk time: detection is in virtual milliseconds, and the other columns count message delays of ${exactMs(settings.delayMs)} since the leader was suspected. Election timeout ${exactMs(settings.electionTimeoutMs)}, heartbeat ${exactMs(settings.heartbeatMs)}; ZAB waits at most ${exactMs(settings.finalizeWaitMs)} for better votes. “Killed”: the process exits and its connections close. “Power lost”: it falls silent.`,
       ),
       { kind: 'figures', charts: gapCharts(failovers) },
       ...(['killed', 'power lost'] as const).map((loss) => stepTable(failovers, loss)),
@@ -121,27 +121,10 @@ function stepTable(failovers: readonly FailoverRow[], loss: FailoverRow['loss'])
         whole(row.voters),
         exactMs(row.detectMs.median, 0),
         ...[row.elected, row.ready, row.settled, row.firstCommit, row.firstCommand].map(comparedCell),
-        exactMs(medianOf(row.gapsMs), 0),
       ],
     }));
-  const names = columns(
-    'protocol',
-    '>members',
-    '>detection',
-    '>elected',
-    '>ready',
-    '>settled',
-    '>first commit',
-    '>command',
-    '>gap',
-  );
+  const names = columns('protocol', '>members', '>detection', '>elected', '>ready', '>settled', '>first commit', '>command');
   return { kind: 'table', caption: `Steps of a failover, leader ${loss}`, columns: names, rows, keys: 2 };
-}
-
-/** Returns the median of values that are sorted in ascending order. */
-export function medianOf(sorted: readonly number[]): number {
-  const middle = (sorted.length - 1) / 2;
-  return ((sorted[Math.floor(middle)] ?? Number.NaN) + (sorted[Math.ceil(middle)] ?? Number.NaN)) / 2;
 }
 
 function gapCharts(failovers: readonly FailoverRow[]): readonly LineChart[] {

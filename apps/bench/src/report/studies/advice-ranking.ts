@@ -16,22 +16,19 @@ export function rankSystems(needs: Needs, all: readonly Simulated[]): SystemRank
   const usable = all.filter(({ failure }) => failure === undefined);
   const latency = ({ clientMs }: Simulated): number => meanOf(needs, clientMs);
   const fastest = usable.filter((one) => !usable.some((other) => isClearlyBelow(latency(other), latency(one))));
-  const pause = ({ pausesMs }: Simulated): number => median(pausesMs);
   const names = [...new Set(usable.map(({ system }) => system))];
-  const of = (name: string, some = fastest): Simulated[] => some.filter(({ system }) => system === name);
-  // Only systems are judged. Tests between all timeouts too would need far more seeds to find any difference.
-  const briefest = names.flatMap((name) => of(name).sort((a, b) => pause(a) - pause(b))[0] ?? []);
-  const unbeaten = withShortestPause(briefest);
-  return {
-    // Of timeouts with about the same pause, the longest has the most margin.
-    best: unbeaten.map((one) => of(one.system).findLast((other) => pause(other) <= 1.1 * pause(one)) ?? one),
-    slower: names.flatMap((name) => (of(name).length === 0 ? of(name, usable).slice(0, 1) : [])),
-    pausingLonger: briefest.filter((one) => !unbeaten.includes(one)),
-  };
+  const chosen = names.flatMap((name) => bestTimeout(fastest.filter(({ system }) => system === name)) ?? []);
+  const contenders = chosen.map(({ system, pausesMs }, slot) => ({ name: system, slot, values: pausesMs }));
+  const behind = judge([{ need: 'A loss', figures: [{ measure: pause, contenders }] }])[0]?.judgment?.behind ?? [];
+  const pausingLonger = chosen.filter(({ system }) => behind.some(({ name }) => name === system));
+  const slow = names.filter((name) => !chosen.some(({ system }) => system === name));
+  const slower = slow.flatMap((name) => usable.find(({ system }) => system === name) ?? []);
+  return { best: chosen.filter((one) => !pausingLonger.includes(one)), slower, pausingLonger };
 }
 
-function withShortestPause(all: readonly Simulated[]): readonly Simulated[] {
-  const contenders = all.map(({ system, pausesMs }, slot) => ({ name: system, slot, values: pausesMs }));
-  const best = judge(shorter('The pause is', 1), contenders)?.best ?? contenders;
-  return all.filter((_, i) => best.some(({ slot }) => slot === i));
+const pause = shorter('The pause is', 1);
+
+/** Of the timeouts of a system with about the same pause, the longest has the most margin. */
+function bestTimeout(own: readonly Simulated[]): Simulated | undefined {
+  return own.findLast((one) => !own.some((other) => pause.isBetter(median(other.pausesMs), median(one.pausesMs))));
 }

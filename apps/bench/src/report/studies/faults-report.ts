@@ -15,8 +15,8 @@ export const faultsReport: StudyReport<FaultStudy> = {
       sections: names === '' ? [] : sections.flatMap((section) => section ?? []),
     };
   },
-  rows: ({ faults }) =>
-    faults.flatMap(({ name, cells }) =>
-      cells.flatMap(({ system, runs }) => runs.map((run) => ({ system, fault: name, ...run }))),
+  rows: ({ faults, settings }) =>
+    faults.flatMap(({ name, cells, members = settings.members }) =>
+      cells.flatMap(({ system, runs }) => runs.map((run) => ({ system, fault: name, ...run, members }))),
     ),
 };

@@ -25,6 +25,8 @@ export interface FailoverOptions extends WorkloadDescription {
   readonly ratePerSecond: number;
   /** Present to pause the leader with SIGSTOP instead. */
   readonly isPaused?: true;
+  /** The timers of the contestant, if they are not those of the run. */
+  readonly timers?: Pick<FailoverCell, 'electionTimeoutMs' | 'heartbeatMs'>;
 }
 
 /** Estimates the progress steps for one system's failovers: one for start and warm-up, then one per trial. */
@@ -90,7 +92,7 @@ export async function measureFailover(run: BenchRun, options: FailoverOptions): 
   } finally {
     if (trials.length > 0) {
       const cell = cellOf(run, { id: `${key}-${study}`, system, ratePerSecond, trials });
-      run.failovers.push({ ...cell, ...(isPaused && { isPaused }) });
+      run.failovers.push({ ...cell, ...options.timers, ...(isPaused && { isPaused }) });
       for (const { kind, text } of cell.remarks)
         run.warnings.push({ code: kind === 'too-few-repeats' ? 'no-confidence' : kind, cell: cell.id, text });
     }

@@ -16,6 +16,9 @@ import type { ComparePlan, PlannedContest, PlannedSystem } from './compare-plan.
 import { failoverSteps, measureFailover } from './measure-failover.ts';
 import { loadCurveSteps, measureLoadCurves } from './measure-load-curves.ts';
 import type { Contestant } from '../../measure/under-load.ts';
+import { Fault } from '../../measure/faults.ts';
+import { startConfigProcess } from '../configured/simulate-config.ts';
+import type { Times } from '../simulated/variants.ts';
 
 /** A comparison to run: its plan, and the settings of the load. */
 export interface CompareOptions {
@@ -77,11 +80,29 @@ async function runStudies(run: BenchRun, options: CompareOptions): Promise<void>
       await measureFailover(run, failover);
       if (run.hosts === undefined) continue;
       for (const { steps, secondsEach } of failoverSteps(run.settings)) run.progress.expect(steps, secondsEach);
-      await measureFailover(run, { ...failover, isPaused: true });
+      const timers = await timersOnEqualTerms(run, planned, options.hangMs);
+      const timed = contestantOf({ ...run, settings: { ...run.settings, ...timers } }, options, planned, load);
+      await measureFailover(run, { ...failover, contestant: timed, timers, isPaused: true });
     }
   const sound = systems.find((system) => isSound(system, load));
   if (sound !== undefined)
     await measureDetectors(run, { ...load, contestant: contestantOf(run, options, sound, load), sizes, inFlight });
+}
+
+/** The pause after a silent leader is mostly a timeout, so the systems get the timers that `faults` would give them. */
+async function timersOnEqualTerms(run: BenchRun, { description, system }: PlannedSystem, hangMs: number): Promise<Times> {
+  const given = { electionTimeoutMs: run.settings.electionTimeoutMs, heartbeatMs: run.settings.heartbeatMs };
+  try {
+    const { timers } = await run.children.using(
+      () => startConfigProcess('the simulation', hangMs),
+      (child) => child.askWithin(hangMs, 'terms', [description, system.members, given]),
+    );
+    return timers;
+  } catch (error) {
+    if (!(error instanceof Fault)) throw error;
+    run.notMeasured.push({ what: `the tolerance of ${system.label} for a silent leader`, why: error.message });
+    return given;
+  }
 }
 
 function hasCurves({ loop, systems, laterPoint }: PlannedContest): boolean {

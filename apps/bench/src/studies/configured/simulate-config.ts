@@ -11,7 +11,7 @@ import { simulatedSystemsFormat } from '../../report/result/simulated-systems.ts
 import type { SimulatedRow, SimulatedSystems } from '../../report/result/simulated-systems.ts';
 import type { NotMeasured } from '../../report/result/warning.ts';
 import type { LeaderLoss } from '../simulated/failover-delay.ts';
-import { systemDelayMs } from '../simulated/system-trial.ts';
+import { defaultTimes } from '../simulated/variant-parts.ts';
 
 /** The systems and workloads to run in virtual time. */
 export interface ConfigSimulation {
@@ -24,7 +24,6 @@ export interface ConfigSimulation {
 
 type Run = Pick<BenchRun, 'settings' | 'children' | 'progress'>;
 
-const operations = 100;
 const maxFailoverTrials = 10;
 
 /** Starts the process that runs a config's code. */
@@ -68,7 +67,7 @@ export async function simulateConfig(run: Run, options: ConfigSimulation): Promi
     }
     progress.done();
   }
-  const head = { version: options.version, seed: settings.seed, members: settings.members, delayMs: systemDelayMs };
+  const head = { version: options.version, seed: settings.seed, members: settings.members, delayMs: defaultTimes.delayMs };
   return { format: simulatedSystemsFormat, ...head, rows: rows.filter((row) => !isFaulty(row)), leftOut };
 }
 
@@ -83,24 +82,19 @@ function figuresOf(
   return children.using(
     () => startConfigProcess('the simulation', hangMs),
     async (child) => {
-      const simulate = (plan: ConfigRequests['simulate']['plan']): Promise<ConfigRequests['simulate']['answer']> =>
-        child.askWithin(hangMs, 'simulate', plan);
-      const { latencyMs, messages, bytes, syncs, noFailover } = await simulate({ ...trial, operations });
+      const { noFailover, ...cost } = await child.askWithin(hangMs, 'simulate', trial);
       const trials = voters < 3 ? 0 : Math.min(failoverTrials, maxFailoverTrials);
       const pauses = async (loss: LeaderLoss): Promise<number[]> => {
         const found: number[] = [];
         if (noFailover !== undefined) return found;
         while (found.length < trials) {
           const ownSeed = (seed + found.length) % Number.MAX_SAFE_INTEGER;
-          found.push((await simulate({ ...trial, seed: ownSeed, operations: 1, loss })).pauseMs);
+          found.push(await child.askWithin(hangMs, 'failover', { ...trial, seed: ownSeed, loss }));
         }
         return found;
       };
       return {
-        latencyMs,
-        messages,
-        bytes,
-        syncs,
+        ...cost,
         noFailover: trials === 0 ? undefined : noFailover,
         killedPausesMs: await pauses('killed'),
         silentPausesMs: await pauses('power lost'),

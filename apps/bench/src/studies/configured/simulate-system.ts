@@ -1,61 +1,62 @@
-import { kvStateMachine } from '@quorate/kv/state-machine';
-import type { SystemDescription, WorkloadDescription } from '../../config/describe-config.ts';
-import { Fault, errorText } from '../../measure/faults.ts';
-import { seededRandom } from '../../measure/statistics/random.ts';
-import { ownWorkload } from '../../measure/workload/own-workload.ts';
-import { storeWorkload } from '../../measure/workload/store-workload.ts';
-import type { WorkloadSizes } from '../../measure/workload/workload.ts';
+import type { SystemDescription } from '../../config/describe-config.ts';
+import { Fault } from '../../measure/faults.ts';
+import type { SimulatedRow } from '../../report/result/simulated-systems.ts';
 import { whyNoFailover } from '../../systems/no-failover.ts';
-import { runSystemTrial } from '../simulated/system-trial.ts';
-import type { SystemTrial, TrialOutcome } from '../simulated/system-trial.ts';
+import { termsOf } from '../faults/equal-terms.ts';
+import { failoverPauseMs } from '../faults/fault-run.ts';
+import { countCost } from '../simulated/commit-cost.ts';
+import type { LeaderLoss } from '../simulated/failover-delay.ts';
+import { defaultTimes } from '../simulated/variant-parts.ts';
+import type { Times } from '../simulated/variants.ts';
+import { rounded, runExperiment } from '../virtual/experiment.ts';
+import type { ExperimentSetup } from '../virtual/experiment.ts';
+import { withLoad } from '../virtual/simulated-load.ts';
+import type { LoadDescription } from '../virtual/simulated-load.ts';
 import { simulatedParts } from '../virtual/simulated-parts.ts';
 
-/** One trial of a system in virtual time. */
-export interface SimulationRequest
-  extends WorkloadDescription, Pick<SystemTrial, 'voters' | 'seed' | 'times' | 'operations' | 'loss'> {
+/** One trial of a system in virtual time. It runs in a child process, and rejects with a `Fault`. */
+export interface SimulationRequest extends LoadDescription, Pick<ExperimentSetup, 'voters' | 'seed'> {
   readonly system: SystemDescription;
-  readonly sizes: WorkloadSizes;
+  readonly times: Times;
 }
 
-/** The figures of a trial. `noFailover` says why a trial with a loss of the leader cannot succeed. */
-type SimulatedFigures = Extract<TrialOutcome, { pauseMs: number }> & { readonly noFailover: string | undefined };
+/** The figures per operation. `noFailover` says why the system cannot replace its leader. */
+export type SystemCost = Pick<SimulatedRow, 'latencyMs' | 'messages' | 'bytes' | 'syncs'> & {
+  readonly noFailover: string | undefined;
+};
 
-/** Runs one trial with the parts of a config. It runs in a child process. Rejects with a `Fault`. */
-export async function simulateSystem(request: SimulationRequest): Promise<SimulatedFigures> {
-  const workload =
-    request.own === undefined
-      ? { ...storeWorkload(request.workload, request.sizes), stateMachine: () => kvStateMachine() }
-      : await ownWorkload(request.workload, request.own);
-  const parts = await simulatedParts(request.system, request.voters, request.times);
-  const random = seededRandom(request.seed);
-  // The simulator and the replica catch exceptions, so the first fault is kept here.
-  let fault: Error | undefined;
-  const watched = <T>(run: () => T): T => {
-    try {
-      return run();
-    } catch (error) {
-      fault ??= error instanceof Fault ? error : new Fault('threw', errorText(error));
-      throw fault;
-    }
-  };
-  const outcome = watched(() =>
-    runSystemTrial({
-      ...request,
-      times: { ...request.times, electionTimeoutMs: parts.core.electionTimeoutMs ?? request.times.electionTimeoutMs },
-      parts: (context) => watched(() => ({ ...parts.of(context), stateMachine: workload.stateMachine() })),
-      operation: () => watched(() => workload.operation(random)),
-      rejected: (error) => watched(() => workload.rejected?.(error)),
-      replied: (reply) => void watched(() => workload.decode(reply)),
-    }),
-  );
-  if (fault !== undefined) throw fault;
-  if ('stalled' in outcome) throw new Fault('hung', outcome.stalled);
-  if ('pauseMs' in outcome) return { ...outcome, noFailover: whyNoFailover(parts.core, request.voters) };
-  const isOwnMachine = request.own !== undefined && outcome.violated.includes('E_STATE_MACHINE');
-  const hasThrown = isOwnMachine || /Error\b/u.test(outcome.violated);
-  throw new Fault(
-    hasThrown ? 'threw' : 'violated-invariant',
-    outcome.violated.split('\n', 2).join(' '),
-    isOwnMachine ? 'workload' : 'system',
-  );
+const { delayMs } = defaultTimes;
+const operations = 100;
+
+/** Lets the leader serve operations one at a time. */
+export async function simulateSystem({ system, voters, seed, times, ...described }: SimulationRequest): Promise<SystemCost> {
+  const { of, core } = await simulatedParts(system, voters, times);
+  return withLoad(described, seed, (load) => {
+    const parts: ExperimentSetup['parts'] = (context) => ({ ...of(context), stateMachine: load.stateMachine() });
+    return runExperiment({ parts, voters, seed, ...times, delayMs }, (experiment) => {
+      const leader = experiment.settle(core.electionTimeoutMs ?? times.electionTimeoutMs);
+      const costOf = countCost(experiment);
+      let [sumMs, why] = [0, ''];
+      for (let served = 0; served < operations; served++) {
+        const ms = experiment.call(leader, load.operation(false), (error, reply) => {
+          if (error !== undefined) why = ` (${error.message})`;
+          load.answered?.(error, reply);
+        });
+        if (ms === undefined) throw new Fault('hung', `only ${served} operations succeeded${why}`);
+        sumMs += ms;
+        // The pause lets the operation's last messages leave on their own, and not with those of the next.
+        experiment.advance(2 * delayMs);
+      }
+      const { messages, bytes, syncs } = costOf(operations);
+      return { latencyMs: rounded(sumMs / operations), messages, bytes, syncs, noFailover: whyNoFailover(core, voters) };
+    });
+  });
+}
+
+/** Returns the pause after the leader fails, as `faults` measures it. */
+export async function simulateFailover(request: SimulationRequest & { readonly loss: LeaderLoss }): Promise<number> {
+  const { system, voters, seed, times, loss } = request;
+  const { timers } = await termsOf(system, voters, times);
+  const { of: parts } = await simulatedParts(system, voters, timers);
+  return withLoad(request, seed, (load) => failoverPauseMs({ parts, voters, seed, ...timers, delayMs }, loss, load));
 }

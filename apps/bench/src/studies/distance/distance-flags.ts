@@ -20,7 +20,12 @@ export function sweepProblems(flag: FlagDefinition, value: FlagValue | undefined
   const source = `--${flag.name}`;
   const problems = (words.length === 0 ? [''] : words).flatMap((text) => {
     const values = new Map([[flag.name, { text, source, fromEnvironment: false }]]);
-    return flagValues([{ ...flag, kind: 'integer' }], { values, asked: 'run', problems: [], warnings: [] }).problems;
+    return flagValues([{ ...flag, kind: 'integer', default: `${flag.min}` }], {
+      values,
+      asked: 'run',
+      problems: [],
+      warnings: [],
+    }).problems;
   });
   const twice = words.find((word, i) =>
     words

@@ -1,6 +1,7 @@
-import type { Scenario } from '@quorate/playground';
+import type { FaultStep as Step } from '../../config/bench-config.ts';
+import type { Times } from '../simulated/variants.ts';
 
-type Step = readonly [atUnits: number, name: Scenario['faults'][number]['name'], ...targets: string[]];
+export type { Step };
 
 /** One row of the heat map. */
 export interface FaultCase {
@@ -9,9 +10,9 @@ export interface FaultCase {
   /** What happens. T is the election timeout, or one second if that is longer. */
   readonly text: string;
   /** The steps, at multiples of T since the fault began. `followers` are their names in the playground. */
-  readonly steps: (followers: readonly string[]) => readonly Step[];
-  /** True if only a core that declares `reconfigure` can take part. */
-  readonly reconfigures?: boolean;
+  readonly steps: (followers: readonly string[], unitMs: number) => readonly Step[];
+  /** The fewest members among which the fault is possible. */
+  readonly minMembers?: number;
 }
 
 /** The length of every fault, and of the time after it in which the cluster is still watched, in multiples of T. */
@@ -74,6 +75,16 @@ export const faultCases: Readonly<Record<string, FaultCase>> = {
     text: 'A follower misses writes for 0.3 T. Then the leader is cut off, and the others keep only their link to that follower.',
     steps: (followers) => [[0, 'cut', leader, first], [0.3, 'partition', leader], ...cutAmong(followers.slice(1), 0.3)],
   },
+  bridge: {
+    label: 'The leader is behind a bridge',
+    text: 'A majority of followers is fully connected, and the leader reaches only one of them (openraft issue 2080). Any other member is cut off.',
+    minMembers: 4,
+    steps: (followers) => {
+      const outside = followers.slice(((followers.length + 1) >> 1) + 1);
+      const cuts = followers.slice(1).map((follower): Step => [0, 'cut', leader, follower]);
+      return outside.length === 0 ? cuts : [...cuts, [0, 'partition', ...outside]];
+    },
+  },
   'flapping-link': {
     label: 'A link flaps',
     text: 'The link between the leader and one follower is cut for 2.1 T in every 2.5 T.',
@@ -86,7 +97,7 @@ export const faultCases: Readonly<Record<string, FaultCase>> = {
   },
   'slow-leader-disk': {
     label: 'The leader’s disk is slow',
-    text: 'Each sync takes over 250 ms.',
+    text: 'Each sync takes over 250 ms. No protocol needs to wait for that disk, but this implementation does: a member applies only what its own disk has.',
     steps: () => [[0, 'slow-disk', leader]],
   },
   'slow-follower-disk': {
@@ -116,7 +127,6 @@ export const faultCases: Readonly<Record<string, FaultCase>> = {
   'membership-change': {
     label: 'The leader is replaced',
     text: 'A new member is added, and 5 T later the leader is removed.',
-    reconfigures: true,
     steps: () => [
       [0, 'add'],
       [5, 'remove', leader],
@@ -139,11 +149,38 @@ export const faultCases: Readonly<Record<string, FaultCase>> = {
 
 /** The faults of the short form, which `compare --short` runs. */
 export const shortFaults: readonly string[] = [
+  'leader-killed',
   'leader-silent',
   'star',
   'stale-star',
-  'packet-loss',
+  'bridge',
   'slow-leader-disk',
-  'rolling-restart',
-  'needed-behind',
 ];
+
+/** Returns T. */
+export function unitOf({ electionTimeoutMs }: Times): number {
+  return Math.max(1000, electionTimeoutMs);
+}
+
+/** Converts the faults of a config, whose steps are at milliseconds. */
+export function ownCases(faults: Readonly<Record<string, readonly Step[]>> = {}): Readonly<Record<string, FaultCase>> {
+  const caseOf = (label: string, steps: readonly Step[]): FaultCase => {
+    const needed = (target: string): number => (/^follower\d$/u.test(target) ? Number(target.at(-1)) + 1 : 0);
+    return {
+      label,
+      text: steps.map(([atMs, ...words]) => `At ${atMs} ms: ${words.join(' ')}.`).join(' '),
+      steps: (_followers, unitMs) => steps.map(([atMs, ...rest]) => [atMs / unitMs, ...rest]),
+      minMembers: Math.max(0, ...steps.flatMap(([, , ...targets]) => targets.map(needed))),
+    };
+  };
+  return Object.fromEntries(Object.entries(faults).map(([name, steps]) => [name, caseOf(name, steps)]));
+}
+
+/** Returns the steps of a fault in order, at milliseconds, followed by the steps that end the fault. */
+export function stepsOf({ steps }: FaultCase, members: number, unitMs: number): readonly Step[] {
+  const followers = Array.from({ length: members - 1 }, (_, i) => `follower${i + 1}`);
+  const all = steps(followers, unitMs).toSorted(([a], [b]) => a - b);
+  if (all.length > 0) all.push([faultUnits, 'heal']);
+  if (all.some(([, name]) => name === 'kill' || name === 'stop')) all.push([faultUnits, 'restart']);
+  return all.map(([at, ...rest]) => [at * unitMs, ...rest]);
+}

@@ -1,7 +1,7 @@
 import type { SystemDescription } from '../../config/describe-config.ts';
-import type { FaultCell, FaultSettings, FaultStudy } from '../../report/result/fault-study.ts';
+import type { FaultCell, FaultSettings, FaultStudy, FaultSystem } from '../../report/result/fault-study.ts';
 import type { Trials } from '../virtual/trials.ts';
-import { faultCases } from './fault-cases.ts';
+import { faultCases, faultUnits, stepsOf, unitOf } from './fault-cases.ts';
 import type { FaultCase } from './fault-cases.ts';
 import type { FaultAnswer, FaultPlan } from './fault-trial.ts';
 
@@ -10,35 +10,57 @@ export const localPlayground = 'http://127.0.0.1:7380/';
 
 const secondsPerTrial = 0.1;
 
-/** Runs each system under each fault with the same seeds. Rejects with `Interrupted`. */
-export async function runFaults(
-  trials: Trials,
-  systems: readonly SystemDescription[],
-  faults: readonly string[],
-  settings: FaultSettings,
-): Promise<FaultStudy> {
-  const seeds = Array.from({ length: settings.seeds }, (_, i) => settings.seed + i);
-  const plans = faults.flatMap((fault) =>
-    systems.flatMap((system) => seeds.map((seed) => ({ system, fault, settings, seed, text: `${fault}, seed ${seed}` }))),
+/** Systems × clusters × faults, under one load. */
+export interface FaultExperiments extends Pick<FaultPlan, 'load'> {
+  readonly systems: readonly SystemDescription[];
+  readonly clusters: readonly Pick<FaultPlan, 'members' | 'distance'>[];
+  readonly faults: readonly (readonly [name: string, fault: FaultCase])[];
+  readonly settings: Omit<FaultSettings, 'members'>;
+}
+
+/** Runs each system under each fault with the same seeds. The largest cluster comes first. Rejects with `Interrupted`. */
+export async function runFaults(trials: Trials, { systems, faults, load, ...given }: FaultExperiments): Promise<FaultStudy> {
+  const clusters = given.clusters.toSorted((a, b) => b.members - a.members);
+  const settings = { ...given.settings, members: clusters[0]?.members ?? 0 };
+  const rows = clusters.flatMap((cluster) =>
+    faults.flatMap(([name, fault]) => (cluster.members < (fault.minMembers ?? 0) ? [] : [{ name, fault, cluster }])),
   );
-  const found = await trials.map<FaultPlan, FaultAnswer>('studies/faults/trial-process', plans, secondsPerTrial);
-  const cellsOf = (fault: string): FaultCell[] =>
-    systems.flatMap((system) => {
-      const runs = found.flatMap(({ plan, answer }) => (plan.system === system && plan.fault === fault && answer.run) || []);
-      const typical = runs.toSorted((a, b) => a.figures.pauseMs - b.figures.pauseMs)[runs.length >> 1];
-      return typical === undefined
-        ? []
-        : [{ system: system.name, runs: runs.map(({ figures }) => figures), link: typical.link, traceHash: typical.traceHash }];
-    });
+  const seeds = Array.from({ length: settings.seeds }, (_, i) => settings.seed + i);
+  const plans = rows.flatMap(({ name, fault, cluster }, row) => {
+    const plan = { row, ...cluster, load, settings, steps: stepsOf(fault, cluster.members, unitOf(settings)) };
+    const text = `${name}, ${cluster.members} members, seed`;
+    return systems.flatMap((system) => seeds.map((seed) => ({ ...plan, system, seed, text: `${text} ${seed}` })));
+  });
+  const found = await trials.map<(typeof plans)[number], FaultAnswer>('studies/faults/trial-process', plans, secondsPerTrial);
+  const cellOf = (system: SystemDescription, row: number): FaultCell[] => {
+    const runs = found.flatMap(({ plan, answer }) => (plan.system === system && plan.row === row && answer.run) || []);
+    const typical = runs.toSorted((a, b) => a.figures.pauseMs - b.figures.pauseMs)[runs.length >> 1];
+    if (typical === undefined) return [];
+    const { link, traceHash, timeline } = typical;
+    const { name = '', cluster } = rows[row] ?? {};
+    // A step of the user's that names an absent member would otherwise pass for a fault that the system survived.
+    const idle = timeline?.events.find(
+      ({ atMs, text }) => text.startsWith('Nothing done') && atMs < faultUnits * unitOf(settings),
+    );
+    if (idle !== undefined && (!Object.hasOwn(faultCases, name) || idle.atMs === 0))
+      trials.leftOut.push({
+        what: `the step at ${idle.atMs} ms of ${name} (${system.name}, ${cluster?.members} members)`,
+        why: `${idle.text}.`,
+      });
+    return [{ system: system.name, runs: runs.map(({ figures }) => figures), link, traceHash, timeline }];
+  };
+  const systemOf = (system: SystemDescription): FaultSystem[] => {
+    const answers = found.flatMap(({ plan, answer }) => (plan.system === system ? [answer] : []));
+    const terms = clusters.flatMap(({ members }) => answers.find((one) => one.terms?.members === members)?.terms ?? []);
+    const isBuiltIn = system.parts.protocol === system.builtIn.protocol && system.parts.storage === system.builtIn.storage;
+    return answers.slice(0, 1).map(({ declared }) => ({ name: system.name, ...declared, isBuiltIn, terms }));
+  };
   return {
     settings,
-    systems: systems.flatMap((system) => {
-      const declared = found.find(({ plan }) => plan.system === system)?.answer.declared;
-      return declared === undefined ? [] : [{ name: system.name, ...declared }];
-    }),
-    faults: faults.map((name) => {
-      const { label, text } = faultCases[name] as FaultCase;
-      return { name, label, text, cells: cellsOf(name) };
+    systems: systems.flatMap(systemOf),
+    faults: rows.map(({ name, fault: { label, text }, cluster: { members, distance } }, row) => {
+      const sites = distance && { sites: distance.placement, leader: distance.leader };
+      return { name, label, text, members, ...sites, cells: systems.flatMap((system) => cellOf(system, row)) };
     }),
   };
 }

@@ -2,8 +2,7 @@ import { drawKinds, createRandomSource } from '@quorate/simulator';
 import { detectorRows } from '../detectors/detector-study.ts';
 import type { DetectorStudy } from '../../report/result/detectors.ts';
 import { measureCommitCost } from './commit-cost.ts';
-import { electsWithout } from './elects-without.ts';
-import { failoverTimes, measureFailover } from './failover-delay.ts';
+import { electsWithout, finalizeWaitMs, measureFailover } from './failover-delay.ts';
 import type { FailoverDelay, LeaderLoss } from './failover-delay.ts';
 import { findingsOf } from './findings.ts';
 import { commitDelays, compared, failoverOf, messagesOf, stalenessOf } from './predictions.ts';
@@ -23,10 +22,13 @@ import type {
   StalenessRow,
 } from './simulated-result.ts';
 import { measureStaleness } from './staleness.ts';
-import { rounded, valueBytes } from './trial.ts';
 import { measureTail } from './uncommitted-tail.ts';
 import { piggybackVariants, plainVariants, smallWriteQuorum, withoutPreVote } from './variants.ts';
 import type { Variant } from './variants.ts';
+import { defaultTimes, setupOf } from './variant-parts.ts';
+import { equalTimers, toleranceOf } from '../faults/tolerance.ts';
+import { failoverPauseMs } from '../faults/fault-run.ts';
+import { rounded, valueBytes } from '../virtual/experiment.ts';
 
 /** The options of {@link compareSimulated}. */
 export interface SimulatedChoice {
@@ -57,7 +59,7 @@ export type Comparison<T> = Generator<string, T>;
  */
 export function* compareSimulated(choice: SimulatedChoice): Comparison<SimulatedResult> {
   const { version, seed, failoverTrials = 10, sizes = [3, 5, 7], detectorSeconds = 300 } = choice;
-  const { electionTimeoutMs, heartbeatMs, finalizeWaitMs, delayMs } = failoverTimes;
+  const { electionTimeoutMs, heartbeatMs, delayMs } = defaultTimes;
   const measured = {
     commits: yield* commits({ variants: [...plainVariants, ...piggybackVariants], sizes, together: [1, 10], seed }),
     failovers: yield* failovers({ variants: [...plainVariants, withoutPreVote], sizes, trials: failoverTrials, seed }),
@@ -113,25 +115,29 @@ export function* commits(cases: Cases & { readonly together: readonly number[] }
 export function* failovers(cases: Cases & { readonly trials: number }): Comparison<readonly FailoverRow[]> {
   const { variants, sizes, seed, trials } = cases;
   const rows: FailoverRow[] = [];
-  for (const loss of ['killed', 'power lost'] as const) {
-    for (const variant of variants) {
-      for (const voters of sizes) {
+  for (const variant of variants) {
+    for (const voters of sizes) {
+      const plain = setupOf(variant, voters, seed);
+      const equal = setupOf(variant, voters, seed, { ...defaultTimes, ...equalTimers(plain, toleranceOf(plain)) });
+      for (const loss of ['killed', 'power lost'] as const) {
         const found: FailoverDelay[] = [];
+        const gapsMs: number[] = [];
         for (let trial = 0; trial < trials; trial++) {
           yield `failover ${trial + 1} of ${trials} of ${nameOf(variant)}, ${voters} members, ${loss}`;
           found.push(measureFailover(variant, voters, seedOf(seed, trial), loss));
+          gapsMs.push(failoverPauseMs({ ...equal, seed: seedOf(seed, trial) }, loss));
         }
-        rows.push(failoverRow({ variant, voters, loss }, found));
+        rows.push({ ...failoverRow({ variant, voters, loss }, found), gapsMs: gapsMs.toSorted((a, b) => a - b) });
       }
     }
   }
-  return rows;
+  return [...rows.filter(({ loss }) => loss === 'killed'), ...rows.filter(({ loss }) => loss !== 'killed')];
 }
 
 function failoverRow(
   { variant, voters, loss }: { readonly variant: Variant; readonly voters: number; readonly loss: LeaderLoss },
   found: readonly FailoverDelay[],
-): FailoverRow {
+): Omit<FailoverRow, 'gapsMs'> {
   const prediction = failoverOf(variant);
   const median = (what: keyof typeof prediction): Compared =>
     compared(spreadOf(found.map((one) => one[what])).median, prediction[what]);
@@ -145,7 +151,6 @@ function failoverRow(
     settled: median('settled'),
     firstCommit: median('firstCommit'),
     firstCommand: median('firstCommand'),
-    gapsMs: found.map(({ gapMs }) => gapMs).toSorted((a, b) => a - b),
   };
 }
 
@@ -155,7 +160,7 @@ export function* placements(seed: number): Comparison<readonly PlacementRow[]> {
   for (const variant of [...plainVariants, smallWriteQuorum]) {
     yield `${nameOf(variant)} in five regions`;
     const writeQuorum = variant === smallWriteQuorum ? 2 : 3;
-    for (const { leader, clientMs } of measureRegions(variant, fiveRegions, seed)) {
+    for (const [leader, clientMs] of measureRegions(variant, fiveRegions, seed).entries()) {
       const clients = fiveRegions.names.map((region, position) => ({
         region,
         measuredMs: clientMs[position] ?? Number.NaN,

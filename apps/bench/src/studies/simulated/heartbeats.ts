@@ -7,14 +7,15 @@ import type { RandomSource, SimulationContext } from '@quorate/simulator';
 import { heartbeatIntervalsMs } from '../detectors/detector-study.ts';
 import { decodeHeartbeat, encodeHeartbeat, HeartbeatSchedule } from '../detectors/heartbeat.ts';
 import { fiveRegions } from './regions.ts';
-import { runTrial } from './trial.ts';
-import type { Trial } from './trial.ts';
 import { plainVariants } from './variants.ts';
+import { runExperiment } from '../virtual/experiment.ts';
+import type { ExperimentSetup } from '../virtual/experiment.ts';
+import { setupOf } from './variant-parts.ts';
 
 /** A network scenario for heartbeats, including pauses of the senders. */
 export interface HeartbeatNetwork {
   readonly name: string;
-  readonly trial: Partial<Pick<Trial, 'delayMs' | 'jitterMs' | 'loss' | 'delivery'>>;
+  readonly trial: Pick<ExperimentSetup, 'delayMs' | 'jitterMs' | 'loss'>;
   /** The round-trip times between regions. The watcher is in the first region, and each other region has a sender. */
   readonly roundTripsMs?: readonly (readonly number[])[];
   /** Makes each sender pause on average every `everyMs`, for a random time between the two bounds. */
@@ -27,7 +28,7 @@ const site = { delayMs: 0.5, jitterMs: 0.2 } as const;
 export const heartbeatNetworks: readonly HeartbeatNetwork[] = [
   { name: 'one site', trial: site },
   { name: 'jitter of 20 ms', trial: { delayMs: 5, jitterMs: 20 } },
-  { name: 'datagrams, 1 % lost', trial: { ...site, delivery: 'datagram', loss: 0.01 } },
+  { name: 'datagrams, 1 % lost', trial: { ...site, loss: 0.01 } },
   { name: 'senders that pause', trial: site, pauses: { everyMs: 20_000, leastMs: 50, mostMs: 1000 } },
   { name: 'five regions', trial: { delayMs: 0, jitterMs: 2 }, roundTripsMs: fiveRegions.roundTripsMs },
 ];
@@ -44,27 +45,14 @@ const fromMs = 5000;
 /** Records heartbeats over a simulated network at all intervals at once, and returns one trace per interval. */
 export function recordHeartbeats(network: HeartbeatNetwork, seconds: number, seed: number): readonly ArrivalTrace[] {
   const untilMs = fromMs + seconds * 1000;
-  let traces: readonly ArrivalTrace[] = [];
-  const script = (context: SimulationContext): void => {
+  const distancesMs = network.roundTripsMs && distancesOf(network.roundTripsMs);
+  return runExperiment({ ...setupOf(at(plainVariants, 0), 1, seed), ...network.trial, distancesMs }, (experiment) => {
     const recorders = heartbeatIntervalsMs.map((intervalMs) => traceRecorder({ intervalMs, fromMs }));
-    startWatcher(context, recorders);
-    for (let sender = 0; sender < heartbeatSenders; sender++) startSender(context, firstSender + sender, network);
-    context.world.time.at(untilMs, () => (traces = recorders.map((recorder) => recorder.trace(untilMs))));
-  };
-  runTrial({
-    variant: at(plainVariants, 0),
-    voters: 1,
-    seed,
-    electionTimeoutMs: 1000,
-    heartbeatMs: 100,
-    delayMs: 0,
-    ...network.trial,
-    ...(network.roundTripsMs && { distancesMs: distancesOf(network.roundTripsMs) }),
-    lengthMs: untilMs + 1,
-    script,
-    observer: {},
+    startWatcher(experiment.context, recorders);
+    for (let sender = 0; sender < heartbeatSenders; sender++) startSender(experiment.context, firstSender + sender, network);
+    experiment.advance(untilMs);
+    return recorders.map((recorder) => recorder.trace(untilMs));
   });
-  return traces;
 }
 
 /** Converts round-trip times into one-way delays between machines. Machine 1, the member, gets a delay of 0 to all others. */

@@ -1,8 +1,7 @@
 import type { LeaderLoss } from './failover-delay.ts';
-import { failoverTimes } from './failover-delay.ts';
 import type { Compared, MeasuredVariant } from './simulated-result.ts';
-import { stalenessTimes } from './staleness.ts';
 import type { Variant } from './variants.ts';
+import { defaultTimes } from './variant-parts.ts';
 
 type Range = Pick<Compared, 'least' | 'most'>;
 
@@ -39,7 +38,7 @@ export function failoverOf({ protocol, option }: Variant): FailoverPrediction {
 
 /** Predicts the milliseconds from a leader's failure until the next leader suspects it. */
 export function detectionOf({ protocol, option }: MeasuredVariant, loss: LeaderLoss): Range {
-  const { electionTimeoutMs, heartbeatMs, delayMs } = failoverTimes;
+  const { electionTimeoutMs, heartbeatMs, delayMs } = defaultTimes;
   const least = electionTimeoutMs - heartbeatMs;
   // Without pre-votes Raft cannot ask whether others have lost the leader too, and waits for its timers.
   if (option === 'no pre-vote') return { least, most: 2 * electionTimeoutMs + delayMs };
@@ -53,7 +52,7 @@ export function detectionOf({ protocol, option }: MeasuredVariant, loss: LeaderL
  * Predicts the milliseconds until followers learn of a commit: half a round trip, or with piggybacking until the next heartbeat.
  */
 export function stalenessOf({ option }: Variant): { readonly mean: Range; readonly most: Range } {
-  const { heartbeatMs, delayMs } = stalenessTimes;
+  const { heartbeatMs, delayMs } = defaultTimes;
   if (option !== 'piggyback') return { mean: exactly(delayMs), most: exactly(delayMs) };
   return {
     mean: { least: heartbeatMs * 0.4, most: heartbeatMs * 0.6 + delayMs },

@@ -94,7 +94,7 @@ export interface FailoverRow extends MeasuredVariant {
   readonly firstCommit: Compared;
   /** When the new leader applied a command that was submitted at `ready`. */
   readonly firstCommand: Compared;
-  /** The pause in writes in each trial, in ascending order: from the failure until that command was applied. */
+  /** The pause in writes in each trial, in ascending order, as `quorate-bench faults` measures it. */
   readonly gapsMs: readonly number[];
 }
 

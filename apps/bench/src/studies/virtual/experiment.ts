@@ -1,7 +1,7 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { PutRequest } from '@quorate/codec-protobuf/etcd';
 import { crc32 as portableCrc32, encodeText } from '@quorate/interface';
-import type { ConsensusError, Crc32, Effects } from '@quorate/interface';
+import type { ConsensusError, Crc32, Effects, RoleChange } from '@quorate/interface';
 import { kvStateMachine, Method } from '@quorate/kv/state-machine';
 import { attemptMs, IdealClient } from '@quorate/playground/internal';
 import { referencePlan, simulate } from '@quorate/simulator';
@@ -112,6 +112,8 @@ export class Experiment {
   readonly leaders: SimMember[] = [];
   /** Called after each turn of a core. */
   onTurn: ((member: number, effects: Effects<unknown>) => void) | undefined;
+  /** Called for each member that is added to `leaders`. */
+  onLeader: ((member: SimMember) => void) | undefined;
   readonly client: IdealClient;
   private readonly epochs = new Set<string>();
 
@@ -128,8 +130,11 @@ export class Experiment {
       const { role } = effects;
       if (role?.role !== 'leader' || !role.ready) return;
       const epoch = `${id} ${role.epoch.round}`;
-      if (!this.epochs.has(epoch)) this.leaders.push(this.context.cluster.member(id));
+      if (this.epochs.has(epoch)) return;
+      const leader = this.context.cluster.member(id);
       this.epochs.add(epoch);
+      this.leaders.push(leader);
+      this.onLeader?.(leader);
     },
   };
 
@@ -171,6 +176,15 @@ export class Experiment {
       this.expect('no leader was elected', () => cluster.leader?.record.role?.settled === true);
     }
     return cluster.leader as SimMember;
+  }
+
+  /** Waits for the next ready leader, and also returns when that member began to suspect its predecessor. Throws a `Fault`. */
+  successor(): { readonly leader: SimMember; readonly role: RoleChange; readonly suspectedMs: number } {
+    const { length } = this.leaders;
+    this.expect('no new leader was elected', () => this.leaders.length > length);
+    const leader = this.leaders.at(-1) as SimMember;
+    const role = leader.record.role as RoleChange;
+    return { leader, role, suspectedMs: this.nowMs - (role.readyAt - role.suspectedAt) };
   }
 
   /** Moves leadership to a member, as `--preferred-leaders` does, and lets the followers catch up. Returns false if that fails. */
@@ -232,6 +246,7 @@ export class Experiment {
 
   /** Long enough for several elections with several split votes each. */
   private get patienceMs(): number {
-    return 40 * this.context.plan.electionTimeoutMs;
+    const { plan, cluster } = this.context;
+    return 40 * Math.max(plan.electionTimeoutMs, ...cluster.members.map(({ parts }) => parts?.core.electionTimeoutMs ?? 0));
   }
 }

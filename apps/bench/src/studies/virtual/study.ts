@@ -1,5 +1,5 @@
 import type { FlagValue, Subcommand } from '@quorate/server/service';
-import type { SystemDescription } from '../../config/describe-config.ts';
+import type { ConfigDescription, SystemDescription } from '../../config/describe-config.ts';
 import type { Trials } from './trials.ts';
 
 /** A subcommand that compares systems in virtual time. `Findings` is its part of the result, as plain JSON. */
@@ -20,6 +20,7 @@ export interface StudyRun {
   readonly operands: readonly string[];
   /** The systems of `--config` or `--protocols` that can run in virtual time. There is at least one. */
   readonly systems: readonly SystemDescription[];
+  readonly config?: ConfigDescription | undefined;
   readonly trials: Trials;
 }
 

@@ -10,6 +10,7 @@ import type { NotMeasured } from '../../report/result/warning.ts';
 export interface TrialPlan {
   readonly system: SystemDescription;
   readonly text: string;
+  readonly load?: { readonly workload: string } | undefined;
 }
 
 /** The requests of a process that runs trials. Its module calls `serveRequests` with them. */
@@ -49,9 +50,9 @@ export class Trials {
     return plans.flatMap((plan) => (this.isFaulty(plan.system) ? [] : [{ plan, answer: answers.get(plan) as Answer }]));
   }
 
-  /** True if a trial of the system has failed. */
+  /** True if a trial of the system has failed, or the workload that all systems share. */
   isFaulty({ name }: SystemDescription): boolean {
-    return this.leftOut.some(({ fault }) => fault?.name === name);
+    return this.leftOut.some(({ fault }) => fault?.of === 'workload' || fault?.name === name);
   }
 
   /** Each system has a process of its own, so that its defects cannot be blamed on another. */
@@ -69,10 +70,14 @@ export class Trials {
             if (!this.isFaulty(plan.system)) answers.set(plan, await child.askWithin(hangMs, 'trial', plan));
           } catch (error) {
             if (children.interrupted) throw new Interrupted('the command was interrupted');
-            const { kind, message } = error instanceof Fault ? error : new Fault('threw', (error as Error).message);
+            const { kind, of, message } = error instanceof Fault ? error : new Fault('threw', (error as Error).message);
             const why = `in virtual time, ${message}`;
-            this.leftOut.push({ what: `${name}, ${plan.text}`, why, fault: { of: 'system', name, kind } });
-            progress.note(`faulty system: ${name}, ${plan.text}: ${why}`);
+            this.leftOut.push({
+              what: `${name}, ${plan.text}`,
+              why,
+              fault: { of, name: (of === 'workload' && plan.load?.workload) || name, kind },
+            });
+            progress.note(`faulty ${of}: ${name}, ${plan.text}: ${why}`);
           }
           progress.done();
         }

@@ -1,0 +1,89 @@
+import { readFileSync } from 'node:fs';
+import { beforeAll, expect, test } from 'vitest';
+import { answerSection } from '../../src/report/answer/answer-section.ts';
+import { faultCases } from '../../src/report/answer/cases.ts';
+import { notes } from '../../src/report/answer/causes.ts';
+import { medianOf } from '../../src/report/answer/under-faults.ts';
+import type { FaultStudy } from '../../src/report/result/fault-study.ts';
+import { runFaultStudy } from '../fixtures/run-faults.ts';
+import { storedComparison } from '../fixtures/stored-comparison.ts';
+
+let all: FaultStudy;
+let study: FaultStudy;
+let text: string;
+
+// A verdict needs nearly all seeds of one system to be worse, so two seeds find the faults that are worth the default ten.
+beforeAll(async () => {
+  all = (await runFaultStudy('--seeds 2')).study;
+  const suspects = faultCases(all).flatMap(({ row, isOpen }) => (isOpen ? row.name : []));
+  const faults = new Set(['leader-killed', 'leader-silent', ...notes.map(({ fault }) => fault), ...suspects]);
+  ({ study, text } = await runFaultStudy(`--faults ${[...faults].join(',')}`));
+}, 1_200_000);
+
+const rowOf = (from: FaultStudy, fault: string, size: number) =>
+  from.faults.find(({ name, members }) => name === fault && members === size) ?? expect.unreachable();
+const pausesOf = (from: FaultStudy, fault: string) => rowOf(from, fault, 5).cells.map((cell) => medianOf(cell, 'pauseMs'));
+
+test('every difference between the built-in cores has a note, and every note a difference', () => {
+  const differing = faultCases(study).filter(({ judgment }) => judgment !== undefined);
+  const found = [...new Set(differing.map(({ row }) => row.name))].map((fault) => {
+    const own = differing.filter(({ row }) => row.name === fault);
+    const behind = own.flatMap(({ judgment }) => judgment?.behind.map(({ name }) => name.toLowerCase()));
+    return { fault, members: new Set(own.map(({ row }) => row.members)), behind: new Set(behind) };
+  });
+  expect(found).toEqual(
+    notes.map(({ fault, members, behind }) => ({ fault, members: new Set(members), behind: new Set(behind) })),
+  );
+  for (const note of notes) expect(text).toContain(`The cause is ${note.kind}. ${note.text}`);
+  expect(text).not.toContain('not known');
+});
+
+test('the headline names no winner for a rare partition', () => {
+  expect(text).toContain('They differ only in partial network partitions. * For ordinary use, take Raft. If links');
+  expect(text).toContain(
+    'Only a stale follower reaches a quorum (5 members): writes stop with Raft and ZAB, because of the protocol.',
+  );
+});
+
+test('all cores tolerate a silent leader equally long, with different timeouts that the report names', () => {
+  const terms = study.systems.flatMap((system) => system.terms ?? []);
+  expect(terms).toHaveLength(6);
+  for (const { members, toleranceMs = 0, electionTimeoutMs } of terms) {
+    expect(Math.abs(toleranceMs - 1000)).toBeLessThan(50);
+    expect(text.replaceAll(/(?<=\d) (?=\d)/gu, '')).toContain(`${electionTimeoutMs} ms with ${members} members`);
+  }
+});
+
+test('every run of a killed leader differs from a run without a fault', () => {
+  const healthyMs = Math.max(...pausesOf(all, 'none'));
+  for (const { runs } of rowOf(study, 'leader-killed', 5).cells)
+    for (const run of runs) expect(run.pauseMs).toBeGreaterThan(2 * healthyMs);
+});
+
+test('the cost of a slow disk at the leader is ascribed to the replica', () => {
+  for (const ms of pausesOf(all, 'slow-leader-disk')) expect(ms).toBeGreaterThan(250);
+  expect(rowOf(all, 'slow-leader-disk', 5).text).toContain('this implementation');
+});
+
+test.each([
+  ['leader-killed', 'killed', 'process is killed'],
+  ['leader-silent', 'power lost', 'machine falls silent'],
+])('%s has one figure: in faults, in compare --simulated and in the documents', (fault, loss, what) => {
+  const gaps = storedComparison.failovers.filter((row) => row.loss === loss && row.option === '').map(({ gapsMs }) => gapsMs);
+  expect(rowOf(all, fault, 3).cells.map(({ runs }) => runs.map(({ pauseMs }) => pauseMs).toSorted((a, b) => a - b))).toEqual(
+    gaps,
+  );
+  for (const path of ['README.md', 'docs/reference/performance.md']) {
+    const lines = readFileSync(new URL(`../../../../${path}`, import.meta.url), 'utf8').split('\n');
+    const row = lines.find((line) => line.startsWith('|') && line.includes(what)) ?? '';
+    const figures = [...row.matchAll(/(\d[\d ]*) ms/gu)].map(([, figure = '']) => Number(figure.replaceAll(' ', '')));
+    expect(figures).toEqual(pausesOf(study, fault).map(Math.round));
+  }
+});
+
+test('a summary with heat maps does not give the pauses a second time', () => {
+  const summary = (faults?: FaultStudy) =>
+    JSON.stringify(answerSection({ measured: undefined, exact: storedComparison, faults }));
+  expect(summary()).toContain('Its machine falls silent');
+  expect(summary(study)).not.toContain('Its machine falls silent');
+});
