@@ -1,5 +1,4 @@
 import { resolve } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
 import { at } from '@quorate/interface';
 import type { FlagValue } from '@quorate/server/service';
 import { combinedSystems, describeSystems } from '../config/describe-config.ts';
@@ -7,7 +6,6 @@ import type { ConfigDescription } from '../config/describe-config.ts';
 import { chooseHosts } from '../hosts/read-hosts.ts';
 import { withHosts } from '../hosts/with-hosts.ts';
 import type { BenchRun } from '../measure/bench-run.ts';
-import { ChildProcesses, Interrupted } from '../measure/child-processes.ts';
 import { planSweep } from '../studies/compare/compare-plan.ts';
 import type { CompareChoices, SweepPoint } from '../studies/compare/compare-plan.ts';
 import { runCompare } from '../studies/compare/run-compare.ts';
@@ -18,18 +16,17 @@ import { withProtocolOptions } from '../studies/distance/protocol-options.ts';
 import { readPoints } from '../studies/distance/read-points.ts';
 import { settingsAt, warningsAt } from '../studies/distance/settings-at.ts';
 import { addShortFaults } from '../studies/faults/short-form.ts';
-import { compareBriefly } from '../studies/simulated/compare-briefly.ts';
 import { listOf } from './command-line.ts';
-import { filesExit, interruptedExit, usageExit } from './exit-codes.ts';
-import { ProgressBar } from './progress-bar.ts';
+import { usageExit } from './exit-codes.ts';
 import { readConfig } from './read-config.ts';
 import { runCommand } from './run-command.ts';
 import { runSettings } from './run-settings.ts';
-import { simulatedCommand } from './simulated-command.ts';
 import { protocolSystems } from './study-command.ts';
 import type { CommandIo } from './command-io.ts';
-import { printFirstAnswer, writeReport } from './write-report.ts';
-import { provenanceOf } from './provenance.ts';
+import { printFirstAnswer } from './write-report.ts';
+import { runSteps, virtualCommand } from './virtual-command.ts';
+import { compareBriefly, compareSimulated } from '../studies/simulated/compare-simulated.ts';
+import { Refusal } from '../studies/virtual/study.ts';
 
 type Values = ReadonlyMap<string, FlagValue>;
 
@@ -41,13 +38,13 @@ export async function compareCommand(
 ): Promise<number> {
   const file = String(values.get('config'));
   const isSimulated = values.get('simulated') === true;
-  if (isSimulated && !given.has('config')) return simulatedCommand(argv, values, io);
+  if (isSimulated && !given.has('config'))
+    return virtualCommand({ argv, values, io }, 'simulated', (run) =>
+      runSteps(run, compareSimulated({ version: io.version, seed: Number(values.get('seed')) }), 30),
+    );
   const hangMs = Number(values.get('hang-timeout')) * 1000;
   const config = given.has('config') ? await readConfig(file, given, hangMs) : undefined;
-  if (config !== undefined && 'problems' in config) {
-    for (const problem of config.problems) io.stderr(`${problem}\n`);
-    return config.exit;
-  }
+  if (config !== undefined && 'problems' in config) throw new Refusal(config.problems.join('\n'), config.exit);
   const { choices, points } = await readSetup(values, given, compareChoices(values, io.version, config));
   const settings = settingsAt(points, runSettings(values), given);
   for (const warning of warningsAt(points, choices, settings)) io.stderr(`warning: ${warning}\n`);
@@ -58,7 +55,16 @@ export async function compareCommand(
     ...(given.has('read-share') && { readShare: Number(values.get('read-share')) / 100 }),
   };
   const simulation = { ...choices, sizes, hangMs };
-  if (isSimulated) return simulatedConfigCommand(argv, simulation, values, io);
+  if (isSimulated)
+    return virtualCommand({ argv, values, io }, 'simulatedSystems', async (run) => {
+      const result = await simulateConfig({ ...run, settings }, simulation);
+      if (result.rows.length > 0 || result.leftOut.some(({ fault }) => fault !== undefined)) return result;
+      const reasons = result.leftOut.map(({ what, why }) => `\nLeft out: the ${what}. ${why}`).join('');
+      throw new Refusal(
+        `E_FLAG_CONFLICT: nothing in the config can run in virtual time. Leave out --simulated.${reasons}`,
+        usageExit,
+      );
+    });
   const measure = async (run: BenchRun): Promise<void> => {
     const short = { seeds: Number(values.get('fault-seeds')), hangMs, config: config?.systems && file, own: config?.faults };
     // The fixed comparisons have distances of their own, which would contradict those of the run.
@@ -67,7 +73,7 @@ export async function compareCommand(
     if (isLocal && config !== undefined) await simulateSystems(run, simulation);
     await addShortFaults(run, { ...short, systems: config?.systems ?? protocolSystems(values) });
     if (run.faults !== undefined) printFirstAnswer(run.faults, run.progress, io);
-    if (isLocal && config === undefined) await simulateAnswers(run, io.version);
+    if (isLocal && config === undefined) run.simulated = await runSteps(run, compareBriefly(io.version), 8);
     await runCompare(run, { plan: planSweep(choices, points), sizes, inFlight: choices.inFlight, hangMs });
   };
   const calibrateMs = values.get('short') === true ? 100 : settings.quick ? 500 : 2000;
@@ -108,32 +114,6 @@ export function compareChoices(values: Values, version: string, config?: ConfigD
   };
 }
 
-/** Runs `quorate-bench compare --simulated --config FILE`. */
-async function simulatedConfigCommand(
-  argv: readonly string[],
-  simulation: ConfigSimulation,
-  values: Values,
-  io: CommandIo,
-): Promise<number> {
-  const run = { settings: runSettings(values), children: new ChildProcesses(), progress: new ProgressBar(io) };
-  const removeHandlers = io.onInterrupt(() => run.children.interrupt());
-  try {
-    const provenance = provenanceOf(argv, values);
-    const result = { ...(await simulateConfig(run, simulation).finally(() => run.progress.end())), provenance };
-    if (!writeReport({ simulatedSystems: result }, result, values, io)) return filesExit;
-    if (result.leftOut.some(({ fault }) => fault !== undefined)) return 1;
-    if (result.rows.length > 0) return 0;
-    io.stderr('E_FLAG_CONFLICT: nothing in the config can run in virtual time. Leave out --simulated.\n');
-    return usageExit;
-  } catch (error) {
-    if (!(error instanceof Interrupted)) throw error;
-    io.stderr('The comparison was interrupted, so there is no report.\n');
-    return interruptedExit;
-  } finally {
-    removeHandlers();
-  }
-}
-
 /** Adds a config's systems in virtual time to a run. Their faults count like those of real processes. */
 async function simulateSystems(run: BenchRun, simulation: ConfigSimulation): Promise<void> {
   const simulated = await simulateConfig(run, simulation);
@@ -141,23 +121,4 @@ async function simulateSystems(run: BenchRun, simulation: ConfigSimulation): Pro
   run.simulatedSystems = { ...simulated, leftOut: simulated.leftOut.filter((one) => !faults.includes(one)) };
   run.notMeasured.push(...faults);
   run.incomplete ||= faults.length > 0;
-}
-
-/** Adds the short comparison of the protocols in virtual time to a run. */
-async function simulateAnswers(run: BenchRun, version: string): Promise<void> {
-  const { progress, children } = run;
-  progress.expect(1, 8);
-  progress.begin('the protocols in virtual time');
-  const steps = compareBriefly(version);
-  for (;;) {
-    const step = steps.next();
-    if (step.done === true) {
-      run.simulated = step.value;
-      progress.done();
-      return;
-    }
-    // Yield between trials, so that signal handlers can run.
-    await setImmediate();
-    if (children.interrupted) throw new Interrupted('the command was interrupted');
-  }
 }

@@ -2,34 +2,26 @@ import type { FlagValue } from '@quorate/server/service';
 import type { System } from '../config/bench-config.ts';
 import { describeSystems } from '../config/describe-config.ts';
 import type { SystemDescription } from '../config/describe-config.ts';
-import { ChildProcesses, Interrupted } from '../measure/child-processes.ts';
 import { protocolName } from '../report/systems.ts';
 import { Refusal } from '../studies/virtual/study.ts';
 import type { StudyRun, VirtualStudy } from '../studies/virtual/study.ts';
 import { Trials } from '../studies/virtual/trials.ts';
 import type { CommandIo } from './command-io.ts';
 import { listOf } from './command-line.ts';
-import { filesExit, interruptedExit, usageExit } from './exit-codes.ts';
-import { ProgressBar } from './progress-bar.ts';
+import { usageExit } from './exit-codes.ts';
 import { readConfig } from './read-config.ts';
-import { unwritableFiles } from './run-command.ts';
-import { writeReport } from './write-report.ts';
-import { provenanceOf } from './provenance.ts';
+import { virtualCommand } from './virtual-command.ts';
 
 type Line = Pick<StudyRun, 'values' | 'given'> & Partial<Pick<StudyRun, 'operands'>>;
 
 /** Runs a study in virtual time, and writes its report. Returns the exit code. */
-export async function studyCommand(
+export function studyCommand(
   study: VirtualStudy<object>,
   argv: readonly string[],
   { values, given, operands = [] }: Line,
   io: CommandIo,
 ): Promise<number> {
-  const run = { children: new ChildProcesses(), progress: new ProgressBar(io) };
-  const removeHandlers = io.onInterrupt(() => run.children.interrupt());
-  try {
-    const unwritable = unwritableFiles(values);
-    if (unwritable.length > 0) throw new Refusal(unwritable.join('\n'), filesExit);
+  return virtualCommand({ argv, values, io }, 'study', async (run) => {
     const hangMs = Number(values.get('hang-timeout')) * 1000;
     const config = given.has('config') ? await readConfig(String(values.get('config')), given, hangMs) : undefined;
     if (config !== undefined && 'problems' in config) throw new Refusal(config.problems.join('\n'), config.exit);
@@ -40,22 +32,10 @@ export async function studyCommand(
       const reasons = impure.map(({ what, why }) => `E_FLAG_CONFLICT: the ${what} cannot run in virtual time. ${why}`);
       throw new Refusal(reasons.join('\n'), usageExit);
     }
-    const provenance = provenanceOf(argv, values);
     const trials = new Trials(run, hangMs);
     const findings = await study.run({ values, given, operands, systems, config, trials });
-    run.progress.end();
-    const leftOut: typeof trials.leftOut = [...impure, ...trials.leftOut];
-    const result = { format: study.format, version: io.version, commandLine: argv, provenance, ...findings, leftOut };
-    if (!writeReport({ study: result }, result, values, io)) return filesExit;
-    return leftOut.some(({ fault }) => fault !== undefined) ? 1 : 0;
-  } catch (error) {
-    run.progress.end();
-    if (!(error instanceof Refusal || error instanceof Interrupted)) throw error;
-    io.stderr(error instanceof Refusal ? `${error.message}\n` : 'The study was interrupted, so there is no report.\n');
-    return error instanceof Refusal ? error.exit : interruptedExit;
-  } finally {
-    removeHandlers();
-  }
+    return { format: study.format, version: io.version, commandLine: argv, ...findings, leftOut: [...impure, ...trials.leftOut] };
+  });
 }
 
 /** Describes the built-in protocols of `--protocols`, under their display names. */

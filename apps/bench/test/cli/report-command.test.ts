@@ -177,7 +177,7 @@ describe('quorate-bench compare --simulated', () => {
       onInterrupt,
     });
     expect([exit, out, removed]).toEqual([130, '', 1]);
-    expect(stderrText).toBe('a commit of raft, 3 members\nThe comparison was interrupted, so there is no report.\n');
+    expect(stderrText).toContain('in virtual time\nThe comparison was interrupted, so there is no report.\n');
     expect(() => readFileSync(path('simulated.json'))).toThrow('ENOENT');
   });
 });

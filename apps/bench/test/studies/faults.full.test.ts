@@ -81,7 +81,7 @@ test('takes a matrix and a mix of YCSB', { timeout: 240_000 }, async () => {
   const flags = '--faults none --protocols zab --seeds 1 --workload ycsb-f --placement Virginia,Oregon,Tokyo --leader Oregon';
   const { study } = await runFaultStudy(`${flags} --round-trips`, sites);
   // A read and then a write each take the round trip from Oregon to Virginia. The read may wait for an earlier round.
-  const { p99Ms = 0 } = study.faults[0]?.cells[0]?.runs[0] ?? {};
+  const p99Ms = study.faults[0]?.cells[0]?.runs[0]?.p99Ms;
   expect(p99Ms).toBeGreaterThan(2 * 87);
   expect(p99Ms).toBeLessThan(3 * 87);
 });

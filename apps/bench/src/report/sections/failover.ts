@@ -100,7 +100,7 @@ export function cumulative(values: readonly number[]): readonly Point[] {
 }
 
 /** The ticks of an axis from 0 to 100 %. */
-export const shareTicks: readonly { readonly at: number; readonly text: string }[] = [0, 0.25, 0.5, 0.75, 1].map((at) => ({
+const shareTicks: readonly { readonly at: number; readonly text: string }[] = [0, 0.25, 0.5, 0.75, 1].map((at) => ({
   at,
   text: `${at * 100} %`,
 }));

@@ -1,9 +1,8 @@
 import type { Finding, RemainderRow, SimulatedResult } from '../../studies/simulated/simulated-result.ts';
 import { protocolNames } from '../../config/part-names.ts';
-import { defaultRows } from '../answer/answer-source.ts';
 import type { Check, Section, Statement } from '../document.ts';
 import { prose } from '../document.ts';
-import { byteSize, capital, exactMs, listed, plain } from '../format.ts';
+import { byteSize, capital, exactMs, listed } from '../format.ts';
 import { protocolName } from '../systems.ts';
 
 /** Builds the section on failovers in virtual time, and on whether the theoretical predictions hold. */
@@ -18,7 +17,7 @@ export function simulatedFindings(result: SimulatedResult): Section {
       prose(
         `Members ran their production code in a simulator, where only messages take time. The run is deterministic: seed ${seed} gives the same figures on every machine.`,
       ),
-      { kind: 'statements', items: [readiness(result), leftBehind(result)] },
+      { kind: 'statements', items: [leftBehind(result)] },
       prose(`${confirmed} of ${findings.length} theoretical predictions are confirmed:`),
       { kind: 'checks', items: findings.map(checkOf) },
     ],
@@ -29,17 +28,6 @@ function checkOf({ name, prediction, outcome, text }: Finding): Check {
   return outcome === 'confirmed'
     ? { state: 'fine', name: capital(name), text }
     : { state: 'doubt', name: capital(name), text: `Theory: ${prediction}. ${text}` };
-}
-
-function readiness({ failovers }: SimulatedResult): Statement {
-  const rows = defaultRows(failovers.filter(({ loss }) => loss === 'killed')).toSorted(
-    (a, b) => a.ready.measured - b.ready.measured,
-  );
-  const parts = rows.map((row) => `${plain(row.ready.measured)} (${protocolName(row.protocol)})`);
-  return {
-    text: `A new leader can propose ${listed(parts)} message delays after it suspects the old one.`,
-    confidence: `Measured with ${rows[0]?.voters ?? 0} members and a killed leader.`,
-  };
 }
 
 function leftBehind({ remainders }: SimulatedResult): Statement {

@@ -11,7 +11,6 @@ import type { Block, Cell, Section } from '../document.ts';
 import { columns, prose } from '../document.ts';
 import { byteSize, exactMs, interval, percentage, plain, whole } from '../format.ts';
 import { variantName, variantSlot } from '../systems.ts';
-import { cumulative, shareTicks } from './failover.ts';
 
 /** Formats a measured figure, and adds the predicted one if they differ. */
 function comparedCell(one: Compared): Cell {
@@ -104,9 +103,8 @@ export function simulatedFailovers({ failovers, settings }: SimulatedResult): Se
     brief: true,
     blocks: [
       prose(
-        `Medians of ${settings.failoverTrials} failovers each. The charts show the pauses as quorate-bench faults measures them, on equal terms. The tables take a failover apart, without jitter or disk time: detection is in virtual milliseconds, and the other columns count message delays of ${exactMs(settings.delayMs)} since the leader was suspected. Election timeout ${exactMs(settings.electionTimeoutMs)}, heartbeat ${exactMs(settings.heartbeatMs)}; ZAB waits at most ${exactMs(settings.finalizeWaitMs)} for better votes. “Killed”: the process exits and its connections close. “Power lost”: it falls silent.`,
+        `Medians of ${settings.failoverTrials} failovers each. The summary shows the pauses as quorate-bench faults measures them, on equal terms. The tables take a failover apart, without jitter or disk time: detection is in virtual milliseconds, and the other columns count message delays of ${exactMs(settings.delayMs)} since the leader was suspected. Election timeout ${exactMs(settings.electionTimeoutMs)}, heartbeat ${exactMs(settings.heartbeatMs)}; ZAB waits at most ${exactMs(settings.finalizeWaitMs)} for better votes. “Killed”: the process exits and its connections close. “Power lost”: it falls silent.`,
       ),
-      { kind: 'figures', charts: gapCharts(failovers) },
       ...(['killed', 'power lost'] as const).map((loss) => stepTable(failovers, loss)),
     ],
   };
@@ -125,28 +123,6 @@ function stepTable(failovers: readonly FailoverRow[], loss: FailoverRow['loss'])
     }));
   const names = columns('protocol', '>members', '>detection', '>elected', '>ready', '>settled', '>first commit', '>command');
   return { kind: 'table', caption: `Steps of a failover, leader ${loss}`, columns: names, rows, keys: 2 };
-}
-
-function gapCharts(failovers: readonly FailoverRow[]): readonly LineChart[] {
-  const sizes = [...new Set(failovers.map(({ voters }) => voters))];
-  const voters = sizes.includes(5) ? 5 : sizes[0];
-  return (['killed', 'power lost'] as const).map((loss) => {
-    const own = failovers.filter((row) => row.voters === voters && row.loss === loss);
-    return {
-      kind: 'line' as const,
-      title: `Pause in writes, leader ${loss}, ${voters} members`,
-      summary: `Share of failovers over the gap: ${own.map((row) => `${variantName(row)} from ${exactMs(row.gapsMs[0] ?? Number.NaN, 0)} to ${exactMs(row.gapsMs.at(-1) ?? Number.NaN, 0)}`).join('; ')}.`,
-      x: { label: 'gap, virtual milliseconds', scale: 'linear' as const, least: 0 },
-      y: { label: 'share of failovers', scale: 'linear' as const, least: 0, most: 1, ticks: shareTicks },
-      series: own.map((row) => ({
-        label: variantName(row),
-        slot: variantSlot(row),
-        points: cumulative(row.gapsMs),
-        shape: 'steps' as const,
-        unranked: false,
-      })),
-    };
-  });
 }
 
 /** Builds the section on write latency across regions. */

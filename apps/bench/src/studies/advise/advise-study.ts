@@ -16,8 +16,6 @@ import { clientLatencies, memberTimes, operationTimes } from './predict.ts';
 import { needFlags, readNeeds } from './read-needs.ts';
 import { isSame, search, widestMs } from './search.ts';
 
-const module = 'studies/advise/trial-process';
-
 /** `quorate-bench advise`. */
 export const adviseStudy: VirtualStudy<AdviceFindings> = {
   format: adviceFormat,
@@ -57,7 +55,7 @@ async function advise({ values, operands, systems, trials }: StudyRun): Promise<
     memberCounts: needs.memberCounts,
     reads: needs.reads,
   }));
-  const offers = await trials.map<OfferRequest, Offer>(module, requests, 0.2);
+  const offers = await trials.map<OfferRequest, Offer>('offer', requests, 0.2);
   const { searched, setups } = search(
     needs,
     offers.map(({ answer }) => answer.quorums),
@@ -73,7 +71,7 @@ async function advise({ values, operands, systems, trials }: StudyRun): Promise<
     );
   });
   const done = await trials.map<AdviceTrial, TrialAnswer>(
-    module,
+    'advice',
     candidates.flatMap(({ plans }) => plans),
     0.03,
   );

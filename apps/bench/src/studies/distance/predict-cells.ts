@@ -37,7 +37,7 @@ export async function predictCells(run: BenchRun, { contest, systems, cells, han
       times: coreTimers({ electionTimeoutMs, heartbeatMs, leaseMs }),
     }));
   const trials = new Trials({ children: run.children, progress: withoutNotes(run.progress) }, hangMs);
-  for (const { plan, answer } of await trials.map<LatencyPlan, readonly number[]>('studies/distance/trial-process', plans, 2)) {
+  for (const { plan, answer } of await trials.map<LatencyPlan, readonly number[]>('latency', plans, 2)) {
     const { system } = systems.find(({ description }) => description === plan.system) ?? {};
     const position = run.cells.findIndex((cell) => distant.includes(cell) && cell.system === system);
     run.cells[position] = { ...at(run.cells, position), prediction: { p50Ms: answer, syncMs } };

@@ -31,7 +31,7 @@ export async function runFaults(trials: Trials, { systems, faults, load, ...give
     const text = `${name}, ${cluster.members} members, seed`;
     return systems.flatMap((system) => seeds.map((seed) => ({ ...plan, system, seed, text: `${text} ${seed}` })));
   });
-  const found = await trials.map<(typeof plans)[number], FaultAnswer>('studies/faults/trial-process', plans, secondsPerTrial);
+  const found = await trials.map<(typeof plans)[number], FaultAnswer>('fault', plans, secondsPerTrial);
   const cellOf = (system: SystemDescription, row: number): FaultCell[] => {
     const runs = found.flatMap(({ plan, answer }) => (plan.system === system && plan.row === row && answer.run) || []);
     const typical = runs.toSorted((a, b) => a.figures.pauseMs - b.figures.pauseMs)[runs.length >> 1];

@@ -54,7 +54,7 @@ async function reproduce(run: StudyRun): Promise<LiteratureFindings> {
       return { ...plan, row, seeds: Array.from({ length: Math.min(batchSize, count - first) }, (_seed, i) => seed + first + i) };
     }),
   );
-  const answers = await trials.map<(typeof plans)[number], LiteratureAnswer>('studies/literature/trial-process', plans, 0.5);
+  const answers = await trials.map<(typeof plans)[number], LiteratureAnswer>('literature', plans, 0.5);
   const crashes: LiteratureFindings['crashes'][number][] = [];
   const partitions: LiteratureFindings['partitions'][number][] = [];
   for (const [row, { system, plain, experiment, text }] of rows.entries()) {

@@ -17,6 +17,7 @@ import type {
   FailoverRow,
   PlacementRow,
   RemainderRow,
+  SimulatedAnswers,
   SimulatedResult,
   Spread,
   StalenessRow,
@@ -29,6 +30,9 @@ import { defaultTimes, setupOf } from './variant-parts.ts';
 import { equalTimers, toleranceOf } from '../faults/tolerance.ts';
 import { failoverPauseMs } from '../faults/fault-run.ts';
 import { rounded, valueBytes } from '../virtual/experiment.ts';
+import { quantile } from '../../measure/statistics/median.ts';
+
+const settings = { valueBytes, failoverTrials: 10, ...defaultTimes, finalizeWaitMs };
 
 /** The options of {@link compareSimulated}. */
 export interface SimulatedChoice {
@@ -58,8 +62,7 @@ export type Comparison<T> = Generator<string, T>;
  * ```
  */
 export function* compareSimulated(choice: SimulatedChoice): Comparison<SimulatedResult> {
-  const { version, seed, failoverTrials = 10, sizes = [3, 5, 7], detectorSeconds = 300 } = choice;
-  const { electionTimeoutMs, heartbeatMs, delayMs } = defaultTimes;
+  const { version, seed, failoverTrials = settings.failoverTrials, sizes = [3, 5, 7], detectorSeconds = 300 } = choice;
   const measured = {
     commits: yield* commits({ variants: [...plainVariants, ...piggybackVariants], sizes, together: [1, 10], seed }),
     failovers: yield* failovers({ variants: [...plainVariants, withoutPreVote], sizes, trials: failoverTrials, seed }),
@@ -73,10 +76,23 @@ export function* compareSimulated(choice: SimulatedChoice): Comparison<Simulated
     format: simulatedFormat,
     version,
     seed,
-    settings: { valueBytes, failoverTrials, electionTimeoutMs, heartbeatMs, finalizeWaitMs, delayMs },
+    settings: { ...settings, failoverTrials },
     ...measured,
     findings: findingsOf(measured),
   };
+}
+
+/** Runs the part of the default comparison that the summary of `compare` shows. It takes a few seconds. */
+export function* compareBriefly(version: string, seed = 1): Comparison<SimulatedAnswers> {
+  const cases = {
+    variants: plainVariants,
+    sizes: [fiveRegions.names.length],
+    seed,
+    together: [1],
+    trials: settings.failoverTrials,
+  };
+  const regions = { ...fiveRegions, placements: yield* placements(seed) };
+  return { version, seed, settings, commits: yield* commits(cases), failovers: yield* failovers(cases), regions };
 }
 
 /** Protocol variants and cluster sizes to measure, and the seed. */
@@ -87,7 +103,7 @@ interface Cases {
 }
 
 /** Measures the cost of a commit, for one command and for several in a turn of the leader. */
-export function* commits(cases: Cases & { readonly together: readonly number[] }): Comparison<readonly CommitRow[]> {
+function* commits(cases: Cases & { readonly together: readonly number[] }): Comparison<readonly CommitRow[]> {
   const { variants, sizes, seed } = cases;
   const rows: CommitRow[] = [];
   for (const variant of variants) {
@@ -155,7 +171,7 @@ function failoverRow(
 }
 
 /** Measures write latency across regions, for each region of the leader. */
-export function* placements(seed: number): Comparison<readonly PlacementRow[]> {
+function* placements(seed: number): Comparison<readonly PlacementRow[]> {
   const rows: PlacementRow[] = [];
   for (const variant of [...plainVariants, smallWriteQuorum]) {
     yield `${nameOf(variant)} in five regions`;
@@ -236,9 +252,5 @@ function seedOf(seed: number, trial: number): number {
 }
 
 function spreadOf(values: readonly number[]): Spread {
-  const sorted = values.toSorted((a, b) => a - b);
-  const at = (position: number): number => sorted[position] ?? Number.NaN;
-  const middle = (sorted.length - 1) / 2;
-  const median = rounded((at(Math.floor(middle)) + at(Math.ceil(middle))) / 2);
-  return { least: at(0), median, most: at(sorted.length - 1) };
+  return { least: Math.min(...values), median: rounded(quantile(values, 0.5)), most: Math.max(...values) };
 }

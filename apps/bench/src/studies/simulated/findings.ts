@@ -1,14 +1,7 @@
 import { protocolName } from '../../report/systems.ts';
 import { detectionOf, isAsPredicted } from './predictions.ts';
-import type {
-  Compared,
-  FailoverRow,
-  Finding,
-  MeasuredVariant,
-  RegionsResult,
-  RemainderRow,
-  SimulatedResult,
-} from './simulated-result.ts';
+import type { Compared, FailoverRow, Finding, MeasuredVariant, RemainderRow, SimulatedResult } from './simulated-result.ts';
+import { capital } from '../../report/format.ts';
 
 /** The measurements that the findings are based on. */
 export type Measured = Pick<SimulatedResult, 'commits' | 'failovers' | 'regions' | 'staleness' | 'remainders' | 'electability'>;
@@ -167,11 +160,8 @@ function slopes(rows: readonly RemainderRow[], remainder: string, protocol: stri
 const isFlat = (values: readonly number[]): boolean => values.every((value) => value < 0.01);
 
 function uncommittedTail({ remainders }: Measured): Finding {
-  const [raft, paxos, zab] = ['raft', 'multi-paxos', 'zab'].map((name) => slopes(remainders, 'tail', name)) as [
-    readonly number[],
-    readonly number[],
-    readonly number[],
-  ];
+  const of = (protocol: string): readonly number[] => slopes(remainders, 'tail', protocol);
+  const [raft, paxos, zab] = [of('raft'), of('multi-paxos'), of('zab')];
   const grows = paxos.every((value) => value > 0.9 && value < 1.2);
   const parts = `Bytes before ready per byte of the tail: Multi-Paxos ${paxos.map(figure).join(', ')}; Raft ${raft.map(figure).join(', ')}; ZAB ${zab.map(figure).join(', ')}.`;
   return finding(
@@ -183,11 +173,8 @@ function uncommittedTail({ remainders }: Measured): Finding {
 }
 
 function laggingMember({ remainders }: Measured): Finding {
-  const [raft, paxos, zab] = ['raft', 'multi-paxos', 'zab'].map((name) => slopes(remainders, 'lag', name)) as [
-    readonly number[],
-    readonly number[],
-    readonly number[],
-  ];
+  const of = (protocol: string): readonly number[] => slopes(remainders, 'lag', protocol);
+  const [raft, paxos, zab] = [of('raft'), of('multi-paxos'), of('zab')];
   const holds = isFlat(raft) && isFlat(paxos) && zab.every((value) => value > 0.9 && value < 1.2);
   return finding(
     'lagging member',
@@ -229,34 +216,19 @@ function placement({ regions }: Measured): Finding {
           `${nameOf(row)}, leader ${row.leader}, client ${region}: ${measuredMs} for ${expectedMs} ms`,
       ),
   );
-  const best = bestPlacement(regions);
   const cases = regions.placements.reduce((sum, { clients }) => sum + clients.length, 0);
   return finding(
     'placement of the leader',
     'a write takes the round trip between client and leader, plus that between the leader and the farthest member of its quorum',
     wrong.length === 0,
     wrong.length === 0
-      ? `Within ${percent(deviationLimit)} in all ${cases} cases. With clients everywhere, ${best.leader} is the best region for the leader (${figure(best.meanMs)} ms on average).`
+      ? `Within ${percent(deviationLimit)} in all ${cases} cases.`
       : `Off by more than ${percent(deviationLimit)}: ${wrong.join('; ')}.`,
   );
 }
 
-function bestPlacement({ placements }: RegionsResult): { readonly leader: string; readonly meanMs: number } {
-  const means = placements
-    .filter(({ option }) => option === '')
-    .map(({ leader, clients }) => ({
-      leader,
-      meanMs: clients.reduce((sum, { measuredMs }) => sum + measuredMs, 0) / clients.length,
-    }));
-  return means.toSorted((a, b) => a.meanMs - b.meanMs)[0] ?? { leader: 'none', meanMs: Number.NaN };
-}
-
 function nameOf({ protocol, option }: MeasuredVariant): string {
   return option === '' ? protocolName(protocol) : `${protocolName(protocol)} (${option})`;
-}
-
-function capital(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 function figure(value: number): string {

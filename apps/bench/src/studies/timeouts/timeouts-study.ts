@@ -72,7 +72,7 @@ async function sweep({ values, given, systems, trials }: StudyRun): Promise<Time
       batches.map((seeds) => ({ system, cell, timers, conditions, seeds, text: timersText(timers) })),
     ),
   );
-  const answers = await trials.map<(typeof plans)[number], TimersAnswer>('studies/timeouts/trial-process', plans, 0.2);
+  const answers = await trials.map<(typeof plans)[number], TimersAnswer>('timers', plans, 0.2);
   const points = systems
     .filter((system) => !trials.isFaulty(system))
     .flatMap(({ name }) => {

@@ -13,10 +13,10 @@ export interface TrialPlan {
   readonly load?: { readonly workload: string } | undefined;
 }
 
-/** The requests of a process that runs trials. Its module calls `serveRequests` with them. */
-export interface TrialRequests<Plan, Answer> {
-  trial: { readonly plan: Plan; readonly answer: Answer };
-}
+type TrialKind = 'advice' | 'offer' | 'latency' | 'fault' | 'literature' | 'timers';
+
+/** The requests of the process that runs trials. */
+export type TrialRequests<Plan, Answer> = Record<TrialKind, { readonly plan: Plan; readonly answer: Answer }>;
 
 /** Runs trials in child processes, so that a config's code can neither block nor end the bench. */
 export class Trials {
@@ -31,19 +31,19 @@ export class Trials {
   }
 
   /**
-   * Runs the plans in `module`, which is relative to `src/` and has no extension, and returns each with its answer, in their order. A
+   * Runs the plans of one kind of trial, and returns each with its answer, in their order. A
    * system that throws or hangs is added to `leftOut`, and none of its answers is returned. Rejects with `Interrupted`.
    */
   async map<Plan extends TrialPlan, Answer>(
-    module: string,
+    trial: TrialKind,
     plans: readonly Plan[],
     secondsEach: number,
-  ): Promise<readonly TrialRequests<Plan, Answer>['trial'][]> {
+  ): Promise<readonly TrialRequests<Plan, Answer>[TrialKind][]> {
     const answers = new Map<Plan, Answer>();
     const names = new Set(plans.map(({ system }) => system.name));
     const waiting = [...names].map((name) => plans.filter(({ system }) => system.name === name));
     const work = async (): Promise<void> => {
-      for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) await this.runSystem(module, next, answers);
+      for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) await this.runSystem(trial, next, answers);
     };
     this.run.progress.expect(plans.length, secondsEach);
     await Promise.all(Array.from({ length: Math.min(availableParallelism() + 1, waiting.length) }, work));
@@ -56,10 +56,10 @@ export class Trials {
   }
 
   /** Each system has a process of its own, so that its defects cannot be blamed on another. */
-  private runSystem<Plan extends TrialPlan, Answer>(module: string, plans: Plan[], answers: Map<Plan, Answer>): Promise<void> {
+  private runSystem<Plan extends TrialPlan, Answer>(trial: TrialKind, plans: Plan[], answers: Map<Plan, Answer>): Promise<void> {
     const { hangMs } = this;
     const { children, progress } = this.run;
-    const options = { module, name: 'the simulation', guard: { of: 'system', hangMs } } as const;
+    const options = { module: 'studies/virtual/trial-process', name: 'the simulation', guard: { of: 'system', hangMs } } as const;
     return children.using(
       () => new RequestChild<TrialRequests<Plan, Answer>>(options),
       async (child) => {
@@ -67,7 +67,7 @@ export class Trials {
           const { name } = plan.system;
           progress.begin(`virtual time: ${name}, ${plan.text}`);
           try {
-            if (!this.isFaulty(plan.system)) answers.set(plan, await child.askWithin(hangMs, 'trial', plan));
+            if (!this.isFaulty(plan.system)) answers.set(plan, await child.askWithin(hangMs, trial, plan));
           } catch (error) {
             if (children.interrupted) throw new Interrupted('the command was interrupted');
             const { kind, of, message } = error instanceof Fault ? error : new Fault('threw', (error as Error).message);
