@@ -3,7 +3,11 @@ import { isBuiltin } from 'node:module';
 import { isAbsolute, join, relative } from 'node:path';
 
 /** The child processes of the bench, of which a short comparison starts dozens. */
-const childPrograms = ['./dist/systems/member/member-program.js', './dist/measure/load/load-process.js'];
+const childPrograms = [
+  './dist/systems/member/member-program.js',
+  './dist/measure/load/load-process.js',
+  './dist/studies/virtual/trial-process.js',
+];
 
 /**
  * Bundles the compiled command of a package, with the workspace packages that it imports, into `dist/bundle`. Loading their hundreds

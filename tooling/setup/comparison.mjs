@@ -43,6 +43,10 @@ export function comparison(args, { reportFolder, directory }) {
     command: [
       'compare',
       ...preset,
+      // The summary does not show the handover of a lock, which takes a sixth of the time.
+      ...(verbose || ['quick', 'workloads', 'config'].some(isTyped) ? [] : ['--workloads=put,lock']),
+      // A second failover gives its bar a range.
+      ...(['quick', 'failover-trials'].some(isTyped) ? [] : ['--failover-trials=2']),
       ...(verbose ? [] : ['--summary']),
       ...added.map(([name, value]) => `--${name}=${value}`),
       ...typed,

@@ -14,6 +14,8 @@ test('npm start is the short comparison, and writes all three files', () => {
       'compare',
       '--short',
       '--detector-seconds=0',
+      '--workloads=put,lock',
+      '--failover-trials=2',
       '--summary',
       `--html=${html}`,
       `--markdown=${markdown}`,

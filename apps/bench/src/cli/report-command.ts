@@ -10,36 +10,18 @@ import type { CommandIo } from './command-io.ts';
 import { writeReport } from './write-report.ts';
 import { csvRows } from '../report/csv/csv-rows.ts';
 import { reportDocument } from '../report/report-document.ts';
+import { Refusal } from '../studies/virtual/study.ts';
 
 type Values = ReadonlyMap<string, FlagValue>;
 
-/** An unusable input file, with the exit code to return for it. */
-class FileProblem extends Error {
-  override readonly name: string = 'FileProblem';
-  readonly exit: number;
-
-  constructor(text: string, exit: number) {
-    super(text);
-    this.exit = exit;
-  }
-}
-
-/** Runs `quorate-bench report`, which renders saved JSON results as one report. Returns the exit code. */
+/** Runs `quorate-bench report`, which renders saved JSON results as one report. Returns the exit code, or throws a `Refusal`. */
 export function reportCommand(values: Values, io: CommandIo): number {
-  try {
-    const source = sourceOf(values);
-    if (Object.keys(source).length === 0) {
-      io.stderr('E_FLAG_MISSING: there is nothing to report. Give --measured, --simulated or --detectors.\n');
-      return usageExit;
-    }
-    if ((values.get('csv') ?? '') !== '' && csvRows(source).length === 0)
-      throw new FileProblem('E_FLAG_CONFLICT: the result has no rounds for --csv. Leave it out.', usageExit);
-    return writeReport(source, source, values, io) ? 0 : filesExit;
-  } catch (error) {
-    if (!(error instanceof FileProblem)) throw error;
-    io.stderr(`${error.message}\n`);
-    return error.exit;
-  }
+  const source = sourceOf(values);
+  if (Object.keys(source).length === 0)
+    throw new Refusal('E_FLAG_MISSING: there is nothing to report. Give --measured, --simulated or --detectors.', usageExit);
+  if ((values.get('csv') ?? '') !== '' && csvRows(source).length === 0)
+    throw new Refusal('E_FLAG_CONFLICT: the result has no rounds for --csv. Leave it out.', usageExit);
+  return writeReport(source, source, values, io) ? 0 : filesExit;
 }
 
 function sourceOf(values: Values): ReportSource {
@@ -50,12 +32,9 @@ function sourceOf(values: Values): ReportSource {
   if ((values.get('baseline') ?? '') === '') return source;
   const result = measured ?? simulated;
   if (result === undefined)
-    throw new FileProblem('E_FLAG_MISSING: --baseline needs a result to compare. Give --measured or --simulated.', usageExit);
+    throw new Refusal('E_FLAG_MISSING: --baseline needs a result to compare. Give --measured or --simulated.', usageExit);
   if (Object.keys(source).length > 1)
-    throw new FileProblem(
-      'E_FLAG_CONFLICT: --baseline compares two results. Give only --measured or only --simulated.',
-      usageExit,
-    );
+    throw new Refusal('E_FLAG_CONFLICT: --baseline compares two results. Give only --measured or only --simulated.', usageExit);
   const baseline = readResult(values, 'baseline', result.format);
   return { ...source, ...(baseline && { baseline }) };
 }
@@ -78,7 +57,7 @@ function readResult(values: Values, flag: string, format: string, ...otherFormat
     csvRows(sourceWith(result));
   } catch (error) {
     if (!(error instanceof TypeError)) throw error;
-    throw new FileProblem(
+    throw new Refusal(
       `E_FORMAT: --${flag} ${String(values.get(flag))} is incomplete or corrupt (${error.message}). Use a file written with --json.`,
       dataExit,
     );
@@ -92,7 +71,7 @@ function read(values: Values, flag: string, format: string | undefined, ...other
   if (path === '') return undefined;
   const file = readJsonFile(path);
   if ('problem' in file)
-    throw new FileProblem(
+    throw new Refusal(
       `${file.exit === filesExit ? 'E_FILE' : 'E_FORMAT'}: --${flag} ${path} ${file.problem}. Use a file written with --json.`,
       file.exit,
     );
@@ -100,7 +79,7 @@ function read(values: Values, flag: string, format: string | undefined, ...other
   const found = typeof value === 'object' && value !== null && 'format' in value ? value.format : undefined;
   const isRight = format === undefined ? Array.isArray(value) : [format, ...otherFormats].includes(found as string);
   if (!isRight)
-    throw new FileProblem(
+    throw new Refusal(
       `E_FORMAT: --${flag} ${path} has the wrong format (expected ${format ?? 'a list of rows'}, found ${JSON.stringify(found ?? null)}). ${formatAdvice(flag, found)}`,
       dataExit,
     );

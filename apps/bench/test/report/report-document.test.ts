@@ -126,7 +126,7 @@ describe('the summary', () => {
 
   test('gives an upper bound for a difference that is not significant', () => {
     expect(notesOf(compared).slice(0, 1)).toEqual([
-      'No significant difference was found on this machine between Raft and Multi-Paxos in puts per second (6\u00A0% at most).',
+      'Where no significant difference was found, the speeds differ by 6\u00A0% at most.',
     ]);
   });
 
@@ -162,7 +162,7 @@ describe('the summary', () => {
       'On this machine writes paused for 209\u00A0ms to 1420\u00A0ms when the leader’s process was killed.',
     ]);
     const questions = answerOf(sample).flatMap((block) => (block.kind === 'question' ? [block.groups.length] : []));
-    expect(questions).toEqual([1, 4, 1]);
+    expect(questions).toEqual([1, 1, 1]);
   });
 });
 

@@ -1,6 +1,5 @@
-import type { CommitCost } from '../result/cell.ts';
 import type { BarGroup, Question } from '../document.ts';
-import { byteSize, duration, figure, plain } from '../format.ts';
+import { byteSize, duration, plain } from '../format.ts';
 import { measuredBar, protocolBar, defaultRows, collapseEqual } from './answer-source.ts';
 import type { AnswerSource } from './answer-source.ts';
 import { contestsOf } from './contests.ts';
@@ -9,8 +8,7 @@ import type { Contest } from './contests.ts';
 /** Builds the chart of what one write costs, summed over all members. */
 export function costQuestion({ measured, exact }: AnswerSource): Question | undefined {
   const [contest] = measured === undefined ? [] : contestsOf(measured);
-  const counted = exact !== undefined ? exactCost(exact) : contest === undefined ? [] : machineCost(contest);
-  const groups = [...counted, ...(contest === undefined ? [] : cpuTime(contest))];
+  const groups = [...(exact === undefined ? [] : exactCost(exact)), ...(contest === undefined ? [] : cpuTime(contest))];
   return groups.length === 0 ? undefined : { kind: 'question', question: 'What does a write cost?', groups };
 }
 
@@ -32,48 +30,14 @@ function exactCost({ commits }: NonNullable<AnswerSource['exact']>): readonly Ba
   ];
 }
 
-/**
- * Builds the cost bars from real processes, for reports without virtual time. Under load, operations share messages and syncs.
- */
-function machineCost(contest: Contest): readonly BarGroup[] {
-  return [
-    ...costBars(contest, { label: 'Messages', unit: 'messages', of: ({ messages }) => messages, textOf: figure }),
-    ...costBars(contest, {
-      label: 'Bytes sent',
-      unit: 'bytes',
-      of: ({ bytes }) => bytes,
-      textOf: (bytes) => byteSize(Math.round(bytes)),
-    }),
-    ...costBars(contest, {
-      label: 'Syncs per operation',
-      unit: 'syncs',
-      of: ({ syncs }) => syncs,
-      textOf: figure,
-    }),
-  ];
-}
-
-function cpuTime(contest: Contest): readonly BarGroup[] {
-  const members = contest.cells[0]?.system.members ?? 0;
-  const label = `CPU time of ${members} members`;
-  const of = ({ memberCpuSeconds }: CommitCost): number | undefined => memberCpuSeconds;
-  return costBars(contest, { label, unit: 's', of, textOf: (seconds) => duration(seconds * 1000) });
-}
-
-interface CostFigure extends Pick<BarGroup, 'label' | 'unit'> {
-  readonly of: (cost: CommitCost) => number | undefined;
-  readonly textOf: (value: number) => string;
-}
-
-/** Builds the bars for one cost figure. Returns an empty list if no system exports it. */
-function costBars({ cells, nameOf, slotOf, source }: Contest, { label, unit, of, textOf }: CostFigure): readonly BarGroup[] {
+/** Builds the bars of the members' CPU time. Returns an empty list if no system exports it. */
+function cpuTime({ cells, nameOf, slotOf, source }: Contest): readonly BarGroup[] {
   const bars = cells.flatMap((cell) => {
-    const values = cell.repeats.flatMap(({ cost }) => (cost && of(cost)) ?? []);
-    return values.length === 0
-      ? []
-      : [{ label: nameOf(cell), slot: slotOf(cell), ...measuredBar(values, textOf, cell.cost && of(cell.cost)) }];
+    const values = cell.repeats.flatMap(({ cost }) => cost?.memberCpuSeconds ?? []);
+    const bar = measuredBar(values, (seconds) => duration(seconds * 1000), cell.cost?.memberCpuSeconds);
+    return values.length === 0 ? [] : [{ label: nameOf(cell), slot: slotOf(cell), ...bar }];
   });
-  return bars.length === 0 ? [] : [{ label, source, unit, bars }];
+  return bars.length === 0 ? [] : [{ label: `CPU time of ${cells[0]?.system.members} members`, source, unit: 's', bars }];
 }
 
 /** Summarizes the cost of a write in one sentence. */

@@ -1,5 +1,4 @@
 import { counted, duration, exactMs, listed, lowered } from '../format.ts';
-import { sizesOf } from '../result/fault-study.ts';
 import type { FaultStudy } from '../result/fault-study.ts';
 import type { AnswerSource } from './answer-source.ts';
 import { faultCases } from './cases.ts';
@@ -28,13 +27,11 @@ export function headline({ faults: study }: AnswerSource): readonly string[] {
   const count = `${listed(names)} behave alike in ${alike} of ${counted(cases.length, 'fault scenario')}`;
   if (differing.length === 0) return [`${count}, and no difference was found.`, ...undecided];
   const ordinary = differing.filter(({ row }) => !partialPartitions.has(row.name));
-  const [size, ...others] = new Set(differing.map(({ row }) => row.members));
-  const among = others.length === 0 && sizesOf(study).length > 1 ? ` of ${size} members` : '';
   const faults = [...new Set(differing.map(({ row }) => lowered(row.label)))];
   const where = faults.length > maxExceptions ? `in ${differing.length}` : `if ${faults.join(', or if ')}`;
   const worst = differing.toSorted((a, b) => lowestShare(a) - lowestShare(b)).slice(0, maxExceptions);
   return [
-    `${count}. They differ ${ordinary.length === 0 ? `only in partial network partitions${among}` : where}.`,
+    `${count}. They differ ${ordinary.length === 0 ? 'only in partial network partitions' : where}.`,
     advice(names, ordinary, differing),
     ...worst.map(exception),
     ...undecided,

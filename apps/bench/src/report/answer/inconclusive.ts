@@ -14,8 +14,9 @@ export function inconclusiveText(result: BenchResult): string | undefined {
   const contests = contestsOf(result);
   const open = contests.flatMap(lackingRounds);
   if (open.length === 0) {
-    const parts = contests.flatMap(equalsIn);
-    return parts.length === 0 ? undefined : `No significant difference was found on ${placeOf(result)} between ${listed(parts)}.`;
+    const equal = contests.flatMap(speedRatios).filter(({ verdict }) => verdict === 'no-difference');
+    const most = percentage(Math.max(0, ...equal.flatMap(({ low, high }) => [1 - low, high - 1])));
+    return equal.length === 0 ? undefined : `Where no significant difference was found, the speeds differ by ${most} at most.`;
   }
   const rounds = counted(Math.min(...open.map(({ pairs }) => pairs)), 'round');
   if (result.cells.every(({ system }) => system.name === undefined) && result.settings.repeats < minRounds)
@@ -48,24 +49,4 @@ export function disturbedSentence({ measured }: Pick<AnswerSource, 'measured'>):
   return parts.length === 0
     ? undefined
     : `Other load on ${placeOf(measured)} disturbed ${listed(parts)}; the figures include them.`;
-}
-
-/** Describes the pairs without a significant difference, each with the largest difference that its interval allows. */
-function equalsIn(contest: Contest): readonly string[] {
-  const { cells, operations, nameOf } = contest;
-  const name = (id: string): string =>
-    cells
-      .filter((cell) => cell.id === id)
-      .map(nameOf)
-      .join('');
-  return speedRatios(contest)
-    .filter(({ verdict }) => verdict === 'no-difference')
-    .map(
-      (ratio) =>
-        `${name(ratio.to)} and ${name(ratio.of)} in ${operations} per second (${percentage(largestDifference(ratio))} at most)`,
-    );
-}
-
-function largestDifference({ low, high }: Ratio): number {
-  return Math.max(1 - low, high - 1);
 }

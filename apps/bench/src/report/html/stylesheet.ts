@@ -110,7 +110,7 @@ details .scroll{margin-top:.4rem}
 .heat td{padding:0;text-align:center;border:2px solid var(--card);background:var(--h)}
 .heat td>*{display:block;padding:.4rem .3rem;color:inherit;text-decoration:none;white-space:normal}
 .heat b,.heat small{white-space:nowrap}
-.heat em{display:block;font-size:.75rem;font-style:normal}
+.heat em{display:block;font-size:.7rem;font-style:normal}
 .heat a{scroll-margin-block:40vh}
 .run{display:none;position:fixed;inset:0;z-index:2;overflow:auto;padding:clamp(.5rem,4vw,3rem);background:#0009}
 .run:target{display:block}
@@ -121,7 +121,8 @@ details .scroll{margin-top:.4rem}
 .bars small{grid-column:2;margin-top:-.7rem;color:var(--soft);font-size:.75rem;line-height:1.3}
 .heat a:hover{text-decoration:underline}
 .h0{--h:#2a968822}.h1{--h:#e0b64a33}.h2{--h:#e0b64a77}.h3{--h:#e0763a99}.h4{--h:#9b1c1c;color:#fff}
-@media (max-width:30rem){.heat small{display:block}.heat thead th{min-width:0;padding-inline:.2rem}}
+.heat small{display:block}
+@media (max-width:30rem){.heat thead th{min-width:0;padding-inline:.2rem}}
 .checks{display:grid;gap:.55rem;max-width:80ch}
 .checks li{display:flex;gap:.75rem;align-items:flex-start}
 .checks strong{font-weight:650;margin-right:.25em}

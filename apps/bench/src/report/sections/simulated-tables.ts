@@ -6,7 +6,7 @@ import type {
   SimulatedResult,
 } from '../../studies/simulated/simulated-result.ts';
 import { isAsPredicted } from '../../studies/simulated/predictions.ts';
-import type { LineChart, StackChart } from '../chart/chart.ts';
+import type { LineChart } from '../chart/chart.ts';
 import type { Block, Cell, Section } from '../document.ts';
 import { columns, prose } from '../document.ts';
 import { byteSize, exactMs, interval, percentage, plain, whole } from '../format.ts';
@@ -61,7 +61,6 @@ export function simulatedCommits({ commits, settings }: SimulatedResult): Sectio
       prose(
         `Traffic between members per command with a value of ${byteSize(settings.valueBytes)}, sent alone or in a batch of ten. “Delays” counts the sequential messages until the leader knows that the command is committed.`,
       ),
-      { kind: 'figures', charts: messageCharts(commits) },
       { kind: 'table', caption: 'Messages, syncs, delays and bytes per command', columns: names, rows, keys: 2 },
     ],
   };
@@ -71,28 +70,6 @@ function kindsText(kinds: Readonly<Record<string, number>>): string {
   return Object.entries(kinds)
     .map(([kind, count]) => `${kind} ${plain(count)}`)
     .join(', ');
-}
-
-function messageCharts(commits: SimulatedResult['commits']): readonly StackChart[] {
-  const sizes = [...new Set(commits.map(({ voters }) => voters))];
-  const chosen = [Math.min(...sizes), Math.max(...sizes)];
-  return [...new Set(chosen)].map((voters) => {
-    const rows = commits
-      .filter((row) => row.voters === voters && row.together === 1)
-      .map((row) => ({
-        label: variantName(row),
-        text: `${plain(row.messages.measured)} messages`,
-        parts: Object.entries(row.messagesByKind).map(([name, value]) => ({ name, value })),
-        unranked: false,
-      }));
-    return {
-      kind: 'stack' as const,
-      title: `Messages for a single command, ${voters} members`,
-      summary: `Messages per command by kind: ${rows.map(({ label, text }) => `${label} ${text}`).join('; ')}.`,
-      axis: { label: 'messages', scale: 'linear' as const },
-      rows,
-    };
-  });
 }
 
 /** Builds the section on the steps of a failover in virtual time. */

@@ -5,6 +5,7 @@ import { Interrupted } from '../../measure/child-processes.ts';
 import { RequestChild } from '../../measure/child/request-child.ts';
 import { Fault } from '../../measure/faults.ts';
 import type { NotMeasured } from '../../report/result/warning.ts';
+import { bundled } from '../../measure/child/bundled.ts';
 
 /** The argument of a trial, as plain JSON. `text` describes it in progress lines and errors. */
 export interface TrialPlan {
@@ -59,7 +60,9 @@ export class Trials {
   private runSystem<Plan extends TrialPlan, Answer>(trial: TrialKind, plans: Plan[], answers: Map<Plan, Answer>): Promise<void> {
     const { hangMs } = this;
     const { children, progress } = this.run;
-    const options = { module: 'studies/virtual/trial-process', name: 'the simulation', guard: { of: 'system', hangMs } } as const;
+    const program = 'studies/virtual/trial-process';
+    const module = plans.some((plan) => plan.system.config ?? plan.load ?? 'own' in plan) ? program : bundled(program);
+    const options = { module, name: 'the simulation', guard: { of: 'system', hangMs } } as const;
     return children.using(
       () => new RequestChild<TrialRequests<Plan, Answer>>(options),
       async (child) => {
