@@ -1512,12 +1512,18 @@ importers:
       '@quorate/table':
         specifier: workspace:^
         version: link:../../apps/table
+      '@types/dns-packet':
+        specifier: 'catalog:'
+        version: 5.6.5
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
       dclint:
         specifier: 'catalog:'
         version: 3.1.0(typescript@7.0.2)
+      dns-packet:
+        specifier: 'catalog:'
+        version: 5.6.1
       dockerfile-utils:
         specifier: 'catalog:'
         version: 0.16.3

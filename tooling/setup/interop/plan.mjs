@@ -66,6 +66,7 @@ export const clients = [
   { name: 'consul-go', service: 'health', title: 'Go `consul/api`', needs: ['consulGo'], quick: [] },
   { name: 'npm-consul', service: 'health', title: 'npm `consul`', needs: ['npmConsul'], quick: ['multi-paxos'] },
   { name: 'py-consul', service: 'health', title: 'Python `py-consul`', needs: ['pyConsul'], quick: [] },
+  { name: 'consul-oracle', service: 'health', needs: ['consul'], quick: ['raft'] },
   { name: 'prometheus', service: 'health', title: "Prometheus' discovery", needs: ['prometheus'], quick: [] },
   { name: 'haproxy', service: 'health', title: 'HAProxy', needs: ['haproxy'], quick: [] },
   { name: 'ioredis', service: 'health', title: 'npm `ioredis`', needs: ['redis', 'ioredis'], quick: ['raft'] },

@@ -20,6 +20,7 @@ type Software =
 type LockSoftware = 'kazoo' | 'kazooSuite' | 'nodeZooKeeperClient' | 'npmZooKeeper' | 'clickhouse';
 
 type HealthSoftware =
+  | 'consul'
   | 'consulGo'
   | 'npmConsul'
   | 'pyConsul'
