@@ -71,7 +71,7 @@ test('takes the workload and a fault of a config, at a rate', { timeout: 240_000
   const [run] = study.faults[0]?.cells[0]?.runs ?? [];
   expect(study.settings.workload).toBe('counter');
   expect(run?.pauseMs).toBeGreaterThan(4000);
-  expect(run?.operationsPerSecond).toBeCloseTo(50, 0);
+  expect(run?.operationsPerSecond).toBeCloseTo(50 * (run?.availability ?? 0), 0);
   expect(text).toContain('Choose it with --workload.');
   expect(text).toContain('there is no n7');
 });

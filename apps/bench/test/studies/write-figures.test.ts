@@ -13,7 +13,7 @@ test('the time between two writes is no pause', () => {
 
 test('an outage counts from the first write that waits, and only while the fault lasts', () => {
   const outage = (fromMs: number, toMs: number) => writes((sentMs) => (sentMs >= fromMs && sentMs < toMs ? toMs : sentMs + 5));
-  expect(writeFigures(outage(2000, 4000), window)).toMatchObject({ availability: 0.8, pauseMs: 2000 });
+  expect(writeFigures(outage(2000, 4000), window)).toMatchObject({ availability: 0.8, pauseMs: 2000, operationsPerSecond: 8 });
   expect(writeFigures(outage(6000, 13_000), window)).toMatchObject({ availability: 0.5, pauseMs: 7000 });
   expect(writeFigures(outage(2000, 2400), window)).toMatchObject({ availability: 1, pauseMs: 400 });
 });

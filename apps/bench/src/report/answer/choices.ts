@@ -16,17 +16,11 @@ export function choicesOf(source: AnswerSource): Choices | undefined {
     ...cases.flatMap(({ need, judgment, row, cause }): Choice[] => {
       if (judgment === undefined) return [];
       const why = cause === undefined ? 'The cause is not known.' : `The cause is ${cause.kind}. ${cause.text}`;
-      return [
-        {
-          need,
-          names: judgment.best.map(({ name, slot }) => ({ name, slot })),
-          reason: judgment.reason,
-          ...(row && { cause: why }),
-        },
-      ];
+      const names = judgment.best.map(({ name, slot }) => ({ name, slot }));
+      return [{ need, names, reason: judgment.reason, ...(row && { cause: why }) }];
     }),
     ...rest(true, 'needs more seeds'),
-    ...rest(false, 'no difference'),
+    ...rest(false, 'no difference found'),
     ...(source.faults === undefined ? [] : declaredChoices(source.faults)),
   ];
   return items.length === 0 ? undefined : { kind: 'choices', question: 'Which system fits which case, in virtual time?', items };

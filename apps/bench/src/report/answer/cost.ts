@@ -9,7 +9,8 @@ import type { Contest } from './contests.ts';
 export function costQuestion({ measured, exact }: AnswerSource): Question | undefined {
   const [contest] = measured === undefined ? [] : contestsOf(measured);
   const groups = [...(exact === undefined ? [] : exactCost(exact)), ...(contest === undefined ? [] : cpuTime(contest))];
-  return groups.length === 0 ? undefined : { kind: 'question', question: 'What does a write cost?', groups };
+  const what = (contest?.cells[0]?.workload.readShare ?? 0) > 0 ? 'an operation' : 'a write';
+  return groups.length === 0 ? undefined : { kind: 'question', question: `What does ${what} cost?`, groups };
 }
 
 function exactCost({ commits }: NonNullable<AnswerSource['exact']>): readonly BarGroup[] {

@@ -14,7 +14,8 @@ export const stoppedShare = 0.1;
 export function faultMaps({ faults: study }: AnswerSource): readonly HeatMap[] {
   if (study === undefined || study.systems.length === 0) return [];
   const { settings, systems, faults } = study;
-  const { seeds, playground, config } = settings;
+  const { seeds, playground, config, workload, rate: offered = defaultRate } = settings;
+  const isOwnLoad = offered !== defaultRate || faults[0]?.sites !== undefined;
   const cases = faultCases(study);
   const cellOf = (row: FaultRow, name: string, column: number): HeatCell | undefined => {
     const cell = row.cells.find(({ system }) => system === name);
@@ -28,14 +29,14 @@ export function faultMaps({ faults: study }: AnswerSource): readonly HeatMap[] {
       blocks: [prose(text), ...timelineBlocks(cell.timeline, name, slotIn(study, name))],
     };
     const behind = isBehind ? (cause?.kind.split(' ')[1] ?? 'cause unknown') : undefined;
-    return { ...heatFigures(cell, settings.rate), url: `${playground}#${cell.link}`, behind, run };
+    return { ...heatFigures(cell, isOwnLoad), url: `${playground}#${cell.link}`, behind, run };
   };
   const port = /^http:\/\/(?:127\.0\.0\.1|localhost):(\d+)\/?$/u.exec(playground)?.[1];
   const command = `npx quorate-sim view --port ${port}${config === undefined ? '' : ` --config ${config}`}`;
-  const note = `Each cell has the share of the fault’s time outside of pauses above ${exactMs(outageMs)}, and the longest pause: medians of ${counted(seeds, 'seed')} in virtual time. ▼ marks a system that another beats. On the page, a cell opens its median run.`;
+  const note = `Each cell has the share of the fault’s time outside of pauses above ${exactMs(outageMs)}, and the longest pause${isOwnLoad ? `, the throughput at ${rate(offered)} offered, and the latency` : ''}: medians of ${counted(seeds, 'seed')} in virtual time. Darker is worse. ▼ marks a system that another beats. On the page, a cell opens its median run.`;
   return sizesOf(study).map((size, position) => ({
     kind: 'heat-map',
-    question: `Do writes go on under faults, with ${size} members?`,
+    question: `${workload === undefined ? 'Do writes' : `Does ${workload}`} go on under faults, with ${size} members${faults[0]?.leader === undefined ? '' : ` led from ${faults[0].leader}`}?`,
     columns: systems.map(({ name }) => name),
     rows: faults
       .filter(({ members = settings.members }) => members === size)
@@ -45,12 +46,12 @@ export function faultMaps({ faults: study }: AnswerSource): readonly HeatMap[] {
   }));
 }
 
-function heatFigures(cell: FaultCell, offered = defaultRate): Pick<HeatCell, 'text' | 'detail' | 'level'> {
+function heatFigures(cell: FaultCell, isOwnLoad: boolean): Pick<HeatCell, 'text' | 'detail' | 'level'> {
   const [share, pauseMs] = [medianOf(cell, 'availability'), medianOf(cell, 'pauseMs')];
   const level = [pauseMs > 100, share < 1, share < 0.75, share < stoppedShare].filter(Boolean).length;
   // A share is not rounded up to 100 %.
   const text = percentage(share < 1 ? Math.min(Math.round(share * 100), 99) / 100 : 1);
-  const served = offered === defaultRate ? '' : `, ${rate(medianOf(cell, 'operationsPerSecond'))}`;
+  const served = isOwnLoad ? `, ${rate(medianOf(cell, 'operationsPerSecond'))}, p99 ${duration(medianOf(cell, 'p99Ms'))}` : '';
   return { text, detail: duration(pauseMs) + served, level };
 }
 

@@ -109,7 +109,7 @@ details .scroll{margin-top:.4rem}
 .heat tbody th{font-weight:500;max-width:none;padding-block:.3rem}
 .heat td{padding:0;text-align:center;border:2px solid var(--card);background:var(--h)}
 .heat td>*{display:block;padding:.4rem .3rem;color:inherit;text-decoration:none;white-space:normal}
-.heat b,.heat small{white-space:nowrap}
+.heat b{white-space:nowrap}
 .heat em{display:block;font-size:.7rem;font-style:normal}
 .heat a{scroll-margin-block:40vh}
 .run{display:none;position:fixed;inset:0;z-index:2;overflow:auto;padding:clamp(.5rem,4vw,3rem);background:#0009}

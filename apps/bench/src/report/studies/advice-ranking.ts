@@ -5,7 +5,7 @@ import type { Needs, Simulated } from './advice-result.ts';
 
 /** How the systems compare on one setup, each with its best timeout. */
 export interface SystemRanking {
-  /** Those that no other beats, in the order in which the user listed them. The first is advised. */
+  /** Those that no other beats. The first is advised. */
   readonly best: readonly Simulated[];
   readonly slower: readonly Simulated[];
   readonly pausingLonger: readonly Simulated[];
@@ -23,7 +23,10 @@ export function rankSystems(needs: Needs, all: readonly Simulated[]): SystemRank
   const pausingLonger = chosen.filter(({ system }) => behind.some(({ name }) => name === system));
   const slow = names.filter((name) => !chosen.some(({ system }) => system === name));
   const slower = slow.flatMap((name) => usable.find(({ system }) => system === name) ?? []);
-  return { best: chosen.filter((one) => !pausingLonger.includes(one)), slower, pausingLonger };
+  const best = chosen.filter((one) => !pausingLonger.includes(one));
+  // The user's first system yields to the system that beats it, and not to another that is merely unbeaten.
+  if (best[0] !== chosen[0]) best.sort((a, b) => median(a.pausesMs) - median(b.pausesMs));
+  return { best, slower, pausingLonger };
 }
 
 const pause = shorter('The pause is', 1);

@@ -62,7 +62,7 @@ async function advise({ values, operands, systems, trials }: StudyRun): Promise<
   );
   const why = `By the declarations of its core, it cannot survive the loss of ${lossText(needs.survive)} with ${needs.memberCounts.join(' or ')} members${needs.reads?.methods.join() === 'lease' ? ', or it has parts of its own, for which --reads must allow more than lease' : ''}.`;
   if (setups.length === 0 && offers.length === systems.length)
-    refuse(`E_FLAG_CONFLICT: no system fits. ${why} Add a system with majority quorums to the config.`);
+    refuse(`E_FLAG_CONFLICT: no system fits. ${why} Add a built-in system to the config, such as raft: {}.`);
   const candidates = offers.flatMap(({ plan: { system }, answer }) => {
     const runnable = setups.filter(({ setup }) => answer.quorums.some((quorums) => isSame(quorums, setup)));
     if (runnable.length === 0) trials.leftOut.push({ what: `system ${system.name}`, why });

@@ -25,13 +25,13 @@ export async function termsOf(system: SystemDescription, voters: number, given: 
   let terms = known.get(key);
   if (terms !== undefined) return terms;
   terms = await measure(given);
-  const timers = equalTimers(given, terms.toleranceMs);
-  if (
-    !sameTimers &&
-    timers.electionTimeoutMs !== given.electionTimeoutMs &&
-    !('skipped' in (await partsForFailover(system, voters, timers)))
-  )
+  // A timer with a fixed or a widely spread part may miss by more than a twentieth, and is then corrected again.
+  for (const allowed of sameTimers ? [] : [0.005, 0.05, 0.05]) {
+    const factor = (terms.toleranceMs ?? given.electionTimeoutMs) / given.electionTimeoutMs;
+    const timers = equalTimers(terms.timers, factor * terms.timers.electionTimeoutMs);
+    if (Math.abs(factor - 1) <= allowed || 'skipped' in (await partsForFailover(system, voters, timers))) break;
     terms = await measure(timers);
+  }
   known.set(key, terms);
   return terms;
 }

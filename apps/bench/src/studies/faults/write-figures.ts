@@ -25,22 +25,26 @@ export function writeFigures(
   const affected = writes.length > 0 ? writes : all;
   let [pauseMs, outagesMs, lastMs] = [0, 0, fromMs];
   const byEnd = affected.toSorted((a, b) => a.endedMs - b.endedMs);
+  const regular = all.filter(({ isProbe }) => isProbe !== true);
+  let served = regular.filter(({ endedMs }) => endedMs < toMs);
   let oldest = 0;
   for (const { endedMs } of byEnd) {
     // A pause begins with the last success, or with the next write if none was waiting then.
     while (oldest < affected.length && (affected[oldest]?.endedMs ?? 0) < endedMs) oldest++;
     const beganMs = Math.max(lastMs, affected[oldest]?.sentMs ?? 0);
     pauseMs = Math.max(pauseMs, endedMs - beganMs);
-    if (endedMs - beganMs > outageMs) outagesMs += Math.max(0, Math.min(endedMs, toMs) - beganMs);
     lastMs = endedMs;
+    if (endedMs - beganMs <= outageMs) continue;
+    outagesMs += Math.max(0, Math.min(endedMs, toMs) - beganMs);
+    // The backlog of an outage is served at once, and would hide the outage from the throughput.
+    served = served.filter((one) => one.sentMs >= endedMs || one.endedMs < endedMs);
   }
-  const regular = all.filter(({ isProbe }) => isProbe !== true);
   const latenciesMs = regular.map(({ sentMs, endedMs }) => endedMs - sentMs);
   return {
     availability: rounded(1 - outagesMs / (toMs - fromMs)),
     pauseMs: rounded(pauseMs),
     p99Ms: rounded(quantile(latenciesMs, 0.99)),
-    operationsPerSecond: rounded((1000 * regular.filter(({ endedMs }) => endedMs < toMs).length) / (toMs - fromMs)),
+    operationsPerSecond: rounded((1000 * served.length) / (toMs - fromMs)),
   };
 }
 
