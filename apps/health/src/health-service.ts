@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { invariant } from '@quorate/interface';
-import type { ServiceContext, ServiceDefinition } from '@quorate/server/service';
+import { descriptorCounts, type ServiceContext, type ServiceDefinition } from '@quorate/server/service';
 import { requestTimeoutOf } from '@quorate/server/internal';
 import { startAgent, type Agent } from './agent/start-agent.ts';
 import { DeadlineFile } from './checks/deadline-file.ts';
@@ -60,7 +60,7 @@ export function healthService(): ServiceDefinition {
       agent = running.agent;
       await verifyIfAlone(running);
       sentinel = await openSentinel(running);
-      context.metrics.collect(() => healthSamples(running.member.machine.state, running.agent.redis));
+      context.metrics.collect(() => healthSamples(running.member.machine.state, running.agent));
       return [{ close: async () => running.agent.stop() }, await openConsul(running), await openDns(running), sentinel];
     },
   };
@@ -76,6 +76,8 @@ function runningMember(
     self,
     clientUrls: flags.advertiseClientUrls,
     requestTimeoutMs: requestTimeoutOf(flags),
+    // Most open files are left to the clients. The fixed bound limits the memory of the probes.
+    maxProbes: Math.min(8192, Math.floor((descriptorCounts()?.max || 4096) / 3)),
     machine,
     replica,
     host,

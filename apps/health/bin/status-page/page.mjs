@@ -23,11 +23,13 @@ async function load() {
 function show(status) {
   const { keys, sessions, services, instances, checks, redis, bytes } = status.totals;
   const down = status.redis.filter(({ verdicts, quorum }) => verdicts.length >= quorum);
+  const late = Object.values(status.lateProbes).reduce((sum, probes) => sum + probes, 0);
   const alarms = [
     ...down.map(({ name }) => `The primary of the Redis group ${name} is down.`),
     ...status.redis.flatMap(({ name, conflicts }) =>
       conflicts.map(({ server, text }) => `In the Redis group ${name}, ${server} ${text}. Decide with SENTINEL RESOLVE.`),
     ),
+    ...(late === 0 ? [] : [`Late probes on this member: ${count(late)}.`]),
   ];
   showCluster(status, { alarms: alarms.slice(0, 3) });
   fill('tiles', [

@@ -11,6 +11,8 @@ export interface Member {
   readonly clientUrls: readonly string[];
   /** How long a request waits for a leader. Default: 7 000 ms, as in Consul, which suits the default election timeout. */
   readonly requestTimeoutMs?: number | undefined;
+  /** The most HTTP and TCP probes that are open at a time. Default: 256. */
+  readonly maxProbes?: number | undefined;
   readonly machine: HealthStateMachine;
   readonly replica: Pick<Replica, 'submit' | 'query' | 'status' | 'transfer'>;
   readonly host: Pick<Host, 'monotonicMs' | 'at' | 'random' | 'endOfTurn'>;

@@ -1,13 +1,14 @@
-import { lookup as lookupAll } from 'node:dns/promises';
-import type { LookupAddress } from 'node:dns';
 import { request as httpRequest, STATUS_CODES, type ClientRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
-import { connect, type LookupFunction } from 'node:net';
+import { connect } from 'node:net';
 import type { CheckResult, Probe } from '../machine/catalog/records.ts';
+import { lookup } from './lookup.ts';
 
 type HttpProbe = Probe & { readonly kind: 'http' };
-type Done = (result: CheckResult) => void;
+type Done = (result: CheckResult | undefined) => void;
 
+/** These errors say that this process lacks files or memory, and nothing about the target. */
+const ownErrors = new Set(['EMFILE', 'ENFILE', 'ENOBUFS', 'ENOMEM']);
 const maxRedirects = 10;
 const redirects = new Set([301, 302, 303, 307, 308]);
 
@@ -21,7 +22,11 @@ export function probe(target: Probe, done: Done): () => void {
   const socket = connect({ host, port, lookup });
   const finish = (status: CheckResult['status'], text: string): void => {
     socket.destroy();
-    done({ status, output: `TCP connect ${host.includes(':') ? `[${host}]` : host}:${port}: ${text}` });
+    done(
+      ownErrors.has(text)
+        ? undefined
+        : { status, output: `TCP connect ${host.includes(':') ? `[${host}]` : host}:${port}: ${text}` },
+    );
   };
   socket.on('connect', () => finish('passing', 'Success'));
   socket.on('error', (error) => finish('critical', codeOf(error)));
@@ -37,7 +42,9 @@ function probeHttp(first: HttpProbe, done: Done): () => void {
   const finish = (status: CheckResult['status'], text: string): void => {
     abort();
     const { origin, pathname } = new URL(first.url);
-    done({ status, output: `HTTP ${first.method} ${origin}${pathname.slice(0, 200)}: ${text}` });
+    done(
+      ownErrors.has(text) ? undefined : { status, output: `HTTP ${first.method} ${origin}${pathname.slice(0, 200)}: ${text}` },
+    );
   };
   const ask = (step: HttpProbe, redirectsLeft: number): void => {
     abort();
@@ -99,15 +106,3 @@ function statusOf(code: number): CheckResult['status'] {
 function codeOf(error: unknown): string {
   return (error as NodeJS.ErrnoException).code ?? 'failed';
 }
-
-const pendingLookups = new Map<string, Promise<LookupAddress[]>>();
-
-/** A lookup cannot be aborted. Probes share a pending one, so that a slow resolver does not make the thread pool's queue grow. */
-const lookup: LookupFunction = (host, { all }, reply) => {
-  const pending = pendingLookups.get(host) ?? lookupAll(host, { all: true }).finally(() => pendingLookups.delete(host));
-  pendingLookups.set(host, pending);
-  pending.then(
-    (found) => (all ? reply(null, found) : reply(null, found[0]?.address ?? '', found[0]?.family)),
-    (error: NodeJS.ErrnoException) => reply(error, ''),
-  );
-};

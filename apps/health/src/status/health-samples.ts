@@ -1,18 +1,23 @@
 import type { MetricSample } from '@quorate/server/service';
-import type { RedisMonitor } from '../agent/redis/redis-monitor.ts';
+import type { Agent } from '../agent/start-agent.ts';
 import type { HealthState } from '../machine/health-state.ts';
 import { totalsOf } from './summary.ts';
 
+const lateHelp = 'Probes of this member that are overdue by a second or more.';
+
 /** Returns the service's metrics. They name no service or group, because `/metrics` is open to everyone. */
-export function healthSamples(state: HealthState, monitor: RedisMonitor): MetricSample[] {
+export function healthSamples(state: HealthState, agent: Agent): MetricSample[] {
   const { keys, sessions, instances, checks, redis, records, bytes } = totalsOf(state);
   const switches = [...state.redis.values()].reduce((sum, { epoch }) => sum + epoch, 0);
-  const inConflict = [...state.redis.values()].filter(({ name }) => monitor.conflicts(name).length > 0);
+  const inConflict = [...state.redis.values()].filter(({ name }) => agent.redis.conflicts(name).length > 0);
+  const { open, late } = agent.checks.probes();
   return [
     gauge('keys', 'Keys in the store.', keys),
     gauge('sessions', 'Sessions that are open.', sessions),
     gauge('service_instances', 'Registered instances of services.', instances),
     ...Object.entries(checks).map(([status, value]) => gauge('checks', 'Checks by status.', value, { status })),
+    gauge('open_probes', 'HTTP and TCP probes of this member that wait for an answer.', open),
+    gauge('late_probes', lateHelp, late, { kind: 'checks' }),
     gauge('redis_groups', 'Monitored Redis groups.', redis.groups),
     gauge('redis_groups_down', 'Redis groups whose primary a quorum of members calls down.', redis.down),
     gauge('redis_groups_in_conflict', 'Redis groups with a conflict that an operator must decide.', inConflict.length),

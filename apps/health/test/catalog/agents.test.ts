@@ -1,63 +1,12 @@
-import { ConsensusError, type Tenure } from '@quorate/interface';
+import type { Tenure } from '@quorate/interface';
 import { describe, expect, it } from 'vitest';
-import { startChecks } from '../../src/agent/catalog/start-checks.ts';
 import { startNode } from '../../src/agent/catalog/start-node.ts';
-import type { Member } from '../../src/agent/member.ts';
-import type { CheckDefinition, CheckResult } from '../../src/machine/catalog/records.ts';
-import { healthStateMachine } from '../../src/machine/health-state-machine.ts';
-import { check, instance, withNode } from './definitions.ts';
+import type { CheckResult } from '../../src/machine/catalog/records.ts';
+import { check, instance } from './definitions.ts';
+import { scriptedMember } from './scripted-member.ts';
 
 const tcp = { kind: 'tcp', host: 'db', port: 1, intervalMs: 10_000, timeoutMs: 2000 } as const;
 const passing: CheckResult = { status: 'passing', output: '' };
-
-/** A member whose process can stall, and whose commands can be held back. */
-function scriptedMember() {
-  const machine = healthStateMachine();
-  const apply = withNode(machine);
-  const timers = new Set<{ atMs: number; run: () => void }>();
-  const world = { nowMs: 0, isCutOff: false, lost: [] as Uint8Array[], heardAt: 0 };
-  const probes: { done: (result: CheckResult) => void; isOpen: boolean }[] = [];
-  let draws = 0;
-  const host = {
-    monotonicMs: () => world.nowMs,
-    random: () => (++draws * 0.618) % 1,
-    at(atMs: number, run: () => void) {
-      const timer = { atMs, run };
-      timers.add(timer);
-      return { cancel: () => timers.delete(timer) };
-    },
-  };
-  const submit = (command: Uint8Array, _: number, done: (error?: Error) => void): void => {
-    if (world.isCutOff) world.lost.push(command);
-    else apply(command);
-    done(world.isCutOff ? new ConsensusError('E_TIMEOUT', 'lost', 'unknown') : undefined);
-  };
-  const members = [1, 2].map((id) => ({ id, name: `n${id}`, peerUrls: [] }));
-  const status = () => ({ config: { members }, core: { detail: { peers: [{ id: 2, heardAt: world.heardAt }] } } });
-  const query = (...call: readonly unknown[]): void => (call.at(-1) as () => void)();
-  const member = {
-    self: { id: 1, name: 'n1' },
-    clientUrls: [],
-    machine,
-    host,
-    replica: { submit, query, status },
-  } as unknown as Member;
-  const start = () =>
-    startChecks(member, (_, done) => {
-      const probe = { done, isOpen: true };
-      probes.push(probe);
-      return () => void (probe.isOpen = false);
-    });
-  const advance = (ms: number): void => {
-    for (const untilMs = world.nowMs + ms; world.nowMs < untilMs;) {
-      world.nowMs += 50;
-      for (const timer of timers) if (timer.atMs <= world.nowMs && timers.delete(timer)) timer.run();
-    }
-  };
-  const register = (definition: CheckDefinition): void => apply({ op: 'registerCheck', node: 'n1', check: definition });
-  const statusOf = (id: string) => machine.state.catalog.check('n1', id)?.status;
-  return { member, machine, apply, world, probes, timers, start, advance, register, statusOf };
-}
 
 describe('the checks of a member', () => {
   it('does not count its own stall towards a TTL or a timeout', () => {
@@ -113,10 +62,7 @@ describe('the checks of a member', () => {
     expect(probes.length).toBeGreaterThan(30);
     expect(probes.length).toBeLessThan(50);
     advance(10_000);
-    expect(probes).toHaveLength(256);
-    for (const probe of probes) probe.done(passing);
-    advance(100);
-    expect(probes).toHaveLength(400);
+    expect(probes.filter(({ isOpen }) => isOpen)).toHaveLength(256);
     checks.stop();
     expect([probes.filter(({ isOpen }) => isOpen).length, timers.size]).toEqual([0, 0]);
   });

@@ -3,9 +3,9 @@ import { isMaintenance, type CheckRecord, type CheckResult, type Probe } from '.
 import { readBarrier, submit, type Member } from '../member.ts';
 import { Streak } from './streak.ts';
 import type { TtlDeadline, TtlDeadlines } from './ttl-deadlines.ts';
+import { outlookAfter, ProbePool, tickMs, type Outlook, type ProbeJob, type Prober } from './probe-pool.ts';
 
-/** Starts one probe, and returns the function that aborts it. It calls `done` at most once. The caller enforces the timeout. */
-export type Prober = (probe: Probe, done: (result: CheckResult) => void) => () => void;
+export type { Prober };
 
 /** Runs the checks of this member's node. */
 export interface ChecksAgent {
@@ -18,20 +18,19 @@ export interface ChecksAgent {
   latest(id: string): CheckResult | undefined;
   /** Calls `done` once the state has no status from before this start that has expired, or that a new probe has not confirmed. */
   whenVerified(done: () => void): void;
+  /** Counts the probes that are open, and those that have waited for their turn for a second or more. */
+  probes(): { readonly open: number; readonly late: number };
   stop(): void;
 }
 
-const tickMs = 100;
-/** A longer gap between ticks is a stall of this process, and the excess counts towards no TTL or timeout. */
+/** A longer gap between ticks is a stall of this process, and the excess counts towards no TTL. */
 const maxGapMs = 300;
 const retryMs = 500;
 /** A new check is probed within this time, so that its service need not wait a whole interval to be found. */
 const firstProbeMs = 1000;
-/** After a start, a check keeps its stored status for at most this long while it waits for the answer to a probe. */
+/** After a start, a check keeps its stored status until its probe has been open for this long. */
 const unverifiedMs = 2000;
 const unverified: CheckResult = { status: 'critical', output: 'No answer since the member has started' };
-/** The limit on open probes, which bounds sockets. Further probes wait for their turn, and their timeout begins only then. */
-const maxProbes = 256;
 /** The limit on commands in flight, so that an outage of many services does not crowd out the clients. */
 const maxCommands = 256;
 
@@ -39,11 +38,12 @@ const maxCommands = 256;
 interface Run {
   check: CheckRecord;
   latest: CheckResult | undefined;
-  /** When the TTL expires, the next probe starts, or the open probe times out. */
+  /** When the TTL expires, or the next probe is due. */
   dueMs: number;
   /** When the check got its present status. */
   sinceMs: number;
-  abort: (() => void) | undefined;
+  job: ProbeJob | undefined;
+  outlook: Outlook;
   commandsInFlight: number;
   retryAtMs: number;
   streak?: Streak;
@@ -51,14 +51,13 @@ interface Run {
 
 /** Runs the checks that the state lists for this member's node. It writes to the log only while a result differs from the state. */
 export function startChecks(member: Member, prober: Prober, deadlines?: TtlDeadlines): ChecksAgent {
-  return new CheckRunner(member, prober, deadlines);
+  return new CheckRunner(member, new ProbePool(prober, member.maxProbes ?? 256), deadlines);
 }
 
 class CheckRunner implements ChecksAgent {
   readonly #member: Member;
-  readonly #prober: Prober;
+  readonly #pool: ProbePool;
   readonly #runs = new Map<string, Run>();
-  readonly #waiting = new Set<Run>();
   readonly #deadlines: TtlDeadlines | undefined;
   /** The runs whose status in the state is from before this start. */
   readonly #unverified = new Set<Run>();
@@ -70,15 +69,14 @@ class CheckRunner implements ChecksAgent {
   #isStopped = false;
   readonly #unsubscribe: () => void;
   #timer: { cancel(): void } | undefined;
-  #probes = 0;
   #commands = 0;
   #awakeMs = 0;
   #readAtMs = 0;
 
-  constructor(member: Member, prober: Prober, deadlines: TtlDeadlines | undefined) {
+  constructor(member: Member, pool: ProbePool, deadlines: TtlDeadlines | undefined) {
     this.#deadlines = deadlines;
     this.#member = member;
-    this.#prober = prober;
+    this.#pool = pool;
     this.#unsubscribe = member.machine.subscribe((events) => {
       for (const event of events) {
         if (event.kind === 'restored') this.#followAll();
@@ -107,6 +105,10 @@ class CheckRunner implements ChecksAgent {
   whenVerified(done: () => void): void {
     if (this.#onVerified) this.#onVerified.push(done);
     else done();
+  }
+
+  probes(): ReturnType<ChecksAgent['probes']> {
+    return this.#pool.counts(this.#now());
   }
 
   stop(): void {
@@ -141,7 +143,7 @@ class CheckRunner implements ChecksAgent {
       if (source.kind === 'ttl') run.dueMs = Math.min(run.dueMs, nowMs + this.#timeLeftMs(run.check, source.ttlMs));
       if (status === 'critical') continue;
       this.#unverified.add(run);
-      if (source.kind !== 'ttl' && !run.abort && !run.latest) run.dueMs = nowMs;
+      if (source.kind !== 'ttl' && !run.job && !run.latest) run.dueMs = nowMs;
     }
     this.#deadlines?.replace([...this.#runs.values()].flatMap((run) => this.#deadlineOf(run) ?? []));
     this.#timer?.cancel();
@@ -166,13 +168,15 @@ class CheckRunner implements ChecksAgent {
     if (deadline) this.#deadlines?.set(deadline);
   }
 
-  #verify(nowMs: number): void {
+  #verify(): void {
     const waiting = this.#onVerified;
     if (this.#caughtUpMs === undefined || waiting === undefined) return;
     for (const run of this.#unverified) {
       const { source, status } = run.check;
       if (run.latest ? run.latest.status === status : source.kind === 'ttl') this.#unverified.delete(run);
-      else if (nowMs - this.#caughtUpMs >= unverifiedMs) run.latest ??= unverified;
+      else if ((run.job?.silentMs ?? 0) >= unverifiedMs) run.latest ??= unverified;
+      // The next attempt may be minutes away, and the healthy services of the node must not wait for it.
+      else if (run.job?.outlook === 'interrupted' && !run.latest) this.#unverified.delete(run);
     }
     if (this.#unverified.size > 0) return;
     this.#onVerified = undefined;
@@ -200,7 +204,8 @@ class CheckRunner implements ChecksAgent {
     const dueMs =
       this.#now() +
       (check.source.kind === 'ttl' ? check.source.ttlMs : host.random() * Math.min(check.source.intervalMs, maxDelayMs));
-    const started = { check, dueMs, sinceMs, latest: undefined, abort: undefined, commandsInFlight: 0, retryAtMs: 0 };
+    const outlook = check.status === 'critical' && check.output !== '' ? outlookAfter(check) : 'unknown';
+    const started: Run = { check, dueMs, sinceMs, outlook, latest: undefined, job: undefined, commandsInFlight: 0, retryAtMs: 0 };
     this.#runs.set(id, started);
     if (isCaughtUp) this.#storeDeadline(started);
     this.#setTimer();
@@ -208,9 +213,8 @@ class CheckRunner implements ChecksAgent {
 
   #end(run: Run): void {
     this.#runs.delete(run.check.id);
-    this.#waiting.delete(run);
     this.#unverified.delete(run);
-    this.#closeProbe(run);
+    if (run.job) this.#pool.remove(run.job);
   }
 
   #setTimer(): void {
@@ -220,21 +224,18 @@ class CheckRunner implements ChecksAgent {
 
   #tick(): void {
     this.#timer = undefined;
-    if (this.#runs.size > 0) this.#setTimer();
     const nowMs = this.#now();
     for (const run of this.#runs.values()) {
-      if (nowMs >= run.dueMs) this.#onDue(run);
+      if (nowMs >= run.dueMs) this.#onDue(run, nowMs);
       this.#reconcile(run, nowMs);
     }
-    for (const run of this.#waiting) {
-      if (this.#probes >= maxProbes) break;
-      this.#waiting.delete(run);
-      this.#probe(run, run.check.source as Probe);
-    }
-    this.#verify(nowMs);
+    this.#pool.tick();
+    this.#verify();
+    // The timer is set last, so that the open probes get a whole tick however long this one took.
+    if (this.#runs.size > 0) this.#setTimer();
   }
 
-  #onDue(run: Run): void {
+  #onDue(run: Run, nowMs: number): void {
     const { source } = run.check;
     run.dueMs = Infinity;
     if (source.kind === 'ttl') {
@@ -244,41 +245,26 @@ class CheckRunner implements ChecksAgent {
         status: 'critical',
         output: output && !isRepeated ? `TTL expired (last output before timeout follows): ${output}` : 'TTL expired',
       };
-    } else if (run.abort && source.kind !== 'serf') {
-      this.#finishProbe(run, source, { status: 'critical', output: `No answer within ${source.timeoutMs} ms` });
-    } else this.#waiting.add(run);
-  }
-
-  #probe(run: Run, probe: Probe): void {
-    let abort: (() => void) | undefined;
-    const abortThis = (): void => abort?.();
-    this.#probes += 1;
-    run.abort = abortThis;
-    run.dueMs = this.#now() + probe.timeoutMs;
-    abort = this.#prober(probe, (result) => {
-      if (run.abort === abortThis) this.#finishProbe(run, probe, result);
-    });
+    } else if (source.kind !== 'serf') {
+      const service = this.#member.machine.state.catalog.service(run.check.node, run.check.serviceId)?.name ?? '';
+      const done = (result: CheckResult): void => this.#finishProbe(run, source, result);
+      this.#pool.add((run.job = { probe: source, service, dueMs: nowMs, done, outlook: run.outlook, silentMs: 0 }));
+    }
   }
 
   #finishProbe(run: Run, probe: Probe, result: CheckResult): void {
-    this.#closeProbe(run);
+    run.job = undefined;
+    run.outlook = outlookAfter(result);
     run.latest = (run.streak ??= new Streak()).add(result, probe.thresholds) ?? run.latest;
     // The probes that verify stored statuses start together, so the next ones are spread out.
     run.dueMs = this.#now() + probe.intervalMs * (this.#unverified.has(run) ? this.#member.host.random() : 1);
-    this.#reconcile(run, this.#now());
-  }
-
-  #closeProbe(run: Run): void {
-    const { abort } = run;
-    if (!abort) return;
-    run.abort = undefined;
-    this.#probes -= 1;
-    abort();
+    // A new result has a reserve, so that it need not wait behind the backlog of an outage.
+    this.#reconcile(run, this.#now(), 2 * maxCommands);
   }
 
   /** Proposes what the state lacks. It runs at each tick, which also corrects a lost command, or one that was applied late. */
-  #reconcile(run: Run, nowMs: number): void {
-    if (run.commandsInFlight > 0 || nowMs < run.retryAtMs || this.#commands >= maxCommands) return;
+  #reconcile(run: Run, nowMs: number, limit = maxCommands): void {
+    if (run.commandsInFlight > 0 || nowMs < run.retryAtMs || this.#commands >= limit) return;
     const { node, id, status, serviceId, deregisterAfterMs, modifyIndex } = run.check;
     if (run.latest && run.latest.status !== status) this.#write(run, run.latest);
     else if (status === 'critical' && serviceId !== '' && deregisterAfterMs > 0 && nowMs - run.sinceMs >= deregisterAfterMs) {
