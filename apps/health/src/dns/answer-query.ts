@@ -1,6 +1,6 @@
-import { AUTHORITATIVE_ANSWER, decode, encode, RECURSION_DESIRED } from 'dns-packet';
+import { AUTHORITATIVE_ANSWER, CHECKING_DISABLED, decode, encode, RECURSION_DESIRED } from 'dns-packet';
 import type { OptAnswer, Question } from 'dns-packet';
-import { encodeResponse } from './encode-response.ts';
+import { encodeResponse, type Limits } from './encode-response.ts';
 import { lookUp, startOfAuthority, type Zone } from './zone.ts';
 
 /** The size of the largest query. One question with EDNS options and padding is far below it. */
@@ -10,8 +10,12 @@ const headerBytes = 12;
 const responseBit = 0x8000;
 const opcodeBits = 0x7800;
 const rcodes = { formatError: 1, serverFailure: 2, unknownName: 3, notImplemented: 4, refused: 5 };
-/** The largest EDNS answer over UDP. It is the most that HAProxy accepts, and limits what a forged sender address can amplify. */
-const maxUdpBytes = 8192;
+const minUdpBytes = 512;
+/** An IPv4 packet has at most 65,535 bytes, of which the IP and UDP headers take 28. */
+const maxUdpBytes = 65_507;
+/** Consul's limit for a client that accepts only the smallest size. */
+const maxShortAnswers = 3;
+const minRecordBytes = 16;
 
 /**
  * Returns the response to a message, or undefined if it must get none. Without a zone, the member does not know the catalog yet and
@@ -25,7 +29,7 @@ export function answerQuery(
 ): Buffer | undefined {
   // Answering a response could start an endless exchange with another server.
   if (message.length < headerBytes || message.readUInt16BE(2) & responseBit) return undefined;
-  const flags = message.readUInt16BE(2) & (opcodeBits | RECURSION_DESIRED);
+  const flags = message.readUInt16BE(2) & (opcodeBits | RECURSION_DESIRED | CHECKING_DISABLED);
   const header = { type: 'response', id: message.readUInt16BE(0) } as const;
   if (flags & opcodeBits) return encode({ ...header, flags: flags | rcodes.notImplemented });
   const query = parse(message);
@@ -33,15 +37,25 @@ export function answerQuery(
   const { question, edns } = query;
   const empty = { ...header, flags, questions: [question], additionals: edns ? [ednsRecord(edns)] : [] };
   if (edns && edns.ednsVersion !== 0) return encode(empty);
-  if (question.class !== 'IN' || /^[AI]XFR$/u.test(question.type)) return encode({ ...empty, flags: flags | rcodes.refused });
-  const found = zone && lookUp(zone, question.name, question.type);
+  if (question.class !== 'IN' && question.class !== 'ANY') return encode({ ...empty, flags: flags | rcodes.refused });
+  const authoritative = flags | AUTHORITATIVE_ANSWER;
+  if (/^[AI]XFR$/u.test(question.type)) return encode({ ...empty, flags: authoritative | rcodes.notImplemented });
+  if (!zone) return encode({ ...empty, flags: flags | rcodes.serverFailure });
+  const limits = limitsOf(transport, question, edns);
+  // One record beyond the limit shows that the answer is incomplete.
+  const found = lookUp(zone, question.name, question.type, limits.maxGroups + 1);
   if (found === 'other-zone') return encode({ ...empty, flags: flags | rcodes.refused });
-  if (found === undefined || found === 'other-datacenter') return encode({ ...empty, flags: flags | rcodes.serverFailure });
-  const authoritative = flags | AUTHORITATIVE_ANSWER | (found === 'unknown-name' ? rcodes.unknownName : 0);
-  if (found === 'unknown-name' || found.length === 0)
-    return encode({ ...empty, flags: authoritative, authorities: [startOfAuthority] });
-  const maxBytes = transport === 'tcp' ? 65_535 : Math.min(Math.max(edns?.udpPayloadSize ?? 0, 512), maxUdpBytes);
-  return encodeResponse({ ...empty, flags: authoritative }, found, maxBytes, setsTc);
+  if (found === 'other-datacenter') return encode({ ...empty, flags: authoritative | rcodes.serverFailure });
+  const authorities = [startOfAuthority];
+  if (found === 'unknown-name') return encode({ ...empty, flags: authoritative | rcodes.unknownName, authorities });
+  if (found.length === 0) return encode({ ...empty, flags: authoritative, authorities });
+  return encodeResponse({ ...empty, flags: authoritative }, found, limits, setsTc);
+}
+
+function limitsOf(transport: 'udp' | 'tcp', { type }: Question, edns: OptAnswer | undefined): Limits {
+  const maxBytes = transport === 'tcp' ? 65_535 : Math.min(Math.max(edns?.udpPayloadSize ?? 0, minUdpBytes), maxUdpBytes);
+  const isShort = maxBytes === minUdpBytes && type !== 'SOA' && type !== 'NS';
+  return { maxBytes, maxGroups: isShort ? maxShortAnswers : Math.floor(maxBytes / minRecordBytes) };
 }
 
 function parse(message: Buffer): { readonly question: Question; readonly edns: OptAnswer | undefined } | undefined {
@@ -59,17 +73,8 @@ function parse(message: Buffer): { readonly question: Question; readonly edns: O
   }
 }
 
-function ednsRecord({ ednsVersion }: OptAnswer): OptAnswer {
+function ednsRecord({ ednsVersion, udpPayloadSize }: OptAnswer): OptAnswer {
   // The extended code 1 is BADVERS (RFC 6891).
   const extendedRcode = ednsVersion === 0 ? 0 : 1;
-  return {
-    type: 'OPT',
-    name: '.',
-    udpPayloadSize: maxUdpBytes,
-    extendedRcode,
-    ednsVersion: 0,
-    flags: 0,
-    flag_do: false,
-    options: [],
-  };
+  return { type: 'OPT', name: '.', udpPayloadSize, extendedRcode, ednsVersion: 0, flags: 0, flag_do: false, options: [] };
 }

@@ -12,6 +12,8 @@ const maxConnections = 512;
 const idleMs = 10_000;
 /** The limit on UDP queries that wait for their turn or whose answers are unsent. Further ones are dropped. */
 const maxDatagrams = 512;
+/** Some systems refuse a datagram that exceeds the send buffer, whose default can be smaller than the largest answer. */
+const sendBufferSize = 256 * 1024;
 /** Anyone may ask, and a large service is slow to answer for. This limit keeps a flood from delaying the member's heartbeats. */
 const maxMsPerTurn = 20;
 
@@ -40,7 +42,8 @@ export async function openDns({ member, context, datacenter, dnsSetsTc }: Runnin
   try {
     for (const server of servers) {
       const { address, family, port } = server.address() as AddressInfo;
-      sockets.push(serveDatagrams(createSocket(family === 'IPv6' ? 'udp6' : 'udp4'), answerer).bind(port, address));
+      const socket = createSocket({ type: family === 'IPv6' ? 'udp6' : 'udp4', sendBufferSize });
+      sockets.push(serveDatagrams(socket, answerer).bind(port, address));
     }
     await Promise.all(sockets.map((socket) => once(socket, 'listening')));
   } catch (error) {

@@ -1,6 +1,6 @@
 import { decode, encode, type Packet, type RecordType } from 'dns-packet';
 import * as fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { answerQuery } from '../../src/dns/answer-query.ts';
 import type { CheckStatus, ServiceDefinition } from '../../src/machine/catalog/records.ts';
 import { healthStateMachine } from '../../src/machine/health-state-machine.ts';
@@ -29,11 +29,23 @@ add('six', { address: '::1' });
 add('host', { address: 'db.example.test' });
 add('alias', { address: 'six.service.consul' });
 add('loop', { address: 'loop.service.consul' });
+add('ping', { address: 'pong.service.consul' });
+add('pong', { address: 'ping.service.consul.' });
+add('front', { address: 'many.service.consul' });
+add('mapped', { address: '::ffff:10.2.0.1' });
+add('dual', { address: '10.2.0.2', port: 80, taggedAddresses: [['lan_ipv6', '::2', 99]] });
+add('moved', { address: '10.2.0.3', taggedAddresses: [['lan_ipv4', '10.2.0.4', 99]] });
+add('wan', { taggedAddresses: [['wan_ipv4', '10.2.0.5', 99]] });
+for (const [i, port] of [80, 80, 81].entries()) add('twins', { id: `twin${i}`, address: '10.2.0.6', port });
+for (const address of ['10.2.0.6', 'db.example.test']) add('mixed', { address });
+for (let i = 0; i < 20; i++) add('aliases', { address: `0a0300${10 + i}.addr.consul` });
+for (let i = 0; i < 5000; i++) add('huge', { address: `10.4.${i >> 8}.${i & 255}` });
 for (const address of ['x'.repeat(64), 'a..b', 'fe80::1%eth0']) add('odd', { address });
 for (let i = 0; i < 400; i++) add('many', { address: `10.1.${i >> 8}.${i & 255}` });
 
 const queryOf = (name: string, type = 'A', more: Packet = {}): Buffer =>
   encode({ id: 7, questions: [{ name, type: type as RecordType }], ...more });
+const edns = (udpPayloadSize: number): Packet => ({ additionals: [{ type: 'OPT', name: '.', udpPayloadSize } as never] });
 const respond = (message: Buffer, transport: 'udp' | 'tcp' = 'udp') =>
   decode(answerQuery(message, transport, zone) as Buffer) as ReturnType<typeof decode> & { rcode: string };
 
@@ -64,31 +76,50 @@ describe('DNS', () => {
     ['host.service.consul A', 'NOERROR, db.example.test'],
     ['host.service.consul SRV', 'NOERROR, 1 0 db.example.test'],
     ['alias.service.consul AAAA', 'NOERROR, ::1, six.service.consul'],
-    ['loop.service.consul A', `NOERROR${', loop.service.consul'.repeat(4)}`],
+    ['loop.service.consul A', 'NOERROR, 10.0.0.1'],
+    ['loop.service.consul SRV', 'NOERROR, 1 0 n1.node.dc1.consul'],
+    ['ping.service.consul A', 'NOERROR, ping.service.consul, pong.service.consul'],
+    ['mapped.service.consul A', 'NOERROR, 10.2.0.1'],
+    ['dual.service.consul A', 'NOERROR, 10.2.0.2'],
+    ['dual.service.consul AAAA', 'NOERROR, ::2'],
+    ['dual.service.consul ANY', 'NOERROR, ::2'],
+    ['dual.service.consul SRV', `NOERROR, 1 80 ${'2'.padStart(32, '0')}.addr.dc1.consul`],
+    ['dual.service.consul TXT', 'NOERROR'],
+    ['moved.service.consul A', 'NOERROR, 10.2.0.4'],
+    ['wan.service.consul A', 'NOERROR, 10.0.0.1'],
+    ['twins.service.consul A', 'NOERROR, 10.2.0.6'],
+    ['twins.service.consul SRV', 'NOERROR, 1 80 0a020006.addr.dc1.consul, 1 81 0a020006.addr.dc1.consul'],
+    ['mixed.service.consul A', 'NOERROR, 10.2.0.6'],
+    ['mixed.service.consul AAAA', 'NOERROR, db.example.test'],
+    ['7f000002.addr.dc2.consul A', 'NOERROR, 127.0.0.2'],
     ['odd.service.consul SRV', 'NOERROR'],
     ['consul SOA', 'NOERROR, SOA'],
     ['consul NS', 'NOERROR, n1.node.dc1.consul'],
     ['1.0.0.10.in-addr.arpa PTR', 'NOERROR, n1.node.dc1.consul'],
-    ['2.0.0.127.in-addr.arpa PTR', 'NOERROR, web.service.consul'],
+    ['2.0.0.127.in-addr.arpa PTR', 'NOERROR, web.service.dc1.consul'],
+    ['6.0.2.10.in-addr.arpa ANY', 'NOERROR, mixed.service.dc1.consul'],
+    [`1.${'0.'.repeat(31)}ip6.arpa PTR`, 'NOERROR, six.service.dc1.consul'],
+    ['1.0.ip6.arpa PTR', 'REFUSED'],
     ['9.0.0.10.in-addr.arpa PTR', 'REFUSED'],
     ['web.service.dc2.consul A', 'SERVFAIL'],
     ['example.test A', 'REFUSED'],
-    ['consul AXFR', 'REFUSED'],
+    ['consul AXFR', 'NOTIMP'],
   ])('answers %s with %s', (question, expected) => {
     expect(ask(question)).toBe(expected);
   });
 
   it.each([
     // After a header and a question of 37 bytes, and 11 for EDNS, an A record takes 16 bytes, and an SRV record with its address 60.
-    ['A', undefined, 29],
-    ['A', 100, 29],
+    ['A', undefined, 3],
+    ['A', 100, 3],
+    ['SRV', 512, 3],
+    ['A', 513, 29],
     ['A', 1232, 74],
     ['A', 8192, 400],
     ['SRV', 4096, 67],
-    ['SRV', 65_535, 135],
+    ['SRV', 65_535, 400],
   ])('answers %s with EDNS size %s with %i of 400 records, and sets TC only if told to', (type, udpPayloadSize, count) => {
-    const additionals = udpPayloadSize ? [{ type: 'OPT', name: '.', udpPayloadSize } as never] : [];
-    const query = queryOf('MANY.service.consul', type, { additionals });
+    const query = queryOf('MANY.service.consul', type, udpPayloadSize ? edns(udpPayloadSize) : {});
     const { answers = [], flag_tc } = respond(query);
     expect([answers.length, answers.at(-1)?.name, flag_tc]).toEqual([count, 'MANY.service.consul', false]);
     expect(decode(answerQuery(query, 'udp', zone, true) as Buffer).flag_tc).toBe(count < 400);
@@ -102,6 +133,42 @@ describe('DNS', () => {
     expect(respond(query, 'tcp').answers).not.toEqual(answers);
     const aliased = respond(queryOf('alias.service.consul', 'AAAA')).answers;
     expect(aliased).toMatchObject([{ name: 'alias.service.consul' }, { name: 'six.service.consul' }]);
+  });
+
+  it.each([
+    ['A', 'udp', 4091, 65_507],
+    ['A', 'tcp', 4092, 65_535],
+    ['SRV', 'udp', 996, 65_507],
+  ] as const)('fills the largest message with %s records over %s', (type, transport, count, maxBytes) => {
+    const response = answerQuery(queryOf('huge.service.consul', type, edns(65_535)), transport, zone, true) as Buffer;
+    expect(response.length).toBeLessThanOrEqual(maxBytes);
+    expect(decode(response)).toMatchObject({ flag_tc: true, answers: { length: count } });
+  });
+
+  it.each(['web', 'huge'])('reads the checks of only a few instances for a short answer about %s', (name) => {
+    const checksOf = vi.spyOn(zone.catalog, 'checksOf');
+    expect(ask(`${name}.service.consul A`)).toContain('NOERROR, 10.');
+    const reads = checksOf.mock.calls.length;
+    checksOf.mockRestore();
+    expect(reads).toBeLessThan(10);
+  });
+
+  it('adds up to three addresses for each of up to 16 SRV targets that are names in the zone', () => {
+    const added = (name: string) => respond(queryOf(`${name}.service.consul`, 'SRV'), 'tcp').additionals;
+    expect(added('alias')).toMatchObject([{ name: 'six.service.consul', data: '::1' }]);
+    expect(['twins', 'front', 'aliases'].map((name) => added(name)?.length)).toEqual([1, 3, 16]);
+  });
+
+  it('names the servers beside the SOA record', () => {
+    expect(respond(queryOf('consul', 'SOA'))).toMatchObject({
+      authorities: [{ type: 'NS', data: 'n1.node.dc1.consul' }],
+      additionals: [{ name: 'n1.node.dc1.consul', data: '10.0.0.1' }],
+    });
+  });
+
+  it('repeats the flags RD and CD and the EDNS size, and serves the class ANY', () => {
+    const query = encode({ flags: 0x130, questions: [{ name: 'web.service.consul', type: 'A', class: 'ANY' }], ...edns(1232) });
+    expect(respond(query)).toMatchObject({ flags: 0x510, additionals: [{ udpPayloadSize: 1232 }] });
   });
 
   it('never answers a response, and answers a malformed query with a bare header', () => {

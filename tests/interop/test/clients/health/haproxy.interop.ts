@@ -8,7 +8,7 @@ import { noteVersion, paths, protocols } from '../matrix.ts';
 import { outputOf, type Running, start } from '../running.ts';
 import { memberAt, useFolder, useHealthMembers } from './health-members.ts';
 
-const addresses = Array.from({ length: 40 }, (_, i) => `127.0.1.${i + 1}`);
+const addresses = Array.from({ length: 200 }, (_, i) => `127.0.1.${i + 1}`);
 
 /** `init-addr none` keeps HAProxy from asking the system's resolver. */
 function configuration(dnsPort: number, ports: Readonly<Record<'A' | 'SRV' | 'web', number>>): string {
@@ -23,16 +23,16 @@ function configuration(dnsPort: number, ports: Readonly<Record<'A' | 'SRV' | 'we
       timeout server 5s
     resolvers quorate
       nameserver member 127.0.0.1:${dnsPort}
-      accepted_payload_size 8192
+      accepted_payload_size 65535
       hold obsolete 1s
     listen by-address
       bind 127.0.0.1:${ports.A}
       balance roundrobin
-      server-template web 40 web.service.consul:${ports.web} resolvers quorate resolve-prefer ipv4 init-addr none
+      server-template web 200 web.service.consul:${ports.web} resolvers quorate resolve-prefer ipv4 init-addr none
     listen by-service
       bind 127.0.0.1:${ports.SRV}
       balance roundrobin
-      server-template web 40 _web._tcp.service.consul resolvers quorate resolve-prefer ipv4 init-addr none
+      server-template web 200 _web._tcp.service.consul resolvers quorate resolve-prefer ipv4 init-addr none
 `;
 }
 
@@ -75,7 +75,7 @@ describe.each(protocols)('%s', (protocol) => {
     if (task.result?.state === 'fail') process.stderr.write(haproxy.stderr().slice(-3000));
   });
 
-  test.for(['A', 'SRV'] as const)('uses all 40 instances by %s records', async (type, { task }) => {
+  test.for(['A', 'SRV'] as const)('uses all 200 instances by %s records', async (type, { task }) => {
     noteVersion({ task }, await outputOf(start(paths.haproxy, ['-v'])));
     await expect.poll(() => reached(ports[type])).toEqual(new Set(addresses));
   });
