@@ -1,7 +1,7 @@
-import { lookup, type LookupAddress } from 'node:dns';
-import { connect, isIP, type LookupFunction, type Socket, type TcpNetConnectOpts } from 'node:net';
+import { connect, isIP, type Socket, type TcpNetConnectOpts } from 'node:net';
 import { checkServerIdentity, connect as connectTls, type SecureContext } from 'node:tls';
 import type { Dial, RedisConnection, RedisReply } from '../agent/redis/dial.ts';
+import { lookup } from '../checks/lookup.ts';
 import type { Address } from '../machine/redis/group.ts';
 import { encodeResp } from '../resp/encode.ts';
 import { ReplyParser } from '../resp/parser.ts';
@@ -18,23 +18,15 @@ export interface RedisTls {
 /** The answer to the probes' `INFO` has about 2 KiB, and a line for each database that has keys. */
 const maxReplyBytes = 1024 * 1024;
 
-type Resolved = (error: NodeJS.ErrnoException | null, addresses: LookupAddress[]) => void;
-
-/** The lookups in flight. One cannot be cancelled, so with a slow resolver each new dial would queue another. */
-const lookups = new Map<string, Set<Resolved>>();
-
 /** Connects to a Redis server over TCP or TLS. A host name is resolved at each dial, and all of its addresses are tried. */
 export function dialRedis({ host, port }: Address, onClose: Parameters<Dial>[1], tls?: RedisTls): RedisConnection {
-  let resolved: Resolved | undefined;
-  const resolve: LookupFunction = (_host, _options, done) => joinLookup(host, (resolved = done));
-  const socket = openSocket({ host, port, autoSelectFamily: true, lookup: resolve }, tls).setNoDelay(true);
+  const socket = openSocket({ host, port, autoSelectFamily: true, lookup }, tls).setNoDelay(true);
   const parser = new ReplyParser(maxReplyBytes);
   const waiting: ((reply: RedisReply) => void)[] = [];
   let isOpen = true;
   const close = (reason?: string, isTlsMismatch = false): void => {
     if (!isOpen) return;
     isOpen = false;
-    if (resolved) lookups.get(host)?.delete(resolved);
     socket.destroy();
     stopDiagnosis();
     if (reason !== undefined) onClose(reason, isTlsMismatch);
@@ -85,16 +77,5 @@ function openSocket(options: TcpNetConnectOpts & Address, tls: RedisTls | undefi
     secureContext: tls.context(),
     rejectUnauthorized: true,
     checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate),
-  });
-}
-
-function joinLookup(host: string, done: Resolved): void {
-  const inFlight = lookups.get(host);
-  if (inFlight) return void inFlight.add(done);
-  const waiters = new Set([done]);
-  lookups.set(host, waiters);
-  lookup(host, { all: true }, (error, addresses) => {
-    lookups.delete(host);
-    for (const waiter of waiters) waiter(error, addresses);
   });
 }

@@ -3,7 +3,7 @@ import type { Agent } from '../agent/start-agent.ts';
 import type { HealthState } from '../machine/health-state.ts';
 import { totalsOf } from './summary.ts';
 
-const lateHelp = 'Probes of this member that are overdue by a second or more.';
+const lateHelp = 'Probes of this member that are overdue.';
 
 /** Returns the service's metrics. They name no service or group, because `/metrics` is open to everyone. */
 export function healthSamples(state: HealthState, agent: Agent): MetricSample[] {
@@ -18,6 +18,7 @@ export function healthSamples(state: HealthState, agent: Agent): MetricSample[] 
     ...Object.entries(checks).map(([status, value]) => gauge('checks', 'Checks by status.', value, { status })),
     gauge('open_probes', 'HTTP and TCP probes of this member that wait for an answer.', open),
     gauge('late_probes', lateHelp, late, { kind: 'checks' }),
+    gauge('late_probes', lateHelp, agent.redis.lateProbes(), { kind: 'redis' }),
     gauge('redis_groups', 'Monitored Redis groups.', redis.groups),
     gauge('redis_groups_down', 'Redis groups whose primary a quorum of members calls down.', redis.down),
     gauge('redis_groups_in_conflict', 'Redis groups with a conflict that an operator must decide.', inConflict.length),

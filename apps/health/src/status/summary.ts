@@ -55,7 +55,7 @@ export function summaryOf(running: RunningMember): object {
   return {
     datacenter: running.datacenter,
     totals: { ...totalsOf(state), services: services.length },
-    lateProbes: { checks: running.agent.checks.probes().late },
+    lateProbes: { checks: running.agent.checks.probes().late, redis: running.agent.redis.lateProbes() },
     services: firstRows(services, (service) => worstFirst.find((status) => service[status] > 0)),
     checks: firstRows([...state.catalog.checkTable.values()], (check) => check.status).map((check) => checkRow(check)),
     redis: groups.slice(0, maxRows).map((group) => groupRow(running, group)),

@@ -11,7 +11,7 @@ export interface ScriptedServer {
   fields: Record<string, string | number>;
   /** A `silent` server keeps its connections open, and a `dead` one closes them. A `paused` one holds `PUBLISH` back. */
   state: 'up' | 'silent' | 'dead' | 'paused' | 'tls-mismatch';
-  /** Replaces the replies to a command. */
+  /** Replaces the replies to a command, which is given by its name or in full. */
   readonly replies: Map<string, RedisReply>;
   readonly connections: { isOpen: boolean; readonly sent: string[]; readonly kill: () => void }[];
 }
@@ -29,6 +29,8 @@ export class ScriptedMonitor {
   /** While this is an array, read barriers wait in it. */
   heldReads: (() => void)[] | undefined;
   usesTls = false;
+  closeReason = 'ECONNRESET';
+  latencyMs = 1;
   readonly transfers: number[] = [];
   readonly #servers = new Map<number, ScriptedServer>();
   readonly #timers = new Set<{ readonly atMs: number; readonly run: () => void }>();
@@ -155,7 +157,7 @@ export class ScriptedMonitor {
     const kill = (): void => {
       if (!connection.isOpen) return;
       connection.isOpen = false;
-      onClose('ECONNRESET', server.state === 'tls-mismatch');
+      onClose(this.closeReason, server.state === 'tls-mismatch');
     };
     const connection = { isOpen: true, sent: [] as string[], kill };
     server.connections.push(connection);
@@ -180,10 +182,10 @@ export class ScriptedMonitor {
       usesTls: this.usesTls,
       send: (command, done) => {
         connection.sent.push(command.join(' '));
-        this.#soon(() => {
+        this.#at(this.#nowMs + this.latencyMs, () => {
           isStuck ||= server.state === 'silent' || (server.state === 'paused' && command[0] === 'PUBLISH');
           if (server.state === 'dead' || server.state === 'tls-mismatch') kill();
-          if (connection.isOpen && !isStuck) done(answer(command));
+          if (connection.isOpen && !isStuck) done(server.replies.get(command.join(' ')) ?? answer(command));
         });
       },
       close: () => void (connection.isOpen = false),

@@ -130,10 +130,10 @@ export class Coordinator {
       const plan = chooseCandidate(group, infoOf, reason);
       if (plan)
         return submit(this.#member, { op: 'planFailover', name, revision, plan }, (error) => done(error ? intervalMs : 0), true);
-      // A replica that is loading, or silent but not down, may yet show that the restarted primary lacks data.
+      // A replica that is loading, silent but not down, or not dialed lately, may yet show that the restarted primary lacks data.
       const isComplete = group.replicas.every((replica) => {
         const probe = this.#watcher.probe(replica);
-        return probe?.isDown === true || (hasAnswered(replica) && probe?.info?.isLoading === false);
+        return (probe?.isDown === true && !probe.isLate) || (hasAnswered(replica) && probe?.info?.isLoading === false);
       });
       if (reason === 'restarted' && primary?.info && hasAnswered(group.primary) && isComplete)
         return this.#acceptRestart(primary.info, done);

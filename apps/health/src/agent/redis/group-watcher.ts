@@ -5,6 +5,7 @@ import { submit, type Member } from '../member.ts';
 import { ConflictReports } from './conflict-reports.ts';
 import type { Dial } from './dial.ts';
 import { PauseProbe } from './pause-probe.ts';
+import type { RateLimit, SharedLimits } from './rate-limit.ts';
 import { eventsBetween, serverEvent, type SentinelEvent } from './sentinel-events.ts';
 import type { ServerInfo } from './server-info.ts';
 import { ServerProbe, type ProbeOwner } from './server-probe.ts';
@@ -36,6 +37,9 @@ export class GroupWatcher {
   readonly #output: WatcherOutput;
   readonly #owner: ProbeOwner;
   readonly #pause: PauseProbe;
+  readonly #limits: SharedLimits;
+  /** Groups start one after another, so that their dials and probes do not all fall into one turn of the event loop. */
+  readonly #startMs: number;
   readonly #probes = new Map<string, ServerProbe>();
   readonly #detector: FailureDetector<ServerProbe> = fixedTimeout().create();
   /** Each ends its survey if that is complete, or if it is told to. */
@@ -43,6 +47,7 @@ export class GroupWatcher {
   #timer: { cancel(): void } | undefined;
   #dueMs = Infinity;
   #nextProbeMs = 0;
+  #hasMissedProbe = false;
   #primaryAnsweredMs = -Infinity;
   #nextVerdictMs = 0;
   #recoveredMs = -Infinity;
@@ -51,10 +56,12 @@ export class GroupWatcher {
   #checkedQuorum = 0;
   #recordAtMs: number | undefined;
 
-  constructor(member: Member, dial: Dial, group: Group, output: WatcherOutput) {
+  constructor(member: Member, { dial, limits }: { dial: Dial; limits: SharedLimits }, group: Group, output: WatcherOutput) {
     this.group = group;
     this.#member = member;
     this.#output = output;
+    this.#limits = limits;
+    this.#startMs = limits.starts.reserve(member.host.monotonicMs());
     this.conflicts = new ConflictReports(member, output.publish);
     this.#owner = {
       dial,
@@ -62,6 +69,7 @@ export class GroupWatcher {
       settings: () => this.group.settings,
       onAnswer: (probe, info) => this.#answered(probe, info),
       onClose: () => this.#changed(),
+      onUnasked: (probe) => void (probe.isDown || this.#detector.heartbeat(probe, this.#now())),
       warn: ({ address }, problem) =>
         member.logger.warn(`a Redis server ${problem}`, { group: group.name, server: addressText(address) }),
     };
@@ -78,6 +86,10 @@ export class GroupWatcher {
    */
   get isRecovering(): boolean {
     return this.#member.host.monotonicMs() < this.#recoveredMs + 2 * this.intervalMs;
+  }
+
+  get lateProbes(): number {
+    return [...this.#probes.values()].filter(({ isLate }) => isLate || this.#hasMissedProbe).length;
   }
 
   /** This member's verdict. A primary that it cannot ask only because of TLS may be serving its clients well. */
@@ -99,7 +111,7 @@ export class GroupWatcher {
   /** Adopts the group's present state. The first call starts the probes. */
   update(group: Group): void {
     const before = this.group;
-    const nowMs = this.#now();
+    const nowMs = Math.max(this.#now(), this.#startMs);
     this.group = group;
     const { downAfterMs, authUser, authPass } = group.settings;
     this.#checkQuorum();
@@ -144,7 +156,13 @@ export class GroupWatcher {
       timer.cancel();
       done(new Set(before.filter(({ probe, answers }) => probe.answers > answers).map(({ probe }) => probe)));
     };
-    const timer = this.#member.host.at(this.#now() + Math.min(1000, this.group.settings.downAfterMs / 4), () => check(true));
+    const { host } = this.#member;
+    const endMs = this.#now() + Math.min(1000, this.group.settings.downAfterMs / 4);
+    let timer = host.at(endMs, () => {
+      // After a stall, the answer of the best replica may be waiting unread.
+      if (host.monotonicMs() - endMs <= stallToleranceMs) check(true);
+      else timer = host.at(host.monotonicMs() + this.intervalMs, () => check(true));
+    });
     this.#surveys.add(check);
     for (const { probe } of before) probe.ask();
   }
@@ -161,6 +179,7 @@ export class GroupWatcher {
     const nowMs = this.#member.host.monotonicMs();
     if (nowMs - this.#dueMs > stallToleranceMs) {
       this.#detector.stalled(this.#dueMs, nowMs);
+      for (const probe of this.#probes.values()) probe.stalled(nowMs - this.#dueMs);
       this.#dueMs = nowMs;
     }
     return nowMs;
@@ -198,8 +217,14 @@ export class GroupWatcher {
   #tick(): void {
     const nowMs = this.#now();
     if (nowMs >= this.#nextProbeMs) {
+      this.#hasMissedProbe = nowMs - this.#nextProbeMs > this.intervalMs;
       this.#nextProbeMs = nowMs + this.intervalMs;
-      for (const probe of this.#probes.values()) probe.tick();
+      const limit = this.#redialLimit();
+      for (const probe of this.#probes.values()) {
+        // A primary never waits, because a late verdict could depose it. Nor does a deposed one, which takes writes when it returns.
+        const replica = replicaAt(this.group, probe.address);
+        probe.tick(replica && replica.status !== 'deposed' ? limit : undefined);
+      }
       const primary = answerOf(this.sightings, this.group.primary);
       // A hand-over holds writes on purpose.
       if (primary?.role === 'master' && !primary.isHandingOver) this.#pause.tick(this.group.primary);
@@ -209,6 +234,15 @@ export class GroupWatcher {
     this.#schedule(Math.min(this.#nextProbeMs, this.#detector.nextDeadlineMs));
     this.conflicts.update(this.group, findConflicts(this.group, this.sightings), conflictProbes * this.intervalMs);
     this.#changed();
+  }
+
+  /** Returns the limit on dials of failed replicas. There is none while a failover may need them. */
+  #redialLimit(): RateLimit | undefined {
+    const answering = [...this.#probes.values()].filter(({ isConnected, isDown }) => isConnected && !isDown);
+    if (answering.length === 0) return this.#limits.silentGroupRedials;
+    const { primary, runId, plan } = this.group;
+    const hasPrimary = answering.some(({ address, info }) => isSameAddress(address, primary) && info?.runId === runId);
+    return hasPrimary && !plan ? this.#limits.redials : undefined;
   }
 
   #answered(probe: ServerProbe, info: ServerInfo): void {

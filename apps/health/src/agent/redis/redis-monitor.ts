@@ -7,6 +7,7 @@ import { chooseCandidate, type FreshInfo } from './choose-candidate.ts';
 import { Coordinator, survey } from './coordinator.ts';
 import type { Dial } from './dial.ts';
 import { GroupWatcher } from './group-watcher.ts';
+import { RateLimit } from './rate-limit.ts';
 import { resolveConflict } from './resolve-conflict.ts';
 import { serverEvent, type SentinelEvent } from './sentinel-events.ts';
 import type { ServerView } from './server-probe.ts';
@@ -30,6 +31,8 @@ export interface RedisMonitor {
   hasTlsMismatch(name: string): boolean;
   /** Returns the IP address to which this member has resolved a monitored server's name, if it has. */
   ipOf(server: Address): string | undefined;
+  /** Returns the number of servers that this member probes less often than their interval asks. */
+  lateProbes(): number;
   stop(): void;
 }
 
@@ -43,6 +46,7 @@ export function startRedisMonitor(member: Member, dial: Dial): RedisMonitor {
 class Monitor implements RedisMonitor {
   readonly #member: Member;
   readonly #dial: Dial;
+  readonly #limits = { starts: new RateLimit(), redials: new RateLimit(), silentGroupRedials: new RateLimit() };
   readonly #watchers = new Map<string, GroupWatcher>();
   readonly #listeners = new Set<(event: SentinelEvent) => void>();
   readonly #subscriptions: (() => void)[];
@@ -94,6 +98,10 @@ class Monitor implements RedisMonitor {
       if (ip !== undefined) return ip;
     }
     return undefined;
+  }
+
+  lateProbes(): number {
+    return [...this.#watchers.values()].reduce((sum, { lateProbes }) => sum + lateProbes, 0);
   }
 
   stop(): void {
@@ -150,7 +158,7 @@ class Monitor implements RedisMonitor {
       this.#publish(serverEvent('-monitor', known.group));
     }
     if (!group) return;
-    const watcher = new GroupWatcher(this.#member, this.#dial, group, {
+    const watcher = new GroupWatcher(this.#member, { dial: this.#dial, limits: this.#limits }, group, {
       publish: (event) => this.#publish(event),
       onChange: () => this.#coordinate(watcher),
     });

@@ -57,6 +57,7 @@ export function parseInfo(text: string): ServerInfo | undefined {
   }
   const number = (name: string, fallback: number): number =>
     /^-?\d+$/u.test(fields.get(name) ?? '') ? Number(fields.get(name)) : fallback;
+  const linkDownSeconds = number('master_link_down_since_seconds', 0);
   const [runId = '', role] = [fields.get('run_id'), fields.get('role')];
   if (!/^[\w-]{1,64}$/u.test(runId) || (role !== 'master' && role !== 'slave')) return undefined;
   return {
@@ -73,7 +74,8 @@ export function parseInfo(text: string): ServerInfo | undefined {
     previousHistoryEnd: number('second_repl_offset', -1),
     primary: role === 'slave' ? { host: fields.get('master_host') ?? '', port: number('master_port', 0) } : undefined,
     isLinkUp: fields.get('master_link_status') === 'up',
-    wasLinked: number('master_link_down_since_seconds', 0) !== -1,
+    // Instead of -1, older servers report the time since 1970.
+    wasLinked: linkDownSeconds !== -1 && linkDownSeconds < 1e9,
     priority: number('slave_priority', 100),
     isAnnounced: fields.get('replica_announced') !== '0',
     uptimeSeconds: number('uptime_in_seconds', 0),

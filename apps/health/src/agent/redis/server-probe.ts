@@ -1,5 +1,6 @@
 import type { Address, GroupSettings } from '../../machine/redis/group.ts';
 import { errorOf, type Dial, type RedisConnection, type RedisReply } from './dial.ts';
+import type { RateLimit } from './rate-limit.ts';
 import { infoCommand, parseInfo, type ServerInfo } from './server-info.ts';
 
 /** What a member knows of a server from its own probes. */
@@ -21,6 +22,8 @@ export interface ProbeOwner {
   readonly settings: () => GroupSettings;
   readonly onAnswer: (probe: ServerProbe, info: ServerInfo) => void;
   readonly onClose: () => void;
+  /** Called when the server cannot be asked for a reason that lies with this member. */
+  readonly onUnasked: (probe: ServerProbe) => void;
   readonly warn: (probe: ServerProbe, problem: string) => void;
 }
 
@@ -40,6 +43,9 @@ interface Link {
 }
 
 const maxProblems = 8;
+/** A probe stays late until its next dial has had one interval to be answered. */
+const lateTicks = 2;
+const ownShortage = /^(?:EMFILE|ENFILE|ENOBUFS|ENOMEM)$/u;
 
 /**
  * Asks one server for `PING` and `INFO`, with one question open on a connection. If the connection is silent, a second one is dialed and the
@@ -67,8 +73,11 @@ export class ServerProbe implements ServerView {
   readonly #problems = new Set<string>();
   /** At most two, the older one first. */
   #links: Link[] = [];
+  #infoCommand = infoCommand;
   #mayRedial = true;
   #nextKillMs = 0;
+  #lateTicks = 0;
+  #reservation: { readonly limit: RateLimit; readonly atMs: number } | undefined;
 
   constructor(address: Address, owner: ProbeOwner) {
     this.address = { host: address.host, port: address.port };
@@ -79,17 +88,28 @@ export class ServerProbe implements ServerView {
     return this.#links[0]?.isAnswering ?? false;
   }
 
-  /** Called once in each probe interval. */
-  tick(): void {
+  /** True if this member has put off a dial that was due, so that its view of the server may be out of date. */
+  get isLate(): boolean {
+    return this.#lateTicks > 0;
+  }
+
+  /** Called once in each probe interval. `limit` applies to a second connection, and to any dial of a server that is down. */
+  tick(limit: RateLimit | undefined): void {
+    this.#lateTicks = Math.max(0, this.#lateTicks - 1);
     this.#mayRedial = true;
     const [first, second] = this.#links;
     const silentMs = this.#owner.now() - ((second ?? first)?.askedAtMs ?? Infinity);
     if (silentMs >= Math.min(1000, this.#owner.settings().downAfterMs / 2)) {
       if (second) this.#drop(second);
-      this.#dial();
+      this.#dialWithin(limit);
     }
     if (first) this.ask();
-    else this.#dial();
+    else this.#dialWithin(this.isDown ? limit : undefined);
+  }
+
+  /** Gives the open questions the time again for which this member has stalled. */
+  stalled(ms: number): void {
+    for (const link of this.#links) if (link.askedAtMs !== undefined) link.askedAtMs += ms;
   }
 
   /** Asks now, unless there is no connection or a question is open. */
@@ -115,7 +135,7 @@ export class ServerProbe implements ServerView {
             );
         });
       }
-      link.connection.send(infoCommand, (reply) => {
+      link.connection.send(this.#infoCommand, (reply) => {
         link.abandon = undefined;
         this.#receive(link, reply);
         done(replies);
@@ -146,7 +166,20 @@ export class ServerProbe implements ServerView {
     return authPass !== '' && error.includes(authPass) ? codeOf(error) : error.slice(0, 200);
   }
 
+  #dialWithin(limit: RateLimit | undefined): void {
+    const nowMs = this.#owner.now();
+    if (this.#reservation?.limit !== limit) this.#reservation = limit && { limit, atMs: limit.reserve(nowMs) };
+    if (this.#reservation && nowMs < this.#reservation.atMs) this.#lateTicks = lateTicks;
+    else this.#dial();
+  }
+
+  #unasked(): void {
+    this.#lateTicks = lateTicks;
+    this.#owner.onUnasked(this);
+  }
+
   #dial(): void {
+    this.#reservation = undefined;
     const connection = this.#owner.dial(this.address, (reason, isTlsMismatch) => {
       if (isTlsMismatch) this.tlsMismatchMs = this.#owner.now();
       this.#closed(link, reason);
@@ -169,7 +202,7 @@ export class ServerProbe implements ServerView {
   #askOn(link: Link): void {
     link.askedAtMs = this.#owner.now();
     link.connection.send(['PING'], (reply) => this.#pinged(link, errorOf(reply)));
-    link.connection.send(infoCommand, (reply) => {
+    link.connection.send(this.#infoCommand, (reply) => {
       link.askedAtMs = undefined;
       this.#receive(link, reply);
     });
@@ -203,10 +236,17 @@ export class ServerProbe implements ServerView {
       this.lastAnswer = { text: reply as string, atMs: this.#owner.now() };
       this.ip = link.connection.ip;
       this.answers += 1;
+      this.#reservation = undefined;
       for (const other of this.#links) if (other !== link) this.#drop(other);
       return this.#owner.onAnswer(this, info);
     }
-    const error = errorOf(reply) ?? 'the answer is not that of Redis 7 or later, or of Valkey';
+    const error = errorOf(reply) ?? 'the answer is not that of Redis or Valkey';
+    if (error === 'ERR syntax error' && this.#infoCommand === infoCommand) {
+      // Redis 6 takes only one section. Its default sections include all that are needed.
+      this.#infoCommand = ['INFO'];
+      this.#report('is older than Redis 7. If it restarts with less data, its replicas may copy it before a failover');
+      return this.ask();
+    }
     this.#report(`did not answer INFO: ${this.#withoutPassword(error)}`);
     // The server may accept the password later, and only a new connection sends it.
     if (error.startsWith('NOAUTH')) this.#drop(link);
@@ -214,6 +254,7 @@ export class ServerProbe implements ServerView {
 
   #closed(link: Link, reason: string): void {
     this.#drop(link);
+    if (this.#links.length === 0 && ownShortage.test(reason)) this.#unasked();
     // Each change of a role closes the connections of the other members, which is no problem.
     if (!link.isAnswering) this.#report(`cannot be reached: ${reason}`);
     else if (this.#mayRedial && this.#links.length === 0) {
