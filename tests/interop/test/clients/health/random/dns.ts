@@ -24,7 +24,7 @@ interface Instance {
 
 /** A query such as `SRV web.service.consul`. */
 export function dns(line: string, options: Options = {}): Operation {
-  const [type, name] = line.split(' ');
+  const [type = '', name = ''] = line.split(' ');
   const { tcp = false, size, flags = RECURSION_DESIRED, selects = tcp || (size ?? 0) > 512 ? Infinity : 3 } = options;
   const edns = size === undefined ? [] : [{ type: 'OPT', name: '.', udpPayloadSize: size }];
   const query = { id: 7, flags, questions: [{ type, name }], additionals: edns } as Packet;
@@ -64,7 +64,7 @@ function answerOf(response: Packet, twinPorts: readonly number[]) {
       .filter(({ type }) => type !== 'TXT')
       .map((one) => textOf(one, twinPorts))
       .toSorted();
-  const asked: string = questions[0].type;
+  const asked = String(questions[0]?.type);
   const isAsked = ({ type }: DnsRecord) => asked === 'ANY' || type === asked || type === 'CNAME';
   return {
     status: (response as { rcode: string }).rcode,
@@ -95,5 +95,5 @@ async function portsOfTwins({ url }: Server, name: string): Promise<number[]> {
     const preferred = tagged?.['lan_ipv6'] ?? (isIPv6(Address) ? undefined : tagged?.['lan_ipv4']);
     return `${preferred?.Address ?? Address} ${Port}`;
   });
-  return instances.filter((_, i) => endpoints.indexOf(endpoints[i]) < i).map(({ Port }) => Port);
+  return instances.filter((_, i) => endpoints.indexOf(endpoints[i] ?? '') < i).map(({ Port }) => Port);
 }
