@@ -64,7 +64,7 @@ function answerOf(response: Packet, twinPorts: readonly number[]) {
       .filter(({ type }) => type !== 'TXT')
       .map((one) => textOf(one, twinPorts))
       .toSorted();
-  const asked = String(questions[0]?.type);
+  const asked: string = questions[0]?.type ?? '';
   const isAsked = ({ type }: DnsRecord) => asked === 'ANY' || type === asked || type === 'CNAME';
   return {
     status: (response as { rcode: string }).rcode,
