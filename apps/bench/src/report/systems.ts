@@ -24,11 +24,6 @@ export function protocolSlot(protocol: string): number {
   return Object.keys(protocolNames).indexOf(protocol);
 }
 
-/** Returns a variant's style slot. Variants with default options use their protocol's slot. */
-export function variantSlot({ protocol, option }: MeasuredVariant): number {
-  return protocolSlot(protocol) + (option === '' ? 0 : 4);
-}
-
 /** Returns the names of a system's parts. */
 export function partsOf({ protocol, transport, storage, storageName }: SystemUnderTest): PartNames {
   return { protocol, transport, storage: storageName ?? storage };

@@ -7,26 +7,18 @@ import { cellNamed, isFlawed, systemNames } from '../systems.ts';
 import { intervalChart } from './bounds.ts';
 import { styleOf } from './throughput.ts';
 
-const figures = [
-  { name: 'CPU', unit: 'milliseconds', format: duration, of: ({ memberCpuSeconds: cpu }: CommitCost) => cpu && 1000 * cpu },
-  { name: 'Messages', unit: 'messages', format: figure, of: ({ messages }: CommitCost) => messages },
-];
-
 /** Section on the CPU time and messages that one operation costs the members. */
 export function costSection(result: BenchResult): Section | undefined {
   const blocks = result.groups.flatMap((group): Block[] => {
     const cells = group.cells.flatMap((id) => cellNamed(result, id) ?? []).filter(({ cost }) => cost !== undefined);
-    if (cells.length === 0) return [];
-    const samples = (of: (cost: CommitCost) => number | undefined) =>
-      cells.map((cell) => ({ ...styleOf(result, cell), values: cell.repeats.flatMap(({ cost }) => (cost && of(cost)) ?? []) }));
-    const charts = figures.flatMap(({ name, of, ...axis }) =>
-      intervalChart({ ...axis, title: `${name} per operation: ${group.text}` }, samples(of)),
-    );
-    return [costTable(result, cells, group.text), ...(charts.length > 0 ? [{ kind: 'figures' as const, charts }] : [])];
+    const samples = cells.map((cell) => ({ ...styleOf(result, cell), values: cell.repeats.flatMap(cpuMs) }));
+    const charts = intervalChart({ title: `CPU per operation: ${group.text}`, unit: 'milliseconds', format: duration }, samples);
+    return cells.length === 0 ? [] : [costTable(result, cells, group.text), { kind: 'figures', charts }];
   });
   return blocks.length === 0 ? undefined : { id: 'cost', heading: 'Cost per operation', brief: false, blocks };
 }
 
+const cpuMs = ({ cost }: Cell['repeats'][number]): number[] => (cost?.memberCpuSeconds ? [1000 * cost.memberCpuSeconds] : []);
 const cpuOf = ({ cpuSeconds }: CommitCost, role: string): number =>
   cpuSeconds.filter((process) => process.role === role).reduce((sum, { seconds }) => sum + seconds, 0);
 

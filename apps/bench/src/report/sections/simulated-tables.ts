@@ -6,11 +6,10 @@ import type {
   SimulatedResult,
 } from '../../studies/simulated/simulated-result.ts';
 import { isAsPredicted } from '../../studies/simulated/predictions.ts';
-import type { LineChart } from '../chart/chart.ts';
 import type { Block, Cell, Section } from '../document.ts';
 import { columns, prose } from '../document.ts';
 import { byteSize, exactMs, interval, percentage, plain, whole } from '../format.ts';
-import { variantName, variantSlot } from '../systems.ts';
+import { variantName } from '../systems.ts';
 
 /** Formats a measured figure, and adds the predicted one if they differ. */
 function comparedCell(one: Compared): Cell {
@@ -152,7 +151,6 @@ export function simulatedRemainders({ remainders, staleness, electability }: Sim
     heading: 'Uncommitted entries and lagging members',
     brief: false,
     blocks: [
-      { kind: 'figures', charts: (['tail', 'lag'] as const).map((remainder) => remainderChart(remainders, remainder)) },
       {
         kind: 'table',
         caption: 'Bytes transferred and time taken, from suspecting the old leader until the new one can propose',
@@ -166,7 +164,6 @@ export function simulatedRemainders({ remainders, staleness, electability }: Sim
             exactMs(row.readyMs),
           ],
         })),
-        detail: true,
       },
       {
         kind: 'table',
@@ -197,23 +194,4 @@ const remainderNames = { tail: 'uncommitted tail', lag: 'lagging member' } as co
 
 function yesNo(value: boolean): string {
   return value ? 'yes' : 'no';
-}
-
-function remainderChart(rows: SimulatedResult['remainders'], remainder: 'tail' | 'lag'): LineChart {
-  const own = rows.filter((row) => row.remainder === remainder);
-  const protocols = [...new Set(own.map(({ protocol }) => protocol))];
-  return {
-    kind: 'line',
-    title: remainder === 'tail' ? 'An uncommitted tail delays the next leader' : 'A lagging member delays the next leader',
-    summary: `Milliseconds until the leader is ready, by size of the backlog (${remainderNames[remainder]}): ${own.map((row) => `${variantName(row)} ${byteSize(row.bytes)} ${exactMs(row.readyMs)}`).join('; ')}.`,
-    x: { label: 'backlog, kilobytes', scale: 'linear' },
-    y: { label: 'ready after, milliseconds', scale: 'linear' },
-    series: protocols.map((protocol) => ({
-      label: variantName({ protocol, option: '' }),
-      slot: variantSlot({ protocol, option: '' }),
-      points: own.filter((row) => row.protocol === protocol).map(({ bytes, readyMs }) => ({ x: bytes / 1000, y: readyMs })),
-      shape: 'line' as const,
-      unranked: false,
-    })),
-  };
 }
