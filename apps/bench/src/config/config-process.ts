@@ -5,7 +5,7 @@ import { configProblems } from './check-config.ts';
 import { describeSystems, describeWorkloads } from './describe-config.ts';
 import type { ConfigRequests } from './config-requests.ts';
 import { importConfig } from './load-config.ts';
-import { termsOf } from '../studies/faults/equal-terms.ts';
+import { equalTerms } from '../studies/faults/equal-terms.ts';
 
 serveRequests<ConfigRequests>({
   describe: async (path) => {
@@ -20,6 +20,6 @@ serveRequests<ConfigRequests>({
     };
   },
   simulate: simulateSystem,
-  terms: (plan) => termsOf(...plan),
+  terms: (plan) => equalTerms(...plan),
   failover: simulateFailover,
 });

@@ -79,19 +79,19 @@ function timeoutText({ electionTimeoutMs, electionJitterMs }: Line): string {
     : interval(from, exactMs(electionTimeoutMs + electionJitterMs));
 }
 
-function termsOf({ trials }: Line): string {
+function equalTerms({ trials }: Line): string {
   return plain(median(trials.map(({ terms }) => terms)));
 }
 
 /** States a difference, with the evidence of the run for its cause. */
 function difference({ line, control, statistic, theirs, ours }: Comparison): Statement {
   const text = `With ${timeoutText(line)}, the ${statistic} downtime is ${timeText(ours)} here and ${timeText(theirs)} in the paper.`;
-  const terms = `The median number of terms was ${termsOf(line)}, in ${counted(line.trials.length, 'trial')}.`;
+  const terms = `The median number of terms was ${equalTerms(line)}, in ${counted(line.trials.length, 'trial')}.`;
   if (control === undefined) return { text, confidence: terms };
   const faster = statisticOf(control, statistic);
   const isBetween = faster <= theirs && theirs <= ours;
   const verdict = isBetween ? 'The published figure lies between the two.' : 'The published figure is not between the two.';
-  const shorter = `With a broadcast time of ${exactMs(control.broadcastMs)} it was ${termsOf(control)}, and the downtime ${timeText(faster)}.`;
+  const shorter = `With a broadcast time of ${exactMs(control.broadcastMs)} it was ${equalTerms(control)}, and the downtime ${timeText(faster)}.`;
   return { text, confidence: `${terms} ${shorter} ${verdict}` };
 }
 
@@ -115,7 +115,7 @@ function lineTable(lines: readonly Line[]): Table {
     // The mean of trials of which some were cut off is unknown.
     const texts = times.map((ms, i) => (i === 1 && !Number.isFinite(ms) ? '–' : timeText(ms)));
     return {
-      cells: [line.system, timeoutText(line), exactMs(line.broadcastMs), whole(line.trials.length), ...texts, termsOf(line)],
+      cells: [line.system, timeoutText(line), exactMs(line.broadcastMs), whole(line.trials.length), ...texts, equalTerms(line)],
     };
   });
   const names = columns('System', 'Timeout', '>Broadcast', '>Trials', '>Median', '>Mean', '>Longest', '>Terms');

@@ -2,7 +2,7 @@ import type { SystemDescription } from '../../config/describe-config.ts';
 import { Fault } from '../../measure/faults.ts';
 import type { SimulatedRow } from '../../report/result/simulated-systems.ts';
 import { whyNoFailover } from '../../systems/no-failover.ts';
-import { termsOf } from '../faults/equal-terms.ts';
+import { equalTerms } from '../faults/equal-terms.ts';
 import { failoverPauseMs } from '../faults/fault-run.ts';
 import { countCost } from '../simulated/commit-cost.ts';
 import type { LeaderLoss } from '../simulated/failover-delay.ts';
@@ -56,7 +56,7 @@ export async function simulateSystem({ system, voters, seed, times, ...described
 /** Returns the pause after the leader fails, as `faults` measures it. */
 export async function simulateFailover(request: SimulationRequest & { readonly loss: LeaderLoss }): Promise<number> {
   const { system, voters, seed, times, loss } = request;
-  const { timers } = await termsOf(system, voters, times);
+  const { timers } = await equalTerms(system, voters, times);
   const { of: parts } = await simulatedParts(system, voters, timers);
   return withLoad(request, seed, (load) => failoverPauseMs({ parts, voters, seed, ...timers, delayMs }, loss, load));
 }

@@ -16,7 +16,7 @@ const known = new Map<string, Terms>();
  * Chooses the timers with which a system tolerates a silent leader for the given election timeout. The system keeps the given timers with
  * `sameTimers`, and if it ignores or refuses others. It runs in a child process. Rejects with a `Fault`.
  */
-export async function termsOf(system: SystemDescription, voters: number, given: Times, sameTimers = false): Promise<Terms> {
+export async function equalTerms(system: SystemDescription, voters: number, given: Times, sameTimers = false): Promise<Terms> {
   const key = JSON.stringify([system, voters, given, sameTimers]);
   const measure = async (timers: Times): Promise<Terms> => {
     const { of: parts } = await simulatedParts(system, voters, timers);

@@ -8,7 +8,7 @@ import { withLoad } from '../virtual/simulated-load.ts';
 import type { LoadDescription } from '../virtual/simulated-load.ts';
 import { simulatedParts } from '../virtual/simulated-parts.ts';
 import type { TrialPlan } from '../virtual/trials.ts';
-import { termsOf } from './equal-terms.ts';
+import { equalTerms } from './equal-terms.ts';
 import { unitOf } from './fault-cases.ts';
 import type { Step } from './fault-cases.ts';
 import { runFault } from './fault-run.ts';
@@ -39,7 +39,7 @@ export async function faultTrial({ system, steps, members, distance, load, setti
   const declared = { outOfOrderChoice, reconfigure, protocol: core.protocol };
   const reconfigures = steps.some(([, name]) => name === 'add' || name === 'remove');
   if ((reconfigures && !reconfigure) || core.votersProblem?.(members) !== undefined) return { declared };
-  const { timers, toleranceMs } = await termsOf(system, members, { electionTimeoutMs, heartbeatMs }, settings.sameTimers);
+  const { timers, toleranceMs } = await equalTerms(system, members, { electionTimeoutMs, heartbeatMs }, settings.sameTimers);
   const parts = await simulatedParts(system, members, timers);
   let traceHash = '';
   const ended = (hash: string): void => void (traceHash = hash);

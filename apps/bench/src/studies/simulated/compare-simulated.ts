@@ -7,7 +7,7 @@ import type { FailoverDelay, LeaderLoss } from './failover-delay.ts';
 import { findingsOf } from './findings.ts';
 import { commitDelays, compared, failoverOf, messagesOf, stalenessOf } from './predictions.ts';
 import { heartbeatNetworks, heartbeatSenders, recordHeartbeats } from './heartbeats.ts';
-import { measureRegions } from './region-latency.ts';
+import { measureRegions } from './measure-regions.ts';
 import { expectedLatencyMs, fiveRegions } from './regions.ts';
 import { simulatedFormat } from './simulated-result.ts';
 import type {
