@@ -206,6 +206,8 @@ class CheckRunner implements ChecksAgent {
       (check.source.kind === 'ttl' ? check.source.ttlMs : host.random() * Math.min(check.source.intervalMs, maxDelayMs));
     const outlook = check.status === 'critical' && check.output !== '' ? outlookAfter(check) : 'unknown';
     const started: Run = { check, dueMs, sinceMs, outlook, latest: undefined, job: undefined, commandsInFlight: 0, retryAtMs: 0 };
+    // The state lacks the output of the last heartbeat, which a new registration must not lose.
+    if (check.source.kind === 'ttl' && run?.latest?.status === check.status) started.latest = run.latest;
     this.#runs.set(id, started);
     if (isCaughtUp) this.#storeDeadline(started);
     this.#setTimer();
