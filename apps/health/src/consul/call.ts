@@ -11,7 +11,10 @@ import type { BlockingReads } from './reads/blocking-reads.ts';
 import type { ReadResult, Watch } from './reads/read.ts';
 import { parseDuration } from './request/duration.ts';
 import { Fields, parseJson } from './request/fields.ts';
+import { ignoredFields, ignoredParameters } from './request/ignored-inputs.ts';
+import { Query } from './request/query.ts';
 import { tokenOf } from './request/token.ts';
+import type { Route } from './route.ts';
 
 /** What all calls of a member share. */
 export interface CallContext {
@@ -34,12 +37,14 @@ export class Call {
   readonly response: ServerResponse;
   /** The path and the query as they were sent. */
   readonly target: HttpTarget;
-  readonly query: URLSearchParams;
+  readonly query: Query;
   /** The decoded part of the path after the route's: a key, a name or an id. */
   rest = '';
-  body: Buffer = noBody;
+  #body: Buffer = noBody;
+  #hasUnreadBody = false;
   readonly #context: CallContext;
   readonly #request: IncomingMessage;
+  readonly #fields: Fields[] = [];
 
   constructor(context: CallContext, request: IncomingMessage, response: ServerResponse, target: HttpTarget) {
     this.#context = context;
@@ -48,7 +53,18 @@ export class Call {
     this.member = context.running.member;
     this.response = response;
     this.target = target;
-    this.query = new URLSearchParams(target.query);
+    this.query = new Query(target.query);
+  }
+
+  get body(): Buffer {
+    this.#hasUnreadBody = false;
+    return this.#body;
+  }
+
+  set body(body: Buffer) {
+    this.#body = body;
+    // Some clients send an empty object for no body.
+    this.#hasUnreadBody = body.length > '{}'.length;
   }
 
   /** True if the call has been answered, or its client has left. */
@@ -63,16 +79,24 @@ export class Call {
     return this.query.has('stale') && maxStaleMs <= 0;
   }
 
-  /** Logs once for each member that an input has no effect. `what` must be short, and free of control characters. */
-  logIgnored(what: string): void {
-    if (this.#context.ignored.has(what) || this.#context.ignored.size >= maxIgnored) return;
-    this.#context.ignored.add(what);
-    this.member.logger.warn(`${what} of Consul's API is ignored`);
+  /** Logs the inputs that the route has not read, once for each member. A call that has failed may not have come to them. */
+  logIgnored({ method, path }: Route): void {
+    if (!this.response.headersSent || this.response.statusCode !== 200) return;
+    const { ignored } = this.#context;
+    const ofBody = this.#hasUnreadBody ? ['the body'] : this.#fields.flatMap(ignoredFields);
+    for (const input of [...ofBody, ...ignoredParameters(this.query)]) {
+      const text = `${input} of ${method} ${path} is ignored`;
+      if (ignored.has(text) || ignored.size >= maxIgnored) continue;
+      ignored.add(text);
+      this.member.logger.warn(text);
+    }
   }
 
-  /** Returns the fields of the JSON body. Throws a 400 if it is not an object. */
-  fields(): Fields {
-    return new Fields(parseJson(this.body) ?? {}, 'the body');
+  /** Returns the fields of the JSON body, or of a part of it. Throws a 400 if that is not an object. */
+  fields(value: unknown = parseJson(this.body) ?? {}, what = 'the body'): Fields {
+    const fields = new Fields(value, what);
+    this.#fields.push(fields);
+    return fields;
   }
 
   /** Throws a 403 unless the client has this level. */

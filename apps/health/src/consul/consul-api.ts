@@ -3,7 +3,7 @@ import { readBody, type HttpTarget } from '@quorate/server/service';
 import { Call, type CallContext } from './call.ts';
 import { HttpError } from './http-error.ts';
 import { BlockingReads } from './reads/blocking-reads.ts';
-import { ignoredParameters, refuseUnsupported, unknownPath } from './request/unsupported.ts';
+import { refuseUnsupported, unknownPath } from './request/unsupported.ts';
 import type { Route } from './route.ts';
 import { routes } from './routes/index.ts';
 
@@ -30,7 +30,7 @@ export class ConsulApi {
       const route = findRoute(request.method === 'HEAD' ? 'GET' : request.method, path, response);
       call.require('client');
       refuseUnsupported(call.query, request.headers, this.running.datacenter);
-      for (const name of ignoredParameters) if (call.query.has(name)) call.logIgnored(`the parameter "${name}"`);
+      response.on('close', () => call.logIgnored(route));
       call.rest = decodePath(path.slice(route.path.length));
       if (route.method !== 'PUT') return route.serve(call);
       readBody(request, response, this.#maxBodyBytes, (body) => {

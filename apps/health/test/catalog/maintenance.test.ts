@@ -79,6 +79,9 @@ it("answers a load balancer with the worst status of this node's instances, also
   expect(after('maintenance?enable=true')).toEqual(['503 maintenance', '503 maintenance']);
   after('maintenance?enable=false');
   expect(after('check/pass/service:b')).toEqual(['200 passing', '200 passing']);
+  http('PUT /v1/agent/check/register', { Name: 'disk', TTL: '1h' });
+  expect(after('check/warn/disk')).toEqual(['429 warning', '429 warning']);
+  after('check/deregister/disk');
   cluster.isolate('n1');
   const b = { AggregatedStatus: 'passing', Service: { ID: 'b' }, Checks: [{ CheckID: 'service:b' }] };
   expect([health('id/b').json, health('name/web').json]).toMatchObject([b, [{ Checks: [] }, b]]);

@@ -6,6 +6,9 @@ it('refuses the inputs that would change a result', async () => {
   for (const [line, body, text] of [
     ['GET /v1/kv/a?datacenter=dc2', '', 'No path'],
     ['GET /v1/kv/a?max_stale=soon', '', 'max_stale'],
+    ['GET /v1/health/service/a?passing=maybe', '', 'passing'],
+    ['GET /v1/agent/health/service/id/a?format=xml', '', 'format'],
+    ['PUT /v1/agent/service/register', { Name: 'a', Meta: { 'consul-a': 'b' } }, 'reserved'],
     ['PUT /v1/session/create', { Partition: 'p' }, '"Partition"'],
     ['PUT /v1/session/create', { ServiceChecks: [{ ID: 'serfHealth', Namespace: 'n' }] }, '"Namespace"'],
     ['PUT /v1/agent/service/register', { Name: 'a', Check: { Method: 'GET' } }, 'exactly one of'],
@@ -14,7 +17,7 @@ it('refuses the inputs that would change a result', async () => {
     expect(http(line, body).text).toContain(text);
 });
 
-it('logs each of the others once, and no parameter that Consul ignores too', async () => {
+it('logs each of the others once', async () => {
   const cluster = await startCluster({ size: 1 });
   const { http } = cluster.leader();
   const service = { Name: 'a', Locality: { Zone: 'z' }, Token: '', Unknown: 1, Check: { TTL: '9s', OutputMaxSize: 9 } };
@@ -23,7 +26,14 @@ it('logs each of the others once, and no parameter that Consul ignores too', asy
     expect(http('GET /v1/health/service/a?near=_agent&unknown&passing=no').json).toHaveLength(1);
   }
   http('PUT /v1/session/create', { TLL: '10s', Name: 'misspelt' });
-  expect(cluster.warnings.map((text) => text.split('"')[1])).toEqual(['Locality', 'Unknown', 'OutputMaxSize', 'near', 'TLL']);
+  expect(cluster.warnings.map((text) => text.split('"')[1])).toEqual([
+    'Locality',
+    'Unknown',
+    'OutputMaxSize',
+    'near',
+    'unknown',
+    'TLL',
+  ]);
 });
 
 it('lets no client fill the log with names of fields', async () => {

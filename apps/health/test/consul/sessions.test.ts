@@ -88,6 +88,15 @@ describe('a session', () => {
     expect(lives(member, id)).toBe(true);
   });
 
+  it('adds Checks to serfHealth, which NodeChecks replaces', async () => {
+    const member = (await startCluster({ size: 1 })).leader();
+    member.http('PUT /v1/agent/check/register', { Name: 'disk', TTL: '1h', Status: 'passing' });
+    const infos = ['Checks', 'NodeChecks'].map(
+      (field) => member.http(`GET /v1/session/info/${create(member, { [field]: ['disk'] })}`).json,
+    );
+    expect(infos).toMatchObject([[{ NodeChecks: ['serfHealth', 'disk'] }], [{ NodeChecks: ['disk'] }]]);
+  });
+
   it('ends with the serfHealth of its node, unless it has no checks', async () => {
     const cluster = await startCluster();
     const [leader, [member]] = [cluster.leader(), cluster.followers()];

@@ -20,7 +20,9 @@ describe('the catalog', () => {
     cluster.until(() => watch.isDone, 10_000);
     expect(watch.json).toMatchObject(cluster.members.map((member) => ({ Node: { Node: member.name } })));
     http(register, { Name: 'consul', Port: 1 });
-    expect(http('GET /v1/catalog/service/consul').json).toMatchObject([{}, {}, { ServicePort: 1 }]);
+    expect(http('GET /v1/catalog/service/consul').json).toMatchObject(
+      cluster.names.map((Node) => ({ Node, ServicePort: Node === cluster.leader().name ? 1 : 8300 })),
+    );
   });
 
   it('lists the services of a node, whose name matches in any case', async () => {

@@ -59,7 +59,7 @@ export class Exchange extends EventEmitter {
 
   writeHead(status: number, headers: Readonly<Record<string, string | number>>): this {
     for (const [name, value] of Object.entries(headers)) this.setHeader(name, value);
-    return Object.assign(this, { status, headersSent: true });
+    return Object.assign(this, { status, statusCode: status, headersSent: true });
   }
 
   write(chunk: string, written: () => void): void {

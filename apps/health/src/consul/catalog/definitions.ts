@@ -1,10 +1,9 @@
 // Reads the bodies of registrations. No error quotes a check's URL, headers or body, because they may hold secrets.
 import { validateHeaderName, validateHeaderValue } from 'node:http';
-import { LosslessNumber } from 'lossless-json';
 import { hostAndPort, serfHealth } from '../../machine/catalog/records.ts';
 import type { CheckDefinition, CheckStatus, Probe, ServiceDefinition } from '../../machine/catalog/records.ts';
 import { HttpError } from '../http-error.ts';
-import type { Fields } from '../request/fields.ts';
+import { isZero, type Fields } from '../request/fields.ts';
 
 /** Names, ids and tags are repeated in each check of a service, so their size is limited. */
 const limits = { name: 512, tags: 32 * 1024, checks: 128, headers: 128, taggedAddresses: 64 };
@@ -63,17 +62,11 @@ export function readCheck(fields: Fields): CheckDefinition {
   return checkOf(fields, { id, name, serviceId: nameIn(fields, 'ServiceID') ?? '' });
 }
 
-/** Names the fields of a body that are set and have not been read, in words that are safe to log. */
-export function ignoredFields(fields: Fields): string[] {
-  const set = fields.unread().filter(([, value]) => !isZero(value));
-  return set.map(([name]) => (/^[\w-]{1,40}$/u.test(name) ? `the field "${name}"` : 'a field with an unusual name'));
-}
-
 /** Returns the checks in the body of `agent/service/register`. Clients send an empty object for "no check". */
 function checksIn(fields: Fields): Fields[] {
   return [fields.object('Check') ?? [], fields.objects('Checks') ?? []]
     .flat()
-    .filter((check) => checkFields.some((field) => !isZero(check.get(field))));
+    .filter((check) => checkFields.some((field) => check.isSet(field)));
 }
 
 /** Returns the status with this name, or throws a 400. */
@@ -91,7 +84,7 @@ function checkOf(fields: Fields, identity: Pick<CheckDefinition, 'id' | 'name' |
   refuseFields(fields, otherKinds, 'Use a TTL, HTTP or TCP check.');
   refuseFields(fields, checkOptions, 'Leave it out.');
   refuseSerfHealth(identity.id);
-  const deregisterAfterMs = fields.durationMs('DeregisterCriticalServiceAfter') ?? 0;
+  const deregisterAfterMs = identity.serviceId === '' ? 0 : (fields.durationMs('DeregisterCriticalServiceAfter') ?? 0);
   return {
     ...identity,
     notes: fields.text('Notes') ?? '',
@@ -170,6 +163,8 @@ function readMeta(fields: Fields): [string, string][] {
   const entries = (fields.entries('Meta') ?? []).map(([key, value]): [string, unknown] => [key, value ?? '']);
   const isValid = (entry: [string, unknown]): entry is [string, string] =>
     /^[\w-]{1,128}$/u.test(entry[0]) && typeof entry[1] === 'string' && entry[1].length <= 512;
+  if (entries.some(([key]) => key.startsWith('consul-')))
+    refuse('Invalid Service Meta: keys that start with "consul-" are reserved.');
   if (entries.length <= 64 && entries.every(isValid)) return entries.toSorted(([a], [b]) => (a < b ? -1 : 1));
   return refuse(
     'Invalid Service Meta: use at most 64 keys of up to 128 letters, digits, - and _, and strings of up to 512 characters.',
@@ -189,18 +184,8 @@ function nameIn(fields: Fields, field: string): string | undefined {
 
 /** Throws a 400 that names the first of these fields that is set. */
 export function refuseFields(fields: Fields, names: readonly string[], advice: string): void {
-  const name = names.find((one) => !isZero(fields.get(one)));
+  const name = names.find((one) => fields.isSet(one));
   if (name !== undefined) refuse(`quorate-health does not support the field "${name}". ${advice}`);
-}
-
-/** True for what Go's client sends for a field that is not set. An empty `SidecarService`, however, asks for a proxy. */
-function isZero(value: unknown, depth = 0): boolean {
-  if (value instanceof LosslessNumber) return Number(value.value) === 0;
-  if (!value || Array.isArray(value)) return !value || (value as unknown[]).length === 0;
-  if (typeof value !== 'object' || depth > 4) return false;
-  return Object.entries(value).every(([name, one]) =>
-    /^sidecar_?service$/iu.test(name) ? one === null : isZero(one, depth + 1),
-  );
 }
 
 function refuse(text: string): never {

@@ -1,4 +1,5 @@
 // The records of the catalog in the shapes of Consul's API.
+import { isIP } from 'node:net';
 import { addressOf, isMaintenance } from '../../machine/catalog/records.ts';
 import type {
   CheckRecord,
@@ -64,12 +65,15 @@ export function jsonObject<T>(entries: readonly (readonly [string, T])[], view: 
 
 function nodeFields(node: NodeRecord, datacenter: string): object {
   const address = addressOf(node);
-  const tagged = { lan: address, wan: address };
+  const tagged = Object.fromEntries(['lan', 'wan', ...familyTags(address)].map((name) => [name, address]));
   return { ID: nodeIdOf(node), Node: node.name, Address: address, Datacenter: datacenter, TaggedAddresses: tagged };
 }
 
 function serviceFields(service: ServiceRecord): object {
-  const tagged = (service.taggedAddresses ?? []).map(([name, Address, Port]) => [name, { Address, Port }] as const);
+  const implied = familyTags(service.address).map((name) => [name, service.address, service.port] as const);
+  const tagged = [...implied, ...(service.taggedAddresses ?? [])].map(
+    ([name, Address, Port]) => [name, { Address, Port }] as const,
+  );
   return {
     ID: service.id,
     Tags: service.tags,
@@ -80,6 +84,12 @@ function serviceFields(service: ServiceRecord): object {
     Weights: { Passing: service.weights.passing, Warning: service.weights.warning },
     EnableTagOverride: service.enableTagOverride,
   };
+}
+
+/** The tags under which Consul repeats an IP address, unless the registration gives them other addresses. */
+function familyTags(address: string): string[] {
+  const family = isIP(address.replace(/^::ffff:(?=\d+\.)/iu, ''));
+  return family === 0 ? [] : [`lan_ipv${family}`, `wan_ipv${family}`];
 }
 
 function indexesOf({ createIndex, modifyIndex }: Indexes): object {

@@ -49,6 +49,7 @@ export class BlockingReads {
 
   /** See {@link Call.read}. */
   start(call: Call, watch: Watch | undefined, evaluate: Read['evaluate']): void {
+    if (watch === undefined) return this.queue.addWhenFresh(call, () => this.#sender.send({ call, evaluate }));
     const { host, machine } = this.#member;
     const index = Number(uint64('index', call.query.get('index') || '0'));
     const waitMs = parseDuration(call.query.get('wait') || '0');
@@ -56,8 +57,7 @@ export class BlockingReads {
     const deadlineMs = host.monotonicMs() + (waitMs > 0 ? Math.min(waitMs, maxWaitMs) : defaultWaitMs);
     this.queue.addWhenFresh(call, () => {
       const result = evaluate(machine.state);
-      if (watch === undefined || this.#isStopped || this.#isNewer(result.index, index))
-        return this.#sender.send({ call, evaluate }, result);
+      if (this.#isStopped || this.#isNewer(result.index, index)) return this.#sender.send({ call, evaluate }, result);
       if (this.#waiters.size >= maxWaiters)
         throw new HttpError(429, `This member already holds ${maxWaiters} blocking queries. Use another member.`);
       const timer = host.at(deadlineMs, () => {

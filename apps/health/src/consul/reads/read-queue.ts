@@ -24,8 +24,9 @@ export class ReadQueue {
 
   /** Adds `read` once this member's state is as fresh as the call demands, or answers with the cluster's error. */
   addWhenFresh(call: Call, read: () => void): void {
+    const isConsistent = call.query.has('consistent');
     if (!call.isStale) return readBarrier(this.#member, (error) => call.proceed(error, () => this.add(call, read)));
-    if (call.query.has('consistent')) throw new HttpError(400, 'Cannot specify ?stale with ?consistent, conflicting semantics.');
+    if (isConsistent) throw new HttpError(400, 'Cannot specify ?stale with ?consistent, conflicting semantics.');
     this.add(call, read);
   }
 

@@ -43,6 +43,11 @@ export class Fields {
     return [...own, ...[...this.#nested.values()].flatMap((fields) => fields.unread())];
   }
 
+  /** True if a field has a value other than zero. Asking this does not count as reading the field. */
+  isSet(name: string): boolean {
+    return !isZero(this.#values.get(plain(name)));
+  }
+
   /** Returns a field of any type. A number is a `LosslessNumber`. */
   get(name: string): unknown {
     this.#read.add(plain(name));
@@ -110,6 +115,16 @@ export class Fields {
     if (value === undefined || isOfType(value)) return value;
     throw wrongType(name, type);
   }
+}
+
+/** True for what Go's client sends for a field that is not set. An empty `SidecarService`, however, asks for a proxy. */
+export function isZero(value: unknown, depth = 0): boolean {
+  if (value instanceof LosslessNumber) return Number(value.value) === 0;
+  if (!value || Array.isArray(value)) return !value || (value as unknown[]).length === 0;
+  if (typeof value !== 'object' || depth > 4) return false;
+  return Object.entries(value).every(([name, one]) =>
+    /^sidecar_?service$/iu.test(name) ? one === null : isZero(one, depth + 1),
+  );
 }
 
 const plain = (name: string): string => name.toLowerCase().replaceAll('_', '');

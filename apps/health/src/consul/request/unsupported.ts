@@ -6,9 +6,6 @@ const parameters = new Set(
   'filter node-meta ns partition ap peer sameness-group merge-central-config segment wan hash'.split(' '),
 );
 
-/** Parameters that change only the order, the layout or the speed of an answer in Consul. */
-export const ignoredParameters: readonly string[] = ['near', 'cached', 'pretty'];
-
 /** Parts of Consul's API, by the start of their paths after `/v1/`. */
 const features: readonly (readonly [RegExp, string])[] = [
   [/^acl\b/u, 'ACLs (use --token-file or client certificates)'],

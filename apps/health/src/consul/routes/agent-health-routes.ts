@@ -1,10 +1,12 @@
 import type { Catalog } from '../../machine/catalog/catalog.ts';
-import { isMaintenance, maintenanceId, type CheckRecord, type ServiceRecord } from '../../machine/catalog/records.ts';
+import { isMaintenance, serfHealth, type CheckRecord, type ServiceRecord } from '../../machine/catalog/records.ts';
 import type { Call } from '../call.ts';
 import { restOf } from '../catalog/parameters.ts';
-import { checkView, serviceView } from '../catalog/views.ts';
+import { serviceView } from '../catalog/views.ts';
+import { HttpError } from '../http-error.ts';
 import { jsonList, type ReadResult } from '../reads/read.ts';
 import type { Route } from '../route.ts';
+import { ownCheckView } from './agent-routes.ts';
 
 /** The routes that tell a load balancer the health of this node's instances, as the status of the response. */
 export const agentHealthRoutes: readonly Route[] = [
@@ -22,11 +24,14 @@ function serve(call: Call, by: 'ID' | 'name'): void {
   call.read(undefined, ({ catalog }) => ({ index: catalog.checkTable.index, ...healthOf(call, catalog, by) }));
 }
 
-function healthOf({ member, rest, query, response }: Call, catalog: Catalog, by: 'ID' | 'name'): Omit<ReadResult, 'index'> {
+function healthOf(call: Call, catalog: Catalog, by: 'ID' | 'name'): Omit<ReadResult, 'index'> {
+  const { member, rest, query, response } = call;
   const node = member.self.name;
-  const wantsText = query.get('format') === 'text' || response.req.headers.accept?.startsWith('text/plain') === true;
+  const format = query.get('format') || 'json';
+  if (format !== 'json' && format !== 'text') throw new HttpError(400, 'Invalid format: use json or text.');
+  const wantsText = format === 'text' || response.req.headers.accept?.startsWith('text/plain') === true;
   const services = by === 'ID' ? [catalog.service(node, rest) ?? []].flat() : catalog.instances(rest);
-  const ofNode = catalog.check(node, maintenanceId('')) ?? [];
+  const ofNode = catalog.checksOf(node, '').filter(({ id }) => id !== serfHealth);
   const rows = services
     .filter((service) => service.node === node)
     .map((service) => ({ service, checks: [ofNode, catalog.checksOf(node, service.id)].flat() }));
@@ -36,7 +41,9 @@ function healthOf({ member, rest, query, response }: Call, catalog: Catalog, by:
   const worst = worstOf(rows.flatMap(({ checks }) => checks));
   const status = httpStatusOf[worst];
   if (wantsText) return { status, raw: Buffer.from(worst) };
-  return by === 'ID' ? { status, json: rowView(first) } : { status, list: jsonList(rows, (row) => JSON.stringify(rowView(row))) };
+  return by === 'ID'
+    ? { status, json: rowView(call, first) }
+    : { status, list: jsonList(rows, (row) => JSON.stringify(rowView(call, row))) };
 }
 
 function worstOf(checks: readonly CheckRecord[]): keyof typeof httpStatusOf {
@@ -44,7 +51,10 @@ function worstOf(checks: readonly CheckRecord[]): keyof typeof httpStatusOf {
   return worstFirst.find((status) => statuses.has(status)) ?? 'passing';
 }
 
-function rowView({ service, checks }: { readonly service: ServiceRecord; readonly checks: readonly CheckRecord[] }): object {
-  const Checks = checks.map((check) => checkView(check, check.serviceId === '' ? undefined : service));
+function rowView(
+  call: Call,
+  { service, checks }: { readonly service: ServiceRecord; readonly checks: readonly CheckRecord[] },
+): object {
+  const Checks = checks.map((check) => ownCheckView(call, check, check.serviceId === '' ? undefined : service));
   return { AggregatedStatus: worstOf(checks), Service: serviceView(service), Checks };
 }

@@ -1,7 +1,7 @@
-import type { CheckDefinition, CheckStatus } from '../../machine/catalog/records.ts';
+import type { CheckDefinition, CheckRecord, CheckStatus, ServiceRecord } from '../../machine/catalog/records.ts';
 import type { RegistrationReply } from '../../machine/catalog/service-commands.ts';
 import type { Call } from '../call.ts';
-import { ignoredFields, readCheck, readService, refuseSerfHealth, statusOf } from '../catalog/definitions.ts';
+import { readCheck, readService, refuseSerfHealth, statusOf } from '../catalog/definitions.ts';
 import { isOn, restOf } from '../catalog/parameters.ts';
 import { checkView, jsonObject, serviceView } from '../catalog/views.ts';
 import { HttpError, stateIsFull } from '../http-error.ts';
@@ -27,9 +27,7 @@ export const agentRoutes: readonly Route[] = [
 ];
 
 function registerService(call: Call): void {
-  const fields = call.fields();
-  const { service, checks } = readService(fields);
-  for (const what of ignoredFields(fields)) call.logIgnored(what);
+  const { service, checks } = readService(call.fields());
   requireAccess(call, checks);
   const replaceChecks = isOn(call, 'replace-existing-checks');
   const node = call.member.self.name;
@@ -42,9 +40,7 @@ function registerService(call: Call): void {
 }
 
 function registerCheck(call: Call): void {
-  const fields = call.fields();
-  const check = readCheck(fields);
-  for (const what of ignoredFields(fields)) call.logIgnored(what);
+  const check = readCheck(call.fields());
   requireAccess(call, [check]);
   call.submit({ op: 'registerCheck', node: call.member.self.name, check }, (reply) =>
     answerRegistration(call, reply, check.serviceId),
@@ -106,15 +102,18 @@ function getService(call: Call): void {
   });
 }
 
+/** A check of this node. Its newest output is known only here, since a result that keeps the status is not written. */
+export function ownCheckView(call: Call, check: CheckRecord, service: ServiceRecord | undefined): object {
+  const latest = call.running.agent.checks.latest(check.id);
+  return checkView(check, service, latest?.status === check.status ? latest : check);
+}
+
 function listChecks(call: Call): void {
   call.read(undefined, ({ catalog }) => {
     const checks = catalog.checksOn(call.member.self.name).filter(({ source }) => source.kind !== 'serf');
-    const entries = checks.map((check) => {
-      // The newest output is known only here, since a result that keeps the status is not written.
-      const latest = call.running.agent.checks.latest(check.id);
-      const result = latest?.status === check.status ? latest : check;
-      return [check.id, checkView(check, catalog.service(check.node, check.serviceId), result)] as const;
-    });
+    const entries = checks.map(
+      (check) => [check.id, ownCheckView(call, check, catalog.service(check.node, check.serviceId))] as const,
+    );
     return { index: catalog.checkTable.index, list: jsonObject(entries, (view) => view) };
   });
 }

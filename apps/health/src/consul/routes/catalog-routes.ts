@@ -2,6 +2,7 @@ import { builtInService, listedInstances, listedOn } from '../../machine/catalog
 import type { Catalog } from '../../machine/catalog/catalog.ts';
 import type { CheckRecord, NodeRecord, ServiceRecord } from '../../machine/catalog/records.ts';
 import type { Call } from '../call.ts';
+import { inListOrder } from '../catalog/in-list-order.ts';
 import { isOn, restOf } from '../catalog/parameters.ts';
 import { catalogServiceView, checkView, jsonObject, nodeView, serviceView } from '../catalog/views.ts';
 import { jsonList, type JsonList } from '../reads/read.ts';
@@ -14,7 +15,7 @@ export const catalogRoutes: readonly Route[] = [
     method: 'GET',
     path: '/v1/health/checks/',
     serve: (call) =>
-      readService(call, (catalog, instances) =>
+      readService(call, [], (catalog, instances) =>
         checkList(
           catalog,
           instances.flatMap(({ service }) => catalog.checksOf(service.node, service.id)),
@@ -31,7 +32,7 @@ export const catalogRoutes: readonly Route[] = [
     method: 'GET',
     path: '/v1/catalog/service/',
     serve: (call) =>
-      readService(call, (_, instances) =>
+      readService(call, call.query.getAll('tag'), (_, instances) =>
         jsonList(instances, ({ node, service }) => JSON.stringify(catalogServiceView(node, service, call.running.datacenter))),
       ),
   },
@@ -46,14 +47,18 @@ interface Instance {
   readonly service: ServiceRecord;
 }
 
-/** Answers with a list that is made from the instances of the service in the path that have all tags of the query. */
-function readService(call: Call, listOf: (catalog: Catalog, instances: readonly Instance[]) => JsonList): void {
+/** Answers with a list that is made from the instances of the service in the path that have all these tags. */
+function readService(
+  call: Call,
+  wanted: readonly string[],
+  listOf: (catalog: Catalog, instances: readonly Instance[]) => JsonList,
+): void {
   const name = restOf(call, 'service name');
-  const tags = [...new Set(call.query.getAll('tag').map((tag) => tag.toLowerCase()))].filter((tag) => tag !== '');
+  const tags = [...new Set(wanted.map((tag) => tag.toLowerCase()))];
   // The built-in instances have no index or events of their own. They change with the nodes and the nodes' checks.
   const isBuiltIn = name.toLowerCase() === builtInService;
   call.read(isBuiltIn ? { prefix: 'catalog/' } : { topic: `catalog/service/${name.toLowerCase()}` }, ({ catalog }) => {
-    const instances = listedInstances(catalog, name).flatMap((service) => {
+    const instances = inListOrder(listedInstances(catalog, name)).flatMap((service) => {
       const node = catalog.node(service.node);
       return node && tags.every((tag) => service.tags.some((one) => one.toLowerCase() === tag)) ? [{ node, service }] : [];
     });
@@ -64,7 +69,7 @@ function readService(call: Call, listOf: (catalog: Catalog, instances: readonly 
 
 function listHealth(call: Call): void {
   const needsPassing = isOn(call, 'passing');
-  readService(call, (catalog, instances) => {
+  readService(call, call.query.getAll('tag'), (catalog, instances) => {
     const byNode = new Map(catalog.nodes().map(({ name }) => [name, catalog.checksOf(name, '')]));
     const rows = instances
       .map(({ node, service }) => ({
@@ -77,7 +82,7 @@ function listHealth(call: Call): void {
       JSON.stringify({
         Node: nodeView(node, call.running.datacenter),
         Service: serviceView(service),
-        Checks: checks.flat().map((check) => checkView(check, check.serviceId === '' ? undefined : service)),
+        Checks: checks.flatMap(inListOrder).map((check) => checkView(check, check.serviceId === '' ? undefined : service)),
       }),
     );
   });
@@ -97,7 +102,7 @@ function readChecks(call: Call, what: string, select: (catalog: Catalog) => read
 }
 
 function checkList(catalog: Catalog, checks: readonly CheckRecord[]): JsonList {
-  const rows = checks.map((check) => ({ check, service: catalog.service(check.node, check.serviceId) }));
+  const rows = inListOrder(checks).map((check) => ({ check, service: catalog.service(check.node, check.serviceId) }));
   return jsonList(rows, ({ check, service }) => JSON.stringify(checkView(check, service)));
 }
 
@@ -134,7 +139,9 @@ function readNode(call: Call, unknown: object | null, view: (services: readonly 
     const node = catalog.node(catalog.nodeName(name));
     return {
       index: Math.max(catalog.nodeTable.index, catalog.serviceTable.index),
-      json: node ? { Node: nodeView(node, call.running.datacenter), Services: view(listedOn(catalog, node)) } : unknown,
+      json: node
+        ? { Node: nodeView(node, call.running.datacenter), Services: view(inListOrder(listedOn(catalog, node))) }
+        : unknown,
     };
   });
 }

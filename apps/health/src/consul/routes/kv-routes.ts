@@ -23,9 +23,10 @@ export function entryJson({ key, value, flags, lockIndex, session, createIndex, 
 /** Redirects a path with doubled slashes, as Consul does, unless it names stored keys, which would become unreachable. */
 function serveOrRedirect(call: Call, serve: (call: Call) => void): void {
   const { target, query, rest, response } = call;
+  if (!target.path.includes('//')) return serve(call);
   const isTree = query.has('recurse') || query.has('keys');
   // The redirect of `DELETE /v1/kv//?recurse` would delete every key.
-  if (!target.path.includes('//') || (serve === remove && isTree)) return serve(call);
+  if (serve === remove && isTree) return serve(call);
   call.whenFresh(() => {
     const { keys } = call.member.machine.state;
     if (serve === get && isTree ? keys.list(rest).entries.length > 0 : keys.get(rest)) return serve(call);
@@ -52,6 +53,8 @@ function get(call: Call): void {
 function list({ query, rest: prefix }: Call, keys: Keys): ReadResult {
   const { entries, modifyIndex } = keys.list(prefix);
   const index = Math.max(modifyIndex, keys.table.index);
+  // Consul still accepts the misspelling of its first versions.
+  const separator = query.has('keys') ? (query.get('separator') ?? query.get('seperator') ?? '') : '';
   if (entries.length === 0) {
     // As in Consul, any write ends the wait. Spring Cloud Consul watches its prefixes in turn, and most of them are empty.
     const empty = { index: Math.max(index, keys.writeIndex), watch: { prefix: 'key/' } };
@@ -59,8 +62,6 @@ function list({ query, rest: prefix }: Call, keys: Keys): ReadResult {
     return prefix === '' && query.has('keys') ? { ...empty, json: [] } : { ...empty, status: 404 };
   }
   if (!query.has('keys')) return { index, list: jsonList(entries, entryJson) };
-  // Consul still accepts the misspelling of its first versions.
-  const separator = query.get('separator') ?? query.get('seperator') ?? '';
   return {
     index,
     // A query that goes on waiting needs only the index.

@@ -16,7 +16,8 @@ export const maintenanceRoutes: readonly Route[] = [
 function setMaintenance(call: Call, serviceId: string): void {
   const { machine, self } = call.member;
   const enable = call.query.get('enable') ?? '';
-  const reason = call.query.get('reason') ?? '';
+  const isEnabled = /^[t1]/iu.test(enable);
+  const reason = isEnabled ? (call.query.get('reason') ?? '') : '';
   if (!/^(?:true|false|[tf10])$/iu.test(enable))
     throw new HttpError(400, 'Missing or invalid value for enable: use true or false.');
   if (reason.length > maxReasonLength) throw new HttpError(400, `reason must have at most ${maxReasonLength} characters.`);
@@ -30,7 +31,7 @@ function setMaintenance(call: Call, serviceId: string): void {
     deregisterAfterMs: 0,
   } as const;
   const unknownService = new HttpError(404, `Unknown service ID "${serviceId}": use the member at which it was registered.`);
-  if (/^[t1]/iu.test(enable))
+  if (isEnabled)
     return call.submit({ op: 'registerCheck', node: self.name, check }, (reply) => {
       if (reply === 'unknown-service') throw unknownService;
       answerRegistration(call, reply, serviceId);

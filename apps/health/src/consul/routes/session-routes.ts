@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import type { Session, Sessions, SessionSettings } from '../../machine/sessions/sessions.ts';
 import type { Call } from '../call.ts';
-import { ignoredFields, refuseFields } from '../catalog/definitions.ts';
+import { refuseFields } from '../catalog/definitions.ts';
+import { restOf } from '../catalog/parameters.ts';
 import { HttpError, stateIsFull } from '../http-error.ts';
 import { jsonList } from '../reads/read.ts';
 import { parseDuration } from '../request/duration.ts';
@@ -37,7 +38,6 @@ export const sessionRoutes: readonly Route[] = [
 function create(call: Call): void {
   const fields = call.fields();
   const session = settingsOf(fields, nodeName(call, fields.text('Node') || call.member.self.name));
-  for (const what of ignoredFields(fields)) call.logIgnored(what);
   call.submit({ op: 'createSession', session }, (refusal) => {
     switch (refusal?.refused) {
       case undefined:
@@ -67,7 +67,9 @@ function settingsOf(fields: Fields, node: string): SessionSettings {
   const delayMs = fields.durationMs('LockDelay') ?? 15_000;
   // A number below 1000 means seconds, not nanoseconds.
   const lockDelayMs = typeof fields.get('LockDelay') === 'object' && delayMs < 0.001 ? Math.round(delayMs * 1e9) : delayMs;
-  const given = [fields.texts('Checks'), fields.texts('NodeChecks')].filter((ids) => ids !== undefined);
+  const checks = fields.texts('Checks');
+  // `NodeChecks` replaces the default, but the older `Checks` adds to it unless it is empty.
+  const nodeChecks = fields.texts('NodeChecks') ?? (checks?.length === 0 ? [] : ['serfHealth']);
   return {
     id: randomUUID(),
     name: fields.text('Name') ?? '',
@@ -76,7 +78,7 @@ function settingsOf(fields: Fields, node: string): SessionSettings {
     behavior,
     ttl,
     ttlMs,
-    nodeChecks: given.length === 0 ? ['serfHealth'] : [...new Set(given.flat())],
+    nodeChecks: [...new Set([...nodeChecks, ...(checks ?? [])])],
     serviceChecks: serviceChecks.map((check) => check.text('ID') ?? ''),
   };
 }
@@ -95,11 +97,6 @@ function list(call: Call, select: (sessions: Sessions) => readonly Session[]): v
     index: sessions.table.index,
     list: jsonList(select(sessions), (session) => JSON.stringify(sessionView(session))),
   }));
-}
-
-function restOf({ rest }: Call, what: string): string {
-  if (rest === '') throw new HttpError(400, `Missing ${what}`);
-  return rest;
 }
 
 function nodeName({ member }: Call, given: string): string {

@@ -3,7 +3,7 @@ import { maxResultBytes, readVerbs, writeVerbs, type KeyFailure, type KeyOperati
 import type { Call } from '../call.ts';
 import { HttpError } from '../http-error.ts';
 import { setReadHeaders } from '../reads/result-sender.ts';
-import { Fields, parseJson } from '../request/fields.ts';
+import { parseJson, type Fields } from '../request/fields.ts';
 import type { Route } from '../route.ts';
 import { entryJson } from './kv-routes.ts';
 
@@ -29,7 +29,7 @@ function serve(call: Call): void {
   if (!Array.isArray(body)) throw new HttpError(400, 'Request decode failed: the body must be a list of operations.');
   if (body.length > maxOperations)
     throw new HttpError(413, `Transaction contains too many operations (${body.length} > ${maxOperations})`);
-  const operations = body.map((item) => operationOf(new Fields(item, 'each operation')));
+  const operations = body.map((item) => operationOf(call.fields(item, 'each operation')));
   const answer = ({ results, failures }: ReturnType<typeof transact>): void => {
     const errors = failures.map(({ at, failure }) => {
       const { verb, key } = operations[at] as KeyOperation;
@@ -62,10 +62,14 @@ function operationOf(item: Fields): KeyOperation {
   const key = fields.text('Key') ?? '';
   if (key === '' && !verb.endsWith('-tree')) throw new HttpError(400, 'Missing key name');
   if (/\p{Surrogate}/u.test(key)) throw new HttpError(400, 'Key must be valid Unicode.');
-  const given = fields.text('Value')?.replace(/[\r\n]/gu, '') ?? '';
+  // A field that the verb does not use stays unread, and so is logged: `set` with an `Index` looks like a condition, but is none.
+  const fieldsFor = (...users: KeyOperation['verb'][]): Fields | undefined => (users.includes(verb) ? fields : undefined);
+  const content = fieldsFor('set', 'cas', 'lock', 'unlock');
+  const given = content?.text('Value')?.replace(/[\r\n]/gu, '') ?? '';
   const value = Buffer.from(given, 'base64').toString('base64');
   if (value.length !== given.length || !/^[A-Za-z\d+/]*={0,2}$/u.test(given))
     throw new HttpError(400, 'Request decode failed: Value must be base64, with padding.');
-  const index = Number(fields.uint64('Index') ?? 0);
-  return { verb, key, value, flags: fields.uint64('Flags'), index, session: fields.text('Session') };
+  const index = Number(fieldsFor('cas', 'delete-cas', 'check-index')?.uint64('Index') ?? 0);
+  const session = fieldsFor('lock', 'unlock', 'check-session')?.text('Session');
+  return { verb, key, value, flags: content?.uint64('Flags'), index, session };
 }
