@@ -37,6 +37,7 @@ type TableSoftware = 'awsSdk' | 'electroDb' | 'dynamoose' | 'dynalite' | 'boto3'
 
 interface Plan {
   readonly protocols: readonly string[];
+  readonly quick: boolean;
   readonly paths: Readonly<Record<Software | LockSoftware | HealthSoftware | TableSoftware, string>> & {
     /** Set if the table service runs on RocksDB. */
     readonly nodeForRocksdb?: string;
@@ -49,7 +50,7 @@ const given = process.env['INTEROP_PLAN'];
 if (given === undefined) throw new Error('these tests are started by "npm run test:interop"');
 
 /** What `npm run test:interop` has chosen and installed. */
-export const { protocols, paths, databaseUser } = JSON.parse(given) as Plan;
+export const { protocols, quick, paths, databaseUser } = JSON.parse(given) as Plan;
 
 export const program = fileURLToPath(new URL('../../../../apps/kv/bin/quorate-kv.mjs', import.meta.url));
 

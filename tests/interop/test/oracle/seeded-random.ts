@@ -23,7 +23,7 @@ export class SeededRandom {
   }
 
   pick<Value>(...values: Value[]): Value {
-    return values[this.below(values.length)];
+    return values.at(this.below(values.length)) as Value;
   }
 
   upTo<Value>(max: number, make: () => Value): Value[] {
