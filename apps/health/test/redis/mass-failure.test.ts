@@ -63,7 +63,7 @@ it('serves a healthy group as usual after a restart among 2,040 hanging servers'
   const dialsSince = (ms: number) => fleet.usage.dials.filter(({ atMs }) => atMs > ms);
   cluster.until(() => agent.redis.view(`hanging${hangingGroups}`, at(10 * hangingGroups)).isDown);
   const firstMs = fleet.usage.dials[0]?.atMs ?? 0;
-  expect(fleet.usage.dials.length - dialsSince(firstMs + 10).length).toBeLessThan(300);
+  expect(fleet.usage.dials.length - dialsSince(firstMs + 1).length).toBeLessThan(100);
 
   // A replica that was unreachable for a moment needs a new connection, which must not wait behind those of the hanging groups.
   const sinceMs = host.monotonicMs();

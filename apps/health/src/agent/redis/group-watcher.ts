@@ -5,11 +5,19 @@ import { submit, type Member } from '../member.ts';
 import { ConflictReports } from './conflict-reports.ts';
 import type { Dial } from './dial.ts';
 import { PauseProbe } from './pause-probe.ts';
-import type { RateLimit, SharedLimits } from './rate-limit.ts';
+import type { RateLimit } from './rate-limit.ts';
 import { eventsBetween, serverEvent, type SentinelEvent } from './sentinel-events.ts';
 import type { ServerInfo } from './server-info.ts';
 import { ServerProbe, type ProbeOwner } from './server-probe.ts';
 import { answerOf, findConflicts, replicaAt, type Sightings } from './standing.ts';
+import type { TurnQueue } from './turn-queue.ts';
+
+/** What all groups of a member share. A group is silent if none of its servers answers, and must then delay no other group. */
+export interface SharedLimits {
+  readonly redials: RateLimit;
+  readonly silentGroupRedials: RateLimit;
+  readonly silentGroupTicks: TurnQueue;
+}
 
 /** Where a watcher reports. */
 export interface WatcherOutput {
@@ -38,8 +46,6 @@ export class GroupWatcher {
   readonly #owner: ProbeOwner;
   readonly #pause: PauseProbe;
   readonly #limits: SharedLimits;
-  /** Groups start one after another, so that their dials and probes do not all fall into one turn of the event loop. */
-  readonly #startMs: number;
   readonly #probes = new Map<string, ServerProbe>();
   readonly #detector: FailureDetector<ServerProbe> = fixedTimeout().create();
   /** Each ends its survey if that is complete, or if it is told to. */
@@ -61,7 +67,6 @@ export class GroupWatcher {
     this.#member = member;
     this.#output = output;
     this.#limits = limits;
-    this.#startMs = limits.starts.reserve(member.host.monotonicMs());
     this.conflicts = new ConflictReports(member, output.publish);
     this.#owner = {
       dial,
@@ -111,7 +116,7 @@ export class GroupWatcher {
   /** Adopts the group's present state. The first call starts the probes. */
   update(group: Group): void {
     const before = this.group;
-    const nowMs = Math.max(this.#now(), this.#startMs);
+    const nowMs = this.#now();
     this.group = group;
     const { downAfterMs, authUser, authPass } = group.settings;
     this.#checkQuorum();
@@ -188,7 +193,15 @@ export class GroupWatcher {
   #schedule(atMs: number): void {
     this.#timer?.cancel();
     this.#dueMs = atMs;
-    this.#timer = this.#member.host.at(atMs, () => this.#tick());
+    this.#timer = this.#member.host.at(atMs, () => {
+      // A tick that waits in the queue is overdue, so that time counts as a stall.
+      if (this.#answering().length > 0) this.#tick();
+      else this.#timer = this.#limits.silentGroupTicks.add(() => this.#tick());
+    });
+  }
+
+  #answering(): ServerProbe[] {
+    return [...this.#probes.values()].filter(({ isConnected, isDown }) => isConnected && !isDown);
   }
 
   /** A group that includes this one's primary monitors the same servers under another name. */
@@ -238,7 +251,7 @@ export class GroupWatcher {
 
   /** Returns the limit on dials of failed replicas. There is none while a failover may need them. */
   #redialLimit(): RateLimit | undefined {
-    const answering = [...this.#probes.values()].filter(({ isConnected, isDown }) => isConnected && !isDown);
+    const answering = this.#answering();
     if (answering.length === 0) return this.#limits.silentGroupRedials;
     const { primary, runId, plan } = this.group;
     const hasPrimary = answering.some(({ address, info }) => isSameAddress(address, primary) && info?.runId === runId);

@@ -10,6 +10,3 @@ export class RateLimit {
     return (this.#lastMs = Math.max(this.#lastMs, nowMs - burst * spacingMs) + spacingMs);
   }
 }
-
-/** The limits that all groups of a member share. Groups in which no server answers have their own, so that they delay no others. */
-export type SharedLimits = Readonly<Record<'starts' | 'redials' | 'silentGroupRedials', RateLimit>>;

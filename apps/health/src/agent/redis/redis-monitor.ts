@@ -6,12 +6,13 @@ import { readBarrier, submit, type Member } from '../member.ts';
 import { chooseCandidate, type FreshInfo } from './choose-candidate.ts';
 import { Coordinator, survey } from './coordinator.ts';
 import type { Dial } from './dial.ts';
-import { GroupWatcher } from './group-watcher.ts';
+import { GroupWatcher, type SharedLimits } from './group-watcher.ts';
 import { RateLimit } from './rate-limit.ts';
 import { resolveConflict } from './resolve-conflict.ts';
 import { serverEvent, type SentinelEvent } from './sentinel-events.ts';
 import type { ServerView } from './server-probe.ts';
 import type { Conflict } from './standing.ts';
+import { TurnQueue } from './turn-queue.ts';
 
 type Done = (error: ConsensusError | undefined, refusal: Refusal) => void;
 
@@ -46,7 +47,7 @@ export function startRedisMonitor(member: Member, dial: Dial): RedisMonitor {
 class Monitor implements RedisMonitor {
   readonly #member: Member;
   readonly #dial: Dial;
-  readonly #limits = { starts: new RateLimit(), redials: new RateLimit(), silentGroupRedials: new RateLimit() };
+  readonly #limits: SharedLimits;
   readonly #watchers = new Map<string, GroupWatcher>();
   readonly #listeners = new Set<(event: SentinelEvent) => void>();
   readonly #subscriptions: (() => void)[];
@@ -56,6 +57,11 @@ class Monitor implements RedisMonitor {
   constructor(member: Member, dial: Dial) {
     this.#member = member;
     this.#dial = dial;
+    this.#limits = {
+      redials: new RateLimit(),
+      silentGroupRedials: new RateLimit(),
+      silentGroupTicks: new TurnQueue(member.host),
+    };
     this.#followAll();
     this.#subscriptions = [
       member.machine.subscribe((events) => {
