@@ -32,7 +32,7 @@ test('a follower shows a conflict, and offers clients neither that server nor on
   expect(summaryOf({ member, agent: member.agent } as never)).toMatchObject({
     redis: [{ conflicts: [{ kind: 'second-primary', server: 'redis-2:2' }] }],
   });
-  expect(healthSamples(member.machine.state, member.agent.redis)).toContainEqual(
+  expect(healthSamples(member.machine.state, member.agent)).toContainEqual(
     expect.objectContaining({ name: 'quorate_health_redis_groups_in_conflict', value: 1 }),
   );
   expect(await client.call('INFO')).toContain('status=conflict');
