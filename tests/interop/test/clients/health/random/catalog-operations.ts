@@ -76,7 +76,7 @@ function randomCheck(random: SeededRandom): object {
 /** A read that can block. */
 export function randomCatalogRead(random: SeededRandom): string {
   const name = random.pick(...serviceNames, 'WEB', 'consul', 'none');
-  const node = random.pick('n1', 'n1', 'N1', 'none');
+  const node = random.pick('n1', 'n1', 'n1'.toUpperCase(), 'none');
   const filters = [
     ...tags.map((tag) => `tag=${tag}`),
     'tag=BLUE',

@@ -96,7 +96,12 @@ export const examples: readonly (readonly Operation[])[] = [
     transaction({ Verb: 'get-or-empty', Key: 'a' }),
     transaction(...Array.from({ length: 65 }, () => ({ Verb: 'set', Key: 'a' }))),
   ],
-  [session(), session({ ttl: '1m', lockdelay: '1ms', checks: [] }), session({ Node: 'N1' }), http('GET session/list')],
+  [
+    session(),
+    session({ ttl: '1m', lockdelay: '1ms', checks: [] }),
+    session({ Node: 'n1'.toUpperCase() }),
+    http('GET session/list'),
+  ],
   [addCheck(ttl), session({ Checks: ['disk'] }), http('GET session/list')],
   [session({ Checks: [], NodeChecks: ['none'] })],
   [

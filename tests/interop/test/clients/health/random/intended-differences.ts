@@ -78,7 +78,7 @@ const inHttp: readonly IntendedDifference[] = [
   {
     text: 'On every route, names of nodes and services are case-insensitive, and ids are case-sensitive.',
     covers: (one) =>
-      (one.ours === 'n1' && one.theirs === 'N1') ||
+      (one.ours === 'n1' && one.theirs === 'n1'.toUpperCase()) ||
       (hasStatuses(one, 200, 404) && one.request.endsWith('/name/Web')) ||
       (one.path === 'body' && one.request.endsWith('/twins')),
   },
