@@ -27,7 +27,7 @@ export function createLookup(system: Resolve, direct: Resolve): LookupFunction {
     new Promise((resolve, reject) => {
       const call = (): Promise<void> => system(host).then(resolve, reject);
       queue.add(call);
-      if (!isBusy) return void work();
+      if (!isBusy) void work();
       const found = (addresses: LookupAddress[]): void => {
         queue.delete(call);
         resolve(addresses);

@@ -82,14 +82,16 @@ export class Call {
   /** Logs the inputs that the route has not read, once for each member. A call that has failed may not have come to them. */
   logIgnored({ method, path }: Route): void {
     if (!this.response.headersSent || this.response.statusCode !== 200) return;
-    const { ignored } = this.#context;
     const ofBody = this.#hasUnreadBody ? ['the body'] : this.#fields.flatMap(ignoredFields);
-    for (const input of [...ofBody, ...ignoredParameters(this.query)]) {
-      const text = `${input} of ${method} ${path} is ignored`;
-      if (ignored.has(text) || ignored.size >= maxIgnored) continue;
-      ignored.add(text);
-      this.member.logger.warn(text);
-    }
+    for (const input of [...ofBody, ...ignoredParameters(this.query)]) this.warnOnce(`${input} of ${method} ${path} is ignored`);
+  }
+
+  /** Logs a warning about an input that has no effect, unless this member has already logged that warning. */
+  warnOnce(text: string): void {
+    const { ignored } = this.#context;
+    if (ignored.has(text) || ignored.size >= maxIgnored) return;
+    ignored.add(text);
+    this.member.logger.warn(text);
   }
 
   /** Returns the fields of the JSON body, or of a part of it. Throws a 400 if that is not an object. */

@@ -13,7 +13,7 @@ const direct = (host: string) => resolveDirectly(host, { read: (path) => files[p
 it('names that hang take one thread, and delay no other name', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const system = vi.fn(() => never);
+  const system = vi.fn<typeof direct>(() => never);
   const lookup = createLookup(system, (host) => (host.startsWith('dead') ? never : direct(host)));
   const answers: Record<string, unknown> = {};
   for (const host of [...Array.from({ length: 1000 }, (_, i) => `dead${i}`), 'db.lan', 'web', 'gone'])
@@ -25,7 +25,7 @@ it('names that hang take one thread, and delay no other name', async () => {
 });
 
 it('a system that answers decides, and is asked once for each pending name', async () => {
-  const system = vi.fn((host: string) => Promise.resolve([{ address: `of ${host}`, family: 4 }]));
+  const system = vi.fn<typeof direct>((host) => Promise.resolve([{ address: `of ${host}`, family: 4 }]));
   const lookup = promisify(createLookup(system, direct));
   expect(await Promise.all(['db', 'web', 'db'].map((host) => lookup(host, {})))).toEqual(['of db', 'of web', 'of db']);
   expect(system).toHaveBeenCalledTimes(2);

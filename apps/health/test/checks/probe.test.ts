@@ -27,7 +27,8 @@ afterAll(() => void server.close());
 const { port } = server.address() as AddressInfo;
 const origin = `http://127.0.0.1:${port}`;
 const times = { intervalMs: 1000, timeoutMs: 1000 };
-const run = (target: Probe): Promise<CheckResult> => new Promise((resolve) => void probe(target, resolve));
+const run = (target: Probe): Promise<CheckResult> =>
+  new Promise((resolve) => void probe(target, (result) => resolve(result ?? expect.unreachable())));
 
 function http(path: string, fields: object = {}): Probe {
   const defaults = { method: 'GET', headers: [], body: '', tlsSkipVerify: false, tlsServerName: '', followRedirects: true };
@@ -73,7 +74,7 @@ describe('an HTTP probe', () => {
   });
 
   it('closes its connection when it is aborted', async () => {
-    const results: CheckResult[] = [];
+    const results: unknown[] = [];
     const abort = probe(http('/silent'), (result) => results.push(result));
     const [{ socket }] = (await once(server, 'silent')) as [IncomingMessage];
     abort();

@@ -44,3 +44,10 @@ it('lets no client fill the log with names of fields', async () => {
   expect(cluster.warnings).toHaveLength(100);
   expect(cluster.warnings[0]).toContain('a field with an unusual name');
 });
+
+it('logs a name and an address that DNS cannot serve', async () => {
+  const cluster = await startCluster({ size: 1 });
+  for (const body of [{ Name: 'a', Address: 'db.lan' }, { Name: 'a.b' }, { Name: 'c', Address: 'db:80' }])
+    expect(cluster.leader().http('PUT /v1/agent/service/register', body).status).toBe(200);
+  expect(cluster.warnings.map((text) => text.split('"')[1])).toEqual(['Name', 'Address']);
+});

@@ -6,6 +6,7 @@ import { isOn, restOf } from '../catalog/parameters.ts';
 import { checkView, jsonObject, serviceView } from '../catalog/views.ts';
 import { HttpError, stateIsFull } from '../http-error.ts';
 import type { Route } from '../route.ts';
+import { familyOf, isDomainName } from '../../dns/addresses.ts';
 
 const maxOutputLength = 4096;
 const statusByVerb = { pass: 'passing', warn: 'warning', fail: 'critical' } as const;
@@ -29,6 +30,9 @@ export const agentRoutes: readonly Route[] = [
 function registerService(call: Call): void {
   const { service, checks } = readService(call.fields());
   requireAccess(call, checks);
+  if (service.name.includes('.')) call.warnOnce('DNS ignores a service whose "Name" has a dot. Use a hyphen instead.');
+  if (service.address !== '' && !familyOf(service.address) && !isDomainName(service.address))
+    call.warnOnce('DNS ignores an instance whose "Address" is neither an IP address nor a host name.');
   const replaceChecks = isOn(call, 'replace-existing-checks');
   const node = call.member.self.name;
   const register = (): void =>
