@@ -80,7 +80,7 @@ it("answers a load balancer with the worst status of this node's instances, also
   after('maintenance?enable=false');
   expect(after('check/pass/service:b')).toEqual(['200 passing', '200 passing']);
   http('PUT /v1/agent/check/register', { Name: 'disk', TTL: '1h' });
-  expect(after('check/warn/disk')).toEqual(['429 warning', '429 warning']);
+  expect(after('check/warn/disk')).toEqual(['200 passing', '200 passing']);
   after('check/deregister/disk');
   cluster.isolate('n1');
   const b = { AggregatedStatus: 'passing', Service: { ID: 'b' }, Checks: [{ CheckID: 'service:b' }] };

@@ -1,5 +1,5 @@
 import type { Catalog } from '../../machine/catalog/catalog.ts';
-import { isMaintenance, serfHealth, type CheckRecord, type ServiceRecord } from '../../machine/catalog/records.ts';
+import { isMaintenance, maintenanceId, type CheckRecord, type ServiceRecord } from '../../machine/catalog/records.ts';
 import type { Call } from '../call.ts';
 import { restOf } from '../catalog/parameters.ts';
 import { serviceView } from '../catalog/views.ts';
@@ -31,7 +31,8 @@ function healthOf(call: Call, catalog: Catalog, by: 'ID' | 'name'): Omit<ReadRes
   if (format !== 'json' && format !== 'text') throw new HttpError(400, 'Invalid format: use json or text.');
   const wantsText = format === 'text' || response.req.headers.accept?.startsWith('text/plain') === true;
   const services = by === 'ID' ? [catalog.service(node, rest) ?? []].flat() : catalog.instances(rest);
-  const ofNode = catalog.checksOf(node, '').filter(({ id }) => id !== serfHealth);
+  // Consul counts all checks of the node. Releases never did, and an upgrade must not take instances out of a load balancer.
+  const ofNode = catalog.check(node, maintenanceId('')) ?? [];
   const rows = services
     .filter((service) => service.node === node)
     .map((service) => ({ service, checks: [ofNode, catalog.checksOf(node, service.id)].flat() }));

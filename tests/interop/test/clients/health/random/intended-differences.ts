@@ -19,6 +19,9 @@ function hasTagsOfRow(one: Difference): boolean {
   return !isObject(Service) || String(check['ServiceTags']) === String(check['ServiceID'] === '' ? [] : Service['Tags']);
 }
 
+const hasNodeCheck = (value: unknown): boolean =>
+  isObject(value) &&
+  ((value['ServiceID'] === '' && value['CheckID'] !== '_node_maintenance') || Object.values(value).some(hasNodeCheck));
 const hasStatuses = ({ answers }: Difference, ours: number, theirs: number): boolean =>
   answers.ours.status === ours && answers.theirs.status === theirs;
 const errorOf = ({ answers }: Difference, side: 'ours' | 'theirs'): string => JSON.stringify(answers[side]['body']);
@@ -124,6 +127,16 @@ const inHttp: readonly IntendedDifference[] = [
     covers: (one) =>
       (one.path.endsWith('.Notes') && ownerOf(one)['Type'] === 'maintenance') ||
       (one.request.includes('/service/name/') && one.path === 'body' && one.ours === 'maintenance' && one.theirs === 'critical'),
+  },
+  {
+    text: 'Of the checks of the node, `agent/health` counts only maintenance. `health/service` and DNS count all.',
+    covers: ({ request, path, answers: { ours, theirs } }) =>
+      request.startsWith('GET agent/health') &&
+      ours.status !== 404 &&
+      Number(theirs.status) >= Number(ours.status) &&
+      /^(?:status|body)$|(?:Checks|AggregatedStatus)$/.test(path) &&
+      // An answer in plain text does not show its checks.
+      (/^(?:warning|critical)$/.test(String(theirs['body'])) || hasNodeCheck(theirs['body'])),
   },
   {
     text: 'A lock-delay hides no other failure: an ended session still gets `invalid session`, and a transaction lists all its errors.',
