@@ -55,7 +55,7 @@ export const nightlyParts = [
     'mutants-runtime',
     'client codec-protobuf engine-rocksdb failure-detector linearizability member replica storage-file transport-tcp transport-zeromq',
   ),
-  mutants('mutants-services', 'groups health kv lock shards sim table'),
+  mutants('mutants-services', 'bench groups health kv lock shards sim table'),
 ];
 
 /** Returns the parts that `--part A,B` names, or all from `--from A` on. Other arguments select among the *.nightly.ts files. */
