@@ -52,9 +52,9 @@ function crash(original: Harness): Harness {
     cpSync(original.directory, copy.directory, { recursive: true });
     return copy;
   } catch (error) {
-    // The engine deletes files in the background.
+    // The engine deletes files and folders in the background. Node's error for a missing folder has no path.
     rmSync(copy.directory, { recursive: true });
-    if (existsSync((error as { path?: string }).path ?? '.')) throw error;
+    if ((error as { code?: string }).code !== 'ENOENT' || !existsSync(original.directory)) throw error;
     return crash(original);
   }
 }
