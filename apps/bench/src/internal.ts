@@ -6,3 +6,6 @@ export { runRounds } from './measure/run-rounds.ts';
 export { median, quantile } from './measure/statistics/median.ts';
 export { seededRandom } from './measure/statistics/random.ts';
 export { cpuSecondsOf } from './systems/cluster/process-cpu.ts';
+export { medianInterval } from './measure/statistics/median-interval.ts';
+export { typicalRatio } from './measure/statistics/paired-ratio.ts';
+export { GrpcConnection } from './measure/load/grpc-connection.ts';

@@ -2,7 +2,15 @@
 import { readFileSync } from 'node:fs';
 import { availableParallelism, loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ChildProcesses, cpuSecondsOf, median, runRounds, seededRandom } from '@quorate/bench/internal';
+import {
+  ChildProcesses,
+  cpuSecondsOf,
+  median,
+  medianInterval,
+  runRounds,
+  seededRandom,
+  typicalRatio,
+} from '@quorate/bench/internal';
 
 export { median, quantile } from '@quorate/bench/internal';
 export { createCluster, LargeTable, serviceProgram } from '@quorate/processes';
@@ -62,23 +70,29 @@ export async function measureRounds(systems, measure, { rounds = 1, warmUpRounds
   return Object.fromEntries(await runRounds(sides, { children, random, rounds, warmUpRounds, onStartEnd }));
 }
 
+const rangeOf = (values) => ({ median: median(values), low: Math.min(...values), high: Math.max(...values) });
+
+/** Makes `report` print 95 % intervals instead of ranges. */
+export const intervals = { ofValues: medianInterval, ofRatios: typicalRatio };
+
 /** Prints the median and range of each figure by system. For two systems it adds their ratio, from pairs of rounds. */
-export function report(title, samples) {
+export function report(title, samples, { ofValues = rangeOf, ofRatios = rangeOf } = {}) {
   const [names, [first, second]] = [Object.keys(samples), Object.values(samples)];
   for (const figure of Object.keys(first[0])) {
     const valuesOf = (all) => all.map((sample) => sample[figure]);
     console.log(`${title}: ${figure}`);
-    for (const name of names) printRow(name, valuesOf(samples[name]));
+    for (const name of names) printRow(name, valuesOf(samples[name]), ofValues);
     if (names.length !== 2) continue;
     const ratios = first.map((sample, round) => sample[figure] / second[round][figure]);
-    if (ratios.every((ratio) => Number.isFinite(ratio))) printRow(names.join(' ÷ '), ratios);
+    if (ratios.every((ratio) => Number.isFinite(ratio))) printRow(names.join(' ÷ '), ratios, ofRatios);
   }
 }
 
-function printRow(name, values) {
+function printRow(name, values, estimate) {
+  const { median: middle, low, high } = estimate(values);
   const text = (value) => String(Math.abs(value) < 100 ? Number(value.toPrecision(3)) : Math.round(value));
-  const range = values.length > 1 ? ` (${text(Math.min(...values))} to ${text(Math.max(...values))})` : '';
-  const cell = values.some((value) => Number.isNaN(value)) ? 'unavailable' : text(median(values)).padStart(11) + range;
+  const range = values.length > 1 ? ` (${text(low)} to ${text(high)})` : '';
+  const cell = values.some((value) => Number.isNaN(value)) ? 'unavailable' : text(middle).padStart(11) + range;
   console.log(`  ${name.padEnd(24)} ${cell}`);
 }
 

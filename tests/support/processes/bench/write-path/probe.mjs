@@ -36,7 +36,7 @@ function read() {
   const { user, system } = process.cpuUsage();
   const mainUs =
     process.platform === 'linux' ? Number.parseInt(fs.readFileSync('/proc/thread-self/schedstat', 'latin1'), 10) / 1000 : null;
-  return { ...counters, cpuUs: user + system, mainUs };
+  return { ...counters, user, system, mainUs };
 }
 
 const folder = new URL(import.meta.url).searchParams.get('folder');

@@ -1,6 +1,9 @@
-// The clusters that write-path.bench.mjs measures. `open` starts one from a checkout, and returns its members and `write(count)`.
+// The clusters that write-path.bench.mjs measures. `open` starts one from a checkout, and returns its members and `call(count)`.
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { GrpcConnection } from '@quorate/bench/internal';
+import { PutRequest, RangeRequest } from '@quorate/codec-protobuf/etcd';
 import { createCluster, LargeTable, serviceProgram, until } from '../harness.mjs';
 import { keepSending } from '../http-load.mjs';
 
@@ -30,11 +33,16 @@ async function openEmbedded(own, { checkout, nodeFlags, tunesHeap }, kind, inFli
     const response = await fetch(`${url}/?inFlight=${Math.ceil(inFlight / callers.length)}&count=${count / callers.length}`);
     if (!response.ok) throw new Error(`a write has failed: ${await response.text()}`);
   };
-  return { members: cluster.members, write: (count) => Promise.all(callers.map((caller) => writeAt(caller, count))) };
+  return { members: cluster.members, call: (count) => Promise.all(callers.map((caller) => writeAt(caller, count))) };
 }
 
-async function openService(own, { checkout, nodeFlags }, name) {
+async function openService(own, { checkout, nodeFlags, isProfiled, folder }, name) {
   const service = { ...serviceProgram(name), program: join(checkout, `apps/${name}/bin/quorate-${name}.mjs`) };
+  if (isProfiled) {
+    // The command's bundle would hide the package of each function.
+    service.program = join(folder, `${name}.mjs`);
+    await writeFile(service.program, `(await import(${JSON.stringify(join(checkout, `apps/${name}/dist/main.js`))})).main();`);
+  }
   const cluster = await own(() => createCluster(service, { nodeFlags }));
   await cluster.serve();
   return cluster;
@@ -60,7 +68,7 @@ async function openHealth(own, version) {
   const { members } = cluster;
   return {
     members,
-    write: writeOverHttp([members[await cluster.leader()]], (key, text) => [`PUT /v1/kv/${key} HTTP/1.1`, text]),
+    call: writeOverHttp([members[await cluster.leader()]], (key, text) => [`PUT /v1/kv/${key} HTTP/1.1`, text]),
   };
 }
 
@@ -69,7 +77,33 @@ async function openTable(own, version) {
   await new LargeTable(0).create(members[0].url);
   const head = 'POST / HTTP/1.1\r\nX-Amz-Target: DynamoDB_20120810.PutItem';
   const put = (key, text) => [head, JSON.stringify({ TableName: 'large', Item: { id: { S: key }, text: { S: text } } })];
-  return { members, write: writeOverHttp(members, put) };
+  return { members, call: writeOverHttp(members, put) };
+}
+
+/** Keeps 64 calls in flight on one connection to the store's leader. Gets are linearizable. */
+async function openStore(own, version, method) {
+  const cluster = await openService(own, version, 'kv');
+  const { members } = cluster;
+  const connection = await own(async () => new GrpcConnection(members[await cluster.leader()].url));
+  const keys = Array.from({ length: 10_000 }, (_, i) => Buffer.from(`/objects/${(i * 7919) % 10_000}`));
+  const requests = {
+    Put: keys.map((key) => PutRequest.encode(PutRequest.create({ key, value: Buffer.alloc(256, key) }))),
+    Range: keys.map((key) => RangeRequest.encode(RangeRequest.create({ key }))),
+  };
+  let calls = 0;
+  const call = (name, count) => {
+    const [path, end] = [`/etcdserverpb.KV/${name}`, calls + count];
+    const keepCalling = async () => {
+      while (calls < end) {
+        const request = requests[name][calls++ % keys.length];
+        const outcome = await new Promise((resolve) => connection.call(path, request, resolve));
+        if (outcome !== 'succeeded') throw new Error(`a call of ${path} has failed`);
+      }
+    };
+    return Promise.all(Array.from({ length: 64 }, keepCalling));
+  };
+  if (method === 'Range') await call('Put', keys.length);
+  return { members, call: (count) => call(method, count) };
 }
 
 const embedded = (kind, inFlight) => (own, version) => openEmbedded(own, version, kind, inFlight);
@@ -80,6 +114,8 @@ export const subjects = {
   'member-64': { open: embedded('member', 64), warmUp: 400_000 },
   'member-1024': { open: embedded('member', 1024), warmUp: 1_000_000 },
   space: { open: embedded('space', 256), warmUp: 100_000 },
+  put: { open: (own, version) => openStore(own, version, 'Put'), warmUp: 200_000 },
+  get: { open: (own, version) => openStore(own, version, 'Range'), warmUp: 400_000 },
   health: { open: openHealth, warmUp: 100_000 },
   table: { open: openTable, warmUp: 100_000 },
 };
