@@ -67,6 +67,8 @@ export class Connection {
 
   private readonly owner: ConnectionOwner;
   private receivedMs: number;
+  /** @internal True while the owner has this connection in its list for the next flush. */
+  isDirty = false;
   private aboveHalf = false;
 
   constructor(owner: ConnectionOwner, dialled: boolean, expected: MemberId | undefined) {
@@ -83,6 +85,11 @@ export class Connection {
     return this.state === 'over' ? 0 : this.wire.queuedBytes;
   }
 
+  /** True while the owner waits for the queue to drain. The wire must then call `checkDrained` after its writes. */
+  get isCongested(): boolean {
+    return this.aboveHalf;
+  }
+
   get isUp(): boolean {
     return this.state === 'up';
   }
@@ -94,7 +101,9 @@ export class Connection {
   /** Queues a frame. Returns false if the link has already ended, or ends because this frame overflows the queue. */
   send(lane: Lane, chunks: readonly Uint8Array[], length: number): boolean {
     if (this.state !== 'up') return false;
-    this.wire.push(lane === 'control' ? 0 : lane === 'log' ? 1 : 2, { kind: frameKinds[lane], chunks, length });
+    if (lane === 'control') this.wire.push(0, { kind: frameKinds.control, chunks, length });
+    else if (lane === 'log') this.wire.push(1, { kind: frameKinds.log, chunks, length });
+    else this.wire.push(2, { kind: frameKinds.bulk, chunks, length });
     const queued = this.wire.queuedBytes;
     if (queued * 2 > this.owner.options.queueBytes) this.aboveHalf = true;
     if (queued <= this.owner.options.queueBytes) return true;

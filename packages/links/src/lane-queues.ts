@@ -1,4 +1,3 @@
-import { at } from '@quorate/interface';
 import type { FrameKind } from './frame-kinds.ts';
 
 /** A frame in a send queue. */
@@ -32,7 +31,7 @@ export class LaneQueues {
   }
 
   push(lane: number, frame: QueuedFrame): void {
-    const queue = at(this.lanes, lane);
+    const queue = this.lanes[lane] as LaneQueue;
     // Most queues hold one frame at a time, and the first `push` would make room for seventeen.
     if (queue.frames.length === 0) queue.frames = [frame];
     else queue.frames.push(frame);
@@ -40,7 +39,7 @@ export class LaneQueues {
   }
 
   isWaiting(lane: number): boolean {
-    const { frames, head } = at(this.lanes, lane);
+    const { frames, head } = this.lanes[lane] as LaneQueue;
     return head < frames.length;
   }
 
@@ -48,7 +47,7 @@ export class LaneQueues {
    * Dequeues frames of one lane and appends them to `taken`, until their total size reaches `shareBytes` or the lane is empty.
    */
   take(lane: number, shareBytes: number, taken: QueuedFrame[]): void {
-    const queue = at(this.lanes, lane);
+    const queue = this.lanes[lane] as LaneQueue;
     let bytes = 0;
     while (queue.head < queue.frames.length && bytes < shareBytes) {
       const frame = queue.frames[queue.head] as QueuedFrame;

@@ -43,7 +43,8 @@ export class LinkTable implements ConnectionOwner, DiallerOwner, ConnectionAccep
   private events: (() => void)[] = [];
   private settling = false;
   private settleScheduled = false;
-  private readonly dirty = new Set<Connection>();
+  /** The connections with frames to flush. Clearing a set would cost a call into V8's runtime for each flush. */
+  private readonly dirty: Connection[] = [];
   private ticker: { cancel(): void } | undefined;
 
   constructor(binding: Binding, options: LinkOptions, handlers: TransportHandlers) {
@@ -105,15 +106,19 @@ export class LinkTable implements ConnectionOwner, DiallerOwner, ConnectionAccep
     // The limit may have been lowered since the entry was written, which is no reason to stop the member.
     if (length > most) connection.end(frameSizeProblem(length, { most, linked: true }), { ...bye, report: true });
     const queued = connection.send(lane, chunks, length);
-    if (queued) this.dirty.add(connection);
-    else this.settleSoon();
+    if (!queued) this.settleSoon();
+    else if (!connection.isDirty) this.dirty.push(connection);
+    connection.isDirty ||= queued;
     return queued;
   }
 
   flush(): void {
-    if (this.dirty.size === 0) return;
-    for (const connection of this.dirty) connection.flush();
-    this.dirty.clear();
+    const { dirty } = this;
+    for (const connection of dirty) {
+      connection.isDirty = false;
+      if (!connection.isOver) connection.flush();
+    }
+    while (dirty.length > 0) dirty.pop();
   }
 
   queuedBytes(link: LinkId): number {
@@ -181,7 +186,6 @@ export class LinkTable implements ConnectionOwner, DiallerOwner, ConnectionAccep
 
   ended(connection: Connection, reason: string, report: boolean): void {
     this.connections.delete(connection);
-    this.dirty.delete(connection);
     if (!connection.dialled) this.inbound--;
     const { peer, link } = connection;
     const about = connection.expected ?? peer;
@@ -220,7 +224,7 @@ export class LinkTable implements ConnectionOwner, DiallerOwner, ConnectionAccep
   }
 
   settle(): void {
-    if (this.settling) return;
+    if (this.settling || this.events.length === 0) return;
     this.settling = true;
     // Handlers may cause further events, which follow in order.
     for (let i = 0; i < this.events.length; i++) (this.events[i] as () => void)();

@@ -26,11 +26,8 @@ export function linkTransport(binding: Binding, options: LinkOptions): LinkTrans
   let listeners: readonly Listener[] = [];
   let peers: readonly TransportPeer[] = [];
   let closed = false;
-  return {
+  const transport: Omit<LinkTransport, 'addresses'> = {
     delivery: 'fifo',
-    get addresses() {
-      return listeners.map((listener) => formatTcpUrl(listener.address));
-    },
     start(handlers, done) {
       if (table !== undefined || closed)
         throw new ConsensusError(
@@ -79,6 +76,9 @@ export function linkTransport(binding: Binding, options: LinkOptions): LinkTrans
       binding.whenHeard(() => closeAll(listeners, () => binding.host.soon(done)));
     },
   };
+  // V8 stores an object literal with a getter as a hash table, which would slow every call.
+  const get = (): string[] => listeners.map((listener) => formatTcpUrl(listener.address));
+  return Object.defineProperty(transport, 'addresses', { configurable: true, enumerable: true, get }) as LinkTransport;
 }
 
 function openerOf(binding: Binding, acceptor: ConnectionAcceptor): PortOpener {

@@ -1,4 +1,3 @@
-import { at } from '@quorate/interface';
 import type { LaneQueues, LinkHost, QueuedFrame } from '@quorate/links';
 import { headerBytes, writeHeader } from './frame-format.ts';
 
@@ -16,7 +15,7 @@ const copyBelowBytes = 16_384;
  */
 export function takeBatch(queue: LaneQueues): readonly QueuedFrame[] {
   const batch: QueuedFrame[] = [];
-  for (let lane = 0; lane < shares.length; lane++) queue.take(lane, at(shares, lane), batch);
+  for (let lane = 0; lane < shares.length; lane++) if (queue.isWaiting(lane)) queue.take(lane, shares[lane] as number, batch);
   return batch;
 }
 
@@ -38,12 +37,12 @@ export function encodeFrames(frames: readonly QueuedFrame[], host: Pick<LinkHost
         end += chunk.length;
         continue;
       }
-      crc = host.crc32(chunk, end > summed ? host.crc32(target.subarray(summed, end), crc) : crc);
+      crc = host.crc32(chunk, end > summed ? host.crc32(part(target, summed, end), crc) : crc);
       pieces.push(target.subarray(start, end), chunk);
       start = end;
       summed = end;
     }
-    if (end > summed) crc = host.crc32(target.subarray(summed, end), crc);
+    if (end > summed) crc = host.crc32(part(target, summed, end), crc);
     writeHeader(target, headerAt, { kind, length, crc });
   }
   if (start === 0) return [target];
@@ -55,4 +54,9 @@ function copiedBytes(frames: readonly QueuedFrame[]): number {
   let bytes = frames.length * headerBytes;
   for (const { chunks } of frames) for (const chunk of chunks) if (chunk.length < copyBelowBytes) bytes += chunk.length;
   return bytes;
+}
+
+/** Like `subarray`, which costs more on Node's `Buffer`. */
+function part(bytes: Uint8Array, start: number, end: number): Uint8Array {
+  return new Uint8Array(bytes.buffer, bytes.byteOffset + start, end - start);
 }

@@ -28,12 +28,12 @@ export interface Socket {
   /** Returns the identity of the other end as authenticated by TLS, if any. */
   credentials?(): object | undefined;
   /** Bytes that were written and that the kernel has not taken yet. */
-  readonly pendingBytes: number;
+  pendingBytes(): number;
   /**
-   * Writes the chunks, in one system call if the kernel accepts them all. The socket takes ownership of the chunks, and reports
-   * completion through `written`.
+   * Writes the chunks, in one system call if the kernel accepts them all. The socket takes ownership of the chunks. It must
+   * report completion through `written` if bytes stay pending, or if `isAwaited` is set.
    */
-  write(chunks: readonly Uint8Array[]): void;
+  write(chunks: readonly Uint8Array[], isAwaited?: boolean): void;
   /** Frees a chunk that `data` received. Nothing may refer to its bytes any more. */
   release?(chunk: Uint8Array): void;
   /** Closes the connection after sending all written bytes; gives up after a second. */

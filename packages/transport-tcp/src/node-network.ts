@@ -1,3 +1,4 @@
+import { Buffer } from 'node:buffer';
 import { lookup } from 'node:dns';
 import { createConnection, createServer, type Server, type Socket as NodeSocket } from 'node:net';
 import { TLSSocket } from 'node:tls';
@@ -12,6 +13,7 @@ import { credentialsOf, dialTls, tlsProblemOf } from './tls/secure-socket.ts';
 
 // How long a graceful close may take before the socket is destroyed.
 const lingerMs = 1_000;
+const noBytes = new Uint8Array(0);
 
 /** Node's sockets, timers, random numbers and checksums. With `tls`, all connections are encrypted. */
 export function nodeNetwork(tls?: Omit<AcceptTlsOptions, 'trouble'>, crc32: Crc32 = zlib.crc32): Network {
@@ -38,7 +40,7 @@ export function nodeNetwork(tls?: Omit<AcceptTlsOptions, 'trouble'>, crc32: Crc3
         const timer = setTimeout(run, Math.ceil(delayMs));
         return { cancel: () => clearTimeout(timer) };
       },
-      monotonicMs: () => performance.now(),
+      monotonicMs: performance.now.bind(performance),
       random: () => Math.random(),
       crc32,
       allocate: (bytes) => Buffer.allocUnsafe(bytes),
@@ -69,7 +71,8 @@ function wrap(
 ): Socket {
   let failure = '';
   let tlsProblem: string | undefined;
-  // Node calls this once per write. If the kernel accepted the bytes at once, that happens on the next tick.
+  // A callback costs a tick, so a write gets none while the kernel accepts the bytes at once.
+  let isSlow = true;
   const written = (): void => {
     if (socket.writableLength === 0) handlers.written();
   };
@@ -77,15 +80,16 @@ function wrap(
     remote,
     credentials: () =>
       certificates !== undefined && socket instanceof TLSSocket ? credentialsOf(socket, certificates) : undefined,
-    get pendingBytes() {
-      return socket.writableLength;
-    },
-    write(chunks) {
+    pendingBytes: () => socket.writableLength,
+    write(chunks, isAwaited = false) {
+      const done = isAwaited || isSlow ? written : undefined;
       const last = chunks.length - 1;
       if (last > 0) socket.cork();
       for (let i = 0; i < last; i++) socket.write(chunks[i] as Uint8Array);
-      socket.write(chunks[last] as Uint8Array, written);
+      socket.write(chunks[last] as Uint8Array, done);
       if (last > 0) socket.uncork();
+      isSlow = socket.writableLength > 0;
+      if (isSlow && done === undefined) socket.write(noBytes, written);
     },
     release: freeChunk,
     end() {
@@ -96,7 +100,7 @@ function wrap(
   };
   const handlers = handlersOf(wrapped);
   // Converts the Buffer to a plain Uint8Array: `slice` of a Buffer would not copy.
-  socket.on('data', (chunk: Buffer) => handlers.data(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length)));
+  onData(socket, (chunk) => handlers.data(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length)));
   socket.on('error', (error: NodeJS.ErrnoException) => {
     failure = error.code ?? error.message;
     if (socket instanceof TLSSocket) tlsProblem ??= tlsProblemOf(error);
@@ -105,4 +109,15 @@ function wrap(
   });
   socket.once('close', () => handlers.closed(failure, tlsProblem));
   return wrapped;
+}
+
+/** Takes each chunk as the socket pushes it, because the stream would spend a tick on reading ahead. A link never pauses its socket. */
+function onData(socket: NodeSocket, receive: (chunk: Buffer) => void): void {
+  const push = socket.on('data', receive).push.bind(socket);
+  socket.push = (chunk: Buffer | null) => {
+    // Bytes that arrived with a TLS handshake may still be in the stream, and must not be overtaken.
+    if (chunk === null || socket.readableLength > 0) return push(chunk);
+    receive(chunk);
+    return true;
+  };
 }

@@ -47,7 +47,7 @@ export class StreamWire implements Wire, SocketHandlers {
   }
 
   get queuedBytes(): number {
-    return this.queue.bytes + this.socket.pendingBytes;
+    return this.queue.bytes + this.socket.pendingBytes();
   }
 
   push(lane: number, frame: QueuedFrame): void {
@@ -112,8 +112,8 @@ export class StreamWire implements Wire, SocketHandlers {
   }
 
   private write(frames: readonly QueuedFrame[]): void {
-    this.socket.write(encodeFrames(frames, this.host));
-    this.blocked = this.socket.pendingBytes > 0;
+    this.socket.write(encodeFrames(frames, this.host), this.connection.isCongested);
+    this.blocked = this.socket.pendingBytes() > 0;
     this.sentMs = this.host.monotonicMs();
   }
 }

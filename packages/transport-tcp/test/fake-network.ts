@@ -75,7 +75,7 @@ class FakeSocket implements Socket {
   handlers: SocketHandlers | undefined;
   other: FakeSocket | undefined;
   over = false;
-  pendingBytes = 0;
+  unsentBytes = 0;
   private inbox: Uint8Array[] = [];
   private readonly network: FakeNetwork;
   readonly direction: 'dialled' | 'accepted';
@@ -86,14 +86,18 @@ class FakeSocket implements Socket {
     this.direction = direction;
   }
 
-  write(chunks: readonly Uint8Array[]): void {
+  pendingBytes(): number {
+    return this.unsentBytes;
+  }
+
+  write(chunks: readonly Uint8Array[], isAwaited = false): void {
     const bytes = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
     this.network.writes.push(bytes);
     const queued = (this.other?.inbox ?? []).reduce((sum, chunk) => sum + chunk.length, 0);
-    this.pendingBytes = Math.max(0, queued + bytes - this.network.kernelBytes);
+    this.unsentBytes = Math.max(0, queued + bytes - this.network.kernelBytes);
     if (this.network.silent !== this.direction) this.other?.inbox.push(...chunks.map((chunk) => Uint8Array.from(chunk)));
     this.network.host.soon(() => {
-      if (this.pendingBytes === 0) this.handlers?.written();
+      if (isAwaited && this.unsentBytes === 0) this.handlers?.written();
     });
   }
 
@@ -111,8 +115,8 @@ class FakeSocket implements Socket {
     const chunks = this.takeInbox();
     for (const chunk of chunks) this.handlers?.data(chunk);
     const writer = this.other;
-    if (writer === undefined || writer.pendingBytes === 0 || writer.over) return chunks.length > 0;
-    writer.pendingBytes = 0;
+    if (writer === undefined || writer.unsentBytes === 0 || writer.over) return chunks.length > 0;
+    writer.unsentBytes = 0;
     writer.handlers?.written();
     return true;
   }
