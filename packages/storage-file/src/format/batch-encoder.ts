@@ -131,8 +131,8 @@ export function createBatchEncoder(
     else for (const batch of content.batches) for (const run of batch.entries) body.push(...run.body);
     const tail = end;
     const mark = tail + (bodyBytes - metaBytes - payload);
-    staging.fill(0, tail, mark);
-    staging.fill(0, mark + markBytes, mark + markBytes + zeros);
+    const stop = mark + markBytes + zeros;
+    staging.fill(0, tail, stop);
 
     let bodyCrc = crc32(staging.subarray(headerBytes, copied ? mark : tail), 0);
     for (const chunk of body) bodyCrc = crc32(chunk, bodyCrc);
@@ -142,8 +142,7 @@ export function createBatchEncoder(
     const version = hasMet(content) ? metVersion : journalVersion;
     const header = { version, group, salt, generation, sequence, bodyBytes, metaBytes, chain, bodyCrc, structureCrc: 0, offset };
     const hash = writeHeader(staging, header, crc32);
-    writeMark(staging.subarray(mark, mark + markBytes), { salt, generation, sequence, lastIndex, hash }, crc32);
-    const stop = mark + markBytes + zeros;
+    writeMark(staging, { salt, generation, sequence, lastIndex, hash }, crc32, mark);
     const chunks = copied ? [staging.subarray(0, stop)] : [staging.subarray(0, tail), ...body, staging.subarray(tail, stop)];
     return { chunks, bytes, hash, heads, payloads };
   };

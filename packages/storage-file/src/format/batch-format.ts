@@ -73,13 +73,20 @@ export function batchBytes(header: BatchHeader): number {
   return headerBytes + header.bodyBytes + markBytes;
 }
 
+/** Headers and marks are built in buffers of their own and then copied, which costs less than new views of each batch. */
+function scratchOf(size: number): { bytes: Uint8Array; view: DataView; summed: Uint8Array } {
+  const bytes = new Uint8Array(size);
+  return { bytes, view: new DataView(bytes.buffer), summed: bytes.subarray(0, size - 4) };
+}
+const [headerScratch, markScratch] = [scratchOf(headerBytes), scratchOf(markBytes)];
+
 /** Writes a batch header and returns the batch's hash. The version defaults to `journalVersion`. */
 export function writeHeader(
-  bytes: Uint8Array,
+  target: Uint8Array,
   header: Omit<BatchHeader, 'hash'> & { readonly version?: number },
   crc32: Crc32,
 ): number {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, headerBytes);
+  const { bytes, view, summed } = headerScratch;
   stamp(view, magics.batch, header);
   setU64(view, 16, header.generation);
   setU64(view, 24, header.sequence);
@@ -89,9 +96,9 @@ export function writeHeader(
   view.setUint32(44, header.bodyCrc, true);
   view.setUint32(48, header.offset, true);
   view.setUint32(52, header.structureCrc, true);
-  view.setUint32(56, 0, true);
-  const hash = crc32(bytes.subarray(0, 60), 0);
+  const hash = crc32(summed, 0);
   view.setUint32(60, hash, true);
+  target.set(bytes);
   return hash;
 }
 
@@ -129,17 +136,16 @@ export interface Mark {
   readonly hash: number;
 }
 
-/**
- * Writes an end mark into the 32 bytes of `target`. The checksum is salted, so that a client cannot forge a mark inside a value.
- */
-export function writeMark(target: Uint8Array, mark: Mark & { readonly salt: number }, crc32: Crc32): void {
-  const view = new DataView(target.buffer, target.byteOffset, markBytes);
+/** Writes an end mark at `offset`. The checksum is salted, so that a client cannot forge a mark inside a value. */
+export function writeMark(target: Uint8Array, mark: Mark & { readonly salt: number }, crc32: Crc32, offset = 0): void {
+  const { bytes, view, summed } = markScratch;
   view.setUint32(0, magics.mark, true);
   view.setUint32(4, mark.generation >>> 0, true);
   setU64(view, 8, mark.sequence);
   setU64(view, 16, mark.lastIndex);
   view.setUint32(24, mark.hash, true);
-  view.setUint32(28, crc32(target.subarray(0, 28), mark.salt), true);
+  view.setUint32(28, crc32(summed, mark.salt), true);
+  target.set(bytes, offset);
 }
 
 /**

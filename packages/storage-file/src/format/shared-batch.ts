@@ -84,7 +84,7 @@ export function createSharedEncoder(owner: JournalOwner, crc32: Crc32): SharedEn
     const { group, salt, version = sharedVersion } = owner;
     const header = { version, group, salt, generation, sequence, bodyBytes, metaBytes: 0, chain, bodyCrc, structureCrc, offset };
     const hash = writeHeader(staging, header, crc32);
-    writeMark(staging.subarray(at, at + markBytes), { salt, generation, sequence, lastIndex: 0, hash }, crc32);
+    writeMark(staging, { salt, generation, sequence, lastIndex: 0, hash }, crc32, at);
     return { chunks: [staging.subarray(0, stop)], bytes, hash, sections: placed };
   };
 }

@@ -4,13 +4,13 @@ export type SyncMode = 'inline' | 'pool';
 /** Decides where syncs run, by their measured duration. */
 export interface SyncGauge {
   readonly mode: SyncMode;
-  /** Records the duration of one small sync that ended at `nowMs`. */
-  record(durationMs: number, nowMs: number): void;
+  /** Records the duration of one small sync that ended at `nowMs`, and how many bytes it wrote. */
+  record(durationMs: number, nowMs: number, bytes?: number): void;
 }
 
 /**
  * The thresholds, in milliseconds, that decide where syncs run. A sync in the event loop saves two thread switches, but delays
- * heartbeats for its whole duration.
+ * heartbeats for its whole duration. For a larger batch, `slowMs` and `fastMs` apply to each 128 KiB.
  */
 export interface SyncLimits {
   /** Syncs move to the thread pool if their moving average reaches this. Default 2. */
@@ -30,6 +30,8 @@ export interface SyncLimits {
 export const defaultSyncLimits: SyncLimits = { slowMs: 2, stallMs: 50, fastMs: 1, quarantineMs: 1_000, longestMs: 60_000 };
 
 const recentCount = 64;
+/** `slowMs` and `fastMs` apply to this much of a larger batch, whose transfer would otherwise make a fast disk look slow. */
+const unitBytes = 131_072;
 /**
  * `weight` is the share of the newest sync in the moving average, and `outlier` caps each sample at that multiple of `slowMs`. On
  * a busy machine some syncs are slow because a thread of the kernel waits for a CPU, and only Linux reports waits at all.
@@ -45,28 +47,27 @@ export function createSyncGauge(limits: SyncLimits = defaultSyncLimits, cpuWaitM
   const recent = new Float64Array(recentCount);
   let seen = 0;
   let averageMs = 0;
-  let mode: SyncMode = 'inline';
   let sinceMs = 0;
   let quarantineMs = 0;
 
   const enter = (next: SyncMode, nowMs: number): void => {
-    mode = next;
+    gauge.mode = next;
     sinceMs = nowMs;
     seen = 0;
     averageMs = 0;
   };
 
-  return {
-    get mode(): SyncMode {
-      return mode;
-    },
-    record(elapsedMs, nowMs): void {
+  const gauge: SyncGauge & { mode: SyncMode } = {
+    mode: 'inline',
+    record(elapsedMs, nowMs, bytes = 0): void {
+      const { mode } = gauge;
       // Asking costs a system call, and a fast sync needs no excuse.
       const isFast = elapsedMs < (mode === 'inline' ? limits.slowMs : limits.fastMs);
       const durationMs = isFast ? elapsedMs : Math.max(elapsedMs - cpuWaitMs(), 0);
-      const counted = Math.min(durationMs, limits.slowMs * outlier);
+      const perUnitMs = durationMs / Math.max(bytes / unitBytes, 1);
+      const counted = Math.min(perUnitMs, limits.slowMs * outlier);
       averageMs += (counted - averageMs) * weight;
-      recent[seen++ % recentCount] = durationMs;
+      recent[seen++ % recentCount] = perUnitMs;
       if (mode === 'inline') {
         const slow = durationMs >= limits.stallMs || averageMs >= limits.slowMs;
         if (!slow) return;
@@ -82,4 +83,5 @@ export function createSyncGauge(limits: SyncLimits = defaultSyncLimits, cpuWaitM
       enter('inline', nowMs);
     },
   };
+  return gauge;
 }

@@ -52,6 +52,8 @@ export class DirectFile {
   readonly fd: number;
   readonly #spare: Uint8Array[];
   readonly #buffer: Uint8Array;
+  /** The views of the buffer's start, by their number of pages. V8 is slow to create a view of a resizable buffer. */
+  readonly #pages: (readonly Uint8Array[])[] = [];
   /**
    * `#start` is the file offset of the buffer's first byte. The buffer holds the file's content from `#knownFrom` to `#knownTo`.
    */
@@ -80,7 +82,7 @@ export class DirectFile {
    * Must be called for every write to the file. Returns the whole pages to write instead; call `written` when that write is done.
    * Returns undefined if this write must go through the page cache.
    */
-  pagesFor(offset: number, chunks: readonly Uint8Array[], bytes: number): Uint8Array | undefined {
+  pagesFor(offset: number, chunks: readonly Uint8Array[], bytes: number): readonly Uint8Array[] | undefined {
     const headBytes = offset % pageBytes;
     const start = offset - headBytes;
     if (this.#isBusy || (offset + bytes) % pageBytes !== 0 || headBytes + bytes > bufferBytes) return this.forget();
@@ -96,7 +98,7 @@ export class DirectFile {
     this.#knownFrom = isHeadKnown ? start : offset;
     this.#knownTo = offset + bytes;
     this.#isBusy = isHeadKnown;
-    return isHeadKnown ? buffer.subarray(0, end) : undefined;
+    return isHeadKnown ? (this.#pages[end / pageBytes] ??= [buffer.subarray(0, end)]) : undefined;
   }
 
   written(): void {

@@ -67,17 +67,7 @@ interface OpenFile {
   writingMs: number;
 }
 
-/** The arguments of one write system call. */
-interface Write {
-  readonly fd: number;
-  readonly offset: number;
-  readonly chunks: readonly Uint8Array[];
-  readonly isInline: boolean;
-}
-
 type Written = (written: number | Failure) => void;
-/** The callback of a write. `written` is 0 if there is an error. */
-type Wrote = (error: NodeJS.ErrnoException | null, written: number) => void;
 
 class NodeDisk implements Disk {
   readonly crc32: Crc32;
@@ -138,27 +128,26 @@ class NodeDisk implements Disk {
     }
     const { direct } = open;
     const pages = direct?.pagesFor(offset, chunks, bytes);
-    const isInline = this.#gauge.mode === 'inline' && bytes <= smallBytes;
-    const finish: Wrote = (error, written) => {
-      if (written < bytes) direct?.forget();
-      done(error ? diskFailure('write', open.path, error) : written);
-    };
-    if (direct === undefined || pages === undefined) return this.#write(open, { fd: open.fd, offset, chunks, isInline }, finish);
-    const headBytes = offset % pageBytes;
+    const bypass = pages && direct;
+    const headBytes = bypass === undefined ? 0 : offset % pageBytes;
     const began = performance.now();
-    this.#cpuWait.mark(began);
-    this.#write(
-      open,
-      { fd: direct.fd, offset: offset - headBytes, chunks: [pages], isInline: isInline && !open.grown },
-      (error, written) => {
-        open.writingMs += performance.now() - began;
-        direct.written();
-        if (error?.code !== 'EINVAL' || open.closing) return finish(error, Math.max(0, written - headBytes));
-        // EINVAL means that the device needs a larger alignment than a page, so this file falls back to the page cache.
-        this.bypassCache(file, false);
-        this.write(file, offset, chunks, done);
-      },
-    );
+    if (bypass !== undefined) this.#cpuWait.mark(began);
+    const finish = (error: NodeJS.ErrnoException | null, count: number): void => {
+      this.#settle(open);
+      const written = error ? 0 : Math.max(0, count - headBytes);
+      if (written < bytes) direct?.forget();
+      if (bypass !== undefined) open.writingMs += performance.now() - began;
+      bypass?.written();
+      if (!error) return done(written);
+      if (error.code !== 'EINVAL' || bypass === undefined || open.closing) return done(diskFailure('write', open.path, error));
+      // EINVAL means that the device needs a larger alignment than a page, so this file falls back to the page cache.
+      this.bypassCache(file, false);
+      this.write(file, offset, chunks, done);
+    };
+    const isInline = this.#gauge.mode === 'inline' && bytes <= smallBytes && (bypass === undefined || !open.grown);
+    open.pending++;
+    if (isInline) writeInline(bypass?.fd ?? open.fd, pages ?? chunks, offset - headBytes, finish);
+    else fs.writev(bypass?.fd ?? open.fd, pages ?? chunks, offset - headBytes, finish);
   }
 
   bypassCache(file: number, isWanted: boolean): void {
@@ -205,7 +194,8 @@ class NodeDisk implements Disk {
 
   sync(file: number, done: Done): void {
     const open = this.#file(file);
-    const small = !open.grown && open.unsyncedBytes <= smallBytes;
+    const bytes = open.unsyncedBytes;
+    const small = !open.grown && bytes <= smallBytes;
     open.unsyncedBytes = 0;
     open.grown = false;
     // The time of direct writes counts as sync time, because they already wait for the device.
@@ -219,7 +209,7 @@ class NodeDisk implements Disk {
         return done(diskFailure('fdatasync', open.path, error as NodeJS.ErrnoException));
       }
       const now = performance.now();
-      this.#gauge.record(now - began, now);
+      this.#gauge.record(now - began, now, bytes);
       return whileValid(open.lease, done, done);
     }
     open.pending++;
@@ -227,7 +217,7 @@ class NodeDisk implements Disk {
       this.#settle(open);
       if (error) return done(diskFailure('fdatasync', open.path, error));
       const now = performance.now();
-      if (small) this.#gauge.record(now - began, now);
+      if (small) this.#gauge.record(now - began, now, bytes);
       whileValid(open.lease, done, done);
     });
   }
@@ -327,24 +317,6 @@ class NodeDisk implements Disk {
     done(failed);
   }
 
-  #write(open: OpenFile, { fd, offset, chunks, isInline }: Write, done: Wrote): void {
-    if (!isInline) {
-      open.pending++;
-      return fs.writev(fd, chunks, offset, (error, written) => {
-        this.#settle(open);
-        done(error, error ? 0 : written);
-      });
-    }
-    let written: number;
-    try {
-      if (chunks.length === 1) written = fs.writeSync(fd, at(chunks, 0), 0, at(chunks, 0).length, offset);
-      else written = fs.writevSync(fd, chunks, offset);
-    } catch (error) {
-      return done(error as NodeJS.ErrnoException, 0);
-    }
-    done(null, written);
-  }
-
   async #lock(name: string): Promise<Failure | undefined> {
     try {
       const lock = await lockDirectory(name, { limits: defaultLeaseLimits, descriptors: this.#descriptors });
@@ -374,6 +346,23 @@ class NodeDisk implements Disk {
     open.pending--;
     if (open.closing && open.pending === 0) this.#descriptors.close(open.fd);
   }
+}
+
+/** Works like `fs.writev`, but blocks the event loop. */
+function writeInline(
+  fd: number,
+  chunks: readonly Uint8Array[],
+  offset: number,
+  done: (error: NodeJS.ErrnoException | null, count: number) => void,
+): void {
+  let count: number;
+  try {
+    if (chunks.length === 1) count = fs.writeSync(fd, at(chunks, 0), 0, at(chunks, 0).length, offset);
+    else count = fs.writevSync(fd, chunks, offset);
+  } catch (error) {
+    return done(error as NodeJS.ErrnoException, 0);
+  }
+  done(null, count);
 }
 
 /**

@@ -28,11 +28,8 @@ export function reservedDisk(options: Required<FileStorageOptions>, reserve: Dis
     });
   // A file that was closed while its write waited must not be written to.
   const open = new Set<number>();
-  return {
+  const reserved: Omit<Disk, 'syncMode'> = {
     crc32: disk.crc32,
-    get syncMode() {
-      return disk.syncMode;
-    },
     open: (path, mode, done) =>
       repeat<number | Failure>(
         (next) => disk.open(path, mode, next),
@@ -69,4 +66,6 @@ export function reservedDisk(options: Required<FileStorageOptions>, reserve: Dis
     ...(disk.readUncached && { readUncached: disk.readUncached.bind(disk) }),
     ...(disk.removeDirectory && { removeDirectory: disk.removeDirectory.bind(disk) }),
   };
+  // V8 stores an object literal with a getter as a hash table, which would slow every call.
+  return Object.defineProperty(reserved, 'syncMode', { enumerable: true, get: () => disk.syncMode }) as Disk;
 }

@@ -64,6 +64,18 @@ describe('where syncs run', () => {
     expect(gauge.mode).toBe('pool');
   });
 
+  it('allows for the transfer of large batches, but not for their stalls', () => {
+    const gauge = createSyncGauge();
+    const modeAfter = (count: number, durationMs: number, nowMs: number) => {
+      for (let i = 0; i < count; i++) gauge.record(durationMs, nowMs, 400_000);
+      return gauge.mode;
+    };
+    expect(modeAfter(200, 2.5, 0)).toBe('inline');
+    expect(modeAfter(1, defaultSyncLimits.stallMs, 0)).toBe('pool');
+    expect(modeAfter(64, 2.5, 2000)).toBe('inline');
+    expect(modeAfter(200, 8, 3000)).toBe('pool');
+  });
+
   it('leaves the loop after a single stall', () => {
     const { gauge, syncs } = clocked();
     syncs(100, 0.3);
