@@ -13,7 +13,7 @@ test.for([
   ['with', fastestCrc32()],
   ['without', fastestCrc32(missing)],
 ] as const)('%s the addon, checksums are those of the portable code, for views and seeds of all kinds', ([, crc32]) => {
-  for (const length of [0, 1, 191, 192, 193, 1351, 65_537])
+  for (const length of [0, 1, 127, 128, 129, 1351, 65_537])
     for (const start of [0, 3])
       for (const seed of [0, 1, 0x7fff_ffff, 0x8000_0000, 0xffff_ffff]) {
         const view = bytes.subarray(start, start + length);

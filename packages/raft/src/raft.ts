@@ -210,7 +210,7 @@ function onApplied(state: RaftState, index: number): void {
   invariant(index <= state.commitIndex, 'only committed entries are applied');
   if (index <= state.appliedIndex) return;
   state.appliedIndex = index;
-  if (index >= state.log.baseIndex) state.replaced.length = 0;
+  if (state.replaced.length > 0 && index >= state.log.baseIndex) state.replaced.length = 0;
 }
 
 function onLinkUp(state: RaftState, peer: MemberId, link: LinkId): void {

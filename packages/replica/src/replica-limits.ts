@@ -147,7 +147,7 @@ export function derivedLimits(given?: GivenLimits): ReplicaLimits {
       windowMessages: 512,
       memoryBytes: 2 * windowBytes,
       // An explicit `memoryBytes` also applies while all entries are applied.
-      appliedBytes: larger(2 * mib, given?.core?.memoryBytes),
+      appliedBytes: larger(mib, given?.core?.memoryBytes),
       messageBytes: chunkBytes,
       tailBytes: 2 * windowBytes,
     },

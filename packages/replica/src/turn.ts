@@ -228,7 +228,7 @@ export class Turn<M> {
   /** Lets the state machine do background work, such as freeing memory, between commands. */
   private tidy(backgroundMs: number): void {
     const { member, apply } = this.parts;
-    if (apply.midCommand) return;
+    if (member.options.stateMachine.tidy === undefined || apply.midCommand) return;
     const until = member.now() + backgroundMs;
     for (let steps = 0; member.machine.tidy(); steps++) {
       if (!apply.due && !member.needsDrain && steps < maxBackgroundSteps && member.now() < until) continue;

@@ -3,23 +3,22 @@ import * as zlib from 'node:zlib';
 import { crc32 as portableCrc32 } from '@quorate/interface';
 import type { Crc32 } from '@quorate/interface';
 
-/** Below this size, calling the native addon costs more than it saves. */
-const addonFromBytes = 192;
+/** Below this size, a call of native code costs more than it saves. */
+const nativeFromBytes = 128;
 
 /**
  * Returns the fastest available CRC-32 implementation; all of them compute the same checksums. The optional native addon uses
  * carry-less multiplication, which Node's zlib does not, but it is not built for every platform.
  */
 export function fastestCrc32(load: (name: string) => unknown = loadAddon): Crc32 {
-  // `zlib.crc32` was added in Node 20.15.
-  const ofNode = (zlib as { crc32?: Crc32 }).crc32 ?? portableCrc32;
-  let ofAddon: Crc32;
+  let native: Crc32;
   try {
-    ofAddon = (load('@node-rs/crc32') as { crc32: Crc32 }).crc32;
+    native = (load('@node-rs/crc32') as { crc32: Crc32 }).crc32;
   } catch {
-    return (bytes, seed) => ofNode(bytes, seed);
+    // `zlib.crc32` was added in Node 20.15.
+    native = (zlib as { crc32?: Crc32 }).crc32 ?? portableCrc32;
   }
-  return (bytes, seed) => (bytes.length < addonFromBytes ? ofNode(bytes, seed) : ofAddon(bytes, seed));
+  return (bytes, seed) => (bytes.length < nativeFromBytes ? portableCrc32(bytes, seed) : native(bytes, seed));
 }
 
 function loadAddon(name: string): unknown {

@@ -20,7 +20,7 @@ export function nodeHost(): NodeHost {
   const turn = createTurn((run) => setImmediate(run));
   const timers = createTimers(() => performance.now());
   return {
-    monotonicMs: () => performance.now(),
+    monotonicMs: performance.now.bind(performance),
     wallMs: () => Date.now(),
     random: secureRandom,
     endOfTurn: turn,

@@ -20,6 +20,7 @@ export interface Frame {
 }
 
 const headerBytes = 12;
+const noBytes = new Uint8Array(0);
 
 /**
  * Builds the first chunk of a frame: a 12-byte header followed by `head`. The caller sends raw payload chunks after it.
@@ -40,12 +41,16 @@ export function frameHead(type: FrameType, group: number, head: Uint8Array): Uin
 /** Splits a frame into its parts. Returns undefined if the frame is malformed, and never throws. */
 export function parseFrame(frame: Uint8Array): Frame | undefined {
   if (frame.length < headerBytes) return undefined;
-  const type = frame[0];
+  const type = getU32(frame, 0);
   if (type !== frameTypes.core && type !== frameTypes.runtime) return undefined;
-  if (frame[1] !== 0 || frame[2] !== 0 || frame[3] !== 0) return undefined;
   const end = headerBytes + getU32(frame, 8);
   if (end > frame.length) return undefined;
-  return { type, group: getU32(frame, 4), head: frame.subarray(headerBytes, end), rest: frame.subarray(end) };
+  return {
+    type,
+    group: getU32(frame, 4),
+    head: frame.subarray(headerBytes, end),
+    rest: end === frame.length ? noBytes : frame.subarray(end),
+  };
 }
 
 // These helpers avoid DataView, which needs the array's `buffer`. For a small array that forces V8 to move the bytes off its

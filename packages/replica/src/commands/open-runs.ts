@@ -16,7 +16,7 @@ export interface OpenRun {
   readonly link: LinkId;
   readonly token: number;
   /** Set only for a version activation or a seal, which have no caller. */
-  readonly onRejected?: () => void;
+  readonly onRejected?: (() => void) | undefined;
 }
 
 /** The batches that await the core's report, oldest first. */

@@ -294,14 +294,14 @@ export class Proposals<M> {
     this.proposeRun({ own: undefined, link: 0, token: 0, onRejected });
   }
 
-  private proposeRun(source: Omit<OpenRun, 'firstId' | 'count' | 'bytes' | 'reported'>): void {
+  private proposeRun({ own, link, token, onRejected }: Omit<OpenRun, 'firstId' | 'count' | 'bytes' | 'reported'>): void {
     const { member } = this.parts;
     const payloads = this.builder.finish();
-    const firstId = this.nextId;
-    this.nextId += payloads.count;
-    this.runs.list.push({ firstId, count: payloads.count, bytes: payloadBytes(payloads), reported: 0, ...source });
-    member.counters.proposed += payloads.count;
     const { count, body, ends, checksums } = payloads;
+    const firstId = this.nextId;
+    this.nextId += count;
+    this.runs.list.push({ firstId, count, bytes: payloadBytes(payloads), reported: 0, own, link, token, onRejected });
+    member.counters.proposed += count;
     member.step({ type: 'propose', run: { firstId, count, body, ends, checksums } });
   }
 

@@ -153,6 +153,7 @@ export class Refusals<M> {
   /** Fails the commands whose deadlines have passed. */
   expire(now: number): void {
     const { waiters } = this.parts;
+    if (now < waiters.earliestDeadlineMs) return;
     const endedBytes = waiters.bytesTaken - waiters.bytes;
     waiters.expire(now, (sequence) => this.giveUp(sequence, 'the deadline passed'));
     this.load.abandon(waiters.bytesTaken - waiters.bytes - endedBytes);

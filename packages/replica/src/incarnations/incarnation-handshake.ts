@@ -177,6 +177,7 @@ export class IncarnationHandshake<M> {
 
   /** Resends overdue handshake messages, and ends the startup check when it is complete. Called once per turn. */
   proceed(now: number): void {
+    if (this.open.size === 0 && this.member.staleCheckDone) return;
     for (const handshake of this.open.values()) if (now >= handshake.resendAtMs) this.sendReport(handshake);
     const { member, admission, met } = this;
     if (member.staleCheckDone || this.graceEndsMs === Number.POSITIVE_INFINITY) return;
@@ -191,7 +192,7 @@ export class IncarnationHandshake<M> {
 
   nextDeadlineMs(): number {
     let next = this.member.staleCheckDone ? Number.POSITIVE_INFINITY : this.graceEndsMs;
-    for (const { resendAtMs } of this.open.values()) next = Math.min(next, resendAtMs);
+    if (this.open.size > 0) for (const { resendAtMs } of this.open.values()) next = Math.min(next, resendAtMs);
     return next;
   }
 }

@@ -65,7 +65,7 @@ export class IncarnationTracker<M> {
   /** The incarnation of each connected peer, as reported in its handshake. */
   private readonly linked = new Map<MemberId, Incarnation['id']>();
   /** The members whose latest progress has not been written to the journal yet. */
-  private readonly unwrittenPeers = new Set<MemberId>();
+  private unwrittenPeers: MemberId[] = [];
   /** The incarnations that were already reported as missing, each as `member/id`. */
   private readonly missing = new Set<string>();
   private commit = 0;
@@ -213,7 +213,7 @@ export class IncarnationTracker<M> {
     const worked = newest.worked || (isSame && before.worked);
     this.others.set(member, { since, past: lives.slice(0, -1), newest: { ...newest, worked } });
     this.linked.set(member, newest.id);
-    this.unwrittenPeers.add(member);
+    this.noteUnwritten(member);
     this.changes += 1;
     // Even a known incarnation may not be durable yet, if another member reported it and the file is still being written.
     if (isSame && !this.writing) done();
@@ -235,7 +235,7 @@ export class IncarnationTracker<M> {
     if (newest === undefined || held <= newest.held) return;
     newest.held = held;
     newest.worked = true;
-    this.unwrittenPeers.add(peer);
+    this.noteUnwritten(peer);
     this.changes += 1;
   }
 
@@ -265,7 +265,7 @@ export class IncarnationTracker<M> {
       this.reportMissing(history);
       isNew ||= mine?.newest.id !== newest.id;
       this.others.set(member, { since, past: lives.slice(0, -1), newest: { ...newest } });
-      if (newest.worked) this.unwrittenPeers.add(member);
+      if (newest.worked) this.noteUnwritten(member);
       this.changes += 1;
       if (this.linked.has(member) && this.linked.get(member) !== newest.id) this.onSuperseded(member);
     }
@@ -288,10 +288,10 @@ export class IncarnationTracker<M> {
 
   /** Returns the peers' unwritten progress, which the caller must add to a batch that writes or commits entries. */
   progressToWrite(): readonly IncarnationProgress[] {
-    if (this.unwrittenPeers.size === 0) return noProgress;
+    if (this.unwrittenPeers.length === 0) return noProgress;
     if (!this.current.worked) {
       this.current = { ...this.current, worked: true };
-      this.unwrittenPeers.add(this.member.options.self);
+      this.noteUnwritten(this.member.options.self);
       this.onWorked();
     }
     // In memory, a peer counts as having `worked` only once its journal has grown. A restart loses that detail, and assumes that
@@ -304,25 +304,29 @@ export class IncarnationTracker<M> {
    * after the core's last write.
    */
   finalBatch(): JournalBatch | undefined {
-    for (const member of this.unwrittenPeers)
-      if (this.others.get(member)?.newest.worked === false) this.unwrittenPeers.delete(member);
-    const met = this.unwrittenPeers.size === 0 ? [] : this.takeProgress();
+    this.unwrittenPeers = this.unwrittenPeers.filter((member) => this.others.get(member)?.newest.worked !== false);
+    const met = this.unwrittenPeers.length === 0 ? [] : this.takeProgress();
     return met.length === 0 ? undefined : { entries: [], commit: this.commit, met };
+  }
+
+  private noteUnwritten(member: MemberId): void {
+    const peers = this.unwrittenPeers;
+    if (peers.length === 0) this.unwrittenPeers = [member];
+    else if (!peers.includes(member)) peers.push(member);
   }
 
   private takeProgress(): readonly IncarnationProgress[] {
     const { current, others, unwrittenPeers } = this;
     const { identity } = this.member;
-    const met: IncarnationProgress[] = [];
-    for (const member of unwrittenPeers) {
+    const met = unwrittenPeers.map((member) => {
       const newest = others.get(member)?.newest;
-      met.push({ member, life: newest?.id ?? current.id, held: newest?.held ?? 0 });
-    }
+      return { member, life: newest?.id ?? current.id, held: newest?.held ?? 0 };
+    });
     // Older releases cannot read a batch with `met`. Write none until every known peer tracks incarnations, so that an operator
     // can still downgrade.
     for (const peer of identity?.peerDisks.keys() ?? [])
       if (!others.has(peer) && !isChanged(this.member.roster.config)) return [];
-    unwrittenPeers.clear();
+    this.unwrittenPeers = [];
     return met;
   }
 

@@ -13,6 +13,8 @@ export interface MemorySource {
   /** Returns what the process holds beyond an empty member, including garbage. It must be cheap. */
   allocated(): MemoryUse;
   collectGarbage(): void;
+  /** Is told the size of each applied command, whose buffer will soon be garbage. It must be cheap. Default: none. */
+  noteApplied?(commandBytes: number): void;
 }
 
 /** A state of unknown make counts double, because its snapshots are commonly built in one piece. */
@@ -23,6 +25,8 @@ const bufferGarbageBytes = 64 * 2 ** 20;
 const pauses = { withRoom: 100, full: 10 } as const;
 /** Reading the statistics of the process takes at most this long. What takes longer is an examination, which has a pause of its own. */
 const maxStatisticsMs = 0.05;
+/** With more free heap than this, the pause between two readings of those statistics grows in proportion. */
+const ampleBytes = 128 * 2 ** 20;
 
 /**
  * The memory of all states of a member or node. A state machine reports its own use. Those that do not are charged with what the
@@ -69,7 +73,9 @@ export class MemoryBudget {
     this.creditBytes -= meter.window.growth * commandBytes;
     if (!meter.isUnknown && meter.window.needsMeasurement) this.creditBytes = 0;
     this.onChange();
-    if (this.limit.totalBytes < bufferGarbageBytes && commandBytes < Infinity) this.limitGarbage(commandBytes);
+    if (commandBytes === Infinity) return;
+    this.source.noteApplied?.(commandBytes);
+    if (this.limit.totalBytes < bufferGarbageBytes) this.limitGarbage(commandBytes);
   }
 
   /** Counts memory that belongs to no state machine here, in place of the amount of the last call. */
@@ -94,7 +100,10 @@ export class MemoryBudget {
     // One slow measurement is more likely a pause of the process than a large state.
     const ownMs = Math.min(durationMs, this.lastDurationMs);
     const processMs = this.unknown.size === 0 ? 0 : Math.min(this.clock.monotonicMs() - startMs - durationMs, maxStatisticsMs);
-    this.dueMs = startMs + (ownMs + processMs) * (free > 0 ? pauses.withRoom : pauses.full);
+    this.dueMs =
+      startMs +
+      (ownMs + processMs * Math.max(1, (free * this.lowestLimit.heapBytes) / ampleBytes)) *
+        (free > 0 ? pauses.withRoom : pauses.full);
     this.lastDurationMs = durationMs;
     return this.total;
   }

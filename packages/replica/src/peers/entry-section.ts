@@ -110,7 +110,15 @@ function readRun(view: DataView, start: number, rest: Uint8Array): EntryBatch | 
     checksums[i] = view.getUint32(checksumsAt + 4 * i, true);
   }
   if (previous !== bytes) return undefined;
-  return { first, count, epoch: { round, owner }, kind, body: bytes === 0 ? [] : [rest.subarray(0, bytes)], ends, checksums };
+  return {
+    first,
+    count,
+    epoch: { round, owner },
+    kind,
+    body: bytes === 0 ? [] : [bytes === rest.length ? rest : rest.subarray(0, bytes)],
+    ends,
+    checksums,
+  };
 }
 
 function isCount(value: number): boolean {

@@ -343,7 +343,9 @@ export class Links<M> {
       this.marked = sequence;
       this.mark = durabilityMark(sequence);
     }
-    return chunks.length === 1 ? [this.mark, chunks[0] as Uint8Array] : [this.mark, ...chunks];
+    const marked = [this.mark, chunks[0] as Uint8Array];
+    for (let i = 1; i < chunks.length; i++) marked.push(chunks[i] as Uint8Array);
+    return marked;
   }
 
   sendRuntime(link: LinkId, lane: Lane, message: RuntimeMessage, raw: readonly Uint8Array[], era = 0): void {

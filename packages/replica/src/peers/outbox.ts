@@ -88,7 +88,7 @@ export class Outbox {
       this.links.send(queue.link, queue.lane, item.chunks);
     }
     // Compact only when half of the array is empty, which keeps the amortised cost per frame constant.
-    if (queue.head * 2 > queue.items.length) {
+    if (queue.head < queue.items.length && queue.head * 2 > queue.items.length) {
       queue.items.splice(0, queue.head);
       queue.head = 0;
     }
