@@ -12,6 +12,7 @@ import { createCore, createPart, PartError } from '../parts/create-parts.ts';
 import type { ProtocolContext } from '../parts/parts.ts';
 import { servicePartsOf } from '../parts/service-parts.ts';
 import type { PartsMember } from '../parts/service-parts.ts';
+import { noteApplied } from '../service/garbage-collection.ts';
 import { processMemorySource } from '../service/state-memory.ts';
 import type { ResolvedOptions } from './member-options.ts';
 import { listedProtocol } from '../parts/listed-protocol.ts';
@@ -47,7 +48,8 @@ export async function peerPartsOf(options: PartOptions, host: Host): Promise<{ p
   const urlRules = urlRulesFor(options, own === undefined ? undefined : transport);
   if (listenUrl !== undefined) peerUrlOf(listenUrl, 'the option "listenUrl"', urlRules);
   const joinTransport = typeof given === 'object' ? undefined : () => create([]);
-  const platform = { checks: nodeChecks, urlRules, joinTransport, memory: processMemorySource() };
+  const memory = processMemorySource();
+  const platform = { checks: nodeChecks, urlRules, joinTransport, memory: memory && { ...memory, noteApplied } };
   return { parts: { core, transport, ...(codec && { codec }) }, platform };
 }
 

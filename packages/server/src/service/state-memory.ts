@@ -1,9 +1,9 @@
 import v8 from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import type { MemoryUse } from '@quorate/interface';
 import type { MemorySource } from '@quorate/replica/internal';
 import { processMemory } from './process-memory.ts';
 import type { ProcessMemory } from './process-memory.ts';
+import { collectGarbage } from './garbage-collection.ts';
 
 const mib = 1024 * 1024;
 /** The memory that an empty member needs to work: in total, with minimal buffers, and on the JavaScript heap. */
@@ -46,17 +46,4 @@ function allocated(): MemoryUse {
   const youngBytes = v8.getHeapSpaceStatistics().find((space) => space.space_name === 'new_space')?.space_used_size ?? 0;
   const heapBytes = Math.max(usedBytes - youngBytes - retainedBytes.heap, 0);
   return { heapBytes, totalBytes: heapBytes + Math.max(bufferBytes - retainedBytes.buffers, 0) };
-}
-
-let collect: ((options?: { readonly type: 'minor' }) => void) | undefined;
-
-function collectGarbage(): void {
-  if (collect === undefined) {
-    // The flag affects only new contexts, so the program gets no global `gc`.
-    v8.setFlagsFromString('--expose-gc');
-    collect = runInNewContext('globalThis.gc') as typeof collect;
-  }
-  collect?.();
-  // V8 frees buffers in the background, and counts them until the next collection begins.
-  collect?.({ type: 'minor' });
 }

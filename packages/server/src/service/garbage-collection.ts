@@ -1,0 +1,47 @@
+import v8 from 'node:v8';
+import { runInNewContext } from 'node:vm';
+
+/** This is twice the default `appliedBytes`, so a buffer in the log's cache survives at most one collection and stays young. */
+const minorEveryBytes = 2 * 2 ** 20;
+/** V8 lets a larger heap grow further between full collections, and such a heap is mostly the program's own. */
+const smallHeapBytes = 128 * 2 ** 20;
+
+let collector: ((options?: { readonly type: 'minor' }) => void) | undefined;
+let appliedBytes = 0;
+let isScheduled = false;
+
+function findCollector(): typeof collector {
+  const inNewContext = (): typeof collector => runInNewContext('globalThis.gc') as typeof collector;
+  collector ??= inNewContext();
+  if (collector !== undefined) return collector;
+  // The flag affects only the contexts that are created meanwhile, so the program gets no global `gc`.
+  v8.setFlagsFromString('--expose-gc');
+  collector = inNewContext();
+  v8.setFlagsFromString('--no-expose-gc');
+  return collector;
+}
+
+/** Runs a full collection. */
+export function collectGarbage(): void {
+  findCollector()?.();
+  // V8 frees buffers in the background, and counts them until the next collection begins.
+  findCollector()?.({ type: 'minor' });
+}
+
+/**
+ * Frees the buffers of applied commands with minor collections. V8 starts a full collection of a small heap after 8 MiB of new buffers,
+ * even if all are garbage, and large batches allocate too few objects to cause a minor collection earlier.
+ */
+export function noteApplied(commandBytes: number): void {
+  appliedBytes += commandBytes;
+  if (appliedBytes < minorEveryBytes || isScheduled) return;
+  isScheduled = true;
+  // A pause within the turn would use up the time slice of apply, and split the next batch.
+  setImmediate(collectYoung);
+}
+
+function collectYoung(): void {
+  appliedBytes = 0;
+  isScheduled = false;
+  if (v8.getHeapStatistics().used_heap_size < smallHeapBytes) findCollector()?.({ type: 'minor' });
+}
