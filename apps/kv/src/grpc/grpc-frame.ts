@@ -1,4 +1,5 @@
-import { bigField, numberFieldBytes, putFieldHead, putNumberField, varintBytes } from '../store/encoding/protobuf.ts';
+import { Buffer } from 'node:buffer';
+import { bigField, copyBytes, numberFieldBytes, putFieldHead, putNumberField, varintBytes } from '../store/encoding/protobuf.ts';
 
 /** The size of the prefix that gRPC puts before every message: a compression flag and a four-byte length. */
 export const frameHeadBytes = 5;
@@ -32,7 +33,8 @@ export class HeaderWriter {
     const bodyBytes = body.length - bodyOffset;
     if (bodyBytes > maxCopyBytes) return [this.framePrefix(revision, bodyBytes, 0), body.subarray(bodyOffset)];
     const frame = this.framePrefix(revision, bodyBytes, bodyBytes);
-    frame.set(bodyOffset === 0 ? body : body.subarray(bodyOffset), frame.length - bodyBytes);
+    // The reply to a put has no body, and a view would move its few bytes out of V8's heap.
+    if (bodyBytes > 0) frame.set(bodyOffset === 0 ? body : body.subarray(bodyOffset), frame.length - bodyBytes);
     return [frame, undefined];
   }
 
@@ -53,7 +55,7 @@ export class HeaderWriter {
     const frame = Buffer.allocUnsafe(frameHeadBytes + prefixBytes + roomBytes);
     putFrameHead(frame, prefixBytes + bodyBytes);
     let end = putFieldHead(frame, frameHeadBytes, 0x0a, headerBytes);
-    frame.set(this.identity, end);
+    copyBytes(frame, end, this.identity);
     end = putNumberField(frame, end + this.identity.length, 0x18, revision);
     putNumberField(frame, end, 0x20, this.term);
     return frame;

@@ -58,7 +58,9 @@ export class RequestAssembler {
     if (this.failure !== undefined) return at;
     const count = Math.min(to - at, this.length - this.heldBytes);
     const held = this.room(this.heldBytes + count);
-    bytes.copy(held, 1 + this.heldBytes, at, at + count);
+    // `copy` creates a view, which costs more than a loop over a short request.
+    if (count <= 64) for (let i = 0; i < count; i++) held[1 + this.heldBytes + i] = bytes[at + i] as number;
+    else bytes.copy(held, 1 + this.heldBytes, at, at + count);
     this.heldBytes += count;
     if (this.heldBytes === this.length) this.complete(held);
     return at + count;

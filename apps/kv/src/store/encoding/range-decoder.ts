@@ -29,6 +29,12 @@ export class RangeDecoder implements RangeRequest {
    */
   decode(bytes: Uint8Array, offset: number): Status {
     this.clear();
+    // Most requests have a short key and nothing else, and need no reader.
+    const keyBytes = bytes.length - offset - 2;
+    if (bytes[offset] === 10 && bytes[offset + 1] === keyBytes && keyBytes < 128) {
+      this.key = new Uint8Array(bytes.buffer, bytes.byteOffset + offset + 2, keyBytes);
+      return checkRange(this);
+    }
     try {
       const reader = new ProtobufReader(bytes);
       reader.pos = offset;
