@@ -6,6 +6,7 @@ import { VirtualNodes } from '../../../../packages/simulator/src/internal.ts';
 import { fileSharedStorage, fileStorage } from '../../../../packages/storage-file/src/index.ts';
 import { protocols } from '../../../support/node-cluster.ts';
 import { start as startNode } from '../../../support/shard-cluster.ts';
+import { countBuffers, visitedComponents } from './count-work.ts';
 
 // What a write costs three processes, counted in virtual time where they meet the operating system. A change that raises a count makes
 // writes slower on every machine. tests/support/processes/bench/write-path.bench.mjs measures the time. The
@@ -62,7 +63,7 @@ async function start<Process>(core: () => CoreKind<unknown>, open: (parts: Parts
 }
 
 /** The lower bound shows that the counter works, and asks for a new figure after a gain. */
-function expectCounts(measured: Record<string, number>, expected: Counts) {
+function expectCounts(measured: Record<string, number>, expected: Record<string, number>) {
   for (const [name, figure] of Object.entries(expected)) {
     expect.soft(measured[name], name).toBeLessThanOrEqual(figure * 1.1);
     expect.soft(measured[name], name).toBeGreaterThanOrEqual(figure * 0.8);
@@ -70,9 +71,38 @@ function expectCounts(measured: Record<string, number>, expected: Counts) {
 }
 
 describe.each(protocols)('%s', (_, core) => {
+  test('a command creates few buffers, drains the cores a few times, and leaves most components alone', async () => {
+    let drains = 0;
+    const kind = core();
+    const create: typeof kind.create = (...given) => {
+      const created = kind.create(...given);
+      const drain = created.drain.bind(created);
+      return Object.assign(created, { drain: (now: number) => (drains++, drain(now)) });
+    };
+    const { cluster, processes } = await start(
+      () => ({ ...kind, create }),
+      (options, files) =>
+        openMember({ ...options, stateMachine: { ...stateMachine }, onEvent() {}, storage: fileStorage(files) }),
+    );
+    await cluster.until(() => processes.some((member) => member.status().settled));
+    const leader = processes.find((member) => member.status().settled) ?? expect.unreachable();
+    const work = async () => {
+      for (let i = 0; i < rounds; i++) await cluster.run(leader.execute(nothing));
+    };
+    await cluster.advance(5000);
+    await work();
+    drains = 0;
+    const buffers = await countBuffers(work);
+    expectCounts({ buffers: buffers / rounds, drains: drains / rounds }, { buffers: 49, drains: 13 });
+    const components = await visitedComponents(work, rounds);
+    // V8 may miss the calls of a function that it has just optimized, so the count has no exact lower bound.
+    expect(components.length, components.join(' ')).toBeLessThanOrEqual(49);
+    expect(components).toContain('turn.ts');
+  });
+
   test('a member takes as many messages, socket writes, syncs and turns for 64 commands as for one', async () => {
     const { cluster, processes, perRound } = await start(core, (options, files) =>
-      openMember({ ...options, stateMachine, onEvent() {}, storage: fileStorage(files) }),
+      openMember({ ...options, stateMachine: { ...stateMachine }, onEvent() {}, storage: fileStorage(files) }),
     );
     await cluster.until(() => processes.some((member) => member.status().settled));
     const leader = processes.find((member) => member.status().settled) ?? expect.unreachable();
