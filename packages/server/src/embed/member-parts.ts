@@ -12,7 +12,6 @@ import { createCore, createPart, PartError } from '../parts/create-parts.ts';
 import type { ProtocolContext } from '../parts/parts.ts';
 import { servicePartsOf } from '../parts/service-parts.ts';
 import type { PartsMember } from '../parts/service-parts.ts';
-import { noteApplied } from '../service/garbage-collection.ts';
 import { processMemorySource } from '../service/state-memory.ts';
 import type { ResolvedOptions } from './member-options.ts';
 import { listedProtocol } from '../parts/listed-protocol.ts';
@@ -48,8 +47,7 @@ export async function peerPartsOf(options: PartOptions, host: Host): Promise<{ p
   const urlRules = urlRulesFor(options, own === undefined ? undefined : transport);
   if (listenUrl !== undefined) peerUrlOf(listenUrl, 'the option "listenUrl"', urlRules);
   const joinTransport = typeof given === 'object' ? undefined : () => create([]);
-  const memory = processMemorySource();
-  const platform = { checks: nodeChecks, urlRules, joinTransport, memory: memory && { ...memory, noteApplied } };
+  const platform = { checks: nodeChecks, urlRules, joinTransport, memory: processMemorySource() };
   return { parts: { core, transport, ...(codec && { codec }) }, platform };
 }
 

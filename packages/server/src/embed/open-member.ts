@@ -14,6 +14,7 @@ import { resolveServerOptions } from './member-options.ts';
 import type { MemberOptions, StateMemberOptions, WithParts } from './member-options.ts';
 import { clientTransportOf, peerPartsOf } from './member-parts.ts';
 import { markOrClose, storageOf } from './member-storage.ts';
+import { noteApplied } from '../service/garbage-collection.ts';
 
 /** A running member with a state machine: the one of `@quorate/member`, with `backup`. */
 export interface Member extends portable.Member {
@@ -67,9 +68,11 @@ export async function openMember(given: object): Promise<object> {
   const all = { ...others, ...parts, host, storage, ...(clientTransport && { clientTransport }) };
   const { electionTimeoutMs = defaultElectionTimeoutMs } = all.core;
   const protocols = builtInTargets({ electionTimeoutMs, heartbeatMs: electionTimeoutMs / 10 });
+  // A node gets no such collections, because its records cause enough of them.
+  const memory = platform.memory && { ...platform.memory, noteApplied };
   const { member, replica } = await holdingParts(
     all,
-    () => startMember(all, { ...platform, protocols }),
+    () => startMember(all, { ...platform, protocols, memory }),
     (started) => started.replica,
   );
   await markOrClose(options, member);
