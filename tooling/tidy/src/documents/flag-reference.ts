@@ -52,7 +52,7 @@ export function flagReference(helpOf: HelpOf): string {
     // A program's section keeps a row for each of its flags, because the check of quoted commands reads them there.
     const isSource = ({ title }: Table): boolean =>
       title.startsWith(program) || (title === sharedFlagsHeading && !tools.includes(program));
-    for (const [command] of help.matchAll(new RegExp(`(?<=^ +)${program} [a-z]+(?= )`, 'gmu'))) {
+    for (const [command] of help.matchAll(new RegExp(`(?<=^ +)${program} [a-z][a-z-]*(?= )`, 'gmu'))) {
       const flags = rowsOf(helpOf(command));
       parts.push(`### ${command}`, flags.length === 0 ? 'This command has no flags of its own.' : '');
       add(command, flags, tables.filter(isSource));
