@@ -42,6 +42,7 @@ function openHarness(): Promise<StorageHarness> {
 const manifest = {
   identity: true,
   clusterChange: true,
+  protocolChange: true,
   lives: true,
   machineName: true,
   quorumSizes: true,
