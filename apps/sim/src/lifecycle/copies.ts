@@ -146,7 +146,9 @@ export class Copies {
     machine.identity = identity;
     if (machine.mounted.data.lastId === member && this.disks.get(member) !== diskId)
       this.scene.violate('copies-kept', `${machine.name} runs under its old id, although it has set its data aside`);
-    if (!this.disks.has(member) && this.names.has(member)) this.onStep('new-id', machine);
+    if (this.disks.has(member) || !this.names.has(member)) return;
+    machine.mounted.data.newId = member;
+    this.onStep('new-id', machine);
   }
 
   private linked(machine: Machine, { member, diskId }: Identity): void {

@@ -49,6 +49,9 @@ export function healsItself(cluster: Cluster, machine: Machine): boolean {
   // The engine of another id may be somebody's only copy, so the member leaves it to the operator.
   const isForeignEngine = cluster.scene.plan.engines !== undefined && (engine.lastId ?? data.lastId) !== data.lastId;
   if (data.lastId !== undefined && isForeignEngine) return false;
+  // A volume whose id was removed before any peer met it is not empty, and only an operator lets a removed member back in.
+  const isRemoved = data.newId !== undefined && cluster.copies.config.members.every(({ id }) => id !== data.newId);
+  if (data.lastId === undefined && isRemoved) return false;
   const isOwnOrEmpty =
     data.lastId === undefined ? !cluster.mayFoundAgain && knowsMember(cluster, machine) : data.lastId === machine.ownId;
   return hasOwnVolumes(machine) || (repairsWiped && isOwnOrEmpty);

@@ -15,6 +15,8 @@ export interface Volume {
   wasDamaged?: boolean;
   /** The id with which a member of the original cluster has last linked to another on this volume. */
   lastId?: number;
+  /** The last new id that the volume was given, even if no peer has met that member. */
+  newId?: number;
 }
 
 /** The data directory and the engines are on separate volumes, so that either can be wrong alone. */
