@@ -1,3 +1,4 @@
+import { at } from '@quorate/interface';
 import type { FrameKind } from './frame-kinds.ts';
 
 /** A frame in a send queue. */
@@ -31,7 +32,7 @@ export class LaneQueues {
   }
 
   push(lane: number, frame: QueuedFrame): void {
-    const queue = this.lanes[lane] as LaneQueue;
+    const queue = at(this.lanes, lane);
     // Most queues hold one frame at a time, and the first `push` would make room for seventeen.
     if (queue.frames.length === 0) queue.frames = [frame];
     else queue.frames.push(frame);
@@ -39,7 +40,7 @@ export class LaneQueues {
   }
 
   isWaiting(lane: number): boolean {
-    const { frames, head } = this.lanes[lane] as LaneQueue;
+    const { frames, head } = at(this.lanes, lane);
     return head < frames.length;
   }
 
@@ -47,7 +48,7 @@ export class LaneQueues {
    * Dequeues frames of one lane and appends them to `taken`, until their total size reaches `shareBytes` or the lane is empty.
    */
   take(lane: number, shareBytes: number, taken: QueuedFrame[]): void {
-    const queue = this.lanes[lane] as LaneQueue;
+    const queue = at(this.lanes, lane);
     let bytes = 0;
     while (queue.head < queue.frames.length && bytes < shareBytes) {
       const frame = queue.frames[queue.head] as QueuedFrame;

@@ -1,3 +1,4 @@
+import { at } from '@quorate/interface';
 import type { LaneQueues, LinkHost, QueuedFrame } from '@quorate/links';
 import { headerBytes, writeHeader } from './frame-format.ts';
 
@@ -15,7 +16,7 @@ const copyBelowBytes = 16_384;
  */
 export function takeBatch(queue: LaneQueues): readonly QueuedFrame[] {
   const batch: QueuedFrame[] = [];
-  for (let lane = 0; lane < shares.length; lane++) if (queue.isWaiting(lane)) queue.take(lane, shares[lane] as number, batch);
+  for (let lane = 0; lane < shares.length; lane++) if (queue.isWaiting(lane)) queue.take(lane, at(shares, lane), batch);
   return batch;
 }
 
