@@ -241,7 +241,7 @@ importers:
         specifier: workspace:^
         version: link:../lock
       '@quorate/member':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/member
       '@quorate/multi-paxos':
         specifier: workspace:^

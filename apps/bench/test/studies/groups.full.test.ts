@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { runGroups } from '../../src/studies/groups/run-groups.ts';
 import { quietRun } from '../fixtures/bench-run.ts';
 
@@ -29,9 +29,12 @@ it('measures nodes against plain members, kills a node, and leaves no files', as
 }, 120_000);
 
 it('measures regions and a fourth node in virtual time', async () => {
+  const warn = vi.spyOn(process, 'emitWarning');
+  onTestFinished(() => warn.mockRestore());
   const run = quietRun(directory);
   await runGroups(run, { protocols: ['raft'], parts: ['regions'], plan });
   expect(run.notMeasured).toEqual([]);
+  expect(warn).not.toHaveBeenCalled();
   const { latencies = [], silence, growth } = run.manyGroups?.regions[0] ?? {};
   expect(latencies).toHaveLength(9);
   for (const { expectedMs, firstMs, medianMs } of latencies)

@@ -1,4 +1,5 @@
 import type { CoreKind } from '@quorate/interface';
+import { hostsWithFaults } from '@quorate/member/internal';
 import { openNode } from '@quorate/shards';
 import type { NodeOptions, ShardNode } from '@quorate/shards';
 import type { Distances } from '@quorate/simulator';
@@ -35,8 +36,10 @@ export function trialNodes({ core, seed, isInterrupted }: VirtualSetup, distance
     distancesMs,
     limitMs,
     founders: ['n1', 'n2', 'n3'],
-    open: (options, { host }, own) =>
-      openNode({ ...options, ...own, machines, records, core, storage: memorySharedStorage({ host }) }),
+    open(options, { host }, own) {
+      hostsWithFaults.add(host);
+      return openNode({ ...options, ...own, machines, records, core, storage: memorySharedStorage({ host }) });
+    },
     step(time, endMs) {
       if (isInterrupted()) throw new Interrupted('the command was interrupted');
       if (!time.step(endMs)) throw new Error(`the nodes did not finish within ${limitMs / 1000} s of virtual time`);
