@@ -20,6 +20,7 @@ test.each([
   ['apps/sim/bench/events.bench.mjs --seeds 0', '--seeds takes a number above 0, not "0".'],
   [`${services}/failover.bench.mjs --losses kill,frieze`, '--losses does not take "frieze".'],
   [`${services}/write-path.bench.mjs --round 1`, "'--round'"],
+  [`${services}/write-path.bench.mjs --baseline docs`, '--baseline docs is not a built checkout.'],
 ])('%s is refused', (words, text) => {
   expect(run(words)).toMatchObject({ status: 64, stdout: '', stderr: expect.stringContaining(text) as string });
 });

@@ -5,6 +5,7 @@
 // --heap tuned lets this checkout's embedding programs call tuneHeap, and --scale multiplies all counts. --profile records the warm rounds
 // of this checkout with perf, into FOLDER/PART.data. The number in a part's name is its commands in flight; put and get use gRPC.
 // In the report, `this` is this checkout. Parentheses hold 95 % intervals, or ranges with fewer than six rounds.
+import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -22,6 +23,8 @@ const flags = readFlags(
 const isProfiled = flags.profile !== '';
 if (isProfiled && flags.baseline !== '') refuse('--profile slows this checkout, so leave out --baseline.');
 if (isProfiled && !canProfile()) refuse("--profile needs Linux's perf, which Debian has in the package linux-perf.");
+if (flags.baseline !== '' && !existsSync(join(flags.baseline, 'packages/server/dist/index.js')))
+  refuse(`--baseline ${flags.baseline} is not a built checkout. Clone the repository there, and run "npm run build" in it.`);
 
 const versions = {
   this: { checkout: fileURLToPath(new URL('../../../..', import.meta.url)), tunesHeap: flags.heap === 'tuned', isProfiled },
