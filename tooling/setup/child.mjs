@@ -24,7 +24,8 @@ export function commandLine(command, args) {
 
 /**
  * Runs a program to its end. Children get a process group of their own, so that a signal to us reaches their children too;
- * none of them reads the terminal. With `capture`, the output is returned instead of shown. `onLine` takes each line of stdout.
+ * none of them reads the terminal. With `capture`, the output is returned instead of shown. `onLine` takes each line of stdout
+ * in either case.
  *
  * @param {string} command
  * @param {readonly string[]} args
@@ -40,7 +41,7 @@ export function run(command, args, { cwd, env = process.env, capture = false, on
     const child = spawn(...commandLine(command, args), { cwd, env, stdio, detached: !windows });
     const chunks = [];
     running.add(child);
-    child.stdout?.on('data', (chunk) => chunks.push(chunk));
+    child.stdout?.on('data', (chunk) => (capture ? chunks.push(chunk) : process.stdout.write(chunk)));
     if (onLine !== undefined && child.stdout !== null) createInterface({ input: child.stdout }).on('line', onLine);
     child.stderr?.on('data', (chunk) => chunks.push(chunk));
     child.on('error', (error) => {

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { run } from '../child.mjs';
 import { during } from '../progress.mjs';
 
@@ -49,4 +49,11 @@ test('the lines of a captured program are reported one by one', async () => {
     lines: ['ab', 'c'],
     output: 'abcd',
   });
+});
+
+test('a program whose lines are read still shows a line that has no end, as the dots of a test run', async () => {
+  const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  onTestFinished(() => write.mockRestore());
+  await run(process.execPath, ['-e', "process.stdout.write('...')"], { onLine() {} });
+  expect(write.mock.calls.join('')).toBe('...');
 });

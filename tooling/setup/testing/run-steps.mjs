@@ -17,7 +17,6 @@ export async function runSteps(steps) {
     const startMs = performance.now();
     let [passed, failed] = [0, 0];
     const onLine = (line) => {
-      process.stdout.write(`${line}\n`);
       [passed, failed] = /^(\d+) passed, (\d+) failed$/u.exec(line)?.slice(1).map(Number) ?? [passed, failed];
     };
     const options = { cwd: root, env: { ...process.env, ...env }, onLine };
