@@ -39,7 +39,7 @@ export function failoverSteps({ warmUp, failoverTrials, electionTimeoutMs }: Run
   ];
 }
 
-/** How long the load runs before the kill, to establish a baseline, and again after the new leader is ready. */
+/** How long the load runs before the kill, to establish a baseline, and again after service has resumed. */
 const quietMs = 1000;
 const pollMs = 50;
 const leaderWithinMs = 30_000;
@@ -114,17 +114,19 @@ async function oneTrial(
   const cpuReading = async () => ({ ...readCpu([...cluster.pids(), generator.pid]), hosts: await hosts?.readCpu() });
   const before = await cpuReading();
   const leadership = await waitForLeader(cluster, killed);
-  if (options.isPaused) await untilServed(generator);
+  await untilServed(generator);
   await sleep(recoveryMs);
   const after = await cpuReading();
   const times = failoverTimes(await generator.ask('history', undefined), killedAtMs, leadership);
-  if (times === undefined)
-    throw new Error(`no operation succeeded within ${recoveryMs} ms after the new leader ${leadership.leader} was ready`);
+  if (times === undefined) throw new Error(`no operation succeeded after the new leader ${leadership.leader} was ready`);
   const disturbed = isDisturbed(cpuShares(before, after), settings.limits);
   return { killed, leader: leadership.leader, ...times, disturbed };
 }
 
-/** A paused leader keeps its connections open, so the client leaves it only after a timeout of its own. */
+/**
+ * Service can resume long after the election: a disk may stall, and a paused leader keeps its connections open until the client's
+ * timeout. A study that lost such trials would hide its worst results.
+ */
 async function untilServed(generator: LoadGenerator): Promise<void> {
   const deadline = performance.now() + leaderWithinMs;
   const { succeeded } = await generator.ask('reading', undefined);
