@@ -49,7 +49,9 @@ export const nightlyParts = [
   ...['kv', 'lock', 'health', 'table'].map(clients),
   { name: 'engine', script: 'setup/test.mjs', args: ['--mode=engine'], env: { QUORATE_TEST_PROTOCOLS: 'all' } },
   { name: 'engine', script: 'setup/test-interop.mjs', args: ['--engine=rocksdb', '--without-quick'] },
-  files('engine', 'tests/integration/test/engine/'),
+  files('engine', 'tests/integration/test/engine/dockerfile', 'tests/integration/test/engine/move-to-rocksdb'),
+  // This test saturates the disk, so that an installation beside it takes many minutes.
+  files('engine', 'tests/integration/test/engine/larger-than-memory'),
   mutants('mutants-protocols', 'interface multi-paxos quorum raft zab'),
   mutants(
     'mutants-runtime',
