@@ -49,6 +49,16 @@ export const badIdentities: readonly BrokenStorage[] = [
     mustFail: ['an identity remembers the quorum sizes that it was given last'],
   },
   {
+    what: 'takes a candidate for the agreed id of the history',
+    storage: (inner) => ({ rememberHistory: (id, _isAgreed, done) => inner.rememberHistory?.(id, true, done) }),
+    mustFail: ['an identity remembers the id of the history, apart from its candidate'],
+  },
+  {
+    what: 'ignores unbindProtocol',
+    storage: () => ({ unbindProtocol: (done) => done() }),
+    mustFail: ['an unbound storage opens with any protocol, and reports the first'],
+  },
+  {
     what: 'records no state machine when it is new',
     storage: (inner) => ({ open: ({ machine: _machine, ...expected }, done) => inner.open(expected, done) }),
     mustFail: ['a new storage records the state machine that first opens it'],

@@ -51,6 +51,8 @@ function decorated(inner: Storage, broken: BrokenStorage, world: World): Storage
     rememberMachine: (machine, done) => inner.rememberMachine?.(machine, done),
     rememberCluster: (clusterId, done) => inner.rememberCluster?.(clusterId, done),
     rememberQuorumSizes: (sizes, done) => inner.rememberQuorumSizes?.(sizes, done),
+    rememberHistory: (id, isAgreed, done) => inner.rememberHistory?.(id, isAgreed, done),
+    unbindProtocol: (done) => inner.unbindProtocol?.(done),
     readMember: (done) => inner.readMember?.(done),
     rememberGenesis: (genesis, done) => inner.rememberGenesis?.(genesis, done),
     setMark: (mark, isSet, done) => inner.setMark?.(mark, isSet, done),
