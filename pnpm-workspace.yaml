@@ -29,12 +29,14 @@ catalog:
   '@noble/hashes': 2.5.1
   '@node-rs/crc32': 1.10.8
   '@seriousme/openapi-schema-validator': 2.11.0
+  '@stryker-mutator/instrumenter': 9.0.1
   '@types/aws4': 1.11.6
   '@types/better-sqlite3': 9.6.0
   '@types/big.js': 7.0.0
   '@types/dns-packet': 5.6.5
   '@types/node': 20.19.43
   '@types/ws': 8.18.2
+  '@vitest/coverage-v8': 4.1.12
   ajv: 8.20.0
   aws4: 1.13.2
   better-sqlite3: 12.11.1
@@ -52,7 +54,6 @@ catalog:
   knip: 6.44.2
   kubernetes-models: 4.5.1
   lit-html: 3.3.3
-  long: 5.3.2
   lossless-json: 4.3.3
   oxfmt: 0.79.0
   oxlint: 1.94.0
@@ -92,6 +93,7 @@ publicHoistPattern:
   - '@quorate/transport-*'
   - '@quorate/zab'
   - '@types/node'
+  - '@vitest/coverage-v8'
   - fast-check
   - knip
   - oxfmt

@@ -8,7 +8,7 @@ import { writeLocalTarballs } from './local-tarballs.mjs';
 import { filesBelow, readManifest, writeJson } from './public-packages.mjs';
 
 const parts = ['member', 'host', 'raft', 'transport-tcp', 'storage-file'];
-const maxBytes = 6_000_000;
+const maxBytes = 10_000_000;
 const limitMs = 300_000;
 
 /**

@@ -1,4 +1,4 @@
-import { Reader } from './generated/wire-format.ts';
+import { Reader } from 'protobufjs/minimal.js';
 
 /** Limits on decoding, so that a small malicious input cannot use up the stack or much memory. */
 export interface DecodeLimits {

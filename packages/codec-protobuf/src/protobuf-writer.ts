@@ -1,4 +1,4 @@
-import { Writer } from './generated/wire-format.ts';
+import { Writer } from 'protobufjs/minimal.js';
 
 /** A protobufjs writer. Create one with {@link createWriter}. Its `finish()` returns a copy that the caller owns. */
 export type ProtobufWriter = Writer;

@@ -147,10 +147,9 @@ export {
 
 // For implementers of servers.
 export type { MessageType } from '../message-type.ts';
-export { defaultDecodeLimits, emptyBytes } from '../protobuf-reader.ts';
-export { createWriter, encodeWith, ProtobufReader } from './long-values.ts';
+export { defaultDecodeLimits, emptyBytes, ProtobufReader } from '../protobuf-reader.ts';
 export type { DecodeLimits } from '../protobuf-reader.ts';
-export { writeInt64, writeInt64Big, writeUint64, writeUint64Big } from '../protobuf-writer.ts';
+export { createWriter, encodeWith, writeInt64, writeInt64Big, writeUint64, writeUint64Big } from '../protobuf-writer.ts';
 export type { ProtobufWriter } from '../protobuf-writer.ts';
 
 // For implementers of gateways: a description of every message's fields.
