@@ -1,7 +1,7 @@
 import { delimiter, dirname } from 'node:path';
 import process from 'node:process';
 import { ForksPoolWorker, type PoolRunnerInitializer } from 'vitest/node';
-import { software } from '../setup/interop/software.mjs';
+import { software } from '../interop/software.mjs';
 
 class Worker extends ForksPoolWorker {
   // Vitest has no option for a worker's program. It forks `process.execPath`, and does so before `start` first yields.

@@ -96,9 +96,9 @@ test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
       'run test:full --silent -- --phase=timed',
       'run test:interop --silent -- --quick',
       'test --silent -- --rest',
+      'tooling/interop/test-interop.mjs --quick --install-only',
       'tooling/setup/check.mjs format lint typecheck knip sherif',
       'tooling/setup/check.mjs tidy pack-check',
-      'tooling/setup/test-interop.mjs --quick --install-only',
     ];
     expect([await callsAfter(0), await callsAfter(10_000)]).toEqual([all, all]);
     expect(all.join(' ').split(' ')).toEqual(expect.arrayContaining(checks.map(({ name }) => name)));

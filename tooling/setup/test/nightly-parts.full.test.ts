@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { services } from '../interop/plan.mjs';
+import { services } from '../../interop/plan.mjs';
 import { root } from '../repository.mjs';
 import { chooseParts, nightlyParts } from '../testing/nightly-parts.mjs';
 

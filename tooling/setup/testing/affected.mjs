@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { services } from '../interop/plan.mjs';
+import { services } from '../../interop/plan.mjs';
 import { Problem } from '../problem.mjs';
 import { readJson, root, workspaceFolders } from '../repository.mjs';
 
@@ -56,7 +56,7 @@ export function stepsFor(folders) {
     folders.length > 0 && { name: 'tests', script: 'setup/test.mjs', args: ['--mode=all', '--passWithNoTests'], env },
     served.length > 0 && {
       name: 'clients',
-      script: 'setup/test-interop.mjs',
+      script: 'interop/test-interop.mjs',
       args: ['--quick', `--service=${served.join(',')}`],
     },
     isPacked && { name: 'packing', script: 'setup/check.mjs', args: ['pack-check'] },

@@ -14,7 +14,7 @@ const storyTests = [
 const files = (name, ...paths) => ({ name, script: 'setup/test.mjs', args: ['--mode=nightly', ...paths] });
 const clients = (service) => ({
   name: `clients-${service}`,
-  script: 'setup/test-interop.mjs',
+  script: 'interop/test-interop.mjs',
   args: [`--service=${service}`, '--engine=memory', '--without-quick'],
 });
 const mutants = (name, areas) => ({ name, script: 'mutation/mutate.mjs', args: [`--area=${areas.replaceAll(' ', ',')}`] });
@@ -48,7 +48,7 @@ export const nightlyParts = [
   files('upgrades', 'tests/integration/test/upgrades/'),
   ...['kv', 'lock', 'health', 'table'].map(clients),
   { name: 'engine', script: 'setup/test.mjs', args: ['--mode=engine'], env: { QUORATE_TEST_PROTOCOLS: 'all' } },
-  { name: 'engine', script: 'setup/test-interop.mjs', args: ['--engine=rocksdb', '--without-quick'] },
+  { name: 'engine', script: 'interop/test-interop.mjs', args: ['--engine=rocksdb', '--without-quick'] },
   files('engine', 'tests/integration/test/engine/dockerfile', 'tests/integration/test/engine/move-to-rocksdb'),
   // This test saturates the disk, so that an installation beside it takes many minutes.
   files('engine', 'tests/integration/test/engine/larger-than-memory'),

@@ -1,5 +1,5 @@
 import { describe } from 'vitest';
-import { software } from '../../../../tooling/setup/interop/software.mjs';
+import { software } from '../../../../tooling/interop/software.mjs';
 import { faults, testFaults } from './faults.ts';
 
 describe.each(['raft', 'multi-paxos', 'zab'])('on %s', (protocol) => {

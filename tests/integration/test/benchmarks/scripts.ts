@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { software } from '../../../../tooling/setup/interop/software.mjs';
+import { software } from '../../../../tooling/interop/software.mjs';
 
 const services = 'tests/support/processes/bench';
 

@@ -4,7 +4,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { scratch } from '../../../../apps/table/test/server/client.ts';
-import { software } from '../../../../tooling/setup/interop/software.mjs';
+import { software } from '../../../../tooling/interop/software.mjs';
 import { root } from '../../../../tooling/setup/repository.mjs';
 import { eventually, planned, small } from '../contract/cells.ts';
 import { table } from '../contract/subjects/table.ts';

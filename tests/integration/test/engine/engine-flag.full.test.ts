@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { software } from '../../../../tooling/setup/interop/software.mjs';
+import { software } from '../../../../tooling/interop/software.mjs';
 import { text } from '../contract/calls.ts';
 import { planned, small, started } from '../contract/cells.ts';
 import { table } from '../contract/subjects/table.ts';

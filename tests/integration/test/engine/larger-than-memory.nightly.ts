@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LargeTable, type LaunchedMember } from '@quorate/processes';
 import { expect, test, vi } from 'vitest';
-import { software } from '../../../../tooling/setup/interop/software.mjs';
+import { software } from '../../../../tooling/interop/software.mjs';
 import { json, runNode } from '../contract/calls.ts';
 import { planned } from '../contract/cells.ts';
 import { table } from '../contract/subjects/table.ts';

@@ -1,6 +1,6 @@
 import { LargeTable, type LaunchedMember } from '@quorate/processes';
 import { expect } from 'vitest';
-import { software } from '../../../../tooling/setup/interop/software.mjs';
+import { software } from '../../../../tooling/interop/software.mjs';
 import { eventually, planned } from '../contract/cells.ts';
 import { table } from '../contract/subjects/table.ts';
 import { json } from '../contract/calls.ts';

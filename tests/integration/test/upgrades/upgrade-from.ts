@@ -3,7 +3,7 @@ import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { LaunchedMember, LaunchOptions } from '@quorate/processes';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { software } from '../../../../tooling/setup/interop/software.mjs';
+import { software } from '../../../../tooling/interop/software.mjs';
 import { runNode } from '../contract/calls.ts';
 import { eventually, planned, small, type Cell } from '../contract/cells.ts';
 import { embeddedNode } from '../contract/subjects/embedded.ts';

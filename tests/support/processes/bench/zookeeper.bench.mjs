@@ -7,7 +7,7 @@ import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { startLockEnsemble, startZooKeeper } from '@quorate/processes';
-import { software } from '../../../../tooling/setup/interop/software.mjs';
+import { software } from '../../../../tooling/interop/software.mjs';
 import { compare, main, quantile, protocols, readFlags, scope } from './harness.mjs';
 import { failover } from './zookeeper/failover.mjs';
 import { memory } from './zookeeper/memory.mjs';

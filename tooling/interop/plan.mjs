@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { Problem } from '../problem.mjs';
+import { Problem } from '../setup/problem.mjs';
 
 export const protocols = ['raft', 'multi-paxos', 'zab'];
 export const services = ['kv', 'lock', 'health', 'table'];

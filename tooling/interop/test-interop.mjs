@@ -11,14 +11,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
-import { readPlan } from './interop/plan.mjs';
-import { resultPage, withTable } from './interop/results.mjs';
-import { installClient, runClient } from './interop/run-client.mjs';
-import { compile, prepare } from './prepare.mjs';
-import { runMain } from './problem.mjs';
-import { say } from './progress.mjs';
-import { root } from './repository.mjs';
-import { totalLine } from './testing/test-reports.mjs';
+import { readPlan } from './plan.mjs';
+import { resultPage, withTable } from './results.mjs';
+import { installClient, runClient } from './run-client.mjs';
+import { compile, prepare } from '../setup/prepare.mjs';
+import { runMain } from '../setup/problem.mjs';
+import { say } from '../setup/progress.mjs';
+import { root } from '../setup/repository.mjs';
+import { totalLine } from '../setup/testing/test-reports.mjs';
 
 await runMain(async () => {
   const startedMs = performance.now();

@@ -4,11 +4,11 @@ import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import process from 'node:process';
-import { run } from '../child.mjs';
-import { Problem } from '../problem.mjs';
-import { during } from '../progress.mjs';
-import { cacheFolder, root } from '../repository.mjs';
-import { withLock } from './with-lock.mjs';
+import { run } from '../setup/child.mjs';
+import { Problem } from '../setup/problem.mjs';
+import { during } from '../setup/progress.mjs';
+import { cacheFolder, root } from '../setup/repository.mjs';
+import { withLock } from '../setup/with-lock.mjs';
 
 const sources = join(root, 'tests', 'interop', 'clients');
 /** PostgreSQL refuses to run as root, so root runs it and Patroni as "nobody". */

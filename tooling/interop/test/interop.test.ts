@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test, vi } from 'vitest';
-import { clients, readPlan, services } from '../interop/plan.mjs';
-import { countResults, resultPage, withTable } from '../interop/results.mjs';
-import { runClient, testEnvironment, testFiles } from '../interop/run-client.mjs';
+import { clients, readPlan, services } from '../plan.mjs';
+import { countResults, resultPage, withTable } from '../results.mjs';
+import { runClient, testEnvironment, testFiles } from '../run-client.mjs';
 
 const planned = (line: string) =>
   readPlan(line.split(' ')).runs.map(({ client, protocols }) => `${client.name} ${protocols.join(',')}`);

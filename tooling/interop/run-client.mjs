@@ -1,7 +1,7 @@
 import process from 'node:process';
-import { Problem } from '../problem.mjs';
-import { runVitest } from '../testing/run-tests.mjs';
-import { describeCounts } from '../testing/test-reports.mjs';
+import { Problem } from '../setup/problem.mjs';
+import { runVitest } from '../setup/testing/run-tests.mjs';
+import { describeCounts } from '../setup/testing/test-reports.mjs';
 import { serviceOf } from './plan.mjs';
 import { countResults } from './results.mjs';
 import { databaseUser, software } from './software.mjs';
