@@ -295,6 +295,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   apps/examples:
     dependencies:
@@ -426,6 +427,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   apps/kv:
     dependencies:
@@ -472,6 +474,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   apps/lock:
     dependencies:
@@ -524,6 +527,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   apps/playground:
     dependencies:
@@ -570,6 +574,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   apps/sim:
     dependencies:
@@ -643,6 +648,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   apps/table:
     dependencies:
@@ -690,6 +696,7 @@ importers:
       '@quorate/engine-rocksdb':
         specifier: workspace:^
         version: link:../../packages/engine-rocksdb
+    publishDirectory: .cache/package
 
   packages/client:
     dependencies:
@@ -703,6 +710,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/codec-protobuf:
     dependencies:
@@ -725,6 +733,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/conformance:
     dependencies:
@@ -738,6 +747,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/engine-rocksdb:
     dependencies:
@@ -782,6 +792,7 @@ importers:
       '@harperfast/rocksdb-js':
         specifier: 'catalog:'
         version: 2.15.0
+    publishDirectory: .cache/package
 
   packages/failure-detector:
     dependencies:
@@ -798,6 +809,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/groups:
     dependencies:
@@ -850,6 +862,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/host:
     dependencies:
@@ -867,6 +880,7 @@ importers:
       '@node-rs/crc32':
         specifier: 'catalog:'
         version: 1.10.8
+    publishDirectory: .cache/package
 
   packages/http2-server:
     dependencies:
@@ -880,6 +894,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/interface:
     devDependencies:
@@ -892,6 +907,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/linearizability:
     devDependencies:
@@ -904,6 +920,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/links:
     dependencies:
@@ -917,6 +934,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/member:
     dependencies:
@@ -963,6 +981,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/multi-paxos:
     dependencies:
@@ -991,6 +1010,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/quorum:
     devDependencies:
@@ -1003,6 +1023,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/raft:
     dependencies:
@@ -1031,6 +1052,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/replica:
     dependencies:
@@ -1047,6 +1069,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/replicated-log:
     dependencies:
@@ -1060,6 +1083,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/server:
     dependencies:
@@ -1122,6 +1146,7 @@ importers:
       '@quorate/transport-zeromq':
         specifier: workspace:^
         version: link:../transport-zeromq
+    publishDirectory: .cache/package
 
   packages/shards:
     dependencies:
@@ -1168,6 +1193,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/simulator:
     dependencies:
@@ -1187,6 +1213,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/storage-file:
     dependencies:
@@ -1203,6 +1230,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/storage-memory:
     dependencies:
@@ -1219,6 +1247,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/testing:
     dependencies:
@@ -1268,6 +1297,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/transport-memory:
     dependencies:
@@ -1284,6 +1314,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/transport-tcp:
     dependencies:
@@ -1309,6 +1340,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/transport-zeromq:
     dependencies:
@@ -1337,6 +1369,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   packages/zab:
     dependencies:
@@ -1365,6 +1398,7 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    publishDirectory: .cache/package
 
   tests/browser:
     devDependencies:
@@ -1791,6 +1825,39 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+
+  tooling/typecheck:
+    devDependencies:
+      '@quorate/browser':
+        specifier: workspace:^
+        version: link:../../tests/browser
+      '@quorate/examples':
+        specifier: workspace:^
+        version: link:../../apps/examples
+      '@quorate/integration':
+        specifier: workspace:^
+        version: link:../../tests/integration
+      '@quorate/interop':
+        specifier: workspace:^
+        version: link:../../tests/interop
+      '@quorate/interop-runner':
+        specifier: workspace:^
+        version: link:../interop
+      '@quorate/mutation':
+        specifier: workspace:^
+        version: link:../mutation
+      '@quorate/pack-check':
+        specifier: workspace:^
+        version: link:../pack-check
+      '@quorate/runtimes':
+        specifier: workspace:^
+        version: link:../../tests/runtimes
+      '@quorate/tidy':
+        specifier: workspace:^
+        version: link:../tidy
+      '@quorate/vitest-settings':
+        specifier: workspace:^
+        version: link:../vitest
 
   tooling/vitest:
     devDependencies:

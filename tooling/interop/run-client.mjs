@@ -58,6 +58,6 @@ function runTestsOf(planned, paths) {
   const { client } = planned;
   const { folder = 'tests/interop', mode = 'oracle', pattern } = client.tests ?? {};
   const chosen = client.tests === undefined ? ['--mode=interop', ...testFiles(client)] : [`--mode=${mode}`, pattern];
-  const env = { ...testEnvironment(planned, paths), QUORATE_TEST_FOLDERS: folder };
+  const env = { ...testEnvironment(planned, paths), QUORATE_TEST_FOLDERS: folder, TEST_IS_PREPARED: 'true' };
   return runVitest([...chosen, '--reporter=verbose'], { env, capture: true });
 }

@@ -14,7 +14,8 @@ import process from 'node:process';
 import { readPlan } from './plan.mjs';
 import { resultPage, withTable } from './results.mjs';
 import { installClient, runClient } from './run-client.mjs';
-import { compile, prepare } from '../setup/prepare.mjs';
+import { compile } from '../setup/compile.mjs';
+import { prepare } from '../setup/prepare.mjs';
 import { runMain } from '../setup/problem.mjs';
 import { say } from '../setup/progress.mjs';
 import { root } from '../setup/repository.mjs';
@@ -26,7 +27,8 @@ await runMain(async () => {
   const installed = [];
   for (const { client } of runs) installed.push(await installClient(client));
   if (installsOnly) return installed.includes(undefined) ? 1 : 0;
-  await compile(await prepare(), ['apps/health', 'apps/kv', 'apps/lock', 'apps/table']);
+  await prepare();
+  await compile(['apps/health', 'apps/kv', 'apps/lock', 'apps/table']);
   say('running clients');
   const results = [];
   // Two at a time, because they spend much of their time waiting for leases and elections.

@@ -2,7 +2,9 @@ import { join } from 'node:path';
 import { tryBundles } from './bundles.mjs';
 import { installConsumers, tryConsumers } from './consumers.mjs';
 import { inspectTarball } from './inspect-tarball.mjs';
+import { tryJest } from './jest-recipes.mjs';
 import { tryGitUrl, tryOnePackage } from './one-package.mjs';
+import { tryPackageManagers } from './package-managers.mjs';
 import { publicPackages, readManifest } from './public-packages.mjs';
 import { trySmallMember } from './small-member.mjs';
 import { stageRelease } from './stage.mjs';
@@ -64,7 +66,12 @@ async function checkTarballs(root, directory, laterChecks) {
 }
 
 async function tryWithNpm(within) {
-  const installWithNpm = async () => [...(await tryOnePackage(within('npm'))), ...(await trySmallMember(within('member')))];
+  const installWithNpm = async () => [
+    ...(await tryOnePackage(within('npm'))),
+    ...(await trySmallMember(within('member'))),
+    ...(await tryPackageManagers(within('member'))),
+    ...(await tryJest(within('member'))),
+  ];
   const others = async () => [...(await tryTwoReleases(within('registry'))), ...(await tryBundles(within('consumers')))];
   return (await Promise.all([installWithNpm(), others()])).flat();
 }

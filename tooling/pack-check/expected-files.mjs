@@ -15,7 +15,8 @@ export function compareFiles(packed, expected) {
   return [...extra, ...missing];
 }
 
-function outputsOf(source) {
+/** The published files that the compiler makes of a source. */
+export function outputsOf(source) {
   if (!source.endsWith('.ts') || source.endsWith('.d.ts')) return [];
   const stem = source.slice(0, -3);
   return [`${stem}.js`, `${stem}.d.ts`];

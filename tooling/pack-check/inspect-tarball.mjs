@@ -7,6 +7,7 @@ import { typeProblems } from './declared-types.mjs';
 import { byName, compareFiles, expectedFiles } from './expected-files.mjs';
 import { brokenLinks } from './packed-links.mjs';
 import { filesBelow, readManifest } from './public-packages.mjs';
+import { publishDirectory } from './published-form.mjs';
 
 /** What Vite makes of the playground's page. */
 const siteFiles = ['index.html', 'page.css', 'page.js', 'third-party.txt', 'worker.js'].map((name) => `dist/site/${name}`);
@@ -41,7 +42,8 @@ function filesInside(tarball) {
 
 /** The files that the manifest lists beside the build: programs, documents and protobuf files; and a built page. */
 function listed(directory) {
-  const { files, scripts } = readManifest(directory);
+  const { scripts } = readManifest(directory);
+  const { files } = readManifest(publishDirectory(directory));
   const others = [...files.filter((name) => name !== 'dist'), ...(scripts?.build?.endsWith('vite build') ? siteFiles : [])];
   return others.flatMap((name) => {
     const below = name.includes('.') ? [] : filesBelow(join(directory, name));

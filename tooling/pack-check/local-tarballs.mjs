@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readManifest, writeJson } from './public-packages.mjs';
@@ -7,7 +7,7 @@ import { tarballOf, unpack } from './tarballs.mjs';
 
 /**
  * Copies the tarballs of a release into a folder, as `raft.tgz` and so on. Their dependencies on each other name those files, which npm
- * resolves beside the tarball, so any subset installs without a registry that has them.
+ * resolves beside the tarball, so any subset installs without a registry that has them. pnpm and Yarn need add-resolutions.mjs first.
  *
  * @param {{ tarballs: string, packages: readonly { manifest: any }[] }} release
  * @param {string} folder
@@ -15,6 +15,7 @@ import { tarballOf, unpack } from './tarballs.mjs';
 export function writeLocalTarballs({ tarballs, packages }, folder) {
   const files = new Map(packages.map(({ manifest: { name } }) => [name, `${name.split('/')[1]}.tgz`]));
   mkdirSync(folder, { recursive: true });
+  cpSync(new URL('add-resolutions.mjs', import.meta.url), join(folder, 'add-resolutions.mjs'));
   for (const { manifest } of packages) {
     repack(tarballOf(tarballs, manifest), join(folder, files.get(manifest.name)), (packed) => {
       for (const ranges of [packed.dependencies ?? {}, packed.optionalDependencies ?? {}])

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { run } from '../setup/child.mjs';
 import { Problem } from '../setup/problem.mjs';
-import { readManifest, workspacePackages } from './public-packages.mjs';
+import { publicPackages, readManifest, workspacePackages } from './public-packages.mjs';
 import { versionProblems } from './version-problems.mjs';
 
 /** The names of the changesets that no release has used yet. */
@@ -40,7 +40,7 @@ export async function applyChangesets(root) {
   const changes = after
     .map(({ manifest: { name, version } }, i) => ({ name, from: before[i].manifest.version, to: version }))
     .filter(({ from, to }) => from !== to);
-  if (changes.length > 0) changes.push(raiseBundle(root, changes));
+  changes.push(...raiseBundle(root));
   process.off('exit', restore);
   return changes;
 }
@@ -88,7 +88,22 @@ function numbersOf(version) {
   return version.split(/[.-]/, 3).map(Number);
 }
 
-function raiseBundle(root, changes) {
+/** The packages whose version is not the newest that the bundle's changelog lists, as after a plain "changeset version". */
+export function changesSinceBundle(root) {
+  const lines = [...(textOf(join(root, 'CHANGELOG.md')) ?? '').matchAll(/^- `(\S+)` (\S+)$/gmu)];
+  return publicPackages(root)
+    .map(({ manifest: { name, version } }) => ({
+      name,
+      from: lines.find((line) => line[1] === name)?.[2] ?? '0.0.0',
+      to: version,
+    }))
+    .filter(({ from, to }) => from !== to);
+}
+
+/** Gives the bundle a new version if a package has one. Returns that change, or none. */
+export function raiseBundle(root) {
+  const changes = changesSinceBundle(root);
+  if (changes.length === 0) return [];
   const { name, version: present } = readManifest(root);
   const version = bundleVersion(present, changes);
   const manifest = join(root, 'package.json');
@@ -98,5 +113,5 @@ function raiseBundle(root, changes) {
   const earlier = textOf(changelog)?.slice(title.length) ?? '';
   const list = changes.map((change) => `- \`${change.name}\` ${change.to}\n`).join('');
   writeFileSync(changelog, `${title}\n## ${version}\n\n${list}${earlier}`);
-  return { name, from: present, to: version };
+  return [{ name, from: present, to: version }];
 }

@@ -12,7 +12,7 @@ const scopedName = /(?<!--filter[= ])@[\w-]+\/[\w-]*(?![\w-]|\.\w)/g;
 
 /**
  * Describes the names of a release: `nameOf` gives a package's published name, and `rewrite` and `rewriteDocument` apply all
- * names to code and to Markdown.
+ * names to code and to Markdown. `isOwn` is false if no name changes.
  *
  * @param {{ parts: readonly { name: string }[], bundle: { name: string, repository: { url: string } } }} manifests
  * @param {{ scope?: string | undefined, site?: string | undefined }} own without them, the scope and the repository stay
@@ -37,7 +37,7 @@ export function releaseNames({ parts, bundle }, own) {
   const bundleName = new RegExp(`(?<=^# |from '|npm install )${bundle.name}(?![\\w-])`, 'gm');
   /** @param {string} text */
   const rewriteDocument = (text) => rewrite(text).replaceAll(bundleName, nameOf);
-  return { scope, site, nameOf, rewrite, rewriteDocument };
+  return { isOwn: own.scope !== undefined || site !== oldSite, scope, site, nameOf, rewrite, rewriteDocument };
 }
 
 /**
@@ -53,9 +53,6 @@ export function applyNames(directory, { nameOf, rewrite, rewriteDocument, site }
     writeFileSync(join(directory, file), file.endsWith('.md') ? rewriteDocument(text) : rewrite(text));
   }
   const manifest = readManifest(directory);
-  // Both refer to files and private packages of the checkout.
-  delete manifest.scripts;
-  delete manifest.devDependencies;
   const repository = { ...manifest.repository, url: `git+${site}.git` };
   writeJson(join(directory, 'package.json'), { ...manifest, name: nameOf(name), repository });
 }

@@ -1,4 +1,4 @@
-// npm run pack:folder -- FOLDER: builds and packs all packages into a folder, from which npm installs any of them without a registry.
+// npm run pack:folder -- FOLDER: builds and packs all packages into a folder, from which any of them installs without a registry.
 import { join, resolve } from 'node:path';
 import process from 'node:process';
 import { prepare } from '../setup/prepare.mjs';
@@ -28,5 +28,6 @@ await runMain(async () => {
   process.stdout.write(
     `Packed ${packages.length} packages. In your project, run for example: npm install ${join(folder, 'server.tgz')}\n`,
   );
+  process.stdout.write(`With pnpm or Yarn, first run there: node ${join(folder, 'add-resolutions.mjs')}\n`);
   return 0;
 });

@@ -11,7 +11,7 @@ import { Problem, runMain } from '../setup/problem.mjs';
 import { during } from '../setup/progress.mjs';
 import { runChild } from './child.mjs';
 import { chosenPackages } from './chosen-packages.mjs';
-import { waitingChangesets } from './next-versions.mjs';
+import { changesSinceBundle, waitingChangesets } from './next-versions.mjs';
 import { applyNames, releaseNames } from './own-name.mjs';
 import { provenanceFlags, publicRegistry } from './provenance.mjs';
 import { publicPackages, readManifest } from './public-packages.mjs';
@@ -59,6 +59,11 @@ function planRelease(options) {
   const unversioned = chosen.find(({ version }) => version === '0.0.0');
   if (unversioned !== undefined)
     throw new Problem(`${unversioned.name} has no version yet.`, 'run "npm run release:version", and commit the result.');
+  if (chosen.some(({ folder }) => folder === '.') && changesSinceBundle(root).length > 0)
+    throw new Problem(
+      'The bundle has no version for its newest packages.',
+      'run "npm run release:version", and commit the result.',
+    );
   if (waitingChangesets(root).length > 0)
     print('Changesets are waiting. Only "npm run release:version" gives their packages new versions.');
   return { names, chosen, others: all.filter((release) => !chosen.includes(release)) };
@@ -91,12 +96,12 @@ async function publishAll(releases, { names, registry, where, tag, tarballs: giv
   const env = { ...process.env };
   const tarballs = given ?? (await packAndCheck(scratch));
   // All are prepared first, so that a bad tarball is found while nothing is published.
-  const folders = releases.map(({ manifest }, i) => named(tarballOf(tarballs, manifest), join(scratch, `package-${i}`), names));
+  const packed = releases.map(({ manifest }, i) => named(tarballOf(tarballs, manifest), join(scratch, `package-${i}`), names));
   const provenance = provenanceFlags(registry, await publicRegistry(), process.env);
   const flags = ['--ignore-scripts', '--loglevel=warn', ...where, ...provenance, ...(tag === undefined ? [] : [`--tag=${tag}`])];
   for (const [i, { title }] of releases.entries()) {
     // npm gets the terminal, because it may ask for a second factor.
-    const { status } = spawnSync(...commandLine('npm', ['publish', folders[i], ...flags]), { cwd: root, env, stdio: 'inherit' });
+    const { status } = spawnSync(...commandLine('npm', ['publish', packed[i], ...flags]), { cwd: root, env, stdio: 'inherit' });
     if (status === 0) print(`published ${title}`);
     // The answer may have been lost, or a setting such as min-release-age may have hidden the version.
     else if (await isPublished(title, where)) print(`${title} is there already`);
@@ -123,6 +128,8 @@ function named(tarball, directory, names) {
   } catch (error) {
     throw new Problem(`${tarball} could not be unpacked: ${error.message}`, advice);
   }
+  // Packing again would give other bytes than "changeset publish" does.
+  if (!names.isOwn) return tarball;
   applyNames(folder, names);
   return folder;
 }

@@ -1,8 +1,8 @@
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { runChild } from './child.mjs';
-import { publicPackages, workspacePackages, writeJson } from './public-packages.mjs';
+import { publicPackages, workspacePackages } from './public-packages.mjs';
 
 const rootFiles = [
   'package.json',
@@ -27,7 +27,6 @@ export async function stageRelease(root, stage) {
   mkdirSync(stage, { recursive: true });
   for (const file of rootFiles)
     if (existsSync(join(root, file))) cpSync(join(root, file), join(stage, file), { recursive: true });
-  withoutMaps(join(stage, 'tsconfig.base.json'));
   symlinkSync(join(root, 'node_modules'), join(stage, 'node_modules'), 'junction');
   const folders = publicPackages(root).map(({ folder }) => folder);
   // pnpm also has to know the other packages and their versions, so their manifests are copied.
@@ -50,8 +49,6 @@ export async function stageRelease(root, stage) {
 export async function buildStage(stage, folders) {
   const tsc = join(stage, 'node_modules', 'typescript', 'bin', 'tsc');
   const { problem } = await runChild(process.execPath, [tsc, '-b', ...folders], { cwd: stage, limitMs: 300_000 });
-  // The compiler's build information is useful only for this build, so it is not published.
-  for (const { folder } of publicPackages(stage)) rmSync(join(stage, folder, 'dist', '.tsbuildinfo'), { force: true });
   if (problem !== undefined) return problem;
   const vite = join(stage, 'node_modules', 'vite', 'bin', 'vite.js');
   for (const cwd of folders.map((folder) => join(stage, folder)).filter((folder) => existsSync(join(folder, 'vite.config.ts')))) {
@@ -59,12 +56,6 @@ export async function buildStage(stage, folders) {
     if (page.problem !== undefined) return page.problem;
   }
   return undefined;
-}
-
-/** Source maps would point at sources that are not published. */
-function withoutMaps(file) {
-  const settings = JSON.parse(readFileSync(file, 'utf8'));
-  writeJson(file, { ...settings, compilerOptions: { ...settings.compilerOptions, sourceMap: false, declarationMap: false } });
 }
 
 function isNoProgram(path) {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { assemble } from '../setup/one-package.mjs';
 import { runChild } from './child.mjs';
 import { publicPackages } from './public-packages.mjs';
-import { toPublishedForm } from './published-form.mjs';
+import { writePublishedBundle, writePublishedPackage } from './published-form.mjs';
 
 const limitMs = 180_000;
 
@@ -12,7 +12,7 @@ const limitMs = 180_000;
 export async function packAll(stage, tarballs, packages = publicPackages(stage)) {
   mkdirSync(tarballs, { recursive: true });
   const folders = packages.map(({ folder }) => folder);
-  for (const folder of folders) toPublishedForm(stage, folder);
+  for (const folder of folders) writePublishedPackage(stage, folder);
   return pack(stage, tarballs, ['-r', ...folders.flatMap((folder) => ['--filter', `./${folder}`])]);
 }
 
@@ -20,7 +20,7 @@ export async function packAll(stage, tarballs, packages = publicPackages(stage))
 export async function packBundle(stage, tarballs) {
   const folders = publicPackages(stage).map(({ folder }) => folder);
   await assemble(stage, folders);
-  toPublishedForm(stage, '.');
+  writePublishedBundle(stage);
   return pack(stage, tarballs, []);
 }
 

@@ -4,6 +4,8 @@ import { build, prepare } from './prepare.mjs';
 import { runMain } from './problem.mjs';
 
 await runMain(async () => {
-  await build(await prepare(), process.argv.slice(2));
+  // Unlike npm, pnpm passes the separator on.
+  const args = process.argv.slice(2).filter((arg) => arg !== '--');
+  await build(await prepare(), args);
   return 0;
 });

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSyn
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import process from 'node:process';
-import { bundleCommand } from './bundle-command.mjs';
+import { buildProblem, generate } from './compile.mjs';
 import { checkNode } from './node-version.mjs';
 import { linkCommands } from './own-commands.mjs';
 import { environmentWithPnpm, explainFetch, pinnedVersion, runPnpm } from './pnpm.mjs';
@@ -23,7 +23,7 @@ export async function prepare() {
   mkdirSync(cacheFolder, { recursive: true });
   const env = await environmentWithPnpm(manifest.packageManager, say);
   await install(env);
-  await generate(env);
+  await generate();
   return env;
 }
 
@@ -41,22 +41,8 @@ export async function build(env, args = []) {
     };
     return runTurbo(['run', 'build', '--output-logs=new-only', ...args], env, { capture: true, onLine });
   });
-  checkBuilt(built);
+  if (built.code !== 0) throw buildProblem(built.output);
   linkCommands(root, readJson('package.json').bin);
-}
-
-/** Builds some folders and what they import with one run of the compiler. Where turbo has nothing cached, that is much faster. */
-export async function compile(env, folders) {
-  checkBuilt(await during('building', () => runPnpm(['exec', 'tsc', '-b', ...folders], { cwd: root, env, capture: true })));
-  await Promise.all(folders.map((folder) => bundleCommand(join(root, folder))));
-  for (const cwd of folders.map((folder) => join(root, folder)).filter((folder) => existsSync(join(folder, 'vite.config.ts'))))
-    checkBuilt(await during('building the playground', () => runPnpm(['exec', 'vite', 'build'], { cwd, env, capture: true })));
-}
-
-function checkBuilt({ code, output }) {
-  if (code === 0) return;
-  process.stderr.write(output);
-  throw new Problem('The build failed.', "fix the compiler's errors above and run the command again.");
 }
 
 /** A hash that changes whenever an install could have a different result: over the lockfile, the workspace settings and all manifests. */
@@ -113,11 +99,4 @@ function explainInstall(output) {
   if (!output.includes('ERR_PNPM_OUTDATED_LOCKFILE')) return explainFetch(output);
   const pnpm = `pnpm@${pinnedVersion(readJson('package.json').packageManager)}`;
   return `a package.json changed without the lockfile. Run "npx ${pnpm} install" and commit pnpm-lock.yaml.`;
-}
-
-async function generate(env) {
-  const result = await runTurbo(['run', 'generate', '--output-logs=errors-only'], env, { capture: true });
-  if (result.code === 0) return;
-  process.stderr.write(result.output);
-  throw new Problem('The codecs could not be generated.', 'read the output above; the .proto files are in packages/*/proto.');
 }

@@ -1,5 +1,5 @@
 import { readFileSync, readdirSync, existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** The root of the checkout. `import.meta.dirname` is missing in old versions of Node, which still have to print our messages. */
@@ -23,4 +23,34 @@ export function workspaceFolders() {
     }
   }
   return folders;
+}
+
+/** The folder of the package that contains a path, which is absolute or relative to the root. */
+export function packageOf(path, folders = workspaceFolders()) {
+  const inside = `${relative(root, resolve(root, path)).replaceAll('\\', '/')}/`;
+  return folders.find((folder) => inside.startsWith(`${folder}/`));
+}
+
+/** These packages and all that they or their tests depend on. */
+export function withDependencies(folders) {
+  return closure(folders, dependsOn);
+}
+
+/** These packages and all that depend on them, the nearest first. */
+export function withDependents(folders) {
+  return closure(folders, (manifest, other) => dependsOn(other, manifest));
+}
+
+function dependsOn({ dependencies, devDependencies, optionalDependencies }, { name }) {
+  return name in { ...dependencies, ...devDependencies, ...optionalDependencies };
+}
+
+/** @returns {string[]} */
+function closure(folders, isLinked) {
+  const manifests = new Map(workspaceFolders().map((folder) => [folder, readJson(folder, 'package.json')]));
+  const found = new Set(folders);
+  // A Set's iterator also visits what is added meanwhile.
+  for (const folder of found)
+    for (const [other, manifest] of manifests) if (isLinked(manifests.get(folder), manifest)) found.add(other);
+  return [...found];
 }

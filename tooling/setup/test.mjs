@@ -1,4 +1,4 @@
-// npm test: sets everything up, builds once, then runs the tests of all packages in one run of vitest.
+// npm test: sets everything up, then runs the tests of all packages in one run of vitest.
 //   npm test                             all except those in *.full.test.ts
 //   npm test -- --thorough               the same files with all seeds and cases, and with the tests tagged `large`
 //   npm test -- --rest                   only what --thorough adds; CI runs this after npm test
@@ -7,17 +7,14 @@
 //   npm test -- --filter=@quorate/raft   one package (turbo's filters)
 //   npm test -- -t "election"            the tests whose names match (vitest's arguments)
 import process from 'node:process';
-import { compile, prepare } from './prepare.mjs';
+import { prepare } from './prepare.mjs';
 import { runMain } from './problem.mjs';
-import { readJson, workspaceFolders } from './repository.mjs';
 import { runTests } from './testing/run-tests.mjs';
 import { countReport, describeReport, totalLine } from './testing/test-reports.mjs';
 
 await runMain(async () => {
   const started = Date.now();
   const env = await prepare();
-  const built = workspaceFolders().filter((folder) => readJson(folder, 'package.json').scripts?.build !== undefined);
-  await compile(env, built);
   const { report, notes } = await runTests(env, process.argv.slice(2));
   const { passed, failed } = countReport(report);
   const seconds = ((Date.now() - started) / 1000).toFixed(1);

@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import type { ViteUserConfig } from 'vitest/config';
+import { sourceLoading } from './source-loading.ts';
 
 /** The files that each `--mode` runs. A file's tier follows from what it touches: see docs/internals/testing.md. */
 const suffixes: Readonly<Record<string, string>> = {
@@ -11,9 +12,6 @@ const suffixes: Readonly<Record<string, string>> = {
   oracle: 'oracle.ts',
   interop: 'interop.ts',
 };
-
-/** The modules that Node loads itself: see native-sources.ts. */
-const sources = /\/(?:packages|apps|tests\/support|tests|tooling)\/[^/]+\/src\/.+\.ts$/u;
 
 const setupFiles = ['native-sources.ts', 'package-folder.ts', 'last-stat.ts', 'property-seed.ts', 'wait-timeout.ts'];
 
@@ -30,6 +28,7 @@ export function testSettings(mode: string, folders: readonly string[]): ViteUser
   const conditions = ['@quorate/source'];
   const timeoutMs = mode === 'test' ? 60_000 : 180_000;
   return {
+    plugins: [sourceLoading()],
     resolve: { conditions },
     ssr: { resolve: { conditions, externalConditions: conditions } },
     test: {
@@ -44,7 +43,6 @@ export function testSettings(mode: string, folders: readonly string[]): ViteUser
           description: 'needs a large input or a long wait, so that `npm test` runs it only with --rest or --thorough',
         },
       ],
-      server: { deps: { external: [sources] } },
       testTimeout: timeoutMs,
       hookTimeout: timeoutMs,
       expect: { poll: { timeout: waitTimeoutMs, interval: mode === 'interop' ? 100 : 50 } },

@@ -21,6 +21,7 @@ const manifest = (name: string, changes: object = {}): string =>
     license: 'Apache-2.0',
     files: ['dist', 'src'],
     sideEffects: false,
+    publishConfig: { directory: '.cache/package' },
     exports: { '.': entry('index'), './package.json': './package.json' },
     ...changes,
   });

@@ -90,6 +90,19 @@ describe('the release commands', { timeout: limitMs }, () => {
     expect((await publish(...ownName)).problem).toContain('has no version yet');
   });
 
+  test('give the bundle its version after a plain "changeset version"', async () => {
+    const plainVersion = () => outputOf(run(process.execPath, [near('../../../node_modules/@changesets/cli/bin.js'), 'version']));
+    await plainVersion();
+    expect(await outputOf(version())).toBe('sample 0.1.0\n');
+    write({ '.changeset/patch.md': changeset('high', 'patch') });
+    await commit();
+    await plainVersion();
+    expect((await publish('--dry-run')).problem).toContain('The bundle has no version for its newest packages');
+    expect(await outputOf(publish('--dry-run', 'high'))).toContain('would publish @sample/high@0.1.1');
+    expect(await outputOf(version())).toBe('sample 0.1.1\n');
+    expect(await outputOf(version())).toContain('all versions stay');
+  });
+
   test('publish one package under another scope, and then a patch of what it pins', async () => {
     expect(await outputOf(version())).toBe('@sample/high 0.1.0\n@sample/low 0.1.0\nsample 0.1.0\n');
     await pack();

@@ -14,7 +14,7 @@ const shortened = shortenedFiles(files, (file) => texts[file] ?? '');
 const result = (name: string, status: string, ...tags: string[]) => ({ name, assertionResults: [{ status, tags }] });
 
 test('finds the files of the tests of a package', () => {
-  expect(filesOfTests(['tooling/setup', 'tooling/vitest'])).toContain('tooling/setup/test/left-out.test.ts');
+  expect(filesOfTests(['tooling/setup', 'tooling/toolbox'])).toContain('tooling/setup/test/left-out.test.ts');
 });
 
 test('selects each file that a quick run shortens once', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sizeOf, splitArguments, withoutSettings } from '../testing/run-tests.mjs';
+import { sizeOf, splitArguments } from '../testing/run-tests.mjs';
 import { countReport, describeCounts, describeReport, totalLine } from '../testing/test-reports.mjs';
 
 const file = (status: string, ...tests: string[]) => ({
@@ -22,13 +22,7 @@ test('shortens only a run that names no tier, test or file', () => {
   for (const args of [[], ['--filter', '@quorate/raft'], ['--affected']]) expect(sizeOf(args)).toBe('quick');
   for (const args of [['--thorough'], ['--rest'], ['--mode=full'], ['-t', 'election'], ['log.test.ts']])
     expect(sizeOf(args)).toBe('thorough');
-  expect(splitArguments(['--thorough']).vitest).toEqual([]);
-});
-
-test("keeps a user's settings of the services from the tests, but not those of the tests", () => {
-  const kept = { PATH: '/bin', QUORATE_SEED: '7', QUORATE_TEST_PROTOCOLS: 'all' };
-  const settings = { QUORATE_NAME: 'a', QUORATE_SEEDS: '7', ETCD_DATA_DIR: 'b', ETCDCTL_USER: 'c', AWS_ACCESS_KEY_ID: 'd' };
-  expect(withoutSettings({ ...kept, ...settings })).toEqual(kept);
+  expect(splitArguments(['--', '--thorough']).vitest).toEqual([]);
 });
 
 test('counts the tests of a report', () => {

@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { services } from '../../interop/plan.mjs';
 import { Problem } from '../problem.mjs';
-import { readJson, root, workspaceFolders } from '../repository.mjs';
+import { packageOf, readJson, root, withDependents, workspaceFolders } from '../repository.mjs';
 
 const lines = (text) => text.split('\n').filter((line) => line !== '');
 
@@ -21,22 +21,14 @@ export function changedFiles(base) {
 
 /**
  * Returns the packages with a changed file, and those that depend on them. A page of the manual affects the packages whose tests
- * read it, and any other file outside the packages affects all.
+ * read it, and any other file outside the packages, like a setting of Vitest, affects all.
  */
 export function affectedFolders(files) {
   const folders = workspaceFolders();
-  const folderOf = (file) => folders.find((folder) => file.startsWith(`${folder}/`));
-  const outside = files.filter((file) => folderOf(file) === undefined);
+  const folderOf = (file) => packageOf(file, folders);
+  const outside = files.filter((file) => [undefined, 'tooling/vitest'].includes(folderOf(file)));
   if (outside.some((file) => !file.endsWith('.md'))) return folders;
-  const changed = new Set(files.map(folderOf).filter((folder) => folder !== undefined));
-  // A Set's iterator also visits what is added meanwhile.
-  for (const folder of changed) {
-    const { name } = readJson(folder, 'package.json');
-    for (const other of folders) {
-      const { dependencies, devDependencies, optionalDependencies } = readJson(other, 'package.json');
-      if (name in { ...dependencies, ...devDependencies, ...optionalDependencies }) changed.add(other);
-    }
-  }
+  const changed = new Set(withDependents(files.flatMap((file) => folderOf(file) ?? [])));
   const readers = new Set(outside.flatMap(testsThatName).map(folderOf));
   return folders.filter((folder) => changed.has(folder) || readers.has(folder));
 }

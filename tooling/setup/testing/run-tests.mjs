@@ -7,12 +7,12 @@ import { Problem } from '../problem.mjs';
 import { cacheFolder, root, workspaceFolders } from '../repository.mjs';
 import { describeLeftOut, filesOfTests, lostFiles, shortenedFiles } from './left-out.mjs';
 
-/** The projects of tooling/vitest/vitest.config.ts that each `--phase` runs. */
+/** The projects of vitest.config.ts that each `--phase` runs. */
 const phases = { long: '--project=library', timed: '--project=!library' };
 
 /**
  * Separates the filters, which are turbo's and select packages, from the arguments for vitest. Turbo's flags for its cache and its output
- * are accepted and dropped: tests are never cached.
+ * are accepted and dropped: only `turbo run test` caches tests.
  */
 export function splitArguments(args) {
   const filters = [];
@@ -23,7 +23,7 @@ export function splitArguments(args) {
     if (name === '--filter' || name === '-F') filters.push(`--filter=${given}`);
     else if (name === '--phase') vitest.push(projectsOf(given));
     else if (args[i] === '--affected') filters.push(args[i]);
-    else if (name === undefined && !['--force', '--thorough', '--rest'].includes(args[i])) vitest.push(args[i]);
+    else if (name === undefined && !['--', '--force', '--thorough', '--rest'].includes(args[i])) vitest.push(args[i]);
   }
   return { filters, vitest };
 }
@@ -44,7 +44,7 @@ export async function runTests(env, args) {
   const size = sizeOf(args);
   const cpuList = join(cacheFolder, `cpu-${process.pid}.tsv`);
   const own = { QUORATE_TEST_FOLDERS: folders.join(','), TEST_SIZE: size, TEST_CPU_LIST: cpuList };
-  const options = { env: { ...withoutSettings(env), ...own } };
+  const options = { env: { ...env, ...own } };
   const runWith = async (...more) => (await runVitest(['--reporter=dot', ...more, ...vitest], options)).report;
   const files = filesOfTests(folders);
   if (args.includes('--rest')) return runRest(shortenedFiles(files), runWith);
@@ -84,15 +84,6 @@ function keepCpuList(list) {
   return ['Most seconds of CPU (all files are in .cache/cpu-per-file.tsv):', ...lines.slice(0, 10)].join('\n');
 }
 
-/** The variables that configure a service or one of its clients. A user may have set them for a cluster of their own. */
-const settings =
-  /^(?:QUORATE_(?!TEST_|SEED$|PROPERTY_RUNS$|PARTITION_SEEDS$)|ETCD|AWS_(?!CA_BUNDLE$)|CONSUL_|ZOO|KAFKA_|(?:SERVER_)?JVMFLAGS$|NOTIFY_SOCKET$|FORCE_COLOR$)/u;
-
-/** Returns the environment without the variables that would change what the tested programs do. */
-export function withoutSettings(env) {
-  return Object.fromEntries(Object.entries(env).filter(([name]) => !settings.test(name)));
-}
-
 /** A quick run has fewer seeds and cases, and no tests with the tag `large`. Whoever names a tier, a test or a file gets all of it. */
 export function sizeOf(args) {
   const isChosen = (arg) => /^(?:--thorough|--rest$|--mode|--tagsFilter|--testNamePattern|-t$)/u.test(arg);
@@ -113,13 +104,7 @@ let runs = 0;
 export async function runVitest(args, options) {
   const file = join(cacheFolder, `vitest-${process.pid}-${runs++}.json`);
   const program = join(root, 'node_modules', 'vitest', 'vitest.mjs');
-  const all = [
-    program,
-    'run',
-    '--config=tooling/vitest/vitest.config.ts',
-    '--reporter=./tooling/vitest/report-file.reporter.ts',
-    ...args,
-  ];
+  const all = [program, 'run', '--reporter=./tooling/vitest/report-file.reporter.ts', ...args];
   const { code, output } = await run(process.execPath, all, {
     cwd: root,
     ...options,

@@ -3,8 +3,12 @@ import type { Finding, SourceFile } from './source-file.ts';
 
 const sourceScripts: Readonly<Record<string, RegExp>> = {
   build: /^tsc -b(?: && vite build| && node \.\.\/\.\.\/tooling\/setup\/bundle\.mjs \.)?$/,
-  prepack: /^node \.\.\/\.\.\/tooling\/tidy\/clean-build\.mjs$/,
+  prepack: /^node \.\.\/\.\.\/tooling\/pack-check\/prepack\.mjs$/,
+  test: /^vitest run$/,
+  typecheck: /^tsc -b(?: web)?$/,
+  lint: /^oxlint --type-aware --deny-warnings$/,
 };
+const publishConfig = JSON.stringify({ access: 'public', directory: '.cache/package', linkDirectory: false });
 
 /** Checks that the manifests of all public packages have the same form. */
 export function packageShape(files: readonly SourceFile[]): readonly Finding[] {
@@ -92,8 +96,8 @@ function published({ folder, manifest }: WorkspacePackage, files: readonly Sourc
   const expected = ['dist', 'src', ...['bin', 'page', 'proto'].filter(has)];
   if ((manifest.files ?? []).toSorted().join() !== expected.toSorted().join())
     wrong.push(`files: write ${JSON.stringify(expected)}`);
-  if (JSON.stringify(manifest.publishConfig) !== '{"access":"public"}') {
-    wrong.push('publishConfig: write { "access": "public" }; release:publish chooses registry and provenance');
+  if (JSON.stringify(manifest.publishConfig) !== publishConfig) {
+    wrong.push(`publishConfig: write ${publishConfig}; release:publish chooses registry and provenance`);
   }
   const name = manifest.name.replace('@quorate/', 'quorate-');
   const bin = JSON.stringify(manifest.bin ?? {});

@@ -28,10 +28,13 @@ export function manifest(folder: string, changes: object = {}): SourceFile {
       './package.json': './package.json',
     },
     files: ['dist', 'src'],
-    publishConfig: { access: 'public' },
+    publishConfig: { access: 'public', directory: '.cache/package', linkDirectory: false },
     scripts: {
       build: 'tsc -b',
-      prepack: 'node ../../tooling/tidy/clean-build.mjs',
+      prepack: 'node ../../tooling/pack-check/prepack.mjs',
+      test: 'vitest run',
+      typecheck: 'tsc -b',
+      lint: 'oxlint --type-aware --deny-warnings',
     },
   };
   return file(`${folder}/package.json`, JSON.stringify({ ...good, ...changes }));

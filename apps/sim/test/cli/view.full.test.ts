@@ -85,7 +85,7 @@ describe('quorate-sim view', () => {
       'flexible',
     ]);
     const ask = (query: Record<string, string>, headers = {}) =>
-      fetch(new URL(`lane.json?${new URLSearchParams(query)}`, url), { headers });
+      fetch(new URL(`lane.json?${new URLSearchParams(query).toString()}`, url), { headers });
     expect(await (await ask({ protocol: 'no "pre-vote"', link: 'members=3', until: '1000' })).json()).toMatchObject({
       recording: { protocol: 'raft', title: 'no "pre-vote"', toMs: 1000 },
     });
@@ -102,7 +102,9 @@ describe('quorate-sim view', () => {
     const { url } = await view('--config', configOf('bench-systems'));
     expect((await (await fetch(url)).text()).match(/(?<="quorate-lane" content=")[^"]*/gu)).toEqual(['eager', 'broken']);
     const ask = async (protocol: string) =>
-      (await fetch(new URL(`lane.json?${new URLSearchParams({ protocol, link: 'bench=1', until: '900' })}`, url))).json();
+      (
+        await fetch(new URL(`lane.json?${new URLSearchParams({ protocol, link: 'bench=1', until: '900' }).toString()}`, url))
+      ).json();
     expect(await ask('eager')).toMatchObject({ recording: { protocol: 'raft', title: 'eager', toMs: 900 } });
     expect(await ask('broken')).toMatchObject({ problem: expect.stringContaining('creating the core failed: no such option') });
   });

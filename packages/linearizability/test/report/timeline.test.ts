@@ -58,7 +58,7 @@ describe('a timeline', () => {
     expect(page).toContain('&lt;script&gt;alert(');
     expect(page).not.toContain('\u0007');
     expect(page).not.toMatch(/(src|href|url)\s*[=(]/);
-    const tags = new Set(Array.from(page.matchAll(/<\/?([a-z0-9]+)/g), ([, tag]) => tag));
+    const tags = new Set(Array.from(page.matchAll(/<\/?([a-z0-9]+)/g), ([, tag = '']) => tag));
     expect([...tags].sort()).toEqual([
       'body',
       'div',

@@ -1,9 +1,11 @@
 import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
 import process from 'node:process';
 import { defineConfig, mergeConfig, type ViteUserConfig } from 'vitest/config';
-import { root, workspaceFolders } from '../setup/repository.mjs';
-import { rocksdbPool } from './rocksdb-pool.ts';
-import { testSettings } from './test-settings.ts';
+import { packageOf, root, workspaceFolders } from './tooling/setup/repository.mjs';
+import { rocksdbPool } from './tooling/vitest/rocksdb-pool.ts';
+import { testSettings } from './tooling/vitest/test-settings.ts';
+import { removeUserSettings } from './tooling/vitest/user-settings.ts';
 
 const services = ['apps/health', 'apps/kv', 'apps/lock', 'apps/table', 'packages/server'];
 const integration = ['apps/bench', 'apps/examples', 'tests/browser', 'tests/integration', 'tests/interop', 'tests/runtimes'];
@@ -18,9 +20,14 @@ const onRocksdb: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-// All tests of the repository, in one run. `npm test -- --filter` passes the chosen packages in QUORATE_TEST_FOLDERS.
+// Vitest also finds this file from a package's folder, and then runs only that package. `npm test -- --filter` passes the chosen
+// packages in QUORATE_TEST_FOLDERS.
 export default defineConfig(({ mode }) => {
-  const chosen = process.env['QUORATE_TEST_FOLDERS']?.split(',') ?? workspaceFolders();
+  const here = packageOf(process.cwd());
+  const chosen = process.env['QUORATE_TEST_FOLDERS']?.split(',') ?? (here === undefined ? workspaceFolders() : [here]);
+  // A runner that starts Vitest many times provides the build and the environment itself.
+  const isPrepared = process.env['TEST_IS_PREPARED'] !== undefined;
+  if (!isPrepared) removeUserSettings(process.env);
   // `npm test` needs no second Node, so the engine's quick tests must not open a database.
   const engine = mode === 'test' ? [] : ['packages/engine-rocksdb'];
   const library = chosen.filter((folder) => ![...services, ...integration, ...engine].includes(folder));
@@ -46,8 +53,14 @@ export default defineConfig(({ mode }) => {
     project('engine', engine, { ...timed, pool: rocksdbPool }),
   ];
   return {
-    root,
+    root: join(root, here ?? '.'),
+    server: { watch: { ignored: [join(root, '.cache/**'), '**/{.turbo,dist,coverage}/**'] } },
     test: {
+      globalSetup: isPrepared ? [] : [join(root, 'tooling/vitest/build-first.ts')],
+      coverage: {
+        include: chosen.map((folder) => join(root, folder, 'src/**/*.ts').replaceAll('\\', '/')),
+        exclude: ['**/generated/**'],
+      },
       maxWorkers: Math.max(2, availableParallelism() - 1),
       teardownTimeout: 20_000,
       silent: 'passed-only',

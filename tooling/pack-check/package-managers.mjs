@@ -1,0 +1,45 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import process from 'node:process';
+import { runChild } from './child.mjs';
+import { writeJson } from './public-packages.mjs';
+
+const limitMs = 300_000;
+const yarn = ['npm', 'exec', '--yes', '--prefer-offline', '--package=@yarnpkg/cli-dist@4.19.0', '--', 'yarn'];
+const program = `import assert from 'node:assert/strict';
+import { testCluster } from '@quorate/testing';
+
+const cluster = await testCluster({ state: { name: 'counter', initial: { total: 1 }, apply: (state, n) => (state.total += n) } });
+assert.equal(await cluster.members.n1.execute(2), 3);
+await cluster.close();
+`;
+
+/**
+ * Installs a package with pnpm and with Yarn as the manual says, and runs it. `directory` has the folder `packed`.
+ *
+ * @param {{ directory: string }} setup
+ */
+export async function tryPackageManagers({ directory }) {
+  // Yarn does not read npm's settings.
+  const registry = await runChild('npm', ['config', 'get', 'registry'], { cwd: directory, limitMs });
+  const env = {
+    ...process.env,
+    YARN_NPM_REGISTRY_SERVER: registry.output.trim(),
+    YARN_GLOBAL_FOLDER: join(directory, 'yarn-cache'),
+    YARN_ENABLE_TELEMETRY: '0',
+  };
+  const results = [];
+  for (const [name, manager] of Object.entries({ pnpm: ['pnpm'], Yarn: yarn })) {
+    const cwd = join(directory, name);
+    mkdirSync(cwd);
+    writeJson(join(cwd, 'package.json'), { private: true });
+    writeFileSync(join(cwd, 'main.mjs'), program);
+    const run = async (command, ...args) => (await runChild(command, args, { cwd, env, limitMs })).problem;
+    const problem =
+      (await run(process.execPath, '../packed/add-resolutions.mjs')) ??
+      (await run(...manager, 'add', '../packed/testing.tgz')) ??
+      (await run(...manager, 'node', 'main.mjs'));
+    results.push({ title: `the packed folder installs with ${name}`, problem });
+  }
+  return results;
+}
