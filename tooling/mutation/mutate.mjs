@@ -3,6 +3,8 @@ import { writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
+import { prepare } from '../setup/prepare.mjs';
+import { runMain } from '../setup/problem.mjs';
 import { readCatalogue, renameInCatalogue } from './catalogue.mjs';
 import { createJudge, isGood } from './judge.mjs';
 import { choose, parseOptions, usage, UsageError } from './options.mjs';
@@ -17,7 +19,7 @@ for (const [signal, number] of Object.entries({ SIGINT: 2, SIGTERM: 15, SIGHUP: 
 }
 
 try {
-  process.exitCode = await main(parseOptions(process.argv.slice(2)));
+  await runMain(() => main(parseOptions(process.argv.slice(2))));
 } catch (error) {
   if (!(error instanceof UsageError)) throw error;
   process.stderr.write(`E_USAGE: ${error.message}. See --help.\n`);
@@ -25,6 +27,12 @@ try {
 }
 
 async function main(options) {
+  if (options.sample !== undefined && !options.help) {
+    Object.assign(process.env, await prepare());
+    // This module imports tools that a fresh clone has only now.
+    const { runSample } = await import('./sample/sample.mjs');
+    return runSample(options, say);
+  }
   const mutants = choose(readCatalogue(), options);
   if (options.help) say(usage);
   else if (options.list) for (const { area, id, title } of mutants) say(`${area.padEnd(16)} ${id.padEnd(44)} ${title}`);

@@ -1,15 +1,26 @@
 import { availableParallelism } from 'node:os';
+import { resolve } from 'node:path';
+import process from 'node:process';
 import { parseArgs } from 'node:util';
 
 export const usage = `npm run mutate -- [flags]: applies mutants one at a time, and checks that the tests kill each. No file changes.
 
-  --only ID[,ID…]     only these mutants
+Random mutants: --sample N [--since COMMIT] [PATH…]
+  --sample N          draws N mutants of the conditions and statements below the paths (default: all packages and apps)
+  --since COMMIT      only in lines that differ from that commit
+  --seed N            draws another sample (default 1)
+  --full              also uses the large tests and *.full.test.ts
+
+Without --sample, the known bugs of the catalogue:
   --area NAME[,…]     only the mutants of these packages
-  --jobs N            mutants at a time (default: the number of processors)
-  --limit SECONDS     for one run of tests (default 120)
-  --list              lists the mutants
   --check             only reports stale mutants
   --refresh           the same, and updates renamed identifiers in the catalogue
+
+Both:
+  --only ID[,ID…]     only these mutants
+  --jobs N            mutants at a time (default: the number of processors)
+  --limit SECONDS     for one run of tests (default 120). A sample selects tests for that long (default 45)
+  --list              lists the mutants
   --json FILE         writes every result
   --help              prints this
 
@@ -20,20 +31,47 @@ export class UsageError extends Error {}
 
 const text = { type: 'string' };
 const flag = { type: 'boolean', default: false };
-const flags = { only: text, area: text, jobs: text, limit: text, json: text, list: flag, check: flag, refresh: flag, help: flag };
+const flags = {
+  sample: text,
+  since: text,
+  seed: text,
+  full: flag,
+  only: text,
+  area: text,
+  jobs: text,
+  limit: text,
+  json: text,
+  list: flag,
+  check: flag,
+  refresh: flag,
+  help: flag,
+};
 
 /** Parses the command line. Throws `UsageError`. */
 export function parseOptions(args) {
-  let values;
+  let values, positionals;
   try {
     // Some package managers pass the `--` separator on.
-    ({ values } = parseArgs({ args: args.filter((arg) => arg !== '--'), options: flags }));
+    ({ values, positionals } = parseArgs({ args: args.filter((arg) => arg !== '--'), options: flags, allowPositionals: true }));
   } catch (error) {
     throw new UsageError(error.message);
   }
-  const { only, area, jobs = availableParallelism(), limit = 120, ...others } = values;
-  const limitMs = wholeNumber('--limit', limit) * 1000;
-  return { ...others, only: only?.split(','), areas: area?.split(','), jobs: wholeNumber('--jobs', jobs), limitMs };
+  const isSample = values.sample !== undefined;
+  const misplaced = (isSample ? ['area', 'check', 'refresh'] : ['since', 'seed', 'full']).find((name) => values[name]);
+  if (misplaced !== undefined) throw new UsageError(`--${misplaced} ${isSample ? 'does not go with' : 'needs'} --sample`);
+  if (!isSample && positionals.length > 0) throw new UsageError(`the path ${positionals[0]} needs --sample`);
+  const { only, area, sample, seed = 1, jobs = availableParallelism(), limit = isSample ? 45 : 120, ...others } = values;
+  return {
+    ...others,
+    only: only?.split(','),
+    areas: area?.split(','),
+    jobs: wholeNumber('--jobs', jobs),
+    limitMs: wholeNumber('--limit', limit) * 1000,
+    sample: isSample ? wholeNumber('--sample', sample) : undefined,
+    seed: wholeNumber('--seed', seed),
+    // npm runs scripts in the root, and passes the caller's directory in this variable.
+    paths: positionals.map((path) => resolve(process.env.INIT_CWD ?? '.', path)),
+  };
 }
 
 function wholeNumber(name, value) {

@@ -20,14 +20,23 @@ process.on('exit', () => {
  * @param {{ tests?: string | undefined, mutated?: { path: string, text: string }, limitMs: number }} options
  */
 export function runTests(folder, { tests, mutated, limitMs }) {
-  const all = ['run', '--config', config, '--reporter=json', '--bail=1', '--maxWorkers=1'];
+  const all = ['--config', config, '--bail=1', '--maxWorkers=1'];
   const args = tests === undefined ? all : [...all, '--mode=all', tests];
-  const env = { ...process.env, CI: 'true', NO_COLOR: '1', FORCE_COLOR: '0', QUORATE_MUTANT: JSON.stringify(mutated ?? {}) };
+  return runVitest(args, { cwd: folder, env: { QUORATE_MUTANT: JSON.stringify(mutated ?? {}) }, limitMs });
+}
+
+/**
+ * Runs Vitest and returns its verdict. The limit begins again whenever `progress` returns a new value.
+ *
+ * @param {readonly string[]} args
+ * @param {{ cwd: string, env: NodeJS.ProcessEnv, limitMs: number, progress?: () => number }} options
+ */
+export function runVitest(args, { cwd, env, limitMs, progress = () => 0 }) {
   return new Promise((resolve) => {
     // The run gets its own process group, so that hanging workers and the tests' child processes are killed with it.
-    const child = spawn(process.execPath, [vitest, ...args], {
-      cwd: folder,
-      env,
+    const child = spawn(process.execPath, [vitest, 'run', '--reporter=json', ...args], {
+      cwd,
+      env: { ...process.env, CI: 'true', NO_COLOR: '1', FORCE_COLOR: '0', ...env },
       stdio: ['ignore', 'pipe', 'pipe'],
       detached: true,
     });
@@ -38,9 +47,16 @@ export function runTests(folder, { tests, mutated, limitMs }) {
       late = true;
       endGroup(child);
     }, limitMs);
+    let last = progress();
+    const watch = setInterval(() => {
+      const now = progress();
+      if (now !== last) timer.refresh();
+      last = now;
+    }, 500);
     for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text) => (output += text));
     child.on('close', (code) => {
       clearTimeout(timer);
+      clearInterval(watch);
       running.delete(child);
       endGroup(child);
       resolve(late ? { verdict: 'late', about: `timed out after ${limitMs / 1000} s` } : readReport(code, output));

@@ -10,6 +10,9 @@ const { version } = createRequire(import.meta.url)('vite/package.json');
 const cache = fileURLToPath(new URL(`../../.cache/stripped-by-vite-${version}/`, import.meta.url));
 // The one source file that `npm run mutate` replaces for this run, in memory: its path and its text.
 const mutant = JSON.parse(process.env.QUORATE_MUTANT ?? '{}');
+// A sample replaces more text than a variable can hold.
+const plan = process.env.TEST_MUTATION_PLAN;
+const replaced = plan === undefined ? {} : JSON.parse(readFileSync(plan, 'utf8')).sources;
 
 export function resolve(specifier, context, next) {
   return next(specifier, { ...context, conditions: ['@quorate/source', ...context.conditions] });
@@ -18,7 +21,7 @@ export function resolve(specifier, context, next) {
 export async function load(url, context, next) {
   if (!url.startsWith('file:') || !url.endsWith('.ts')) return next(url, context);
   const path = fileURLToPath(url);
-  const text = path === mutant.path ? mutant.text : readFileSync(path, 'utf8');
+  const text = path === mutant.path ? mutant.text : (replaced[path] ?? readFileSync(path, 'utf8'));
   const kept = cache + createHash('sha256').update(path).update(text).digest('hex');
   if (!existsSync(kept)) keep(kept, await stripTypes(text, path));
   return { format: 'module', source: readFileSync(kept), shortCircuit: true };
