@@ -13,6 +13,7 @@ const folders = (process.env['PATH'] ?? '').split(delimiter);
 const found = programs.map((name) => folders.map((folder) => join(folder, name)).find((path) => existsSync(path)));
 
 let folder = '';
+let printed = '';
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'quorate-ci-'));
   for (const name of ['bin', 'checkout/.ci', 'shared/compat']) mkdirSync(join(folder, name), { recursive: true });
@@ -39,6 +40,7 @@ function run(seconds = 0): Promise<readonly [number, string | undefined]> {
   return new Promise((resolve) => {
     const env = { PATH: join(folder, 'bin'), HOME: folder, SECONDS: String(seconds), NODE_EXTRA_CA_CERTS: 'extra' };
     execFile(join(folder, 'bin', 'bash'), [join(folder, 'checkout', '.ci', 'run')], { env }, (error, stdout) => {
+      printed = stdout;
       resolve([error === null ? 0 : Number(error.code), stdout.trimEnd().split('\n').at(-1)]);
     });
   });
@@ -49,8 +51,10 @@ test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
   async () => {
     // The quick tests and their rest, both phases of the full ones, the clients, and both sets of checks.
     expect(await run()).toEqual([0, '19 passed, 0 failed']);
+    expect(printed).toContain('The compatibility suite did not run');
     says('shared/compat/run.sh', '28 held, 0 broken');
     expect(await run()).toEqual([0, '47 passed, 0 failed']);
+    expect(printed).not.toContain('did not run');
     says('shared/compat/run.sh', '27 held, 1 broken', 1);
     expect(await run()).toEqual([1, '46 passed, 1 failed']);
     // A missing last line counts as one failure.
