@@ -11,7 +11,7 @@ export type { SelfRepairOptions } from './repair/repair-options.ts';
 export { ConsensusError } from '@quorate/interface';
 export type { MemberOf, StateMember } from './state/state-member.ts';
 export type { Member } from './member.ts';
-export type { CopyOf, StateView } from './state/read-types.ts';
+export type { CopyOf, StateView } from './deprecated.ts';
 export type { ExecuteOptions, MemberContact, PeerStatus, SnapshotInfo } from '@quorate/replica';
 export { defineState } from './state/define-state.ts';
 export type { CommandOf, CommandsDefinition, EventOf, Handlers } from './state/define-state.ts';

@@ -8,6 +8,8 @@ export { isStackOverflow, tryWithLessStack } from './state/memory/stack-trial.ts
 export { callOptionNames, executeOptionNames, reportIgnoredOptions, warnOfUnknown } from './options/ignored-options.ts';
 export { hostsWithFaults, processWarnings } from './errors/process-warnings.ts';
 export { withExecute } from './leader-task/while-leader.ts';
+export type { AnyLeadership, TaskOf } from './leader-task/while-leader.ts';
+export type { ResultCopy, Selector } from './state/read-types.ts';
 export { whenReady } from './when-ready.ts';
 export { holdingParts } from './options/hold-parts.ts';
 export { protocolsRule, readyMadePart } from './options/member-options.ts';

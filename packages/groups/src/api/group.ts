@@ -1,10 +1,11 @@
 import { argumentError, checkBytes, checkCallback, decodeText, describeValue } from '@quorate/interface';
 import type { Consistency, StateMachine } from '@quorate/interface';
 import { scaledWaitMs } from '@quorate/interface/internal';
-import type { CopyOf, Execute, LeaderTask, StateDefinition, StateView, StopSignalOptions } from '@quorate/member';
+import type { Execute, LeaderTask, StateDefinition, StopSignalOptions } from '@quorate/member';
 import { copyOfAnswer, decodeReply, encodeCommand, readOnly, wholeState } from '@quorate/member/assembly';
 import type { PlainMachine } from '@quorate/member/assembly';
 import { executeOptionNames, withExecute } from '@quorate/member/internal';
+import type { AnyLeadership, ResultCopy, Selector, TaskOf } from '@quorate/member/internal';
 import { defaultReplicaLimits, toPromise } from '@quorate/replica';
 import type { CallOptions, Done, ExecuteOptions } from '@quorate/replica';
 import { checkCommandId } from '@quorate/replica/internal';
@@ -28,7 +29,10 @@ interface GroupBase<TaskExecute> {
    * replicas and leaders move. After a restore or a revival, tokens jump to the leader's clock in microseconds, so none repeats
    * unless that clock is behind the one of an earlier recovery. A group that is dropped and created again starts its tokens over.
    */
-  whileLeader(task: (leadership: LeaderTask<TaskExecute>) => unknown, options?: StopSignalOptions): Promise<void>;
+  whileLeader<Given extends AnyLeadership = LeaderTask<TaskExecute>>(
+    task: TaskOf<Given>,
+    options?: StopSignalOptions,
+  ): Promise<void>;
 }
 
 /**
@@ -51,8 +55,8 @@ export interface StateGroup<State, Command, Reply> extends GroupBase<Execute<Com
    * Calls `look` with a read-only view of the state, and resolves with a copy of its result. A node without a replica fetches the whole
    * state for this, which may have up to 16 MiB.
    */
-  read<Result>(look: (state: StateView<State>) => Result, options?: GroupReadOptions): Promise<CopyOf<Result>>;
-  /** This signature keeps a test double assignable to a group's `read`. */
+  read<Result>(look: Selector<State, Result>, options?: GroupReadOptions): Promise<ResultCopy<Result>>;
+  /** This signature takes generic results, and keeps a test double assignable to a group's `read`. */
   read<Result>(look: (state: State) => Result, options?: GroupReadOptions): Promise<Result>;
 }
 

@@ -7,14 +7,14 @@ import { watchState } from '../changes/watch.ts';
 import { closable } from '../disposal.ts';
 import type { Closable } from '../disposal.ts';
 import { withExecute } from '../leader-task/while-leader.ts';
-import type { LeaderTask } from '../leader-task/while-leader.ts';
+import type { AnyLeadership, LeaderTask, TaskOf } from '../leader-task/while-leader.ts';
 import type { Member } from '../member.ts';
 import type { OperatorCalls } from '../operator-calls.ts';
 import type { Execute } from './execute.ts';
 import { copyOfAnswer, decodeReply, encodeCommand } from './plain-machine.ts';
 import type { PlainMachine } from './plain-machine.ts';
 import { readOnly } from './read-only.ts';
-import type { CopyOf, StateView } from './read-types.ts';
+import type { ResultCopy, Selector } from './read-types.ts';
 import type { StateDefinition } from './state-definition.ts';
 
 /** A running member with a plain-data state. Commands, replies and results of reads must be representable as JSON. */
@@ -26,23 +26,23 @@ export interface StateMember<State, Command, Reply, Event extends object = objec
    */
   execute: Execute<Command, Reply, ExecuteOptions>;
   /** Runs `task` once in each tenure of this member as the leader, as {@link Member.whileLeader} describes. */
-  whileLeader(
-    task: (leadership: LeaderTask<Execute<Command, Reply, ExecuteOptions>>) => unknown,
+  whileLeader<Given extends AnyLeadership = LeaderTask<Execute<Command, Reply, ExecuteOptions>>>(
+    task: TaskOf<Given>,
     options?: StopSignalOptions,
   ): Promise<void>;
   /**
    * Calls `look` with a read-only view of the state, and resolves with a copy of its result. The state reflects every command
    * that was acknowledged before the call; with `consistency: 'local'`, only those that this member has applied.
    */
-  read<Result>(look: (state: StateView<State>) => Result, options?: ReadOptions): Promise<CopyOf<Result>>;
-  /** This signature keeps a client, or a test double, assignable to a member's `read`. */
+  read<Result>(look: Selector<State, Result>, options?: ReadOptions): Promise<ResultCopy<Result>>;
+  /** This signature takes generic results, and keeps a client, or a test double, assignable to a member's `read`. */
   read<Result>(look: (state: State) => Result, options?: ReadOptions): Promise<Result>;
   /**
    * Iterates over what `selector` returns for the state: first for the current state, as a linearizable read sees it, and then each
    * time the result differs. A slow consumer gets only the latest value. The iteration ends with `break`, the signal or `close`, and
    * throws what the selector throws.
    */
-  watch<Value>(selector: (state: StateView<State>) => Value, options?: StopSignalOptions): AsyncIterableIterator<CopyOf<Value>>;
+  watch<Value>(selector: Selector<State, Value>, options?: StopSignalOptions): AsyncIterableIterator<ResultCopy<Value>>;
   watch<Value>(selector: (state: State) => Value, options?: StopSignalOptions): AsyncIterableIterator<Value>;
   /** Iterates over the events that `apply` emits from now on, as {@link Member.events} describes. */
   events(options?: StopSignalOptions): AsyncIterableIterator<LoggedEvent<Event>>;

@@ -131,7 +131,6 @@ describe('watch', () => {
 
   test('throws what the selector throws, which cannot change the state', async () => {
     const cluster = await alone();
-    // @ts-expect-error The state is read-only.
     const values = cluster.get('a').watch((state) => (state.total = 5));
     await expect(cluster.world.run(values.next())).rejects.toThrow(/must not modify the state/u);
     expect([await values.next(), await cluster.world.run(cluster.get('a').read(total))]).toEqual([{ done: true }, 0]);

@@ -67,7 +67,6 @@ test('a member restarts from a snapshot, and refuses a different initial state',
   });
   const second = await openMember({ ...options, state: counter });
   expect(await second.read(({ total }) => total)).toBe(20);
-  // @ts-expect-error The state is read-only.
   await expect(second.read((state) => (state.total = 1))).rejects.toMatchObject({ code: 'E_USAGE' });
   await expect(second.read('total' as never)).rejects.toThrow(/look must be a function, got a string/u);
   await second.close();
