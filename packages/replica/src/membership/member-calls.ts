@@ -43,27 +43,29 @@ export type MembersDone = (error: ConsensusError | undefined, config: Config | u
  * unknown name or id, or `E_MEMBER_EXISTS` if a name or URL is taken.
  */
 export interface MemberCalls {
+  // The calls that take names are methods, so that a test double which takes only ids is assignable to them.
+
   /** Returns a configuration that reflects every change which completed before the call. */
   readonly listMembers: (options?: CallOptions) => Promise<Config>;
   /**
    * Adds the new members as learners, waits until they have caught up, switches all votes at once, and removes the members that
    * are not listed. Rejects with `E_CHANGE_IN_PROGRESS` if another change is unfinished and not overdue, unless `expectedConfigId` is given.
    */
-  readonly reconfigure: (change: Reconfiguration<MemberId | string>, options?: CallOptions) => Promise<Config>;
+  reconfigure(this: void, change: Reconfiguration<MemberId | string>, options?: CallOptions): Promise<Config>;
   /**
    * Adds a member, and resolves without waiting for it to start. Unless `learner` is set, it becomes a voter once it has caught
    * up.
    */
   readonly addMember: (member: NewMember & { readonly learner?: boolean }, options?: CallOptions) => Promise<Config>;
   /** Removes a member, which stops with `E_REMOVED` when it learns of that. The name of a member in repair stands for both its ids. */
-  readonly removeMember: (member: MemberId | string, options?: CallOptions) => Promise<Config>;
+  removeMember(this: void, member: MemberId | string, options?: CallOptions): Promise<Config>;
   /**
    * Promotes a learner to a voter. Rejects with `E_NOT_CAUGHT_UP` if it lags behind, and with `E_NOT_LEARNER` if it is already a
    * voter.
    */
-  readonly promoteMember: (member: MemberId | string, options?: CallOptions) => Promise<Config>;
+  promoteMember(this: void, member: MemberId | string, options?: CallOptions): Promise<Config>;
   /** Changes the URLs at which the other members dial this one. */
-  readonly updateMember: (member: MemberId | string, peerUrls: readonly string[], options?: CallOptions) => Promise<Config>;
+  updateMember(this: void, member: MemberId | string, peerUrls: readonly string[], options?: CallOptions): Promise<Config>;
 }
 
 /**
