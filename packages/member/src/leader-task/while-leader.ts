@@ -31,7 +31,8 @@ export interface LeaderTask<Execute> extends Leadership {
 
 /** What a test double of `whileLeader` must give to a task. */
 export interface AnyLeadership extends Leadership {
-  readonly execute?: unknown;
+  // oxlint-disable-next-line typescript/no-explicit-any -- No other type lets a test double omit the field and a task call it.
+  readonly execute?: any;
 }
 
 /**

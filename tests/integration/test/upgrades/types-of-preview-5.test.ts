@@ -43,6 +43,11 @@ test('a task gets a typed execute', () => {
     member.whileLeader((task: Task & { more: number }) => task.more),
   ]).toBeFunction();
   expectTypeOf((): Parameters<Sizes['whileLeader']>[0] => run).toBeFunction();
+  expectTypeOf(
+    (): Parameters<Sizes['whileLeader']>[0] =>
+      ({ execute }) =>
+        execute({ add: 1 }),
+  ).toBeFunction();
 });
 
 test('a test double of whileLeader may provide execute, or pass the task on', () => {
