@@ -1,7 +1,12 @@
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
 import type { UserConfig } from 'vite';
 import { browserOnly, markers } from './browser-only.ts';
+
+// Vite lists the licences of the page's libraries, but not those of the worker's.
+const licence = readFileSync(new URL('../../packages/codec-protobuf/node_modules/protobufjs/LICENSE', import.meta.url), 'utf8');
+const postBanner = `/*! Contains protobufjs.\n\n${licence}*/`;
 
 // The page is built from the sources of the packages, with relative URLs, so that any static host can serve it from any path.
 const config: UserConfig = defineConfig({
@@ -11,7 +16,11 @@ const config: UserConfig = defineConfig({
   resolve: { conditions: ['@quorate/source', 'browser'] },
   define: markers,
   plugins: [browserOnly()],
-  worker: { format: 'es', plugins: () => [browserOnly()], rolldownOptions: { output: { entryFileNames: 'worker.js' } } },
+  worker: {
+    format: 'es',
+    plugins: () => [browserOnly()],
+    rolldownOptions: { output: { entryFileNames: 'worker.js', postBanner } },
+  },
   build: {
     outDir: '../dist/site',
     emptyOutDir: true,
