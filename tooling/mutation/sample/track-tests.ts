@@ -8,7 +8,7 @@ const reached = ((globalThis as { reachedMutants?: Set<string> }).reachedMutants
 const file = expect.getState().testPath ?? '';
 const planned = plan.tests?.[file];
 // Tests may replace the clocks.
-const { uptime } = process;
+const uptime = process.uptime.bind(process);
 
 function log(test?: { id: string; ms: number; hasPassed: boolean }): void {
   appendFileSync(plan.log, `${JSON.stringify({ file, test, reached: [...reached] })}\n`);

@@ -5,6 +5,7 @@ import type { Finding, SourceFile } from './source-file.ts';
 
 interface ProjectSettings {
   readonly compilerOptions?: { readonly types?: readonly string[] };
+  readonly files?: readonly string[];
   readonly references?: readonly { readonly path: string }[];
 }
 
@@ -17,7 +18,8 @@ export function projectReferences(files: readonly SourceFile[]): readonly Findin
   const findings: Finding[] = [];
   for (const { folder, manifest } of packages) {
     const project = projectOf(folder, files);
-    if (project === undefined) continue;
+    // A project without files only lists other projects.
+    if (project === undefined || project.files?.length === 0) continue;
     const path = `${folder}/tsconfig.json`;
     const listed = (project.references ?? []).map((reference) => posix.join(folder, reference.path)).toSorted();
     const standsOn = { ...manifest.dependencies, ...manifest.optionalDependencies };

@@ -8,6 +8,8 @@ const shown = /(?<=^```sh\n)[\s\S]*?(?=^```$)|`[^`\n]+`/gmu;
 /** The flags that every command has. */
 const common = ['help', 'version'];
 const flagPage = 'docs/reference/flags.md';
+/** These pages tell their readers that they need pnpm. */
+const pagesWithPnpm = new Set(['CONTRIBUTING.md', 'docs/guides/publishing.md']);
 const services = new Set(['kv', 'lock', 'health', 'table']);
 
 /** The names that commands in documents may use. */
@@ -29,20 +31,21 @@ export function quotedCommands(files: readonly SourceFile[]): readonly Finding[]
     const report = (offset: number, message: string): void => void findings.push({ path, line: lineAt(text, offset), message });
     for (const block of text.matchAll(shown))
       for (const [offset, command] of commandsOf(block[0]))
-        for (const problem of problemsOf(command, known)) report(block.index + offset, `\`${command.trim()}\`: ${problem}`);
+        for (const problem of problemsOf(command, path, known)) report(block.index + offset, `\`${command.trim()}\`: ${problem}`);
     for (const { 0: name, index } of text.matchAll(/\bQUORATE_[A-Z_]+\b/gu))
       if (!variables.has(name)) report(index, `${name}: there is no such flag or variable`);
   }
   return findings;
 }
 
-function problemsOf(command: string, { scripts, paths, flags }: Known): readonly string[] {
+function problemsOf(command: string, page: string, { scripts, paths, flags }: Known): readonly string[] {
   const problems: string[] = [];
-  if (/(?:^|\s)pnpm\s/u.test(command)) problems.push('use npm or npx: readers do not have pnpm');
+  if (/(?:^|\s)pnpm\s/u.test(command) && !pagesWithPnpm.has(page)) problems.push('use npm or npx: readers do not have pnpm');
   const [, script] = /(?:^|\s)npm (?:run )?((?<=run )[\w:-]+|start|test)(?=\s|$)/u.exec(command) ?? [];
   if (script !== undefined && scripts[script] === undefined) problems.push(`package.json has no script "${script}"`);
   const [, program] = /(?:^|\s)node ([\w.-]+\/[\w./-]+\.mjs)/u.exec(command) ?? [];
-  if (program !== undefined && !paths.has(program)) problems.push(`there is no ${program}`);
+  // A path that begins with two dots is outside the checkout.
+  if (program !== undefined && !program.startsWith('../') && !paths.has(program)) problems.push(`there is no ${program}`);
   const [, app] = /quorate-([a-z]+)(?:\.mjs)?(?=\s|$)/u.exec(command) ?? [];
   // For kubectl, such a word is the name of an object.
   if (app === undefined || /^\s*kubectl create /u.test(command)) return problems;

@@ -1,0 +1,2 @@
+// Without this file, Vitest would take the page's vite.config.ts.
+export { default } from '../../vitest.config.ts';
