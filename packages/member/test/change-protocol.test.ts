@@ -115,6 +115,37 @@ test('a command that the old core still holds is applied by the new core', async
   expect([await cluster.world.run(held), await totalAt(follower)]).toEqual([2, 2]);
 });
 
+test('a member that has missed the seal does not repeat its command, which the snapshot contains', async () => {
+  let holdsNext = false;
+  let release: ((now: number) => void) | undefined;
+  let frozen: string | undefined;
+  // The leader appends the command just before the seal. From then on, the follower's core learns nothing, not even of a lost leader.
+  const coreOf = (name: string) =>
+    altered(raft(), (inner) => ({
+      step(input, now) {
+        if (holdsNext && input.type === 'propose') [holdsNext, release] = [false, (later) => inner.step(input, later)];
+        else if (frozen !== name) inner.step(input, now);
+      },
+      drain: (now) => ({ ...inner.drain(now), ...(frozen === name && { nextDeadline: Infinity }) }),
+    }));
+  const { cluster, follower, change, totalAt } = await started({}, (name) => ({
+    core: aroundSeal(coreOf(name), ({ seal, now }): void => {
+      frozen = follower;
+      release?.(now);
+      seal();
+    }),
+  }));
+  holdsNext = true;
+  const outcome = cluster
+    .get(follower)
+    .execute({ add: 1 }, { timeoutMs: 60_000 })
+    .catch((error: unknown) => error);
+  await cluster.world.until(() => !holdsNext);
+  await change('zab');
+  expect(await cluster.world.run(outcome)).toMatchObject({ outcome: 'unknown' });
+  expect(await totalAt(follower)).toBe(2);
+});
+
 test('a read whose index lies beyond the seal is confirmed again by the new core', async () => {
   const seen = { isArmed: false, newReads: 0 };
   const core = altered(raft(), (inner) => ({

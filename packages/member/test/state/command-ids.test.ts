@@ -2,6 +2,7 @@ import { runtimeCodec } from '@quorate/codec-protobuf';
 import { raft } from '@quorate/raft';
 import { describe, expect, test } from 'vitest';
 import { Cluster, counter, protocols } from '../fixtures/cluster.ts';
+import { echoMachine } from '../fixtures/echo-machine.ts';
 
 const one = { add: 1 };
 const executeAt = (cluster: Cluster, name: string, id: unknown, command: object = one) =>
@@ -36,6 +37,16 @@ describe.each(protocols)('with %s', (_name, core) => {
     expect((await cluster.world.run(Promise.all(calls))).toSorted((a, b) => a - b)).toEqual([1, 2, 3]);
     expect(await totalAt(cluster, follower)).toBe(3);
   });
+});
+
+test('a caller that modifies its reply does not change the reply of a repetition', async () => {
+  const stateMachine = { ...echoMachine(), apply: (command, _stamp, out) => out.reply(command.slice()) };
+  const cluster = await new Cluster({ state: undefined, stateMachine }, ['a']).start();
+  for (let i = 0; i < 3; i++) {
+    const reply = await executeAt(cluster, 'a', 'once', Uint8Array.of(7));
+    expect([...reply]).toEqual([7]);
+    reply.fill(0);
+  }
 });
 
 test('the first id needs no member that is down, if the data directories are of this release', async () => {

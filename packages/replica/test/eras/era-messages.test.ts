@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { decodeEraMessage } from '../../src/eras/era-messages.ts';
+import { encodeJson } from '../../src/eras/era.ts';
+import { eraAfter } from '../fixtures/sample-era.ts';
+
+const era = eraAfter(7);
+const request = { protocol: 'zab', formatVersion: 1, era: 0, configId: 1, applied: 0 };
+const meta = { id: 'a-1', index: era.base, epoch: era.epoch, ordinal: 0, version: 1, bytes: 9, configs: [era.config] };
+const offer = { do: 'offer', era, meta, core: [] };
+const refusal = { code: 'E_USAGE', text: 'no' };
+
+/** Copies of an object in each of which one field is missing. */
+const withoutEach = (value: object) => Object.keys(value).map((key) => ({ ...value, [key]: undefined }));
+const accepted = (messages: object[]) => messages.flatMap((message) => decodeEraMessage(encodeJson(message)) ?? []);
+
+test.each([
+  { do: 'announce', yours: 0 },
+  { do: 'check', token: 1, request },
+  { do: 'prepare', token: 1, request },
+  { do: 'seal', token: 1, request },
+  { do: 'reply', token: 1 },
+  { do: 'ask' },
+  offer,
+])('the message $do is accepted only with all its fields', (message) => {
+  expect(accepted([message, ...withoutEach(message)])).toEqual([message]);
+});
+
+test('a request or a refusal with a missing or wrong field is malformed', () => {
+  const requests = [...withoutEach(request), { ...request, era: -1 }, { ...request, applied: 0.5 }];
+  expect(accepted(requests.map((wrong) => ({ do: 'seal', token: 1, request: wrong })))).toEqual([]);
+  const refusals = [refusal, null, { ...refusal, code: 'E_INVENTED' }, ...withoutEach(refusal)];
+  expect(accepted(refusals.map((one) => ({ do: 'reply', token: 1, refusal: one })))).toMatchObject([{ refusal }]);
+});
+
+test('an offer needs a whole era, and a snapshot of that era whose id is no path', () => {
+  const changes = [{ id: '../identity' }, { index: era.base - 1 }, { configs: [] }, { configs: [era.config, {}] }];
+  expect(accepted(changes.map((change) => ({ ...offer, meta: { ...meta, ...change } })))).toEqual([]);
+  expect(accepted(withoutEach(meta).map((wrong) => ({ ...offer, meta: wrong })))).toEqual([]);
+  expect(accepted(withoutEach(era).map((wrong) => ({ ...offer, era: wrong })))).toEqual([]);
+});
+
+test('bytes that are no JSON are malformed', () => {
+  expect(decodeEraMessage(Uint8Array.of(0x7b))).toBeUndefined();
+});
