@@ -1828,6 +1828,9 @@ importers:
 
   tooling/typecheck:
     devDependencies:
+      '@quorate/api-docs':
+        specifier: workspace:^
+        version: link:../api-docs
       '@quorate/browser':
         specifier: workspace:^
         version: link:../../tests/browser

@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import process from 'node:process';
+import { parseArgs } from 'node:util';
 import { defineConfig, mergeConfig, type ViteUserConfig } from 'vitest/config';
 import { packageOf, root, workspaceFolders } from './tooling/setup/repository.mjs';
 import { rocksdbPool } from './tooling/vitest/rocksdb-pool.ts';
@@ -20,10 +21,16 @@ const onRocksdb: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
+/** Vitest does not apply `--root` and `--dir` to projects. */
+function requestedFolder(): string {
+  const { values } = parseArgs({ options: { root: { type: 'string', short: 'r' }, dir: { type: 'string' } }, strict: false });
+  return resolve(String(values.root ?? '.'), String(values.dir ?? '.'));
+}
+
 // Vitest also finds this file from a package's folder, and then runs only that package. `npm test -- --filter` passes the chosen
 // packages in QUORATE_TEST_FOLDERS.
 export default defineConfig(({ mode }) => {
-  const here = packageOf(process.cwd());
+  const here = packageOf(requestedFolder());
   const chosen = process.env['QUORATE_TEST_FOLDERS']?.split(',') ?? (here === undefined ? workspaceFolders() : [here]);
   // A runner that starts Vitest many times provides the build and the environment itself.
   const isPrepared = process.env['TEST_IS_PREPARED'] !== undefined;
@@ -58,8 +65,9 @@ export default defineConfig(({ mode }) => {
     test: {
       globalSetup: isPrepared ? [] : [join(root, 'tooling/vitest/build-first.ts')],
       coverage: {
-        include: chosen.map((folder) => join(root, folder, 'src/**/*.ts').replaceAll('\\', '/')),
-        exclude: ['**/generated/**'],
+        // In the root, only files that a test has loaded are listed, because compiling all others takes minutes.
+        ...(here !== undefined && { include: ['src/**/*.ts'] }),
+        exclude: ['**/src/generated/**', '*/*/{test,dist}/**', 'tests/support/*.ts', 'tooling/{setup,vitest}/**'],
       },
       maxWorkers: Math.max(2, availableParallelism() - 1),
       teardownTimeout: 20_000,

@@ -32,7 +32,8 @@ async function drawSample({ sample, seed, only, paths, since }, say) {
   const texts = new Map();
   const all = [];
   const chosen = chosenLines(root, { paths, since });
-  say(`· reading ${chosen.length} files`);
+  if (chosen.length === 0) throw new UsageError(`no source differs from ${since}`);
+  say(`· source files to read: ${chosen.length}`);
   for (const { file, ranges } of chosen) {
     texts.set(file, readFileSync(join(root, file), 'utf8'));
     const mutants = await mutantsOf(file, texts.get(file));

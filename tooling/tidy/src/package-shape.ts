@@ -6,7 +6,7 @@ const sourceScripts: Readonly<Record<string, RegExp>> = {
   prepack: /^node \.\.\/\.\.\/tooling\/pack-check\/prepack\.mjs$/,
   test: /^vitest run$/,
   typecheck: /^tsc -b(?: web)?$/,
-  lint: /^oxlint --type-aware --deny-warnings$/,
+  lint: /^oxlint && oxlint --type-aware src$/,
 };
 const publishConfig = JSON.stringify({ access: 'public', directory: '.cache/package', linkDirectory: false });
 

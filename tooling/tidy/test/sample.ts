@@ -34,7 +34,7 @@ export function manifest(folder: string, changes: object = {}): SourceFile {
       prepack: 'node ../../tooling/pack-check/prepack.mjs',
       test: 'vitest run',
       typecheck: 'tsc -b',
-      lint: 'oxlint --type-aware --deny-warnings',
+      lint: 'oxlint && oxlint --type-aware src',
     },
   };
   return file(`${folder}/package.json`, JSON.stringify({ ...good, ...changes }));

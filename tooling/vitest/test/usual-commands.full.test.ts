@@ -82,6 +82,12 @@ test.each([
   await expect(run(line, { cwd })).rejects.toThrow(/Tests +\d+ failed/u);
 });
 
+test.each(['--root', '--dir'])('%s selects a package', async (flag) => {
+  const files = await run(`pnpm vitest list --filesOnly ${flag} packages/quorum`, { cwd: root });
+  expect(files).toContain('test/tally.test.ts');
+  expect(files).not.toContain('raft/');
+});
+
 test('watch mode runs the tests again when a source changes', async () => {
   const args = [join(copy, 'node_modules/vitest/vitest.mjs'), '--watch'];
   const child = spawn(process.execPath, args, { cwd: quorum, env: { ...env, NO_COLOR: '1' }, stdio: ['pipe', 'pipe', 'ignore'] });
@@ -100,7 +106,8 @@ test('watch mode runs the tests again when a source changes', async () => {
 
 test('coverage finds the line that no test reaches', async () => {
   edit('src/majority.ts', (text) => `export function untested(): number {\n  return 1;\n}\n${text}`);
-  expect(await run('pnpm vitest run --coverage', { cwd: quorum })).toMatch(/^ majority\.ts .*\| 2 *$/mu);
+  for (const cwd of [quorum, copy])
+    expect(await run('pnpm vitest run --coverage', { cwd })).toMatch(/^ majority\.ts .*\| 2 *$/mu);
 });
 
 test('turbo runs each task once, and again after a change', async () => {
