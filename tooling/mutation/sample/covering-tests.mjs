@@ -16,9 +16,12 @@ export function coveringTests({ id }, log) {
   const files = new Set(shared.map(({ file }) => file));
   // A worker loads a module once, so any later test may depend on code that ran only outside the tests.
   const isStatic = hits.size > 0 && shared.length === hits.size;
-  return log
-    .filter((entry) => entry.test?.hasPassed === true && (isStatic || hits.has(entry) || files.has(entry.file)))
-    .map(({ file, test }) => ({ file, id: test.id, ms: test.ms }));
+  return passedTests(log.filter((entry) => isStatic || hits.has(entry) || files.has(entry.file)));
+}
+
+/** @returns {Test[]} */
+export function passedTests(log) {
+  return log.filter(({ test }) => test?.hasPassed === true).map(({ file, test }) => ({ file, id: test.id, ms: test.ms }));
 }
 
 /**

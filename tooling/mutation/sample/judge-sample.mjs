@@ -2,7 +2,7 @@ import { basename, join } from 'node:path';
 import { inParallel } from '../../pack-check/child.mjs';
 import { Problem } from '../../setup/problem.mjs';
 import { packageOf, root, withDependents } from '../../setup/repository.mjs';
-import { coveringTests, likeliestTests } from './covering-tests.mjs';
+import { coveringTests, likeliestTests, passedTests } from './covering-tests.mjs';
 import { withMutant, withProbes } from './mutants.mjs';
 
 /**
@@ -39,7 +39,7 @@ async function judgeWith(folders, results, setup) {
     const tests = likeliestTests(covering, { source: result.file, limitMs: setup.limitMs });
     result.covering += covering.length;
     result.tried += tests.length;
-    const outcome = tests.length === 0 ? undefined : await tryMutant(result, { folders, tests }, setup);
+    const outcome = tests.length === 0 ? undefined : await tryMutant(result, { folders, tests, coverage: log }, setup);
     if (result.fate !== 'undecided' || outcome?.fate === 'killed') Object.assign(result, outcome);
     setup.say(`[${++done}/${results.length}] ${result.fate.padEnd(9)} ${result.file}:${result.line} ${result.about}`.trimEnd());
   });
@@ -60,7 +60,8 @@ async function findCoverage(folders, mutants, { texts, jobs, isFull, run, say })
   return log;
 }
 
-async function tryMutant(mutant, { folders, tests }, { texts, isFull, run }) {
+async function tryMutant(mutant, { folders, tests, coverage }, setup) {
+  const { texts, isFull, run } = setup;
   const options = { workers: 1, stallMs: 20_000 + 5 * Math.ceil(Math.max(...tests.map(({ ms }) => ms))), isFull };
   const sources = { [join(root, mutant.file)]: withMutant(texts.get(mutant.file), mutant) };
   const { verdict, about, log } = await run({ sources, folders, tests: idsByFile(tests) }, options);
@@ -71,6 +72,10 @@ async function tryMutant(mutant, { folders, tests }, { texts, isFull, run }) {
   );
   const control = await run({ sources: {}, folders, tests: idsByFile(suspects.length > 0 ? suspects : tests) }, options);
   if (control.verdict === 'passed') return { fate: 'killed', about: about.split('\n')[0] };
+  const files = new Set(suspects.map(({ file }) => file));
+  const whole = passedTests(coverage).filter(({ file }) => files.has(file));
+  if (whole.length > suspects.length)
+    return tryMutant(mutant, { folders, coverage, tests: [...whole, ...tests.filter(({ file }) => !files.has(file))] }, setup);
   return { fate: 'undecided', about: `also fails without the mutant: ${control.about}` };
 }
 

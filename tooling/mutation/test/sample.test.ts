@@ -135,6 +135,28 @@ describe('a sampled mutant', () => {
     expect((await judge()).report).toContain('no test reaches it');
   });
 
+  test('gets the whole file if its test depends on an earlier one', async () => {
+    const log = [
+      passed('/a.test.ts', 'first'),
+      passed('/a.test.ts', 'second', mutant.id),
+      passed('/b.test.ts', 'other', mutant.id),
+    ];
+    const plans: string[] = [];
+    const run: typeof runPlan = async ({ tests = {} }) => {
+      plans.push(Object.values(tests).join());
+      return { verdict: plans.at(-1)?.startsWith('second') === true ? 'failed' : 'passed', about: 'a.test.ts: second', log };
+    };
+    const [result] = await judgeSample([mutant], {
+      texts: new Map([[file, text]]),
+      jobs: 1,
+      limitMs: 1000,
+      isFull: false,
+      run,
+      say() {},
+    });
+    expect([result?.fate, ...plans.slice(1, 4)]).toEqual(['survived', 'second,other', 'second', 'first,second,other']);
+  });
+
   test('is not judged by tests that do not load', async () => {
     await expect(judge('failed', 'failed', { probe: 'broken' })).rejects.toThrow('do not run without a mutant: why');
     expect((await judge('failed', 'failed', { probe: 'failed' })).fate).toBe('killed');
