@@ -1,10 +1,11 @@
+import { runtimeCodec } from '@quorate/codec-protobuf';
 import type { Core, CoreKind } from '@quorate/interface';
 import { multiPaxos } from '@quorate/multi-paxos';
 import { raft } from '@quorate/raft';
 import { envelopeKinds } from '@quorate/replica/internal';
 import { memoryMedium, memoryStorage } from '@quorate/storage-memory';
 import { zab } from '@quorate/zab';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster, collect, protocols, totals } from './fixtures/cluster.ts';
 
 const all = () => protocols.map(([, core]) => core());
@@ -70,6 +71,23 @@ describe.each(protocols)('from %s', (from, core) => {
     expect([totals(events).filter((total) => total > 1), events.end, cluster.errors]).toEqual([[11, 12, 13, 14], undefined, []]);
     expect(tokens).toEqual([...new Set(tokens)].toSorted((a, b) => a - b));
     expect(cluster.get(follower).status()).toMatchObject({ protocol: from, sessions: 1 });
+  });
+
+  test('the leader converts last, no member needs a snapshot, and the announcements end', async () => {
+    const converted: string[] = [];
+    const encode = vi.spyOn(runtimeCodec, 'encode');
+    onTestFinished(() => encode.mockRestore());
+    const { cluster, leader, change } = await started({ core: core() }, (name) => ({
+      onEvent: ({ text }: { text?: string }) =>
+        /protocol has changed|waiting for a snapshot/u.test(text ?? '') && converted.push(name),
+    }));
+    await change(to);
+    await cluster.world.advance(3000);
+    expect(converted.slice(2)).toEqual([leader]);
+    expect(encode).toHaveBeenCalledWith({ kind: 'era' });
+    encode.mockClear();
+    await cluster.world.advance(3000);
+    expect(encode).not.toHaveBeenCalledWith({ kind: 'era' });
   });
 
   test('a command that is committed after the seal is void, also after a restart', async () => {

@@ -20,11 +20,16 @@ const replacing = {
   ],
 };
 
-/** Returns what `n1` answers a damaged member: the code of a refusal, a membership change, or that a new id is ready. */
-function decision(config: object, { name = 'n5', member = 5, peerUrls = [`tcp://${name}`], linked = [1, 2, 3], ran = [] } = {}) {
+function grantsOfN1(report = (_text: string): unknown => undefined) {
   const host = { monotonicMs: () => 0, wallMs: () => 0 };
-  const options = resolveRepairOptions({ minIntervalMs: 0 });
-  const grants = new RepairGrants({ self: 'n1', options, host, report() {}, check: undefined });
+  return new RepairGrants({ self: 'n1', options: resolveRepairOptions({ minIntervalMs: 0 }), host, report, check: undefined });
+}
+
+/** Returns what `n1` answers a damaged member: the code of a refusal, a membership change, or that a new id is ready. */
+function decision(
+  config: object,
+  { name = 'n5', member = 5, peerUrls = [`tcp://${name}`], linked = [1, 2, 3], ran = [], grants = grantsOfN1() } = {},
+) {
   const contacts = {
     hasRun: (id: number) => ran.includes(id),
     isLinked: (id: number) => linked.includes(id),
@@ -45,6 +50,17 @@ test('a damaged voter is replaced by one change of the configuration that was ex
 
 test('no member is replaced while the successor of another catches up', () => {
   expect(decision(replacing)).toBe('E_CHANGE_IN_PROGRESS');
+});
+
+test('a member that leaves without a successor delays no repair', () => {
+  expect(decision({ ...healthy, members: replacing.members.slice(0, -1) })).toMatchObject({ voters: [1, 2, 3, { name: 'n5' }] });
+});
+
+test('a new id is reported once, however often its member asks', () => {
+  const lines: string[] = [];
+  const grants = grantsOfN1((text) => lines.push(text));
+  for (let i = 0; i < 2; i++) decision(replacing, { name: 'n4', member: 4, grants });
+  expect(lines).toEqual(['self-repair: n4 is replaced by member 6, because of E_JOURNAL_CORRUPT']);
 });
 
 test('a member that still runs is not replaced for a second process with its name', () => {

@@ -48,6 +48,17 @@ describe.each(kinds)('exports over %s', (_name, kind) => {
     expect(JSON.stringify(cluster.node(id).events)).not.toContain('E_DISK_STALLED');
   });
 
+  test('a download of many chunks reads the export once', () => {
+    const { cluster, write, machine } = durableCluster(kind, { snapshotCount: 5, limits: { snapshotChunkBytes: 512 } });
+    const leader = cluster.start().elected();
+    const follower = cluster.follower();
+    cluster.crash(follower.id);
+    write(120, 'v'.repeat(50));
+    cluster.restart(follower.id);
+    cluster.world.until(() => follower.machine.restores > 0, 'the download');
+    expect(machine(leader.id).readersMade).toBe(1);
+  });
+
   test('the log after a download is kept while the peer may still need it', () => {
     const { cluster, write } = durableCluster(kind, { snapshotCount: 5 });
     const leader = cluster.start().elected();

@@ -17,3 +17,22 @@ test.each([
   } as unknown as VersionParts<unknown>);
   expect(keeper.status().behind?.unlinked).toEqual(unlinked);
 });
+
+test.each([
+  [1, undefined, []],
+  [2, undefined, ['n2 does not report its version']],
+  [2, 1, ['n2 has version 1']],
+  [2, 2, []],
+])('a member with version %i, whose peer has version %s and connects twice, logs %j', (version, ofPeer, expected) => {
+  const lines: string[] = [];
+  const negotiator = new VersionNegotiator({
+    member: { options: { stateMachine: { version } }, log: (_level: string, text: string) => lines.push(text) },
+    admission: {
+      config: { members: [{ id: 2, name: 'n2' }] },
+      machineOf: () => ofPeer && { version: ofPeer, versionInForce: 1 },
+    },
+  } as unknown as VersionParts<unknown>);
+  negotiator.linkUp(2);
+  negotiator.linkUp(2);
+  expect(lines.map((line) => line.split(' of the state machine')[0])).toEqual(expected);
+});
