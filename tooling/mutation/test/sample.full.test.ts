@@ -23,6 +23,11 @@ test('real tests kill a wrong majority, let a harmless change survive, and do no
     if (!plan.folders.includes('packages/quorum')) return { verdict: 'passed', about: '', log: [] };
     const result = await runPlan(plan, options);
     counts.push(result.log.filter((entry) => entry.test !== undefined).length);
+    // A probe counts for the test that has reached it, and not for later tests.
+    const reaches = result.log
+      .filter((entry) => entry.file.endsWith('quorum-system.test.ts') && entry.test !== undefined)
+      .map(({ reached }) => Math.sign(reached.length));
+    if (plan.tests === undefined) expect(reaches.join('')).toContain('10');
     return result;
   };
   const results = await judgeSample(mutants, {
@@ -36,6 +41,13 @@ test('real tests kill a wrong majority, let a harmless change survive, and do no
   expect(results.map(({ fate }) => fate)).toEqual(['survived', 'killed', 'uncovered']);
   expect(counts[1]).toBe(results[0]?.covering);
   expect(counts[1]).toBeLessThan(counts[0] ?? 0);
+});
+
+test('the command lists the catalogue, or a sample', () => {
+  const list = (...args: string[]) =>
+    execFileSync(process.execPath, ['tooling/mutation/mutate.mjs', '--list', ...args], { cwd: root, encoding: 'utf8' });
+  expect(list()).toContain('raft-commit-old-term');
+  expect(list('--sample=1', join(root, file))).toContain(`${file}:`);
 });
 
 test('a sample is listed, and narrowed by ids', async () => {

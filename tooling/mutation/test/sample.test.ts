@@ -41,6 +41,10 @@ describe('mutants', () => {
     expect(all.map(({ original }) => original)).not.toContain('super()');
   });
 
+  test("are left out after Stryker's comment", async () => {
+    expect(await mutantsOf(file, '// Stryker disable next-line all\nexport const a = b < c;')).toEqual([]);
+  });
+
   test('are reached exactly where the code runs', () => {
     const reachedMutants = new Set();
     expect(runInNewContext(`${withProbes(text, mutants)} clamp(1)`, { reachedMutants, invariant() {} })).toBe(2);

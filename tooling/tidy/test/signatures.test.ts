@@ -41,6 +41,12 @@ test('names a public type of another package, whose own report has its declarati
   expect(report().split('\n\n').slice(0, 2)).toEqual(['uses Host of @quorate/b', 'interface Limits { bytes: number }']);
 });
 
+test('names the package that declares a type, and not one that exports it again', () => {
+  const all = [...packages, ...publicPackages([manifest('packages/c', { exports })])];
+  const signatures = new Signatures(all, (path) => emitted[path] ?? "export type { Host } from '@quorate/b';");
+  expect(signatures.describe(all[0] ?? expect.unreachable())).toContain('uses Host of @quorate/b');
+});
+
 test.each([
   ['a parameter of the first overload', 'name: string', 'name: number'],
   ['a parameter of the last overload', 'host: Host', 'host?: Host'],
@@ -69,6 +75,7 @@ test.each([
 
 test.each([
   ['{ open, Store }', '*', 'export each declaration by its name'],
+  ['get(): Item;', 'get(: Item;', 'store.d.ts: '],
   ['open, Store', 'close', 'does not export close'],
 ])('refuses an entry that it cannot follow, with %s as %s', (before, after, message) => {
   expect(() => report(before, after)).toThrow(message);

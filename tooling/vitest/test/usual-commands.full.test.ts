@@ -20,7 +20,9 @@ const quorum = join(copy, 'packages/quorum');
 const filter = '--filter=@quorate/quorum';
 const published = ['interface', 'quorum', 'replicated-log'];
 const env = {
-  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(?:VITEST|TEST_|TURBO_|GITHUB_|INIT_CWD)/u.test(name))),
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(([name]) => !/^(?:VITEST|TEST_|TURBO_|GITHUB_|INIT_CWD|npm_config_loglevel)/u.test(name)),
+  ),
   TURBO_TELEMETRY_DISABLED: '1',
 };
 
@@ -146,6 +148,9 @@ test('changesets publishes the same tarballs as release:publish', async () => {
   expect(readManifest(quorum).version).toBe('0.1.0');
   cpSync(join(quorum, 'README.md'), join(quorum, 'dist/of-a-deleted-source.js'));
   await run('pnpm changeset publish', at(0));
+  const manifest = await (await fetch(`${registries[0].url}@quorate/replicated-log/0.1.0`)).text();
+  expect(manifest).toContain('"^0.1.0"');
+  expect(manifest).not.toMatch(/vitest|workspace:|@quorate\/source|\.cache\/package/u);
 
   const stage = join(scratch, 'stage');
   expect((await stageRelease(copy, stage)) ?? (await packAll(stage, join(scratch, 'tarballs')))).toBeUndefined();
