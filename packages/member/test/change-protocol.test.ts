@@ -228,6 +228,13 @@ test.each([
   await expect(cluster.open('b', { core: zab() })).rejects.toThrow('E_PROTOCOL');
 });
 
+test('a core that does not state its quorum sizes is not compared with the others', async () => {
+  const silent = { protocols: [{ ...multiPaxos(), quorumSizes: undefined }] };
+  const { cluster, change, totalAt } = await started({}, (name) => (name === 'c' ? silent : {}));
+  await change('multi-paxos', {}, 'a');
+  expect([await totalAt('c'), cluster.errors]).toEqual([1, []]);
+});
+
 test('a change is refused if the options of a member need the old protocol', async () => {
   const { change } = await started({ core: multiPaxos(), readFrom: 'quorum' });
   await expect(change('raft')).rejects.toThrow('raft reads only through its leader');

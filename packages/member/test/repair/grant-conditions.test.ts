@@ -82,3 +82,13 @@ test('the id of a voter is never given to an empty storage, even if nobody remem
   const config = { ...healthy, members: healthy.members.map((one) => ({ ...one, diskId: '' })) };
   expect(decision(config, { member: 0 })).toMatchObject({ voters: [1, 2, 3, 4, { name: 'n5' }] });
 });
+
+test('a refusal is reported again only when its reason changes', () => {
+  const lines: string[] = [];
+  const grants = grantsOfN1((text) => lines.push(text));
+  const hello = { presence: { name: 'n5' }, join: { repair: { cause: 'E_JOURNAL_CORRUPT' } } };
+  grants.noteMembers(healthy);
+  grants.screen(hello, healthy, { overdueMs: 60_000 });
+  for (const code of ['E_QUOTA', 'E_QUOTA', 'E_NOT_READY']) grants.refused(hello, { code, text: '' });
+  expect([lines.join().match(/E_\w+/gu), grants.status().refused]).toEqual([['E_QUOTA', 'E_NOT_READY'], 3]);
+});

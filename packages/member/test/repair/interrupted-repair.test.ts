@@ -80,3 +80,10 @@ test('a repair that comes too soon says how to start once the right volume is ba
   disk.record = undefined;
   expect((await open(selfRepair)).status().identity.member).toBe(member);
 });
+
+test('a repair waits for room for a second copy before it touches the data', async () => {
+  const { calls, open } = await interrupted('E_JOURNAL_CORRUPT');
+  const missingRoom = (_label, done) => done(calls.push('measures') < 3 ? 1 : 0);
+  await expect(open(true, { missingRoom })).rejects.toThrow('a rename has failed');
+  expect(calls).toEqual(['measures', 'measures', 'measures', 'c sets its data aside']);
+});

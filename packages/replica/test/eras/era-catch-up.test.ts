@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import type { Conversion } from '../../src/eras/conversion.ts';
 import { EraCatchUp } from '../../src/eras/era-catch-up.ts';
 import type { EraParts } from '../../src/eras/era-parts.ts';
-import { eraAfter } from '../fixtures/sample-era.ts';
+import { configOf, eraAfter } from '../fixtures/sample-era.ts';
 
 function scene() {
   const member = { eraNumber: 0, protocols: { require: vi.fn<(era: unknown, done: () => void) => void>() } };
@@ -25,3 +25,50 @@ test.each<[string, number, (parts: ReturnType<typeof scene>) => unknown]>([
   parts.member.protocols.require.mock.calls[0]?.[1]();
   expect(parts.pull.receive).toHaveBeenCalledTimes(downloads);
 });
+
+/** A member of era 1 with the voters 1 and 2, whose snapshots the test completes. */
+function source() {
+  const meta = { configs: [configOf(1, 2)], core: new Uint8Array(0) };
+  const member = {
+    era: eraAfter(7),
+    isBetweenCores: false,
+    now: () => 0,
+    core: { metaAt: () => meta },
+    post: (task: () => void) => task(),
+  };
+  const begun: ((error?: Error) => void)[] = [];
+  const begin = (_index: number, _deadlineMs: number, done: () => void) => begun.push(done);
+  const parts = { member, apply: { applied: 0 }, snapshots: { current: meta, calls: { begin } } };
+  const offers: number[] = [];
+  const catchUp = new EraCatchUp(parts as unknown as EraParts<unknown>, {} as Conversion<unknown>, (to) => offers.push(to));
+  return { member, begun, offers, catchUp };
+}
+
+test('a peer that asks twice gets one snapshot, and a peer that the state does not list gets none', () => {
+  const { begun, offers, catchUp } = source();
+  for (const peer of [3, 2, 2]) catchUp.asked(peer);
+  for (const done of begun) done();
+  expect(offers).toEqual([2]);
+});
+
+test('after a failed snapshot nothing is offered, and the next one waits', () => {
+  const { member, begun, offers, catchUp } = source();
+  catchUp.asked(2);
+  begun.shift()?.(new Error('the disk is full'));
+  catchUp.asked(2);
+  expect([offers, begun]).toEqual([[], []]);
+  member.now = () => 8000;
+  catchUp.asked(2);
+  expect(begun).toHaveLength(1);
+});
+
+test.each([{ isBetweenCores: true }, { era: eraAfter(9) }])(
+  'no snapshot is offered for an era that has ended meanwhile (%#)',
+  (change) => {
+    const { member, begun, offers, catchUp } = source();
+    catchUp.asked(2);
+    Object.assign(member, change);
+    begun[0]?.();
+    expect([begun.length, offers]).toEqual([1, []]);
+  },
+);

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
+import type { CoreSwap } from '../../src/eras/conversion.ts';
 import { decodeEraMessage } from '../../src/eras/era-messages.ts';
+import type { EraParts } from '../../src/eras/era-parts.ts';
 import { encodeJson } from '../../src/eras/era.ts';
+import { Eras } from '../../src/eras/eras.ts';
 import { eraAfter } from '../fixtures/sample-era.ts';
 
 const era = eraAfter(7);
@@ -41,4 +44,10 @@ test('an offer needs a whole era, and a snapshot of that era whose id is no path
 
 test('bytes that are no JSON are malformed', () => {
   expect(decodeEraMessage(Uint8Array.of(0x7b))).toBeUndefined();
+});
+
+test('a member reports a malformed message, so that its link is closed', () => {
+  const parts = { member: { eraNumber: 0, options: { graceMs: 1000 } } };
+  const eras = new Eras(parts as EraParts<unknown>, {} as CoreSwap<unknown>);
+  expect([0, -1].map((yours) => eras.take(2, encodeJson({ do: 'announce', yours })))).toEqual([true, false]);
 });
