@@ -4,5 +4,6 @@ export { nodeAdvice, nodesKeepProtocol, placementAdvice, placementCauses } from 
 export { splitCode, textOf } from './advice/split-code.ts';
 export { filled, translator } from './advice/translator.ts';
 export { defaultElectionTimeoutMs, scaledWaitMs } from './core/timeouts.ts';
+export { hasFixedLeader, hasQuorum, majority, quorumSize } from './core/voters-needed.ts';
 export { checkpointPrefix, isCheckpointId } from './durable/checkpoint-id.ts';
 export { invalidOptions } from './validation/options.ts';

@@ -1,5 +1,5 @@
 import type { Index } from '@quorate/interface';
-import { hasFixedLeader } from './leadership/preference.ts';
+import { hasFixedLeader } from '@quorate/interface/internal';
 import type { ReplicaShare } from './sharing/replica-share.ts';
 import type { TurnParts } from './turn.ts';
 

@@ -1,10 +1,9 @@
 import type { Failure, MemberId } from '@quorate/interface';
-import { scaledWaitMs } from '@quorate/interface/internal';
+import { hasFixedLeader, scaledWaitMs } from '@quorate/interface/internal';
 import type { Apply } from './apply/apply.ts';
 import type { NativeClientServer } from './clients/native-client-server.ts';
 import type { Forwarding } from './commands/forwarding.ts';
 import type { JournalWriter } from './journal-writer.ts';
-import { hasFixedLeader } from './leadership/preference.ts';
 import type { Links } from './peers/links.ts';
 import type { Member } from './member.ts';
 import type { Membership } from './membership/membership.ts';

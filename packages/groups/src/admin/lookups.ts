@@ -1,5 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { ConsensusErrorCode, MemberInfo } from '@quorate/interface';
+import { quorumSize } from '@quorate/interface/internal';
 import { Observations, placerNodes } from '../controller/observations.ts';
 import type { Report } from '../controller/reporter.ts';
 import { isPartitionName } from '../directory/partition-names.ts';
@@ -9,7 +10,6 @@ import type { NodeId } from '../identifiers.ts';
 import { joinCallbacks } from '../node/join-callbacks.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import type { PlacerNode, PlacerReplica } from '../placement/placer/view.ts';
-import { majority } from '../placement/requirements.ts';
 
 /** Returns the error of a call that has changed nothing. */
 export function refusal(code: ConsensusErrorCode, text: string): ConsensusError {
@@ -56,9 +56,8 @@ export function isUp({ self, network }: ControlContext, node: NodeId): boolean {
 
 /** True if the voters that a survey has found running, and that are not on the nodes `without`, are a quorum. */
 export function hasLiveQuorum(context: ControlContext, voters: readonly PlacerReplica[], without: readonly NodeId[]): boolean {
-  const { votersNeeded = majority } = context.options.core;
   const live = voters.filter(({ node, isFailed }) => isFailed === false && context.directory.nodes.has(node));
-  return live.filter(({ node }) => !without.includes(node)).length >= votersNeeded(voters.length);
+  return live.filter(({ node }) => !without.includes(node)).length >= quorumSize(context.options.core, voters.length);
 }
 
 /** Describes the nodes for the placer, as this node sees them. */

@@ -1,4 +1,4 @@
-import { filled, placementAdvice, placementCauses } from '@quorate/interface/internal';
+import { filled, majority, placementAdvice, placementCauses } from '@quorate/interface/internal';
 import { describeMachine, optionOf } from '../directory/partition-names.ts';
 import type { FailureDomain, Locality, Placement } from './placement.ts';
 
@@ -11,8 +11,6 @@ export interface PlacementNode extends Locality {
 
 /** Returns how many of a group's voters must be available. */
 export type VotersNeeded = (voters: number) => number;
-
-export const majority: VotersNeeded = (voters) => Math.floor(voters / 2) + 1;
 
 /** The kinds of failure domains, from the narrowest. A group that survives the loss of one kind also survives the narrower ones. */
 export const failureDomains: readonly FailureDomain[] = ['machine', 'zone', 'region'];

@@ -12,6 +12,7 @@ import type {
   MemberId,
   Send,
 } from '@quorate/interface';
+import { hasQuorum } from '@quorate/interface/internal';
 import { CoreClock } from './core-clock.ts';
 import type { IdleTime } from './idle-time.ts';
 import { QuiesceSignal } from './signals.ts';
@@ -182,8 +183,7 @@ export class QuiescingCore<M> implements Core<QuiesceMessage<M>> {
     // Without a quorum the leader must step down, for which it needs its timers. Members beyond a quorum may be down: the `linkUp`
     // of their return wakes the group.
     const { voters, learners } = config;
-    const needed = this.kind.votersNeeded?.(voters.length) ?? Math.floor(voters.length / 2) + 1;
-    if (voters.filter((id) => id === this.self || this.links.has(id)).length < needed) return undefined;
+    if (!hasQuorum(this.kind, voters, (id) => id === this.self || this.links.has(id), this.self)) return undefined;
     const peers = [...this.links].filter(([peer]) => voters.includes(peer) || learners.includes(peer));
     const awaited = new Set(peers.map(([peer]) => peer));
     this.pause = { leader: this.self, awaited, untilMs: now + this.idleTime.maxMs, held: [] };

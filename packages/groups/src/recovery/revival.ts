@@ -1,12 +1,12 @@
 import { ConsensusError, isFailure } from '@quorate/interface';
 import type { Config, EntryBatch, MemberId } from '@quorate/interface';
+import { quorumSize } from '@quorate/interface/internal';
 import type { CapturedState, CaptureDone } from '@quorate/replica';
 import { plainGroupNamed, refusal } from '../admin/lookups.ts';
 import type { Until } from '../admin/waits.ts';
 import { catchUp } from '../directory/propose.ts';
 import type { GroupId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
-import { majority } from '../placement/requirements.ts';
 import type { Seeding } from './seeding.ts';
 import { readLogAfter, survivorOn, takeCensus } from './survivors.ts';
 import type { Census, Survivor } from './survivors.ts';
@@ -71,9 +71,8 @@ export class Revival {
 
   private choose(census: Census, from: string | undefined): Survivor | ConsensusError {
     const { survivors } = census;
-    const votersNeeded = this.context.options.core.votersNeeded ?? majority;
     const hasQuorum = ({ voters, next }: Config): boolean =>
-      survivors.filter(({ member }) => voters.includes(member)).length >= votersNeeded(voters.length) &&
+      survivors.filter(({ member }) => voters.includes(member)).length >= quorumSize(this.context.options.core, voters.length) &&
       (next === undefined || hasQuorum(next));
     const [newest] = survivors.toSorted((a, b) => b.config.id - a.config.id);
     const later = survivors.flatMap(({ pending }) => pending).filter(({ id }) => id > (newest?.config.id ?? 0));

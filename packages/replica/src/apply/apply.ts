@@ -15,7 +15,7 @@ import type { EventListener } from '../replica.ts';
 import { ReplyCollector } from './reply-collector.ts';
 import type { SessionCheck, SessionTable } from './session-table.ts';
 import type { Waiters } from '../commands/waiters.ts';
-import { eraGap, sealedEra } from '../eras/era.ts';
+import { baseAfter, entriesBetween, sealedEra } from '../eras/era.ts';
 import type { Era } from '../eras/era.ts';
 
 /**
@@ -179,8 +179,7 @@ export class Apply<M> {
       }
       hasTimeLeft = this.applyBatch(batch, until);
     }
-    const passed = this.applied - before;
-    this.member.counters.applied += passed > eraGap ? passed - eraGap : passed;
+    this.member.counters.applied += entriesBetween(before, this.applied);
     if (this.malformedCount > 0) this.logMalformed();
     return this.applied > before;
   }
@@ -278,7 +277,7 @@ export class Apply<M> {
 
   /** Continues at the base of the era whose seal is the next entry. */
   passSeal({ base }: Era): void {
-    invariant(this.applied + 1 + eraGap === base, 'an era begins with the state before its seal');
+    invariant(baseAfter(this.applied + 1) === base, 'an era begins with the state before its seal');
     this.moveTo(base);
   }
 

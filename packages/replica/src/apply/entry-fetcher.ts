@@ -1,7 +1,7 @@
 import { isFailure, lastOf, payloadBytes } from '@quorate/interface';
 import type { EntryBatch, Failure, Index } from '@quorate/interface';
 import type { Member } from '../member.ts';
-import { eraGap } from '../eras/era.ts';
+import { readableRange } from '../eras/era.ts';
 
 /** The size of each journal read, in bytes of payload. */
 export const fetchBytes: number = 1024 * 1024;
@@ -10,7 +10,6 @@ export const fetchBytes: number = 1024 * 1024;
  * with it.
  */
 const aheadFromBytes = fetchBytes / 8;
-const maxEntriesBeforeGap = 65_536;
 
 /** The result of a read of the journal. */
 export interface Fetched {
@@ -67,9 +66,7 @@ export class EntryFetcher<M> {
   private read(from: Index, to: Index): Read {
     const { member } = this;
     const read: Read = { from, result: undefined, take: undefined };
-    // A journal may visit every index of a range, so no range spans the gap after a change of protocol.
-    const range = { from, to: to - from > eraGap / 2 ? from + maxEntriesBeforeGap : to };
-    member.options.storage.journal.read(range, fetchBytes, (entries, isChecked = false) =>
+    member.options.storage.journal.read(readableRange(from, to), fetchBytes, (entries, isChecked = false) =>
       member.post(() => {
         read.result = { entries, isChecked };
         deliver(read);

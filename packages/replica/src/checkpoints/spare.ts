@@ -1,3 +1,5 @@
+import type { MemberId } from '@quorate/interface';
+import { hasQuorum } from '@quorate/interface/internal';
 import type { Member } from '../member.ts';
 import { isChanging } from '../membership/steps.ts';
 import type { Links } from '../peers/links.ts';
@@ -10,9 +12,8 @@ export function spareRank<M>(member: Member<M>, links: Links<M>): number {
   const { self, core } = member.options;
   const { leader } = member;
   const { voters } = member.roster.config;
-  const others = voters.filter((id) => id !== self && links.linkOf(id) !== undefined);
-  if (leader === undefined || others.length < (core.votersNeeded?.(voters.length) ?? (voters.length >> 1) + 1))
-    return Number.POSITIVE_INFINITY;
+  const stays = (id: MemberId): boolean => id !== self && links.linkOf(id) !== undefined;
+  if (leader === undefined || !hasQuorum(core, voters, stays, leader)) return Number.POSITIVE_INFINITY;
   return voters.filter((id) => id !== self && id !== leader && (self === leader || id < self)).length;
 }
 

@@ -1,5 +1,5 @@
 import { decodeConfig, decodeText, encodeText } from '@quorate/interface';
-import type { Config, Epoch, Index, QuorumSizes } from '@quorate/interface';
+import type { Config, Epoch, Index, IndexRange, QuorumSizes } from '@quorate/interface';
 
 /**
  * A part of the log that one protocol orders. A cluster begins in era 0, which has no record. An era ends with a seal: an entry whose
@@ -23,6 +23,22 @@ export interface Era {
  * never decreases, so the indexes that directly follow cannot be used again.
  */
 export const eraGap: number = 2 ** 32;
+
+/** Returns how many entries follow `from` up to `to`. The indexes that changes of protocol have skipped do not count. */
+export function entriesBetween(from: Index, to: Index): number {
+  const indexes = Math.max(0, to - from);
+  return indexes < eraGap ? indexes : indexes % eraGap;
+}
+
+/** Shortens a range that spans a change of protocol, because a journal may visit every index of a range. */
+export function readableRange(from: Index, to: Index): IndexRange {
+  return { from, to: to - from > eraGap / 2 ? from + 65_536 : to };
+}
+
+/** Returns the base of the era that a seal at this index begins. */
+export function baseAfter(seal: Index): Index {
+  return seal + eraGap;
+}
 
 export function encodeJson(value: object): Uint8Array {
   return encodeText(JSON.stringify(value));
@@ -58,7 +74,7 @@ export function isEra(value: unknown): value is Era {
 export function sealedEra(command: Uint8Array, index: Index): Era | undefined {
   const era: unknown = decodeJson(command);
   // The leader has checked the log up to the index for which it has proposed the seal, and for no other.
-  return isEra(era) && era.base === index + eraGap ? era : undefined;
+  return isEra(era) && era.base === baseAfter(index) ? era : undefined;
 }
 
 /** Returns the epoch that status and events show for an epoch of the era's core. */

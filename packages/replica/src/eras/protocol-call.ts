@@ -1,4 +1,5 @@
 import type { ConsensusError, CoreKind, MemberId } from '@quorate/interface';
+import { hasQuorum } from '@quorate/interface/internal';
 import { memberName } from '../membership/member-name.ts';
 import type { Refusal } from '../membership/plan-change.ts';
 import { isChanging } from '../membership/steps.ts';
@@ -147,9 +148,8 @@ export class ProtocolCall<M> {
       };
     // A leader records the initial configuration by itself, which must not happen after the seal.
     if (isChanging(config) || (config.id === 0 && options.core.abilities.reconfigure)) return this.changeInProgress();
+    if (hasQuorum(target, config.voters, (id) => needed.includes(id))) return undefined;
     const absent = config.voters.filter((id) => !needed.includes(id));
-    const quorum = target.abilities.failover === false ? config.voters.length : target.votersNeeded?.(config.voters.length);
-    if (config.voters.length - absent.length >= (quorum ?? Math.floor(config.voters.length / 2) + 1)) return undefined;
     return {
       code: 'E_NO_QUORUM',
       text: `${target.protocol} cannot start without ${this.namesOf(absent)}. Start more members.`,

@@ -4,7 +4,7 @@ import { envelopeKinds } from '../apply/envelope.ts';
 import { isChanging } from '../membership/steps.ts';
 import type { EraParts } from './era-parts.ts';
 import type { ChangeRequest } from './era-messages.ts';
-import { encodeJson, eraGap } from './era.ts';
+import { baseAfter, encodeJson } from './era.ts';
 import type { Era } from './era.ts';
 
 /** Members may elect further leaders of the old protocol before they learn of the seal. The new era's rounds begin above theirs. */
@@ -60,7 +60,7 @@ export class Sealing<M> {
     if (config.id !== request.configId) return false;
     invariant(target.baseAt !== undefined, 'a target has been checked for baseAt');
     attempt.index = apply.applied + 1;
-    const base = attempt.index + eraGap;
+    const base = baseAfter(attempt.index);
     const { protocol, formatVersion, quorumSizes } = request;
     const { epoch } = target.baseAt(base, config);
     const firstRound = role.epoch.round + spareRounds;

@@ -1,8 +1,9 @@
 import type { MemberId } from '@quorate/interface';
+import { hasFixedLeader } from '@quorate/interface/internal';
 import { memberName } from '../membership/member-name.ts';
 import type { MembershipParts } from '../membership/membership-parts.ts';
 import type { Leadership } from './leadership.ts';
-import { hasFixedLeader, preferredNames, rankIn } from './preference.ts';
+import { preferredNames, rankIn } from './preference.ts';
 
 /** After this many election timeouts without a link to a leader, waiting for an election no longer helps a native client. */
 const cutOffTimeouts = 2;

@@ -1,11 +1,12 @@
 import type { LinkId, MemberId, MembershipMessage } from '@quorate/interface';
+import { hasFixedLeader } from '@quorate/interface/internal';
 import type { ChangeLeader } from '../membership/change-leader.ts';
 import { memberName } from '../membership/member-name.ts';
 import type { MembershipParts } from '../membership/membership-parts.ts';
 import type { Refusal } from '../membership/plan-change.ts';
 import type { LeaderMove, LeaderMoved } from '../replica.ts';
 import { CutLink } from './cut-link.ts';
-import { hasFixedLeader, preferredNames } from './preference.ts';
+import { preferredNames } from './preference.ts';
 import { PreferredLeader } from './preferred-leader.ts';
 import { TransferCall } from './transfer-call.ts';
 import { TransferLeader } from './transfer-leader.ts';

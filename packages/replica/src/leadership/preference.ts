@@ -1,4 +1,4 @@
-import type { CoreKind, Presence } from '@quorate/interface';
+import type { Presence } from '@quorate/interface';
 
 /** The options of a replica that decide whom it prefers as the leader. */
 export interface Preference {
@@ -29,9 +29,4 @@ export function announcedPreference(options: Preference): Presence['prefers'] {
 /** Returns the rank that a peer has in its own list. Without a list it passes leadership to nobody, like the first of a list. */
 export function announcedRank(name: string, prefers: Presence['prefers']): number {
   return prefers === undefined ? 0 : (prefers.fallback?.rank ?? rankIn([prefers.leader], name));
-}
-
-/** True if the core declares that no other member can take over from its leader. */
-export function hasFixedLeader({ abilities }: Pick<CoreKind<never>, 'abilities'>): boolean {
-  return abilities.failover === false;
 }

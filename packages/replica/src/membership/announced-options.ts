@@ -1,5 +1,6 @@
 import type { CoreKind, OptionRule } from '@quorate/interface';
-import { hasFixedLeader, preferredNames } from '../leadership/preference.ts';
+import { hasFixedLeader } from '@quorate/interface/internal';
+import { preferredNames } from '../leadership/preference.ts';
 import type { Preference } from '../leadership/preference.ts';
 
 const isName = (value: unknown): boolean => typeof value === 'string' && value !== '';

@@ -1,5 +1,6 @@
 import { isChanged } from '@quorate/interface';
 import type { Config, MemberId, MemberInfo, RoleChange } from '@quorate/interface';
+import { hasQuorum } from '@quorate/interface/internal';
 import { memberName } from './member-name.ts';
 import type { MembershipParts } from './membership-parts.ts';
 import { PendingChanges } from './pending-changes.ts';
@@ -111,7 +112,7 @@ export class ChangeLeader<M> {
     const { member, roster } = this.parts;
     const { config } = roster;
     const { isAlive, hasCaughtUp } = this.poll;
-    const { votersProblem, votersNeeded } = member.options.core;
+    const { votersProblem } = member.options.core;
     const problem =
       votersProblem?.(step.voters.length) ??
       votersProblem?.(step.members.filter(({ id }) => targetRoleOf(step, id) === 'voter').length);
@@ -124,7 +125,7 @@ export class ChangeLeader<M> {
       [step.voters, hasCaughtUp],
     ] as const) {
       const absent = voters.filter((id) => !isThere(id)).map((id) => memberName(config, id));
-      if (voters.length - absent.length < (votersNeeded?.(voters.length) ?? Math.floor(voters.length / 2) + 1))
+      if (!hasQuorum(member.options.core, voters, isThere, member.options.self))
         return {
           code: 'E_NO_QUORUM',
           text: `${voters.length} voters have no quorum without ${absent.join(', ')}. Start or remove the absent members first.`,

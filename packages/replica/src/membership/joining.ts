@@ -1,4 +1,5 @@
-import type { Config, Index } from '@quorate/interface';
+import type { Index } from '@quorate/interface';
+import { quorumSize } from '@quorate/interface/internal';
 import type { MembershipParts } from './membership-parts.ts';
 import type { ProgressPoll } from './progress-poll.ts';
 import { targetRoleOf } from './steps.ts';
@@ -35,14 +36,10 @@ export class Joining<M> {
     const { index, atMs } = (this.vote ??= { index: apply.applied, atMs: now });
     this.poll.ask(now);
     const unaware = config.voters.filter((id) => id !== self && this.poll.appliedBy(id) < index);
-    const spare = config.voters.length - unaware.length - this.quorumOf(config);
+    const spare = config.voters.length - unaware.length - quorumSize(member.options.core, config.voters.length);
     if (spare > 0 || unaware.length === 0) return true;
     // With a bare quorum, stop waiting if the remaining voters are down. They may never return, and meanwhile the cluster has one
     // member fewer to serve clients.
     return spare === 0 && now >= atMs + graceMs && !unaware.some(this.poll.isAlive);
-  }
-
-  private quorumOf({ voters }: Config): number {
-    return this.parts.member.options.core.votersNeeded?.(voters.length) ?? Math.floor(voters.length / 2) + 1;
   }
 }

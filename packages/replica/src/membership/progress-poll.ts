@@ -1,4 +1,5 @@
 import type { Index, MemberId, Progress } from '@quorate/interface';
+import { hasQuorum } from '@quorate/interface/internal';
 import { preferredNames } from '../leadership/preference.ts';
 import type { MembershipParts } from './membership-parts.ts';
 
@@ -67,9 +68,8 @@ export class ProgressPoll<M> {
     const now = member.now();
     // A silent link stays up for seconds, so a member that may be handed the leadership tests its links with polls of its own.
     if (peer === member.role?.leader && preferredNames(options).includes(options.name)) this.ask(now);
-    const reached = voters.filter((id) => id === options.self || this.mayReach(id, now)).length;
-    const needed = options.core.votersNeeded?.(voters.length) ?? Math.floor(voters.length / 2) + 1;
-    const lacksQuorum = voters.includes(options.self) && reached < needed;
+    const reaches = (id: MemberId): boolean => id === options.self || this.mayReach(id, now);
+    const lacksQuorum = voters.includes(options.self) && !hasQuorum(member.options.core, voters, reaches, options.self);
     const disk = member.diskStall.isSlow && { hasSlowDisk: true };
     return { kind: 'progress', round, applied: apply.applied, ...disk, ...(lacksQuorum && { lacksQuorum }) };
   }

@@ -5,7 +5,7 @@ import type { ProgressPoll } from '../membership/progress-poll.ts';
 import { roleOf } from '../membership/steps.ts';
 import type { PeersDone } from '../replica-hooks.ts';
 import type { MemberContact, PeerStatus } from '../replica-status.ts';
-import { eraGap } from '../eras/era.ts';
+import { entriesBetween } from '../eras/era.ts';
 
 const maxCalls = 1024;
 
@@ -83,7 +83,7 @@ export class PeerSurvey<M> {
         role: id === leader ? 'leader' : roleOf(roster.config, id) === 'voter' ? 'follower' : 'learner',
         reachable: answer !== undefined || (roster.presences.get(id) === undefined && links.linkOf(id) !== undefined),
         applied: answer?.applied,
-        lag: answer && Math.max(0, commit - answer.applied) % eraGap,
+        lag: answer && entriesBetween(answer.applied, commit),
         roundTripMs: answer?.roundTripMs,
       };
     };

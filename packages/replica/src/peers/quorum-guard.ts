@@ -1,5 +1,6 @@
 import { failure } from '@quorate/interface';
 import type { MemberId, QuorumSizes } from '@quorate/interface';
+import { majority } from '@quorate/interface/internal';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { maxMembers } from '../membership/plan-change.ts';
@@ -92,8 +93,7 @@ function findConflict(sizes: QuorumSizes, others: readonly QuorumSizes[], origin
 }
 
 function intersect(q1: number, q2: number, voters: number): boolean {
-  const majority = Math.floor(voters / 2) + 1;
-  return q1 <= voters && q2 <= voters && (q1 === 0 ? majority : q1) + (q2 === 0 ? majority : q2) > voters;
+  return q1 <= voters && q2 <= voters && (q1 === 0 ? majority(voters) : q1) + (q2 === 0 ? majority(voters) : q2) > voters;
 }
 
 function describe({ q1, q2 }: QuorumSizes): string {

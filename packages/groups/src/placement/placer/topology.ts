@@ -1,6 +1,7 @@
+import { majority } from '@quorate/interface/internal';
 import type { NodeId } from '../../identifiers.ts';
 import type { Placement } from '../placement.ts';
-import { canHold, capacity, domainKey, failureDomains, isInRegions, majority, runs } from '../requirements.ts';
+import { canHold, capacity, domainKey, failureDomains, isInRegions, runs } from '../requirements.ts';
 import type { VotersNeeded } from '../requirements.ts';
 import type { Load } from './load.ts';
 import type { PlacerGroup, PlacerNode, PlacerReplica } from './view.ts';
